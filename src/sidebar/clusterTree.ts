@@ -34,6 +34,9 @@ export interface SampleSetting {
   readonly value: boolean;
 }
 
+/** VS Code registers children a moment after it gets them, and has no event for that. */
+const taken = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 50));
+
 /** The tree of connections, clusters and streams. Each list is fetched when it is opened. */
 export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Disposable {
   private readonly changes = new vscode.EventEmitter<Node | undefined>();
@@ -43,6 +46,8 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
   private readonly nodes: TreeNodes;
   private readonly rows: BranchRows;
   private roots: readonly ConnectionNode[] | undefined;
+  /** The nodes whose children VS Code has asked for and not registered yet. */
+  private readonly told = new Map<Node, Promise<void>>();
 
   /**
    * @param openLog what a click on a cluster or a stream does
@@ -66,7 +71,7 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
       nodes: this.nodes,
       favourites,
       message: this.message,
-      changed: (node) => this.changes.fire(node),
+      changed: (node) => this.changed(node),
       report,
       now,
     });
@@ -101,9 +106,23 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
   }
 
   async getChildren(node?: Node): Promise<Node[]> {
-    return node === undefined
-      ? [...this.connectionNodes(), ...this.problemNodes()]
-      : this.rows.under(node);
+    if (node === undefined) return [...this.connectionNodes(), ...this.problemNodes()];
+    const rows = this.rows.under(node);
+    const isTold = rows.then(taken, taken).then(() => {
+      if (this.told.get(node) === isTold) this.told.delete(node);
+    });
+    this.told.set(node, isTold);
+    return rows;
+  }
+
+  /**
+   * Has a node drawn again, once VS Code knows the children that it has asked for. Asked twice at a time it forgets
+   * them: their menus then run commands without saying on which row.
+   */
+  private changed(node: Node): void {
+    const isTold = this.told.get(node);
+    if (isTold === undefined) this.changes.fire(node);
+    else void isTold.then(() => this.changes.fire(node));
   }
 
   /** The rows of the connections, the sample first where it is shown. */
