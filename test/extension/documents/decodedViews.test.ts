@@ -147,7 +147,8 @@ describe('a decoded view', () => {
   });
 
   it('of several logs goes by time, and leads to the raw event of each', async () => {
-    const at = (name: string, usecs: number) => loginOf(name, { usecs: someTime + BigInt(usecs) });
+    const at = (name: string, usecs: number) =>
+      loginOf(name, { sequence: name === 'eve' ? 1 : 0, usecs: someTime + BigInt(usecs) });
     const a = await file(
       'views/hsm-aaaaaaaaaaa.hsmaudit',
       auditLog(at('bob', 0), at('eve', 5_000_000)),
