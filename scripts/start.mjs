@@ -11,7 +11,7 @@ desktop VS Code where one is found, else one that is served to a browser.
 
   --browser             serve it to a browser even where a desktop VS Code is found
   --port N              the port of the served one (default: a free one)
-  --screenshot FILE.png open everything without a window, hover an opcode, save a picture and end
+  --screenshot FILE.png open everything without a window, save a picture and end
   --decoded             with --screenshot: show the log decoded, and hover a response
   --theme NAME          "Dark Modern", "Light Modern", "Dark High Contrast", "Light High Contrast"
   --size WxH            of the screenshot (default 1400x900)

@@ -1,14 +1,17 @@
 import * as l10n from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { ConfigValue } from './configValue';
+import {
+  decodedScheme,
+  tailScheme,
+  rangeScheme,
+  searchScheme,
+} from './documents/asText/textSchemes';
+import { explorerViewTypes, exploreSelected } from './documents/explorerScheme';
 import { noLogsScheme } from './documents/noLogs/noLogsScheme';
-import { decodedScheme } from './documents/decoded/decodedScheme';
 import { LazyFiles } from './documents/files/lazyFiles';
 import type { ReadonlyFiles } from './documents/files/readonlyFiles';
-import { rangeScheme } from './documents/ranges/rangeScheme';
-import { searchScheme } from './documents/search/searchScheme';
 import { streamScheme } from './documents/streams/streamScheme';
-import { tailScheme } from './documents/tail/tailScheme';
 import { trailScheme } from './documents/trail/trailScheme';
 import { DocumentWatch } from './editor/documentWatch';
 import { LanguageDetection } from './editor/languageDetection';
@@ -22,7 +25,6 @@ import {
 } from './editor/languages';
 import { LargeTabs } from './editor/largeLogs/largeTabs';
 import type { ExplorerDocument } from './explorer/explorerEditors';
-import { explorerViewTypes } from './explorer/explorerScheme';
 import { lazy, nextTurn } from './lazy';
 import { resultScheme } from './queries/resultScheme';
 import { LazyTree } from './sidebar/lazyTree';
@@ -156,14 +158,10 @@ export async function activate({
       (made) => made.trail,
       vscode.l10n.t('CloudTrail events are shown as they were recorded. Save As makes a copy.'),
     ),
-    files(
-      tailScheme,
-      (made) => made.tails,
-      vscode.l10n.t('A tail shows what comes. Save As makes a copy.'),
-    ),
+    files(tailScheme, (made) => made.decoded),
     files(noLogsScheme, (made) => made.noLogs),
-    files(rangeScheme, (made) => made.ranges),
-    files(searchScheme, (made) => made.searches),
+    files(rangeScheme, (made) => made.released),
+    files(searchScheme, (made) => made.released),
     files(
       resultScheme,
       (made) => made.results,
@@ -188,6 +186,11 @@ export async function activate({
     );
   }
 
+  subscriptions.push(
+    vscode.commands.registerCommand(exploreSelected, async () =>
+      (await workbench()).run('explore', [view.selection[0]]),
+    ),
+  );
   const { contributes } = extension.packageJSON as Manifest;
   for (const { command } of contributes.commands) {
     const name = command.replace('cloudhsm.', '');

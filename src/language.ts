@@ -1,13 +1,11 @@
 import * as vscode from 'vscode';
 import { ConfigValue } from './configValue';
-import { rangeScheme } from './documents/ranges/rangeScheme';
-import { searchScheme } from './documents/search/searchScheme';
-import { tailNotice } from './documents/tail/tailNotice';
-import { tailScheme } from './documents/tail/tailScheme';
+import { rangeScheme, searchScheme } from './documents/asText/textSchemes';
 import { AuditHover } from './editor/auditHover';
 import { DecodedColours } from './editor/decoded/decodedColours';
-import { DecodedLogins } from './editor/decoded/decodedLogins';
 import { DecodedHover } from './editor/decoded/decodedHover';
+import { DecodedNavigation } from './editor/decoded/decodedNavigation';
+import { DecodedOutline } from './editor/decoded/decodedOutline';
 import { Definitions } from './editor/references/definitions';
 import type { Excerpts } from './editor/problems/excerpt';
 import { EndLenses } from './editor/fetched/endLenses';
@@ -30,7 +28,6 @@ import { Problems } from './editor/problems/problems';
 import { References } from './editor/references/references';
 import { SelectionStatus } from './editor/selection/selectionStatus';
 import { colourLegend, ViewportColours } from './editor/viewportColours';
-import { TailLens } from './editor/fetched/tailLens';
 import { TrailHover, type TrailLookup } from './editor/trail/trailHover';
 import { TrailLens } from './editor/trail/trailLens';
 import { WorkspaceSymbols } from './editor/symbols/workspaceSymbols';
@@ -42,24 +39,18 @@ import type { Workbench } from './workbench';
 
 /** Registers what the editor offers in audit logs and decoded views. Loaded when the first one opens. */
 export function registerLanguage(workbench: Workbench): vscode.Disposable {
-  const { decoded, reader, tails } = workbench;
-  const viewOf = (uri: vscode.Uri) => decoded.get(uri) ?? tails.view(uri);
-  const tailLens = new TailLens((uri) => {
-    const tail = tails.get(uri);
-    return tail && tailNotice(tail);
-  }, tails.onDidChangeState);
+  const { decoded, reader } = workbench;
+  const viewOf = (uri: vscode.Uri) => decoded.get(uri);
+  const navigation = new DecodedNavigation(viewOf, (uri, log) => decoded.logsOf(uri)[log]?.source);
   return vscode.Disposable.from(
-    tailLens,
-    vscode.languages.registerCodeLensProvider({ scheme: tailScheme }, tailLens),
     registerReading(workbench),
     registerProblems(workbench),
     registerTrail(workbench),
     registerQueries(workbench),
     vscode.languages.registerHoverProvider(decodedLanguage, new DecodedHover(viewOf, reader)),
-    vscode.languages.registerDefinitionProvider(
-      decodedLanguage,
-      new DecodedLogins(viewOf, decoded),
-    ),
+    vscode.languages.registerDefinitionProvider(decodedLanguage, navigation),
+    vscode.languages.registerReferenceProvider(decodedLanguage, navigation),
+    vscode.languages.registerDocumentSymbolProvider(decodedLanguage, new DecodedOutline(viewOf)),
     vscode.languages.registerDocumentRangeSemanticTokensProvider(
       decodedLanguage,
       new DecodedColours(viewOf),

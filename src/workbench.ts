@@ -1,22 +1,20 @@
 import * as vscode from 'vscode';
 import { chosenColumns } from './audit/decoded/decodedColumns';
+import { bundledRules } from './audit/findings/bundledRules';
 import { Reader } from './audit/time/moments';
 import { askForMfaCode } from './commands/connections/askForMfaCode';
 import type { Command, Context } from './commands/context';
-import { reporting } from './commands/reporting';
+import { reporting, remedyButton } from './commands/reporting';
 import { ConfigValue } from './configValue';
-import { DecodedDocuments } from './documents/decoded/decodedDocuments';
-import { SearchDocuments } from './documents/search/searchDocuments';
-import { RangeDocuments } from './documents/ranges/rangeDocuments';
-import { SourceLogs } from './documents/decoded/sourceLogs';
+import { DecodedDocuments, type ExploredSources } from './documents/asText/decodedDocuments';
+import { ReleasedDocuments } from './documents/asText/releasedDocuments';
+import { SourceLogs } from './documents/asText/sourceLogs';
+import { explorerScheme, exploreSelected } from './documents/explorerScheme';
 import { streamArn } from './documents/streams/streamArn';
 import { ShownStreams } from './documents/streams/shownStreams';
 import { StreamDocuments, type FindSource } from './documents/streams/streamDocuments';
 import type { ReadRange } from './documents/streams/streamStore';
 import { NoLogsDocuments } from './documents/noLogs/noLogsDocuments';
-import { TailDocuments } from './documents/tail/tailDocuments';
-import { TailFollowing } from './documents/tail/tailFollowing';
-import { TailStatus } from './documents/tail/tailStatus';
 import { TrailDocuments } from './documents/trail/trailDocuments';
 import { hostSlicing } from './audit/slices';
 import { AuditDocuments } from './editor/reading/auditDocuments';
@@ -38,6 +36,7 @@ import { CloudWatchSource } from './sources/cloudwatch/cloudWatchSource';
 import { MfaSessions } from './sources/cloudwatch/login/mfaSessions';
 import { profiles } from './sources/cloudwatch/login/profiles';
 import { RequestRates } from './sources/cloudwatch/calls/requestRates';
+import { storagePlace } from './sources/connections/connection';
 import { Connections } from './sources/connections/connections';
 import { openSavedText } from './sources/files/savedText';
 import { LazySource } from './sources/lazySource';
@@ -77,10 +76,8 @@ export class Workbench implements vscode.Disposable {
   readonly logs: SourceLogs;
   readonly decoded: DecodedDocuments;
   readonly trail: TrailDocuments;
-  readonly tails: TailDocuments;
   readonly noLogs: NoLogsDocuments;
-  readonly ranges: RangeDocuments;
-  readonly searches: SearchDocuments;
+  readonly released: ReleasedDocuments;
   readonly queries: QueryDocuments;
   private readonly queryRuns = new QueryRuns();
   readonly results: ResultDocuments;
@@ -134,9 +131,7 @@ export class Workbench implements vscode.Disposable {
       );
       return openSpool(storage.fsPath, () => Math.max(1, sizeLimit.value) * 1_000_000);
     });
-    // The name of a connection may change; another version may have another sample.
-    const placeOf = (name: string): string =>
-      JSON.stringify({ version, ...connections.byName(name), name: undefined });
+    const placeOf = (name: string): string => storagePlace(connections.byName(name), version);
     const keyOf = (name: string, { cluster, name: stream }: StreamName): readonly string[] => [
       placeOf(name),
       cluster.logGroup,
@@ -169,17 +164,20 @@ export class Workbench implements vscode.Disposable {
     this.logs = new SourceLogs(
       this.streams,
       (document) => this.audit.read(document),
-      (source) => this.searches.missing(source),
+      async (source) => (await this.released.read(source))?.missing,
     );
-    this.decoded = new DecodedDocuments(this.streams, this.logs, columns, clock, report);
-    this.trail = new TrailDocuments(sourceOf, clock, report);
     const tailLimit = new ConfigValue<number>('tail.maxEvents', 10_000);
-    this.tails = new TailDocuments(sourceOf, columns, () => Math.max(100, tailLimit.value), report);
+    const explored: ExploredSources = {
+      hold: async (request) => (await this.explorers()).hold(request),
+      tailLimit: () => Math.max(100, tailLimit.value),
+    };
+    this.decoded = new DecodedDocuments(this.streams, this.logs, explored, columns, clock, report);
+    this.trail = new TrailDocuments(sourceOf, clock, report);
     this.noLogs = new NoLogsDocuments(sourceOf, (name) => connections.byName(name), clock, report);
-    this.ranges = new RangeDocuments(report);
-    this.searches = new SearchDocuments(
+    this.released = new ReleasedDocuments(
       sourceOf,
-      { placeOf, kept: async () => (await spool()).searches },
+      async ({ connection, key, stream, range }) =>
+        (await spool()).searches.found([placeOf(connection), key], stream, range),
       systemClock,
       report,
     );
@@ -196,15 +194,16 @@ export class Workbench implements vscode.Disposable {
     this.tree = new ClusterTree(
       connections,
       sample,
-      (node) => ({
-        command: 'cloudhsm.explore',
-        title: vscode.l10n.t('Explore'),
-        arguments: [node],
-      }),
+      () => ({ command: exploreSelected, title: vscode.l10n.t('Explore') }),
       report,
       new StreamTime(clock, vscode.env.language),
       clock,
       new Favourites(globalState),
+    );
+    const associations = new ConfigValue<Record<string, unknown>>(
+      'editorAssociations',
+      {},
+      'workbench',
     );
     const largeLogs = new LargeLogStatus();
     const healthViews = lazy(async () => {
@@ -223,6 +222,15 @@ export class Workbench implements vscode.Disposable {
         extensionUri,
         sourceOf,
         readRange,
+        documents: this.logs,
+        streams: this.streams,
+        globalState,
+        columns,
+        rules: {
+          current: () => Promise.resolve({ rules: bundledRules, exceptions: [] }),
+          onDidChange: columns.onDidChange,
+        },
+        remedy: remedyButton,
         report,
       }));
     });
@@ -237,13 +245,10 @@ export class Workbench implements vscode.Disposable {
       this.decoded,
       this.trail,
       tailLimit,
-      this.tails,
-      new TailStatus(this.tails, report),
-      new TailFollowing(),
+      associations,
       largeLogs,
       this.noLogs,
-      this.ranges,
-      this.searches,
+      this.released,
       this.queries,
       this.results,
       askAbove,
@@ -265,12 +270,10 @@ export class Workbench implements vscode.Disposable {
       logs,
       queries,
       queryRuns,
-      ranges,
+      released,
       results,
       rowEvents,
-      searches,
       streams,
-      tails,
       trail,
       tree,
     } = this;
@@ -280,15 +283,15 @@ export class Workbench implements vscode.Disposable {
       tree,
       streams,
       trail,
-      tails,
       noLogs,
       sourceOf,
       healthViews,
       explorers,
+      activeExplorer: () => this.openExplorers?.active,
+      prefersText: () => associations.value[`${explorerScheme}:/**`] === 'default',
       decoded,
       logs,
-      ranges,
-      searches,
+      released,
       queries,
       queryRuns,
       results,
@@ -312,7 +315,6 @@ export class Workbench implements vscode.Disposable {
    * @param name without `cloudhsm.`
    */
   async run(name: string, args: readonly unknown[]): Promise<unknown> {
-    if (this.openExplorers?.obey(name) === true) return undefined;
     const { commands } = await commandTable();
     let command = this.commands.get(name);
     if (command === undefined) {

@@ -1,13 +1,15 @@
 import * as vscode from 'vscode';
 import { ShownEvents } from '../audit/decoded/shownEvents';
 import type { DecodedView } from '../audit/decoded/decodedView';
-import { shownWith } from '../documents/readingPlaces';
-import { auditLanguage } from '../editor/languages';
+import { idOfRow } from '../audit/explore/eventIds';
+import { decodedAddress } from '../documents/asText/decodedAddress';
+import { auditLanguage, isAudit } from '../editor/languages';
 import { eventStart } from '../editor/eventRange';
+import type { ExplorerTab } from '../explorer/explorerTab';
 import type { Context } from './context';
 import { noLog } from './noLog';
 
-/** The events in the active editor, raw, decoded or tailed, and the place of the cursor among them. */
+/** The events in the active editor, raw, decoded or explored, and the place of the cursor among them. */
 export interface ActiveLog {
   readonly events: ShownEvents;
   /** The number of the event at the cursor, or else of the one before it; -1 before the first. */
@@ -18,19 +20,18 @@ export interface ActiveLog {
   readonly show: (entry: number) => void;
 }
 
+type LogContext = Pick<Context, 'activeExplorer' | 'audit' | 'decoded'>;
+
 /** @throws HumanError where no log is in the active editor */
 export async function activeLog({
+  activeExplorer,
   audit,
   decoded,
-  tails,
-}: Pick<Context, 'audit' | 'decoded' | 'tails'>): Promise<ActiveLog> {
+}: LogContext): Promise<ActiveLog> {
+  const tab = activeExplorer();
+  if (tab !== undefined) return inExplorer(tab);
   const editor = vscode.window.activeTextEditor;
   const uri = editor?.document.uri;
-  const tail = uri && tails.view(uri);
-  if (editor !== undefined && tail !== undefined) {
-    await shownWith(editor.document, tail.lineCount);
-    return inView(editor, tail);
-  }
   const view = uri && (await decoded.current(uri));
   if (editor !== undefined && view !== undefined) return inView(editor, view);
   if (editor?.document.languageId !== auditLanguage) {
@@ -45,6 +46,31 @@ export async function activeLog({
     offset,
     show: (row) => reveal(editor, eventStart(log, row)),
   };
+}
+
+/** The event at the cursor, where the active editor shows what was chosen as raw or decoded text. */
+export async function cursorEvent(
+  context: LogContext,
+  chosen: unknown,
+): Promise<ReturnType<ShownEvents['at']>> {
+  const document = vscode.window.activeTextEditor?.document;
+  if (!(chosen instanceof vscode.Uri) || document?.uri.toString() !== chosen.toString())
+    return undefined;
+  if (!isAudit(document) && decodedAddress(chosen) === undefined) return undefined;
+  // Nobody has moved a cursor that stands at the very beginning.
+  if (vscode.window.activeTextEditor?.selection.active.isEqual(new vscode.Position(0, 0)))
+    return undefined;
+  const { events, at } = await activeLog(context);
+  return events.at(at);
+}
+
+function inExplorer(tab: ExplorerTab): ActiveLog {
+  const { events, at } = tab.events();
+  const show = (entry: number): void => {
+    const event = events.at(entry);
+    if (event !== undefined) tab.reveal(idOfRow(event.of.table, event.row));
+  };
+  return { events, at, offset: undefined, show };
 }
 
 function inView(editor: vscode.TextEditor, view: DecodedView): ActiveLog {

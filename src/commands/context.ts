@@ -1,17 +1,16 @@
 import type * as vscode from 'vscode';
+import type { DecodedDocuments } from '../documents/asText/decodedDocuments';
+import type { ReleasedDocuments } from '../documents/asText/releasedDocuments';
+import type { SourceLogs } from '../documents/asText/sourceLogs';
 import type { NoLogsDocuments } from '../documents/noLogs/noLogsDocuments';
-import type { DecodedDocuments } from '../documents/decoded/decodedDocuments';
-import type { SourceLogs } from '../documents/decoded/sourceLogs';
-import type { SearchDocuments } from '../documents/search/searchDocuments';
-import type { RangeDocuments } from '../documents/ranges/rangeDocuments';
 import type { StreamAddress } from '../documents/streams/streamAddress';
 import type { FindSource, StreamDocuments } from '../documents/streams/streamDocuments';
-import type { TailDocuments } from '../documents/tail/tailDocuments';
 import type { TrailDocuments } from '../documents/trail/trailDocuments';
 import type { AuditDocuments } from '../editor/reading/auditDocuments';
 import type { HiddenProblems } from '../editor/problems/hiddenProblems';
 import type { LargeLogStatus } from '../editor/largeLogs/largeLogStatus';
 import type { ExplorerEditors } from '../explorer/explorerEditors';
+import type { ExplorerTab } from '../explorer/explorerTab';
 import type { HealthViews } from '../health/healthViews';
 import type { QueryDocuments } from '../queries/queryDocuments';
 import type { QueryRuns } from '../queries/queryRuns';
@@ -42,14 +41,12 @@ export interface Context {
   readonly streams: StreamDocuments;
   readonly decoded: DecodedDocuments;
   readonly trail: TrailDocuments;
-  readonly tails: TailDocuments;
   readonly noLogs: NoLogsDocuments;
   /** The source of a connection by its name. */
   readonly sourceOf: FindSource;
   /** The logs behind decoded views and exports. */
   readonly logs: SourceLogs;
-  readonly ranges: RangeDocuments;
-  readonly searches: SearchDocuments;
+  readonly released: ReleasedDocuments;
   readonly queries: QueryDocuments;
   readonly queryRuns: QueryRuns;
   readonly results: ResultDocuments;
@@ -66,6 +63,10 @@ export interface Context {
   readonly healthViews: () => Promise<HealthViews>;
   /** The explorers, which are loaded on first use. */
   readonly explorers: () => Promise<ExplorerEditors>;
+  /** The explorer in the active tab. */
+  readonly activeExplorer: () => ExplorerTab | undefined;
+  /** Whether `workbench.editorAssociations` asks for text in the place of the explorer. */
+  readonly prefersText: () => boolean;
   readonly audit: AuditDocuments;
   readonly hiddenProblems: HiddenProblems;
   /** Takes notice of logs that are too large for extensions. */

@@ -9,8 +9,6 @@ export interface PickOrType {
   readonly typed: (text: string) => string | undefined;
   /** Whether what is typed stands before the items and is taken on Enter, whichever item is like it. */
   readonly typedFirst?: boolean;
-  /** A second way to take an answer, as a button in its row. */
-  readonly other?: { readonly button: vscode.QuickInputButton; readonly chosen: () => void };
   /** Says why typed text cannot be taken. */
   readonly refusal: (text: string) => string;
 }
@@ -25,9 +23,7 @@ export function pickOrType(options: PickOrType): Promise<string | undefined> {
   const pick = vscode.window.createQuickPick();
   pick.title = options.title;
   pick.placeholder = options.placeholder;
-  const { other } = options;
-  const buttons = other === undefined ? {} : { buttons: [other.button] };
-  const items = options.items.map((item) => ({ ...item, ...buttons }));
+  const { items } = options;
   pick.items = items;
   pick.matchOnDescription = true;
   pick.ignoreFocusOut = true;
@@ -39,8 +35,8 @@ export function pickOrType(options: PickOrType): Promise<string | undefined> {
       const isNew = typed !== undefined && !options.items.some(({ label }) => label === typed);
       if (!isNew) pick.items = items;
       else if (options.typedFirst === true)
-        pick.items = [{ label: typed, alwaysShow: true, ...buttons }, ...items];
-      else pick.items = [...items, { label: typed, ...buttons }];
+        pick.items = [{ label: typed, alwaysShow: true }, ...items];
+      else pick.items = [...items, { label: typed }];
     });
     pick.onDidAccept(() => {
       const [active] = pick.activeItems;
@@ -53,11 +49,6 @@ export function pickOrType(options: PickOrType): Promise<string | undefined> {
         return;
       }
       resolve(answer);
-      pick.hide();
-    });
-    pick.onDidTriggerItemButton(({ item }) => {
-      other?.chosen();
-      resolve(item.label);
       pick.hide();
     });
     pick.onDidHide(() => {

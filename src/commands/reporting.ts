@@ -49,7 +49,11 @@ interface Button {
   readonly run: () => unknown;
 }
 
-function remedyButton({ remedy, terminal }: HumanError, retry: () => unknown): Button | undefined {
+/** @param retry does again what failed */
+export function remedyButton(
+  { remedy, terminal }: HumanError,
+  retry: () => unknown,
+): Button | undefined {
   const command = (title: string, name: string): Button => ({
     title,
     run: () => vscode.commands.executeCommand(`cloudhsm.${name}`),
@@ -68,7 +72,7 @@ function remedyButton({ remedy, terminal }: HumanError, retry: () => unknown): B
     case 'showLog':
       return command(vscode.l10n.t('Show Log'), 'showLog');
     case 'openLargeLog':
-      return command(vscode.l10n.t('Open Large Log'), 'openLargeLog');
+      return command(vscode.l10n.t('Explore'), 'openLargeLog');
     case 'query':
       return command(vscode.l10n.t('Query Logs'), 'queryInsights');
     case undefined:

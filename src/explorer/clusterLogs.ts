@@ -1,223 +1,401 @@
 import * as l10n from '@vscode/l10n';
-import type { ExploredLog } from '../audit/explore/exploredLog';
 import { fetchedAgain } from '../audit/explore/missingEvents';
-import type { Coverage } from '../audit/explore/shown';
-import { hostSlicing, inSlices } from '../audit/slices';
-import { AuditLog } from '../audit/table/auditLog';
-import { eventTexts } from '../documents/streams/fetchedLog';
-import type { ReadRange } from '../documents/streams/streamStore';
-import type { Clock } from '../sources/clock';
+import { type Search, withoutTime } from '../audit/explore/search/search';
+import { allTimes } from '../audit/explore/search/searchTimes';
+import type { Note } from '../audit/explore/shown';
+import { queryPattern } from '../audit/search/searchQuery';
 import { unreadWords } from '../sources/fetch/unreadWords';
+import type { Clock } from '../sources/clock';
+import type { RangeReadOptions, RangeRead } from '../sources/fetch/rangeReader';
+import { type ReadSoFar, readingWords } from '../sources/fetch/readingWords';
+import { HumanError } from '../sources/humanError';
 import type { Cluster, LogSource, LogStream, StoredEvent } from '../sources/logSource';
+import { searchableRange, type SearchProgress, searchLogs } from '../sources/search/logSearch';
+import { streamsSince, mayHaveEventsSince } from '../sources/streamsSince';
 import { Attention } from '../sources/tail/attention';
 import { tail } from '../sources/tail/tail';
-import { endOfTime, type TimeRange } from '../sources/timeRange';
-import type { Read, ReadableLogs, ReadLogs } from './logReading';
+import {
+  joined,
+  type TimeRange,
+  allTime,
+  uncovered,
+  searchedRange,
+  endOfTime,
+  inUsecs,
+} from '../sources/timeRange';
+import { type Following, unreadNotes, tailNotes, type Searched } from './clusterNotes';
+import {
+  type Tell,
+  type ReadableLogs,
+  Wish,
+  warning,
+  type Audience,
+  type ReadLogs,
+} from './readableLogs';
+import { StreamLogs } from './streamLogs';
 
-const hour = 3_600_000;
-const day = 24 * hour;
-/** How far back from the newest event is read, in ms: the newest events first, and the rest in two more steps. */
-const steps = [6 * hour, 7 * day, 60 * day];
-/** CloudWatch may be so late with the time of a stream's last event. */
-const lateMs = hour;
-
-const olderEvents = 'older';
-
-/** A time to be read: of all streams, or again of that of one HSM. */
-interface WantedRange extends TimeRange {
-  readonly hsm?: string;
-}
-
-/** A part of a stream. */
-export interface StreamLog extends ExploredLog {
-  readonly stream: string;
-}
+/** So many characters of a searched time are read without asking: about 90,000 events. */
+const usualAllowance = 32_000_000;
+/** The first step back from the newest event, in ms: short, so that the first rows come at once. */
+const firstStep = 15 * 60_000;
+/** A step is at most so many times as long as the one before. */
+const growth = 32;
+/** Events may reach CloudWatch so long after their time, in ms. */
+const lateMs = 3_600_000;
+/** A search asks for new events where the last look is older than this, in ms. */
+const freshMs = 60_000;
+/** Between two polls while no tab shows the tail, in ms. */
+const restingInterval = 30_000;
 
 export interface ClusterLogsHost {
-  /** The connection's name. */
-  readonly connection: string;
   readonly cluster: Cluster;
   readonly source: () => LogSource;
   /** Reads ranges by way of what is kept on disk. */
-  readonly read: ReadRange;
+  readonly read: (options: Omit<RangeReadOptions, 'key'>) => Promise<RangeRead>;
+  /** The names of the streams when they were last listed, by which the disk is read without a connection. */
+  readonly knownStreams: { get(): readonly string[]; set(names: readonly string[]): void };
   readonly clock: Clock;
-  /** Whether somebody may be looking at what comes. */
-  readonly isLookedAt: () => boolean;
+  /** Whether someone is using the window. */
+  readonly isActive: () => boolean;
+  /** Characters of a searched time that are read without asking. */
+  readonly allowance?: number;
+}
+
+/** One call of `read`. */
+interface Run {
+  readonly streams: readonly LogStream[];
+  readonly tell: Tell;
+  readonly signal: AbortSignal;
 }
 
 /**
- * The events of all streams of a cluster, the newest ones first. Each part that is read is a log of its own; none has an
- * event that is in another one.
+ * The events of all streams of a cluster. The time of a search is read from its end backwards, up to an allowance;
+ * CloudWatch searches the rest, and `notes` says what is left.
  */
 export class ClusterLogs implements ReadableLogs {
   readonly canFetch = true;
-  private readonly logs: StreamLog[] = [];
-  private streams: readonly LogStream[] = [];
-  /** What is still to be read, in this order. */
-  private wanted: WantedRange[] | undefined;
-  private from = 0;
-  private hasOlder = false;
+  private readonly logs = new StreamLogs();
+  /** What was read of all streams. An open end reaches to `readAt`. */
+  private covered: readonly TimeRange[] = [];
+  private readAt: number | undefined;
+  private allowance: number;
+  /** What CloudWatch has searched, by the terms of the search. An entry also says that someone wants it. */
+  private readonly searched = new Map<string, readonly TimeRange[]>();
+  /** Searches that found too much. */
+  private readonly capped = new Set<string>();
+  private readonly gaps: (TimeRange & { readonly hsm: string })[] = [];
+  private isGapEmpty = false;
+  private isReloadWanted = false;
+  private following: Following | undefined;
 
-  constructor(private readonly host: ClusterLogsHost) {}
-
-  /** From when on it is read, Unix ms. */
-  get since(): number {
-    return this.from;
+  constructor(private readonly host: ClusterLogsHost) {
+    this.allowance = host.allowance ?? usualAllowance;
   }
 
-  readonly read: Read = async (tell, signal) => {
-    this.streams = await this.listed(signal);
-    const wanted = (this.wanted ??= this.firstRanges());
-    for (let range = wanted[0]; range !== undefined; range = wanted[0]) {
-      await this.readRange(range, tell, signal);
-      wanted.shift();
-      if (range.hsm === undefined) this.from = range.from;
-    }
-    this.hasOlder = await this.isOlderThere(signal);
-    tell(this.soFar);
-  };
+  /** The parts of a range that were not read. */
+  unread(range = allTime): readonly TimeRange[] {
+    return uncovered(range, this.covered);
+  }
 
-  readonly follow: Read = async (tell, signal) => {
-    const { cluster, source, clock, isLookedAt } = this.host;
-    const attention = new Attention(clock, isLookedAt);
-    attention.isAsked = true;
-    const last = Math.max(0, ...this.logs.map(({ table }) => table.time(table.length - 1) / 1000));
-    const live = new Map<string, { readonly at: number; text: string }>();
-    const events = tail({
-      source: source(),
-      cluster,
-      // What came late is found by what is known already.
-      since: () => Math.floor(last - lateMs),
-      whyNotLive: () => attention.whyNotLive,
-      clock,
-      signal,
-    });
-    for await (const batch of events) {
-      for (const stream of new Set(batch.map((one) => one.stream.name))) {
-        const its = batch.flatMap((one) => (one.stream.name === stream ? one.event : []));
-        const fresh = await this.unknown(stream, its);
-        if (fresh === '') continue;
-        // The events of one stream stay one log, that grows.
-        const own = live.get(stream) ?? { at: this.logs.length, text: '' };
-        own.text += fresh;
-        live.set(stream, own);
-        const log = AuditLog.of(own.text, this.logs[own.at]?.log);
-        this.logs[own.at] = streamLog(stream, log);
+  needs(search: Search): boolean {
+    return (
+      this.isStale ||
+      this.gaps.length > 0 ||
+      this.nextPart(search) !== undefined ||
+      this.partsToSearch(search).length > 0
+    );
+  }
+
+  want(action: string, search: Search): void {
+    const gap = fetchedAgain(action);
+    const terms = withoutTime(search);
+    if (gap !== undefined) this.gaps.push(gap);
+    else if (action === Wish.reload) this.isReloadWanted = true;
+    else if (action === Wish.search) this.searched.set(terms, this.searched.get(terms) ?? []);
+    else if (action === Wish.more) {
+      this.allowance = Math.max(
+        this.allowance,
+        2 * this.logs.charactersIn(searchedRange(search.time)),
+      );
+    }
+  }
+
+  notes(search: Search): readonly Note[] {
+    return [
+      ...(this.covered.length === 0
+        ? []
+        : unreadNotes(this.unread(searchedRange(search.time)), this.howSearched(search))),
+      ...(this.isGapEmpty
+        ? [warning(l10n.t('The events of that gap are missing in CloudWatch, too.'))]
+        : []),
+      ...(this.following === undefined ? [] : tailNotes(this.following)),
+    ];
+  }
+
+  async read(search: Search, tell: Tell, signal: AbortSignal): Promise<void> {
+    this.isGapEmpty = false;
+    try {
+      const run = { streams: await this.listStreams(search, signal), tell, signal };
+      if (this.isStale) await this.readNewest(run);
+      for (const { hsm, ...range } of this.gaps.splice(0)) {
+        const streams = run.streams.filter(({ name }) => name === hsm);
+        const read = await this.fetch({ range, again: range }, { ...run, streams });
+        this.isGapEmpty =
+          this.take(read) === 0 && read.every(({ failure }) => failure === undefined);
+        throwFailure(read);
       }
-      tell(this.soFar);
+      await this.readBack(search, run);
+      await this.searchUnread(search, run);
+    } finally {
+      await this.publish(tell);
     }
-  };
-
-  want(action: string): void {
-    this.wanted ??= [];
-    if (action === olderEvents) this.wanted.push({ from: 0, to: this.from });
-    const again = fetchedAgain(action);
-    if (again !== undefined) this.wanted.push(again);
   }
 
-  private get soFar(): ReadLogs {
-    const time = new Date(this.host.clock.now()).toISOString().slice(11, 19);
-    const older: Coverage['notes'][number] = {
-      words: [],
-      isWarning: false,
-      action: { id: olderEvents, label: l10n.t('Read older events') },
-    };
-    return {
-      logs: [...this.logs],
-      readTo: l10n.t('Read up to {0}', time),
-      notes: this.hasOlder ? [older] : [],
-    };
-  }
-
-  private async listed(signal: AbortSignal): Promise<readonly LogStream[]> {
-    const { source, cluster } = this.host;
-    const streams: LogStream[] = [];
-    for await (const { items } of source().streams(cluster, signal)) streams.push(...items);
-    return streams;
-  }
-
-  private firstRanges(): WantedRange[] {
-    const times = this.streams.flatMap(({ lastEventTime }) => lastEventTime ?? []);
-    const newest = times.length === 0 ? this.host.clock.now() : Math.max(...times);
-    return steps.map((back, index) => ({
-      from: Math.max(0, newest - back),
-      to: index === 0 ? endOfTime : newest - (steps[index - 1] ?? 0),
-    }));
-  }
-
-  /** Reads a time of all streams, or again of one. */
-  private async readRange(
-    { hsm, from, to }: WantedRange,
-    tell: (read: ReadLogs) => void,
-    signal: AbortSignal,
-  ): Promise<void> {
-    const { connection, read, source } = this.host;
-    const range = { from, to };
-    const streams = this.streams.filter(({ name, lastEventTime }) =>
-      hsm === undefined ? (lastEventTime ?? endOfTime) + lateMs >= from : name === hsm,
-    );
-    const failures = await Promise.all(
-      streams.map(async (stream) => {
-        const asked = { source: source(), stream, range, signal };
-        const part = await read(connection, hsm === undefined ? asked : { ...asked, again: range });
-        signal.throwIfAborted();
-        const { events, unread, failure } = part;
-        const text =
-          hsm === undefined ? eventTexts(events) : await this.unknown(stream.name, events);
-        const log = await inSlices(AuditLog.inSteps(text), hostSlicing, signal);
-        const notes = unreadWords(unread);
-        if (log.length > 0 || notes.length > 0) {
-          this.logs.push({ ...streamLog(stream.name, log), notes });
-          tell(this.soFar);
+  async follow(audience: Audience, tell: Tell, signal: AbortSignal): Promise<void> {
+    const { cluster, source, clock, isActive } = this.host;
+    const attention = new Attention(clock, () => audience.isShown() && isActive());
+    const following: Following = (this.following = { audience });
+    const { readAt } = this;
+    try {
+      const batches = tail({
+        source: source(),
+        cluster,
+        since: (now) => (readAt ?? now) - lateMs,
+        interval: () => (audience.isShown() ? 0 : restingInterval),
+        whyNotLive: () => {
+          attention.isAsked = audience.isAsked();
+          return attention.whyNotLive;
+        },
+        onState: (state) => {
+          following.state = state;
+          tell(this.soFar());
+        },
+        clock,
+        signal,
+      });
+      for await (const batch of batches) {
+        const fresh = new Set(
+          this.addMixed(batch.map(({ stream, event }) => [stream.name, event])),
+        );
+        for (const { event, isLate } of batch) {
+          if (isLate && fresh.has(event))
+            following.late = { count: (following.late?.count ?? 0) + 1, last: event.timestamp };
         }
-        return failure;
-      }),
-    );
-    const failure = failures.find((one) => one !== undefined);
-    if (failure !== undefined && this.logs.every(({ table }) => table.length === 0)) throw failure;
-  }
-
-  /** The text of those events that are not here yet. */
-  private async unknown(stream: string, events: readonly StoredEvent[]): Promise<string> {
-    const log = await inSlices(AuditLog.inSteps(eventTexts(events)), hostSlicing);
-    const { table } = log;
-    const times = Array.from({ length: table.length }, (_, row) => table.time(row));
-    const first = Math.min(...times);
-    const known = new Set<string>();
-    for (const one of this.logs) {
-      if (one.stream !== stream) continue;
-      for (let row = 0; row < one.table.length; row++) {
-        if (!(one.table.time(row) < first)) known.add(keyOf(one.log, row));
+        if (fresh.size > 0) await this.publish(tell);
       }
+    } finally {
+      if (this.following === following) this.following = undefined;
+      tell(this.soFar());
     }
-    return times
-      .flatMap((_, row) => (known.has(keyOf(log, row)) ? [] : `${log.eventText(row)}\n\n`))
-      .join('');
   }
 
-  /** Whether a stream has events before those that are here. */
-  private async isOlderThere(signal: AbortSignal): Promise<boolean> {
-    if (this.from === 0) return false;
-    const range = { from: 0, to: this.from };
-    const found = await Promise.all(
-      this.streams.map(async (stream) => {
-        const options = { direction: 'older', range, pageEvents: 1, signal } as const;
-        for await (const { events } of this.host.source().read(stream, options)) {
-          if (events.length > 0) return true;
-        }
-        return false;
-      }),
+  private get isStale(): boolean {
+    const { readAt, following, host } = this;
+    if (readAt === undefined) return false;
+    return this.isReloadWanted || (following === undefined && host.clock.now() - readAt > freshMs);
+  }
+
+  /** What is read next: the time of the search, then the rest, which tells who was logged in. */
+  private nextPart({ time }: Search): TimeRange | undefined {
+    for (const range of [searchedRange(time), allTime]) {
+      const part = this.unread(range).at(-1);
+      if (part !== undefined && this.logs.charactersIn(range) < this.allowance) return part;
+    }
+    return undefined;
+  }
+
+  private unsearched(search: Search): readonly TimeRange[] {
+    const searched = this.searched.get(withoutTime(search)) ?? [];
+    return uncovered(searchableRange(searchedRange(search.time)), [...this.covered, ...searched]);
+  }
+
+  private howSearched(search: Search): Searched {
+    if (search.terms.length === 0) return 'no terms';
+    if (this.capped.has(search.text)) return 'capped';
+    return this.unsearched(search).length === 0 ? 'all' : 'not yet';
+  }
+
+  /** Without a filter pattern CloudWatch would send every event, so someone has to ask for that. */
+  private partsToSearch(search: Search): readonly TimeRange[] {
+    const isWanted =
+      this.searched.has(withoutTime(search)) || queryPattern({ filter: {}, where: search }) !== '';
+    return isWanted && this.howSearched(search) === 'not yet' ? this.unsearched(search) : [];
+  }
+
+  /** Where that fails, what is on the disk is shown with the error. */
+  private async listStreams({ time }: Search, signal: AbortSignal): Promise<readonly LogStream[]> {
+    const { cluster, knownStreams, read } = this.host;
+    const source = this.host.source();
+    try {
+      const streams = await streamsSince(source, cluster, 0, signal);
+      knownStreams.set(streams.map(({ name }) => name));
+      return streams;
+    } catch (error) {
+      if (signal.aborted || this.covered.length > 0) throw error;
+      const withoutRequests = { source, range: searchedRange(time), signal: AbortSignal.abort() };
+      const kept = await Promise.all(
+        knownStreams.get().map(async (name) => ({
+          name,
+          ...(await read({ ...withoutRequests, stream: { cluster, name } })),
+        })),
+      );
+      this.take(kept);
+      throw error;
+    }
+  }
+
+  private async readNewest(run: Run): Promise<void> {
+    const range = { from: (this.readAt ?? 0) - lateMs, to: endOfTime };
+    if ((await this.readRange(range, run)) === undefined) {
+      this.covered = this.covered.flatMap((part) => uncovered(part, [range]));
+      this.allowance += this.logs.charactersIn(allTime);
+      this.readAt = undefined;
+    }
+    this.isReloadWanted = false;
+  }
+
+  /** Reads in steps whose length follows how dense the log is. */
+  private async readBack(search: Search, run: Run): Promise<void> {
+    let newest = run.streams.reduce(
+      (last, { lastEventTime }) => Math.max(last, lastEventTime ?? this.host.clock.now()),
+      0,
     );
-    return found.includes(true);
+    let step = firstStep;
+    for (let part = this.nextPart(search); part !== undefined; part = this.nextPart(search)) {
+      const from = Math.max(part.from, Math.min(part.to, newest) - step);
+      const characters = await this.readRange({ from, to: part.to }, run);
+      if (characters !== undefined) {
+        step = Math.ceil(
+          step * Math.min(growth, Math.min(this.allowance, usualAllowance) / 2 / characters),
+        );
+        await this.publish(run.tell);
+      } else if (step > 1) {
+        step = Math.ceil(step / 8);
+        newest = Math.max(newest, this.host.clock.now());
+      } else
+        throw new HumanError(
+          l10n.t('This log is too dense to be read here. Use cloudhsm-logs fetch.'),
+        );
+    }
+  }
+
+  /** @returns how many characters came; undefined where the range holds too much for one step */
+  private async readRange(range: TimeRange, run: Run): Promise<number | undefined> {
+    const begun = this.host.clock.now();
+    const read = await this.fetch({ range }, run);
+    if (read.some(({ isTooLong }) => isTooLong)) return undefined;
+    const characters = this.take(read);
+    const unread = read.flatMap((one) => one.unread);
+    this.covered = joined([
+      ...this.covered,
+      ...uncovered(
+        range,
+        unread.map((part) => part.range),
+      ),
+    ]);
+    throwFailure(read);
+    if (unread.length > 0) throw new HumanError(unreadWords(unread).join(' '), 'retry');
+    if (range.to === endOfTime) this.readAt = begun;
+    return characters;
+  }
+
+  private async fetch(
+    asked: Pick<RangeReadOptions, 'range' | 'again'>,
+    { streams, tell, signal }: Run,
+  ): Promise<readonly StreamRead[]> {
+    const { clock, read } = this.host;
+    const source = this.host.source();
+    const begun = clock.now();
+    const sum = { events: 0, pages: 0 };
+    const all = await Promise.all(
+      streams
+        .filter((stream) => mayHaveEventsSince(stream, asked.range.from))
+        .map(async (stream) => {
+          let before: ReadSoFar = { events: 0, pages: 0 };
+          const onProgress = ({ events, pages }: ReadSoFar): void => {
+            sum.events += events - before.events;
+            sum.pages += pages - before.pages;
+            before = { events, pages };
+            const seconds = (clock.now() - begun) / 1000;
+            if (seconds > 1) tell(this.soFar(readingWords(sum, seconds, source.pace)));
+          };
+          return {
+            name: stream.name,
+            ...(await read({ ...asked, source, stream, signal, onProgress })),
+          };
+        }),
+    );
+    signal.throwIfAborted();
+    return all;
+  }
+
+  private async searchUnread(search: Search, { tell, signal }: Run): Promise<void> {
+    const parts = this.partsToSearch(search);
+    if (parts.length === 0) return;
+    const { cluster, source, clock } = this.host;
+    const onProgress = ({ found }: SearchProgress): void =>
+      tell(this.soFar(l10n.t('Searching CloudWatch: {0} found', found)));
+    const { events, unread, failure, isCapped } = await searchLogs(
+      source(),
+      {
+        cluster,
+        query: { filter: {}, where: { ...search, time: allTimes } },
+        range: allTime,
+        parts,
+      },
+      { clock, random: Math.random, signal, onProgress },
+    );
+    signal.throwIfAborted();
+    this.addMixed(events.map((event) => [event.stream, event]));
+    const terms = withoutTime(search);
+    this.searched.set(terms, [
+      ...(this.searched.get(terms) ?? []),
+      ...parts.flatMap((part) => uncovered(part, unread)),
+    ]);
+    if (isCapped) this.capped.add(search.text);
+    if (failure !== undefined) throw failure;
+  }
+
+  /** @returns how many characters are new */
+  private take(read: readonly StreamRead[]): number {
+    return read
+      .flatMap(({ name, events }) => this.logs.add(name, events))
+      .reduce((sum, { message }) => sum + message.length, 0);
+  }
+
+  /** Adds events of any streams, and returns the new ones. */
+  private addMixed(
+    events: readonly (readonly [stream: string, StoredEvent])[],
+  ): readonly StoredEvent[] {
+    return [...new Set(events.map(([stream]) => stream))].flatMap((name) =>
+      this.logs.add(
+        name,
+        events.flatMap(([stream, event]) => (stream === name ? event : [])),
+      ),
+    );
+  }
+
+  private async publish(tell: Tell): Promise<void> {
+    await this.logs.index();
+    tell(this.soFar());
+  }
+
+  private soFar(readTo = this.readToWords): ReadLogs {
+    return { ...this.logs.indexed, readTo, unread: this.unread().map(inUsecs) };
+  }
+
+  private get readToWords(): string {
+    if (this.covered.length === 0 && this.logs.indexed.logs.length > 0)
+      return l10n.t('As fetched earlier');
+    if (this.readAt === undefined || this.following !== undefined) return '';
+    return l10n.t('Read up to {0}', new Date(this.readAt).toISOString().slice(11, 19));
   }
 }
 
-function streamLog(stream: string, log: AuditLog): StreamLog {
-  return { stream, log, table: log.table, name: stream, streamOf: () => stream };
+interface StreamRead extends RangeRead {
+  readonly name: string;
 }
 
-/** What tells an event of a stream from all others. */
-function keyOf(log: AuditLog, row: number): string {
-  const { table } = log;
-  return `${table.time(row)} ${table.sequence(row) ?? log.eventText(row)}`;
+function throwFailure(read: readonly RangeRead[]): void {
+  for (const { failure } of read) if (failure !== undefined) throw failure;
 }

@@ -1,111 +1,162 @@
 import * as vscode from 'vscode';
-import type { ExploredLog } from '../audit/explore/exploredLog';
+import { parseSearch } from '../audit/explore/search/parseSearch';
+import type { Search } from '../audit/explore/search/search';
+import { clockOfNow } from '../audit/explore/search/searchTimes';
+import { printable } from '../audit/text/printable';
+import { searchAddress } from '../documents/asText/releasedAddresses';
+import { type MadeIn, restBeforeReading } from '../documents/asText/restBeforeReading';
+import type { SourceLog, SourceLogs } from '../documents/asText/sourceLogs';
+import { watchFile } from '../documents/asText/sourceWatch';
+import {
+  type ExplorerAddress,
+  type ClusterAddress,
+  clusterUri,
+} from '../documents/explorerAddress';
 import { baseName } from '../documents/files/baseName';
-import { eventGone } from '../documents/streams/eventGone';
-import { streamUri, type StreamAddress } from '../documents/streams/streamAddress';
-import type { FindSource } from '../documents/streams/streamDocuments';
+import { streamUri } from '../documents/streams/streamAddress';
+import type { FindSource, StreamDocuments } from '../documents/streams/streamDocuments';
 import type { ReadRange } from '../documents/streams/streamStore';
 import { systemClock } from '../sources/clock';
 import { sampleConnectionName } from '../sources/connections/connection';
 import { HumanError } from '../sources/humanError';
-import { endOfTime, rangeAround } from '../sources/timeRange';
+import type { LogSource } from '../sources/logSource';
+import { searchedRange, allTime } from '../sources/timeRange';
 import { ClusterLogs } from './clusterLogs';
-import { explorerAddress } from './explorerAddress';
-import { fileLogs, type FileLog } from './fileLogs';
-import type { ReadableLogs } from './logReading';
+import { unreadSentence } from './clusterNotes';
+import { FileLogs, type LogInput } from './fileLogs';
+import { LogReading } from './logReading';
+import { type ReadLog, Wish } from './readableLogs';
 
-/** Shows an event in the text of its log. */
-type OpenEvent = (log: ExploredLog, row: number) => Promise<void>;
-
-/** What an explorer shows. */
+/** What an address shows. */
 export interface Explored {
-  readonly logs: ReadableLogs;
-  readonly openEvent: OpenEvent;
-  /** The documents that have the text of logs. */
-  readonly documents: (logs: readonly ExploredLog[]) => readonly vscode.Uri[];
-  /** The time that what is read goes up to, Unix ms: the sample's stands still. */
+  readonly reading: LogReading;
+  /** The present, Unix ms: the sample's stands still. */
   readonly now: () => number;
+  /** A log with the address of its text, for exports and texts of a search. */
+  readonly sourceLog: (log: ReadLog, search: Search) => SourceLog;
+  dispose(): void;
 }
 
 export interface ExploredHost {
   readonly sourceOf: FindSource;
   /** Reads ranges of streams by way of what is kept on disk. */
   readonly readRange: ReadRange;
+  readonly documents: Pick<SourceLogs, 'open'>;
+  readonly streams: Pick<StreamDocuments, 'get'>;
+  /** Keeps what belongs to all windows. */
+  readonly globalState: vscode.Memento;
+  /** Takes every error, for the log. */
+  readonly report: (error: unknown) => void;
 }
 
-/** Finds out what an address is of. */
-export async function exploredAt(uri: vscode.Uri, host: ExploredHost): Promise<Explored> {
-  const address = explorerAddress(uri);
-  const now = (): number => systemClock.now();
-  switch (address?.kind) {
-    case undefined:
-      return { ...inFiles, logs: unknownAddress(uri), now };
-    case 'files':
-      return { ...inFiles, logs: fileLogs(address.path), now };
-    case 'cluster': {
-      const { connection, logGroup } = address;
-      const { sourceOf, readRange } = host;
-      const isSample = connection === sampleConnectionName;
-      const sample = isSample ? await sourceOf(connection).health?.() : undefined;
-      const clock =
-        sample === undefined ? systemClock : { ...systemClock, now: () => sample.now() };
-      const logs = new ClusterLogs({
-        connection,
-        cluster: { logGroup, name: baseName(uri), arn: undefined },
-        source: () => sourceOf(connection),
-        read: readRange,
-        clock,
-        isLookedAt: () => vscode.window.state.focused,
-      });
-      return {
-        logs,
-        openEvent: (log, row) => openInStream({ connection, logGroup }, log, row),
-        documents: (read) => {
-          const range = { from: logs.since, to: endOfTime };
-          return [...new Set(read.map(({ name }) => name))].map((stream) =>
-            streamUri({ connection, logGroup, stream, range }),
-          );
-        },
-        now: () => clock.now(),
-      };
-    }
-  }
+export async function exploredAt(address: ExplorerAddress, host: ExploredHost): Promise<Explored> {
+  return address.kind === 'cluster'
+    ? exploredCluster(address, host)
+    : exploredLogs(address.sources, host);
 }
 
-const inFiles: Pick<Explored, 'openEvent' | 'documents'> = {
-  openEvent: openInFile,
-  documents: (logs) =>
-    [...new Set(logs.map((log) => (log as FileLog).file))].map((file) => vscode.Uri.file(file)),
-};
-
-/** Shows an event in the text of its file. */
-async function openInFile(log: ExploredLog, row: number): Promise<void> {
-  const { file, hasLines, table } = log as FileLog;
-  const at = new vscode.Position(hasLines ? table.line(row) : 0, 0);
-  await vscode.commands.executeCommand('vscode.openWith', vscode.Uri.file(file), 'default', {
-    selection: new vscode.Range(at, at),
+async function exploredCluster(
+  { connection, logGroup }: ClusterAddress,
+  { sourceOf, readRange, globalState, report }: ExploredHost,
+): Promise<Explored> {
+  const sample =
+    connection === sampleConnectionName ? await sourceOf(connection).health?.() : undefined;
+  const now = (): number => (sample ?? systemClock).now();
+  const key = `streams ${clusterUri(connection, logGroup).path}`;
+  const cluster = baseName({ path: logGroup });
+  let first: LogSource | undefined;
+  const logs = new ClusterLogs({
+    cluster: { logGroup, name: cluster, arn: undefined },
+    source: () => {
+      // Events of two accounts must not mix.
+      if ((first ??= sourceOf(connection)) === sourceOf(connection)) return first;
+      throw new HumanError(
+        vscode.l10n.t('The connection has changed. Close this tab and open the cluster again.'),
+      );
+    },
+    read: (options) => readRange(connection, options),
+    knownStreams: {
+      get: () => globalState.get(key, []),
+      set: (names) => void globalState.update(key, names).then(undefined, report),
+    },
+    clock: { ...systemClock, now },
+    isActive: () => vscode.window.state.active,
   });
+  const reading = new LogReading(logs, report);
+  return {
+    reading,
+    now,
+    sourceLog: (log, { time }) => {
+      const isPatchy = logs.unread().length > 0;
+      const range = isPatchy ? searchedRange(time) : allTime;
+      const unread = logs.unread(range);
+      const missing = unread.length === 0 ? undefined : unreadSentence(unread);
+      const source = streamUri({ connection, logGroup, stream: log.origin, range });
+      return { ...log, source, cluster, missing, isPatchy, isExplored: true };
+    },
+    dispose: () => reading.dispose(),
+  };
 }
 
-/** Shows an event in its stream, among those of the time around it. */
-async function openInStream(
-  of: Pick<StreamAddress, 'connection' | 'logGroup'>,
-  { log, name, table }: ExploredLog,
-  row: number,
-): Promise<void> {
-  const range = rangeAround(Math.floor(table.time(row) / 1000));
-  const uri = streamUri({ ...of, stream: name, range });
-  const document = await vscode.workspace.openTextDocument(uri);
-  const offset = document.getText().indexOf(log.eventText(row));
-  if (offset < 0) throw eventGone();
-  const at = document.positionAt(offset);
-  await vscode.window.showTextDocument(document, { selection: new vscode.Range(at, at) });
+function exploredLogs(sources: readonly vscode.Uri[], host: ExploredHost): Explored {
+  const logs = new FileLogs(() => sources.map((source) => inputOf(source, host)));
+  const reading = new LogReading(logs, host.report);
+  const watch = reloadOnChange(sources, reading);
+  return {
+    reading,
+    now: () => systemClock.now(),
+    sourceLog: (log) => ({ ...log, source: vscode.Uri.parse(log.origin), isExplored: true }),
+    dispose: () => void vscode.Disposable.from(watch, reading).dispose(),
+  };
 }
 
-function unknownAddress(uri: vscode.Uri): ReadableLogs {
-  const sentence = vscode.l10n.t(
-    '{0} is no log on this machine. Save a copy of it here and explore that.',
-    uri.toString(),
+/** A file is read from the disk, unless the editor has unsaved changes of it. */
+function inputOf(source: vscode.Uri, { documents, streams }: ExploredHost): LogInput {
+  const origin = source.toString();
+  const isEdited = vscode.workspace.textDocuments.some(
+    ({ uri, isDirty }) => isDirty && uri.toString() === origin,
   );
-  return { read: () => Promise.reject(new HumanError(sentence)), canFetch: false };
+  if (source.scheme === 'file' && !isEdited) return source.fsPath;
+  return async () => {
+    const log = await documents.open(source);
+    const fileName = baseName(source);
+    if (log === undefined)
+      throw new HumanError(vscode.l10n.t('{0} was closed. Try again.', fileName), 'retry');
+    const part = vscode.l10n.t(
+      'Only a part of {0} is here. Explore its cluster for all events.',
+      printable(fileName),
+    );
+    const isPart = streams.get(source)?.hasOlder === true || searchAddress(source) !== undefined;
+    return { ...log, origin, fileName, missing: log.missing ?? (isPart ? part : undefined) };
+  };
+}
+
+/** Reads logs again when they are written to, the more seldom the longer that takes. */
+function reloadOnChange(sources: readonly vscode.Uri[], reading: LogReading): vscode.Disposable {
+  let timer: NodeJS.Timeout | undefined;
+  let made: readonly MadeIn[] = [];
+  const reload = async (): Promise<void> => {
+    timer = undefined;
+    const since = systemClock.now();
+    const search = parseSearch('', clockOfNow(since * 1000));
+    reading.source.want(Wish.reload, search);
+    await reading.cover(search);
+    made = [{ since, until: systemClock.now() }];
+  };
+  const changed = (): void => {
+    timer ??= setTimeout(
+      () => void reload(),
+      restBeforeReading(made, systemClock.now(), systemClock.now()),
+    );
+  };
+  const addresses = new Set(sources.map(String));
+  return vscode.Disposable.from(
+    ...sources
+      .filter(({ scheme }) => scheme === 'file')
+      .map((source) => watchFile(source, changed)),
+    vscode.workspace.onDidChangeTextDocument(({ document }) => {
+      if (addresses.has(document.uri.toString())) changed();
+    }),
+    { dispose: () => clearTimeout(timer) },
+  );
 }

@@ -1,97 +1,127 @@
 import { randomBytes } from 'node:crypto';
 import * as vscode from 'vscode';
-import type { StepTo } from '../audit/explore/shown';
-import type { PageCommand } from '../webview/explorer/messages';
+import { parseSearch } from '../audit/explore/search/parseSearch';
+import { clockOfNow } from '../audit/explore/search/searchTimes';
+import { printable } from '../audit/text/printable';
+import type { HoldRequest, HeldLogs } from '../documents/asText/decodedDocuments';
+import { type ExplorerAddress, explorerAddress, explorerUri } from '../documents/explorerAddress';
+import { explorerScheme } from '../documents/explorerScheme';
+import { HumanError } from '../sources/humanError';
 import { tabIcon } from '../tabIcon';
 import { pageHtml } from '../webview/pageHtml';
 import { exploredAt, type Explored, type ExploredHost } from './exploredAt';
-import { explorerScheme } from './explorerScheme';
-import { ExplorerTab } from './explorerTab';
-import { LogReading } from './logReading';
+import { ExplorerTab, type TabHost, type TabRequest } from './explorerTab';
+import type { Audience } from './readableLogs';
 
 /** What is explored in one tab or in several. */
 export interface ExplorerDocument extends vscode.CustomDocument {
+  readonly address: ExplorerAddress;
   readonly explored: Explored;
-  readonly reading: LogReading;
 }
 
 /** What the explorers need of the rest of the extension. */
-export interface ExplorerHost extends ExploredHost {
+export interface ExplorerHost extends ExploredHost, TabHost {
   readonly extensionUri: vscode.Uri;
-  /** Takes every error, for the log. */
-  readonly report: (error: unknown) => void;
 }
 
 /** The explorers that are open: an editor for files, folders and clusters. */
 export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<ExplorerDocument> {
-  private readonly tabs = new Map<
-    vscode.WebviewPanel,
-    { readonly document: ExplorerDocument; readonly tab: ExplorerTab }
+  private readonly tabs = new Map<vscode.WebviewPanel, ExplorerTab>();
+  /** What is read, and how many explorers and texts show it. */
+  private readonly readings = new Map<
+    string,
+    { readonly explored: Promise<Explored>; users: number }
   >();
-  /** What tabs search for that are not there yet, by their addresses. */
-  private readonly searches = new Map<string, string>();
+  /** What tabs that are being opened are to show, by their addresses. */
+  private readonly requests = new Map<string, TabRequest>();
 
   constructor(private readonly host: ExplorerHost) {}
 
-  /**
-   * What has the text of the explorer in front: the documents of its logs. Undefined where that is one file, whose text
-   * takes the place of its explorer.
-   */
-  get documents(): readonly vscode.Uri[] | undefined {
-    const { document } = this.active ?? {};
-    if (document?.uri.scheme !== explorerScheme) return undefined;
-    return document.explored.documents(document.reading.soFar.logs);
-  }
-
-  /** The explorer in front of a person. */
-  private get active() {
-    return [...this.tabs].find(([panel]) => panel.active)?.[1];
-  }
-
-  /** What is searched for in the explorer of an address; of several that in front. */
-  searchIn(uri: vscode.Uri): string | undefined {
-    const key = uri.toString();
-    const its = [...this.tabs].filter(([, { document }]) => document.uri.toString() === key);
-    return (its.find(([panel]) => panel.active) ?? its[0])?.[1].tab.searched;
+  /** The explorer in the active tab. */
+  get active(): ExplorerTab | undefined {
+    const { activeTab, viewColumn } = vscode.window.tabGroups.activeTabGroup;
+    const input = activeTab?.input;
+    return input instanceof vscode.TabInputCustom
+      ? this.find(input.uri, viewColumn)?.[1]
+      : undefined;
   }
 
   /** Opens the explorer of an address, or goes to it where it is open. */
-  async show(uri: vscode.Uri, search?: string): Promise<void> {
-    if (search !== undefined) {
-      const key = uri.toString();
-      const open = [...this.tabs.values()].find((one) => one.document.uri.toString() === key);
-      if (open === undefined) this.searches.set(key, search);
-      else open.tab.search(search);
-    }
+  async show(
+    uri: vscode.Uri,
+    request: TabRequest = {},
+    viewColumn?: vscode.ViewColumn,
+  ): Promise<void> {
+    const [panel, tab] = this.find(uri, vscode.window.tabGroups.activeTabGroup.viewColumn) ?? [];
+    if (tab === undefined) this.requests.set(uri.toString(), request);
     const viewType = uri.scheme === explorerScheme ? 'cloudhsm.explorer' : 'cloudhsm.explorer.file';
-    await vscode.commands.executeCommand('vscode.openWith', uri, viewType);
+    await vscode.commands.executeCommand('vscode.openWith', uri, viewType, {
+      viewColumn: panel?.viewColumn ?? viewColumn,
+      preview: false,
+    });
+    tab?.request(request);
+  }
+
+  /** Keeps the logs of an address for a text. */
+  async hold({ source, search: text, isTail, changed }: HoldRequest): Promise<HeldLogs> {
+    const document = await this.openCustomDocument(source);
+    const { reading, now, sourceLog } = document.explored;
+    const search = parseSearch(text, clockOfNow(now() * 1000));
+    const audience: Audience = { isAsked: () => false, isShown: () => true };
+    const closed = new AbortController();
+    const covered = reading.cover(search, closed.signal);
+    if (isTail) reading.follow(audience);
+    const subscription = reading.onDidChange(changed);
+    return {
+      logs: async () => {
+        await covered;
+        const { error, soFar } = reading;
+        if (error !== undefined && soFar.logs.length === 0) throw error;
+        const logs = soFar.logs.map((log) => sourceLog(log, search));
+        return error === undefined
+          ? logs
+          : logs.map((log) => ({
+              ...log,
+              missing: `${log.missing ?? ''} ${printable(error.message, 1024)}`.trim(),
+            }));
+      },
+      dispose: () => {
+        closed.abort();
+        reading.leave(audience);
+        vscode.Disposable.from(subscription, document).dispose();
+      },
+    };
   }
 
   async openCustomDocument(uri: vscode.Uri): Promise<ExplorerDocument> {
-    const explored = await exploredAt(uri, this.host);
-    const reading = new LogReading(explored.logs, this.host.report);
-    return { uri, explored, reading, dispose: () => reading.dispose() };
+    const address = explorerAddress(uri);
+    if (address === undefined) {
+      throw new HumanError(
+        vscode.l10n.t('{0} is not the address of a cluster or of logs.', uri.toString()),
+      );
+    }
+    const key = explorerUri(address).toString();
+    const shared = this.readings.get(key) ?? { explored: exploredAt(address, this.host), users: 0 };
+    this.readings.set(key, shared);
+    shared.users++;
+    const explored = await shared.explored;
+    const dispose = (): void => {
+      if (--shared.users > 0) return;
+      this.readings.delete(key);
+      explored.dispose();
+    };
+    return { uri, address, explored, dispose };
   }
 
   resolveCustomEditor(document: ExplorerDocument, panel: vscode.WebviewPanel): void {
-    const { uri, explored, reading } = document;
-    const { extensionUri, report } = this.host;
-    const { now, openEvent } = explored;
-    const search = this.searches.get(uri.toString());
-    this.searches.delete(uri.toString());
+    const { uri } = document;
+    const { extensionUri } = this.host;
     const { webview } = panel;
     const scripts = vscode.Uri.joinPath(extensionUri, 'dist');
-    const tab = new ExplorerTab(
-      webview,
-      reading,
-      { open: openEvent, report },
-      {
-        now,
-        locale: vscode.env.language,
-        search: search ?? (uri.scheme === explorerScheme ? uri.query : ''),
-      },
-    );
-    this.tabs.set(panel, { document, tab });
+    const tab = new ExplorerTab(panel, document, this.host);
+    tab.request(this.requests.get(uri.toString()) ?? {});
+    this.requests.delete(uri.toString());
+    this.tabs.set(panel, tab);
     panel.onDidDispose(() => {
       this.tabs.delete(panel);
       tab.dispose();
@@ -105,36 +135,14 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
     );
   }
 
-  /**
-   * Does in the explorer in front what a command does in a text.
-   *
-   * @param command without `cloudhsm.`
-   * @returns whether there is one, and it knows the command
-   */
-  obey(command: string): boolean {
-    const { active } = this;
-    const step = steps[command];
-    const page = pageCommands[command];
-    if (active === undefined || (step === undefined && page === undefined)) return false;
-    if (step !== undefined) active.tab.step(...step);
-    if (page !== undefined) active.tab.command(page);
-    return true;
+  /** Of several tabs on an address, the one in a column. */
+  private find(
+    uri: vscode.Uri,
+    column: vscode.ViewColumn,
+  ): [vscode.WebviewPanel, ExplorerTab] | undefined {
+    const its = [...this.tabs].filter(
+      ([, { document }]) => document.uri.toString() === uri.toString(),
+    );
+    return its.find(([{ viewColumn }]) => viewColumn === column) ?? its[0];
   }
 }
-
-const steps: Readonly<Record<string, readonly [Exclude<StepTo, 'time'>, boolean]>> = {
-  goToNextFailure: ['failure', false],
-  goToPreviousFailure: ['failure', true],
-  goToNextOfKey: ['key', false],
-  goToPreviousOfKey: ['key', true],
-  goToNextOfUser: ['user', false],
-  goToPreviousOfUser: ['user', true],
-  goToNextOfSession: ['session', false],
-  goToPreviousOfSession: ['session', true],
-};
-
-const pageCommands: Readonly<Record<string, PageCommand>> = {
-  filterEvents: 'focusSearch',
-  goToTime: 'focusTime',
-  goToRawEvent: 'toggleRaw',
-};

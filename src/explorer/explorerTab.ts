@@ -1,122 +1,183 @@
 import * as vscode from 'vscode';
-import type { ExploredLog } from '../audit/explore/exploredLog';
+import { addedColumns } from '../audit/decoded/decodedColumns';
 import { searchedFor } from '../audit/explore/emptyWords';
-import { openedInLog } from '../audit/explore/eventDetails';
+import { idOfRow } from '../audit/explore/eventIds';
+import type { ExplorerState } from '../audit/explore/explored';
 import { ExplorerModel } from '../audit/explore/explorerModel';
-import type { Details, Overview, StepTo } from '../audit/explore/shown';
-import { backgroundSlicing, hostSlicing, inSlices, type Slicing } from '../audit/slices';
-import type { FromPage, PageCommand, ToPage } from '../webview/explorer/messages';
+import type { Search } from '../audit/explore/search/search';
+import { termOf } from '../audit/explore/search/searchTerms';
+import type { Details } from '../audit/explore/shown';
+import type { RuleSet } from '../audit/findings/rule';
+import type { ColumnSetting } from '../documents/asText/decodedDocuments';
+import type { SourceLog } from '../documents/asText/sourceLogs';
+import { explorerScheme } from '../documents/explorerScheme';
+import { noLogsUri } from '../documents/noLogs/noLogsAddress';
+import type { HumanError } from '../sources/humanError';
+import type { FromPage, PageCommand, PageState, ToPage } from '../webview/explorer/messages';
+import type { ExplorerDocument } from './explorerEditors';
+import { type LiveMode, LiveSwitch } from './liveSwitch';
 import type { LogReading } from './logReading';
+import { ModelWork } from './modelWork';
 import { pageWords } from './pageWords';
+import { Wish } from './readableLogs';
+import { readingOverview } from './readingOverview';
 
 /** So many lines are looked at for the one that is selected first. */
 const firstLines = 60;
+/** Typing rests so long before CloudWatch is asked, in ms. */
+const restMs = 500;
+/** More lines than this belong in a file. */
+const mostCopied = 10_000;
 
-/** What a tab's buttons do that it cannot do itself. */
-export interface TabActions {
-  /** Shows an event in the text of its log. */
-  readonly open: (log: ExploredLog, row: number) => Promise<void>;
+/** What a tab needs of the rest of the extension. */
+export interface TabHost {
+  readonly columns: ColumnSetting;
+  readonly rules: {
+    readonly current: () => Promise<RuleSet>;
+    readonly onDidChange: vscode.Event<unknown>;
+  };
+  /** The button for an error's remedy. */
+  readonly remedy: (
+    error: HumanError,
+    retry: () => void,
+  ) => { readonly title: string; readonly run: () => unknown } | undefined;
   /** Takes every error, for the log. */
   readonly report: (error: unknown) => void;
 }
 
-export interface TabOptions {
-  /** Unix ms. */
-  readonly now: () => number;
-  /** A BCP 47 tag. */
-  readonly locale: string;
-  /** The search that its address asks for. */
-  readonly search: string;
+/** What a command wants a tab to show. What is left out stays as it is. */
+export interface TabRequest {
+  readonly search?: string | undefined;
+  /** The id of the event to select. */
+  readonly event?: string | undefined;
+  readonly live?: LiveMode;
+  /** For the reader of its logs. */
+  readonly wish?: string;
+  readonly focus?: PageCommand;
 }
 
 /** Passes messages between the page of a tab and the model of what it shows. */
 export class ExplorerTab implements vscode.Disposable {
   private readonly model: ExplorerModel;
+  private readonly work: ModelWork;
+  private readonly reading: LogReading;
+  private readonly live: LiveSwitch;
   private readonly subscriptions: vscode.Disposable;
-  /** What is to be done, one after the other: the model does one work at a time. */
-  private wantedSearch: string | undefined;
-  private isGrown = true;
-  private isUnexplained = false;
-  private isUnjudged = false;
-  private isWorking = false;
-  /** Ends a work that is given up for another search. */
-  private work = new AbortController();
-  /** The event that a person has selected. */
+  private text: string;
+  /** Whether what the page kept in the window before is taken over: not after a command has set the search. */
+  private mayRestore = true;
+  /** VS Code unloads the page of a hidden tab. */
+  private isReady = false;
+  private focus: PageCommand | undefined;
+  private covering = new AbortController();
+  private resting: NodeJS.Timeout | undefined;
+  /** The event that a person has selected, and whether it is still to be scrolled to. */
   private selected: string | undefined;
+  private isRevealDue = false;
   private top: string | undefined;
   private details: Details | undefined;
 
   constructor(
-    private readonly webview: vscode.Webview,
-    private readonly reading: LogReading,
-    private readonly actions: TabActions,
-    { search, ...clock }: TabOptions,
+    private readonly panel: vscode.WebviewPanel,
+    readonly document: ExplorerDocument,
+    private readonly host: TabHost,
   ) {
-    this.model = new ExplorerModel(clock);
-    this.wantedSearch = search;
+    const { uri, explored } = document;
+    const { reading, now } = explored;
+    const live = (this.live = new LiveSwitch(reading, () => panel.visible));
+    const state = (): ExplorerState => ({
+      isReading: reading.isReading,
+      canFetch: reading.source.canFetch,
+      readTo: live.logs.readTo,
+      unread: live.logs.unread ?? [],
+      live: live.state,
+      columns: addedColumns(host.columns.value),
+    });
+    this.reading = reading;
+    this.text = uri.scheme === explorerScheme ? uri.query : '';
+    this.model = new ExplorerModel({ now, locale: vscode.env.language });
+    this.work = new ModelWork(this.model, {
+      logs: () => live.logs,
+      state,
+      rules: host.rules.current,
+      changed: () => this.show(),
+      report: host.report,
+    });
     this.subscriptions = vscode.Disposable.from(
-      webview.onDidReceiveMessage((message: FromPage) => this.receive(message)),
-      reading.onDidChange(() => {
-        this.isGrown = true;
-        this.proceed();
+      this.work,
+      panel.webview.onDidReceiveMessage((message: FromPage) => this.receive(message)),
+      panel.onDidChangeViewState(() => {
+        this.isReady &&= panel.visible;
+        this.setContext();
       }),
+      reading.onDidChange(() => this.work.update()),
+      host.columns.onDidChange(() => this.work.update()),
+      host.rules.onDidChange(() => this.work.judge()),
     );
   }
 
   dispose(): void {
-    this.work.abort();
+    clearTimeout(this.resting);
+    this.covering.abort();
+    this.live.set('off');
     this.subscriptions.dispose();
   }
 
   /** The search in force, or the one that is on its way. */
-  get searched(): string {
-    return this.wantedSearch ?? this.model.overview.search;
+  get search(): Search {
+    return this.model.parse(this.text);
   }
 
-  /** Does in the page what a key or command of VS Code asks for. */
-  command(command: PageCommand): void {
-    this.send({ type: 'command', command });
+  /** The logs that `events` counts in. */
+  get logs(): readonly SourceLog[] {
+    const { search, document, work } = this;
+    return (work.taken?.logs ?? []).map((log) => document.explored.sourceLog(log, search));
   }
 
-  /** Goes to the next line down or up that is of the same, or failed. */
-  step(to: Exclude<StepTo, 'time'>, isUp: boolean): void {
-    const { model } = this;
-    const { version, order } = model.overview;
-    const line = model.step(this.selectedLine ?? 0, to, isUp === (order === 'oldest'));
-    if (line === undefined) {
-      const sentence = isUp
-        ? vscode.l10n.t('There is none further up.')
-        : vscode.l10n.t('There is none further down.');
-      this.send({ type: 'say', sentence });
-    } else this.send({ type: 'reveal', version, line });
+  /** The events of the table, and which of them is selected. */
+  events(): ReturnType<ExplorerModel['events']> {
+    return this.model.events(this.selectedLine);
+  }
+
+  request({ search, event, live, wish, focus }: TabRequest): void {
+    if (search !== undefined) this.mayRestore = false;
+    this.setSearch(search ?? this.text);
+    if (event !== undefined) [this.selected, this.isRevealDue] = [event, true];
+    if (live !== undefined) this.live.set(live);
+    if (wish !== undefined) this.reading.source.want(wish, this.search);
+    this.focus = focus ?? this.focus;
+    this.cover();
+    this.work.update();
+  }
+
+  /** Selects an event that the table shows, by its id. */
+  reveal(event: string): void {
+    [this.selected, this.isRevealDue] = [event, true];
+    this.show();
   }
 
   private receive(message: FromPage): void {
     const { model } = this;
-    const { overview } = model;
+    if ('version' in message && message.version !== model.overview.version) return;
     switch (message.type) {
       case 'ready':
+        this.isReady = true;
         this.send({ type: 'words', words: pageWords() });
-        if (message.state !== undefined) {
-          this.wantedSearch = message.state.search;
-          this.selected = message.state.selected;
-          this.top = message.state.top;
-        }
-        this.reading.begin();
-        if (model.overview.lines > 0) this.show();
-        this.proceed();
+        if (this.mayRestore && message.state !== undefined) this.restore(message.state);
+        else this.show();
+        this.mayRestore = false;
         break;
       case 'search':
-        this.search(message.text);
+        this.setSearch(message.text);
         break;
       case 'term':
-        this.search(model.withTerm(message.term, message.not));
+        this.setSearch(model.withTerm(message.term, message.not));
         break;
       case 'time':
-        this.search(model.withTerm(message.term));
+        this.setSearch(model.withTime(message.term));
         break;
       case 'range':
-        this.search(model.withRange(message.from, message.to));
+        this.setSearch(model.withRange(message.from, message.to));
         break;
       case 'suggest': {
         const { text, caret } = message;
@@ -125,7 +186,6 @@ export class ExplorerTab implements vscode.Disposable {
       }
       case 'lines': {
         const { version, first, count } = message;
-        if (version !== overview.version) return;
         this.send({ type: 'lines', version, first, lines: model.lines(first, count) });
         break;
       }
@@ -133,10 +193,11 @@ export class ExplorerTab implements vscode.Disposable {
         this.top = message.id;
         break;
       case 'select':
-        if (message.version === overview.version) this.select(message.line);
+        this.showDetails(message.line);
+        this.selected = this.details?.id ?? this.selected;
+        this.isRevealDue = false;
         break;
       case 'fold':
-        if (message.version !== overview.version) return;
         model.fold(message.line, message.isOpen);
         this.show();
         break;
@@ -145,115 +206,111 @@ export class ExplorerTab implements vscode.Disposable {
         this.top = undefined;
         this.show();
         break;
-      case 'copy': {
-        const { version, first, end } = message;
-        if (version !== overview.version) return;
-        const lines = Array.from({ length: end - first }, (_, index) => first + index);
-        this.copy(model.copy(lines));
+      case 'copy':
+        this.copyLines(message.first, message.end);
         break;
-      }
       case 'live':
-        this.reading.follow(message.state === 'on');
+        this.request({ live: message.state });
+        break;
+      case 'life':
+        this.showLife(message.toOrigin);
         break;
       case 'action':
-        this.act(message.id);
+        this.act(message.id).catch(this.host.report);
     }
   }
 
-  private act(id: string): void {
-    const opened = openedInLog(id);
-    const log = opened && this.reading.soFar.logs[opened.log];
-    const search = searchedFor(id);
-    if (id === copyText) this.copy(this.rawText);
-    else if (search !== undefined) this.search(search);
-    else if (log !== undefined) {
-      const { open, report } = this.actions;
-      open(log, opened?.row ?? 0).catch(report);
-    } else this.reading.readOn(id);
+  private restore({ search, selected, top, order = 'newest', isLive }: PageState): void {
+    if (order !== this.model.overview.order) this.model.sort(order);
+    this.request({
+      search,
+      ...(isLive === true && this.live.state === 'off' && { live: 'restored' }),
+    });
+    this.selected ??= selected;
+    this.top = top;
   }
 
-  /** Shows what a search finds, once it is through. */
-  search(text: string): void {
-    this.wantedSearch = text;
-    this.top = undefined;
-    this.work.abort();
-    this.proceed();
+  private async act(id: string): Promise<void> {
+    const { address, uri } = this.document;
+    const { commands } = vscode;
+    const raw = this.details?.raw ?? [];
+    if (id === 'copyText')
+      this.copy(raw.map((parts) => parts.map(({ text }) => text).join('')).join('\n'));
+    else if (id === 'openInLog') await commands.executeCommand('cloudhsm.goToRawEvent');
+    else if (id === 'remedy') await this.remedy?.run();
+    else if (id === 'plainText') await commands.executeCommand('vscode.openWith', uri, 'default');
+    else if (id === 'noLogs' && address.kind === 'cluster')
+      await commands.executeCommand('markdown.showPreview', noLogsUri(address));
+    else if (id === Wish.live) this.request({ live: 'on' });
+    else this.request({ search: searchedFor(id), wish: id });
   }
 
-  private proceed(): void {
-    if (this.isWorking) return;
-    this.isWorking = true;
-    this.catchUp()
-      .catch((error: unknown) => this.actions.report(error))
-      .finally(() => (this.isWorking = false));
-  }
-
-  /** Does what is to be done until nothing is left: the newest search, more of the logs, and who did what. */
-  private async catchUp(): Promise<void> {
-    const { model, reading } = this;
-    for (;;) {
-      if (this.isGrown) {
-        this.isGrown = false;
-        this.isUnexplained = true;
-        this.tell();
-        // What is half taken cannot be given up.
-        await inSlices(model.take(reading.soFar.logs), hostSlicing);
-      } else if (this.wantedSearch !== undefined) {
-        const text = this.wantedSearch;
-        this.wantedSearch = undefined;
-        if (text === model.overview.search) continue;
-        if (!(await this.isDone(model.search(text), hostSlicing))) continue;
-      } else if (this.isUnexplained && !reading.isReading) {
-        if (!(await this.isDone(model.explain(), backgroundSlicing))) continue;
-        this.isUnexplained = false;
-        this.isUnjudged = true;
-      } else if (this.isUnjudged && !this.isUnexplained) {
-        if (!(await this.isDone(model.judge(), backgroundSlicing))) continue;
-        this.isUnjudged = false;
-      } else return;
-      this.show();
+  /** Shows every event on the key of the selected event, or else of its user. */
+  private showLife(toOrigin: boolean): void {
+    const { events, at } = this.events();
+    const event = events.at(at);
+    const subject = event && (events.subject(event, 'key') ?? events.subject(event, 'user'));
+    if (event === undefined || subject === undefined) {
+      this.say(vscode.l10n.t('This event names no key and no user.'));
+      return;
     }
+    const target = toOrigin ? events.origin(subject, event) : event;
+    const table = target && this.logs[target.log]?.log.table;
+    if (table === undefined)
+      this.say(vscode.l10n.t('The event that made it is not in these logs.'));
+    this.request({
+      search:
+        subject.kind === 'user' ? termOf('user', subject.name) : termOf('key', subject.handle),
+      event: table && idOfRow(table, target.row),
+    });
   }
 
-  /** Whether a work was done, and not given up for another search. */
-  private async isDone(
-    steps: Generator<unknown, Overview, undefined>,
-    slicing: Slicing,
-  ): Promise<boolean> {
-    const { signal } = (this.work = new AbortController());
-    try {
-      await inSlices(steps, slicing, signal);
-      return true;
-    } catch (error) {
-      if (signal.aborted) return false;
-      throw error;
-    }
+  private setSearch(text: string): void {
+    if (text !== this.text) this.top = undefined;
+    this.text = text;
+    this.work.search(text);
+    clearTimeout(this.resting);
+    this.resting = setTimeout(() => this.cover(), restMs);
   }
 
-  private tell(): void {
-    const { isReading, soFar, canFetch, live } = this.reading;
-    this.model.tell({ isReading, readTo: soFar.readTo, canFetch, live });
+  private cover(): void {
+    clearTimeout(this.resting);
+    this.covering.abort();
+    this.covering = new AbortController();
+    void this.reading.cover(this.search, this.covering.signal);
   }
 
   private show(): void {
-    const { model } = this;
-    const { error, isReading, soFar } = this.reading;
-    const { overview } = model;
-    const selected = this.selectedLine;
-    const { coverage } = overview;
-    const notes = [...coverage.notes, ...(soFar.notes ?? [])];
-    this.send({
-      type: 'overview',
-      overview: { ...overview, coverage: { ...coverage, notes } },
-      top: this.lineOf(this.top) ?? 0,
-      selected,
-    });
-    if (overview.lines === 0 && error !== undefined && !isReading) {
-      const again = { id: 'again', label: vscode.l10n.t('Try Again') };
-      this.send({ type: 'failed', sentence: error.message, actions: [again] });
-    }
-    if (selected === undefined) this.showDetails(undefined);
-    else this.showDetails(model.details(selected));
+    this.setContext();
+    if (!this.isReady) return;
+    const { document, live, model, reading, selectedLine: selected } = this;
+    const notes = [...reading.source.notes(this.search), ...live.notes];
+    const overview = readingOverview(model.overview, document, notes, this.remedy?.title ?? '');
+    if (overview.search !== this.text) return; // the newer one is on its way
+    const top = this.lineOf(this.top) ?? 0;
+    const { version } = overview;
+    this.send({ type: 'overview', overview, top, selected });
+    this.showDetails(selected);
+    const line = this.isRevealDue ? this.lineOf(this.selected) : undefined;
+    if (line !== undefined) this.send({ type: 'reveal', version, line });
+    if (this.focus !== undefined) this.send({ type: 'command', command: this.focus });
+    this.focus = undefined;
+  }
+
+  private get remedy(): ReturnType<TabHost['remedy']> {
+    const { error } = this.reading;
+    const run = (): void => {
+      this.live.set();
+      this.request({ wish: Wish.reload });
+    };
+    return error && (this.host.remedy(error, run) ?? { title: vscode.l10n.t('Try Again'), run });
+  }
+
+  /** The keys of a tail go by it. */
+  private setContext(): void {
+    const modes = { on: 'running', paused: 'paused', off: 'stopped', unavailable: undefined };
+    if (!this.panel.active) return;
+    void vscode.commands.executeCommand('setContext', 'cloudhsm.tailMode', modes[this.live.state]);
   }
 
   private lineOf(id: string | undefined): number | undefined {
@@ -270,36 +327,34 @@ export class ExplorerTab implements vscode.Disposable {
     return first < 0 ? undefined : first;
   }
 
-  private select(line: number): void {
-    const details = this.model.details(line);
-    if (details !== undefined) this.selected = details.id;
-    this.showDetails(details);
-  }
-
-  private showDetails(details: Details | undefined): void {
-    this.details = details && {
-      ...details,
-      actions: [{ id: copyText, label: vscode.l10n.t('Copy') }, ...details.actions],
-    };
+  private showDetails(line: number | undefined): void {
+    const details = line === undefined ? undefined : this.model.details(line);
+    const actions = [
+      { id: 'copyText', label: vscode.l10n.t('Copy') },
+      { id: 'openInLog', label: vscode.l10n.t('Open in the log') },
+    ];
+    this.details = details && { ...details, actions };
     this.send({ type: 'details', details: this.details });
   }
 
-  private get rawText(): string {
-    const lines = this.details?.raw ?? [];
-    return lines.map((parts) => parts.map(({ text }) => text).join('')).join('\n');
+  private copyLines(first: number, end: number): void {
+    if (end - first > mostCopied)
+      this.say(vscode.l10n.t('Too many rows to copy. Use Export Events.'));
+    else
+      this.copy(this.model.copy(Array.from({ length: end - first }, (_, index) => first + index)));
   }
 
   private copy(text: string): void {
-    vscode.env.clipboard.writeText(text).then(
-      () => this.send({ type: 'say', sentence: vscode.l10n.t('Copied') }),
-      (error: unknown) => this.actions.report(error),
-    );
+    vscode.env.clipboard
+      .writeText(text)
+      .then(() => this.say(vscode.l10n.t('Copied')), this.host.report);
+  }
+
+  private say(sentence: string): void {
+    this.send({ type: 'say', sentence });
   }
 
   private send(message: ToPage): void {
-    void this.webview.postMessage(message);
+    void this.panel.webview.postMessage(message);
   }
 }
-
-/** Copies the text of the selected event. */
-const copyText = 'copyText';

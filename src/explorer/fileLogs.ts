@@ -1,12 +1,16 @@
 import * as path from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { stat } from 'node:fs/promises';
 import * as l10n from '@vscode/l10n';
 import type { EventRecord } from '../audit/containers/container';
 import { readingNotes } from '../audit/containers/account/readingNotes';
-import type { ExploredLog } from '../audit/explore/exploredLog';
+import type { NamedLog } from '../audit/decoded/decodedView';
+import { unclearParts } from '../audit/decoded/unclearParts';
+import type { Search } from '../audit/explore/search/search';
+import type { Note } from '../audit/explore/shown';
 import { sizeWords } from '../audit/figures/sizeWords';
 import { hostSlicing, inSlices } from '../audit/slices';
-import type { AuditLog } from '../audit/table/auditLog';
+import { AuditLog } from '../audit/table/auditLog';
 import { JoinedTexts } from '../audit/table/joinedTexts';
 import { otherTextSteps } from '../audit/table/otherText';
 import { printable } from '../audit/text/printable';
@@ -16,54 +20,110 @@ import { namesIn } from '../sources/files/namesIn';
 import { openLog } from '../sources/files/openLog';
 import { unreadable } from '../sources/files/unreadable';
 import { HumanError } from '../sources/humanError';
-import type { Read, ReadableLogs } from './logReading';
+import { type ReadLog, type ReadableLogs, Wish, warning, type Tell } from './readableLogs';
 
 /** Events that were taken out of JSON or CSV are one log up to so many characters: no text can hold those of any file. */
 const mostCharacters = 32 << 20;
 
-/** A log of a file. */
-export interface FileLog extends ExploredLog {
-  readonly file: string;
-  /** Whether its lines are those of the file. */
-  readonly hasLines: boolean;
-}
+/** So many sentences on what was not understood are shown. The text of the explorer has all. */
+const mostNotes = 3;
+
+/** The path of a file or a folder, or what gives the log of a document. */
+export type LogInput = string | (() => Promise<ReadLog>);
+
+/** A part of a file, without what the file's name says. */
+type LogPart = Omit<NamedLog, 'name'>;
 
 /** Takes a log, and how many bytes of its file are read. */
-type Add = (log: Omit<FileLog, 'file'> | undefined, bytes: number) => void;
+type Add = (log: LogPart | undefined, bytes: number) => void;
 
-/** A file of any size and form, or all logs in a folder. */
-export function fileLogs(given: string): ReadableLogs {
-  return { read: reader(given), canFetch: false };
-}
+/** Files of any size and form, all logs in folders, and documents of the editor. */
+export class FileLogs implements ReadableLogs {
+  readonly canFetch = false;
+  private isStale = true;
+  private edition = 0;
+  private sentences: readonly string[] = [];
 
-function reader(given: string): Read {
-  return async (tell, signal) => {
+  constructor(private readonly inputs: () => readonly LogInput[]) {}
+
+  needs(): boolean {
+    return this.isStale;
+  }
+
+  want(action: string): void {
+    if (action === Wish.reload) this.isStale = true;
+  }
+
+  notes(): readonly Note[] {
+    const rest = this.sentences.length - mostNotes;
+    const more = rest > 0 ? [l10n.t('{0} more notes: Open as Text lists them.', rest)] : [];
+    return [...this.sentences.slice(0, mostNotes), ...more].map((text) => warning(text));
+  }
+
+  async read(_search: Search, tell: Tell, signal: AbortSignal): Promise<void> {
+    this.isStale = false;
+    const edition = this.edition++;
+    const inputs = this.inputs();
+    const paths = inputs.filter((input) => typeof input === 'string');
+    const logs = await Promise.all(
+      inputs.filter((input) => typeof input !== 'string').map((open) => open()),
+    );
     const files: string[] = [];
-    for await (const file of logFiles(given)) files.push(file);
-    signal.throwIfAborted();
+    for (const given of paths)
+      for await (const file of logFiles(given, undefined, paths)) files.push(file);
+    const isAlone = logs.length + files.length === 1;
+    const sentences = logs.flatMap((log) =>
+      [log.missing ?? [], log.notes ?? [], unclear(log)].flat(),
+    );
     const sizes = await Promise.all(files.map(sizeOf));
     const whole = sizes.reduce((sum, size) => sum + size, 0);
-    const logs: FileLog[] = [];
+    const folder = commonFolder(files);
     let before = 0;
     for (const [index, file] of files.entries()) {
+      signal.throwIfAborted();
+      const { stream: name, cluster } = namesIn(file);
+      const fileName = path.relative(folder, file);
+      const named = { origin: pathToFileURL(file).href, name, fileName, cluster };
+      const about = (note: string): string =>
+        isAlone ? note : `${printable(fileName, 64)}: ${note}`;
+      const first = logs.length;
       const add: Add = (log, bytes) => {
-        if (log !== undefined) logs.push(ofFile(log, file, files.length > 1));
-        const done = l10n.t('{0} of {1} read', sizeWords(before + bytes), sizeWords(whole));
-        tell({ logs: [...logs], readTo: done });
+        if (log !== undefined) logs.push({ ...named, ...log });
+        const readTo = l10n.t('{0} of {1} read', sizeWords(before + bytes), sizeWords(whole));
+        // On a reload the old rows stay until all new ones are there.
+        if (edition === 0) tell({ logs: [...logs], edition, readTo });
       };
-      try {
-        await readFile(file, add, signal);
-      } catch (error) {
+      const notes = await readFile(file, add, signal).catch((error: unknown) => {
         signal.throwIfAborted();
         const reason = unreadable(error, file);
         // One that cannot be read hides none of the others.
-        if (files.length === 1) throw new HumanError(`${printable(file)}: ${reason}`);
-        add({ ...recordLog([], file), notes: [reason] }, 0);
-      }
+        if (isAlone) throw new HumanError(`${printable(file)}: ${reason}`, 'retry');
+        return [reason];
+      });
+      const own = logs.slice(first);
+      const other = await otherText(
+        own.flatMap(({ log, isOnDisk }) => (isOnDisk === true ? log : [])),
+        signal,
+      );
+      sentences.push(...[...notes, ...other, ...own.flatMap(unclear)].map(about));
+      logs[first] = { ...(own[0] ?? { ...named, log: AuditLog.of('') }), notes: notes.map(about) };
       before += sizes[index] ?? 0;
     }
-    tell({ logs, readTo: sizeWords(whole) });
-  };
+    this.sentences = sentences;
+    tell({ logs, edition, readTo: files.length === 0 ? '' : sizeWords(whole) });
+  }
+}
+
+function unclear(log: NamedLog): readonly string[] {
+  return unclearParts(log).map(({ sentence }) => sentence);
+}
+
+/** Files are named from here on, so that two of one name are not taken for one HSM. */
+function commonFolder(files: readonly string[]): string {
+  let folder = path.dirname(files[0] ?? '');
+  const isOutside = (file: string): boolean => !file.startsWith(folder + path.sep);
+  while (files.some(isOutside) && path.dirname(folder) !== folder) folder = path.dirname(folder);
+  return folder;
 }
 
 /** In bytes; 0 for what is not there. */
@@ -74,30 +134,26 @@ function sizeOf(file: string): Promise<number> {
   );
 }
 
-async function readFile(file: string, add: Add, signal: AbortSignal): Promise<void> {
-  const name = namesIn(file).stream ?? path.basename(file);
-  const addNotes = (notes: readonly string[]): void => {
-    if (notes.length > 0) add({ ...recordLog([], name), notes }, 0);
-  };
+/** @returns what its container holds besides events, a sentence each */
+async function readFile(file: string, add: Add, signal: AbortSignal): Promise<readonly string[]> {
   const raw = openRawFile(file, { signal });
   if (raw !== undefined) {
     let isAdded = false;
     const indexed = await raw.whole(({ file: { log }, bytes }) => {
-      add(isAdded ? undefined : { log, table: log.table, name, hasLines: true }, bytes);
+      add(isAdded ? undefined : { log, isOnDisk: true }, bytes);
       isAdded = true;
     });
-    addNotes(await otherText([indexed.log], signal));
     indexed.close(); // text that is looked at later is read from its path
-    return;
+    return [];
   }
   const opened = await openLog(file, { signal });
   if (opened.parts !== undefined) {
-    const logs: AuditLog[] = [];
+    let count = 0;
     for await (const { log } of opened.parts()) {
-      logs.push(log);
-      add({ log, table: log.table, name, hasLines: false }, 0);
+      const record = count;
+      count += log.length;
+      add({ log, isOnDisk: true, placeOf: (row) => ({ record: record + row }) }, 0);
     }
-    addNotes(await otherText(logs, signal));
   } else {
     let records: EventRecord[] = [];
     let characters = 0;
@@ -107,13 +163,13 @@ async function readFile(file: string, add: Add, signal: AbortSignal): Promise<vo
         characters += record.message.length;
       }
       if (characters < mostCharacters) continue;
-      add(recordLog(records, name), 0);
+      add(recordLog(records), 0);
       records = [];
       characters = 0;
     }
-    if (records.length > 0) add(recordLog(records, name), 0);
+    if (records.length > 0) add(recordLog(records), 0);
   }
-  addNotes(readingNotes(opened.reading));
+  return readingNotes(opened.reading);
 }
 
 /** Says what of a log as an HSM writes it is no event. */
@@ -138,21 +194,17 @@ async function otherText(
 }
 
 /** Events that were taken out of what wrapped them. */
-function recordLog(records: readonly EventRecord[], name: string): Omit<FileLog, 'file'> {
+function recordLog(records: readonly EventRecord[]): LogPart {
   const texts = new JoinedTexts(records.map(({ message }) => message));
-  const { log } = texts;
+  const places = records.map(({ stream, cluster, record, source }) => ({
+    stream,
+    cluster,
+    record,
+    line: source?.line,
+  }));
   return {
-    log,
-    table: log.table,
-    name,
-    hasLines: false,
-    streamOf: (row) => records[texts.textOf(row)]?.stream,
+    log: texts.log,
+    streamOf: (row) => places[texts.textOf(row)]?.stream,
+    placeOf: (row) => places[texts.textOf(row)] ?? {},
   };
-}
-
-/** Of several files each note says which one it is about. */
-function ofFile(log: Omit<FileLog, 'file'>, file: string, isOneOfMany: boolean): FileLog {
-  if (log.notes === undefined || !isOneOfMany) return { ...log, file };
-  const name = printable(path.basename(file), 64);
-  return { ...log, file, notes: log.notes.map((note) => `${name}: ${note}`) };
 }

@@ -1,128 +1,105 @@
 import * as vscode from 'vscode';
-import type { ExploredLog } from '../audit/explore/exploredLog';
-import type { Coverage } from '../audit/explore/shown';
-import { asHumanError, type HumanError } from '../sources/humanError';
+import type { Search } from '../audit/explore/search/search';
+import { type HumanError, asHumanError } from '../sources/humanError';
+import type { ReadLogs, Audience, ReadableLogs, Tell } from './readableLogs';
 
-/** Logs as far as they are read. */
-export interface ReadLogs {
-  /** Of an older list all are in it, at the same places; their tables may have more rows. */
-  readonly logs: readonly ExploredLog[];
-  /** How much that is, in words: `1.0 GB`, `Read up to 03:14:20`. */
-  readonly readTo: string;
-  /** What else there is, and may be asked for. */
-  readonly notes?: Coverage['notes'];
-}
-
-/**
- * Tells whenever there is more.
- *
- * @throws why not all of them could be read; what was told stays
- */
-export type Read = (tell: (read: ReadLogs) => void, signal: AbortSignal) => Promise<void>;
-
-/** What an explorer shows the events of. */
-export interface ReadableLogs {
-  /** Reads what was not read yet. */
-  readonly read: Read;
-  /** Gives events as they come, until it is aborted; left out where none come. */
-  readonly follow?: Read;
-  /** Whether missing events can be fetched. */
-  readonly canFetch: boolean;
-  /** Takes notice of an action that was offered; `read` then does it. */
-  want?(action: string): void;
-}
-
-/** The logs that an explorer shows, in however many tabs: read once, when the first one is there. */
+/** The logs of one address, read once for all explorers and texts that show them. */
 export class LogReading implements vscode.Disposable {
   private readonly changes = new vscode.EventEmitter<void>();
-  /** Fires when there is more, and when the reading begins or ends. */
+  /** Fires when there is more, and when reading or following begins or ends. */
   readonly onDidChange = this.changes.event;
-  private current: ReadLogs = { logs: [], readTo: '' };
-  private failure: HumanError | undefined;
-  private reading: AbortController | undefined;
+  soFar: ReadLogs = { logs: [], edition: 0, readTo: '' };
+  /** Why not everything could be read. */
+  error: HumanError | undefined;
+  private readonly lifetime = new AbortController();
+  private queue = Promise.resolve();
+  private waiting = 0;
   private following: AbortController | undefined;
-  private hasBegun = false;
+  private readonly audiences = new Set<Audience>();
 
   /** @param report takes every error, for the log */
   constructor(
-    private readonly source: ReadableLogs,
+    readonly source: ReadableLogs,
     private readonly report: (error: unknown) => void,
   ) {}
 
-  get soFar(): ReadLogs {
-    return this.current;
-  }
-
   get isReading(): boolean {
-    return this.reading !== undefined || !this.hasBegun;
+    return this.waiting > 0;
   }
 
-  get live(): 'on' | 'off' | 'unavailable' {
-    if (this.source.follow === undefined) return 'unavailable';
-    return this.following === undefined ? 'off' : 'on';
+  get isFollowing(): boolean {
+    return this.following !== undefined;
   }
 
-  get canFetch(): boolean {
-    return this.source.canFetch;
-  }
-
-  /** Why not all could be read. */
-  get error(): HumanError | undefined {
-    return this.failure;
-  }
-
-  /** Reads, unless somebody has begun that. */
-  begin(): void {
-    if (!this.hasBegun) this.readOn();
-  }
-
-  /** Reads what is not there yet: what failed, or what an action asks for. */
-  readOn(action?: string): void {
-    if (action !== undefined) this.source.want?.(action);
-    if (this.reading !== undefined) return;
-    this.hasBegun = true;
-    const controller = (this.reading = new AbortController());
-    void this.run(this.source.read, controller.signal).then(() => {
-      this.reading = undefined;
+  /**
+   * Reads what a search needs, after what was asked for before. Never rejects: see `error`.
+   *
+   * @param outdated aborts what is fetched for this search alone
+   */
+  cover(search: Search, outdated?: AbortSignal): Promise<void> {
+    const { source, lifetime } = this;
+    if (!source.needs(search)) return this.queue;
+    const signal =
+      outdated !== undefined && source.canFetch
+        ? AbortSignal.any([outdated, lifetime.signal])
+        : lifetime.signal;
+    this.waiting++;
+    this.queue = this.queue.then(async () => {
+      if (!signal.aborted && source.needs(search)) {
+        this.error = undefined;
+        await this.settle(source.read(search, this.tell, signal), signal);
+      }
+      this.waiting--;
       this.changes.fire();
     });
     this.changes.fire();
+    return this.queue;
   }
 
-  /** Shows events as they come, or no more. */
-  follow(isLive: boolean): void {
-    const { follow } = this.source;
-    if (follow === undefined || isLive === (this.following !== undefined)) return;
-    this.following?.abort();
-    const controller = (this.following = isLive ? new AbortController() : undefined);
-    if (controller !== undefined) {
-      void this.run(follow, controller.signal).then(() => {
-        if (this.following !== controller) return;
-        this.following = undefined;
+  /** Adds events as they come, until the last audience has left. */
+  follow(audience: Audience): void {
+    const { audiences, source } = this;
+    audiences.add(audience);
+    if (source.follow === undefined || this.following !== undefined) return;
+    const controller = (this.following = new AbortController());
+    const all: Audience = {
+      isAsked: () => [...audiences].some(({ isAsked }) => isAsked()),
+      isShown: () => [...audiences].some(({ isShown }) => isShown()),
+    };
+    this.error = undefined;
+    void this.settle(source.follow(all, this.tell, controller.signal), controller.signal).then(
+      () => {
+        if (this.following === controller) this.following = undefined;
         this.changes.fire();
-      });
-    }
-    this.changes.fire();
+      },
+    );
+  }
+
+  leave(audience: Audience): void {
+    this.audiences.delete(audience);
+    if (this.audiences.size > 0) return;
+    this.following?.abort();
+    this.following = undefined;
   }
 
   dispose(): void {
-    this.reading?.abort();
+    this.lifetime.abort();
     this.following?.abort();
     this.changes.dispose();
   }
 
-  private async run(read: Read, signal: AbortSignal): Promise<void> {
-    this.failure = undefined;
+  private readonly tell: Tell = (read) => {
+    this.soFar = read;
+    this.changes.fire();
+  };
+
+  private async settle(work: Promise<void>, signal: AbortSignal): Promise<void> {
     try {
-      await read((now) => {
-        if (signal.aborted) return;
-        this.current = now;
-        this.changes.fire();
-      }, signal);
+      await work;
     } catch (error) {
       if (signal.aborted) return;
       this.report(error);
-      this.failure = asHumanError(error);
+      this.error = asHumanError(error);
     }
   }
 }

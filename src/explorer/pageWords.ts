@@ -27,7 +27,7 @@ export function pageWords(): PageWords {
     what: l10n.t('What happened'),
     newestFirst: l10n.t('The newest come first'),
     oldestFirst: l10n.t('The oldest come first'),
-    newEvents: l10n.t('New events'),
+    newEvents: l10n.t('{0} new', '{0}'),
     details: l10n.t('The selected event'),
   };
 }

@@ -1,3 +1,5 @@
+import type { SearchedTime } from '../audit/explore/search/searchTimes';
+
 /** From `from` on, up to but without `to`. Unix ms. */
 export interface TimeRange {
   readonly from: number;
@@ -19,6 +21,19 @@ const aroundMs = 15 * 60_000;
 /** What an event is shown among in its stream. @param time Unix ms */
 export function rangeAround(time: number): TimeRange {
   return { from: Math.max(0, time - aroundMs), to: time + aroundMs };
+}
+
+/** A range as searches have it, in µs. */
+export function inUsecs({ from, to }: TimeRange): SearchedTime {
+  return { from: from * 1000, to: to === endOfTime ? Infinity : to * 1000 };
+}
+
+/** The range that holds the time of a search. */
+export function searchedRange({ from, to }: SearchedTime): TimeRange {
+  return {
+    from: Math.max(0, Math.floor(from / 1000)),
+    to: Math.min(endOfTime, Math.ceil(to / 1000)),
+  };
 }
 
 /** What two ranges share; undefined where that is nothing. */

@@ -6,8 +6,8 @@ import { AuditLog } from '../../src/audit/table/auditLog';
 import { defaultColumns } from '../../src/audit/decoded/decodedColumns';
 import { decodedSteps } from '../../src/audit/decoded/decodedSteps';
 import type { DecodedView, NamedLog } from '../../src/audit/decoded/decodedView';
-import { eventFacets } from '../../src/audit/filter/eventFacets';
 import type { EventFilter } from '../../src/audit/filter/eventFilter';
+import { searchedBy } from '../fixtures/filters';
 import { auditLogText } from './fixtures/auditLog';
 import { scanLines, scannedText } from './lineScan';
 import { amount, mediansInTurn, milliseconds, timed } from './measure';
@@ -21,7 +21,7 @@ const mostStepMs = 50;
 
 function steps(logs: readonly NamedLog[], filter: EventFilter = {}, previous?: DecodedView) {
   return decodedSteps(
-    { logs, filter, columns: defaultColumns, mostCharacters: Infinity },
+    { logs, search: searchedBy(filter), columns: defaultColumns, mostCharacters: Infinity },
     previous,
   );
 }
@@ -72,7 +72,6 @@ function decodedViewBench(): void {
       script: timed(() => scannedText(scanLines(text))),
       grown: timed(() => view([grown], {}, whole)),
       filtered: timed(() => view([log], failed)),
-      facets: timed(() => eventFacets([log.log.table], {})),
       merged: timed(() => view(halves)),
       step: () => longestStep([log]),
       grownStep: () => longestStep([grown], whole),
@@ -101,7 +100,6 @@ function decodedViewBench(): void {
       figure('After the log grew by one event', ms.grown, 'Whole view', ms.whole),
       figure('Only the failures', ms.filtered, 'Whole view', ms.whole),
       figure('Two halves merged by time', ms.merged, 'Whole view', ms.whole),
-      figure('Counts for the list of filters', ms.facets, 'Whole view', ms.whole),
       step('Longest step of the whole view', ms.step),
       step('Longest step after it grew', ms.grownStep),
     ],

@@ -8,10 +8,9 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import { ExplorerModel } from '../../src/audit/explore/explorerModel';
-import { eventFacets } from '../../src/audit/filter/eventFacets';
-import { filteredRows } from '../../src/audit/filter/eventFilter';
 import { atOnce } from '../../src/audit/slices';
 import { openIndexedFile } from '../../src/sources/files/indexedFile';
+import { filteredRows } from '../fixtures/filters';
 import { auditEvents } from './fixtures/auditLog';
 import { writeLog } from './fixtures/writeLog';
 import { amount, mediansInTurn, milliseconds, timed } from './measure';
@@ -66,7 +65,6 @@ function measure(log: Awaited<ReturnType<typeof openIndexedFile>>['log']): void 
     },
     rounds,
   );
-  const facets = milliseconds(() => eventFacets([table], {}));
   const beside = (what: string, own: number, other: string, its: number): Figure => ({
     what,
     measured: timeWords(own),
@@ -81,8 +79,8 @@ function measure(log: Awaited<ReturnType<typeof openIndexedFile>>['log']): void 
     [
       beside('Search for failures', ms.failed, 'the filter alone', ms.filterFailed),
       beside('Search for a user', ms.user, 'the filter alone', ms.filterUser),
-      beside('A letter typed', ms.letter, 'the counts of the filters alone', facets),
-      beside('All events', ms.all, 'the counts of the filters alone', facets),
+      beside('A letter typed', ms.letter, 'the filter alone', ms.filterUser),
+      beside('All events', ms.all, 'the filter alone', ms.filterUser),
       {
         what: '100 lines in the middle',
         measured: timeWords(ms.lines),

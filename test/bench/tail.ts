@@ -3,7 +3,6 @@ import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import type { LogSource, StoredEvent } from '../../src/sources/logSource';
 import { tail } from '../../src/sources/tail/tail';
-import { TailBuffer } from '../../src/sources/tail/tailBuffer';
 import { VirtualClock } from '../fixtures/virtualClock';
 import { auditEvents } from './fixtures/auditLog';
 import { amount } from './measure';
@@ -11,7 +10,6 @@ import { countWords, printReport, runBench, timeWords } from './report';
 
 const perSecond = amount(500, 5);
 const seconds = 3600;
-const kept = 10_000;
 const start = 1_750_000_000_000;
 const seed = 20_210_304;
 const cluster = { logGroup: '/aws/cloudhsm/cluster-a', name: 'cluster-a', arn: undefined };
@@ -70,27 +68,24 @@ function endlessSource(clock: VirtualClock): LogSource {
 async function soak(): Promise<void> {
   const clock = new VirtualClock(start);
   const stopping = new AbortController();
-  const buffer = new TailBuffer();
+  let given = 0;
   const heaps: number[] = [];
   const began = performance.now();
   const { signal } = stopping;
   const source = endlessSource(clock);
   const streams = ['hsm-a'];
   for await (const batch of tail({ source, cluster, streams, since: () => start, clock, signal })) {
-    buffer.add(batch, kept);
+    given += batch.length;
     const minutes = Math.floor((clock.now() - start) / 60_000);
     if (minutes >= 10 * (heaps.length + 1)) heaps.push(usedHeap());
     if (minutes >= seconds / 60) stopping.abort();
   }
   const [first = 0] = heaps;
   const last = heaps.at(-1) ?? 0;
-  const given = buffer.length + buffer.fallen;
   const due = Math.floor(((clock.now() - start) * perSecond) / 1000);
   printReport(
     'Tail',
-    [
-      `${perSecond} events a second for an hour, live, with the newest ${countWords(kept)} kept, on a clock that does not wait.`,
-    ],
+    [`${perSecond} events a second for an hour, live, on a clock that does not wait.`],
     [
       {
         what: 'Memory after an hour',

@@ -3,7 +3,7 @@ import { mkdir, rename, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import * as vscode from 'vscode';
-import { decodedUri } from '../../src/documents/decoded/decodedAddress';
+import { decodedUri } from '../../src/documents/asText/decodedAddress';
 
 /** How long anything that the editor does by itself may take. */
 const patienceMs = 10_000;

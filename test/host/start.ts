@@ -11,12 +11,10 @@ import { runProgram } from './runProgram';
 import { hasDisplay, installedDesktop } from './desktop';
 import { projectRoot, vscodeTestRoot } from './projectPaths';
 import { quietSettings } from './quietSettings';
-import { sampleStreamUri } from './sampleStream';
 import { startDesktop } from './startDesktop';
 import { startPicture } from './startPicture';
 import { startServed } from './startServed';
-import { themeSetting } from './themeSetting';
-import type { Theme } from './themeSetting';
+import { themeSetting, type Theme } from './themeSetting';
 
 interface StartOptions {
   readonly browser: boolean;
@@ -43,7 +41,6 @@ async function main(): Promise<void> {
       'cloudhsm.connections': [
         { name: 'local endpoint', region: 'us-east-1', endpoint: endpoint.url },
       ],
-      'cloudhsmOpener.open': await sampleStreamUri(),
     },
   };
   try {

@@ -1,3 +1,4 @@
+import { ExplorerPage } from '../window/explorerPage';
 import { openWindow } from '../window/openWindow';
 import { servedInstall } from './servedInstall';
 import type { StartScene } from './startScene';
@@ -15,10 +16,7 @@ interface PictureOptions {
   readonly vscode: string;
 }
 
-/**
- * Opens the scene without a window on the screen, hovers an opcode (a response in the decoded view) and
- * saves a picture.
- */
+/** Opens the scene without a window on the screen, and saves a picture. */
 export async function startPicture(scene: StartScene, options: PictureOptions): Promise<void> {
   const [extension, ...companions] = scene.extensions;
   const window = await openWindow({
@@ -34,15 +32,13 @@ export async function startPicture(scene: StartScene, options: PictureOptions): 
     },
   });
   try {
-    await window.editorShown('.hsmaudit');
+    const explorer = new ExplorerPage(() => window);
+    await explorer.explained();
+    await explorer.page.locator('.findings p').nth(2).waitFor();
     if (options.decoded) {
-      await window.runCommand('CloudHSM: Open Log Decoded');
+      await window.runCommand('CloudHSM: Open as Text');
       await window.editorShown('.hsmdecoded');
       await window.hover('FAILED 163');
-    } else {
-      // What is offered above the first event comes a moment later, and moves the lines.
-      await window.page.locator('.codelens-decoration a').first().waitFor();
-      await window.hover('CN_LOGIN');
     }
     await window.screenshot(options.file);
     console.log(`Saved ${options.file}`);

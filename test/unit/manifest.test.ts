@@ -38,11 +38,9 @@ const hidden = (menus.commandPalette ?? [])
   .filter(({ when }) => when === 'false')
   .map(({ command }) => command);
 
-/** What menus call otherwise because of where it stands there, and the same in the palette. */
-const sameInPalette: Readonly<Record<string, string>> = {
-  'cloudhsm.retry': 'cloudhsm.refresh',
-  'cloudhsm.mergeLogs': 'cloudhsm.mergeOpenLogs',
-};
+/** Ids of version 0.1.0 for which the explorer has a control. They stay for keys that people have bound. */
+const controls =
+  /\.(?:openStreamDecoded|openLargeLog|mergeLogs|openTimeRange|searchEvents|openTailed|fetchGap)$/;
 
 /** What a hand does again and again while it reads. */
 const reading = commands
@@ -64,15 +62,13 @@ describe('the commands of the extension', () => {
     assert.deepEqual([...new Set(titles)], titles);
   });
 
-  it('are all in the palette, those of a row of the sidebar too', () => {
-    const conditional = (menus.commandPalette ?? []).map(({ command }) => command);
+  it('that are not in the palette have a menu, a key or a control', () => {
+    const elsewhere = [...Object.values({ ...menus, commandPalette: [] }).flat(), ...keybindings];
     for (const command of hidden) {
-      const same = sameInPalette[command ?? ''];
       assert.ok(
-        commands.some((one) => one.command === same),
-        `${command} is not in the palette`,
+        controls.test(command ?? '') || elsewhere.some((one) => one.command === command),
+        command,
       );
-      assert.ok(!conditional.includes(same), `${same} is not always in the palette`);
     }
   });
 
@@ -106,7 +102,7 @@ describe('the commands of the extension', () => {
     for (const { command, when } of keybindings) {
       assert.match(
         when ?? '',
-        /editorTextFocus && (?:editorLangId|resource|resourceScheme) /,
+        /editorTextFocus && (?:editorLangId|resource|resourceScheme) |^activeCustomEditorId .* && !focusedView/,
         command,
       );
     }

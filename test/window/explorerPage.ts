@@ -8,7 +8,7 @@ export class ExplorerPage {
   /** The page inside of the webview's two frames. */
   get page(): FrameLocator {
     return this.window()
-      .page.frameLocator('iframe.webview.ready')
+      .page.frameLocator('iframe.webview.ready:visible')
       .frameLocator('iframe#active-frame');
   }
 
@@ -21,8 +21,22 @@ export class ExplorerPage {
     return this.page.locator('.rows .row', { hasText: text }).first();
   }
 
+  /** Waits until the line on what is covered says something. */
+  async covered(text: string | RegExp): Promise<void> {
+    await this.page.locator('.coverage', { hasText: text }).waitFor();
+  }
+
+  async selected(text: string | RegExp): Promise<void> {
+    await this.page.locator('.row.selected', { hasText: text }).waitFor();
+  }
+
+  /** Opens it by a click on a row of the tree. */
+  async open(label: string): Promise<void> {
+    await (await this.window().treeRow(label)).click({ position: { x: 70, y: 10 } });
+  }
+
   /** Waits until who did what is known, and what is missing. */
   async explained(): Promise<void> {
-    await this.page.locator('.coverage', { hasText: /(?:None|\d) missing/ }).waitFor();
+    await this.covered(/(?:None|\d) missing/);
   }
 }

@@ -34,6 +34,12 @@ export async function rowMenu(
     if (isMeant || left <= 1) break;
     await window.page.keyboard.press('Escape');
   }
+  await menuItem(window, item);
+}
+
+/** Chooses from the menu that is open. */
+export async function menuItem(window: VSCodeWindow, item: string | RegExp): Promise<void> {
+  const entry = window.page.getByRole('menuitem', { name: item });
   await entry.hover();
   await entry.click();
   await entry.waitFor({ state: 'detached' });

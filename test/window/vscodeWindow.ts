@@ -1,10 +1,16 @@
 import { mkdir } from 'node:fs/promises';
 import * as path from 'node:path';
-import { errors } from 'playwright-core';
-import type { Locator, Page } from 'playwright-core';
+import { errors, type Locator, type Page } from 'playwright-core';
 import type { Settings } from '../host/quietSettings';
-import { boxOfText, plainText, textsFromTop, tokensOf, treeRowsOf } from './pageText';
-import type { Token, TreeRow } from './pageText';
+import {
+  boxOfText,
+  plainText,
+  textsFromTop,
+  tokensOf,
+  treeRowsOf,
+  type Token,
+  type TreeRow,
+} from './pageText';
 
 const modifier = process.platform === 'darwin' ? 'Meta' : 'Control';
 /** How long anything may take to appear. A busy machine is slow, and a test that passes loses nothing by it. */
@@ -91,17 +97,6 @@ export class VSCodeWindow {
       await this.page.keyboard.press('ArrowDown');
     }
     await this.page.keyboard.press('Enter');
-  }
-
-  /** Ticks the row with this label in the open quick pick, of which several may be chosen. */
-  async tick(label: string): Promise<void> {
-    const input = this.page.locator('.quick-input-box input');
-    await input.fill(label);
-    const row = this.page.locator('.quick-input-list .monaco-list-row').filter({
-      has: this.page.locator('.label-name', { hasText: label }),
-    });
-    await row.first().locator('.quick-input-list-checkbox, .monaco-checkbox').first().click();
-    await input.fill(''); // Enter in a box would take the tick back
   }
 
   /** Types into the open input box and accepts it. */

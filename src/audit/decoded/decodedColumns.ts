@@ -99,6 +99,14 @@ export function chosenColumns(setting: unknown): readonly EventColumn[] {
   return known.length > 0 ? known : defaultColumns;
 }
 
+/** The chosen columns that the explorer adds to its own: none until someone changes the setting. */
+export function addedColumns(columns: readonly EventColumn[]): readonly EventColumn[] {
+  const own: readonly EventColumn[] = ['time', 'outcome', 'subject', 'by', 'meaning', 'hsm'];
+  return columns.join() === defaultColumns.join()
+    ? []
+    : columns.filter((column) => !own.includes(column));
+}
+
 /** The columns of a merged view: the HSM at the front, and what is the same action behind the rest. */
 export function mergedColumns(columns: readonly EventColumn[]): readonly DecodedColumn[] {
   const [first, ...others] = columns.filter((column) => column !== 'hsm');

@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import type { ClusterRecords } from '../record/clusterRecords';
+import { printable } from '../text/printable';
 import { copyCells } from './copyCells';
 import { none, tableCell, type AroundEvent } from './decodedCell';
 import {
@@ -11,29 +12,18 @@ import {
 } from './decodedColumns';
 import { noteBefore, noteLine } from './decodedNote';
 import { DecodedView, type NamedLog } from './decodedView';
-import {
-  filteredRows,
-  filterQuery,
-  filterWords,
-  isEmptyFilter,
-  type EventFilter,
-} from '../filter/eventFilter';
-import { logOrder, mergedOrder, type EventOrder } from './mergedOrder';
+import { type WantedEvents, foundOrder } from './foundOrder';
+import type { EventOrder } from './mergedOrder';
 import { unchangedRows } from '../table/unchangedRows';
 import { unclearParts } from './unclearParts';
 import { ViewLines } from './viewLines';
-import { shownName, viewRecords } from './viewRecords';
+import { shownName, viewRecords, streamOfRow } from './viewRecords';
 
 /** What a decoded view is to show. */
-export interface ViewRequest {
-  /** One log in its own order, or several merged by time. */
-  readonly logs: readonly NamedLog[];
-  readonly filter: EventFilter;
+export interface ViewRequest extends WantedEvents {
   readonly columns: readonly EventColumn[];
   /** No more characters than this; events that do not fit are counted in a note at the end. */
   readonly mostCharacters: number;
-  /** Whether events are still to come, so that a view without one says nothing of that. */
-  readonly awaitsEvents?: boolean;
 }
 
 /** How many events are decoded between two steps: about half a millisecond. */
@@ -50,19 +40,20 @@ export function* decodedSteps(
   request: ViewRequest,
   previous?: DecodedView,
 ): Generator<undefined, DecodedView, undefined> {
-  const { logs, filter } = request;
+  const { logs } = request;
+  const search = request.search?.text ?? '';
   const isMerged = logs.length > 1;
   const columns = isMerged ? mergedColumns(request.columns) : request.columns;
-  const order = orderOf(request);
-  yield;
-  const hsmOf = (log: number, row: number): string | undefined =>
-    logs[log]?.log.table.stream(row) ?? shownName(logs[log]);
-  const entryHsm = (entry: number): string | undefined =>
-    hsmOf(order.logs[entry] ?? 0, order.rows[entry] ?? 0);
   const records =
-    columns.includes('by') || columns.includes('copies')
+    search !== '' || columns.includes('by') || columns.includes('copies')
       ? yield* viewRecords(logs, previous?.parts.records)
       : undefined;
+  const order = foundOrder(request, records);
+  yield;
+  const hsmOf = (log: number, row: number): string | undefined =>
+    streamOfRow(logs[log], row) ?? logs[log]?.fileName;
+  const entryHsm = (entry: number): string | undefined =>
+    hsmOf(order.logs[entry] ?? 0, order.rows[entry] ?? 0);
   const copies =
     records !== undefined && columns.includes('copies')
       ? yield* copyCells(order, {
@@ -118,13 +109,13 @@ export function* decodedSteps(
   } else {
     lines.addNote(row(columns.map(columnTitle), widths, columns));
     for (const note of [...missingNotes(logs), ...unclear]) lines.addNote(noteLine(note));
-    if (!isEmptyFilter(filter)) {
-      lines.addNote(noteLine(l10n.t('Only these events are shown: {0}', filterWords(filter))));
-    } else if (order.length === 0 && request.awaitsEvents !== true) {
+    if (search !== '') {
+      lines.addNote(noteLine(l10n.t('Only these events are shown: {0}', printable(search, 240))));
+    } else if (order.length === 0) {
       lines.addNote(noteLine(noEvents(logs)));
     }
   }
-  const hasNotes = isEmptyFilter(filter);
+  const hasNotes = search === '';
   const addNote = (log: NamedLog | undefined, row: number): void => {
     const note = hasNotes && log !== undefined ? noteBefore(log.log, row) : undefined;
     if (note !== undefined) lines.addNote(note);
@@ -149,7 +140,7 @@ export function* decodedSteps(
     lines.addNote(
       noteLine(
         l10n.t(
-          '{0} more events do not fit into one tab. Filter the events by time to see them.',
+          '{0} more events do not fit into one tab. The explorer shows all of them.',
           order.length - lines.eventCount,
         ),
       ),
@@ -157,14 +148,14 @@ export function* decodedSteps(
   } else {
     for (const log of logs) {
       addNote(log, log.log.length);
-      if (hasNotes) for (const note of log.notes ?? []) lines.addNote(noteLine(note));
+      for (const note of log.notes ?? []) lines.addNote(noteLine(note));
     }
   }
   yield;
   return new DecodedView({
     ...lines.done(),
     logs,
-    filter: filterQuery(filter),
+    search,
     columns,
     widths,
     order,
@@ -176,16 +167,9 @@ export function* decodedSteps(
 
 /** A header alone would look as if the events were still to come. */
 function noEvents(logs: readonly NamedLog[]): string {
-  return logs.every(({ log }) => log.text === '')
+  return logs.every(({ log }) => log.content.length === 0)
     ? l10n.t('This log is empty.')
     : l10n.t('There is no audit event in it. Check that it is a CloudHSM audit log.');
-}
-
-function orderOf({ logs, filter }: ViewRequest): EventOrder {
-  const tables = logs.map(({ log }) => log.table);
-  const rows = tables.map((table) => filteredRows(table, filter));
-  const [first] = rows;
-  return logs.length === 1 && first !== undefined ? logOrder(first) : mergedOrder(tables, rows);
 }
 
 function row(
@@ -236,7 +220,7 @@ const noneSame: SameEntries = { first: 0, last: 0 };
 
 function sameEntries(
   older: DecodedView,
-  { logs, filter }: ViewRequest,
+  { logs, search }: ViewRequest,
   order: EventOrder,
   copies: ReadonlyMap<number, string>,
   records: ClusterRecords | undefined,
@@ -244,7 +228,9 @@ function sameEntries(
   const old = older.parts;
   if (records !== undefined && old.records?.agreesWith(records) !== true) return noneSame;
   if (older.left > 0 || old.logs.length !== logs.length || old.order.length === 0) return noneSame;
-  if (old.filter !== filterQuery(filter)) return noneSame;
+  if (old.search !== (search?.text ?? '')) return noneSame;
+  // Text that is read from a file on demand cannot be compared with what the file held before.
+  if ([...old.logs, ...logs].some(({ isOnDisk }) => isOnDisk === true)) return noneSame;
   if (
     old.logs.some(
       (log, index) =>

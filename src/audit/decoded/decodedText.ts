@@ -17,7 +17,6 @@ export function decodedText(
   return atOnce(
     decodedSteps({
       logs: [{ log, name: stream }],
-      filter: {},
       columns,
       mostCharacters: Infinity,
     }),

@@ -1,8 +1,8 @@
 import type { EventPlace } from '../containers/unwrappedLog';
+import { Ended } from '../event/ended';
 import type { ClusterRecords } from '../record/clusterRecords';
 import type { AuditLog } from '../table/auditLog';
 import type { DecodedColumn } from './decodedColumns';
-import { Ended } from '../table/eventTable';
 import type { EventOrder } from './mergedOrder';
 
 /** A log and what its HSM is called, as far as that is known. */
@@ -11,6 +11,12 @@ export interface NamedLog {
   readonly name: string | undefined;
   /** What it is called among others where its HSM is not known. */
   readonly fileName?: string | undefined;
+  /** The log stream of an event as its record names it, where the table does not have it. */
+  readonly streamOf?: (row: number) => string | undefined;
+  /** Whether its text is read from its file on demand. It may be too long for one string. */
+  readonly isOnDisk?: boolean;
+  /** Whether it holds several times of its stream, so that its lines are those of no document. */
+  readonly isPatchy?: boolean;
   /** The cluster that its address names. */
   readonly cluster?: string | undefined;
   /** For a log taken out of JSON or CSV: where in that text a row's event stands, in UTF-16 code units. */
@@ -33,11 +39,10 @@ export interface ShownEvent {
 export interface DecodedParts {
   readonly text: string;
   readonly logs: readonly NamedLog[];
-  /** As `filterQuery` writes it. */
-  readonly filter: string;
+  readonly search: string;
   readonly columns: readonly DecodedColumn[];
   readonly widths: readonly number[];
-  /** The events that the filter lets through, in the order shown. */
+  /** The events that the search finds, in the order shown. */
   readonly order: EventOrder;
   /** Of each line (from 0) where it begins in the text. */
   readonly lineStarts: Uint32Array;
@@ -81,7 +86,7 @@ export class DecodedView {
     return this.parts.lineOfEntry.length;
   }
 
-  /** How many events the filter lets through that did not fit. */
+  /** How many events the search finds that did not fit. */
   get left(): number {
     return this.parts.order.length - this.eventCount;
   }

@@ -1,9 +1,11 @@
-import { rowsOf } from '../subjects/subjectRows';
-import type { Subject } from '../subjects/subject';
+import { Ended } from '../event/ended';
+import { rowsOf, originOf, originKinds } from '../subjects/subjectRows';
+import { type Subject, subjectOfKind } from '../subjects/subject';
 import type { AuditLog } from '../table/auditLog';
-import { Ended, type EventTable } from '../table/eventTable';
+import type { EventTable } from '../table/eventTable';
 import { exactOf } from '../text/exactNumber';
 import type { DecodedView, ShownEvent } from './decodedView';
+import type { EventOrder } from './mergedOrder';
 
 /** Says of a row of a log, which is given by number too, whether it is looked for. */
 type Wanted = (table: EventTable, row: number, log: number) => boolean;
@@ -14,27 +16,60 @@ export interface AskedSequence {
   readonly reboot: bigint | undefined;
 }
 
+/** What a view knows of its events beyond their order. */
+interface ViewFacts {
+  /** Who sent a command. */
+  readonly by?: (log: number, row: number) => string | undefined;
+  /** The line of an entry, where one line may stand for several. */
+  readonly lineOf?: (entry: number) => number | undefined;
+}
+
 /**
- * The events that an editor shows, in its order, each with a number from 0: all of a log, or those that
- * a decoded view lets through of its logs. Whoever goes from one to another one goes along these.
+ * The events that a text or the explorer shows, from top to bottom, numbered from 0. Commands that go from event to
+ * event follow this order.
  */
 export class ShownEvents {
-  private constructor(
+  readonly length: number;
+
+  /** @param order left out: all rows of the only log */
+  constructor(
     private readonly logs: readonly AuditLog[],
-    readonly length: number,
-    private readonly order: DecodedView['parts']['order'] | undefined,
-  ) {}
+    private readonly order?: EventOrder,
+    private readonly facts: ViewFacts = {},
+  ) {
+    this.length = (order ?? logs[0])?.length ?? 0;
+  }
 
   static ofLog(log: AuditLog): ShownEvents {
-    return new ShownEvents([log], log.length, undefined);
+    return new ShownEvents([log]);
   }
 
   static ofView({ eventCount, logs, parts }: DecodedView): ShownEvents {
     return new ShownEvents(
       logs.map(({ log }) => log),
-      eventCount,
-      parts.order,
+      { ...parts.order, length: eventCount },
+      { by: (log, row) => parts.records?.by(log, row).name },
     );
+  }
+
+  /** The key, user or session that an event names. Where it prints no user, that is who sent it. */
+  subject({ log, row }: ShownEvent, kind: Subject['kind']): Subject | undefined {
+    const of = this.logs[log];
+    const printed = of && subjectOfKind(of, row, kind);
+    if (printed !== undefined || kind !== 'user') return printed;
+    const name = this.facts.by?.(log, row);
+    return name === undefined ? undefined : { kind, name };
+  }
+
+  /** The event that made a subject of an event, whether it is shown or not. */
+  origin(subject: Subject, { log: own, row }: ShownEvent): ShownEvent | undefined {
+    const asOf = this.logs[own]?.table.time(row);
+    const origins = this.logs.flatMap((one, log) => {
+      const origin =
+        subject.kind === 'session' && log !== own ? undefined : originOf(one, subject, asOf);
+      return origin === undefined ? [] : { ...origin, log };
+    });
+    return originKinds.flatMap((kind) => origins.filter((origin) => origin.kind === kind))[0];
   }
 
   /** Undefined for a number that no event has. */
@@ -48,10 +83,13 @@ export class ShownEvents {
   /** The next event after one, or the last one before it, that is wanted. */
   neighbour(entry: number, direction: 'next' | 'previous', wanted: Wanted): number | undefined {
     const step = direction === 'next' ? 1 : -1;
+    const { lineOf } = this.facts;
+    const line = lineOf?.(entry);
     for (let at = entry + step; at >= 0 && at < this.length; at += step) {
       const log = this.logOf(at);
       const table = this.logs[log]?.table;
-      if (table !== undefined && wanted(table, this.rowOf(at), log)) return at;
+      if (table === undefined || !wanted(table, this.rowOf(at), log)) continue;
+      if (line === undefined || lineOf?.(at) !== line) return at;
     }
     return undefined;
   }
@@ -61,7 +99,9 @@ export class ShownEvents {
     const rows = this.logs.map((one, index) =>
       subject.kind === 'session' && index !== log ? undefined : new Set(rowsOf(one, subject)),
     );
-    return (_, row, of) => rows[of]?.has(row) === true;
+    return (_, row, of) =>
+      rows[of]?.has(row) === true ||
+      (subject.kind === 'user' && this.facts.by?.(of, row) === subject.name);
   }
 
   /** The earliest and the latest event that have a time. */

@@ -7,6 +7,11 @@ export function shownName(log: NamedLog | undefined): string | undefined {
   return log?.name ?? log?.fileName;
 }
 
+/** The log stream of an event, where it is known. */
+export function streamOfRow(log: NamedLog | undefined, row: number): string | undefined {
+  return log?.log.table.stream(row) ?? log?.streamOf?.(row) ?? log?.name;
+}
+
 /**
  * The records of logs that are shown together, in steps.
  *
@@ -22,12 +27,11 @@ export function viewRecords(
 /** Who sent each command of such logs, as exports write it. In steps. */
 export function* whoActed(logs: readonly NamedLog[]): Generator<undefined, WhoActed, undefined> {
   const records = yield* viewRecords(logs);
-  const streamOf = (log: number, row: number): string | undefined =>
-    logs[log]?.log.table.stream(row) ?? logs[log]?.name;
-  return new WhoActed(records, logs.map(clusterLog), streamOf);
+  return new WhoActed(records, logs.map(clusterLog), (log, row) => streamOfRow(logs[log], row));
 }
 
 /** A log as the record takes it. */
 export function clusterLog(log: NamedLog, number: number): ClusterLog {
-  return { table: log.log.table, name: shownName(log) ?? `#${number}`, cluster: log.cluster };
+  const { cluster, streamOf } = log;
+  return { table: log.log.table, name: shownName(log) ?? `#${number}`, cluster, streamOf };
 }

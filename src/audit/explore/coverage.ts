@@ -2,9 +2,10 @@ import * as l10n from '@vscode/l10n';
 import type { ClusterRecord } from '../record/clusterRecord';
 import { printable } from '../text/printable';
 import type { Clock } from './clock';
-import type { ExploredLog } from './exploredLog';
+import { type ExploredLog, areOfSeveralClusters } from './exploredLog';
 import { fetchAgain, type MissingEvents } from './missingEvents';
-import type { Coverage } from './shown';
+import type { SearchedTime } from './search/searchTimes';
+import type { Coverage, Note } from './shown';
 
 /** What only those know who read the logs. */
 export interface Reading {
@@ -13,6 +14,8 @@ export interface Reading {
   readonly readTo: string;
   /** Whether missing events can be fetched. */
   readonly canFetch: boolean;
+  /** Times that were not read, oldest first. Their events do not count as missing. */
+  readonly unread?: readonly SearchedTime[];
 }
 
 /** What the count and all else speak of. */
@@ -36,21 +39,27 @@ export interface Covered {
 /** Says which events are shown, and which are not there to be shown. */
 export function coverageOf(covered: Covered, reading: Reading, clock: Clock): Coverage {
   const { shown, all, logs, record } = covered;
-  const notes: Coverage['notes'][number][] = [];
+  const notes: Note[] = [];
   const add = (text: string, isWarning = false): void => {
     notes.push({ words: [{ text }], isWarning });
   };
   if (all > 0) add(spanWords(covered, clock));
-  if (record !== undefined) notes.push(missingNote(covered, reading, clock));
-  else if (all > 0 && !reading.isReading) add(l10n.t('Looking for missing events…'));
+  if (all > 0 && !reading.isReading) {
+    if (record === undefined) add(l10n.t('Looking for missing events…'));
+    else notes.push(missingNote(covered, reading, clock));
+  }
   if (record?.isMixed === true) {
     add(l10n.t('A log mixes several HSMs and does not say which wrote what'), true);
   }
   if (covered.repeats > 0) {
     add(l10n.t('{0} are there twice and count once', clock.count(covered.repeats)));
   }
-  const sentences = new Set(logs.flatMap((log) => log.notes ?? []));
-  for (const sentence of sentences) add(sentence, true);
+  if (areOfSeveralClusters(logs)) {
+    add(
+      l10n.t('These logs are of several clusters. Explore one for its findings, keys and users'),
+      true,
+    );
+  }
   const count = clock.count(all);
   return {
     count:
@@ -59,6 +68,7 @@ export function coverageOf(covered: Covered, reading: Reading, clock: Clock): Co
           ? l10n.t('1 event')
           : l10n.t('{0} events', count)
         : l10n.t('{0} of {1} events', clock.count(shown), count),
+    shown,
     notes,
     readTo: reading.readTo,
     isReading: reading.isReading,
@@ -82,14 +92,14 @@ function spanWords({ hsms, first, last }: Covered, clock: Clock): string {
   return l10n.t('{0}, {1} – {2}', which, from, to);
 }
 
-function missingNote(
-  { missing }: Covered,
-  { canFetch }: Reading,
-  clock: Clock,
-): Coverage['notes'][number] {
+function missingNote({ missing }: Covered, { canFetch, unread = [] }: Reading, clock: Clock): Note {
   const count = missing.reduce((sum, one) => sum + one.count, 0);
   const [first, ...others] = missing;
-  if (first === undefined) return { words: [{ text: l10n.t('None missing') }], isWarning: false };
+  if (first === undefined) {
+    const text =
+      unread.length === 0 ? l10n.t('None missing') : l10n.t('None missing in what was read');
+    return { words: [{ text }], isWarning: false };
+  }
   const words = [{ text: l10n.t('{0} missing', clock.count(count)) }];
   return canFetch && others.length === 0
     ? { words, isWarning: true, action: fetchAgain(first) }

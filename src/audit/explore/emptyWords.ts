@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { lastNotAbove } from '../record/numberList';
 import { printable } from '../text/printable';
 import type { EventColumns } from './eventColumns';
-import type { Search } from './search/search';
+import { type Search, withoutTime } from './search/search';
 import { correctionOf, type KnownValue } from './search/suggestions';
 import type { Action, Overview } from './shown';
 
@@ -33,11 +33,9 @@ export function emptyWords(
   const after =
     events.length - 1 - lastNotAbove(events.length, (place) => times[place] ?? 0, to - 0.5);
   if (before + after === 0) return { words: [{ text: l10n.t('No event matches.') }], actions: [] };
-  // Times are no terms of their own in what is left.
-  const others = search.terms.map((term) => search.text.slice(term.from, term.to)).join(' ');
   return {
     words: [{ text: l10n.t('No event of this time matches.') }],
-    actions: [searchFor(others, l10n.t('Search all times'))],
+    actions: [searchFor(withoutTime(search), l10n.t('Search all times'))],
   };
 }
 

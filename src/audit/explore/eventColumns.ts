@@ -1,6 +1,8 @@
+import type { ShownEvent } from '../decoded/decodedView';
 import type { Shape } from '../scan/shape';
 import type { ExactNumber } from '../text/exactNumber';
 import { lastNotAbove } from '../record/numberList';
+import { eventIdentity } from './eventIds';
 import { EventKinds } from './eventKinds';
 import type { ExploredLog } from './exploredLog';
 import { inParts } from './inParts';
@@ -70,6 +72,12 @@ export class EventColumns {
       const table = logs[log]?.table;
       return table !== undefined && table.length >= rows && Object.is(table.time(rows - 1), last);
     });
+  }
+
+  /** The log and the row of the event at a place. */
+  eventAt(place: number): ShownEvent {
+    const { kinds, rows } = this.columns;
+    return { log: this.kinds.all[kinds[place] ?? 0]?.log ?? 0, row: rows[place] ?? 0 };
   }
 
   /** Takes the rows of logs that are not in it yet. */
@@ -151,7 +159,7 @@ export class EventColumns {
     const { columns: old, length, kinds } = this;
     const identity = (columns: Columns, place: number): string => {
       const log = logs[kinds.all[columns.kinds[place] ?? 0]?.log ?? 0];
-      return log === undefined ? '' : eventIdentity(log, columns.rows[place] ?? 0);
+      return log === undefined ? '' : eventIdentity(log.log, columns.rows[place] ?? 0);
     };
     const earliest = added.times[0] ?? 0;
     let known = lastNotAbove(length, (place) => old.times[place] ?? 0, earliest - 0.5) + 1;
@@ -214,13 +222,6 @@ export class EventColumns {
     this.columns = merged;
     this.length = length + count;
   }
-}
-
-/** The same for the same event in two logs, among those of one moment. */
-function eventIdentity({ log, table }: ExploredLog, row: number): string {
-  const sequence = table.exactSequence(row);
-  if (sequence === undefined) return log.eventText(row).trim();
-  return `${sequence} ${table.rebootCounter(row)} ${table.exactSession(row)} ${table.opcode(row)}`;
 }
 
 function hasKeys(shape: Shape): boolean {

@@ -22,7 +22,7 @@ import { textOf, whoWords, type LineContext } from './lineWords';
 import { rawLines } from './rawLines';
 import { passwordChange } from './repeatedFailures';
 import { whatHappened } from './sentences';
-import type { Action, Details, Words } from './shown';
+import type { Details, Words } from './shown';
 
 /** What is said of an event that is selected: what it means, what to do, and how it is known who did it. */
 export function eventDetails(
@@ -57,7 +57,6 @@ export function eventDetails(
     facts: factsOf(event, kind, clock.full(time)),
     rawTitle: rawTitle(folds, index, clock),
     raw: rawLines(event, log.eventText(row)),
-    actions: [openInLog(kind.log, row)],
   };
 }
 
@@ -82,19 +81,6 @@ function lockedSentence(): string {
   return l10n.t(
     'It is the fifth wrong password in a row, which locks the user on this HSM. The log does not say so itself.',
   );
-}
-
-/** What shows an event in its log; its id is read by `openedInLog`. */
-function openInLog(log: number, row: number): Action {
-  return { id: `open ${log} ${row}`, label: l10n.t('Open in the log') };
-}
-
-/** The event that the action of an id shows; undefined for any other action. */
-export function openedInLog(
-  id: string,
-): { readonly log: number; readonly row: number } | undefined {
-  const [, log, row] = /^open (\d+) (\d+)$/.exec(id) ?? [];
-  return row === undefined ? undefined : { log: Number(log), row: Number(row) };
 }
 
 /** What the operation does, or of one that failed why. */

@@ -96,23 +96,4 @@ export class EventFolds {
     }
     return undefined;
   }
-
-  /** The first event that is not older than a time (Unix µs), or else the last one; undefined where none is shown. */
-  eventFrom(time: number): number | undefined {
-    const { events, shown, length } = this;
-    if (length === 0) return undefined;
-    const { times } = events.columns;
-    const first = lastNotAbove(events.length, (place) => times[place] ?? 0, time - 0.5) + 1;
-    const fold = lastNotAbove(length, (one) => this.anchorOf(one), first);
-    // The line before may stand for later events too.
-    let nearest = this.lines.firsts[fold + 1];
-    const [from, to] = fold < 0 ? [0, 0] : this.eventsOf(fold);
-    for (let index = from; index < to; index++) {
-      const place = shown[index] ?? 0;
-      if (place >= first && (nearest === undefined || place < (shown[nearest] ?? 0))) {
-        nearest = index;
-      }
-    }
-    return nearest ?? shown.length - 1;
-  }
 }

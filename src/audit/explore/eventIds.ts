@@ -1,14 +1,32 @@
 import { lastNotAbove } from '../record/numberList';
+import type { AuditLog } from '../table/auditLog';
+import type { EventTable } from '../table/eventTable';
 import type { EventColumns } from './eventColumns';
 import type { ExploredLog } from './exploredLog';
 
 /** What an event is known by, over every selection and reload. It begins with its time. */
 export function idOf(logs: readonly ExploredLog[], events: EventColumns, place: number): string {
-  const { columns, kinds } = events;
-  const table = logs[kinds.all[columns.kinds[place] ?? 0]?.log ?? 0]?.table;
-  const row = columns.rows[place] ?? 0;
-  const number = table?.sequence(row) ?? `row ${row}`;
-  return `${columns.times[place] ?? NaN} ${number} ${String(table?.exactSession(row) ?? '')}`;
+  const { log, row } = events.eventAt(place);
+  return idAt(events.columns.times[place] ?? NaN, logs[log]?.table, row);
+}
+
+/** The same for a row of a log. An event without a time takes that of the one before it. */
+export function idOfRow(table: EventTable, row: number): string {
+  let timed = row;
+  while (timed >= 0 && Number.isNaN(table.time(timed))) timed--;
+  return idAt(timed < 0 ? -Infinity : table.time(timed), table, row);
+}
+
+function idAt(time: number, table: EventTable | undefined, row: number): string {
+  return `${time} ${table?.sequence(row) ?? `row ${row}`} ${String(table?.exactSession(row) ?? '')}`;
+}
+
+/** Equal for the same event in two logs, among the events of one moment. */
+export function eventIdentity(log: AuditLog, row: number): string {
+  const { table } = log;
+  const sequence = table.exactSequence(row);
+  if (sequence === undefined) return log.eventText(row).trim();
+  return `${sequence} ${table.rebootCounter(row)} ${table.exactSession(row)} ${table.opcode(row)}`;
 }
 
 /** The place of the event that is known by an id; undefined where there is none. */

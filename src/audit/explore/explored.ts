@@ -1,3 +1,4 @@
+import type { EventColumn } from '../decoded/decodedColumns';
 import type { Finding as RuleFinding } from '../findings/finding';
 import type { ClusterRecord } from '../record/clusterRecord';
 import type { Clock } from './clock';
@@ -11,6 +12,8 @@ import type { KindCounts } from './valueCounts';
 /** What only those know who read the logs. */
 export interface ExplorerState extends Reading {
   readonly live: Overview['live'];
+  /** Columns behind the explorer's own. */
+  readonly columns?: readonly EventColumn[];
 }
 
 /** All that is known of the logs, whatever is searched for. */

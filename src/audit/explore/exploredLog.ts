@@ -1,10 +1,20 @@
-import type { RecordLog } from '../record/recordLog';
+import type { NamedLog } from '../decoded/decodedView';
+import { clusterLog } from '../decoded/viewRecords';
+import type { ClusterLog } from '../record/clusterRecords';
 import type { AuditLog } from '../table/auditLog';
 
 /** A log of what is explored: of one HSM, or of several. They may overlap, and be in any order. */
-export interface ExploredLog extends RecordLog {
+export interface ExploredLog extends ClusterLog {
   /** The text of an event is read of it when somebody looks at the event. */
   readonly log: AuditLog;
-  /** What it lacks, what of it was not read or not understood: a sentence each. May hold printable text of the log. */
-  readonly notes?: readonly string[];
+}
+
+/** A log as the explorer takes it. */
+export function exploredLog(named: NamedLog, number: number): ExploredLog {
+  return { ...clusterLog(named, number), log: named.log };
+}
+
+/** Users and key handles mean something within one cluster only. */
+export function areOfSeveralClusters(logs: readonly ExploredLog[]): boolean {
+  return new Set(logs.flatMap(({ cluster }) => cluster ?? [])).size > 1;
 }

@@ -7,17 +7,18 @@ import { Clock, type ClockOptions } from './clock';
 import { EventActions } from './eventActions';
 import { EventColumns } from './eventColumns';
 import type { Explored, ExplorerState } from './explored';
-import type { ExploredLog } from './exploredLog';
+import { type ExploredLog, areOfSeveralClusters } from './exploredLog';
 import { ExplorerTable } from './explorerTable';
 import { lineText } from './lineWords';
 import { missingIn } from './missingEvents';
 import { overviewOf, readingOf, type Said } from './overviewOf';
 import { parseSearch } from './search/parseSearch';
+import { type Search, allOf, withoutTime } from './search/search';
 import { stateOf, withTerm } from './search/searchTerms';
 import type { SearchClock } from './search/searchTimes';
 import { suggestions, type KnownValue, type Suggestions } from './search/suggestions';
 import { inOrder, noSelection, selectionOf, type Selection } from './selection';
-import type { Details, Line, Overview, StepTo } from './shown';
+import type { Details, Line, Overview } from './shown';
 import { timeTerms } from './timeTerms';
 import { countAll, knownValues } from './valueCounts';
 
@@ -42,11 +43,7 @@ export class ExplorerModel {
   private current: Overview;
   private known: readonly KnownValue[] | undefined;
 
-  /** @param rules what to look for in the record */
-  constructor(
-    options: ClockOptions,
-    private readonly rules: RuleSet = { rules: bundledRules, exceptions: [] },
-  ) {
+  constructor(options: ClockOptions) {
     const events = new EventColumns();
     this.explored = {
       logs: [],
@@ -82,10 +79,17 @@ export class ExplorerModel {
     return new ExplorerTable(this.explored, selection, order, open, locked);
   }
 
-  /** Takes the logs as they are: more of them, or with more events. Of those that have grown only the new part is read. */
-  *take(logs: readonly ExploredLog[]): Generator<undefined, Overview, undefined> {
+  /**
+   * Takes the logs as they are: more of them, or with more events. Of those that have grown only the new part is read.
+   *
+   * @param isRewritten whether rows that were taken before have changed
+   */
+  *take(
+    logs: readonly ExploredLog[],
+    isRewritten = false,
+  ): Generator<undefined, Overview, undefined> {
     const known = this.explored.events;
-    const isGrown = known.isOf(logs);
+    const isGrown = !isRewritten && known.isOf(logs);
     const events = isGrown ? known : new EventColumns();
     const { moves } = events;
     yield* events.read(logs);
@@ -114,14 +118,16 @@ export class ExplorerModel {
     const record = yield* ClusterRecord.inSteps(logs, before);
     if (record.answers !== before?.answers) this.actions = new EventActions(events);
     yield* this.actions.explain(record);
-    return yield* this.anew({ record, missing: missingIn(record) });
+    return yield* this.anew({ record, missing: missingIn(record, this.explored.state.unread) });
   }
 
   /** Looks for what the rules find, once the logs are explained: on a large log that takes longer than all else. */
-  *judge(): Generator<undefined, Overview, undefined> {
-    const { record } = this.explored;
-    if (record === undefined) return this.current;
-    const ruleFindings = yield* findingsInSteps(record, this.rules);
+  *judge(
+    rules: RuleSet = { rules: bundledRules, exceptions: [] },
+  ): Generator<undefined, Overview, undefined> {
+    const { record, logs } = this.explored;
+    if (record === undefined || areOfSeveralClusters(logs)) return this.current;
+    const ruleFindings = yield* findingsInSteps(record, rules);
     this.explored = { ...this.explored, ruleFindings };
     return yield* this.search(this.current.search);
   }
@@ -138,7 +144,7 @@ export class ExplorerModel {
   *search(text: string): Generator<undefined, Overview, undefined> {
     const { explored } = this;
     const { locked } = this.actions.wrongPasswords;
-    const search = parseSearch(text, this.searchClock);
+    const search = this.parse(text);
     const selection = yield* selectionOf(search, explored, this.table.order, locked);
     const said = yield* overviewOf(explored, selection, () => this.values);
     const { order, open } = this.table;
@@ -195,18 +201,14 @@ export class ExplorerModel {
     return this.table.lineOf(id);
   }
 
-  /**
-   * The line that a step leads to; undefined where there is none.
-   *
-   * @param back towards the older events
-   */
-  step(line: number, to: Exclude<StepTo, 'time'>, back: boolean): number | undefined {
-    return this.table.step(line, to, back);
+  /** The events of all lines, and where among them one line is. */
+  events(line: number | undefined): ReturnType<ExplorerTable['events']> {
+    return this.table.events(line);
   }
 
-  /** The line of the first event that is not older than a time (Unix ms), or else of the last one. */
-  lineAt(time: number): number | undefined {
-    return this.table.lineAt(time * 1000);
+  /** Reads a search, with its times taken against these logs. */
+  parse(text: string): Search {
+    return parseSearch(text, this.searchClock);
   }
 
   /**
@@ -218,6 +220,11 @@ export class ExplorerModel {
     const { search } = this.current;
     const wanted = not ? 'not' : 'only';
     return withTerm(search, term, stateOf(search, term) === wanted ? 'none' : wanted);
+  }
+
+  /** The search with a time of the menu in the place of its own. */
+  withTime(term: string): string {
+    return allOf(withoutTime(this.parse(this.current.search)), term);
   }
 
   /** The search with a time chosen in the chart, Unix ms. */

@@ -1,11 +1,11 @@
+import { ShownEvents } from '../decoded/shownEvents';
 import { eventDetails } from './eventDetails';
 import { placeWith } from './eventIds';
 import type { Explored } from './explored';
 import { foldFace, foldLine, innerLine, type LineContext } from './lineWords';
 import { gapLine, missingWithin } from './missingEvents';
 import type { Selection } from './selection';
-import type { Details, Line, Overview, StepTo } from './shown';
-import { stepFrom } from './steps';
+import type { Details, Line, Overview } from './shown';
 import { TableLines, type GapEdge } from './tableLines';
 
 /** More gaps than this are counted, and do not stand between the lines. */
@@ -27,9 +27,9 @@ export class ExplorerTable {
     readonly open: ReadonlySet<number>,
     locked: ReadonlySet<number>,
   ) {
-    const { logs, clock } = explored;
+    const { logs, clock, state } = explored;
     const { folds, search } = selection;
-    this.context = { logs, folds, clock, order, locked };
+    this.context = { logs, folds, clock, order, locked, columns: state.columns ?? [] };
     const missing = missingWithin(explored.missing, search.time);
     const edges: GapEdge[] =
       missing.length > mostGaps || folds.length === 0
@@ -106,22 +106,30 @@ export class ExplorerTable {
     return event === undefined ? undefined : this.index.lineOf(event);
   }
 
-  /** @param back towards the older events */
-  step(line: number, to: Exclude<StepTo, 'time'>, back: boolean): number | undefined {
-    const { folds } = this.context;
-    let event = this.eventOf(line) ?? this.eventOf(line + 1);
-    let next: number | undefined;
-    do {
-      if (event === undefined) return undefined;
-      event = stepFrom(folds, this.explored.logs, event, to, back);
-      next = event === undefined ? undefined : this.index.lineOf(event);
-    } while (next === line); // which stands for that event too
-    return next;
-  }
-
-  /** The line of the first event that is not older than a time (Unix µs), or else of the last one. */
-  lineAt(time: number): number | undefined {
-    const event = this.context.folds.eventFrom(time);
-    return event === undefined ? undefined : this.index.lineOf(event);
+  /** The events of all lines from top to bottom, and the number among them of one line's event; -1 for none. */
+  events(line: number | undefined): { readonly events: ShownEvents; readonly at: number } {
+    const { logs, record } = this.explored;
+    const { events, shown } = this.context.folds;
+    const { length } = shown;
+    const turned = (entry: number): number =>
+      this.order === 'newest' ? length - 1 - entry : entry;
+    const order = { length, logs: new Uint16Array(length), rows: new Int32Array(length) };
+    for (let entry = 0; entry < length; entry++) {
+      const { log, row } = events.eventAt(shown[turned(entry)] ?? 0);
+      order.logs[entry] = log;
+      order.rows[entry] = row;
+    }
+    const event = line === undefined ? undefined : this.eventOf(line);
+    return {
+      events: new ShownEvents(
+        logs.map(({ log }) => log),
+        order,
+        {
+          by: (log, row) => record?.by(log, row).name,
+          lineOf: (entry) => (entry < 0 ? undefined : this.index.lineOf(turned(entry))),
+        },
+      ),
+      at: event === undefined ? -1 : turned(event),
+    };
   }
 }

@@ -4,14 +4,16 @@ import { printable } from '../text/printable';
 import type { Clock } from './clock';
 import { shortHsm } from './lineWords';
 import type { MissingEvents } from './missingEvents';
+import type { SearchedTime } from './search/searchTimes';
 import type { Chart } from './shown';
 
 type Lane = Chart['lanes'][number];
 
-/** A line for each HSM: where its events are, with breaks where some are missing, its restarts and its end. */
+/** A line for each HSM: where its events are, with breaks where some are missing or not read, its restarts and its end. */
 export function hsmLanes(
   { hsms }: ClusterRecord,
   missing: readonly MissingEvents[],
+  unread: readonly SearchedTime[],
   span: { readonly from: number; readonly to: number },
   clock: Clock,
 ): readonly Lane[] {
@@ -22,10 +24,11 @@ export function hsmLanes(
     .map((hsm) => {
       const spans: [number, number][] = [];
       let from = hsm.first;
-      for (const gap of missing) {
-        if (gap.hsm !== hsm.name) continue;
-        spans.push([inSpan(from), inSpan(gap.from)]);
-        from = gap.to;
+      const breaks = [...missing.filter((gap) => gap.hsm === hsm.name), ...unread];
+      for (const gap of breaks.sort((one, other) => one.from - other.from)) {
+        if (gap.from > (hsm.ended ?? Infinity)) break;
+        if (gap.from >= from) spans.push([inSpan(from), inSpan(gap.from)]);
+        from = Math.max(from, gap.to);
       }
       // What an HSM does not write is no gap, as long as it is there.
       spans.push([inSpan(from), hsm.ended === undefined ? span.to : inSpan(hsm.ended)]);

@@ -1,5 +1,7 @@
 import * as l10n from '@vscode/l10n';
-import { Ended } from '../table/eventTable';
+import { tableCell } from '../decoded/decodedCell';
+import type { EventColumn } from '../decoded/decodedColumns';
+import { Ended } from '../event/ended';
 import { printable } from '../text/printable';
 import type { Clock } from './clock';
 import type { EventFolds } from './eventFolds';
@@ -19,6 +21,7 @@ export interface LineContext {
   readonly order: 'newest' | 'oldest';
   /** The places of the events that most likely locked a user. */
   readonly locked: ReadonlySet<number>;
+  readonly columns: readonly EventColumn[];
 }
 
 /** A line that stands for all events of a fold. */
@@ -54,7 +57,7 @@ export function innerLine(context: LineContext, event: number): EventLine {
 }
 
 function eventLine(
-  { logs, folds, clock, locked }: LineContext,
+  { logs, folds, clock, locked, columns }: LineContext,
   place: number,
   kind: EventKind,
   happened: Words,
@@ -67,6 +70,11 @@ function eventLine(
     ? [...happened, { text: ` · ${l10n.t('the fifth in a row: locks the user')}`, look: 'failed' }]
     : happened;
   const words = [clock.time(time), textOf(who), textOf(what), repeated?.times, repeated?.words];
+  const event =
+    columns.length === 0
+      ? undefined
+      : logs[kind.log]?.log.eventAlone(folds.events.eventAt(place).row);
+  const cells = event && columns.map((column) => tableCell(event, column, { stream: kind.hsm }));
   return {
     kind: 'event',
     id: idOf(logs, folds.events, place),
@@ -77,8 +85,9 @@ function eventLine(
     what,
     ...(repeated && { repeated }),
     hsms: hsms.map((name) => ({ name: shortHsm(name), title: printable(name) })),
+    ...(cells && { cells }),
     isFailed: kind.facts.ended === Ended.failure,
-    label: words.filter((one) => one !== undefined && one !== '').join(', '),
+    label: [...words, ...(cells ?? [])].filter((one) => one !== undefined && one !== '').join(', '),
   };
 }
 
@@ -126,5 +135,5 @@ export function lineText(line: Line): string {
   const { time, who, what, repeated, hsms } = line;
   const times = repeated === undefined ? '' : ` (${repeated.times} ${repeated.words})`;
   const cells = [time, textOf(who), textOf(what) + times, hsms.map(({ title }) => title).join(' ')];
-  return cells.join('\t');
+  return [...cells, ...(line.cells ?? [])].join('\t');
 }

@@ -16,14 +16,17 @@ export interface MissingEvents extends Pick<Gap, 'hsm' | 'first' | 'last'> {
 
 /**
  * What is missing between the events of each HSM, in the order of time. What came before the first event of an HSM is not
- * missing: the log begins there.
+ * missing: the log begins there. Nor is what lies in a time that was not read.
  */
-export function missingIn({ gaps, hsms }: ClusterRecord): readonly MissingEvents[] {
+export function missingIn(
+  { gaps, hsms }: ClusterRecord,
+  unread: readonly SearchedTime[] = [],
+): readonly MissingEvents[] {
   const began = new Map(hsms.map(({ name, first }) => [name, first]));
   const missing = gaps.flatMap(({ hsm, first, last, from, to }): MissingEvents[] => {
     // Of a start whose first events are missing, whatever came before may be the last one that is there.
     const since = Number.isFinite(from) ? from : (began.get(hsm) ?? to);
-    return since < to
+    return since < to && !unread.some((time) => time.from <= to && time.to > since)
       ? [{ hsm, first, last, count: Number(last - first) + 1, from: since, to }]
       : [];
   });

@@ -1,3 +1,4 @@
+import { columnTitle, widest } from '../decoded/decodedColumns';
 import { barsOf, chartSpan } from './chart';
 import { coverageOf } from './coverage';
 import { emptyWords } from './emptyWords';
@@ -44,7 +45,7 @@ export function readingOf(
   { events, logs, record, missing, state, clock }: Explored,
   { search, folds }: Selection,
   values: () => readonly KnownValue[],
-): Pick<Overview, 'coverage' | 'empty' | 'live'> {
+): Pick<Overview, 'coverage' | 'empty' | 'live' | 'columns'> {
   const { times } = events.columns;
   const all = events.length;
   const shown = folds.shown.length;
@@ -64,11 +65,15 @@ export function readingOf(
     coverage: coverageOf(covered, state, clock),
     empty: shown > 0 || state.isReading ? undefined : emptyWords(events, search, values()),
     live: state.live,
+    columns: (state.columns ?? []).map((column) => ({
+      title: columnTitle(column),
+      width: widest[column],
+    })),
   };
 }
 
 function* chartOf(
-  { events, record, missing, clock }: Explored,
+  { events, record, missing, state, clock }: Explored,
   { search, foundEver, found, folds }: Selection,
 ): Generator<undefined, Chart | undefined, undefined> {
   const { time } = search;
@@ -87,7 +92,7 @@ function* chartOf(
       record === undefined
         ? []
         : subject === undefined
-          ? hsmLanes(record, missing, span, clock)
+          ? hsmLanes(record, missing, state.unread ?? [], span, clock)
           : lifeLanes(record, subject, folds, span, clock),
   };
 }

@@ -33,16 +33,20 @@ export interface Finding {
   readonly link: string;
 }
 
+/** A remark on what is covered. */
+export interface Note {
+  readonly words: Words;
+  readonly isWarning: boolean;
+  readonly action?: Action;
+}
+
 /** What is covered: it is there with every answer. */
 export interface Coverage {
   /** `79 of 96 events` */
   readonly count: string;
+  readonly shown: number;
   /** `Both HSMs, since yesterday 03:14`, `None missing`: each a sentence of its own. */
-  readonly notes: readonly {
-    readonly words: Words;
-    readonly isWarning: boolean;
-    readonly action?: Action;
-  }[];
+  readonly notes: readonly Note[];
   /** `Read up to 03:14:20`, or how far the reading is. */
   readonly readTo: string;
   readonly isReading: boolean;
@@ -76,9 +80,6 @@ export interface Chart {
   /** What a screen reader hears of each bar. */
   readonly labels: readonly string[];
 }
-
-/** What steps look for, from the selected line on. */
-export type StepTo = 'failure' | 'key' | 'user' | 'session' | 'time';
 
 /** A list of values to filter by. */
 export interface Facet {
@@ -115,6 +116,8 @@ export interface Overview {
   readonly lines: number;
   /** `UTC`, or the person's time zone: the head of the first column. */
   readonly clock: string;
+  /** The columns that the settings add, with their widths in characters. */
+  readonly columns: readonly { readonly title: string; readonly width: number }[];
   readonly order: 'newest' | 'oldest';
   /** What is said in the place of lines. */
   readonly empty: { readonly words: Words; readonly actions: readonly Action[] } | undefined;
@@ -148,6 +151,8 @@ export interface EventLine {
   /** `79×` and `since 03:05:07, every 7 s` */
   readonly repeated?: { readonly times: string; readonly words: string };
   readonly hsms: readonly { readonly name: string; readonly title: string }[];
+  /** One for each of the overview's `columns`. */
+  readonly cells?: readonly string[];
   readonly isFailed: boolean;
   /** Whether it stands for several events; of those that it stands for, `inner`. */
   readonly fold: 'none' | 'closed' | 'open' | 'inner';
@@ -177,7 +182,7 @@ export interface Details {
   /** `Raw text, 79 of 79` */
   readonly rawTitle: string;
   readonly raw: readonly (readonly { readonly text: string; readonly look: RawLook }[])[];
-  readonly actions: readonly Action[];
+  readonly actions?: readonly Action[];
 }
 
 /** What the search line offers while somebody types. */

@@ -3,6 +3,7 @@ import type { Finding as RuleFinding } from '../findings/finding';
 import type { ClusterRecord } from '../record/clusterRecord';
 import { rowOf } from '../record/recordLog';
 import type { Explored } from './explored';
+import { areOfSeveralClusters } from './exploredLog';
 import { gapFinding } from './gapFinding';
 import { missingWithin } from './missingEvents';
 import { failureFinding, repeatedFailures } from './repeatedFailures';
@@ -18,12 +19,15 @@ const most = 3;
 
 /** What matters in the events that are shown, the most important first. */
 export function* whatMatters(
-  { events, record, ruleFindings, missing: all, clock }: Explored,
+  { logs, events, record, ruleFindings, missing: all, clock }: Explored,
   { search, folds, found }: Selection,
 ): Generator<undefined, readonly Finding[], undefined> {
   const subject = subjectOf(search);
   const life =
-    subject === undefined || record === undefined || folds.length === 0
+    subject === undefined ||
+    record === undefined ||
+    folds.length === 0 ||
+    areOfSeveralClusters(logs)
       ? undefined
       : subjectFinding(subject, record, folds, clock);
   const repeated = yield* repeatedFailures(events, found);

@@ -1,6 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { categoryOf } from '../event/category';
-import { Ended, type EventTable } from '../table/eventTable';
+import { Ended } from '../event/ended';
+import type { EventTable } from '../table/eventTable';
 import { isoMicroseconds } from '../time/moments';
 import type { Outcome } from '../event/outcome';
 import { quoted } from '../text/printable';
@@ -80,15 +81,6 @@ export function filterPredicate(table: EventTable, filter: EventFilter): (row: n
     tests.push((row) => table.time(row) >= from && table.time(row) <= to);
   }
   return (row) => tests.every((passes) => passes(row));
-}
-
-/** The rows that a filter shows, in the order of the log. */
-export function filteredRows(table: EventTable, filter: EventFilter): Int32Array {
-  const passes = filterPredicate(table, filter);
-  const rows = new Int32Array(table.length);
-  let count = 0;
-  for (let row = 0; row < table.length; row++) if (passes(row)) rows[count++] = row;
-  return rows.slice(0, count);
 }
 
 const textKinds = ['outcomes', 'categories', 'opcodes', 'users', 'streams'] as const;

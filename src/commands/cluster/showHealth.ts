@@ -1,8 +1,9 @@
 import * as vscode from 'vscode';
+import { searchOfTime } from '../../audit/explore/search/filterSearch';
+import { clusterUri } from '../../documents/explorerAddress';
 import { baseName } from '../../documents/files/baseName';
 import { AuditLog } from '../../audit/table/auditLog';
 import { trailPlace, type TrailText } from '../../audit/trail/trailText';
-import { viewUri } from '../../documents/decoded/decodedAddress';
 import { eventGone } from '../../documents/streams/eventGone';
 import { streamUri } from '../../documents/streams/streamAddress';
 import { trailUri } from '../../documents/trail/trailAddress';
@@ -11,13 +12,11 @@ import type { HealthExport, ViewActions, ViewedCluster } from '../../health/heal
 import type { EventPlace, EventSources } from '../../health/timelineEvents';
 import { clusterId } from '../../sources/clusterHealth/healthSource';
 import { HumanError } from '../../sources/humanError';
-import { rangeAround, type TimeRange } from '../../sources/timeRange';
+import { rangeAround, type TimeRange, inUsecs } from '../../sources/timeRange';
 import { connectionOf, type ClusterNode, type HealthNode } from '../../sidebar/nodes';
 import type { Command, CommandFactory, Context } from '../context';
 import { askForTarget, folderOf, offerToOpen } from '../export/exportTarget';
-import { withoutLinks } from '../../audit/text/withoutLinks';
 import { withCancellableProgress } from '../progress';
-import { fetchRanges } from '../streams/rangeFetching';
 import { reporting } from '../reporting';
 import { showInText } from '../goTo/showAt';
 import { pickClusterRow } from '../tree/rowPick';
@@ -56,7 +55,7 @@ function viewActions(context: Context): ViewActions {
   };
 }
 
-/** Opens the events of a time decoded beside the view: those of CloudTrail, and over them those of the logs. */
+/** Opens the events of a time beside the view: those of CloudTrail, and over them the explorer. */
 async function openEvents(
   context: Context,
   { connection, cluster }: ViewedCluster,
@@ -64,28 +63,18 @@ async function openEvents(
   { streams, hasTrail }: EventSources,
 ): Promise<void> {
   const { logGroup } = cluster;
-  const sources = streams.map((stream) => streamUri({ connection, logGroup, stream, range }));
   const trail = trailUri({ kind: 'connection', connection, logGroup, range });
-  if (sources.length === 0 && !hasTrail) {
+  if (streams.length === 0 && !hasTrail) {
     throw new HumanError(vscode.l10n.t('There is no event in the marked time. Mark another one.'));
   }
-  if (hasTrail) await fetchTrail(context, cluster, trail);
-  const { read, missing } =
-    sources.length > 0
-      ? await fetchRanges(context, connection, cluster.name, sources)
-      : { read: [], missing: [] };
-  const documents = [
-    ...(hasTrail ? [trail] : []),
-    ...(read.length > 0 ? [viewUri({ sources: read, filter: {} })] : []),
-  ];
   let viewColumn: vscode.ViewColumn | undefined = vscode.ViewColumn.Beside;
-  for (const uri of documents) {
-    ({ viewColumn } = await vscode.window.showTextDocument(uri, {
-      ...(viewColumn !== undefined && { viewColumn }),
-      preview: false,
-    }));
+  if (hasTrail) {
+    await fetchTrail(context, cluster, trail);
+    ({ viewColumn } = await vscode.window.showTextDocument(trail, { viewColumn, preview: false }));
   }
-  for (const sentence of missing) void vscode.window.showWarningMessage(withoutLinks(sentence));
+  if (streams.length === 0) return;
+  const search = searchOfTime(inUsecs(range));
+  await (await context.explorers()).show(clusterUri(connection, logGroup), { search }, viewColumn);
 }
 
 /** Opens a stream at an event: from its newest events on where it is among them, else the time around it. */

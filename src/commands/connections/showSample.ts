@@ -1,10 +1,20 @@
 import * as vscode from 'vscode';
+import { clusterUri } from '../../documents/explorerAddress';
+import { sampleConnectionName } from '../../sources/connections/connection';
 import type { CommandFactory } from '../context';
 
-/** Shows the sidebar with the bundled sample in it, also where its setting has hidden it. */
+/** Shows the sidebar with the bundled sample, and its explorer, also where its setting has hidden it. */
 export const showSample: CommandFactory =
-  ({ sample }) =>
+  ({ sample, sourceOf }) =>
   async () => {
     if (!sample.value) await sample.write(true);
     await vscode.commands.executeCommand('cloudhsm.clusters.focus');
+    for await (const { items } of sourceOf(sampleConnectionName).clusters()) {
+      for (const { logGroup } of items) {
+        await vscode.commands.executeCommand(
+          'cloudhsm.explore',
+          clusterUri(sampleConnectionName, logGroup),
+        );
+      }
+    }
   };

@@ -20,7 +20,7 @@ const most = 1000;
  */
 function copying(text: (events: readonly CopiedEvent[]) => string): CommandFactory {
   return (context) => async () => {
-    const { address, logs, event, selected } = await chosenEvents(context);
+    const { logs, event, selected } = await chosenEvents(context);
     const events = selected ?? (event === undefined ? [] : [event]);
     if (events.length === 0) {
       throw new HumanError(vscode.l10n.t('There is no event here. Put the cursor on one.'));
@@ -34,7 +34,7 @@ function copying(text: (events: readonly CopiedEvent[]) => string): CommandFacto
       );
     }
     const who = await inSlices(whoActed(logs), hostSlicing);
-    const list = { sources: address.sources, logs, who };
+    const list = { sources: logs.map(({ source }) => source), logs, who };
     await vscode.env.clipboard.writeText(text(events.map((one) => ({ list, event: one }))));
     const sentence =
       events.length === 1
@@ -53,7 +53,9 @@ interface CopiedEvent {
 export const copyEventAsJson = copying((events) => {
   const objects = events.map(({ list, event }) => {
     const log = list.logs[event.log]?.log;
-    return log === undefined ? '' : jsonText(log.event(event.row), log.text, originOf(list, event));
+    return log === undefined
+      ? ''
+      : jsonText(log.eventAlone(event.row), log.eventText(event.row), originOf(list, event));
   });
   return `${objects.length === 1 ? objects.join('') : `[\n${objects.join(',\n')}\n]`}\n`;
 });
@@ -69,7 +71,7 @@ function eachEvent(events: readonly CopiedEvent[], write: typeof markdownText): 
     const log = list.logs[event.log]?.log;
     return log === undefined
       ? ''
-      : write(log.event(event.row), log.text, {
+      : write(log.eventAlone(event.row), log.eventText(event.row), {
           stream: originOf(list, event).stream,
           who: list.who.of(event.log, event.row),
         });

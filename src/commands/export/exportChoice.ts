@@ -1,7 +1,10 @@
 import * as vscode from 'vscode';
 import type { ShownEvent } from '../../audit/decoded/decodedView';
-import { filteredRows } from '../../audit/filter/eventFilter';
-import { logOrder, mergedOrder } from '../../audit/decoded/mergedOrder';
+import { foundOrder } from '../../audit/decoded/foundOrder';
+import type { EventOrder } from '../../audit/decoded/mergedOrder';
+import { viewRecords } from '../../audit/decoded/viewRecords';
+import { inSlices, hostSlicing } from '../../audit/slices';
+import { wantedEvents } from '../../documents/asText/decodedAddress';
 import type { EventList } from '../../documents/export/exportedEvents';
 import { HumanError } from '../../sources/humanError';
 import type { ChosenEvents } from './chosenEvents';
@@ -15,24 +18,26 @@ export interface ExportChoice {
 /**
  * All events that the editor shows, or the selection where there is one and a person wants it.
  *
+ * @param now Unix ms
  * @returns undefined on Escape
  */
-export async function exportChoice({
-  address,
-  logs,
-  selected,
-}: ChosenEvents): Promise<ExportChoice | undefined> {
-  const { sources } = address;
-  const all = (): EventList => ({ sources, logs, events: allEvents({ address, logs }) });
-  if (selected === undefined) {
-    const list = all();
-    if (list.events.length === 0) {
-      throw new HumanError(vscode.l10n.t('There is no event to export here.'));
-    }
-    return { list, isSelection: false };
-  }
-  const list = all();
-  const count = ({ length }: readonly ShownEvent[]): string =>
+export async function exportChoice(
+  { address, logs, selected }: ChosenEvents,
+  now: number,
+): Promise<ExportChoice | undefined> {
+  const sources = logs.map(({ source }) => source);
+  const wanted = wantedEvents(address, logs, now);
+  // Those that did not fit into a tab are there too.
+  const order = foundOrder(
+    wanted,
+    wanted.search && (await inSlices(viewRecords(logs), hostSlicing)),
+  );
+  const all = (): ExportChoice => ({
+    list: { sources, logs, events: allEvents(order) },
+    isSelection: false,
+  });
+  if (selected === undefined) return all();
+  const count = ({ length }: { readonly length: number }): string =>
     length === 1
       ? vscode.l10n.t('1 event')
       : vscode.l10n.t('{0} events', length.toLocaleString(vscode.env.language));
@@ -40,7 +45,7 @@ export async function exportChoice({
     { label: vscode.l10n.t('The selection'), description: count(selected), isSelection: true },
     {
       label: vscode.l10n.t('Everything shown'),
-      description: count(list.events),
+      description: count(order),
       isSelection: false,
     },
   ];
@@ -48,18 +53,20 @@ export async function exportChoice({
   const chosen = await vscode.window.showQuickPick(items, { title });
   if (chosen === undefined) return undefined;
   const { isSelection } = chosen;
-  return { list: isSelection ? { sources, logs, events: selected } : list, isSelection };
+  return isSelection ? { list: { sources, logs, events: selected }, isSelection } : all();
 }
 
-/** In the order shown; those that did not fit into the tab are there too. */
-function allEvents({
-  address,
-  logs,
-}: Pick<ChosenEvents, 'address' | 'logs'>): readonly ShownEvent[] {
-  const tables = logs.map(({ log }) => log.table);
-  const rows = tables.map((table) => filteredRows(table, address.filter));
-  const [first] = rows;
-  const order =
-    rows.length === 1 && first !== undefined ? logOrder(first) : mergedOrder(tables, rows);
+/** An export is made in memory. */
+const mostEvents = 1_500_000;
+
+function allEvents(order: EventOrder): readonly ShownEvent[] {
+  if (order.length === 0) throw new HumanError(vscode.l10n.t('There is no event to export here.'));
+  if (order.length > mostEvents) {
+    throw new HumanError(
+      vscode.l10n.t(
+        'More than 1.5 million events cannot be exported here. Narrow the search, or use cloudhsm-logs decode.',
+      ),
+    );
+  }
   return Array.from(order.rows, (row, entry) => ({ log: order.logs[entry] ?? 0, row }));
 }

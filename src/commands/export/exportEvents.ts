@@ -7,21 +7,21 @@ import {
 } from '../../documents/export/exportedEvents';
 import { hostSlicing, inSlices } from '../../audit/slices';
 import { joinedBytes, writeWhole } from '../../documents/files/wholeFiles';
-import { chosenEvents } from './chosenEvents';
 import type { CommandFactory } from '../context';
+import { allChosenEvents } from './chosenEvents';
 import { exportChoice } from './exportChoice';
 import { askForTarget, folderOf, offerToOpen } from './exportTarget';
 import { withCancellableProgress } from '../progress';
 
 /** Writes the events that the editor shows, or the selected ones, into a file. */
 export const exportEvents: CommandFactory = (context) => async () => {
-  const chosen = await chosenEvents(context);
-  const choice = await exportChoice(chosen);
+  const chosen = await allChosenEvents(context);
+  const choice = await exportChoice(chosen, context.clock());
   if (choice === undefined) return;
   const { list } = choice;
   const format = await askForFormat();
   if (format === undefined) return;
-  const target = await targetOf(chosen.address.sources, format);
+  const target = await targetOf([...new Set(list.sources)], format);
   if (target === undefined) return;
   await withCancellableProgress(
     vscode.l10n.t('Exporting {0} events', list.events.length.toLocaleString(vscode.env.language)),

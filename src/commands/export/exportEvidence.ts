@@ -4,24 +4,24 @@ import { evidenceFiles } from '../../documents/export/evidence/evidenceFiles';
 import { hostSlicing } from '../../audit/slices';
 import { writeWholeFolder } from '../../documents/files/wholeFiles';
 import { HumanError } from '../../sources/humanError';
-import { chosenEvents } from './chosenEvents';
-import { keptByTail, rawSource } from './rawSource';
 import type { CommandFactory } from '../context';
+import { allChosenEvents } from './chosenEvents';
 import { exportChoice } from './exportChoice';
 import { folderOf } from './exportTarget';
 import { withoutLinks } from '../../audit/text/withoutLinks';
 import { withCancellableProgress } from '../progress';
+import { rawSources } from './rawSource';
 
 /**
  * Writes the logs byte by byte, their events decoded, a manifest and checksums into a new folder inside
  * the one that a person chooses.
  */
 export const exportEvidence: CommandFactory = (context) => async () => {
-  const chosen = await chosenEvents(context);
+  const chosen = await allChosenEvents(context);
   const unsaved = vscode.workspace.textDocuments.find(
     (document) =>
       document.isDirty &&
-      chosen.address.sources.some((source) => source.toString() === document.uri.toString()),
+      chosen.logs.some(({ source }) => source.toString() === document.uri.toString()),
   );
   if (unsaved !== undefined) {
     throw new HumanError(
@@ -30,26 +30,20 @@ export const exportEvidence: CommandFactory = (context) => async () => {
       ),
     );
   }
-  const choice = await exportChoice(chosen);
+  const choice = await exportChoice(chosen, context.clock());
   if (choice === undefined) return;
-  const { sources, filter } = chosen.address;
+  const { sources } = choice.list;
   const folder = await askForFolder(sources);
   if (folder === undefined) return;
   const now = context.clock();
   const target = vscode.Uri.joinPath(folder, folderName(now));
   await withCancellableProgress(vscode.l10n.t('Exporting evidence'), async (signal, progress) => {
-    const raw = await Promise.all(
-      sources.map((source, log) =>
-        chosen.tail !== undefined
-          ? keptByTail(context, source, chosen.logs[log]?.log.text, filter, signal)
-          : rawSource(context, source, signal),
-      ),
-    );
+    const raw = await rawSources(context, chosen.logs, signal);
     const files = await evidenceFiles(
       {
         list: choice.list,
         raw,
-        filter,
+        search: chosen.address.search,
         isSelection: choice.isSelection,
         now,
         version: context.version,

@@ -1,28 +1,63 @@
 import * as vscode from 'vscode';
-import { filterWords, isEmptyFilter, type EventFilter } from '../../audit/filter/eventFilter';
+import type { NamedLog } from '../../audit/decoded/decodedView';
 import { queryWords } from '../../audit/search/searchQuery';
 import { isoMicroseconds } from '../../audit/time/moments';
+import {
+  searchAddress,
+  rangeAddress,
+  type FoundAddress,
+} from '../../documents/asText/releasedAddresses';
+import type { SourceLog } from '../../documents/asText/sourceLogs';
 import type { RawSource } from '../../documents/export/evidence/evidenceFiles';
 import type { SourceRange } from '../../documents/export/evidence/manifest';
-import { rangeAddress } from '../../documents/ranges/rangeAddress';
-import { searchAddress, type FoundAddress } from '../../documents/search/searchAddress';
 import { streamAddress, type StreamAddress } from '../../documents/streams/streamAddress';
+import { HumanError } from '../../sources/humanError';
 import { endOfTime, type TimeRange } from '../../sources/timeRange';
 import type { Context } from '../context';
 
 type Sources = Pick<Context, 'arnOf'> & {
   readonly streams: Pick<Context['streams'], 'open'>;
-  readonly searches: Pick<Context['searches'], 'missing'>;
+  readonly released: Pick<Context['released'], 'read'>;
 };
+
+/** Evidence is made in memory, and compared with its log as one text. In bytes. */
+const mostBytes = 500_000_000;
+
+/** Of each log its source; one object for the parts of one file. */
+export async function rawSources(
+  context: Sources,
+  logs: readonly SourceLog[],
+  signal: AbortSignal,
+): Promise<readonly RawSource[]> {
+  if (logs.some(({ log }) => log.content.length > mostBytes)) {
+    throw new HumanError(
+      vscode.l10n.t(
+        'A log of more than 500 MB cannot be exported as evidence. Keep the file itself, with the report of cloudhsm-logs audit.',
+      ),
+    );
+  }
+  const read = new Map<string, Promise<RawSource>>();
+  return Promise.all(
+    logs.map((log) => {
+      const key = log.source.toString();
+      const raw =
+        read.get(key) ??
+        rawSource(context, log.source, signal, log.isExplored === true ? log : undefined);
+      read.set(key, raw);
+      return raw;
+    }),
+  );
+}
 
 /** The bytes of a log as they are stored or were fetched, where they are from, and what of it they are. */
 export async function rawSource(
   context: Sources,
   uri: vscode.Uri,
   signal: AbortSignal,
+  explored?: NamedLog,
 ): Promise<RawSource> {
   const stream = streamAddress(uri);
-  if (stream !== undefined) return rawStream(context, uri, stream, signal);
+  if (stream !== undefined) return rawStream(context, uri, stream, signal, explored);
   const bytes = await vscode.workspace.fs.readFile(uri);
   const found = searchAddress(uri);
   if (found !== undefined) return rawFound(context, uri, { address: found, bytes }, signal);
@@ -39,38 +74,19 @@ export async function rawSource(
   };
 }
 
-/**
- * What a tail keeps of a stream, however much of that was fetched elsewhere.
- *
- * @param filter of the tail, which keeps nothing else
- */
-export async function keptByTail(
-  { arnOf }: Pick<Context, 'arnOf'>,
-  uri: vscode.Uri,
-  text: string | undefined,
-  filter: EventFilter,
-  signal: AbortSignal,
-): Promise<RawSource> {
-  const address = streamAddress(uri);
-  const arn = address && (await arnOf(address, signal));
-  return {
-    uri,
-    bytes: new TextEncoder().encode(text),
-    whole: false,
-    excerpt: isEmptyFilter(filter) ? 'tail' : `tail: ${filterWords(filter)}`,
-    ...(address && { stream: address.stream, logGroup: address.logGroup }),
-    ...(arn === undefined ? {} : { arn }),
-  };
-}
-
+/** @param explored the stream as the explorer has read it */
 async function rawStream(
   { streams, arnOf }: Sources,
   uri: vscode.Uri,
   address: StreamAddress,
   signal: AbortSignal,
+  explored: NamedLog | undefined,
 ): Promise<RawSource> {
-  const { hasOlder, missing, text } = await streams.open(uri, signal);
   const { logGroup, range, stream } = address;
+  const { hasOlder, missing, text } =
+    explored === undefined
+      ? await streams.open(uri, signal)
+      : { hasOlder: range?.from !== 0, missing: explored.missing, text: explored.log.text };
   const arn = await arnOf(address, signal);
   const isToItsEnd = (range?.to ?? endOfTime) === endOfTime;
   return {
@@ -79,7 +95,7 @@ async function rawStream(
     stream,
     logGroup,
     whole: missing === undefined && !hasOlder && isToItsEnd,
-    complete: missing === undefined && !hasOlder,
+    complete: missing === undefined && (range !== undefined || !hasOlder),
     ...(range && { range: sourceRange(range) }),
     ...(missing === undefined ? {} : { missing }),
     ...(arn === undefined ? {} : { arn }),
@@ -87,14 +103,14 @@ async function rawStream(
 }
 
 async function rawFound(
-  { arnOf, searches }: Sources,
+  { arnOf, released }: Sources,
   uri: vscode.Uri,
   { address, bytes }: { readonly address: FoundAddress; readonly bytes: Uint8Array },
   signal: AbortSignal,
 ): Promise<RawSource> {
   const { connection, logGroup, query, range, stream } = address;
   const arn = await arnOf({ connection, logGroup, stream }, signal);
-  const missing = searches.missing(uri);
+  const missing = (await released.read(uri))?.missing;
   return {
     uri,
     bytes,

@@ -6,19 +6,19 @@ import { hostSlicing, inSlices } from '../../audit/slices';
 import { timeWords } from '../../audit/time/moments';
 import { timeDoubt } from '../../audit/time/timeDoubt';
 import { parseTimeRange, type TimeSpan } from '../../audit/time/timeRange';
+import { searchAddress } from '../../documents/asText/releasedAddresses';
 import { placesIn } from '../../documents/export/evidence/evidenceRecord';
 import { baseName } from '../../documents/files/baseName';
-import { searchAddress } from '../../documents/search/searchAddress';
 import { HumanError } from '../../sources/humanError';
 import type { CommandFactory } from '../context';
 import { withCancellableProgress } from '../progress';
-import { chosenEvents } from './chosenEvents';
+import { allChosenEvents } from './chosenEvents';
 import { askForTarget, folderOf, offerToOpen } from './exportTarget';
 
 /** Asks for a period, writes the report on the logs that are shown, and opens it in a browser. */
 export const writeAuditReport: CommandFactory = (context) => async () => {
-  const { address, logs } = await chosenEvents(context);
-  const { sources } = address;
+  const { logs } = await allChosenEvents(context);
+  const sources = logs.map(({ source }) => source);
   const clusters = new Set(logs.flatMap(({ cluster }) => cluster ?? []));
   if (clusters.size > 1 || sources.some((source) => searchAddress(source) !== undefined)) {
     throw new HumanError(

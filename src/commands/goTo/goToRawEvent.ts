@@ -1,49 +1,78 @@
 import * as vscode from 'vscode';
-import { decodedAddress } from '../../documents/decoded/decodedAddress';
+import type { AuditLog } from '../../audit/table/auditLog';
+import { searchAddress } from '../../documents/asText/releasedAddresses';
+import { eventGone } from '../../documents/streams/eventGone';
+import {
+  streamAddress,
+  type StreamAddress,
+  streamUri,
+} from '../../documents/streams/streamAddress';
+import { resultId } from '../../queries/resultAddress';
 import { HumanError } from '../../sources/humanError';
+import { rangeAround } from '../../sources/timeRange';
 import { chosenEvents } from '../export/chosenEvents';
-import type { CommandFactory } from '../context';
-import { showStoredEvent } from './goToStoredEvent';
-import { showAt } from './showAt';
+import type { CommandFactory, Context } from '../context';
+import { withCancellableProgress } from '../progress';
+import { goToRowEvent } from './goToRowEvent';
+import { showAt, showInText } from './showAt';
 
-/** From a line of a decoded view or a tail to the event's own text. */
+/** From a row of the explorer, a decoded line or the result of a search or query to the event in its log. */
 export const goToRawEvent: CommandFactory = (context) => async () => {
-  const { decoded, tails } = context;
-  const active = vscode.window.activeTextEditor;
-  if (active !== undefined && tails.get(active.document.uri) !== undefined) {
-    await showStoredEvent(context, await chosenEvents(context));
+  const editor = vscode.window.activeTextEditor;
+  if (editor !== undefined && resultId(editor.document.uri) !== undefined) {
+    await goToRowEvent(context, editor);
     return;
   }
-  const address = active === undefined ? undefined : decodedAddress(active.document.uri);
-  if (active === undefined || address === undefined) {
-    throw new HumanError(vscode.l10n.t('Put the cursor on an event of a decoded log first.'));
+  const { logs, event } = await chosenEvents(context);
+  const named = logs[event?.log ?? 0];
+  if (named === undefined) throw new HumanError(vscode.l10n.t('Select an event first.'));
+  const { source, log, isExplored, rawOffset, placeOf } = named;
+  const stream = searchAddress(source) ?? (isExplored === true ? streamAddress(source) : undefined);
+  if (event === undefined) await showAt(source);
+  else if (stream !== undefined) await showInStream(context, stream, log, event.row);
+  else if (rawOffset !== undefined) {
+    const document = await vscode.workspace.openTextDocument(source);
+    await showAt(source, document.positionAt(rawOffset(event.row) ?? 0));
+  } else if (placeOf === undefined) {
+    await showAt(
+      source,
+      new vscode.Position(log.table.line(event.row), log.table.column(event.row)),
+    );
+  } else {
+    const { line } = placeOf(event.row);
+    if (line === undefined) {
+      throw new HumanError(
+        vscode.l10n.t(
+          'This file is compressed or encoded, so the event has no line in it. The explorer shows its raw text.',
+        ),
+      );
+    }
+    await showAt(source, new vscode.Position(line - 1, 0));
   }
-  const view = await decoded.current(active.document.uri);
-  const shown = view?.eventAtOrBefore(active.selection.active.line);
-  const source = address.sources[shown?.log ?? 0];
-  if (source === undefined) return;
-  const named = shown && view?.logs[shown.log];
-  if (named?.rawOffset !== undefined) {
-    await showInContainer(source, named.rawOffset(shown?.row ?? 0));
-    return;
-  }
-  const span = shown && named?.log.event(shown.row).span;
-  await showAt(source, span && new vscode.Position(span.line, span.column));
 };
 
-/** Shows JSON or CSV at the string that holds an event. */
-async function showInContainer(source: vscode.Uri, offset: number | undefined): Promise<void> {
-  let document: vscode.TextDocument;
-  try {
-    document = await vscode.workspace.openTextDocument(source);
-  } catch (error) {
-    throw new HumanError(
-      vscode.l10n.t(
-        'This file is shown decoded only: it is compressed or large. Unpack it to see its text.',
-      ),
-      undefined,
-      { cause: error },
+/** Shows an event in its stream, among those of the time around it. */
+async function showInStream(
+  { streams }: Pick<Context, 'streams'>,
+  address: StreamAddress,
+  log: AuditLog,
+  row: number,
+): Promise<void> {
+  const time = Math.floor(log.table.time(row) / 1000);
+  const own = log.eventText(row);
+  const around = Number.isNaN(time) ? [] : [streamUri({ ...address, range: rangeAround(time) })];
+  // CloudWatch's time of an event may be far from the one that it prints.
+  for (const uri of [...around, streamUri(address)]) {
+    const text = await withCancellableProgress(
+      vscode.l10n.t('Fetching log stream {0}', address.stream),
+      async (signal) => {
+        const stream = await streams.open(uri, signal);
+        if (!stream.text.includes(own) && (await stream.loadNewer(signal)) > 0)
+          streams.announce(uri);
+        return stream.text;
+      },
     );
+    if (text.includes(own)) return showInText(uri, text, text.indexOf(own));
   }
-  await showAt(source, offset === undefined ? undefined : document.positionAt(offset));
+  throw eventGone();
 }

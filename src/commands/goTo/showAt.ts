@@ -14,7 +14,7 @@ export async function showAt(uri: vscode.Uri, place?: vscode.Position): Promise<
     document = await vscode.workspace.openTextDocument(uri);
   } catch {
     // VS Code itself says what is wrong with a file that cannot be shown at all.
-    await vscode.commands.executeCommand('vscode.open', uri, { selection });
+    await vscode.commands.executeCommand('vscode.openWith', uri, 'default', { selection });
     return;
   }
   const editor = await vscode.window.showTextDocument(document);

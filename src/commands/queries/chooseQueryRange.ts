@@ -3,16 +3,16 @@ import { isoTime } from '../../audit/time/moments';
 import { readQueryDocument } from '../../sources/insights/queryDocument';
 import { endOfTime, type TimeRange } from '../../sources/timeRange';
 import type { CommandFactory } from '../context';
-import { pickRange } from '../streams/rangePick';
+import { pickRange } from './rangePick';
 import { activeQuery } from './runQuery';
 
 /** Asks for the range of the query in the active document, and writes it into its header. */
 export const chooseQueryRange: CommandFactory = (context) => async () => {
   const document = activeQuery();
   const title = vscode.l10n.t('The range of the query');
-  const picked = await pickRange(title, context.clock(), undefined);
+  const picked = await pickRange(title, context.clock());
   if (picked === undefined) return;
-  const words = rangeText(picked.range, context.clock());
+  const words = rangeText(picked, context.clock());
   const place = readQueryDocument(document.getText()).header.get('range')?.place;
   const edit = new vscode.WorkspaceEdit();
   if (place === undefined) {

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import * as vscode from 'vscode';
-import { decodedAddress } from '../../documents/decoded/decodedAddress';
+import { decodedAddress } from '../../documents/asText/decodedAddress';
 import type { StreamAddress } from '../../documents/streams/streamAddress';
 import type { StreamDocuments } from '../../documents/streams/streamDocuments';
 import { HumanError } from '../../sources/humanError';

@@ -22,7 +22,7 @@ export const reloadStream: CommandFactory =
       const targets = fetchedTargets(
         streams,
         shown,
-        vscode.l10n.t('Open a log stream from the CloudHSM sidebar first: this fetches it anew.'),
+        vscode.l10n.t('Open a log stream from the CloudHSM sidebar first: this reloads it.'),
       );
       for (const { uri } of targets) streams.forget(uri);
       await withCancellableProgress(

@@ -1,73 +1,149 @@
 import * as vscode from 'vscode';
-import { clusterUri, folderUri } from '../../explorer/explorerAddress';
-import { connectionOf, type ClusterNode, type StreamNode } from '../../sidebar/nodes';
-import { activeFile } from '../activeFile';
-import type { CommandFactory, Context } from '../context';
-import { pickCluster } from '../tree/clusterPick';
-import { logFileFilters } from './logFiles';
-import { openView } from './openView';
+import { idOfRow } from '../../audit/explore/eventIds';
+import { searchOfTime } from '../../audit/explore/search/filterSearch';
+import { parseSearch } from '../../audit/explore/search/parseSearch';
+import { withoutTime } from '../../audit/explore/search/search';
+import { withTerm } from '../../audit/explore/search/searchTerms';
+import { clockOfNow } from '../../audit/explore/search/searchTimes';
+import type { DecodedAddress } from '../../documents/asText/decodedAddress';
+import { isAudit } from '../../editor/languages';
+import type { TabRequest } from '../../explorer/explorerTab';
+import { Wish } from '../../explorer/readableLogs';
+import type { Node } from '../../sidebar/nodes';
+import { cursorEvent } from '../activeLog';
+import type { Context, CommandFactory } from '../context';
+import { pickClusterRow } from '../tree/rowPick';
+import { type Chosen, activeText, askForLogs, explorerTarget, addressOf } from './explorerTarget';
+import { openText } from './openAsText';
 
-/**
- * Opens the explorer: on the row, file or folder that was chosen, in the place of the text in front, or on what is
- * asked for.
- */
-export const explore: CommandFactory =
-  (context) => async (chosen?: vscode.Uri | ClusterNode | StreamNode) => {
-    if (chosen === undefined) await (await askForLogs(context))?.();
-    else if (chosen instanceof vscode.Uri) await exploreFile(context, chosen);
-    else {
-      const { cluster } = chosen.kind === 'cluster' ? chosen : chosen.parent;
-      const uri = clusterUri(connectionOf(chosen).name, cluster.logGroup);
-      const search = chosen.kind === 'stream' ? `hsm:${chosen.stream.name}` : undefined;
-      await (await context.explorers()).show(uri, search);
-    }
-  };
+// Searches, filters, ranges, merges and tails are states of the explorer. Each command here leads to one.
 
-/** Opens a file, or all logs in a folder. A file whose text is in front is explored in its place. */
-async function exploreFile({ explorers }: Context, uri: vscode.Uri): Promise<void> {
-  if (uri.toString() === activeFile()?.toString()) {
-    await vscode.commands.executeCommand('reopenActiveEditorWith', 'cloudhsm.explorer.file');
+/** What a command wants of an explorer, by the search that it has. */
+type State = (search: string, context: Context) => TabRequest;
+
+/** Brings the active explorer into a state, or that of what was chosen, of the active text, or of what is asked for. */
+export async function showState(context: Context, state: State, chosen?: Chosen): Promise<void> {
+  const tab = context.activeExplorer();
+  if (tab !== undefined && (chosen === undefined || isSame(chosen, tab.document.uri))) {
+    tab.request(state(tab.search.text, context));
     return;
   }
-  const { type } = await vscode.workspace.fs.stat(uri);
-  const isFolder = (type & vscode.FileType.Directory) !== 0;
-  await (await explorers()).show(isFolder ? folderUri(uri) : uri);
+  const one = chosen ?? activeText();
+  await showExplorer(context, one === undefined ? await askForLogs(context) : [one], state);
 }
 
-/** Asks what to explore. @returns opens it */
-async function askForLogs(context: Context): Promise<(() => Promise<void>) | undefined> {
-  const open = activeFile();
-  const fromDialog = async (options: vscode.OpenDialogOptions): Promise<void> => {
-    const [uri] = (await vscode.window.showOpenDialog(options)) ?? [];
-    if (uri !== undefined) await exploreFile(context, uri);
+/** Opens the explorer, from the active text at the event of its cursor. */
+async function showExplorer(
+  context: Context,
+  chosen: readonly Chosen[],
+  state: State = () => ({}),
+): Promise<void> {
+  const [first] = chosen;
+  if (first === undefined) return;
+  const { uri, search } = await explorerTarget(mergedAddress(chosen));
+  const cursor = await cursorEvent(context, first);
+  const event = cursor && idOfRow(cursor.of.table, cursor.row);
+  // Back from the raw text of a file, its explorer keeps its search.
+  const isBack = search === '' && cursor !== undefined;
+  await (
+    await context.explorers()
+  ).show(uri, {
+    search: isBack ? undefined : search,
+    event,
+    ...state(search, context),
+  });
+}
+
+/** Opens the explorer, or the decoded text for someone who prefers that. */
+async function showLogs(context: Context, chosen: readonly Chosen[]): Promise<void> {
+  const [first] = chosen;
+  if (first === undefined || !context.prefersText()) await showExplorer(context, chosen);
+  else await openText(context, mergedAddress(chosen), await cursorEvent(context, first));
+}
+
+function mergedAddress(chosen: readonly Chosen[]): DecodedAddress {
+  const [first, ...others] = chosen.map(addressOf);
+  if (first !== undefined && others.length === 0) return first;
+  const sources = chosen.flatMap((one) => addressOf(one).sources);
+  return {
+    sources: [...new Map(sources.map((uri) => [uri.toString(), uri])).values()],
+    search: '',
   };
-  const title = vscode.l10n.t('Explore');
-  const ways = [
-    ...(open === undefined
-      ? []
-      : [{ label: vscode.l10n.t('The File in Front'), run: () => exploreFile(context, open) }]),
-    {
-      label: vscode.l10n.t('A Cluster…'),
-      run: async () => {
-        const picked = await pickCluster(context, { title, withSample: true });
-        if (picked === undefined) return;
-        const uri = clusterUri(picked.connection, picked.cluster.logGroup);
-        await (await context.explorers()).show(uri);
-      },
-    },
-    { label: vscode.l10n.t('A File…'), run: () => fromDialog({ filters: logFileFilters() }) },
-    {
-      label: vscode.l10n.t('All Logs in a Folder…'),
-      run: () => fromDialog({ canSelectFolders: true, canSelectFiles: false }),
-    },
-  ];
-  return (await vscode.window.showQuickPick(ways, { title }))?.run;
 }
 
-/** Shows what is explored as text: a file in the place of the explorer, several logs decoded and merged by time. */
-export const openAsText: CommandFactory = (context) => async () => {
-  const { documents } = await context.explorers();
-  if (documents === undefined) {
-    await vscode.commands.executeCommand('reopenActiveEditorWith', 'default');
-  } else await openView(context, { sources: documents, filter: {} });
+function isSame(chosen: Chosen, uri: vscode.Uri): boolean {
+  return chosen instanceof vscode.Uri && chosen.toString() === uri.toString();
+}
+
+function leadingTo(state: State): CommandFactory {
+  return (context) => (chosen?: Chosen) => showState(context, state, chosen);
+}
+
+/** Opens the rows, files or folders that are selected, or asks for some. */
+export const explore: CommandFactory = (context) => async (one?: Chosen, selected?: unknown) => {
+  const all =
+    Array.isArray(selected) && selected.length > 0
+      ? (selected as (vscode.Uri | Node)[])
+      : [one ?? []].flat();
+  const logs = all.filter(
+    (item): item is Chosen =>
+      item instanceof vscode.Uri || item.kind === 'cluster' || item.kind === 'stream',
+  );
+  await showLogs(context, logs.length > 0 ? logs : await askForLogs(context));
 };
+
+/** The same without a question where the active tab shows a log. */
+export const exploreActive: CommandFactory = (context) => async (chosen?: Chosen) => {
+  const one = chosen ?? activeText();
+  await showLogs(context, one === undefined ? await askForLogs(context) : [one]);
+};
+
+/** Shows all logs that are open as text together. With fewer than two it asks for more. */
+export const mergeOpenLogs: CommandFactory = (context) => async () => {
+  const audit = new Set(
+    vscode.workspace.textDocuments.filter(isAudit).map(({ uri }) => uri.toString()),
+  );
+  const { sources } = mergedAddress(
+    vscode.window.tabGroups.all
+      .flatMap(({ tabs }) => tabs)
+      .flatMap(({ input }) => (input instanceof vscode.TabInputText ? input.uri : []))
+      .filter((uri) => /\.hsm(?:audit|decoded)$/.test(uri.path) || audit.has(uri.toString())),
+  );
+  const more = sources.length < 2 ? await askForLogs(context) : [];
+  if (sources.length > 1 || more.length > 0) await showLogs(context, [...sources, ...more]);
+};
+
+export const searchEvents = leadingTo(() => ({ focus: 'focusSearch' }));
+export const searchAgain = leadingTo(() => ({ wish: Wish.reload }));
+export const openTimeRange = leadingTo(() => ({ focus: 'focusTime' }));
+export const resumeTail = leadingTo(() => ({ live: 'on' }));
+export const pauseTail = leadingTo(() => ({ live: 'paused' }));
+export const stopTail = leadingTo(() => ({ live: 'off' }));
+
+/** Shows only what comes from now on. */
+export const clearTail = leadingTo((search, { clock }) => ({
+  search: withTerm(search, searchOfTime({ from: clock() * 1000, to: Infinity }), 'only'),
+}));
+
+/** Shows what came before, too. */
+export const openTailed = leadingTo((search, { clock }) => ({
+  search: withoutTime(parseSearch(search, clockOfNow(clock() * 1000))),
+}));
+
+/** Shows the events of a cluster or a stream as they come. */
+export const tail: CommandFactory = (context) => async (chosen?: Chosen) => {
+  const one = chosen ?? (await pickClusterRow(context, vscode.l10n.t('Tail which cluster?')));
+  if (one !== undefined) await showState(context, () => ({ live: 'on' }), one);
+};
+
+/** A command on the text of a stream, which in an explorer asks the reader of its logs instead. */
+export function orInExplorer(wish: string, onStream: CommandFactory): CommandFactory {
+  return (context) => {
+    const command = onStream(context);
+    return async (...args) => {
+      const tab = args.length === 0 ? context.activeExplorer() : undefined;
+      if (tab === undefined) await command(...args);
+      else tab.request({ wish });
+    };
+  };
+}

@@ -1,4 +1,8 @@
 import * as vscode from 'vscode';
+import { streamOfRow } from '../../audit/decoded/viewRecords';
+import { idOfRow } from '../../audit/explore/eventIds';
+import { searchOfFilter } from '../../audit/explore/search/filterSearch';
+import { allOf } from '../../audit/explore/search/search';
 import type { EventFilter } from '../../audit/filter/eventFilter';
 import { sessionNotTold } from '../../audit/describe/describeHandle';
 import { sessionOf } from '../../audit/subjects/relations';
@@ -7,54 +11,49 @@ import type { AuditLog } from '../../audit/table/auditLog';
 import type { EventTable } from '../../audit/table/eventTable';
 import { sessionBits } from '../../audit/event/sessionHandle';
 import { HumanError } from '../../sources/humanError';
+import { activeLog } from '../activeLog';
 import { chosenEvents } from '../export/chosenEvents';
 import type { CommandFactory } from '../context';
-import { openFilteredTail } from '../tail/openFilteredTail';
-import { openView } from './openView';
 import { plainLabel } from '../../editor/plainLabel';
+import { showState } from './explore';
+import { openText } from './openAsText';
 
 /**
- * Makes a command that shows what else there is of something that the event at the cursor names. In a
- * filtered view, the rest of the filter stays.
+ * Makes a command that adds to the search what the selected event names.
  *
  * @param filterAt the filter for an event; undefined where it names no such thing
  * @param nothing what to say then
- * @param ofOneLog whether it means nothing in another log of a merged view
  */
 function filteringBy(
-  filterAt: (log: AuditLog, row: number) => Promise<EventFilter | undefined>,
+  filterAt: (
+    log: AuditLog,
+    row: number,
+    known: { readonly user: string | undefined; readonly hsm: string | undefined },
+  ) => Promise<EventFilter | undefined>,
   nothing: () => string,
-  { ofOneLog = false } = {},
 ): CommandFactory {
   return (context) => async () => {
-    const { address, logs, event, tail } = await chosenEvents(context);
-    const log = event && logs[event.log]?.log;
-    const filter = event && log && (await filterAt(log, event.row));
-    if (event === undefined || filter === undefined) throw new HumanError(nothing());
-    const narrowed = { ...address.filter, ...filter, ...commonTime(address.filter, filter) };
-    if (tail !== undefined) {
-      const stream = ofOneLog ? logs[event.log]?.name : tail.address.stream;
-      await openFilteredTail(context, tail, { stream, filter: narrowed }, event);
-      return;
-    }
-    const own = ofOneLog ? address.sources[event.log] : undefined;
-    await openView(
-      context,
-      { sources: own === undefined ? address.sources : [own], filter: narrowed },
-      own === undefined ? event : { ...event, log: 0 },
-    );
-  };
-}
-
-/** The time that both filters let through, as far as they have limits. */
-function commonTime(one: EventFilter, other: EventFilter): Pick<EventFilter, 'from' | 'to'> {
-  const from = [one.from, other.from].filter((time) => time !== undefined);
-  const to = [one.to, other.to].filter((time) => time !== undefined);
-  const ascending = (a: bigint, b: bigint): number => (a < b ? -1 : 1);
-  const [latest, earliest] = [from.sort(ascending).at(-1), to.sort(ascending)[0]];
-  return {
-    ...(latest !== undefined && { from: latest }),
-    ...(earliest !== undefined && { to: earliest }),
+    const { events } = await activeLog(context);
+    const { address, logs, event } = await chosenEvents(context);
+    const named = event && logs[event.log];
+    if (event === undefined || named === undefined) throw new HumanError(nothing());
+    const user = events.subject(event, 'user');
+    const filter = await filterAt(named.log, event.row, {
+      user: user?.kind === 'user' ? user.name : undefined,
+      hsm:
+        logs.length > 1
+          ? (streamOfRow(named, event.row) ?? named.fileName)
+          : streamOfRow({ ...named, name: undefined }, event.row),
+    });
+    if (filter === undefined) throw new HumanError(nothing());
+    const narrowed = (search: string): string => allOf(search, searchOfFilter(filter));
+    if (context.prefersText())
+      await openText(context, { ...address, search: narrowed(address.search) }, event);
+    else
+      await showState(context, (search) => ({
+        search: narrowed(search),
+        event: idOfRow(named.log.table, event.row),
+      }));
   };
 }
 
@@ -70,11 +69,11 @@ export const filterByKey = filteringBy(
   () => vscode.l10n.t('This event names no key. Put the cursor on one that does.'),
 );
 
-/** Every event that names the user of the event at the cursor. */
+/** Every event by or to the user of the event at the cursor. */
 export const filterByUser = filteringBy(
-  async ({ table }, row) => {
+  async ({ table }, row, { user }) => {
     const names = [table.user(row), table.targetUser(row)].filter((name) => name !== undefined);
-    const [first] = names;
+    const [first = user] = names;
     if (names.length < 2) return first === undefined ? undefined : { users: [first] };
     const chosen = await vscode.window.showQuickPick(
       names.map((name) => ({ label: plainLabel(name), name })),
@@ -98,7 +97,7 @@ function timesOf(table: EventTable, rows: readonly number[]): readonly bigint[] 
 
 /** Every event of the session at the cursor: the same ones that its references are. */
 export const filterBySession = filteringBy(
-  async (log, row) => {
+  async (log, row, { hsm: stream }) => {
     const { table } = log;
     const handle = table.sessionHandle(row);
     if (handle === undefined) return undefined;
@@ -106,7 +105,7 @@ export const filterBySession = filteringBy(
     const session = sessionOf(log, row);
     if (session === undefined) throw new HumanError(sessionNotTold());
     const [first, last] = timesOf(table, session.rows);
-    const [reboot, stream] = [table.rebootCounter(row), table.stream(row)];
+    const reboot = table.rebootCounter(row);
     return {
       connections: [handle >> sessionBits],
       ...(reboot !== undefined && { reboots: [reboot] }),
@@ -117,5 +116,4 @@ export const filterBySession = filteringBy(
     };
   },
   () => vscode.l10n.t('This event has no session handle. Put the cursor on one that has.'),
-  { ofOneLog: true },
 );

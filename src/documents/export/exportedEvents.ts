@@ -3,10 +3,10 @@ import { csvHeader, csvLine, spreadsheetMark } from '../../audit/export/csv';
 import { ndjsonLine } from '../../audit/export/ndjson';
 import type { EventPlace } from '../../audit/containers/unwrappedLog';
 import type { NamedLog, ShownEvent } from '../../audit/decoded/decodedView';
-import { whoActed } from '../../audit/decoded/viewRecords';
+import { whoActed, streamOfRow } from '../../audit/decoded/viewRecords';
 import type { WhoActed } from '../../audit/record/who';
 import type { AuditLog } from '../../audit/table/auditLog';
-import { searchAddress } from '../search/searchAddress';
+import { searchAddress } from '../asText/releasedAddresses';
 import { streamAddress } from '../streams/streamAddress';
 import type * as vscode from 'vscode';
 
@@ -66,16 +66,17 @@ function exportedText(
       return storedText(log, list.logs[event.log]?.placeOf?.(event.row).start, event.row);
     case 'ndjson':
     case 'ndjson-who':
-      return `${ndjsonLine(log.event(event.row), log.text, origin())}\n`;
+      return `${ndjsonLine(log.eventAlone(event.row), log.eventText(event.row), origin())}\n`;
     case 'csv':
-      return csvLine(log.event(event.row), log.text, origin());
+      return csvLine(log.eventAlone(event.row), log.eventText(event.row), origin());
   }
 }
 
 /** An event as its log has it, and a blank line, with the line ends that the log has. */
-function storedText({ table, text }: AuditLog, start: number | undefined, row: number): string {
-  const own = text.slice(start ?? table.start(row), table.end(row));
-  const isWindows = own.includes('\r\n') || text.startsWith('\r\n', table.end(row));
+function storedText({ table, content }: AuditLog, start: number | undefined, row: number): string {
+  const end = table.end(row);
+  const own = content.slice(start ?? table.start(row), end);
+  const isWindows = own.includes('\r\n') || content.slice(end, end + 2) === '\r\n';
   return `${own}${isWindows ? '\r\n\r\n' : '\n\n'}`;
 }
 
@@ -94,7 +95,7 @@ export function originOf(
   };
   return {
     cluster: address?.logGroup.split('/').pop() ?? cluster ?? named.cluster,
-    stream: table.stream(row) ?? named.name,
+    stream: streamOfRow(named, row),
     source: {
       file: source.scheme === 'file' ? source.fsPath : source.toString(),
       ...(line === undefined ? {} : { line }),

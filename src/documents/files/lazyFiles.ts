@@ -56,7 +56,9 @@ export class LazyFiles implements vscode.FileSystemProvider, vscode.Disposable {
   private async files(): Promise<ReadonlyFiles> {
     const files = await this.load();
     this.subscription ??= vscode.Disposable.from(
-      files.onDidChangeFile((events) => this.changes.fire(events)),
+      files.onDidChangeFile((events) =>
+        this.changes.fire(events.filter(({ uri }) => uri.scheme === this.scheme)),
+      ),
       // VS Code reads a file that comes to the screen beside what a change makes it read. If the older
       // text is there first, it shows that and drops the newer one. So whatever it shows is followed by
       // a second announcement; where nothing is missing, it asks for the time of the file alone.

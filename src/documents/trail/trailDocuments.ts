@@ -6,9 +6,10 @@ import { isCloudHsmEvent, mayConcern } from '../../audit/trail/trailEvent';
 import { trailText, type TrailText } from '../../audit/trail/trailText';
 import { clusterId } from '../../sources/clusterHealth/healthSource';
 import { nothingReadBefore, readTrail } from '../../sources/clusterHealth/trailReading';
+import { isGzip } from '../../sources/files/gunzip';
+import { gunzippedWhole } from '../../sources/files/gunzippedWhole';
 import { asHumanError, HumanError } from '../../sources/humanError';
 import { textEncoding } from '../../sources/files/textEncoding';
-import { gunzipped, isGzip } from '../files/gunzip';
 import { ReadonlyFiles, type FileContent, type FileContents } from '../files/readonlyFiles';
 import type { FindSource } from '../streams/streamDocuments';
 import { trailAddress, type TrailAddress } from './trailAddress';
@@ -179,7 +180,7 @@ function noEvent(cluster: string | undefined, isPart: boolean): string {
 
 async function fileText(file: vscode.Uri): Promise<TrailText> {
   const bytes = await vscode.workspace.fs.readFile(file);
-  const plain = isGzip(bytes) ? await gunzipped(bytes) : bytes;
+  const plain = isGzip(bytes) ? await gunzippedWhole(bytes) : bytes;
   // Windows PowerShell writes UTF-16.
   const { name } = textEncoding(plain);
   const { events, otherLines, isCut } = trailRecords(new TextDecoder(name).decode(plain));

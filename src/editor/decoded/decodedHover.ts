@@ -15,8 +15,8 @@ import { describeCertificateField } from '../../audit/describe/describeCertifica
 import { describeField } from '../../audit/describe/describeField';
 import type { Reader } from '../../audit/time/moments';
 import { cellsOf } from './decodedCells';
-import { loginLine } from './decodedLogins';
 import { descriptionMarkdown } from '../descriptionMarkdown';
+import { loginLine } from './decodedNavigation';
 
 /** Gives what a decoded document shows. */
 export type DecodedLookup = (uri: vscode.Uri) => DecodedView | undefined;

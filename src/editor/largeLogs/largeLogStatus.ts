@@ -17,10 +17,10 @@ export class LargeLogStatus implements vscode.Disposable {
     this.item.name = vscode.l10n.t('CloudHSM: Large Audit Log');
     this.item.text = `$(info) ${vscode.l10n.t('Large Audit Log')}`;
     this.item.tooltip = vscode.l10n.t(
-      'This audit log is larger than 50 MB: VS Code shows its text, but lets no extension explain or colour it. Click for other ways to read it.',
+      'This audit log is larger than 50 MB: VS Code shows its text, but lets no extension explain or colour it. Click to explore it.',
     );
     this.item.accessibilityInformation = {
-      label: vscode.l10n.t('Large audit log: other ways to read it'),
+      label: vscode.l10n.t('Large audit log: explore it'),
       role: 'button',
     };
     this.item.command = 'cloudhsm.openLargeLog';

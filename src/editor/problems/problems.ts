@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import type { CheckOptions } from '../../audit/check/findings';
 import type { AuditLog } from '../../audit/table/auditLog';
 import {
   firstOtherLine,
@@ -8,7 +9,7 @@ import {
 } from '../../audit/table/otherText';
 import { headLength } from '../../audit/containers/containers';
 import { isWrappedLog } from '../../audit/containers/unwrappedLog';
-import { checkSteps, type CheckOptions } from '../../audit/check/checkLog';
+import { checkSteps } from '../../audit/check/checkLog';
 import { checkByCode, type Severity } from '../../audit/check/checks';
 import type { Finding } from '../../audit/check/finding';
 import { unclearParts } from '../../audit/decoded/unclearParts';
@@ -270,7 +271,7 @@ function containerRemark(log: AuditLog, severity: vscode.DiagnosticSeverity): vs
   return remark(
     firstOtherLine(log, 0, 0, Math.min(log.content.length, headLength)),
     vscode.l10n.t(
-      'This text holds events in a table or in JSON and is not checked as it stands here. Run “Open Log Decoded” to read them, or check the file on the command line.',
+      'This text holds events in a table or in JSON and is not checked as it stands here. Run “Explore…” to read them, or check the file on the command line.',
     ),
     severity,
     otherText,

@@ -28,3 +28,17 @@ export const defaultLogGroupPrefix = '/aws/cloudhsm/';
 
 /** The name of the bundled sample among the connections. */
 export const sampleConnectionName = 'sample';
+
+/**
+ * What the events of a connection are kept under on disk. Its name is left out, as that may change. The version in it
+ * is that of the format, so that an update finds what was fetched before; the sample changes with the extension.
+ *
+ * @param connection undefined for the sample
+ */
+export function storagePlace(
+  connection: AwsConnection | undefined,
+  extensionVersion: string,
+): string {
+  if (connection === undefined) return `${sampleConnectionName} ${extensionVersion}`;
+  return JSON.stringify({ version: '0.1.0', ...connection, name: undefined });
+}

@@ -8,6 +8,8 @@ export class DetailsView {
   readonly root: HTMLElement;
   private readonly meaning = element('div', { class: 'meaning' });
   private readonly raw = element('div', { class: 'raw' });
+  /** Drawing the same again would lose its scroll position and selected text. */
+  private shown = '';
   private text: HTMLElement | undefined;
 
   constructor(
@@ -25,9 +27,11 @@ export class DetailsView {
 
   show(details: Details | undefined): void {
     this.root.hidden = details === undefined;
-    if (details === undefined) return;
+    const shown = JSON.stringify(details);
+    if (details === undefined || shown === this.shown) return;
+    this.shown = shown;
     const { host, hasFocus } = this;
-    const { title, paragraphs, facts, rawTitle, raw, actions } = details;
+    const { title, paragraphs, facts, rawTitle, raw, actions = [] } = details;
     this.meaning.replaceChildren(
       element('h2', {}, title),
       ...paragraphs.map((words) => element('p', {}, ...worded(words, host))),

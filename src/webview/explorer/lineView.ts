@@ -1,4 +1,4 @@
-import type { EventLine, Line } from '../../audit/explore/shown';
+import type { EventLine, Line, Overview } from '../../audit/explore/shown';
 import { element } from '../element';
 import { icon } from './icon';
 import { actionButton, plain, worded, type WordHost } from './wording';
@@ -9,6 +9,7 @@ export interface LineState {
   readonly line: number;
   readonly isActive: boolean;
   readonly isSelected: boolean;
+  readonly columns: Overview['columns'];
 }
 
 /** The id of a line's element. */
@@ -19,7 +20,7 @@ export function lineId(line: number): string {
 /** A line of the table as a row; undefined is one that is on its way. */
 export function lineView(
   line: Line | undefined,
-  { line: number, isActive, isSelected }: LineState,
+  { line: number, isActive, isSelected, columns }: LineState,
   host: WordHost,
 ): HTMLElement {
   const row = element('div', { role: 'row', id: lineId(number), 'aria-rowindex': `${number + 2}` });
@@ -53,13 +54,23 @@ export function lineView(
       if (line.fold === 'open' || line.fold === 'closed') {
         row.setAttribute('aria-expanded', String(line.fold === 'open'));
       }
-      row.append(...eventCells(line, host));
+      row.append(
+        ...eventCells(line, host),
+        ...columns.map(({ width }, at) => addedCell('gridcell', line.cells?.[at] ?? '', width)),
+      );
   }
   row.dataset.line = String(number);
   row.classList.toggle('selected', isSelected);
   row.classList.toggle('active', isActive);
   row.setAttribute('aria-selected', String(isSelected));
   return row;
+}
+
+/** A cell of a column that the settings add. @param width in characters */
+export function addedCell(role: string, text: string, width: number): HTMLElement {
+  const cell = element('span', { role, class: 'added', title: text }, text);
+  cell.style.width = `min(${width}ch, ${width / 2}vw)`;
+  return cell;
 }
 
 function eventCells(

@@ -1,4 +1,4 @@
-import type { Action, Details, Line, Overview, Suggestion } from '../../audit/explore/shown';
+import type { Details, Line, Overview, Suggestion } from '../../audit/explore/shown';
 
 /** What the explorer's page and the extension say to each other. The page gets words and numbers, never a log. */
 
@@ -30,7 +30,7 @@ export type WordName =
   | 'details';
 
 /** What keys and commands of VS Code do in the page. */
-export type PageCommand = 'focusSearch' | 'focusTable' | 'focusTime' | 'toggleRaw';
+export type PageCommand = 'focusSearch' | 'focusTable' | 'focusTime';
 
 export type ToPage =
   | { readonly type: 'words'; readonly words: PageWords }
@@ -59,8 +59,7 @@ export type ToPage =
   | { readonly type: 'reveal'; readonly version: number; readonly line: number }
   | { readonly type: 'command'; readonly command: PageCommand }
   /** Said to a screen reader, and shown for a moment. */
-  | { readonly type: 'say'; readonly sentence: string }
-  | { readonly type: 'failed'; readonly sentence: string; readonly actions: readonly Action[] };
+  | { readonly type: 'say'; readonly sentence: string };
 
 /** What the page keeps over a reload. */
 export interface PageState {
@@ -69,6 +68,8 @@ export interface PageState {
   readonly selected: string | undefined;
   /** The event on top of the table; undefined: whichever is first. */
   readonly top: string | undefined;
+  readonly order?: Overview['order'];
+  readonly isLive?: boolean;
 }
 
 export type FromPage =
@@ -99,6 +100,8 @@ export type FromPage =
     }
   | { readonly type: 'order'; readonly order: 'newest' | 'oldest' }
   | { readonly type: 'live'; readonly state: 'on' | 'off' }
+  /** Shows the life of the selected event's key or user, and with `toOrigin` goes to what made it. */
+  | { readonly type: 'life'; readonly toOrigin: boolean }
   /** Copies lines of the table as text, up to the one before `end`. */
   | {
       readonly type: 'copy';

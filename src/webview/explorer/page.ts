@@ -41,6 +41,8 @@ class Page {
   private announced = { text: '', at: 0 };
   private announcing: ReturnType<typeof setTimeout> | undefined;
   private overview: Overview | undefined;
+  /** How many events were shown before those that `fresh` leads to. */
+  private seen = 0;
   private state: PageState;
   /** What had the keyboard before VS Code took it. */
   private focused: HTMLElement | undefined;
@@ -67,7 +69,7 @@ class Page {
       () => beginTerm('since:'),
     );
     this.live = button(words.live, () =>
-      send({ type: 'live', state: this.overview?.live === 'off' ? 'on' : 'off' }),
+      send({ type: 'live', state: this.overview?.live === 'on' ? 'off' : 'on' }),
     );
     this.live.className = 'live';
     this.chart = new ChartView({
@@ -91,7 +93,7 @@ class Page {
       openText: () => this.details.focusText(),
       dropFilter: () => this.dropFilter(),
     });
-    this.fresh = button(`↑ ${words.newEvents}`, () => {
+    this.fresh = button('', () => {
       this.fresh.hidden = true;
       this.table.toTop();
     });
@@ -143,13 +145,6 @@ class Page {
       case 'say':
         this.say(message.sentence);
         this.showToast(message.sentence);
-        break;
-      case 'failed':
-        this.showEmpty(
-          [element('p', {}, message.sentence)],
-          message.actions.map((action) => actionButton(action, this.host)),
-        );
-        this.say(message.sentence);
     }
   }
 
@@ -160,14 +155,19 @@ class Page {
     this.search.show(search, faults);
     this.times.show(overview);
     this.showLive(live);
-    this.showFindings(overview);
-    this.showCoverage(coverage);
+    // What is drawn again loses the keyboard, and a click that is under way.
+    const isNew = (...parts: readonly (keyof Overview)[]): boolean =>
+      parts.some((part) => JSON.stringify(overview[part]) !== JSON.stringify(before?.[part]));
+    if (isNew('findings', 'faults', 'search')) this.showFindings(overview);
+    if (isNew('coverage')) this.showCoverage(coverage);
     this.chart.show(chart);
-    this.facets.show(facets);
+    if (isNew('facets')) this.facets.show(facets);
     this.table.show({ ...overview, top, selected });
-    const isGrown = before?.search === search && before.lines < overview.lines;
-    if (top === 0) this.fresh.hidden = true;
-    else if (isGrown && live === 'on' && overview.order === 'newest') this.fresh.hidden = false;
+    if (this.fresh.hidden) this.seen = before?.coverage.shown ?? 0;
+    const count = coverage.shown - this.seen;
+    const isFollowed = live === 'on' && overview.order === 'newest' && before?.search === search;
+    this.fresh.hidden = top === 0 || count <= 0 || !isFollowed;
+    this.fresh.textContent = `↑ ${this.words.newEvents.replace('{0}', String(count))}`;
     if (empty === undefined) this.empty.hidden = true;
     else {
       this.showEmpty(
@@ -175,7 +175,7 @@ class Page {
         empty.actions.map((action) => actionButton(action, this.host)),
       );
     }
-    this.setState({ search });
+    this.setState({ search, order: overview.order, isLive: live === 'on' || live === 'paused' });
     const counts = [coverage.count, ...coverage.notes.map(({ words }) => plain(words))].join('. ');
     this.announce(empty === undefined ? counts : plain(empty.words), live === 'on');
   }
@@ -241,9 +241,6 @@ class Page {
         break;
       case 'focusTime':
         this.times.open();
-        break;
-      case 'toggleRaw':
-        if (this.details.hasFocus || !this.details.focusText()) this.table.focus();
     }
   }
 
@@ -251,6 +248,7 @@ class Page {
     const { key, ctrlKey, metaKey, altKey } = event;
     const isInInput = event.target instanceof HTMLInputElement;
     if (key === 'f' && (ctrlKey || metaKey) && !altKey) this.search.focus();
+    else if (key === 'F12') this.send({ type: 'life', toOrigin: !event.shiftKey });
     else if (key === '/' && !isInInput) this.search.focus();
     else if (key === 'Escape' && this.details.hasFocus) this.table.focus();
     else if (key === 'Escape' && document.body.classList.contains('showsFilters')) {

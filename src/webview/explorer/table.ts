@@ -1,8 +1,8 @@
-import type { Line } from '../../audit/explore/shown';
+import type { Line, Overview } from '../../audit/explore/shown';
 import { element } from '../element';
 import type { FromPage, PageWords } from './messages';
 import { LineStore } from './lineStore';
-import { lineId, lineView } from './lineView';
+import { lineId, lineView, addedCell } from './lineView';
 import { Scroller } from './scroller';
 import { plain, type WordHost } from './wording';
 
@@ -30,6 +30,7 @@ export interface TableContent {
   readonly version: number;
   readonly lines: number;
   readonly clock: string;
+  readonly columns: Overview['columns'];
   readonly order: 'newest' | 'oldest';
   readonly top: number;
   readonly selected: number | undefined;
@@ -114,6 +115,10 @@ export class Table {
       'aria-sort',
       order === 'newest' ? 'descending' : 'ascending',
     );
+    for (const head of this.grid.querySelectorAll('.head .added')) head.remove();
+    this.hsmHead.after(
+      ...content.columns.map(({ title, width }) => addedCell('columnheader', title, width)),
+    );
     if (!isOther) return;
     this.store.begin(version, lines);
     this.isStale = lines > 0;
@@ -169,7 +174,12 @@ export class Table {
     for (let line = first; line < end; line++) {
       const row = lineView(
         store.get(line),
-        { line, isActive: line === this.active, isSelected: this.isSelected(line) },
+        {
+          line,
+          isActive: line === this.active,
+          isSelected: this.isSelected(line),
+          columns: this.content?.columns ?? [],
+        },
         this.host,
       );
       row.style.transform = `translateY(${line * lineHeight - scroller.offset}px)`;
@@ -235,7 +245,8 @@ export class Table {
       const there = this.store.get(line);
       if (there?.kind === 'event') top = there.id;
     }
-    this.host.placed({ top });
+    const { selected } = this; // which may not have been there when it was chosen
+    this.host.placed({ top, ...(selected?.kind === 'event' && { selected: selected.id }) });
     this.host.send({ type: 'top', id: top });
   }
 
@@ -329,7 +340,7 @@ export class Table {
         return active !== undefined && (this.fold(active, false) || this.toFold(active));
       case 'Enter':
         if (active === undefined) return false;
-        this.host.openText();
+        this.enter();
         return true;
       case 'Escape':
         this.host.dropFilter();
@@ -337,6 +348,13 @@ export class Table {
       default:
         return false;
     }
+  }
+
+  /** Does what a gap offers, or goes to the text of an event. */
+  private enter(): void {
+    const [action] = this.selected?.kind === 'gap' ? this.selected.actions : [];
+    if (action === undefined) this.host.openText();
+    else this.host.act(action.id);
   }
 
   /** The next line that is no heading. */

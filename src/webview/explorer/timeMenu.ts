@@ -50,6 +50,7 @@ export class TimeMenu {
       return made;
     };
     this.list.replaceChildren(
+      item(this.words.anyTime, false, () => this.choose('')),
       ...this.times.map(({ label, term, isChosen }) =>
         item(label, isChosen, () => this.choose(term)),
       ),

@@ -1,6 +1,6 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { viewUri } from '../../../src/documents/decoded/decodedAddress';
+import { viewUri } from '../../../src/documents/asText/decodedAddress';
 import { FetchedStream } from '../../../src/documents/streams/fetchedStream';
 import { ShownStreams } from '../../../src/documents/streams/shownStreams';
 import type { StreamStore } from '../../../src/documents/streams/streamStore';
@@ -72,7 +72,7 @@ describe('a stream of CloudWatch Logs', () => {
 
   it('opens decoded, with the name of its HSM on each line', async () => {
     await vscode.window.showTextDocument(uri);
-    await vscode.commands.executeCommand('cloudhsm.openDecoded');
+    await vscode.commands.executeCommand('cloudhsm.openAsText');
     const { document } = activeEditor();
     for (let line = 1; line < document.lineCount - 1; line++) {
       assert.ok(document.lineAt(line).text.includes(stored.stream.name));
@@ -96,7 +96,7 @@ describe('a stream of CloudWatch Logs', () => {
     );
     assert.equal(document.getText(), '');
     await vscode.window.showTextDocument(document);
-    await vscode.commands.executeCommand('cloudhsm.openDecoded');
+    await vscode.commands.executeCommand('cloudhsm.openAsText');
     assert.match(activeEditor().document.getText(), /^Time \(UTC\)/);
   });
 
@@ -231,7 +231,7 @@ describe('a stream of CloudWatch Logs', () => {
 
     it('shows them in its decoded view, too, and says when there are none', async () => {
       await vscode.window.showTextDocument(streamUri(address));
-      await vscode.commands.executeCommand('cloudhsm.openDecoded');
+      await vscode.commands.executeCommand('cloudhsm.openAsText');
       const { document } = activeEditor();
       const lines = document.lineCount;
       await vscode.commands.executeCommand('cloudhsm.openNewerEvents');
@@ -253,7 +253,7 @@ describe('a stream of CloudWatch Logs', () => {
       endpoint.store.seed(address.logGroup, stream, events);
     }
     const { document } = await vscode.window.showTextDocument(
-      viewUri({ sources: uris, filter: {} }),
+      viewUri({ sources: uris, search: '' }),
     );
     const lines = document.lineCount;
     await vscode.commands.executeCommand('cloudhsm.openOlderEvents');

@@ -1,6 +1,7 @@
 import * as assert from 'node:assert/strict';
 import { gzipSync } from 'node:zlib';
 import * as vscode from 'vscode';
+import { viewUri } from '../../../src/documents/asText/decodedAddress';
 import { recordForms } from '../../fixtures/containers/recordForms';
 import { sampleEvents } from '../../fixtures/containers/storedEvents';
 import { textForms } from '../../fixtures/containers/textForms';
@@ -28,7 +29,7 @@ describe('a log in a container', () => {
   afterEach(closeEditors);
 
   async function openDecoded(uri: vscode.Uri): Promise<string> {
-    await vscode.commands.executeCommand('cloudhsm.openDecoded', uri);
+    await vscode.commands.executeCommand('cloudhsm.openAsText', uri);
     const { document } = activeEditor();
     assert.equal(document.uri.scheme, 'cloudhsm-decoded');
     await until(
@@ -66,7 +67,7 @@ describe('a log in a container', () => {
     await vscode.window.showTextDocument(
       await file('containers/active.json', answer?.write(events) ?? ''),
     );
-    await vscode.commands.executeCommand('cloudhsm.openDecoded');
+    await vscode.commands.executeCommand('cloudhsm.openAsText');
     assert.equal(activeEditor().document.uri.scheme, 'cloudhsm-decoded');
   });
 
@@ -75,8 +76,9 @@ describe('a log in a container', () => {
     const files = hsms.map((hsm) =>
       file(`containers/${hsm}/000000.log`, `${events[0]?.message ?? ''}\n`),
     );
-    const [first, second] = await Promise.all(files);
-    await vscode.commands.executeCommand('cloudhsm.mergeLogs', first, [first, second]);
+    await vscode.window.showTextDocument(
+      viewUri({ sources: await Promise.all(files), search: '' }),
+    );
     const lines = eventLines(activeEditor().document.getText());
     assert.equal(lines.length, hsms.length);
     hsms.forEach((hsm, row) => assert.ok(lines[row]?.includes(hsm), lines[row]));

@@ -1,7 +1,8 @@
 import * as assert from 'node:assert/strict';
 import { gzipSync } from 'node:zlib';
 import * as vscode from 'vscode';
-import { decodedAddress, decodedUri, viewUri } from '../../../src/documents/decoded/decodedAddress';
+import { searchOfFilter } from '../../../src/audit/explore/search/filterSearch';
+import { decodedAddress, decodedUri, viewUri } from '../../../src/documents/asText/decodedAddress';
 import { auditLog, auditText, hostileNames, loginOf, someTime } from '../auditTexts';
 import {
   activated,
@@ -14,6 +15,7 @@ import {
   settled,
   showLine,
   until,
+  languageReady,
 } from '../openDocuments';
 
 const failure = { code: 163, verdict: 'error', text: 'RET_USER_LOGIN_FAILURE' } as const;
@@ -38,12 +40,13 @@ async function run(command: string, ...args: readonly unknown[]): Promise<void> 
   await vscode.commands.executeCommand(`cloudhsm.${command}`, ...args);
 }
 
-describe('a decoded view', () => {
-  before(activated);
-  afterEach(async () => {
-    await closeEditors();
-    await resetSettings();
+describe('a decoded view, for someone who prefers text', () => {
+  before(async () => {
+    await activated();
+    await set('workbench.editorAssociations', { 'cloudhsm:/**': 'default' });
   });
+  afterEach(closeEditors);
+  after(resetSettings);
 
   it('has the columns of the setting, and takes others while it is open', async () => {
     await set('cloudhsm.decoded.columns', ['sequence', 'subject']);
@@ -56,6 +59,7 @@ describe('a decoded view', () => {
     await set('cloudhsm.decoded.columns', ['outcome', 'session', 'category']);
     await until('the new columns are here', () => document.lineAt(0).text.startsWith('Outcome'));
     assert.match(document.lineAt(2).text, /^FAILED 163 {2,}0x7018000 {2,}login$/);
+    await set('cloudhsm.decoded.columns', undefined);
   });
 
   it('grows with its log, and both ways lead to the same event then', async () => {
@@ -101,13 +105,13 @@ describe('a decoded view', () => {
     const raw = await vscode.workspace.openTextDocument(uri);
     await showLine(raw, 9);
     await run('filterByUser');
-    assert.deepEqual(decodedAddress(activeEditor().document.uri)?.filter, { users: ['user0'] });
+    assert.deepEqual(decodedAddress(activeEditor().document.uri)?.search, 'user:user0');
     assert.equal(lines().length, 4);
     assert.equal(activeEditor().selection.active.line, 2, 'the cursor is not on its event');
     await run('filterBySession');
     assert.equal(
       lines()[1],
-      '! Only these events are shown: user "user0", connection 0x7014000 (inferred), reboot counter 0x107, from 2026-03-12T03:12:07.140812Z',
+      '! Only these events are shown: user:user0 connection:0x7014000 start:0x107 since:2026-03-12T03:12:07.140812Z',
     );
     assert.equal(lines().length, 3);
 
@@ -119,6 +123,42 @@ describe('a decoded view', () => {
     assert.equal(lines().length, 3);
     await run('goToRawEvent');
     assert.ok(raw.getText().slice(raw.offsetAt(activeEditor().selection.active)).startsWith(key));
+  });
+
+  it('leads from a key to what made it and to every line on it, and has an outline', async () => {
+    await languageReady();
+    const onKey = (sequence: number, name: string, code: number): string =>
+      auditText({
+        sequence,
+        opcode: { name, code },
+        details: { kind: 'keys', secret: 262152, public: 0 },
+      });
+    const log = auditLog(
+      onKey(0, 'CN_GENERATE_KEY', 0x17),
+      loginOf('bob', { sequence: 1 }),
+      onKey(2, 'CN_WRAP_KEY', 0x1a),
+    );
+    await run('openDecoded', await file('views/keys.hsmaudit', log));
+    const { uri } = activeEditor().document;
+    const asked = async (provider: string): Promise<readonly number[]> => {
+      const found = await vscode.commands.executeCommand<vscode.Location[]>(
+        `vscode.execute${provider}Provider`,
+        uri,
+        new vscode.Position(3, 0),
+      );
+      return found.map(({ range }) => range.start.line);
+    };
+    assert.deepEqual(await asked('Definition'), [1]);
+    assert.deepEqual(await asked('Reference'), [1, 3]);
+    const [day] = await vscode.commands.executeCommand<vscode.DocumentSymbol[]>(
+      'vscode.executeDocumentSymbolProvider',
+      uri,
+    );
+    assert.equal(day?.name, '2026-03-12');
+    assert.deepEqual(
+      day.children.map(({ name }) => name.split(' ')[1]),
+      ['CN_GENERATE_KEY', 'CN_LOGIN', 'CN_WRAP_KEY'],
+    );
   });
 
   it('grows with a file that no editor shows', async () => {
@@ -135,7 +175,7 @@ describe('a decoded view', () => {
   it('stays filtered when its log grows', async () => {
     const uri = await file('views/filtered.hsmaudit', auditLog(...events(5)));
     const raw = await vscode.workspace.openTextDocument(uri);
-    await vscode.window.showTextDocument(decodedUri(uri, { outcomes: ['failure'] }));
+    await vscode.window.showTextDocument(decodedUri(uri, 'is:failed'));
     const { document } = activeEditor();
     assert.equal(document.lineCount, 5);
     const edit = new vscode.WorkspaceEdit();
@@ -252,11 +292,11 @@ describe('a decoded view', () => {
       }
       return places;
     };
-    await vscode.window.showTextDocument(viewUri({ sources: [one], filter: { users: ['bob'] } }));
+    await vscode.window.showTextDocument(viewUri({ sources: [one], search: 'user:bob' }));
     assert.equal(lines().length, 4, 'a header, what it shows, two events');
     assert.deepEqual(await reached('goToNextFailure', 2), [3, 3]);
     assert.deepEqual(await reached('goToNextOfUser', 1, 2), [3]);
-    await vscode.window.showTextDocument(viewUri({ sources: [one, other], filter: {} }));
+    await vscode.window.showTextDocument(viewUri({ sources: [one, other], search: '' }));
     assert.deepEqual(await reached('goToNextFailure', 4), [2, 3, 4, 5]);
     assert.deepEqual(await reached('goToPreviousFailure', 2, 5), [4, 3]);
     assert.deepEqual(await reached('goToNextOfUser', 3, 1), [3, 4, 5]);
@@ -265,11 +305,11 @@ describe('a decoded view', () => {
   it('has an address that gives its logs and its filter back, whatever they are called', () => {
     for (const name of [...hostileNames, 'a b?c#d%20&=/\\', '\u202e', '../..']) {
       const sources = [vscode.Uri.file(`/tmp/${name} 1.log`), vscode.Uri.file('/tmp/2.log')];
-      const filter = { users: [name], keys: [1n << 63n] };
-      const uri = vscode.Uri.parse(viewUri({ sources, filter }).toString(), true);
+      const search = searchOfFilter({ users: [name], keys: [1n << 63n] });
+      const uri = vscode.Uri.parse(viewUri({ sources, search }).toString(), true);
       const back = decodedAddress(uri);
       assert.deepEqual(back?.sources.map(String), sources.map(String));
-      assert.deepEqual(back.filter, filter);
+      assert.deepEqual(back.search, search);
       assert.match(uri.path, /^\/[^/\\\p{Cc}\p{Cf}]*\.hsmdecoded$/u);
     }
   });
@@ -293,7 +333,7 @@ describe('a decoded view', () => {
 
   it('is empty of events where the filter finds none, and says what it shows', async () => {
     const uri = await file('views/none.hsmaudit', auditLog(...events(3)));
-    await vscode.window.showTextDocument(decodedUri(uri, { keys: [4n] }));
-    assert.deepEqual(lines().slice(1), ['! Only these events are shown: key 4']);
+    await vscode.window.showTextDocument(decodedUri(uri, 'key:4'));
+    assert.deepEqual(lines().slice(1), ['! Only these events are shown: key:4']);
   });
 });

@@ -2,12 +2,10 @@ import * as assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import * as vscode from 'vscode';
 import { rawSource } from '../../../src/commands/export/rawSource';
-import { decodedUri, viewUri } from '../../../src/documents/decoded/decodedAddress';
+import { decodedUri, viewUri } from '../../../src/documents/asText/decodedAddress';
+import { clusterUri } from '../../../src/documents/explorerAddress';
 import type { Manifest } from '../../../src/documents/export/evidence/manifest';
-import { rangeUri } from '../../../src/documents/ranges/rangeAddress';
-import { searchUri } from '../../../src/documents/search/searchAddress';
 import { streamUri } from '../../../src/documents/streams/streamAddress';
-import { tailUri } from '../../../src/documents/tail/tailAddress';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
 import { auditLog, loginOf, someTime } from '../auditTexts';
 import {
@@ -21,6 +19,7 @@ import {
   settled,
   until,
 } from '../openDocuments';
+import { searchUri, rangeUri } from '../releasedUris';
 
 /** Answers in the place of a person until the test is over. */
 function answer(name: keyof typeof vscode.window, by: (...given: never[]) => unknown): void {
@@ -128,38 +127,30 @@ describe('exporting', () => {
     const longer = { from: ms + 150_000, to: ms + 400_000 };
     const off = endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'GetLogEvents' });
     await vscode.window.showTextDocument(
-      decodedUri(streamUri({ connection, logGroup, stream: cut, range: longer }), {
-        users: ['bob'],
-      }),
+      decodedUri(streamUri({ connection, logGroup, stream: cut, range: longer }), 'user:bob'),
     );
     const { decoded, filter, sources } = await evidence();
     off();
     assert.deepEqual([sources[0]?.whole, sources[0]?.events], [false, 50]);
     assert.match(sources[0]?.missing ?? '', /could not be read|was not read|not here/);
-    assert.equal(filter, 'user "bob"');
+    assert.equal(filter, 'user:bob');
     assert.deepEqual([decoded.events, decoded.failures], [25, 0]);
   });
 
-  it('takes evidence of what a filtered tail shows, and says what it is', async () => {
-    const tailed = '/aws/cloudhsm/cluster-tailed-export';
-    const messages = ['alice', 'bob'].map((name, sequence) => loginOf(name, { sequence }));
-    const timestamp = Date.now();
-    endpoint.store.seed(
-      tailed,
-      stream,
-      messages.map((message) => ({ timestamp, message })),
+  it('takes evidence of what the explorer of a cluster finds, with its whole streams', async () => {
+    const explored = '/aws/cloudhsm/cluster-explored';
+    endpoint.store.seed(explored, stream, storedEvents);
+    const uri = clusterUri(connection, explored, 'user:bob');
+    await vscode.commands.executeCommand('vscode.open', uri);
+    answer('showErrorMessage', () => undefined); // until it is read
+    let manifest: Manifest | undefined;
+    await until(
+      'it is exported',
+      async () => (manifest = await evidence().catch(() => undefined)) !== undefined,
     );
-    const filter = { users: ['bob'] };
-    const uri = tailUri({ connection, logGroup: tailed, stream: undefined, filter });
-    const { document } = await vscode.window.showTextDocument(uri);
-    await until('the event is shown', () => document.getText().includes('ok  '));
-    const manifest = await evidence();
-    const [source] = manifest.sources;
-    assert.deepEqual(
-      [source?.excerpt, source?.whole, source?.events],
-      ['tail: user "bob"', false, 1],
-    );
-    assert.deepEqual([manifest.filter, manifest.decoded.events], ['user "bob"', 1]);
+    const [source] = manifest?.sources ?? [];
+    assert.deepEqual([source?.whole, source?.complete, source?.events], [true, true, count]);
+    assert.deepEqual([manifest?.filter, manifest?.decoded.events], ['user:bob', count / 2]);
   });
 
   it('writes the report of a period on the log that is shown', async () => {
@@ -200,7 +191,7 @@ describe('exporting', () => {
     const fetched = { hasOlder: false, missing: undefined as string | undefined, text: 'text' };
     const context = (of = fetched): Parameters<typeof rawSource>[0] => ({
       streams: { open: () => Promise.resolve(of as never) },
-      searches: { missing: () => of.missing },
+      released: { read: () => Promise.resolve({ ...of, changed: 0 }) },
       arnOf: () => Promise.resolve('arn'),
     });
     const whole = streamUri({ connection, logGroup, stream });
@@ -262,7 +253,7 @@ describe('exporting', () => {
       await file('export/hsm-aaaaaaaaaaa.log', auditLog(loginOf('alice'), loginOf('carol'))),
       await file('export/hsm-bbbbbbbbbbb.log', auditLog(loginOf('bob', { usecs: someTime + 1n }))),
     ];
-    await vscode.window.showTextDocument(viewUri({ sources, filter: {} }));
+    await vscode.window.showTextDocument(viewUri({ sources, search: '' }));
     const editor = activeEditor();
     const lineOf = (name: string): number =>
       editor.document
@@ -322,7 +313,7 @@ describe('exporting', () => {
       })),
     });
     await vscode.commands.executeCommand(
-      'cloudhsm.openDecoded',
+      'cloudhsm.openAsText',
       await file('export/get.json', json),
     );
     const write = async (format: string): Promise<string> => {

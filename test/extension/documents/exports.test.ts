@@ -80,7 +80,7 @@ describe('copying an event', () => {
     select(2, 15);
     const raw = JSON.parse(await copied('copyEventAsJson')) as unknown[];
     assert.equal(raw.length, 2);
-    await vscode.commands.executeCommand('cloudhsm.openDecoded');
+    await vscode.commands.executeCommand('cloudhsm.openAsText');
     select(2, 4);
     const lines = (await copied('copyEventAsLine')).trimEnd().split('\n');
     assert.deepEqual(
@@ -100,7 +100,7 @@ describe('copying an event', () => {
         .split('\n')
         .map((line) => /user "(\w+)"/.exec(line)?.[1]);
     assert.deepEqual(await names(), ['alice', 'bob']);
-    await vscode.commands.executeCommand('cloudhsm.openDecoded');
+    await vscode.commands.executeCommand('cloudhsm.openAsText');
     activeEditor().selections = [3, 2, 2].map(
       (line, at) => new vscode.Selection(line, 4 * at, line, 4 * at + 2),
     );
@@ -188,7 +188,7 @@ describe('evidence', () => {
             ...known,
           },
         ],
-        filter: { outcomes: ['failure'] },
+        search: 'failed',
         isSelection: false,
         now: Date.UTC(2026, 2, 12),
         version: '1.2.3',

@@ -1,6 +1,6 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { decodedUri, viewUri } from '../../../src/documents/decoded/decodedAddress';
+import { decodedUri, viewUri } from '../../../src/documents/asText/decodedAddress';
 import { streamUri } from '../../../src/documents/streams/streamAddress';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
 import { loginOf, someTime } from '../auditTexts';
@@ -99,13 +99,13 @@ describe('the cursor stays at its event, raw and decoded, while older events com
 
   it('in a filtered view', async () => {
     const [uri] = await newest('hsm-busy');
-    await staysAtItsEvent(decodedUri(uri!, { opcodes: ['CN_LOGOUT'] }), 20);
+    await staysAtItsEvent(decodedUri(uri!, 'opcode:CN_LOGOUT'), 20);
   });
 
   for (const at of [60, 199]) {
     it(`in a merged view, where they come in between as well: line ${at}`, async () => {
       const sources = await newest('hsm-quiet', 'hsm-busy');
-      await staysAtItsEvent(viewUri({ sources, filter: {} }), at);
+      await staysAtItsEvent(viewUri({ sources, search: '' }), at);
     });
   }
 });

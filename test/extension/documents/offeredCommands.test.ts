@@ -1,29 +1,29 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { decodedUri, viewUri } from '../../../src/documents/decoded/decodedAddress';
+import { viewUri, decodedUri } from '../../../src/documents/asText/decodedAddress';
 import { streamUri } from '../../../src/documents/streams/streamAddress';
 import { activated } from '../openDocuments';
 
 interface Manifest {
   readonly contributes: {
     readonly menus: {
-      readonly commandPalette: readonly { readonly command: string; readonly when: string }[];
+      readonly 'editor/title': readonly { readonly command: string; readonly when: string }[];
     };
   };
 }
 
-describe('of a fetched log the palette offers', () => {
+describe('of a fetched log the title bar offers', () => {
   const place = { connection: 'prod', logGroup: '/aws/cloudhsm/cluster-a', stream: 'hsm-a b' };
   const range = { from: 1, to: 2 };
   const [stream, part] = [streamUri(place), streamUri({ ...place, range })];
   const file = vscode.Uri.file('/tmp/cloudhsm-log/hsm from.log');
-  const since = { from: 1n };
-  const merged = (...sources: readonly vscode.Uri[]) => viewUri({ sources, filter: since });
+  const since = 'since:2026-03-12';
+  const merged = (...sources: readonly vscode.Uri[]) => viewUri({ sources, search: since });
 
   /** By the condition on the address. */
   async function isOffered(command: string, uri: vscode.Uri): Promise<boolean> {
     const { contributes } = (await activated()).packageJSON as Manifest;
-    const entry = contributes.menus.commandPalette.find((one) => one.command === command);
+    const entry = contributes.menus['editor/title'].find((one) => one.command === command);
     const [, pattern] = /^resource =~ \/(.*)\/$/.exec(entry?.when ?? '') ?? [];
     assert.ok(pattern, entry?.when);
     return new RegExp(pattern).test(uri.toString());

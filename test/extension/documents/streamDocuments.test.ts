@@ -1,6 +1,6 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { sourceUri } from '../../../src/documents/decoded/decodedAddress';
+import { decodedAddress } from '../../../src/documents/asText/decodedAddress';
 import type { LogStream } from '../../../src/sources/logSource';
 import { SampleSource } from '../../../src/sources/sample/sampleSource';
 import { hoverAt } from '../editor/hovers';
@@ -95,7 +95,7 @@ describe('a stream of the sample, opened by its address', () => {
     const [first = '', second = ''] = events;
     const inSecond = document.positionAt(document.getText().indexOf(second)).line + 3;
     await showLine(document, inSecond);
-    await vscode.commands.executeCommand('cloudhsm.openDecoded');
+    await vscode.commands.executeCommand('cloudhsm.openAsText');
 
     const decoded = activeEditor();
     assert.equal(decoded.document.languageId, 'cloudhsm-decoded');
@@ -116,7 +116,7 @@ describe('a stream of the sample, opened by its address', () => {
     const document = await vscode.workspace.openTextDocument(uri);
     const events = shownEvents(document);
     await showLine(document, 0);
-    await vscode.commands.executeCommand('cloudhsm.openDecoded');
+    await vscode.commands.executeCommand('cloudhsm.openAsText');
     const decoded = activeEditor().document;
     for (const line of [1, 7, 50, events.length]) {
       await showLine(decoded, line);
@@ -130,7 +130,7 @@ describe('a stream of the sample, opened by its address', () => {
   it('keeps its decoded view up to date', async () => {
     const document = await vscode.workspace.openTextDocument(uri);
     await showLine(document, 0);
-    await vscode.commands.executeCommand('cloudhsm.openDecoded');
+    await vscode.commands.executeCommand('cloudhsm.openAsText');
     const decoded = activeEditor().document;
     const before = decoded.lineCount;
     const shown = shownEvents(document).length;
@@ -142,7 +142,7 @@ describe('a stream of the sample, opened by its address', () => {
   it('keeps what its decoded view knows when a person gives that another language', async () => {
     const document = await vscode.workspace.openTextDocument(uri);
     await showLine(document, 0);
-    await vscode.commands.executeCommand('cloudhsm.openDecoded');
+    await vscode.commands.executeCommand('cloudhsm.openAsText');
     const { document: decoded } = activeEditor();
     await vscode.languages.setTextDocumentLanguage(decoded, 'plaintext');
     await vscode.languages.setTextDocumentLanguage(decoded, 'cloudhsm-decoded');
@@ -155,7 +155,7 @@ describe('a stream of the sample, opened by its address', () => {
   it('has a decoded view whose cells are explained', async () => {
     const document = await vscode.workspace.openTextDocument(uri);
     await showLine(document, 0);
-    await vscode.commands.executeCommand('cloudhsm.openDecoded');
+    await vscode.commands.executeCommand('cloudhsm.openAsText');
     const decoded = activeEditor().document;
     const { text } = decoded.lineAt(1);
     const says = async (cell: string): Promise<string> => {
@@ -194,7 +194,7 @@ describe('a stream of the sample, opened by its address', () => {
 
   it('has no decoded view for an address that was not made here', async () => {
     const broken = vscode.Uri.from({ scheme: 'cloudhsm-decoded', path: '/a', query: ':' });
-    assert.equal(sourceUri(broken), undefined);
+    assert.equal(decodedAddress(broken), undefined);
     await vscode.workspace.fs.stat(broken); // it is a folder
   });
 

@@ -1,8 +1,8 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { rangeUri } from '../../../src/documents/ranges/rangeAddress';
 import { auditText, someTime } from '../auditTexts';
 import { closeEditors, file, languageReady, until } from '../openDocuments';
+import { rangeUri } from '../releasedUris';
 
 const minute = 60_000_000n;
 
@@ -36,13 +36,6 @@ describe('a time range of a file', () => {
   it('has them in the order of the file, wherever they stand', async () => {
     const source = await file('ranges/mixed.log', [2, 9, 1].map(eventAt).join('\n\n'));
     assert.equal(await textOf(rangeOf(source, 1, 2)), `${eventAt(2)}\n\n${eventAt(1)}\n\n`);
-  });
-
-  it('is an audit log, named by file and time', async () => {
-    const source = await file('ranges/named.log', eventAt(0));
-    const document = await vscode.workspace.openTextDocument(rangeOf(source, 0, 1));
-    assert.equal(document.languageId, 'cloudhsm-audit');
-    assert.match(document.uri.path, /named \(2026-03-12T03\.12\.07 to 2026-03-12T03\.13\.07\)/);
   });
 
   it('is said to be one in Problems, and what is not in it is no gap', async () => {

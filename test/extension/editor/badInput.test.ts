@@ -113,7 +113,7 @@ describe('bad input', () => {
       } else {
         await hoverEverywhere(await vscode.workspace.openTextDocument(uri));
       }
-      await vscode.commands.executeCommand('cloudhsm.openDecoded', uri);
+      await vscode.commands.executeCommand('cloudhsm.openAsText', uri);
       const shown = activeEditor().document;
       assert.equal(shown.languageId, 'cloudhsm-decoded');
       assert.match(shown.getText(), decoded);

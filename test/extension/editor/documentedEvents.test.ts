@@ -56,7 +56,7 @@ describe('the events that AWS documents', () => {
 
   it('are one line each in the decoded view', async () => {
     await showLine(document, 0);
-    await vscode.commands.executeCommand('cloudhsm.openDecoded');
+    await vscode.commands.executeCommand('cloudhsm.openAsText');
     const lines = activeEditor().document.getText().trimEnd().split('\n').slice(1);
     assert.equal(lines.length, count);
     for (const line of lines) {

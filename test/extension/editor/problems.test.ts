@@ -1,6 +1,6 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { decodedUri } from '../../../src/documents/decoded/decodedAddress';
+import { decodedUri } from '../../../src/documents/asText/decodedAddress';
 import { streamUri } from '../../../src/documents/streams/streamAddress';
 import { startEndpoint } from '../../endpoint/server';
 import { auditLog, auditText, someTime } from '../auditTexts';

@@ -1,7 +1,6 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import { EndLenses } from '../../../src/editor/fetched/endLenses';
-import { TailLens } from '../../../src/editor/fetched/tailLens';
 import { isTextIn, type Surface } from '../../fixtures/hostileSurfaces';
 import { hostileLog, hostileTexts, unknownLines } from '../../fixtures/hostileTexts';
 import { hoverAt, liveMarkup } from '../editor/hovers';
@@ -104,7 +103,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
     longest: 2000,
     async shown() {
       const uri = await file('hostile/hostileTexts.hsmaudit', hostileLog);
-      await vscode.commands.executeCommand('cloudhsm.openDecoded', uri);
+      await vscode.commands.executeCommand('cloudhsm.openAsText', uri);
       const lines = activeEditor().document.getText().trimEnd().split('\n');
       assert.equal(lines.length, hostileTexts.length + 1, 'a header, and a line an event');
       for (const line of lines) assert.equal(line.split(/ {2,}/).length, 9, line);
@@ -117,7 +116,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
     also: noLiveMarkup,
     async shown() {
       const uri = await file('hostile/hostileTexts.hsmaudit', hostileLog);
-      await vscode.commands.executeCommand('cloudhsm.openDecoded', uri);
+      await vscode.commands.executeCommand('cloudhsm.openAsText', uri);
       const { document } = activeEditor();
       const found: string[] = [];
       for (let line = 1; line <= hostileTexts.length; line++) {
@@ -151,15 +150,11 @@ const surfaces: Readonly<Record<string, Surface>> = {
       const never = new vscode.EventEmitter<vscode.Uri>().event;
       return hostileTexts.flatMap(({ text }) => {
         const known = { eventCount: 1, isRange: false, hasOlder: true, missing: text };
-        const lenses = [
-          new EndLenses(() => known, never),
-          new TailLens(() => ({ kind: 'failed', sentence: text }), never),
-        ];
-        return lenses.flatMap((lens) =>
-          lens
+        return (
+          new EndLenses(() => known, never)
             .provideCodeLenses(document)
             // Its first icon is our own.
-            .map(({ command }) => (command?.title ?? '').replace(/^\$\([\w-]+\) /, '')),
+            .map(({ command }) => (command?.title ?? '').replace(/^\$\([\w-]+\) /, ''))
         );
       });
     },

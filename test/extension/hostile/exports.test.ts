@@ -1,5 +1,6 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
+import { termOf } from '../../../src/audit/explore/search/searchTerms';
 import { markdownText, oneLine } from '../../../src/audit/export/markdown';
 import { AuditLog } from '../../../src/audit/table/auditLog';
 import { fileName } from '../../../src/audit/text/fileName';
@@ -104,7 +105,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
               whole: true,
             },
           ],
-          filter: { users: hostileTexts.map(({ text }) => text) },
+          search: hostileTexts.map(({ text }) => termOf('user', text)).join(' '),
           isSelection: false,
           now: 0,
           version: '1.2.3',

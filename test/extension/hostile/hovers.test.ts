@@ -60,7 +60,7 @@ describe('hostile text in a log', () => {
 
   it('in the name of a file does not leave the address of its decoded view', async () => {
     const uri = await file('hostile/a?b#c%2F d.hsmaudit', auditLog(auditText({}, classicForm)));
-    await vscode.commands.executeCommand('cloudhsm.openDecoded', uri);
+    await vscode.commands.executeCommand('cloudhsm.openAsText', uri);
     assert.match(activeEditor().document.getText(), /CN_LOGIN/);
   });
 });

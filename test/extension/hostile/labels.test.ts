@@ -1,22 +1,17 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { eventFacets } from '../../../src/audit/filter/eventFacets';
-import { AuditLog } from '../../../src/audit/table/auditLog';
 import { withoutLinks } from '../../../src/audit/text/withoutLinks';
-import { filterGroups } from '../../../src/commands/views/filterItems';
+import { viewUri } from '../../../src/documents/asText/decodedAddress';
+import { clusterUri, logsUri } from '../../../src/documents/explorerAddress';
 import { noLogsUri } from '../../../src/documents/noLogs/noLogsAddress';
 import { reportText } from '../../../src/documents/noLogs/noLogsDocuments';
-import { viewUri } from '../../../src/documents/decoded/decodedAddress';
-import { searchUri } from '../../../src/documents/search/searchAddress';
 import { streamUri } from '../../../src/documents/streams/streamAddress';
-import { tailUri } from '../../../src/documents/tail/tailAddress';
-import type { TailDocuments } from '../../../src/documents/tail/tailDocuments';
-import { TailStatus } from '../../../src/documents/tail/tailStatus';
 import { trailUri } from '../../../src/documents/trail/trailAddress';
+import { tailNotes } from '../../../src/explorer/clusterNotes';
 import { resultUri } from '../../../src/queries/resultAddress';
 import { HumanError } from '../../../src/sources/humanError';
-import { isTextIn, type Surface } from '../../fixtures/hostileSurfaces';
-import { hostileLog, hostileTexts } from '../../fixtures/hostileTexts';
+import { isTextIn, type Surface, stringsIn } from '../../fixtures/hostileSurfaces';
+import { hostileTexts } from '../../fixtures/hostileTexts';
 import { queryResult } from '../../fixtures/queryResults';
 import { FakeSource } from '../fakeSource';
 import { treeOf, type Row } from '../sidebar/treeRows';
@@ -29,18 +24,6 @@ function wordsOf({ label, item }: Row): readonly string[] {
   return [label, described, spoken, ...item.tooltip.split('\n')];
 }
 
-const never = new vscode.EventEmitter<never>().event;
-
-/** Stands in for an item of the status bar, to see what is written into it. */
-const noItem = {
-  text: '',
-  tooltip: '',
-  accessibilityInformation: { label: '' },
-  show: () => undefined,
-  hide: () => undefined,
-  dispose: () => undefined,
-};
-
 const surfaces: Readonly<Record<string, Surface>> = {
   'the tree': {
     holds: 'all',
@@ -52,15 +35,6 @@ const surfaces: Readonly<Record<string, Surface>> = {
       const streams = await rows(clusters[0]);
       return [...clusters, ...streams].flatMap(wordsOf);
     },
-  },
-  'the pick of filters': {
-    holds: 'all',
-    longest: 200,
-    icons: true,
-    shown: () =>
-      filterGroups(eventFacets([AuditLog.of(hostileLog).table], {}), []).flatMap(({ items }) =>
-        items.flatMap(({ label, description = '' }) => [label, description]),
-      ),
   },
   'a notification': {
     holds: 'all',
@@ -83,29 +57,20 @@ const surfaces: Readonly<Record<string, Surface>> = {
       return found;
     },
   },
-  'the status bar': {
+  'the notes on a tail': {
     holds: 'all',
     longest: 1000,
-    async shown() {
-      await vscode.window.showTextDocument(await vscode.workspace.openTextDocument());
-      const { createStatusBarItem } = vscode.window;
-      const found: string[] = [];
-      for (const { text } of hostileTexts) {
-        const item = { ...noItem };
-        Object.assign(vscode.window, { createStatusBarItem: () => item });
-        try {
-          const failure = new HumanError(text);
-          const tail = { failure, length: 1, fallen: 0, waiting: 0 };
-          const tails = { get: () => tail, onDidChangeState: never };
-          new TailStatus(tails as unknown as TailDocuments, assert.ifError).dispose();
-        } finally {
-          Object.assign(vscode.window, { createStatusBarItem });
-        }
-        const { accessibilityInformation, tooltip } = item;
-        found.push(item.text, ...`${tooltip}\n${accessibilityInformation.label}`.split('\n'));
-      }
-      return found;
-    },
+    shown: () =>
+      hostileTexts.flatMap(({ text }) =>
+        [new HumanError(text), undefined].flatMap((trouble) =>
+          stringsIn(
+            tailNotes({
+              audience: { isAsked: () => true, isShown: () => true },
+              state: { way: 'polling', reason: text, trouble, isSampled: false },
+            }),
+          ),
+        ),
+      ),
   },
   'the name of a tab': {
     holds: 'all',
@@ -115,16 +80,12 @@ const surfaces: Readonly<Record<string, Surface>> = {
       hostileTexts.flatMap(({ text }) => {
         const cut = text.slice(0, 500);
         const place = { connection: cut, logGroup: cut, stream: cut };
-        const search = { ...place, searched: undefined, range: { from: 0, to: 1 } };
-        const filter = { users: [text], opcodes: [text] };
         const { query } = queryResult;
         const uris = [
-          viewUri({ sources: [vscode.Uri.file('/tmp/hsm-a.log')], filter }),
-          viewUri({ sources: [searchUri({ ...search, query: { filter } })], filter }),
-          searchUri({ ...search, query: { filter, text, pattern: text } }),
+          viewUri({ sources: [vscode.Uri.file('/tmp/hsm-a.log')], search: text }),
           streamUri(place),
-          tailUri(place),
-          tailUri({ ...place, filter }),
+          clusterUri(cut, cut),
+          logsUri([vscode.Uri.file(cut)]),
           noLogsUri(place),
           trailUri({ kind: 'connection', ...place }),
           resultUri('1', { ...queryResult, title: text, query: { ...query, connection: cut } }),

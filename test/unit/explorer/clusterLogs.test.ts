@@ -1,126 +1,223 @@
 import assert from 'node:assert/strict';
-import { ClusterLogs } from '../../../src/explorer/clusterLogs';
-import type { ReadLogs } from '../../../src/explorer/logReading';
+import { exploredLog } from '../../../src/audit/explore/exploredLog';
+import { missingIn } from '../../../src/audit/explore/missingEvents';
+import { ClusterRecord } from '../../../src/audit/record/clusterRecord';
+import { atOnce } from '../../../src/audit/slices';
+import { eventTexts } from '../../../src/documents/streams/fetchedLog';
+import { ClusterLogs, type ClusterLogsHost } from '../../../src/explorer/clusterLogs';
+import { tailNotes } from '../../../src/explorer/clusterNotes';
+import { type ReadLogs, Wish } from '../../../src/explorer/readableLogs';
 import { RangeReader } from '../../../src/sources/fetch/rangeReader';
+import { HumanError } from '../../../src/sources/humanError';
 import type { ListPage, LogSource, LogStream, StoredEvent } from '../../../src/sources/logSource';
-import { SampleSource } from '../../../src/sources/sample/sampleSource';
 import { tellStory } from '../../../src/sources/sample/story';
 import { systemClock } from '../../../src/sources/clock';
+import type { TailState } from '../../../src/sources/tail/tail';
+import { searchedRange } from '../../../src/sources/timeRange';
+import { textOf } from '../../fixtures/exploredCluster';
+import { searched } from '../../fixtures/filters';
 import { MemorySource } from '../sources/fetch/memorySource';
 import { scratchSpool, stream, type ScratchSpool } from '../sources/fetch/scratchSpool';
 
-const day = 86_400_000;
 const { signal } = new AbortController();
 
 /** A cluster with one HSM. */
 class OneHsm extends MemorySource {
+  failure: HumanError | undefined;
+
   constructor(private readonly all: readonly StoredEvent[]) {
     super(all, 100);
   }
 
   // eslint-disable-next-line @typescript-eslint/require-await -- the contract is asynchronous
   override async *streams(): AsyncIterable<never> {
+    if (this.failure !== undefined) throw this.failure;
     const lastEventTime = this.all.at(-1)?.timestamp;
     const items: LogStream[] = [{ ...stream, kind: 'hsm', arn: undefined, lastEventTime }];
     yield { items, hasMore: false } satisfies ListPage<LogStream> as never;
   }
 }
 
-/** The events of all logs, each by its time and number. */
-function eventsOf({ logs }: ReadLogs): readonly string[] {
-  return logs.flatMap(({ table, name }) =>
-    Array.from(
-      { length: table.length },
-      (_, row) => `${table.time(row)} ${name} ${table.sequence(row) ?? row}`,
-    ),
-  );
-}
-
 describe('the logs of a cluster in the explorer', function () {
   this.timeout(20_000);
   let scratch: ScratchSpool;
+  let known: readonly string[] = [];
   beforeEach(async () => (scratch = await scratchSpool(systemClock)));
   afterEach(() => scratch.remove());
 
-  const [hsm] = tellStory(1);
-  const stored = hsm?.events ?? [];
+  const stored = tellStory(1)[0]!.events;
+  const all = searched('');
+  /** A tenth of the log. */
+  const little = eventTexts(stored).length / 10;
+  const storedText = ({ logs }: ReadLogs): string => logs[0]!.log.text;
+  const said = (logs: ClusterLogs, search = all): string =>
+    logs
+      .notes(search)
+      .map(({ words, action }) => `${textOf(words)} [${action?.label ?? ''}]`)
+      .join(' ');
 
-  function logsOf(source: LogSource, cluster = stream.cluster): ClusterLogs {
+  function logsOf(source: LogSource, more: Partial<ClusterLogsHost> = {}): ClusterLogs {
     const reader = new RangeReader(scratch.spool, systemClock, () => 0.5);
     return new ClusterLogs({
-      connection: 'one',
-      cluster,
+      cluster: stream.cluster,
       source: () => source,
-      read: (_connection, asked) => reader.read({ ...asked, key: [asked.stream.name] }),
+      read: (asked) => reader.read({ ...asked, key: [asked.stream.name] }),
+      knownStreams: { get: () => known, set: (names) => (known = names) },
       clock: systemClock,
-      isLookedAt: () => true,
+      isActive: () => true,
+      ...more,
     });
   }
 
-  async function read(logs: ClusterLogs): Promise<readonly ReadLogs[]> {
+  async function read(logs: ClusterLogs, search = all, told: ReadLogs[] = []): Promise<ReadLogs> {
+    assert.ok(logs.needs(search));
+    await logs.read(search, (now) => told.push(now), signal);
+    assert.ok(!logs.needs(search));
+    return told.at(-1)!;
+  }
+
+  it('are there with their newest events first, and at last as they are stored', async () => {
+    const logs = logsOf(new OneHsm(stored));
     const told: ReadLogs[] = [];
-    await logs.read((now) => told.push(now), signal);
-    return told;
+    assert.equal(storedText(await read(logs, all, told)), eventTexts(stored));
+    const first = storedText(told.find((one) => one.logs.length > 0)!);
+    assert.ok(eventTexts(stored).endsWith(first) && first !== eventTexts(stored));
+    assert.equal(said(logs), '');
+  });
+
+  it('say what is not read of a long log, and read on when asked', async () => {
+    const logs = logsOf(new OneHsm(stored), { allowance: little });
+    let now = await read(logs);
+    assert.match(said(logs), /^Not read: before 2026-04-\d\d \d\d:\d\d\. \[Read more\]$/);
+    while (said(logs) !== '') {
+      logs.want(Wish.more, all);
+      now = await read(logs);
+    }
+    assert.equal(storedText(now), eventTexts(stored));
+  });
+
+  it('read the time of a search, and what lies between is not called missing', async () => {
+    const logs = logsOf(new OneHsm(stored), { allowance: little });
+    await read(logs);
+    const search = searched('since:2026-03-12T03:00Z until:2026-03-12T04:00Z');
+    const now = await read(logs, search);
+    const { from, to } = searchedRange(search.time);
+    const wanted = stored.filter(({ timestamp }) => timestamp >= from && timestamp < to);
+    assert.ok(wanted.length > 0 && storedText(now).startsWith(eventTexts(wanted)));
+    assert.equal(said(logs, search), '');
+    const record = atOnce(ClusterRecord.inSteps(now.logs.map(exploredLog)));
+    assert.notDeepEqual(missingIn(record), []);
+    assert.deepEqual(missingIn(record, now.unread), []);
+  });
+
+  for (const [text, isOffered] of [
+    ['is:failed', false],
+    ['failed', true],
+  ] as const) {
+    it(`are searched for ${text} where they are not read${isOffered ? ', once that is asked for' : ''}`, async () => {
+      const logs = logsOf(new OneHsm(stored), { allowance: little });
+      const search = searched(text);
+      await read(logs);
+      if (isOffered) {
+        assert.ok(!logs.needs(search));
+        assert.match(said(logs, search), /Search that time/);
+        logs.want(Wish.search, search);
+      }
+      const failures = (log: string) => log.match(/HSM Error/g)?.length;
+      assert.equal(failures(storedText(await read(logs, search))), failures(eventTexts(stored)));
+      assert.match(said(logs, search), /^Searched by what events print/);
+    });
   }
 
-  it('are there with their newest events first, and at last with each event once', async () => {
-    const source = new SampleSource();
-    const cluster = { logGroup: '/aws/cloudhsm/cluster-sampledemo2', name: 'one', arn: undefined };
-    const told = await read(logsOf(source, cluster));
-    const all = tellStory(1).flatMap(({ events }) => events);
-    const newest = Math.max(...all.map(({ timestamp }) => timestamp));
-    const times = told[0]!.logs.flatMap(({ table }) => table.time(table.length - 1) / 1000);
-    assert.ok(newest - Math.max(...times) < 60_000, 'of one of the HSMs that wrote last');
-    const events = eventsOf(told.at(-1)!);
-    assert.equal(events.length, all.length);
-    assert.equal(new Set(events).size, events.length);
-    assert.deepEqual(told.at(-1)!.notes, []);
-  });
-
-  it('are read back sixty days, and further where somebody asks for that', async () => {
-    const old = stored.slice(0, 5).map((event) => ({
-      ...event,
-      timestamp: event.timestamp - 100 * day,
-    }));
-    const logs = logsOf(new OneHsm([...old, ...stored]));
-    const first = (await read(logs)).at(-1)!;
-    assert.equal(eventsOf(first).length, stored.length);
-    const [older] = first.notes ?? [];
-    logs.want(older!.action!.id);
-    const whole = (await read(logs)).at(-1)!;
-    assert.equal(eventsOf(whole).length, stored.length + 5);
-    assert.deepEqual(whole.notes, []);
-  });
-
-  it('get those events that were missing, and none twice, when a gap is fetched again', async () => {
-    const without = stored.filter((_, index) => index < 100 || index > 103);
-    const source = new OneHsm(without);
-    const logs = logsOf(source);
-    const first = (await read(logs)).at(-1)!;
-    source.add(stored.slice(100, 104));
-    const [from, to] = [stored[99]!.timestamp, stored[104]!.timestamp + 1];
-    logs.want(`fetch ${from} ${to} ${stream.name}`);
-    const events = eventsOf((await read(logs)).at(-1)!);
-    assert.equal(eventsOf(first).length, stored.length - 4);
-    assert.equal(new Set(events).size, stored.length);
-    assert.equal(events.length, stored.length);
-  });
-
-  it('grow by what comes, each event once', async () => {
-    const source = new OneHsm(stored.slice(0, -3));
-    const logs = logsOf(source);
-    await read(logs);
-    const stopping = new AbortController();
-    let events: readonly string[] = [];
-    const following = logs.follow((now) => {
-      events = eventsOf(now);
-      if (events.length === stored.length) stopping.abort();
-    }, stopping.signal);
-    source.add(stored.slice(-3));
-    await following.catch((error: unknown) => {
-      if (!stopping.signal.aborted) throw error;
+  it('are read in shorter steps where one holds too much', async () => {
+    const logs = logsOf(new OneHsm(stored), {
+      read: ({ range: { from, to } }) => {
+        const events = stored.filter(({ timestamp }) => timestamp >= from && timestamp < to);
+        return Promise.resolve({
+          events: events.slice(0, 40),
+          isTooLong: events.length > 40,
+          unread: [],
+          failure: undefined,
+        });
+      },
     });
-    assert.equal(new Set(events).size, stored.length);
-    assert.equal(events.length, stored.length);
+    assert.equal(storedText(await read(logs)), eventTexts(stored));
   });
+
+  it('get the events of a gap that is fetched again, or say that CloudWatch lacks them too', async () => {
+    const source = new OneHsm(stored.filter((_, index) => index < 100 || index > 103));
+    const logs = logsOf(source);
+    const { edition } = await read(logs);
+    const gap = `fetch ${stored[99]!.timestamp} ${stored[104]!.timestamp + 1} ${stream.name}`;
+    logs.want(gap, all);
+    await read(logs);
+    assert.match(said(logs), /missing in CloudWatch, too/);
+    source.add(stored.slice(100, 104));
+    logs.want(gap, all);
+    const now = await read(logs);
+    assert.equal(storedText(now), eventTexts(stored));
+    assert.notEqual(now.edition, edition);
+    assert.equal(said(logs), '');
+  });
+
+  it('come from the disk without a connection, with the error', async () => {
+    const source = new OneHsm(stored);
+    await read(logsOf(source));
+    const { asked } = source;
+    source.failure = new HumanError('No network.');
+    const told: ReadLogs[] = [];
+    await assert.rejects(read(logsOf(source), all, told), /No network/);
+    assert.equal(storedText(told.at(-1)!), eventTexts(stored));
+    assert.deepEqual([told.at(-1)!.readTo, source.asked], ['As fetched earlier', asked]);
+  });
+
+  it('grow by what comes, each event once, and say that they poll', async () => {
+    const ahead = Date.now() - stored.at(-1)!.timestamp;
+    const recent = stored.map((event) => ({ ...event, timestamp: event.timestamp + ahead }));
+    const source = new OneHsm(recent.slice(0, -3));
+    const logs = logsOf(source);
+    const before = storedText(await read(logs));
+    const stopping = new AbortController();
+    source.add(recent.slice(-3));
+    let [text, notes] = ['', ''];
+    await logs.follow(
+      { isAsked: () => true, isShown: () => true },
+      (now) => {
+        if (stopping.signal.aborted || storedText(now) === before) return;
+        [text, notes] = [storedText(now), said(logs)];
+        stopping.abort();
+      },
+      stopping.signal,
+    );
+    assert.equal(text, eventTexts(stored));
+    assert.match(notes, /^Polling\. There is no live tail here/);
+  });
+});
+
+describe('the notes on a tail', () => {
+  const live: TailState = { way: 'live', reason: undefined, trouble: undefined, isSampled: false };
+  const audience = { isAsked: () => true, isShown: () => true };
+  for (const [what, following, words] of [
+    ['its cost', { state: live }, /AWS charges for each minute/],
+    [
+      'what is waited out',
+      { state: { ...live, trouble: new HumanError('Sign in.') } },
+      /^Sign in\. Retrying/,
+    ],
+    [
+      'that only some events come live',
+      { state: { ...live, isSampled: true } },
+      /Above 500 events/,
+    ],
+    ['late events', { state: live, late: { count: 2, last: 0 } }, /2 events came late.*1970/],
+  ] as const) {
+    it(`say ${what}`, () => {
+      assert.match(
+        tailNotes({ audience, ...following })
+          .map((note) => textOf(note.words))
+          .join(' '),
+        words,
+      );
+    });
+  }
 });

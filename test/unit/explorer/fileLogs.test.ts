@@ -3,10 +3,13 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { fileLogs } from '../../../src/explorer/fileLogs';
-import type { ReadLogs } from '../../../src/explorer/logReading';
+import { exploredLog } from '../../../src/audit/explore/exploredLog';
+import { FileLogs } from '../../../src/explorer/fileLogs';
+import type { ReadLogs } from '../../../src/explorer/readableLogs';
 import { events, raw } from '../../fixtures/containers/readLog';
 import { recordForms } from '../../fixtures/containers/recordForms';
+import { textOf } from '../../fixtures/exploredCluster';
+import { searched } from '../../fixtures/filters';
 
 describe('files in the explorer', () => {
   let folder: string;
@@ -20,14 +23,15 @@ describe('files in the explorer', () => {
     return file;
   }
 
-  async function read(given: string): Promise<ReadLogs> {
-    let read: ReadLogs = { logs: [], readTo: '' };
-    await fileLogs(given).read((now) => (read = now), new AbortController().signal);
-    return read;
+  async function read(given: string): Promise<ReadLogs & { notes: readonly string[] }> {
+    let read: ReadLogs = { logs: [], edition: 0, readTo: '' };
+    const logs = new FileLogs(() => [given]);
+    await logs.read(searched(''), (now) => (read = now), new AbortController().signal);
+    return { ...read, notes: logs.notes().map(({ words }) => textOf(words)) };
   }
 
   const countOf = ({ logs }: ReadLogs): number =>
-    logs.reduce((sum, { table }) => sum + table.length, 0);
+    logs.reduce((sum, { log }) => sum + log.length, 0);
 
   it('are read in every form, compressed or not', async () => {
     const forms = recordForms.map(({ title, write: make }) => ({ title, content: make(events) }));
@@ -60,9 +64,26 @@ describe('files in the explorer', () => {
     write('notes.txt', 'Call the HSM team on Monday.');
     const all = await read(folder);
     assert.equal(countOf(all), 2 * events.length);
-    const notes = all.logs.flatMap((log) => log.notes ?? []);
+    const { notes } = all;
     assert.equal(notes.length, 1);
     assert.match(notes[0]!, /^notes\.txt: /);
+  });
+
+  it('of one name in two folders are not taken for one HSM', async () => {
+    write('one/audit.log', raw);
+    write('two/audit.log', raw);
+    const names = (await read(folder)).logs.map(exploredLog).map(({ name }) => name);
+    assert.deepEqual(names, [path.join('one', 'audit.log'), path.join('two', 'audit.log')]);
+  });
+
+  it('say how many events were not understood', async () => {
+    const { notes } = await read(
+      write(
+        'odd.log',
+        `${raw.toString()}\n\nTime: 03/12/26 03:12:07.140812, usecs:1773285127140812\nSequence No : 0x1\n\n${raw.toString()}`,
+      ),
+    );
+    assert.match(notes.join(), /1 event .* could not be understood/);
   });
 
   it('that cannot be read hide none of the others', async () => {
@@ -71,10 +92,7 @@ describe('files in the explorer', () => {
     symlinkSync(path.join(folder, 'nowhere'), gone);
     const all = await read(folder);
     assert.equal(countOf(all), events.length);
-    assert.match(
-      all.logs.flatMap((log) => log.notes ?? []).join(),
-      /^gone\.log: this link leads to/,
-    );
+    assert.match(all.notes.join(), /^gone\.log: this link leads to/);
     await assert.rejects(read(gone), /gone\.log: this link leads to a file that is not there/);
   });
 });

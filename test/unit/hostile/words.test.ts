@@ -15,6 +15,7 @@ import { resultCsv, resultNdjson } from '../../../src/sources/insights/resultExp
 import { resultText } from '../../../src/sources/insights/resultText';
 import { missingWords } from '../../../src/sources/search/missingWords';
 import { auditLog, auditText, loginOf } from '../../extension/auditTexts';
+import { searchedBy } from '../../fixtures/filters';
 import { pageOf, sessionAlarm, sessionsOf } from '../../fixtures/healthPages';
 import { isTextIn, stringsIn, type Surface } from '../../fixtures/hostileSurfaces';
 import { hostileLog, hostileTexts, inLine } from '../../fixtures/hostileTexts';
@@ -31,7 +32,7 @@ const formula = /(?:^|,)"?[=+@-](?!\d)/;
 function decoded(text: string, missing?: string): readonly string[] {
   const log = { log: AuditLog.of(text), name: 'hsm-a', missing };
   const view = atOnce(
-    decodedSteps({ logs: [log], filter: {}, columns: defaultColumns, mostCharacters: 10_000_000 }),
+    decodedSteps({ logs: [log], columns: defaultColumns, mostCharacters: 10_000_000 }),
   );
   return view.text.trimEnd().split('\n').slice(1);
 }
@@ -71,7 +72,6 @@ const surfaces: Readonly<Record<string, Surface>> = {
             log: AuditLog.of(auditLog(loginOf('bob'))),
             name: text,
           })),
-          filter: {},
           columns: defaultColumns,
           mostCharacters: 10_000_000,
         }),
@@ -91,7 +91,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
         const view = atOnce(
           decodedSteps({
             logs: [{ log: AuditLog.of(hostileLog), name: 'hsm-a' }],
-            filter,
+            search: searchedBy(filter),
             columns: defaultColumns,
             mostCharacters: 10_000_000,
           }),

@@ -66,7 +66,7 @@ describe('a connection to CloudWatch Logs in the window', () => {
 
   it('opens a stream at its newest events, and older ones by the button above it', async () => {
     const stream = longestStream();
-    await rowMenu(window(), stream, /^Open Stream$/);
+    await rowMenu(window(), stream, 'Open Stream as Raw Text');
     await window().editorShown(stream);
     const first = await firstEvent();
     await openOlderEvents();
@@ -101,18 +101,6 @@ describe('a connection to CloudWatch Logs in the window', () => {
     await window().line('Sequence No : 0x7f00');
   });
 
-  it('opens a time range of a cluster, its HSMs merged', async () => {
-    await rowMenu(window(), cluster, 'Open a Time Range');
-    await window().page.locator('.quick-input-list .monaco-list-row').first().waitFor();
-    await picture(window(), 'time-range-pick');
-    await window().enter('2026-03-25 to 2026-03-27');
-    await window().line('hsm-b6jx3rfdhyu');
-    await window().line('hsm-c2pmvg5lsoa');
-    await picture(window(), 'time-range');
-    const [first = ''] = (await window().lineTexts()).filter((line) => line.startsWith('2026-'));
-    assert.match(first, /^2026-03-25T/);
-  });
-
   it('can be told to stop fetching', async () => {
     endpoint.faults.add({ kind: 'latency', milliseconds: 30_000 }, { operation: 'GetLogEvents' });
     const { page } = window();
@@ -121,7 +109,7 @@ describe('a connection to CloudWatch Logs in the window', () => {
       ({ level, label }) =>
         level === 3 && label.startsWith('hsm-') && !tabs.some((tab) => tab.startsWith(label)),
     );
-    await rowMenu(window(), row?.label ?? '', /^Open Stream$/);
+    await rowMenu(window(), row?.label ?? '', 'Open Stream as Raw Text');
     assert.match(await window().notification('Fetching'), /^Fetching the newest events of/);
     await picture(window(), 'fetching');
     await page.locator('.notification-toast .monaco-button', { hasText: 'Cancel' }).click();
@@ -200,7 +188,7 @@ describe('a connection to CloudWatch Logs in the window', () => {
     );
   });
 
-  it('shows a time range and a stream again after a reload, and asks only for what is new', async () => {
+  it('shows a stream again after a reload, and asks only for what is new', async () => {
     await tab(`${longestStream()}.hsmaudit`).click();
     await window().editorShown(longestStream());
     const first = await firstEvent();
@@ -211,9 +199,6 @@ describe('a connection to CloudWatch Logs in the window', () => {
     await window().editorShown(longestStream());
     assert.equal(await firstEvent(), first);
     const forStream = read() - before;
-    await tab('2026-03-25 00.00–').click();
-    await window().line('hsm-b6jx3rfdhyu');
-    assert.equal(read() - before, forStream, 'the range was asked for again');
     assert.ok(forStream <= 6, `${forStream} requests for a stream of which nothing is new`);
   });
 

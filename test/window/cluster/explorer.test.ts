@@ -12,10 +12,9 @@ describe('the explorer of a cluster', () => {
 
   it('says what is wrong, and a click shows those events with what to do', async () => {
     await window().showSideBar('CloudHSM');
-    // VS Code forgets what a click does while a row is drawn again, as with what CloudHSM says of the cluster.
-    await window().page.locator('.part.sidebar', { hasText: '2 HSMs' }).waitFor();
-    await (await window().treeRow(cluster)).click();
+    await explorer.open(cluster);
     await explorer.explained();
+    await explorer.page.getByText('without approval').waitFor();
     const [finding = ''] = await explorer.page.locator('.findings p').allInnerTexts();
     assert.match(finding, /^payments_app: \d+ failed logins .*wrong password/);
     await picture(window(), 'explorer-cluster');
@@ -29,14 +28,12 @@ describe('the explorer of a cluster', () => {
     await explorer.search.fill('user:admin');
     await explorer.search.press('Enter');
     await explorer.row('Login failed').waitFor();
-    const selected = (text: string) =>
-      explorer.page.locator('.row.selected', { hasText: text }).waitFor();
     await explorer.row('Login failed').click();
-    await selected('since 03:12:07');
+    await explorer.selected('since 03:12:07');
     await window().page.keyboard.press('Control+Alt+W');
-    await selected('the fifth in a row');
+    await explorer.selected('the fifth in a row');
     await window().page.keyboard.press('Control+Alt+Shift+W');
-    await selected('since 03:12:07');
+    await explorer.selected('since 03:12:07');
     await window().page.keyboard.press('Control+Alt+F');
     await explorer.page.locator('input:focus').waitFor();
   });
@@ -76,13 +73,42 @@ describe('the explorer of a cluster', () => {
     assert.equal(await explorer.search.inputValue(), 'key:262152');
   });
 
-  it('leads to the text of an event, and of all logs', async () => {
-    await explorer.page.getByRole('button', { name: 'Open in the log' }).click();
-    await window().line('Time');
-    await picture(window(), 'explorer-event-text');
-    await window().page.locator('.tab', { hasText: cluster }).first().click();
-    await explorer.explained();
+  it('goes with F12 to the event that made the key', async () => {
+    await explorer.row('Exported').locator('.time').click();
+    await window().page.keyboard.press('F12');
+    await explorer.selected('Made key');
+  });
+
+  it('gives exactly what it shows as text', async () => {
+    const count = parseInt(await explorer.page.locator('.coverage strong').innerText());
     await editorAction(window(), 'Open as Text');
-    await window().editorShown('.hsmdecoded');
+    await window().line('Only these events are shown: key:262152');
+    await picture(window(), 'explorer-as-text');
+    assert.equal(
+      (await window().lineTexts()).filter((line) => /^20\d\d-/.test(line)).length,
+      count,
+    );
+    await editorAction(window(), 'Explore…');
+    await explorer.selected('Made key');
+  });
+
+  it('leads to the raw text of an event, and the palette has 30 commands at most in both', async () => {
+    const offered = async (): Promise<void> => {
+      const { page } = window();
+      await page.keyboard.press('F1');
+      await page.locator('.quick-input-box input').fill('>CloudHSM: ');
+      const row = page.locator('.quick-input-list .monaco-list-row', {
+        hasText: 'CloudHSM: Copy Event as JSON',
+      });
+      await row.locator('.highlight').first().waitFor();
+      const count = Number(await row.getAttribute('aria-setsize'));
+      assert.ok(count > 10 && count <= 30, `${count} commands`);
+      await window().closeQuestions();
+    };
+    await offered();
+    await explorer.page.getByRole('button', { name: 'Open in the log' }).click();
+    await window().line('CN_GENERATE_KEY');
+    await picture(window(), 'explorer-event-text');
+    await offered();
   });
 });

@@ -3,8 +3,9 @@ import { eventText } from '../../../src/sources/sample/eventText';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
 import { ExplorerPage } from '../explorerPage';
 import { picture } from '../pictures';
-import { rowAction } from '../treeActions';
+import { rowAction, editorAction } from '../treeActions';
 import { useWindow } from '../useWindow';
+import { pollMs } from '../vscodeWindow';
 
 const cluster = 'cluster-abcdefghij2';
 const logGroup = `/aws/cloudhsm/${cluster}`;
@@ -28,7 +29,6 @@ describe('the explorer of a cluster in CloudWatch', () => {
     },
   }));
   const explorer = new ExplorerPage(window);
-  const covered = (text: string) => explorer.page.locator('.coverage', { hasText: text }).waitFor();
 
   /** Writes the event of a number: a user who logs in with a wrong password. */
   function send(sequence: number, timestamp = begin + sequence * 60_000): void {
@@ -49,25 +49,71 @@ describe('the explorer of a cluster in CloudWatch', () => {
   it('says what is missing, and fetches it again', async () => {
     await window().showSideBar('CloudHSM');
     await window().expandTreeRow('prod');
-    await rowAction(window(), cluster, 'Explore…');
-    await covered('38 events');
-    await covered('2 missing');
+    await explorer.open(cluster);
+    await explorer.covered('38 events');
+    await explorer.covered('2 missing');
     await picture(window(), 'explorer-gap');
     send(20);
     send(21);
     await explorer.page.locator('.coverage').getByRole('button', { name: 'Fetch again' }).click();
-    await covered('40 events');
-    await covered('None missing');
+    await explorer.covered('40 events');
+    await explorer.covered('None missing');
   });
 
-  it('shows failures as they come, and leads to them from further down', async () => {
-    await explorer.page.getByRole('button', { name: 'Live' }).click();
-    await explorer.page.locator('.live[aria-pressed="true"]').waitFor();
+  const sessions = async (count: number): Promise<void> => {
+    while (endpoint.live.count !== count) await window().page.waitForTimeout(pollMs);
+  };
+
+  it('shows failures as they come, who fails and why, and what that costs', async () => {
+    await rowAction(window(), cluster, 'Tail');
+    await explorer.covered('AWS charges for each minute');
     send(40, Date.now());
-    await covered('41 events');
+    await explorer.covered('41 events');
+    await explorer.page
+      .locator('.findings', { hasText: /app: \d+ failed logins.*wrong password/ })
+      .waitFor();
     await picture(window(), 'explorer-live');
+  });
+
+  it('keeps its rows in a pause, and says what waits', async () => {
+    await explorer.row('Login failed').locator('.time').click();
+    await window().page.keyboard.press('Control+Alt+P');
+    await explorer.covered('Paused');
+    send(41, Date.now());
+    await explorer.covered(/^41 events.*Events waiting: 1/);
+    await picture(window(), 'explorer-paused');
+    await window().page.keyboard.press('Control+Alt+P');
+    await explorer.covered('42 events');
+  });
+
+  it('polls after a reload, which is free, until it is resumed', async () => {
+    await window().reload();
+    await explorer.covered('Polling');
+    send(42, Date.now());
+    await explorer.covered('43 events');
+    await sessions(0);
+    await explorer.page.getByRole('button', { name: 'Resume' }).click();
+    await sessions(1);
     await explorer.page.getByRole('button', { name: 'Live' }).click();
-    await explorer.page.locator('.live[aria-pressed="false"]').waitFor();
-    assert.equal((await window().notifications()).length, 0);
+    await sessions(0);
+  });
+
+  it('says above its rows why no more could be read, and goes on when that is mended', async () => {
+    const mend = endpoint.faults.add({ kind: 'accessDenied' });
+    await editorAction(window(), 'Reload Events');
+    await explorer.covered(/^43 events.*do not allow/);
+    await picture(window(), 'explorer-denied');
+    mend();
+    send(43, Date.now());
+    await editorAction(window(), 'Reload Events');
+    await explorer.covered(/^44 events(?!.*do not allow)/);
+  });
+
+  it('ends its live session when its tab is closed', async () => {
+    await explorer.page.getByRole('button', { name: 'Live' }).click();
+    await sessions(1);
+    await window().runCommand('View: Close All Editors');
+    await sessions(0);
+    assert.deepEqual(await window().notifications(), []);
   });
 });

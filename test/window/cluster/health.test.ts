@@ -99,7 +99,7 @@ describe('the health of a cluster in the window', function () {
     await backToHealth();
   });
 
-  it('marks a time with the mouse and opens its events decoded', async () => {
+  it('marks a time with the mouse and explores its events', async () => {
     const timeline = view().locator('.timeline canvas');
     const box = await timeline.boundingBox();
     assert.ok(box);
@@ -110,10 +110,19 @@ describe('the health of a cluster in the window', function () {
     await mouse.up();
     await picture(window(), 'health-range');
     await view().locator('button', { hasText: 'Open Events' }).click();
-    await window().page.locator('.tab.active', { hasText: '.hsmdecoded' }).waitFor();
-    await window().line('CN_');
+    await window()
+      .page.locator('.tab.active', { hasText: /^cluster-sampledemo2$/ })
+      .waitFor();
+    await window()
+      .page.locator('iframe.webview.ready')
+      .nth(1)
+      .contentFrame()
+      .frameLocator('iframe#active-frame')
+      .locator('.coverage', { hasText: /^[1-9]\d* of \d+ events/ })
+      .waitFor();
     assert.ok((await window().tabs()).some((name) => name.includes('CloudTrail (from 2026-03-2')));
     await picture(window(), 'health-range-events');
+    await window().runCommand('View: Close Editor');
     await backToHealth();
   });
 

@@ -1,8 +1,9 @@
 import * as assert from 'node:assert/strict';
+import { ExplorerPage } from '../explorerPage';
 import { plainText } from '../pageText';
 import { picture } from '../pictures';
 import { colourOf } from '../colours';
-import { rowAction, rowMenu } from '../treeActions';
+import { rowMenu } from '../treeActions';
 import { useWindow } from '../useWindow';
 import { changeSettings } from '../userSettings';
 
@@ -45,16 +46,10 @@ describe('the sample cluster in the window', () => {
   });
 
   it('opens a stream as text, coloured and at its newest event', async () => {
-    await rowMenu(window(), hsm, /^Open Stream$/);
+    await rowMenu(window(), hsm, 'Open Stream as Raw Text');
     await window().editorShown(hsm);
-    await window().lastLine(
-      /^(Log type|User Type|[\w/ ]*Key Handle|Mfa enabled|UserIDs|Target User id)/,
-    );
-    const lines = await window().lineTexts();
-    const opcode = /CN_\w+|END_MARKER_OPCODE/.exec(
-      lines.filter((line) => line.startsWith('Opcode')).at(-1) ?? '',
-    )?.[0];
-    assert.ok(opcode);
+    await window().line('RET_USER_LOGIN_FAILURE'); // with which the sample ends
+    const opcode = 'CN_LOGIN';
     const tokens = await window().tokens(opcode);
     assert.notEqual(colourOf(tokens, opcode), colourOf(tokens, 'Opcode'));
     const ruler = window().page.locator('.editor-group-container.active .line-numbers').first();
@@ -62,8 +57,9 @@ describe('the sample cluster in the window', () => {
     await picture(window(), 'stream-raw');
   });
 
-  it('opens a stream decoded by the button in its row', async () => {
-    await rowAction(window(), hsm, 'Open Stream Decoded');
+  it('opens a stream decoded', async () => {
+    await window().goToLine(2);
+    await window().runCommand('CloudHSM: Open as Text');
     await window().editorShown(`${hsm}.hsmdecoded`);
     await window().lastLine(new RegExp(`^20\\d\\d-\\S+Z .* ${hsm} +0x`));
     await window()
@@ -83,7 +79,7 @@ describe('the sample cluster in the window', () => {
     await window().page.keyboard.press('Escape');
   });
 
-  it('goes by keyboard from a decoded line to the raw event, and back', async () => {
+  it('goes by keyboard from a decoded line to the raw event, and on to the explorer', async () => {
     await window().goToLine(5);
     const decoded = await lineAtCursor();
     const sequence = /0x[0-9a-f]+/.exec(decoded)?.[0] ?? '';
@@ -93,16 +89,17 @@ describe('the sample cluster in the window', () => {
     await window().line(`Sequence No : ${sequence}`);
     await picture(window(), 'raw-event');
     await window().page.keyboard.press('Control+Alt+R');
-    await window().editorShown(`${hsm}.hsmdecoded`);
-    assert.equal(await lineAtCursor(), decoded);
+    const explorer = new ExplorerPage(window);
+    await explorer.page.locator('.details', { hasText: decoded.slice(11, 17) }).waitFor();
+    assert.equal(await explorer.search.inputValue(), `hsm:${hsm}`);
   });
 
   it('keeps its tabs, their text and that they are read-only through a reload', async () => {
     await window().runCommand('View: Keep Editor');
-    await rowMenu(window(), hsm, /^Open Stream$/);
+    await rowMenu(window(), hsm, 'Open Stream as Raw Text');
     await window().editorShown(`${hsm}.hsmaudit`);
     const tabs = await window().tabs();
-    assert.equal(tabs.length, 2, tabs.join());
+    assert.equal(tabs.length, 3, tabs.join());
     const { page } = window();
     await window().reload();
     await window().editorShown(`${hsm}.hsmaudit`);
@@ -142,14 +139,12 @@ describe('the sample cluster in the window', () => {
     await window().runCommand('Welcome: Open Walkthrough...');
     await window().pick('Read AWS CloudHSM logs');
     const { page } = window();
-    await page.getByText('Open a log of the sample cluster').first().waitFor();
+    await page.getByText('Explore the sample cluster').first().waitFor();
     await picture(window(), 'walkthrough');
-    // Its first button leads to the sidebar, which another view may hide.
     await window().showSideBar('Explorer');
-    await page.getByText('Show the Sample Cluster').first().click();
+    await page.getByText('Open the Sample Cluster').first().click();
     await window().treeRow('Sample cluster');
-    await page.getByText('Find what you look for').first().click();
-    await picture(window(), 'walkthrough-filter');
+    await page.locator('.tab.active', { hasText: cluster }).waitFor();
   });
 
   /** The text of the line that the cursor stands on. */

@@ -1,10 +1,11 @@
 import * as assert from 'node:assert/strict';
 import { SampleSource } from '../../../src/sources/sample/sampleSource';
-import { auditLog, hostileNames, loginOf } from '../../extension/auditTexts';
 import { themeSetting, type Theme } from '../../host/themeSetting';
 import { listedItems } from '../../fixtures/listedItems';
+import { ExplorerPage } from '../explorerPage';
 import { plainText } from '../pageText';
 import { picture } from '../pictures';
+import { editorAction, menuItem } from '../treeActions';
 import { useWindow } from '../useWindow';
 import { changeSettings } from '../userSettings';
 
@@ -38,13 +39,12 @@ describe('decoded views in a window of usual width', () => {
   const window = useWindow(async () => {
     const logs = await sampleFiles();
     files = Object.keys(logs);
-    const names = auditLog(...hostileNames.map((name, sequence) => loginOf(name, { sequence })));
-    return { files: { ...logs, 'names.hsmaudit': names }, size: usual };
+    return { files: logs, size: usual };
   });
 
   it('show time, outcome, opcode and user beside the sidebar', async () => {
     await window().openFile(files[0]!);
-    await window().runCommand('CloudHSM: Open Log Decoded');
+    await window().runCommand('CloudHSM: Open as Text');
     await window().editorShown('.hsmdecoded');
     const header = await window().line('Outcome');
     const editor = await window().page.locator('.editor-group-container.active').boundingBox();
@@ -65,53 +65,16 @@ describe('decoded views in a window of usual width', () => {
     await page.keyboard.press('Home');
   });
 
-  it('are filtered through one pick that counts, into a tab of its own', async () => {
-    // Tried again, it starts in what the first try filtered: the pick counts from there.
-    await window().openFile(files[0]!);
-    await window().runCommand('CloudHSM: Open Log Decoded');
-    await window().editorShown('.hsmdecoded');
-    await window().runCommand('CloudHSM: Filter Events…');
-    const { page } = window();
-    await page
-      .locator('.quick-input-title', { hasText: /Filter Events: ([\d,]+) of \1$/ })
-      .waitFor();
-    await picture(window(), 'filter-pick');
-    await window().tick('failed');
-    await window().tick('CN_LOGIN');
-    await page.locator('.quick-input-count', { hasText: '2 Selected' }).waitFor();
-    await page.locator('.quick-input-title', { hasText: 'Filter Events: 75 of' }).waitFor();
-    await picture(window(), 'filter-pick-chosen');
-    // What is typed and read as a time counts too.
-    await page.locator('.quick-input-box input').fill('2026-01 to 2026-12');
-    const typed = page.locator('.quick-input-list .label-name', { hasText: '2026-12-31T23:59' });
-    await typed.first().waitFor();
-    const title = await page.locator('.quick-input-title').innerText();
-    const count = Number(/([\d,]+) of/.exec(title)?.[1]?.replace(',', ''));
-    assert.ok(count > 0, title);
-    await page.keyboard.press('Enter');
-    await window().editorShown('(failed, CN_LOGIN, from 2026-01-01');
-    await window().line('Only these events are shown: failed, CN_LOGIN, from 2026-01-01');
-    const lines = (await window().lineTexts()).filter((line) => /^20\d\d-/.test(line));
-    assert.ok(lines.length > 0);
-    for (const line of lines) assert.match(line, /FAILED \d+ +CN_LOGIN/);
-    await picture(window(), 'filtered');
-  });
-
-  it('come back filtered after a reload of the window', async () => {
-    await window().reload();
-    await window().editorShown('(failed, CN_LOGIN, from 2026-01-01');
-    await window().line('Only these events are shown: failed, CN_LOGIN, from 2026-01-01');
-  });
-
   it('show several logs merged by time, and say which events are one action', async () => {
     await window().openFile(files[0]!);
     await window().openFile(files[1]!);
-    await window().runCommand('CloudHSM: Merge Logs by Time…');
     const { page } = window();
-    await page.locator('.quick-input-title', { hasText: 'Merge which logs' }).waitFor();
-    await picture(window(), 'merge-pick');
-    await page.keyboard.press('Enter');
-    await window().editorShown(' + ');
+    await editorAction(window(), 'More Actions');
+    await menuItem(window(), 'Explore All Open Logs');
+    await new ExplorerPage(window).covered('Both HSMs');
+    await editorAction(window(), 'Open as Text');
+    await window().editorShown('.hsmdecoded');
+    await window().goToLine(1);
     await window().line('Same action (inferred)');
     await window().goToLine(16);
     await picture(window(), 'merged');
@@ -134,36 +97,14 @@ describe('decoded views in a window of usual width', () => {
     await window().runCommand('View: Toggle Primary Side Bar Visibility');
   });
 
-  it('offer hostile names as text', async () => {
-    await window().openFile('names.hsmaudit');
-    await window().runCommand('CloudHSM: Filter Events…');
-    const { page } = window();
-    await page.locator('.quick-input-title', { hasText: 'Filter Events' }).waitFor();
-    await page.locator('.quick-input-box input').fill('sync~spin');
-    const row = page.locator('.quick-input-list .monaco-list-row').first();
-    await row.waitFor();
-    const label = plainText(await row.locator('.label-name').innerText());
-    assert.equal(label, '$(alert) $(sync~spin)');
-    assert.equal(await row.locator('.label-name .codicon').count(), 0);
-    await picture(window(), 'filter-hostile');
-    await row.locator('.quick-input-list-checkbox, .monaco-checkbox').first().click();
-    // On the box itself, Enter takes the choice back.
-    await page.locator('.quick-input-box input').fill('');
-    await page.keyboard.press('Enter');
-    await window().editorShown('.hsmdecoded');
-    const tab = page.locator('.tab.active');
-    assert.equal(await tab.locator('.label-name .codicon').count(), 0);
-    await picture(window(), 'filtered-hostile');
-  });
-
   for (const theme of ['Light Modern', 'Dark High Contrast'] as Theme[]) {
     it(`are readable in ${theme}`, async () => {
       await changeSettings(window(), { 'workbench.colorTheme': themeSetting(theme) });
       await window().openFile(files[0]!);
-      await window().runCommand('CloudHSM: Open Log Decoded');
+      await window().runCommand('CloudHSM: Open as Text');
       await window().editorShown('.hsmdecoded');
-      await window().line('Outcome');
       await window().goToLine(2);
+      await window().line('Outcome');
       await window().runCommand('CloudHSM: Go to Next Failure');
       // A theme may leave a colour out, and the bar before a failure with it.
       await window().page.waitForFunction(failureBar);

@@ -1,9 +1,13 @@
+import * as path from 'node:path';
 import * as assert from 'node:assert/strict';
+import { appendFile } from 'node:fs/promises';
 import { tellStory } from '../../../src/sources/sample/story';
+import { loginOf } from '../../extension/auditTexts';
 import { ExplorerPage } from '../explorerPage';
 import { picture } from '../pictures';
 import { rowMenu } from '../treeActions';
 import { useWindow } from '../useWindow';
+import { changeSettings } from '../userSettings';
 
 /** The logs of the sample cluster as an export makes them: a file for each HSM. */
 function sampleFiles(): Record<string, string> {
@@ -20,16 +24,25 @@ describe('the explorer in the window', () => {
 
   const explorer = new ExplorerPage(window);
 
-  it('opens in the place of a log that is open as text, and gives it back', async () => {
+  it('opens from the text of a log, follows its file, and leads back by the same keys', async () => {
     const [name = ''] = Object.keys(sampleFiles());
     await window().openFile(name);
     await window().line('Time');
     await window().page.getByRole('button', { name: 'Explore…' }).click();
     await explorer.row('Logged in').waitFor();
     await picture(window(), 'explorer-file');
-    assert.equal((await window().tabs()).length, 1);
-    await window().page.getByRole('button', { name: 'Open as Text' }).click();
-    await window().line('Time');
+    await explorer.explained();
+    const count = parseInt(await explorer.page.locator('.coverage strong').innerText());
+    await appendFile(
+      path.join(window().folder ?? '', name),
+      `${loginOf('newcomer', { sequence: count, usecs: 1_776_500_000_000_000n })}\n\n`,
+    );
+    await explorer.covered(`${count + 1} events`);
+    await explorer.row('newcomer').locator('.time').click();
+    await window().page.keyboard.press('Control+Alt+R');
+    await window().line('newcomer');
+    await window().page.keyboard.press('Control+Alt+R');
+    await explorer.selected('newcomer');
   });
 
   it('shows all logs of a folder as one', async () => {
@@ -41,5 +54,12 @@ describe('the explorer in the window', () => {
       /^payments_app: \d+ failed logins/m,
     );
     await picture(window(), 'explorer-folder');
+  });
+
+  it('adds the columns that the settings choose', async () => {
+    await changeSettings(window(), { 'cloudhsm.decoded.columns': ['time', 'sequence'] });
+    await explorer.page.getByRole('columnheader', { name: 'Sequence' }).waitFor();
+    await explorer.row(/0x[0-9a-f]+$/).waitFor();
+    await picture(window(), 'explorer-columns');
   });
 });

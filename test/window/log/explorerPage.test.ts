@@ -218,7 +218,13 @@ describe("the explorer's page in a browser of its own", () => {
     await show({}, lines);
     await view.send({
       type: 'overview',
-      overview: { ...incident, version: 2, lines: 403, live: 'on' },
+      overview: {
+        ...incident,
+        version: 2,
+        lines: 403,
+        live: 'on',
+        coverage: { ...incident.coverage, shown: 99 },
+      },
       top: 103,
       selected: undefined,
     });
@@ -231,7 +237,7 @@ describe("the explorer's page in a browser of its own", () => {
       lines: [...lines.slice(0, 3), ...lines],
     });
     await row('event 100').waitFor();
-    await page.getByRole('button', { name: 'New events' }).click();
+    await page.getByRole('button', { name: '3 new' }).click();
     await row('event 0').first().waitFor();
     await sent('top', { id: undefined });
   });
@@ -271,7 +277,7 @@ describe("the explorer's page in a browser of its own", () => {
           search: text,
           faults: [{ from: 0, to: 3, sentence: text }],
           findings: [{ level: 'high', words, search: text, link: text }],
-          coverage: { count: text, notes: [], readTo: text, isReading: false },
+          coverage: { shown: 0, count: text, notes: [], readTo: text, isReading: false },
           facets: [{ title: text, values: [facet], more: 0 }],
           times: [{ label: text, term: text, isChosen: true }],
         },

@@ -53,7 +53,7 @@ describe('who did it, in the editor', () => {
     for (const theme of ['Light Modern', 'Dark Modern'] as const) {
       await changeSettings(window(), { 'workbench.colorTheme': themeSetting(theme) });
       await window().openFile(file);
-      await window().runCommand('CloudHSM: Open Log Decoded');
+      await window().runCommand('CloudHSM: Open as Text');
       await window().editorShown('.hsmdecoded');
       const row = events.findIndex(({ opcode }) => opcode === 'CN_DELETE_USER');
       await window().goToLine(row + 2);

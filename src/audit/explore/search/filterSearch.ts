@@ -2,8 +2,10 @@ import type { EventFilter } from '../../filter/eventFilter';
 import type { Outcome } from '../../event/outcome';
 import { sessionBits } from '../../event/sessionHandle';
 import { isoMicroseconds } from '../../time/moments';
+import { allOf, type Search, withoutTime } from './search';
 import type { SearchField } from './searchFields';
 import { termOf } from './searchTerms';
+import type { SearchedTime } from './searchTimes';
 
 const ended: Readonly<Record<Outcome, string>> = {
   success: 'ok',
@@ -36,6 +38,20 @@ export function searchOfFilter(filter: EventFilter): string {
     to === undefined ? undefined : timeTerm('until', to + 1n),
   ];
   return terms.filter((term) => term !== undefined).join(' ');
+}
+
+/** The search for a time. An open end is left out. */
+export function searchOfTime({ from, to }: SearchedTime): string {
+  const term = (field: 'since' | 'until', usecs: number): string =>
+    usecs > 0 && usecs <= Number.MAX_SAFE_INTEGER
+      ? (timeTerm(field, BigInt(Math.round(usecs))) ?? '')
+      : '';
+  return allOf(term('since', from), term('until', to));
+}
+
+/** The text of a search for an address: `since:2h` becomes the time that it means now. */
+export function withFixedTimes(search: Search): string {
+  return allOf(withoutTime(search), searchOfTime(search.time));
 }
 
 /** A time as a search has it where it is kept: the same on every day and in every zone. */

@@ -57,3 +57,13 @@ export function isEmptySearch({ terms, time }: Search): boolean {
 export function asksFor({ terms }: Search, ...fields: readonly SearchField[]): boolean {
   return terms.some(({ wanted }) => (fields as readonly string[]).includes(wanted.kind));
 }
+
+/** The text of a search without `since:` and `until:`. */
+export function withoutTime({ terms, text }: Search): string {
+  return terms.map(({ from, to }) => text.slice(from, to)).join(' ');
+}
+
+/** The search that finds what all of these do. */
+export function allOf(...searches: readonly string[]): string {
+  return [...new Set(searches)].filter((text) => text !== '').join(' ');
+}

@@ -1,7 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import type * as vscode from 'vscode';
 import { baseName } from '../../files/baseName';
-import type { EventFilter } from '../../../audit/filter/eventFilter';
 import { exportPieces, type EventList } from '../exportedEvents';
 import { inSlices, type Slicing } from '../../../audit/slices';
 import { completeness, recordOf, reportOn } from './evidenceRecord';
@@ -9,7 +8,6 @@ import { joinedBytes } from '../../files/wholeFiles';
 import {
   checksumText,
   eventCounts,
-  filterStatement,
   manifestText,
   type EvidenceFile,
   type EvidenceSource,
@@ -30,9 +28,10 @@ export interface RawSource extends SourceOrigin {
 
 export interface EvidenceRequest {
   readonly list: EventList;
-  /** Of each log of the list its bytes. */
+  /** Of each log of the list its bytes; one object for logs that are parts of one file. */
   readonly raw: readonly RawSource[];
-  readonly filter: EventFilter;
+  /** What selected the events; '' for nothing. */
+  readonly search: string;
   readonly isSelection: boolean;
   /** Unix ms. */
   readonly now: number;
@@ -63,7 +62,7 @@ export async function evidenceFiles(
   request: EvidenceRequest,
   { slicing, signal, progress }: EvidenceRun,
 ): Promise<ReadonlyMap<string, Uint8Array>> {
-  const { list, raw, filter, isSelection, now, version } = request;
+  const { list, raw, search, isSelection, now, version } = request;
   const encoder = new TextEncoder();
   const files = new Map<string, Uint8Array>();
   const add = async (file: string, bytes: Uint8Array): Promise<EvidenceFile> => {
@@ -73,20 +72,27 @@ export async function evidenceFiles(
 
   const record = await inSlices(recordOf(list.logs, raw), slicing, signal);
   const sources: EvidenceSource[] = [];
-  for (const [log, { uri, bytes, ...known }] of raw.entries()) {
+  const ofLogs: EvidenceSource[] = [];
+  for (const one of new Set(raw)) {
+    const { uri, bytes, ...known } = one;
+    const logs = raw.flatMap((other, log) => (other === one ? log : []));
     const name = baseName(uri)
       .replace(/[^\w.-]+/g, '_')
       .slice(0, 80);
-    const named = list.logs[log];
-    const rows = Array.from({ length: named?.log.length ?? 0 }, (_, row) => ({ log, row }));
-    sources.push({
-      ...(await add(`source-${log + 1}-${name}`, bytes)),
+    const named = list.logs[raw.indexOf(one)];
+    const rows = logs.flatMap((log) =>
+      Array.from({ length: list.logs[log]?.log.length ?? 0 }, (_, row) => ({ log, row })),
+    );
+    const source: EvidenceSource = {
+      ...(await add(`source-${sources.length + 1}-${name}`, bytes)),
       ...eventCounts(list.logs, rows),
       address: uri.toString(),
       ...known,
-      ...completeness(record, log, known),
+      ...completeness(record, logs, known),
       decodedFromTheseBytes: new TextDecoder().decode(bytes) === named?.log.text,
-    });
+    };
+    sources.push(source);
+    for (const log of logs) ofLogs[log] = source;
     signal.throwIfAborted();
   }
 
@@ -106,9 +112,7 @@ export async function evidenceFiles(
     record &&
     (await add(
       names.report,
-      encoder.encode(
-        await inSlices(reportOn(record, list.logs, sources, version), slicing, signal),
-      ),
+      encoder.encode(await inSlices(reportOn(record, list.logs, ofLogs, version), slicing, signal)),
     ));
   const manifest: Manifest = {
     format: 'cloudhsm-evidence/1',
@@ -117,7 +121,7 @@ export async function evidenceFiles(
     sources,
     decoded: { ...decoded, ...eventCounts(list.logs, list.events) },
     ...(report && { report }),
-    ...filterStatement(filter),
+    ...(search !== '' && { filter: search }),
     selection: isSelection,
     verify: `sha256sum -c ${names.checksums}`,
   };

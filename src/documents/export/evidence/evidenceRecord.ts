@@ -11,7 +11,7 @@ type SourceFacts = Pick<EvidenceSource, 'complete' | 'excerpt' | 'range'>;
 
 /** Whether events are left out by what was asked for: then each of them would look missing. */
 function isChosen({ excerpt }: SourceFacts): boolean {
-  return excerpt !== undefined && excerpt !== 'time range' && excerpt !== 'tail';
+  return excerpt !== undefined && excerpt !== 'time range';
 }
 
 /** The record of the logs; undefined where they are of several clusters or hold chosen events only. In steps. */
@@ -27,7 +27,7 @@ export function* recordOf(
 /** Whether a source has all that was asked for, and what is missing in it. */
 export function completeness(
   record: ClusterRecord | undefined,
-  log: number,
+  logs: readonly number[],
   source: SourceFacts,
 ): Pick<EvidenceSource, 'complete' | 'gaps'> {
   const { complete, range, excerpt } = source;
@@ -35,7 +35,7 @@ export function completeness(
   const gaps = (record?.gaps ?? []).filter((gap) => {
     // Before the first event of a part there are others that nobody asked for.
     const isBefore = record?.hsms.some(({ name, first }) => name === gap.hsm && first === gap.to);
-    return logOf(gap.before) === log && !(isPart && isBefore === true);
+    return logs.includes(logOf(gap.before)) && !(isPart && isBefore === true);
   });
   return {
     ...(complete !== undefined && { complete: complete && gaps.length === 0 }),
@@ -58,7 +58,7 @@ function gapFacts({ hsm, rebootCounter, first, last, from, to }: Gap): EvidenceG
   };
 }
 
-/** The report on all that the logs hold. In steps. */
+/** The report on all that the logs hold. In steps. @param sources of each log */
 export function reportOn(
   record: ClusterRecord,
   logs: readonly NamedLog[],
@@ -69,7 +69,7 @@ export function reportOn(
     record,
     version,
     logs: logs.map(({ log }) => log),
-    files: sources.map(({ file, events, bytes, sha256, missing }) => ({
+    files: [...new Set(sources)].map(({ file, events, bytes, sha256, missing }) => ({
       name: file,
       events,
       bytes,

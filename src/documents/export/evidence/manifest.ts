@@ -1,6 +1,5 @@
 import type { NamedLog, ShownEvent } from '../../../audit/decoded/decodedView';
-import { filterWords, isEmptyFilter, type EventFilter } from '../../../audit/filter/eventFilter';
-import { Ended } from '../../../audit/table/eventTable';
+import { Ended } from '../../../audit/event/ended';
 import { isoMicroseconds } from '../../../audit/time/moments';
 
 /** What is stated of some events. */
@@ -57,7 +56,7 @@ export interface EvidenceSource extends EvidenceFile, EventCounts {
   readonly complete?: boolean;
   /** The events that are missing, by the numbers of those beside them; absent where none is known to be. */
   readonly gaps?: readonly EvidenceGap[];
-  /** Of what an excerpt is one: `search: …` with its words, `time range` of a file, `tail`, `tail: …` with its filter. */
+  /** Of what an excerpt is one: `search: …` with its words, `time range` of a file. */
   readonly excerpt?: string;
   /** The time that was asked for. */
   readonly range?: SourceRange;
@@ -82,11 +81,6 @@ export interface Manifest {
   /** True where only a selection of the events was exported. */
   readonly selection: boolean;
   readonly verify: string;
-}
-
-/** The manifest's `filter`. */
-export function filterStatement(filter: EventFilter): Pick<Manifest, 'filter'> {
-  return isEmptyFilter(filter) ? {} : { filter: filterWords(filter) };
 }
 
 /** Counts events and finds the first and the last time among them. */

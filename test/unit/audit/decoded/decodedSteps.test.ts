@@ -10,10 +10,21 @@ import { decodedSteps, type ViewRequest } from '../../../../src/audit/decoded/de
 import type { DecodedView } from '../../../../src/audit/decoded/decodedView';
 import type { EventFilter } from '../../../../src/audit/filter/eventFilter';
 import { auditLogs } from '../../../fixtures/auditLogs';
+import { searchedBy } from '../../../fixtures/filters';
 
-function view(texts: readonly string[], more: Partial<ViewRequest> = {}, previous?: DecodedView) {
+function view(
+  texts: readonly string[],
+  { filter = {}, ...more }: Partial<ViewRequest> & { filter?: EventFilter } = {},
+  previous?: DecodedView,
+) {
   const logs = texts.map((text, index) => ({ log: AuditLog.of(text), name: `hsm-${index}` }));
-  const request = { logs, filter: {}, columns: defaultColumns, mostCharacters: Infinity, ...more };
+  const request = {
+    logs,
+    search: searchedBy(filter),
+    columns: defaultColumns,
+    mostCharacters: Infinity,
+    ...more,
+  };
   const steps = decodedSteps(request, previous);
   for (;;) {
     const step = steps.next();
@@ -140,7 +151,7 @@ describe('a decoded view', () => {
     const logs = [{ log, name: 'hsm-a', notes: ['line 9 is no audit event: x', 'and more'] }];
     const whole = view([], { logs }).text.split('\n');
     assert.deepEqual(whole.slice(-3), ['! line 9 is no audit event: x', '! and more', '']);
-    assert.doesNotMatch(view([], { logs, filter: { opcodes: ['CN_LOGIN'] } }).text, /and more/);
+    assert.match(view([], { logs, filter: { opcodes: ['CN_LOGIN'] } }).text, /and more/);
   });
 
   it('leaves out what a filter hides, and says that it does', () => {
@@ -151,7 +162,7 @@ describe('a decoded view', () => {
     });
     const lines = now.text.split('\n');
     assert.equal(lines.length, 4);
-    assert.equal(lines[1], '! Only these events are shown: CN_WRAP_KEY');
+    assert.equal(lines[1], '! Only these events are shown: opcode:CN_WRAP_KEY');
     assert.match(lines[2]!, /CN_WRAP_KEY/);
     assert.equal(now.lineOf({ log: 0, row: 0 }), undefined);
     assert.deepEqual(now.eventAtOrBefore(0), { log: 0, row: 1 });

@@ -5,6 +5,7 @@ import { hasFailed, ShownEvents } from '../../../../src/audit/decoded/shownEvent
 import type { EventFilter } from '../../../../src/audit/filter/eventFilter';
 import { atOnce } from '../../../../src/audit/slices';
 import { AuditLog } from '../../../../src/audit/table/auditLog';
+import { searchedBy } from '../../../fixtures/filters';
 
 /** Unix µs of the first event. */
 const start = 1_773_285_127_000_000;
@@ -31,7 +32,7 @@ function view(logs: readonly AuditLog[], filter: EventFilter = {}): ShownEvents 
     atOnce(
       decodedSteps({
         logs: logs.map((one, index) => ({ log: one, name: `hsm-${index}` })),
-        filter,
+        search: searchedBy(filter),
         columns: defaultColumns,
         mostCharacters: 1e6,
       }),

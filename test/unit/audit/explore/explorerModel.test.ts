@@ -1,4 +1,9 @@
 import assert from 'node:assert/strict';
+import { foundOrder } from '../../../../src/audit/decoded/foundOrder';
+import { ShownEvents, hasFailed } from '../../../../src/audit/decoded/shownEvents';
+import { viewRecords } from '../../../../src/audit/decoded/viewRecords';
+import { idOfRow } from '../../../../src/audit/explore/eventIds';
+import { exploredLog } from '../../../../src/audit/explore/exploredLog';
 import { parseSearch } from '../../../../src/audit/explore/search/parseSearch';
 import { clockOfNow } from '../../../../src/audit/explore/search/searchTimes';
 import { atOnce } from '../../../../src/audit/slices';
@@ -222,14 +227,46 @@ describe('a line of the explorer', () => {
     assert.equal(model.fold(line, false).lines, lines);
   });
 
+  it('shows the events that its text and its exports have, also where logs overlap', () => {
+    const cluster = clusterStory();
+    const once = recordLogs(cluster.events).map(({ log, name }) => ({ log, name }));
+    const logs = [...once, once[0]!];
+    const model = emptyExplorer(cluster);
+    atOnce(model.take(logs.map(exploredLog)));
+    atOnce(model.explain());
+    const records = atOnce(viewRecords(logs));
+    for (const text of ['', 'failed', 'by:security_officer', '-user:admin key', '"CN_LOGIN"']) {
+      atOnce(model.search(text));
+      const listed = (events: ShownEvents) =>
+        Array.from({ length: events.length }, (_, at) => events.at(at)!)
+          .map(({ of, row }) => of.eventText(row))
+          .sort();
+      const order = foundOrder({ logs, search: model.parse(text), isExplored: true }, records);
+      assert.ok(order.length > 0, text);
+      assert.deepEqual(
+        listed(
+          new ShownEvents(
+            logs.map(({ log }) => log),
+            order,
+          ),
+        ),
+        listed(model.events(0).events),
+        text,
+      );
+    }
+  });
+
   it('leads from line to line with failures, and over none of them', () => {
     const model = exploredCluster(clusterStory());
     const failed = linesOf(model).flatMap((line, index) =>
       line.kind === 'event' && line.isFailed ? index : [],
     );
     const met: number[] = [];
-    for (let line = failed[0]; line !== undefined; line = model.step(line, 'failure', true)) {
+    for (let line = failed[0]; line !== undefined;) {
       met.push(line);
+      const { events, at } = model.events(line);
+      const next = events.at(events.neighbour(at, 'next', hasFailed) ?? -1);
+      line = next && model.lineOf(idOfRow(next.of.table, next.row));
     }
     assert.ok(met.length > 1);
     assert.deepEqual(met, failed);

@@ -1,17 +1,15 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { AuditLog } from '../../../../src/audit/table/auditLog';
-import { eventFacets } from '../../../../src/audit/filter/eventFacets';
 import {
-  filteredRows,
   filterQuery,
   filterWords,
   isEmptyFilter,
   parseFilter,
   type EventFilter,
 } from '../../../../src/audit/filter/eventFilter';
-import { Ended } from '../../../../src/audit/table/eventTable';
-import { auditLogs, userNames } from '../../../fixtures/auditLogs';
+import { userNames } from '../../../fixtures/auditLogs';
+import { filteredRows } from '../../../fixtures/filters';
 
 const uint64 = fc.bigInt({ min: 0n, max: (1n << 64n) - 1n });
 const few = <Value>(values: fc.Arbitrary<Value>) =>
@@ -132,46 +130,5 @@ describe('a filter of events', () => {
         assert.doesNotMatch(filterWords(filter), /[\p{Cc}\p{Cf}]/u);
       }),
     );
-  });
-});
-
-describe('the facets of events', () => {
-  it('count how many rows each of their values would show', () => {
-    fc.assert(
-      fc.property(
-        auditLogs,
-        fc.constantFrom<EventFilter>({}, { outcomes: ['failure'] }),
-        ({ text }, filter) => {
-          const { table } = AuditLog.of(text);
-          const facets = eventFacets([table], filter);
-          const check = (kind: keyof EventFilter, counts: ReadonlyMap<unknown, number>) => {
-            for (const [value, count] of counts) {
-              const one = { ...filter, [kind]: [value] };
-              assert.equal(filteredRows(table, one).length, count, `${kind} ${String(value)}`);
-            }
-          };
-          check('users', facets.users);
-          check('opcodes', facets.opcodes);
-          check('categories', facets.categories);
-          check('keys', facets.keys);
-          check('sessions', facets.sessions);
-          check('outcomes', facets.outcomes);
-        },
-      ),
-    );
-  });
-
-  it('of one kind are not narrowed by that kind itself', () => {
-    const { table } = AuditLog.of([login('a', [failed]), login('b', [good])].join('\n\n'));
-    const { users, outcomes } = eventFacets([table, table], { users: ['a'] });
-    assert.deepEqual(
-      [...users],
-      [
-        ['a', 2],
-        ['b', 2],
-      ],
-    );
-    assert.deepEqual([...outcomes], [['failure', 2]]);
-    assert.equal(table.ended(0), Ended.failure);
   });
 });

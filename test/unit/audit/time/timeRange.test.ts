@@ -1,8 +1,4 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
-import type { EventFilter } from '../../../../src/audit/filter/eventFilter';
-import { filterQuery } from '../../../../src/audit/filter/eventFilter';
-import { filterOf, partsOf } from '../../../../src/audit/filter/filterParts';
 import type { TimeContext } from '../../../../src/audit/time/timeInput';
 import { parseTimeRange, type TimeAlone } from '../../../../src/audit/time/timeRange';
 
@@ -124,38 +120,5 @@ describe('a range of time as a person types it', () => {
     ]) {
       assert.equal(words(typed), undefined, typed);
     }
-  });
-});
-
-describe('the parts of a filter', () => {
-  const numbers = fc.uniqueArray(fc.bigInt({ min: 0n, max: 99n }), { minLength: 1, maxLength: 3 });
-  const texts = fc.uniqueArray(fc.string(), { minLength: 1, maxLength: 3 });
-
-  it('make the same filter again', () => {
-    const filters: fc.Arbitrary<EventFilter> = fc.record(
-      {
-        outcomes: fc.constant(['failure'] as const),
-        categories: texts,
-        opcodes: texts,
-        users: texts,
-        keys: numbers,
-        sessions: numbers,
-        connections: numbers,
-        from: fc.bigInt({ min: 0n, max: 9n }),
-        to: fc.bigInt({ min: 10n, max: 99n }),
-      },
-      { requiredKeys: [] },
-    );
-    fc.assert(
-      fc.property(filters, (filter) => {
-        assert.equal(filterQuery(filterOf(partsOf(filter))), filterQuery(filter));
-      }),
-    );
-  });
-
-  it('show all between the first and the last of several times', () => {
-    const time = (from?: bigint, to?: bigint) => ({ kind: 'time', from, to }) as const;
-    assert.deepEqual(filterOf([time(5n, 6n), time(1n, 2n)]), { from: 1n, to: 6n });
-    assert.deepEqual(filterOf([time(5n, undefined), time(1n, 2n)]), { from: 1n });
   });
 });

@@ -5,9 +5,10 @@ import { matchingRows } from '../../../../../src/audit/explore/search/matchingRo
 import { parseSearch } from '../../../../../src/audit/explore/search/parseSearch';
 import { clockOfNow } from '../../../../../src/audit/explore/search/searchTimes';
 import { termOf } from '../../../../../src/audit/explore/search/searchTerms';
-import { filteredRows, type EventFilter } from '../../../../../src/audit/filter/eventFilter';
+import type { EventFilter } from '../../../../../src/audit/filter/eventFilter';
 import { AuditLog } from '../../../../../src/audit/table/auditLog';
 import { auditLogs, userNames } from '../../../../fixtures/auditLogs';
+import { filteredRows } from '../../../../fixtures/filters';
 import { slowlyFinds } from '../../../../fixtures/slowSearch';
 
 const clock = clockOfNow(Date.UTC(2026, 2, 12, 12) * 1000);

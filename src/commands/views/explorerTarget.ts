@@ -1,0 +1,143 @@
+import * as vscode from 'vscode';
+import { isWrappedLog } from '../../audit/containers/unwrappedLog';
+import { searchOfFilter, searchOfTime } from '../../audit/explore/search/filterSearch';
+import { allOf } from '../../audit/explore/search/search';
+import { termOf } from '../../audit/explore/search/searchTerms';
+import { type DecodedAddress, decodedAddress } from '../../documents/asText/decodedAddress';
+import { rangeAddress, searchAddress } from '../../documents/asText/releasedAddresses';
+import { clusterUri, logsUri, explorerAddress } from '../../documents/explorerAddress';
+import { streamUri, streamAddress } from '../../documents/streams/streamAddress';
+import { auditLanguage, decodedLanguage } from '../../editor/languages';
+import { type ClusterNode, type StreamNode, connectionOf } from '../../sidebar/nodes';
+import { HumanError } from '../../sources/humanError';
+import { inUsecs, allTime } from '../../sources/timeRange';
+import { activeFile } from '../activeFile';
+import type { Context } from '../context';
+import { pickClusterRow } from '../tree/rowPick';
+
+/** What a menu gives a command. */
+export type Chosen = vscode.Uri | ClusterNode | StreamNode;
+
+/** An explorer, and the search that shows there what was chosen. */
+export interface ExplorerTarget {
+  readonly uri: vscode.Uri;
+  readonly search: string;
+}
+
+/** The logs behind a row of the tree, a file or a tab. */
+export function addressOf(chosen: Chosen): DecodedAddress {
+  if (chosen instanceof vscode.Uri)
+    return decodedAddress(chosen) ?? { sources: [chosen], search: '' };
+  const connection = connectionOf(chosen).name;
+  const source =
+    chosen.kind === 'cluster'
+      ? clusterUri(connection, chosen.cluster.logGroup)
+      : streamUri({
+          connection,
+          logGroup: chosen.parent.cluster.logGroup,
+          stream: chosen.stream.name,
+        });
+  return { sources: [source], search: '' };
+}
+
+/** The explorer of some logs. Streams lead to their cluster, so that a search there covers more than a tab holds. */
+export async function explorerTarget({ sources, search }: DecodedAddress): Promise<ExplorerTarget> {
+  const parts = sources.map(partOfWhole);
+  const [first] = parts;
+  if (first === undefined || parts.some(({ uri }) => uri.toString() !== first.uri.toString())) {
+    return { uri: logsUri(sources.flatMap(documentsOf)), search };
+  }
+  const streams = parts.flatMap(({ stream }) => stream ?? []);
+  return {
+    uri: await editorUri(first.uri),
+    search: allOf(
+      search,
+      streams.length === parts.length ? searchOfFilter({ streams: [...new Set(streams)] }) : '',
+      parts.every((part) => part.search === first.search) ? first.search : '',
+    ),
+  };
+}
+
+function partOfWhole(
+  source: vscode.Uri,
+): ExplorerTarget & { readonly stream?: string | undefined } {
+  const file = rangeAddress(source);
+  if (file !== undefined)
+    return { uri: file.source, search: searchOfTime({ ...file.span, to: file.span.to + 1 }) };
+  const found = searchAddress(source);
+  const stream = found ?? streamAddress(source);
+  // Only CloudWatch reads a filter pattern: what it found is explored as it is.
+  if (stream === undefined || found?.query.pattern !== undefined)
+    return { uri: source, search: '' };
+  const { filter = {}, text } = found?.query ?? {};
+  return {
+    uri: clusterUri(stream.connection, stream.logGroup),
+    stream: found === undefined ? stream.stream : found.searched,
+    search: allOf(
+      searchOfFilter(filter),
+      text === undefined ? '' : termOf('text', text),
+      searchOfTime(inUsecs(stream.range ?? allTime)),
+    ),
+  };
+}
+
+function documentsOf(source: vscode.Uri): readonly vscode.Uri[] {
+  const address = explorerAddress(source);
+  if (address?.kind === 'logs') return address.sources;
+  throw new HumanError(
+    vscode.l10n.t('A cluster is explored by itself. Choose one cluster, or streams and files.'),
+  );
+}
+
+/** A single file is explored at its own address, so that its tab is that of the file. */
+async function editorUri(uri: vscode.Uri): Promise<vscode.Uri> {
+  const address = explorerAddress(uri);
+  if (address?.kind !== 'logs') return uri;
+  const [only, ...others] = address.sources;
+  if (only?.scheme !== 'file' || others.length > 0) return logsUri(address.sources);
+  const isFolder = await vscode.workspace.fs.stat(only).then(
+    ({ type }) => (type & vscode.FileType.Directory) !== 0,
+    () => false, // the explorer says what is wrong
+  );
+  return isFolder ? logsUri([only]) : only;
+}
+
+/** The text in the active tab, where it holds a log. */
+export function activeText(): vscode.Uri | undefined {
+  const document = vscode.window.activeTextEditor?.document;
+  // A file that is too large for extensions has a tab, but no editor that they see.
+  if (document === undefined) return activeFile();
+  const isLog = [auditLanguage, decodedLanguage].includes(document.languageId);
+  // JSON or CSV that wraps events keeps its own language.
+  return isLog || isWrappedLog(document.getText()) ? document.uri : undefined;
+}
+
+/** How the names of files end that may hold a log, in whatever form; package.json has the same list. */
+export const logExtensions = ['hsmaudit', 'log', 'txt', 'json', 'jsonl', 'ndjson', 'csv', 'gz'];
+
+/** Asks what to explore; nothing on Escape. */
+export async function askForLogs(context: Context): Promise<readonly Chosen[]> {
+  const title = vscode.l10n.t('Explore');
+  const open = activeText();
+  const filters = {
+    [vscode.l10n.t('Audit logs')]: logExtensions,
+    [vscode.l10n.t('All files')]: ['*'],
+  };
+  const ways = [
+    ...(open === undefined
+      ? []
+      : [{ label: vscode.l10n.t('The Active Log'), ask: () => Promise.resolve(open) }]),
+    { label: vscode.l10n.t('A Cluster…'), ask: () => pickClusterRow(context, title) },
+    {
+      label: vscode.l10n.t('Files…'),
+      ask: () => vscode.window.showOpenDialog({ title, filters, canSelectMany: true }),
+    },
+    {
+      label: vscode.l10n.t('All Logs in a Folder…'),
+      ask: () =>
+        vscode.window.showOpenDialog({ title, canSelectFolders: true, canSelectFiles: false }),
+    },
+  ];
+  const way = await vscode.window.showQuickPick(ways, { title });
+  return [(await way?.ask()) ?? []].flat();
+}

@@ -1,0 +1,86 @@
+import type * as vscode from 'vscode';
+import { searchOfFilter, searchOfTime } from '../../audit/explore/search/filterSearch';
+import { allOf } from '../../audit/explore/search/search';
+import { termOf } from '../../audit/explore/search/searchTerms';
+import { parseFilter } from '../../audit/filter/eventFilter';
+import type { SearchQuery } from '../../audit/search/searchQuery';
+import type { TimeSpan } from '../../audit/time/timeRange';
+import { clusterUri, parsedUris } from '../explorerAddress';
+import type { StreamAddress } from '../streams/streamAddress';
+import type { DecodedAddress } from './decodedAddress';
+import { rangeScheme, searchScheme } from './textSchemes';
+
+// Reads the addresses of tabs that version 0.1.0 opened. Nothing writes them any more.
+
+/** A restored tail begins so long before its window, in ms. */
+const tailBack = 600_000;
+
+/** The search for the filter in an address; undefined where that is none. */
+export function releasedSearch(query: string): string | undefined {
+  const filter = parseFilter(query);
+  return filter && searchOfFilter(filter);
+}
+
+/** A tail is the text of its cluster's explorer. */
+export function tailAddress({ query }: vscode.Uri): DecodedAddress | undefined {
+  const { connection, logGroup, stream, filter = '' } = membersOf(query);
+  const search = releasedSearch(filter);
+  if (connection === undefined || logGroup === undefined || search === undefined) return undefined;
+  const from = Math.floor((performance.timeOrigin - tailBack) / 1000) * 1e6;
+  return {
+    sources: [clusterUri(connection, logGroup)],
+    search: allOf(
+      search,
+      stream === undefined ? '' : termOf('hsm', stream),
+      searchOfTime({ from, to: Infinity }),
+    ),
+  };
+}
+
+/** A time range of a file on disk. */
+export interface RangeAddress {
+  readonly source: vscode.Uri;
+  readonly span: TimeSpan;
+}
+
+export function rangeAddress({ scheme, query }: vscode.Uri): RangeAddress | undefined {
+  if (scheme !== rangeScheme) return undefined;
+  const [, from, to, file = ''] = /^(\d{1,16}) (\d{1,16}) (\S+)$/.exec(query) ?? [];
+  const [source] = parsedUris([file]) ?? [];
+  return source && { source, span: { from: Number(from), to: Number(to) } };
+}
+
+/** What a search found in one stream. */
+export interface FoundAddress extends Required<StreamAddress> {
+  /** The stream that was searched; undefined for all of the cluster. */
+  readonly searched: string | undefined;
+  readonly query: SearchQuery;
+  /** What the result is kept under. */
+  readonly key: string;
+}
+
+export function searchAddress({ scheme, path, query }: vscode.Uri): FoundAddress | undefined {
+  if (scheme !== searchScheme || !path.endsWith('.hsmaudit')) return undefined;
+  const { connection, logGroup, stream, searched, text, pattern, ...rest } = membersOf(query);
+  const filter = parseFilter(rest.filter ?? '');
+  const range = { from: Number(rest.from), to: Number(rest.to) };
+  if (connection === undefined || logGroup === undefined || stream === undefined) return undefined;
+  if (filter === undefined || !Object.values(range).every(Number.isSafeInteger)) return undefined;
+  return {
+    connection,
+    logGroup,
+    stream,
+    searched,
+    range,
+    query: {
+      filter,
+      ...(text !== undefined && { text }),
+      ...(pattern !== undefined && { pattern }),
+    },
+    key: query.replace(/^stream=[^&]*&/, ''),
+  };
+}
+
+function membersOf(query: string): Partial<Record<string, string>> {
+  return Object.fromEntries(new URLSearchParams(query));
+}

@@ -1,0 +1,121 @@
+import * as l10n from '@vscode/l10n';
+import * as vscode from 'vscode';
+import type { TimeSpan } from '../../audit/time/timeRange';
+import type { Clock } from '../../sources/clock';
+import { openIndexedFile, type IndexedFile } from '../../sources/files/indexedFile';
+import { HumanError } from '../../sources/humanError';
+import type { KeptSearch } from '../../sources/search/keptSearches';
+import { searchLogs } from '../../sources/search/logSearch';
+import { missingWords } from '../../sources/search/missingWords';
+import { type FileContent, type FileContents, ReadonlyFiles } from '../files/readonlyFiles';
+import { RecentlyUsed } from '../recentlyUsed';
+import { eventTexts } from '../streams/fetchedLog';
+import type { FindSource } from '../streams/streamDocuments';
+import { type FoundAddress, searchAddress, rangeAddress } from './releasedAddresses';
+
+/** So many texts are kept in memory. */
+const mostKept = 32;
+/** VS Code gives no text of more than 50 MB to an extension. */
+const mostCharacters = 45_000_000;
+
+interface Excerpt extends FileContent {
+  readonly missing?: string | undefined;
+}
+
+/** Restores the tabs of version 0.1.0 that hold raw events: a time range of a file, and what a search found. */
+export class ReleasedDocuments implements FileContents, vscode.Disposable {
+  private readonly excerpts = new RecentlyUsed<Promise<Excerpt>>(mostKept);
+  readonly files: ReadonlyFiles;
+
+  /**
+   * @param kept reads a result from the disk
+   * @param report takes every error, for the log
+   */
+  constructor(
+    private readonly findSource: FindSource,
+    private readonly kept: (address: FoundAddress) => Promise<KeptSearch | undefined>,
+    private readonly clock: Clock,
+    private readonly report: (error: unknown) => void,
+  ) {
+    this.files = new ReadonlyFiles(this, report);
+  }
+
+  async read(uri: vscode.Uri): Promise<Excerpt | undefined> {
+    const found = searchAddress(uri);
+    if (found !== undefined) return this.once(uri.query, () => this.found(found));
+    const range = rangeAddress(uri);
+    if (range === undefined) return undefined;
+    const { mtime, size } = await vscode.workspace.fs.stat(range.source);
+    return this.once(`${uri.query} ${mtime} ${size}`, async () => {
+      const file = await openIndexedFile(range.source.fsPath);
+      try {
+        return { text: textOf(file, range.span), changed: mtime };
+      } finally {
+        file.close();
+      }
+    });
+  }
+
+  dispose(): void {
+    this.files.dispose();
+  }
+
+  private once(key: string, read: () => Promise<Excerpt>): Promise<Excerpt> {
+    const excerpt = this.excerpts.get(key) ?? read();
+    this.excerpts.set(key, excerpt);
+    excerpt.catch(() => this.excerpts.delete(key)); // the caller sees the error
+    return excerpt;
+  }
+
+  private async found(address: FoundAddress): Promise<Excerpt> {
+    const kept = await this.kept(address).catch((error: unknown) => {
+      this.report(error);
+      return undefined;
+    });
+    const { events, missing } = kept ?? (await this.search(address));
+    return { text: eventTexts(events), changed: address.range.from, missing };
+  }
+
+  private async search({
+    connection,
+    logGroup,
+    stream,
+    query,
+    range,
+  }: FoundAddress): Promise<KeptSearch> {
+    const result = await searchLogs(
+      this.findSource(connection),
+      { cluster: { logGroup, name: logGroup, arn: undefined }, streams: [stream], query, range },
+      { clock: this.clock, random: Math.random, signal: new AbortController().signal },
+    );
+    if (result.failure !== undefined) throw result.failure;
+    return { events: result.events, missing: missingWords(result) };
+  }
+}
+
+/**
+ * The events of a range in the order of the file, with what stands between those that follow each other.
+ * One without a time counts to the event before it.
+ */
+function textOf(file: IndexedFile, { from, to }: TimeSpan): string {
+  const { table } = file.log;
+  const texts: string[] = [];
+  let size = 0;
+  let first: number | undefined;
+  for (let row = 0; row <= table.length; row++) {
+    const time = table.time(row);
+    const isIn =
+      row < table.length && (isNaN(time) ? first !== undefined : time >= from && time <= to);
+    if (isIn) first ??= row;
+    if (isIn || first === undefined) continue;
+    size += table.end(row - 1) - table.start(first);
+    if (size > mostCharacters) {
+      throw new HumanError(
+        l10n.t('The events of this range are more than 45 MB. Explore the file instead.'),
+      );
+    }
+    texts.push(file.stretch(first, row - 1), '\n\n');
+    first = undefined;
+  }
+  return texts.join('');
+}

@@ -1,0 +1,79 @@
+import * as vscode from 'vscode';
+import { defaultLogGroupPrefix } from '../sources/connections/connection';
+import { explorerScheme } from './explorerScheme';
+import { mergedName } from './files/tabName';
+
+/** Marks an address whose fragment lists files, folders or documents. */
+const logsAuthority = 'logs';
+
+/** A log group of a connection. */
+export interface ClusterAddress {
+  readonly connection: string;
+  readonly logGroup: string;
+}
+
+/** What an explorer shows. The query of its address is the search that it opens with. */
+export type ExplorerAddress =
+  | { readonly kind: 'logs'; readonly sources: readonly vscode.Uri[] }
+  | ({ readonly kind: 'cluster' } & ClusterAddress);
+
+/** The address of a cluster: `cloudhsm:/Sample%20cluster/cluster-sampledemo2`. */
+export function clusterUri(connection: string, logGroup: string, search = ''): vscode.Uri {
+  const isUsual = logGroup.startsWith(defaultLogGroupPrefix);
+  const name = isUsual ? logGroup.slice(defaultLogGroupPrefix.length) : logGroup;
+  // Another name is marked, and stands whole: only the last segment is the tab's name.
+  const segments = isUsual && !name.includes('/') ? [name] : ['~', ...logGroup.split('/')];
+  return vscode.Uri.from({
+    scheme: explorerScheme,
+    path: `/${[connection, ...segments].map(encodeURIComponent).join('/')}`,
+    query: search,
+  });
+}
+
+/** The address of files, folders and documents that are shown together. */
+export function logsUri(sources: readonly vscode.Uri[]): vscode.Uri {
+  return vscode.Uri.from({
+    scheme: explorerScheme,
+    authority: logsAuthority,
+    path: `/${mergedName(sources)}`,
+    fragment: sources.join(' '), // no address has a blank in it
+  });
+}
+
+/** The one address of what is explored, without a search. */
+export function explorerUri(address: ExplorerAddress): vscode.Uri {
+  return address.kind === 'logs'
+    ? logsUri(address.sources)
+    : clusterUri(address.connection, address.logGroup);
+}
+
+/** What an address is of; undefined for one that was not made here. */
+export function explorerAddress(uri: vscode.Uri): ExplorerAddress | undefined {
+  if (uri.scheme !== explorerScheme) return { kind: 'logs', sources: [uri] };
+  if (uri.authority === logsAuthority) {
+    const sources = parsedUris(uri.fragment.split(' '));
+    return sources && { kind: 'logs', sources };
+  }
+  const [connection, ...rest] = segmentsOf(uri.path);
+  const [first, ...others] = rest;
+  if (connection === undefined || first === undefined) return undefined;
+  const logGroup = first === '~' ? others.join('/') : `${defaultLogGroupPrefix}${first}`;
+  return { kind: 'cluster', connection, logGroup };
+}
+
+/** Undefined where one of them is no address. */
+export function parsedUris(texts: readonly string[]): readonly vscode.Uri[] | undefined {
+  try {
+    return texts.map((text) => vscode.Uri.parse(text, true));
+  } catch {
+    return undefined;
+  }
+}
+
+function segmentsOf(path: string): readonly string[] {
+  try {
+    return path.slice(1).split('/').map(decodeURIComponent);
+  } catch {
+    return []; // not an address that was made here
+  }
+}

@@ -1,2 +1,0 @@
-/** The scheme of what a search found. */
-export const searchScheme = 'cloudhsm-search';

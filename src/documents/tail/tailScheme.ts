@@ -1,2 +1,0 @@
-/** The scheme of tails. */
-export const tailScheme = 'cloudhsm-tail';

@@ -1,0 +1,106 @@
+import * as l10n from '@vscode/l10n';
+import type { Note } from '../audit/explore/shown';
+import { printable } from '../audit/text/printable';
+import { timeWords } from '../audit/time/moments';
+import { mostFound } from '../sources/search/logSearch';
+import { liveCost } from '../sources/tail/attention';
+import type { TailState } from '../sources/tail/tail';
+import { type TimeRange, endOfTime } from '../sources/timeRange';
+import { type Audience, warning, Wish, remark } from './readableLogs';
+
+/** How a tail goes. */
+export interface Following {
+  readonly audience: Audience;
+  state?: TailState;
+  /** How many events came late, and the time of the last one, Unix ms. They stand where nobody looks. */
+  late?: { readonly count: number; readonly last: number };
+}
+
+/** What to know of a tail beside its events: cost, trouble, late events. */
+export function tailNotes({ audience, state, late }: Following): readonly Note[] {
+  const notes: Note[] = [];
+  if (state?.trouble !== undefined) {
+    const { message } = state.trouble;
+    notes.push(
+      warning(
+        l10n.t('{0} Retrying; events of the meantime are read then.', printable(message, 400)),
+      ),
+    );
+  } else if (state?.way === 'polling') {
+    const resume = audience.isAsked() ? undefined : { id: Wish.live, label: l10n.t('Resume') };
+    notes.push(remark(l10n.t('Polling. {0}', printable(state.reason ?? '', 400)), resume));
+  } else if (state?.way === 'live') notes.push(remark(liveCost()));
+  if (state?.isSampled === true) {
+    notes.push(
+      warning(
+        l10n.t(
+          'Above 500 events a second CloudWatch sends only some live. The others follow within half a minute.',
+        ),
+      ),
+    );
+  } else if (late !== undefined) {
+    const time = timeWords(late.last * 1000);
+    notes.push(
+      warning(
+        late.count === 1
+          ? l10n.t('An event came late and stands at its own time, {0}.', time)
+          : l10n.t(
+              '{0} events came late and stand at their own times, the last at {1}.',
+              late.count,
+              time,
+            ),
+      ),
+    );
+  }
+  return notes;
+}
+
+/** How far CloudWatch has searched the times that were not read. */
+export type Searched = 'no terms' | 'not yet' | 'capped' | 'all';
+
+/** Says which times of a search were not read, and offers them. */
+export function unreadNotes(unread: readonly TimeRange[], searched: Searched): readonly Note[] {
+  if (unread.length === 0) return [];
+  const more = { id: Wish.more, label: l10n.t('Read more') };
+  const notRead = warning(unreadSentence(unread), more);
+  switch (searched) {
+    case 'no terms':
+      return [notRead];
+    case 'not yet':
+      return [notRead, remark('', { id: Wish.search, label: l10n.t('Search that time') })];
+    case 'capped':
+      return [
+        notRead,
+        warning(
+          l10n.t(
+            'The search of that time stopped at {0} events. Narrow it.',
+            mostFound.toLocaleString('en-US'),
+          ),
+        ),
+      ];
+    case 'all':
+      return [
+        remark(
+          l10n.t('Searched by what events print, not read whole: {0}.', timesIn(unread)),
+          more,
+        ),
+      ];
+  }
+}
+
+export function unreadSentence(unread: readonly TimeRange[]): string {
+  return l10n.t('Not read: {0}.', timesIn(unread));
+}
+
+/** So many times are named. */
+const mostNamed = 3;
+
+function timesIn(ranges: readonly TimeRange[]): string {
+  const time = (ms: number): string => new Date(ms).toISOString().slice(0, 16).replace('T', ' ');
+  const named = ranges.slice(-mostNamed).map(({ from, to }) => {
+    if (to === endOfTime) return from === 0 ? l10n.t('all times') : l10n.t('since {0}', time(from));
+    return from === 0 ? l10n.t('before {0}', time(to)) : l10n.t('{0} to {1}', time(from), time(to));
+  });
+  if (ranges.length > mostNamed) named.push(l10n.t('{0} more parts', ranges.length - mostNamed));
+  return named.join('; ');
+}

@@ -1,0 +1,33 @@
+import * as l10n from '@vscode/l10n';
+import type { Note, Overview } from '../audit/explore/shown';
+import { printable } from '../audit/text/printable';
+import { explorerScheme } from '../documents/explorerScheme';
+import type { ExplorerDocument } from './explorerEditors';
+import { warning } from './readableLogs';
+
+/**
+ * An overview with what only the reader of the logs knows. An error stands above the rows, or in their place.
+ *
+ * @param remedyLabel of the button beside an error
+ */
+export function readingOverview(
+  overview: Overview,
+  { uri, explored }: ExplorerDocument,
+  notes: readonly Note[],
+  remedyLabel: string,
+): Overview {
+  const { error, isReading, source, soFar } = explored.reading;
+  const remedy = { id: 'remedy', label: remedyLabel };
+  const failure = error && warning(printable(error.message, 2048), remedy);
+  const coverage = { ...overview.coverage, notes: [...overview.coverage.notes, ...notes] };
+  if (isReading || soFar.logs.some(({ log }) => log.length > 0)) {
+    return { ...overview, coverage: { ...coverage, notes: coverage.notes.concat(failure ?? []) } };
+  }
+  if (failure !== undefined)
+    return { ...overview, coverage, empty: { words: failure.words, actions: [remedy] } };
+  const actions = [
+    ...(source.canFetch ? [{ id: 'noLogs', label: l10n.t('Why Are There No Logs?') }] : []),
+    ...(uri.scheme === explorerScheme ? [] : [{ id: 'plainText', label: l10n.t('Open as Text') }]),
+  ];
+  return { ...overview, coverage, empty: overview.empty && { ...overview.empty, actions } };
+}

@@ -1,0 +1,104 @@
+import * as l10n from '@vscode/l10n';
+import { inSlices, hostSlicing } from '../audit/slices';
+import { AuditLog } from '../audit/table/auditLog';
+import { eventTexts } from '../documents/streams/fetchedLog';
+import { compareEvents } from '../sources/eventOrder';
+import { HumanError } from '../sources/humanError';
+import type { StoredEvent } from '../sources/logSource';
+import type { TimeRange } from '../sources/timeRange';
+import type { ReadLogs, ReadLog } from './readableLogs';
+
+/** A stream is one string, and the engine's strings end a little above this many characters. */
+const mostCharacters = 400_000_000;
+
+interface Stream {
+  events: StoredEvent[];
+  text: string;
+}
+
+/** The events that were fetched of a cluster, however they came: one log a stream, in order, each event once. */
+export class StreamLogs {
+  private readonly streams = new Map<string, Stream>();
+  private edition = 0;
+  private indexing = Promise.resolve();
+  /** As of the last `index`. */
+  indexed: Pick<ReadLogs, 'logs' | 'edition'> = { logs: [], edition: 0 };
+
+  /**
+   * @param events in order
+   * @returns those that were not there yet
+   * @throws HumanError where the stream would get too long
+   */
+  add(name: string, events: readonly StoredEvent[]): readonly StoredEvent[] {
+    const stream = this.streams.get(name) ?? { events: [], text: '' };
+    const fresh = unknownEvents(stream.events, events);
+    const [first, last] = [fresh[0], stream.events.at(-1)];
+    if (first === undefined) return fresh;
+    const text = eventTexts(fresh);
+    if (stream.text.length + text.length > mostCharacters) {
+      throw new HumanError(
+        l10n.t(
+          'The explorer holds 400 MB of a stream at most. Reopen it for another time, or fetch the cluster into files with cloudhsm-logs fetch and explore those.',
+        ),
+      );
+    }
+    this.streams.set(name, stream);
+    for (const event of fresh) stream.events.push(event);
+    if (last === undefined || compareEvents(last, first) <= 0) stream.text += text;
+    else {
+      stream.text = eventTexts(stream.events.sort(compareEvents));
+      this.edition++;
+    }
+    return fresh;
+  }
+
+  /** How much text of a range is here. */
+  charactersIn({ from, to }: TimeRange): number {
+    let sum = 0;
+    for (const { events } of this.streams.values()) {
+      for (const { timestamp, message } of events) {
+        if (timestamp >= from && timestamp < to) sum += message.length;
+      }
+    }
+    return sum;
+  }
+
+  /** Brings `indexed` up to date, in slices. */
+  index(): Promise<void> {
+    return (this.indexing = this.indexing.then(async () => {
+      const { edition, indexed } = this;
+      const texts = Array.from(this.streams, ([name, { text }]) => ({ name, text }));
+      const logs: ReadLog[] = [];
+      for (const { name, text } of texts) {
+        const before = indexed.logs[logs.length]?.log;
+        logs.push({
+          origin: name,
+          name,
+          log: await inSlices(AuditLog.inSteps(text, before), hostSlicing),
+        });
+      }
+      if (logs.some(({ log }, at) => log !== indexed.logs[at]?.log))
+        this.indexed = { logs, edition };
+    }));
+  }
+}
+
+/** Equal events are counted: one that CloudWatch stores twice stays there twice. */
+function unknownEvents(
+  known: readonly StoredEvent[],
+  events: readonly StoredEvent[],
+): readonly StoredEvent[] {
+  const [from = Infinity, to = 0] = [events[0]?.timestamp, events.at(-1)?.timestamp];
+  const keyOf = ({ timestamp, message }: StoredEvent): string => `${timestamp} ${message}`;
+  const counts = new Map<string, number>();
+  for (const event of known.slice(known.findLastIndex(({ timestamp }) => timestamp < from) + 1)) {
+    if (event.timestamp > to) break;
+    counts.set(keyOf(event), (counts.get(keyOf(event)) ?? 0) + 1);
+  }
+  if (counts.size === 0) return events;
+  return events.filter((event) => {
+    const count = counts.get(keyOf(event)) ?? 0;
+    if (count > 0) counts.set(keyOf(event), count - 1);
+    return count === 0;
+  });
+}

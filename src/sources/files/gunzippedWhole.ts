@@ -1,0 +1,27 @@
+import * as l10n from '@vscode/l10n';
+import { Readable } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
+import { describeDamage } from '../../audit/containers/account/describeDamage';
+import { HumanError } from '../humanError';
+import { ByteQueue } from './byteQueue';
+import { type OnDamage, gunzipped, defaultLimits } from './gunzip';
+
+/**
+ * Unpacks a file that is read as one text.
+ *
+ * @param size the most bytes: a small file must not fill the memory
+ * @throws HumanError where it is damaged or too large
+ */
+export function gunzippedWhole(bytes: Uint8Array, size = 500_000_000): Promise<Uint8Array> {
+  const refuse: OnDamage = (damage, offset) => {
+    throw new HumanError(
+      l10n.t(
+        'The file cannot be unpacked whole: {0}',
+        describeDamage({ damage, place: { offset, length: 0 } }),
+      ),
+    );
+  };
+  return buffer(
+    gunzipped(new ByteQueue(Readable.from([bytes])), { ...defaultLimits, size }, refuse),
+  );
+}

@@ -1,0 +1,33 @@
+import * as vscode from 'vscode';
+import { filterQuery } from '../../src/audit/filter/eventFilter';
+import type { RangeAddress, FoundAddress } from '../../src/documents/asText/releasedAddresses';
+
+// Addresses in the forms of version 0.1.0. `fixtures/released/` has some that it wrote itself.
+
+export function rangeUri({ source, span }: RangeAddress): vscode.Uri {
+  const query = `${span.from} ${span.to} ${source.toString()}`;
+  return vscode.Uri.from({ scheme: 'cloudhsm-range', path: '/range.hsmaudit', query });
+}
+
+export function searchUri({
+  stream,
+  connection,
+  logGroup,
+  query,
+  range,
+}: Omit<FoundAddress, 'key'>): vscode.Uri {
+  const [from, to] = [String(range.from), String(range.to)];
+  const parts = new URLSearchParams({
+    stream,
+    connection,
+    logGroup,
+    filter: filterQuery(query.filter),
+    from,
+    to,
+  });
+  return vscode.Uri.from({
+    scheme: 'cloudhsm-search',
+    path: `/${stream}.hsmaudit`,
+    query: parts.toString(),
+  });
+}
