@@ -1,0 +1,198 @@
+import assert from 'node:assert/strict';
+import * as vscode from 'vscode';
+import * as path from 'node:path';
+import { cp, readFile } from 'node:fs/promises';
+import { commands } from '../../src/commands/commandTable';
+import { explorerTarget, addressOf } from '../../src/commands/views/explorerTarget';
+import { decodedUri } from '../../src/documents/asText/decodedAddress';
+import { baseName } from '../../src/documents/files/baseName';
+import { ShownStreams } from '../../src/documents/streams/shownStreams';
+import { Favourites } from '../../src/sidebar/favourites';
+import { readQueryDocument, runnableQuery } from '../../src/sources/insights/queryDocument';
+import { Workbench } from '../../src/workbench';
+import { startEndpoint } from '../endpoint/server';
+import { projectRoot } from '../host/projectPaths';
+import { type TemporaryFolder, temporaryFolder } from '../host/temporaryFolder';
+import { loginOf } from './auditTexts';
+import { activated, activeEditor, closeEditors, resetSettings, set, until } from './openDocuments';
+
+/** Version 0.1.0 wrote all of this, about four logins of alice and bob in turn. Its workspace was /tmp/released. */
+const fixtures = path.join(projectRoot, 'test/fixtures/released');
+const place = {
+  connection: 'prod',
+  logGroup: '/aws/cloudhsm/cluster-abcdefghij2',
+  stream: 'hsm-a4tzqk7wnme',
+};
+
+interface State {
+  readonly connections: readonly object[];
+  readonly workspaceState: Record<string, unknown>;
+  readonly globalState: Record<string, unknown>;
+  readonly tabs: Record<string, { scheme: string; path: string; query: string }>;
+  readonly commands: readonly string[];
+  readonly keys: readonly string[];
+  readonly settings: readonly string[];
+}
+
+function memento(values: Record<string, unknown>): vscode.Memento {
+  return {
+    keys: () => Object.keys(values),
+    get: (key: string, fallback?: unknown) => values[key] ?? fallback,
+    update: () => Promise.resolve(),
+  };
+}
+
+const sequences = (text = ''): readonly number[] =>
+  Array.from(text.matchAll(/ 0x(\d)$/gm), ([, digit]) => Number(digit));
+
+describe('what version 0.1.0 stored', () => {
+  let state: State;
+  let storage: TemporaryFolder;
+  let later: Workbench;
+
+  before(async () => {
+    const { extensionUri } = await activated();
+    state = JSON.parse(await readFile(path.join(fixtures, 'state.json'), 'utf8')) as State;
+    storage = await temporaryFolder('cloudhsm-released');
+    await cp(path.join(fixtures, 'storage'), storage.path, { recursive: true });
+    await set('cloudhsm.connections', state.connections);
+    later = new Workbench({
+      log: vscode.window.createOutputChannel('A later version', { log: true }),
+      extensionUri,
+      report: assert.ifError,
+      version: '9.0.0',
+      state: memento(state.workspaceState),
+      globalState: memento(state.globalState),
+      storage: vscode.Uri.file(storage.path),
+      showTreeMessage: () => undefined,
+    });
+  });
+  after(async () => {
+    later.dispose();
+    await closeEditors();
+    await resetSettings();
+    await storage.remove();
+  });
+
+  function tab(name: string): vscode.Uri {
+    const { query, ...rest } = state.tabs[name]!;
+    return vscode.Uri.from({
+      ...rest,
+      query: query.replace('file:///tmp/released', vscode.Uri.file(fixtures).toString()),
+    });
+  }
+
+  it('has its fetched events and search results in a later version, with no service to ask', async () => {
+    assert.deepEqual(sequences((await later.streams.read(tab('fetched')))?.text), [0, 1, 2]);
+    assert.deepEqual(sequences((await later.released.read(tab('search')))?.text), [1, 3]);
+    assert.deepEqual(sequences((await later.decoded.read(tab('merged')))?.text), [0, 0, 2, 2]);
+  });
+
+  it('restores tabs with their filter and time', async () => {
+    for (const [name, shown] of [
+      ['filtered', [3]],
+      ['range', [1, 2]],
+    ] as const) {
+      assert.deepEqual(
+        sequences((await vscode.workspace.openTextDocument(tab(name))).getText()),
+        shown,
+        name,
+      );
+    }
+  });
+
+  it('leads from each tab to the explorer with the same filter and time', async () => {
+    const [cluster, log] = ['cluster-abcdefghij2', `${place.stream}.hsmaudit`];
+    for (const [name, explored, search] of [
+      ['stream', cluster, `hsm:${place.stream}`],
+      [
+        'fetched',
+        cluster,
+        `hsm:${place.stream} since:2026-03-12T03:12:07.14Z until:2026-03-12T03:14:37.14Z`,
+      ],
+      [
+        'searchDecoded',
+        cluster,
+        'user:bob since:2026-03-12T03:12:07.14Z until:2026-03-12T04:12:07.14Z',
+      ],
+      ['filtered', log, 'user:bob since:2026-03-12T03:13:47.140812Z'],
+      ['range', log, 'since:2026-03-12T03:12:37.14Z until:2026-03-12T03:14:37.140001Z'],
+    ] as const) {
+      const target = await explorerTarget(addressOf(tab(name)));
+      assert.deepEqual([baseName(target.uri), target.search], [explored, search]);
+    }
+  });
+
+  it('keeps favourites, hidden problems and how far back a stream was opened', () => {
+    assert.deepEqual(new Favourites(memento(state.globalState)).places(), [
+      { ...place, stream: undefined },
+    ]);
+    assert.ok(
+      later.hiddenProblems.isHidden(
+        vscode.Uri.file(`/tmp/released/${place.stream}.hsmaudit`),
+        'sequence-gap',
+      ),
+    );
+    assert.equal(
+      typeof new ShownStreams(memento(state.workspaceState), assert.ifError).from(place),
+      'number',
+    );
+  });
+
+  it('opens its evidence with each event once, and its query', async () => {
+    await vscode.window.showTextDocument(
+      decodedUri(vscode.Uri.file(path.join(fixtures, 'evidence'))),
+    );
+    assert.deepEqual(sequences(activeEditor().document.getText()), [0, 1, 2, 3]);
+    const document = readQueryDocument(await readFile(path.join(fixtures, 'query.cwli'), 'utf8'));
+    const now = Date.UTC(2026, 2, 12);
+    const query = runnableQuery(document, { now, newest: undefined });
+    assert.ok('connection' in query);
+    assert.deepEqual(
+      [query.connection, query.logGroups, query.range.to - query.range.from],
+      ['prod', [place.logGroup], 7 * 86_400_000],
+    );
+  });
+
+  it('finds its commands, keys and settings', async () => {
+    const { contributes } = (await activated()).packageJSON as {
+      contributes: {
+        keybindings: { key: string; command: string }[];
+        configuration: { properties: object };
+      };
+    };
+    const known = [
+      ...(await vscode.commands.getCommands()).filter(
+        (id) => id.replace('cloudhsm.', '') in commands,
+      ),
+      ...contributes.keybindings.map(({ key, command }) => `${key} ${command}`),
+      ...Object.keys(contributes.configuration.properties),
+    ];
+    assert.deepEqual(
+      [...state.commands, ...state.keys, ...state.settings].filter((one) => !known.includes(one)),
+      [],
+    );
+  });
+
+  it('goes on with its tail as filtered text, by polling', async () => {
+    const endpoint = await startEndpoint();
+    const send = (name: string, sequence: number): void => {
+      const timestamp = Date.now();
+      endpoint.store.seed(place.logGroup, place.stream, [
+        { timestamp, message: loginOf(name, { sequence, usecs: BigInt(timestamp) * 1000n }) },
+      ]);
+    };
+    try {
+      await set('cloudhsm.connections', [{ ...state.connections[0], endpoint: endpoint.url }]);
+      send('bob', 0);
+      const { document } = await vscode.window.showTextDocument(tab('tail'));
+      send('alice', 1);
+      send('bob', 2);
+      await until('what comes is shown', () => sequences(document.getText()).join() === '0,2');
+      assert.equal(endpoint.live.count, 0);
+    } finally {
+      await closeEditors();
+      await endpoint.stop();
+    }
+  });
+});
