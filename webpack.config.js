@@ -100,7 +100,10 @@ const node = ({ output, optimization, ...rest }, bench) => ({
     ...assembled.map(
       ({ request, file }) => new webpack.NormalModuleReplacementPlugin(request, file),
     ),
-    new webpack.DefinePlugin({ 'process.env.CLOUDHSM_LOGS_VERSION': JSON.stringify(version) }),
+    new webpack.DefinePlugin({
+      'process.env.CLOUDHSM_LOGS_VERSION': JSON.stringify(version),
+      'process.env.CLOUDHSM_SAMPLE_FOLDER': JSON.stringify('../sample'),
+    }),
     // Installed as `cloudhsm-logs`, the file itself has to say what runs it.
     new webpack.BannerPlugin({ banner: '#!/usr/bin/env node', raw: true, test: /^cli\.js$/ }),
     licensePlugin(),

@@ -341,7 +341,7 @@ const commandTable = lazy(
   () => import(/* webpackChunkName: "commands" */ './commands/commandTable.js'),
 );
 
-/** The generator of the sample is a bundle of its own. */
+/** The sample's source is a bundle of its own. */
 function sampleSource(): LazySource {
   return new LazySource(
     lazy(async () => {

@@ -9,6 +9,8 @@ export interface Option {
   /** The words that it may have, each with what it means. */
   readonly choices?: () => Readonly<Record<string, string>>;
   readonly short?: string;
+  /** For a switch: the file or folder that it stands for. */
+  readonly operand?: string;
   /** What is wrong with a value, said behind the option's name; undefined where nothing is. */
   readonly mistake?: (value: string) => string | undefined;
   /** It may be given several times. */

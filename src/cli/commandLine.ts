@@ -86,6 +86,7 @@ function parseWords(command: Command, args: readonly string[]): CommandLine {
       wrong ??= l10n.t('there is no option {0}', quoted(token.rawName));
     } else if (isSwitch(option)) {
       if (token.value !== undefined) wrong ??= l10n.t('{0} takes no value', token.rawName);
+      if (option.operand !== undefined && !(token.name in values)) words.push(option.operand);
       values[token.name] = true;
     } else {
       const { value = '' } = token;

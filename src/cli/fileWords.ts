@@ -1,10 +1,16 @@
 import * as l10n from '@vscode/l10n';
+import { sampleLogFolder } from '../sources/sample/sampleFiles';
 import type { CommandWords, Option } from './command';
 
 /** Names the HSM of files; all commands that read files have it. */
 export const fileStreamOption: Option = {
   value: 'NAME',
   about: () => l10n.t('the log stream (HSM) of files that do not name theirs'),
+};
+
+export const sampleOption: Option = {
+  operand: sampleLogFolder,
+  about: () => l10n.t('read the logs of the bundled sample cluster'),
 };
 
 /** What is wrong with words that name files. */

@@ -42,7 +42,7 @@ const benchSettings = {
 async function extensionFolder(scratch: string, bundles: string): Promise<string> {
   const folder = path.join(scratch, 'extension');
   await mkdir(folder);
-  for (const name of ['package.json', 'package.nls.json', 'syntaxes', 'media']) {
+  for (const name of ['package.json', 'package.nls.json', 'syntaxes', 'media', 'sample']) {
     await cp(path.join(projectRoot, name), path.join(folder, name), { recursive: true });
   }
   await cp(bundles, path.join(folder, 'dist'), { recursive: true });

@@ -10,7 +10,7 @@ import { metricNames } from '../../src/audit/reference/metrics';
 import { healthPage } from '../../src/health/healthPage';
 import { pageWords } from '../../src/health/pageWords';
 import type { MetricSeries } from '../../src/sources/clusterHealth/healthSource';
-import { seededRandom } from '../../src/sources/sample/random';
+import { seededRandom } from '../fixtures/sample/random';
 import type { FromPage, Timeline, ToPage } from '../../src/webview/messages';
 import { launchBrowser } from '../host/browser';
 import { openBarePage, type BarePage } from '../host/barePage';

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { gunzipSync } from 'node:zlib';
-import type { Random } from '../../src/sources/sample/random';
+import type { Random } from '../fixtures/sample/random';
 import type { ContainerNote } from '../../src/audit/containers/container';
 import { readPrefix } from '../../src/audit/containers/prefixes/linePrefix';
 import { readBytes, type ReadBytes } from '../fixtures/containers/readBytes';

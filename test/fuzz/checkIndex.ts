@@ -4,7 +4,7 @@ import { indexBytes } from '../../src/audit/table/indexLog';
 import { MemoryBytes } from '../../src/audit/scan/logBytes';
 import { segments } from '../../src/audit/text/segments';
 import { FileParts } from '../../src/sources/files/fileParts';
-import type { Random } from '../../src/sources/sample/random';
+import type { Random } from '../fixtures/sample/random';
 import { decodedRow, tableRow, textBetween } from '../fixtures/tableRows';
 
 /**

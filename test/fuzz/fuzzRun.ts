@@ -1,4 +1,4 @@
-import { seededRandom } from '../../src/sources/sample/random';
+import { seededRandom } from '../fixtures/sample/random';
 import { checkContainer, mutatedContainer } from './checkContainer';
 import { checkIndex } from './checkIndex';
 import { eventPool, mutatedLog } from './mutatedLog';

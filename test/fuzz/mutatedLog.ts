@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import type { Random } from '../../src/sources/sample/random';
+import type { Random } from '../fixtures/sample/random';
 import { auditLogs } from '../fixtures/auditLogs';
 
 /** Pieces that mean something to a reader of logs, put where they do not belong. */

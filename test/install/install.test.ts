@@ -28,7 +28,7 @@ describe('cloudhsm-logs, installed outside of the checkout', () => {
   });
   after(() => scratch.remove());
 
-  /** Decodes a file and asks an endpoint for clusters: the second needs files beside the program. */
+  /** Decodes a file, reads the sample and asks an endpoint for clusters: the last two need files beside the program. */
   async function assertWorks(command: string, ...args: readonly string[]): Promise<void> {
     const endpoint = await startEndpoint();
     endpoint.store.seed(logGroup, 'hsm-a', [{ timestamp: Date.now(), message: events }]);
@@ -42,6 +42,7 @@ describe('cloudhsm-logs, installed outside of the checkout', () => {
     };
     try {
       assert.equal((await run('decode', '--format', 'ndjson', log)).trim().split('\n').length, 5);
+      assert.match(await run('summary', '--sample'), /hsm-a4tzqk7wnme/);
       assert.match(await run('clusters', '--endpoint', endpoint.url), /cluster-likphkxygsn/);
     } finally {
       await endpoint.stop();

@@ -1,8 +1,8 @@
 import * as l10n from '@vscode/l10n';
-import type { CheckOptions } from '../../audit/check/checkLog';
+import type { CheckOptions } from '../../audit/check/findings';
 import { stringValue, type Command } from '../command';
 import { Complaints, type FileAccount } from '../complaints';
-import { fileStreamOption, filesMistake } from '../fileWords';
+import { fileStreamOption, filesMistake, sampleOption } from '../fileWords';
 import { exitCodes } from '../exitCodes';
 import type { FileBatch } from '../input/eventBatch';
 import { namedLogs } from '../input/logFile';
@@ -31,6 +31,7 @@ export const check: Command = {
     },
     where: whereOption,
     stream: fileStreamOption,
+    sample: sampleOption,
   },
   summary: () => l10n.t('test whether events are all there, once, in order and whole'),
   about: () =>

@@ -4,7 +4,7 @@ import { exitCodeOption, matchCode } from '../anyMatch';
 import { stringValue, type Command } from '../command';
 import { Complaints } from '../complaints';
 import { exitCodes } from '../exitCodes';
-import { fileStreamOption, filesMistake } from '../fileWords';
+import { fileStreamOption, filesMistake, sampleOption } from '../fileWords';
 import type { EventRun } from '../input/cursor';
 import { namedLogs, type LogFile } from '../input/logFile';
 import { mergedEvents } from '../input/mergedEvents';
@@ -32,6 +32,7 @@ export const decode: Command = {
     where: whereOption,
     ...printOptions,
     stream: fileStreamOption,
+    sample: sampleOption,
     'exit-code': exitCodeOption,
   },
   summary: () => l10n.t('print events decoded: a table, JSON lines or CSV'),

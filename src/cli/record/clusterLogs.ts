@@ -3,6 +3,7 @@ import { connectionOptions } from '../cloudwatch/connectionOptions';
 import { groupLog, isGroup } from '../cloudwatch/groupLog';
 import { type CommandWords, type Option, stringValue } from '../command';
 import type { Complaints } from '../complaints';
+import { sampleOption } from '../fileWords';
 import { namedLogs, type LogFile } from '../input/logFile';
 import type { Io } from '../io';
 
@@ -18,6 +19,7 @@ export const clusterOptions: Readonly<Record<string, Option>> = {
         'the log stream (HSM) of files that do not name theirs; of a log group, the only one to read',
       ),
   },
+  sample: sampleOption,
   ...connectionOptions,
 };
 

@@ -3,7 +3,7 @@ import { exitCodeOption, matchCode } from '../anyMatch';
 import { stringValue, type Command } from '../command';
 import { Complaints } from '../complaints';
 import { exitCodes } from '../exitCodes';
-import { fileStreamOption, filesMistake } from '../fileWords';
+import { fileStreamOption, filesMistake, sampleOption } from '../fileWords';
 import { namedLogs } from '../input/logFile';
 import { localMistake, localOption } from '../localClock';
 import { readingProgress } from '../progress';
@@ -26,6 +26,7 @@ export const summary: Command = {
     where: whereOption,
     local: localOption,
     stream: fileStreamOption,
+    sample: sampleOption,
     'exit-code': exitCodeOption,
   },
   summary: () => l10n.t('count events, streams, opcodes, users, responses and failures'),

@@ -15,11 +15,14 @@ import {
 } from '../clusterHealth/healthSource';
 import { HumanError } from '../humanError';
 import type { Cluster, ListPage } from '../logSource';
-import { clusterName } from './cast';
-import { clusterHistory } from './clusterHistory';
-import { SampleMetrics } from './sampleMetrics';
-import type { SampleStream } from './story';
-import { sampleAccount, trailRecords } from './trailStory';
+import {
+  clusterName,
+  readSeries,
+  readTrail,
+  sampleAccount,
+  type StoredSeries,
+} from './sampleFiles';
+import { sampleMetrics } from './sampleMetrics';
 import type { TimeRange } from '../timeRange';
 
 const minute = 60_000;
@@ -79,10 +82,7 @@ function alarm(name: string, metric: MetricName, threshold: number, changed: num
 
 /** What there is around the sample's logs. All of it agrees with them. */
 export class SampleHealth implements HealthSource {
-  private made: SampleMetrics | undefined;
-
-  /** @param streams the sample's logs, when they are needed */
-  constructor(private readonly streams: () => readonly SampleStream[]) {}
+  private series: readonly StoredSeries[] | undefined;
 
   now(): number {
     return sampleNow;
@@ -153,7 +153,7 @@ export class SampleHealth implements HealthSource {
   async *trail({ range, name, signal }: TrailOptions = {}): AsyncIterable<TrailPage> {
     signal?.throwIfAborted();
     const { from, to } = range ?? { from: -Infinity, to: sampleNow };
-    const records = trailRecords()
+    const records = readTrail()
       .filter(({ eventTime, eventName }) => {
         const time = Date.parse(String(eventTime));
         return time >= from && time < to && (name === undefined || name === eventName);
@@ -167,8 +167,7 @@ export class SampleHealth implements HealthSource {
   }
 
   private read(range: TimeRange, periodMs: number): ClusterMetrics {
-    this.made ??= new SampleMetrics(clusterHistory(this.streams()), sampleNow);
-    return this.made.read(range, periodMs);
+    return sampleMetrics((this.series ??= readSeries()), range, periodMs);
   }
 }
 

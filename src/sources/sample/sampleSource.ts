@@ -1,5 +1,4 @@
 import * as l10n from '@vscode/l10n';
-
 import { defaultLogGroupPrefix } from '../connections/connection';
 import { HumanError } from '../humanError';
 import type {
@@ -12,18 +11,14 @@ import type {
   StreamName,
 } from '../logSource';
 import { allTime } from '../timeRange';
-import { clusterName } from './cast';
+import { clusterName, readStreams, type SampleStream } from './sampleFiles';
 import { SampleHealth } from './sampleHealth';
-import { type SampleStream, tellStory } from './story';
 
 export interface SampleOptions {
-  /** The same seed gives the same bytes. */
-  readonly seed?: number;
   /** Events a page. */
   readonly pageSize?: number;
 }
 
-const defaultSeed = 1;
 const defaultPageSize = 160;
 
 const cluster: Cluster = {
@@ -32,15 +27,13 @@ const cluster: Cluster = {
   arn: undefined,
 };
 
-/** The bundled sample: one cluster whose log is made when it is first asked for. */
+/** The bundled sample: one cluster whose files are read on first use. */
 export class SampleSource implements LogSource {
-  private readonly seed: number;
   private readonly pageSize: number;
-  private told: readonly SampleStream[] | undefined;
-  private readonly around = new SampleHealth(() => this.story);
+  private loaded: readonly SampleStream[] | undefined;
+  private readonly around = new SampleHealth();
 
-  constructor({ seed = defaultSeed, pageSize = defaultPageSize }: SampleOptions = {}) {
-    this.seed = seed;
+  constructor({ pageSize = defaultPageSize }: SampleOptions = {}) {
     this.pageSize = pageSize;
   }
 
@@ -102,7 +95,7 @@ export class SampleSource implements LogSource {
   }
 
   private get story(): readonly SampleStream[] {
-    return (this.told ??= tellStory(this.seed));
+    return (this.loaded ??= readStreams());
   }
 }
 

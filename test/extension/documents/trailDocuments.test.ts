@@ -5,7 +5,7 @@ import * as path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import * as vscode from 'vscode';
 import { trailUri } from '../../../src/documents/trail/trailAddress';
-import { trailRecords } from '../../../src/sources/sample/trailStory';
+import { trailRecords } from '../../fixtures/sample/trailStory';
 
 const cluster = '/aws/cloudhsm/cluster-sampledemo2';
 

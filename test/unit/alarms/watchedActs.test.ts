@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { watchedActs } from '../../../src/alarms/watchedActs';
-import { eventText } from '../../../src/sources/sample/eventText';
+import { eventText } from '../../fixtures/sample/eventText';
 import { parseFilterPattern } from '../../endpoint/filterPattern';
 
 /** The acts whose filters count an event. */

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { parse } from 'csv-parse/sync';
 import { isoMicroseconds } from '../../../src/audit/time/moments';
-import { opcodes, userTypes } from '../../../src/sources/sample/codes';
+import { opcodes, userTypes } from '../../fixtures/sample/codes';
 import { auditLog, auditText } from '../../extension/auditTexts';
 import { clusterStory, hsmNames } from '../../fixtures/cluster/clusterStory';
 import { hostileTexts, inLine } from '../../fixtures/hostileTexts';

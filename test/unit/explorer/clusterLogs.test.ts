@@ -10,12 +10,12 @@ import { type ReadLogs, Wish } from '../../../src/explorer/readableLogs';
 import { RangeReader } from '../../../src/sources/fetch/rangeReader';
 import { HumanError } from '../../../src/sources/humanError';
 import type { ListPage, LogSource, LogStream, StoredEvent } from '../../../src/sources/logSource';
-import { tellStory } from '../../../src/sources/sample/story';
 import { systemClock } from '../../../src/sources/clock';
 import type { TailState } from '../../../src/sources/tail/tail';
 import { searchedRange } from '../../../src/sources/timeRange';
 import { textOf } from '../../fixtures/exploredCluster';
 import { searched } from '../../fixtures/filters';
+import { tellStory } from '../../fixtures/sample/story';
 import { MemorySource } from '../sources/fetch/memorySource';
 import { scratchSpool, stream, type ScratchSpool } from '../sources/fetch/scratchSpool';
 

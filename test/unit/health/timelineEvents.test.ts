@@ -6,7 +6,7 @@ import { loadEvents } from '../../../src/health/timelineLoading';
 import { HumanError } from '../../../src/sources/humanError';
 import { sampleNow } from '../../../src/sources/sample/sampleHealth';
 import { SampleSource } from '../../../src/sources/sample/sampleSource';
-import { trailRecords } from '../../../src/sources/sample/trailStory';
+import { trailRecords } from '../../fixtures/sample/trailStory';
 import { minute } from '../../fixtures/healthPages';
 import { endless, lastOf } from '../../fixtures/lastOf';
 import { listedItems } from '../../fixtures/listedItems';

@@ -1,5 +1,5 @@
 import * as assert from 'node:assert/strict';
-import { eventText } from '../../../src/sources/sample/eventText';
+import { eventText } from '../../fixtures/sample/eventText';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
 import { ExplorerPage } from '../explorerPage';
 import { picture } from '../pictures';

@@ -1,8 +1,8 @@
 import * as path from 'node:path';
 import * as assert from 'node:assert/strict';
 import { appendFile } from 'node:fs/promises';
-import { tellStory } from '../../../src/sources/sample/story';
 import { loginOf } from '../../extension/auditTexts';
+import { tellStory } from '../../fixtures/sample/story';
 import { ExplorerPage } from '../explorerPage';
 import { picture } from '../pictures';
 import { rowMenu } from '../treeActions';

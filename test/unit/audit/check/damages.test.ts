@@ -8,7 +8,7 @@ import {
   type Coded,
   type EventDetails,
   type EventForm,
-} from '../../../../src/sources/sample/eventText';
+} from '../../../fixtures/sample/eventText';
 
 /** What the check says of each line of an event, in each way that a line can be damaged. */
 

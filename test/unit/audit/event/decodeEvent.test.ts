@@ -10,7 +10,7 @@ import {
 import { AuditLog } from '../../../../src/audit/table/auditLog';
 import { decodedText } from '../../../../src/audit/decoded/decodedText';
 import { outcomeOf } from '../../../../src/audit/event/outcome';
-import { eventText } from '../../../../src/sources/sample/eventText';
+import { eventText } from '../../../fixtures/sample/eventText';
 import { auditLogs, eventFacts, eventForms } from '../../../fixtures/auditLogs';
 
 function audit(text: string): AuditEvent {

@@ -8,7 +8,7 @@ import { parseSearch } from '../../../../src/audit/explore/search/parseSearch';
 import { clockOfNow } from '../../../../src/audit/explore/search/searchTimes';
 import { atOnce } from '../../../../src/audit/slices';
 import { AuditLog } from '../../../../src/audit/table/auditLog';
-import { seededRandom } from '../../../../src/sources/sample/random';
+import { seededRandom } from '../../../fixtures/sample/random';
 import { clusterStory, recordLogs, smallCluster } from '../../../fixtures/cluster/clusterStory';
 import {
   emptyExplorer,

@@ -3,7 +3,7 @@ import { ClusterRecord } from '../../../../src/audit/record/clusterRecord';
 import { stateAt } from '../../../../src/audit/record/clusterState';
 import { placesAt, type Life } from '../../../../src/audit/record/presence';
 import { atOnce } from '../../../../src/audit/slices';
-import { seededRandom } from '../../../../src/sources/sample/random';
+import { seededRandom } from '../../../fixtures/sample/random';
 import { clusterStory, recordLogs } from '../../../fixtures/cluster/clusterStory';
 import type { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
 import type { KnownEvent } from '../../../fixtures/cluster/simulatedHsm';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { ClusterRecord } from '../../../../src/audit/record/clusterRecord';
 import type { RecordLog } from '../../../../src/audit/record/recordLog';
 import { stateAt, type ClusterState } from '../../../../src/audit/record/clusterState';
-import { opcodes, userTypes } from '../../../../src/sources/sample/codes';
+import { opcodes, userTypes } from '../../../fixtures/sample/codes';
 import {
   clusterStory,
   hsmNames,

@@ -7,9 +7,9 @@ import {
   queryWords,
   type SearchQuery,
 } from '../../../../src/audit/search/searchQuery';
-import { classicForm, eventText, newerForm } from '../../../../src/sources/sample/eventText';
-import { certificateEvents } from '../../../../src/sources/sample/certificates';
-import { seededRandom } from '../../../../src/sources/sample/random';
+import { classicForm, eventText, newerForm } from '../../../fixtures/sample/eventText';
+import { certificateEvents } from '../../../fixtures/sample/certificates';
+import { seededRandom } from '../../../fixtures/sample/random';
 import { parseFilterPattern } from '../../../endpoint/filterPattern';
 import { eventFacts, userNames } from '../../../fixtures/auditLogs';
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { clockText } from '../../../../src/sources/sample/eventText';
+import { clockText } from '../../../fixtures/sample/eventText';
 import { describeSession } from '../../../../src/audit/describe/describeHandle';
 import { AuditLog } from '../../../../src/audit/table/auditLog';
 import { loginOfSession, sequenceGap, sessionOf } from '../../../../src/audit/subjects/relations';

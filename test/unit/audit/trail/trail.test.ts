@@ -10,7 +10,7 @@ import {
   trailPlace,
   trailText,
 } from '../../../../src/audit/trail/trailText';
-import { trailRecords as sampleRecords } from '../../../../src/sources/sample/trailStory';
+import { trailRecords as sampleRecords } from '../../../fixtures/sample/trailStory';
 
 const records = sampleRecords();
 const ids = records.map(({ eventID }) => eventID);

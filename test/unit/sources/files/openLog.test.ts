@@ -8,7 +8,7 @@ import { describeDamage } from '../../../../src/audit/containers/account/describ
 import { jsonContainers } from '../../../../src/audit/containers/json/jsonContainers';
 import { logFiles } from '../../../../src/sources/files/logFiles';
 import { openLog } from '../../../../src/sources/files/openLog';
-import { seededRandom } from '../../../../src/sources/sample/random';
+import { seededRandom } from '../../../fixtures/sample/random';
 import { mutatedContainer } from '../../../fuzz/checkContainer';
 import { eventPool, mutated } from '../../../fuzz/mutatedLog';
 import {

@@ -3,9 +3,9 @@ import { createHash } from 'node:crypto';
 import { AuditLog } from '../../../../src/audit/table/auditLog';
 import { ClusterRecord } from '../../../../src/audit/record/clusterRecord';
 import { type AuditEvent, fieldOf } from '../../../../src/audit/event/auditEvent';
-import { clusterName } from '../../../../src/sources/sample/cast';
-import { commandTypes, logTypes, opcodes } from '../../../../src/sources/sample/codes';
-import { type SampleStream, tellStory } from '../../../../src/sources/sample/story';
+import { clusterName, type SampleStream } from '../../../../src/sources/sample/sampleFiles';
+import { commandTypes, logTypes, opcodes } from '../../../fixtures/sample/codes';
+import { tellStory } from '../../../fixtures/sample/story';
 
 const seeds = [1, 2, 3, 20260302];
 

@@ -5,7 +5,7 @@ import { decodeEvent } from '../../../../../src/audit/event/decodeEvent';
 import { csvHeader, csvLine } from '../../../../../src/audit/export/csv';
 import type { EventOrigin } from '../../../../../src/audit/export/exportedEvent';
 import { ndjsonLine } from '../../../../../src/audit/export/ndjson';
-import { seededRandom } from '../../../../../src/sources/sample/random';
+import { seededRandom } from '../../../../fixtures/sample/random';
 import { changedLog } from '../../../../fixtures/changedLog';
 import { readBytes, type ReadBytes } from '../../../../fixtures/containers/readBytes';
 import { flatObject, recordForms } from '../../../../fixtures/containers/recordForms';

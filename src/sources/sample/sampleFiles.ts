@@ -1,0 +1,79 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import * as path from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import * as l10n from '@vscode/l10n';
+import type { MetricName } from '../../audit/reference/metrics';
+import { AuditLog } from '../../audit/table/auditLog';
+import { HumanError } from '../humanError';
+import type { StoredEvent } from '../logSource';
+
+export const clusterName = 'cluster-sampledemo2';
+export const sampleAccount = '123456789012';
+
+/** `sample/` at the root of the package. The build sets the path from `dist/`; the other is from `out/`. */
+export const sampleFolder = path.join(
+  __dirname,
+  process.env.CLOUDHSM_SAMPLE_FOLDER ?? '../../../../sample',
+);
+
+/** Holds one file for each log stream. */
+export const sampleLogFolder = path.join(sampleFolder, clusterName);
+export const logExtension = '.log.gz';
+export const metricsFile = path.join(sampleFolder, 'metrics.json.gz');
+export const trailFile = path.join(sampleFolder, 'cloudtrail.json.gz');
+
+/** A stream of the sample, its events oldest first. */
+export interface SampleStream {
+  readonly name: string;
+  readonly kind: 'hsm' | 'certificates';
+  readonly events: readonly StoredEvent[];
+}
+
+/** One metric of one HSM, with a point for every minute. */
+export interface StoredSeries {
+  readonly metric: MetricName;
+  readonly hsm: string;
+  /** The first minute, in ISO 8601. */
+  readonly from: string;
+  /** Each value minus the previous one, to a tenth; null for a missing point. Plain values take 15 times the space. */
+  readonly changes: readonly (number | null)[];
+}
+
+type TrailRecord = Readonly<Record<string, unknown>>;
+
+export function readStreams(): readonly SampleStream[] {
+  return read(sampleLogFolder, () => readdirSync(sampleLogFolder))
+    .filter((file) => file.endsWith(logExtension))
+    .map((file) => {
+      const name = path.basename(file, logExtension);
+      const log = AuditLog.of(unpacked(path.join(sampleLogFolder, file)));
+      const events = Array.from({ length: log.length }, (_, row) => ({
+        timestamp: Math.floor(log.table.time(row) / 1000),
+        message: log.eventText(row).trimEnd(),
+      }));
+      return { name, kind: name === clusterName ? 'certificates' : 'hsm', events };
+    });
+}
+
+export function readSeries(): readonly StoredSeries[] {
+  return JSON.parse(unpacked(metricsFile)) as StoredSeries[];
+}
+
+/** The CloudTrail records, oldest first. */
+export function readTrail(): readonly TrailRecord[] {
+  return (JSON.parse(unpacked(trailFile)) as { Records: TrailRecord[] }).Records;
+}
+
+function unpacked(file: string): string {
+  return read(file, () => gunzipSync(readFileSync(file)).toString());
+}
+
+/** @throws HumanError if the file is missing or damaged */
+function read<Content>(file: string, content: () => Content): Content {
+  try {
+    return content();
+  } catch (cause) {
+    const message = l10n.t('The sample is missing or damaged: {0}. Reinstall the extension.', file);
+    throw new HumanError(message, undefined, { cause });
+  }
+}

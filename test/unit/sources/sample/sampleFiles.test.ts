@@ -1,0 +1,40 @@
+import assert from 'node:assert/strict';
+import { readdirSync, readFileSync } from 'node:fs';
+import * as path from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { commands } from '../../../../src/cli/commands';
+import { parseCommandLine } from '../../../../src/cli/commandLine';
+import {
+  readStreams,
+  sampleFolder,
+  sampleLogFolder,
+} from '../../../../src/sources/sample/sampleFiles';
+import { sampleSeed, sampleTexts } from '../../../fixtures/sample/sampleTexts';
+import { tellStory } from '../../../fixtures/sample/story';
+
+describe('the files of the sample', () => {
+  it('are what the generator makes', () => {
+    const texts = sampleTexts();
+    const files = readdirSync(sampleFolder, { recursive: true, encoding: 'utf8' })
+      .filter((file) => file.endsWith('.gz'))
+      .map((file) => path.join(sampleFolder, file));
+    assert.deepEqual(new Set(files), new Set(texts.keys()));
+    // Compressed bytes depend on the version of zlib.
+    const stale = files.filter(
+      (file) => gunzipSync(readFileSync(file)).toString() !== texts.get(file),
+    );
+    assert.deepEqual(stale, [], 'Run npm run sample.');
+  });
+
+  it('give back every event with its text and time', () => {
+    assert.deepEqual(new Set(readStreams()), new Set(tellStory(sampleSeed)));
+  });
+
+  it('are named by --sample in every command that takes files', () => {
+    for (const { name } of commands.filter(({ operands }) => operands?.includes('FILE'))) {
+      const subject = name === 'life' ? ['--user', 'admin'] : [];
+      const asked = parseCommandLine([name, ...subject, '--sample'], commands);
+      assert.deepEqual(asked.kind === 'run' && asked.words.words, [sampleLogFolder], name);
+    }
+  });
+});
