@@ -6,6 +6,7 @@ import { byteChunks } from '../sources/files/byteChunks';
 import { openRawFile } from '../sources/files/indexedFile';
 import { logFiles } from '../sources/files/logFiles';
 import { openLog } from '../sources/files/openLog';
+import { beginsClientLog } from './client/clientFile';
 import type { Interrupts } from './interrupts';
 import type { FileIdentity, Io } from './io';
 
@@ -25,7 +26,7 @@ export function processIo(
     filesOf,
     identify,
     openRaw: openRawFile,
-    open: (file) => openLog(file),
+    open: (file) => openLog(file, { isOtherLog: beginsClientLog }),
     sizeOf,
     isTerminal: stdout.isTTY,
     ...(stdout.isTTY && { width: columnsOf(stdout), hasColours: stdout.hasColors() }),

@@ -1,6 +1,8 @@
+import * as l10n from '@vscode/l10n';
+import { ClientDecoder, perMessage } from './clientDecoder';
 import type { ClientLine } from './clientLine';
-import { decodeClientLine, recordsIn } from './decodeClientLine';
-import { explanationOf, isFailed, isFailedRecord, type Explanation } from './describeClientLine';
+import { decodeClientLines } from './decodeClientLine';
+import { explanationOf, isFailed, isFailedRecord } from './describeClientLine';
 
 /** A line of a log, and its number from 0. */
 export interface PlacedLine {
@@ -19,6 +21,9 @@ export interface ClientFailure {
   readonly connected: PlacedLine | undefined;
 }
 
+/** Bounds the memory: the number of distinct unknown failures, and of threads that are followed at once. */
+const most = 900;
+
 type Counted = { -readonly [Key in keyof ClientFailure]: ClientFailure[Key] };
 
 /**
@@ -26,13 +31,14 @@ type Counted = { -readonly [Key in keyof ClientFailure]: ClientFailure[Key] };
  * and thread, is its cause: both are one failure.
  */
 export class ClientFailures {
+  private readonly decoder = new ClientDecoder();
   private readonly found = new Map<string, Counted>();
   /** The last line of each thread, where it was a failure. */
-  private readonly above = new Map<string, PlacedLine & { readonly failure: Counted }>();
+  private readonly above = new Map<number, PlacedLine & { readonly failure: Counted }>();
   /** The last try of each process to connect to an HSM, until it is connected. */
   private readonly tries = new Map<string, PlacedLine & { readonly isFirst: boolean }>();
   /** What each thread tries to connect to. */
-  private readonly tried = new Map<string, ClientLine>();
+  private readonly tried = new Map<number, ClientLine>();
 
   /**
    * @param text a line
@@ -42,8 +48,7 @@ export class ClientFailures {
    */
   add(text: string, next: string, at: number): number {
     let lines = 1;
-    for (const record of recordsIn(text)) {
-      const line = decodeClientLine(record, next);
+    for (const line of this.decoder.decode(text, next)) {
       lines = line.lines;
       this.addDecoded({ line, at });
     }
@@ -57,25 +62,25 @@ export class ClientFailures {
 
   addDecoded(placed: PlacedLine): void {
     const { line } = placed;
-    const thread = `${line.process} ${line.thread}`;
+    const thread = (line.thread ?? -1) * 2 ** 22 + (line.process ?? 0); // Linux has 2^22 process ids;
     const above = this.above.get(thread);
     if (above !== undefined) this.above.delete(thread);
     const explanation = explanationOf(line);
     const tells = explanation?.kind === 'message' ? explanation.fact.tells : undefined;
     if (tells === 'connecting') {
       this.connecting(placed);
-      this.tried.set(thread, line);
+      setRecent(this.tried, thread, line);
     } else if (tells === 'connected') {
       this.connected(line.hsm === undefined ? this.tried.get(thread) : line, placed);
     } else if (isFailure(line, tells)) {
-      const failure = this.failure(placed, explanation, above);
-      if (line.thread !== undefined) this.above.set(thread, { ...placed, failure });
+      const failure = this.failure(placed, above);
+      if (line.thread !== undefined)
+        setRecent(this.above, thread, { line, at: placed.at, failure });
     }
   }
 
   private failure(
     placed: PlacedLine,
-    explanation: Explanation | undefined,
     above: (PlacedLine & { readonly failure: Counted }) | undefined,
   ): Counted {
     const { line } = placed;
@@ -83,12 +88,18 @@ export class ClientFailures {
       above.failure.result ??= placed;
       return above.failure;
     }
-    const key = failureKey(line, explanation);
+    const key = failureKey(line);
     const known = this.found.get(key);
     // An error is said twice where it passes from one part of the client to another.
     const isSaid = above?.line.time === line.time && above?.line.module !== line.module;
     if (known !== undefined && above?.failure === known && isSaid) return known;
-    return this.count(key, placed);
+    if (known !== undefined || this.found.size < most || explanationOf(line) !== undefined) {
+      return this.count(key, placed);
+    }
+    const { kind, level, time, printedTime } = line;
+    const message = l10n.t('Other failures, too many to list');
+    const other = { kind, level, time, printedTime, message, codes: [], lines: 1 };
+    return this.count('other', { line: other, at: placed.at });
   }
 
   private count(key: string, placed: PlacedLine): Counted {
@@ -112,7 +123,11 @@ export class ClientFailures {
       if (before.isFirst) this.count(`connecting ${hsm}`, before);
       this.count(`connecting ${hsm}`, placed).connected = undefined;
     }
-    this.tries.set(`${process} ${hsm}`, { ...placed, isFirst: before === undefined });
+    setRecent(this.tries, `${process} ${hsm}`, {
+      line: placed.line,
+      at: placed.at,
+      isFirst: before === undefined,
+    });
   }
 
   private connected(to: ClientLine | undefined, placed: PlacedLine): void {
@@ -122,11 +137,18 @@ export class ClientFailures {
   }
 }
 
+/** Sets a value, and forgets the oldest one of a full map. */
+function setRecent<Key, Value>(map: Map<Key, Value>, key: Key, value: Value): void {
+  map.set(key, value);
+  if (map.size > most) map.delete(map.keys().next().value as Key);
+}
+
 function isFailure(line: ClientLine, tells: string | undefined): boolean {
   if (line.kind === 'record' && line.level !== undefined)
     return isFailedRecord(line) && tells !== 'news';
   const isCall = line.kind === 'result' || line.kind === 'pkcs11';
-  return tells === 'failure' || (isCall && line.codes.some(isFailed));
+  const isProvider = /cloudhsm\.jce\.jni\.exception\.\w+:|CFM2Exception:/.test(line.message);
+  return tells === 'failure' || isProvider || (isCall && line.codes.some(isFailed));
 }
 
 /** Whether a line only says which code a call gave back. */
@@ -141,20 +163,22 @@ function isReturn({ codes, function: name, thread }: ClientLine): boolean {
  */
 export function causeOf(line: ClientLine, above: Iterable<string>): ClientLine | undefined {
   if (!isReturn(line)) return undefined;
-  const thread = `[${line.process}] ThreadId(${line.thread})`;
   for (const text of above) {
-    if (!text.includes(thread)) continue;
-    const record = recordsIn(text).findLast((one) => one.includes(thread)) ?? text;
-    const cause = decodeClientLine(record);
+    if (!text.includes(`ThreadId(${line.thread})`)) continue;
+    const cause = decodeClientLines(text).findLast(
+      ({ process, thread }) => process === line.process && thread === line.thread,
+    );
+    if (cause === undefined) continue;
     return isFailedRecord(cause) && !isReturn(cause) ? cause : undefined;
   }
   return undefined;
 }
 
 /** The same for failures that are the same: numbers and names in a message may differ. */
-function failureKey(line: ClientLine, explanation: Explanation | undefined): string {
+const failureKey = perMessage((line): string => {
+  const explanation = explanationOf(line);
   if (explanation?.kind === 'message') return `${explanation.fact.name} ${line.hsm}`;
   if (explanation !== undefined) return `${explanation.fact.name} ${line.function}`;
-  const varying = /"[^"]*"|0x[\da-f]+|\d+/gi;
+  const varying = /"[^"]*"|0x[\da-f]+|\b[\da-f-]{8,}\b|\d+/gi;
   return `${line.module} ${line.message.slice(0, 300).replace(varying, '#')}`;
-}
+});

@@ -2,8 +2,9 @@ import * as l10n from '@vscode/l10n';
 import type { EventSource } from '../audit/export/exportedEvent';
 import { jsonString, JsonMembers } from '../audit/export/jsonText';
 import { sourceJson } from '../audit/export/ndjson';
+import { perMessage } from './clientDecoder';
 import type { ClientCode, ClientLine } from './clientLine';
-import { explanationOf } from './describeClientLine';
+import { explanationOf, messageWithContext } from './describeClientLine';
 
 /** The version of the format that `schemas/client-1.schema.json` describes. */
 const clientJsonVersion = 1;
@@ -15,32 +16,40 @@ const clientJsonVersion = 1;
  * @param source where the line stands
  */
 export function clientJson(line: ClientLine, source?: EventSource): string {
-  const members = new JsonMembers()
-    .add('v', String(clientJsonVersion))
-    .add('kind', '"client"')
-    .addString('time', line.time === undefined ? undefined : new Date(line.time).toISOString());
-  return described(members, line).add('source', source && sourceJson(source)).object ?? '{}';
+  const time = line.time === undefined ? '' : `"time":"${utcTime(line.time, line.printedTime)}",`;
+  const place = source === undefined ? '' : `,"source":${sourceJson(source)}`;
+  return `{"v":${clientJsonVersion},"kind":"client",${time}${headerMembers(line)}${allMembers(line)}${place}}`;
 }
 
-/** The members of a line for which a table of events has no column, as a JSON object. */
-export function clientRemainder(line: ClientLine): string {
-  return described(new JsonMembers(), { ...line, key: undefined }).object ?? '{}';
+/** ISO 8601 in UTC with milliseconds. Most lines print just that. */
+export function utcTime(ms: number, printed: string | undefined): string {
+  return printed?.length === 24 ? printed : new Date(ms).toISOString();
 }
 
-function described(members: JsonMembers, line: ClientLine): JsonMembers {
+/** The members from `level` to `thread`, each followed by a comma. A level has only capital letters. */
+export function headerMembers({ level, process, thread }: ClientLine): string {
+  return (
+    (level === undefined ? '' : `"level":"${level}",`) +
+    (process === undefined ? '' : `"process":${process},`) +
+    (thread === undefined ? '' : `"thread":${thread},`)
+  );
+}
+
+const allMembers = perMessage((line) => messageMembers(line, line.key));
+
+/** The members from `module` to `remedy`, without braces. */
+export function messageMembers(line: ClientLine, key: string | undefined): string {
   const fact = explanationOf(line)?.fact;
-  const { codes, process, thread } = line;
-  return members
-    .addString('level', line.level)
-    .add('process', process?.toString())
-    .add('thread', thread?.toString())
+  const { codes } = line;
+  const { object = '' } = new JsonMembers()
     .addString('module', line.module)
-    .addString('message', line.message)
+    .addString('message', messageWithContext(line))
     .add('codes', codes.length === 0 ? undefined : `[${codes.map(codeJson).join()}]`)
     .addString('hsm', line.hsm)
-    .addString('key', line.key)
+    .addString('key', key)
     .addString('meaning', fact && l10n.t(fact.meaning))
     .addString('remedy', fact?.whatToDo && l10n.t(fact.whatToDo));
+  return object.slice(1, -1);
 }
 
 function codeJson({ set, code, name }: ClientCode): string {

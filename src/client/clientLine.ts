@@ -66,6 +66,8 @@ export interface ClientLine {
   readonly command?: string | undefined;
   readonly arguments?: readonly string[];
   readonly journal?: JournalPrefix | undefined;
+  /** An earlier line that differs only in time, level, process and thread. */
+  readonly repeats?: ClientLine | undefined;
   /** How many lines of the text it takes: the daemon may print its message on the next one. */
   readonly lines: number;
 }

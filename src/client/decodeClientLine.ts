@@ -1,6 +1,7 @@
 import type { ClientLine, JournalPrefix } from './clientLine';
 import { codesIn } from './clientCodes';
 import { withoutSecrets } from './secrets';
+import { recordsIn } from './wrappedRecords';
 
 /** What every header of Client SDK 5 has, and no other text. */
 const threadMark = '] ThreadId(';
@@ -20,23 +21,33 @@ const headerEnd = /\] ThreadId\((\d{1,10})\) \[([^\]]*)\]((?:\[[^\]]*\])*) ?/y;
 const daemonHeader =
   /(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ) liquidSecurity ([A-Z]{3}): (?:(\w+): ?)?(.*)$/;
 
+/** The month is in the language of the machine; `-o short-iso` and rsyslog print an ISO time. */
 const journalPrefix =
-  /^([A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d) (\S+) ([^\s[]+)\[(\d{1,10})\]: (.*)$/;
-
-/** The text of a record that a container runtime, CloudWatch or journalctl wrote as JSON. */
-const jsonText = /^\{.*?"(?:log|message|MESSAGE|msg)"\s*:\s*"((?:[^"\\]|\\.)*)/;
-
-// eslint-disable-next-line no-control-regex -- colours of a terminal
-const colours = /\u001b\[[\d;]*[A-Za-z]/g;
+  /^(\S{2,6} [ \d]\d \d\d:\d\d:\d\d(?:\.\d+)?|\d{4}-\d\d-\d\dT[\d:.+Z-]+) (\S+) ([^\s[]+)\[(\d{1,10})\]: (.*)$/;
 
 /**
- * Decodes a line, whatever stands before its header: a prefix, a JSON record, colours. Text of the
- * application is a line of the kind `other`, as printed.
+ * Decodes the records in a line of a file, whatever wraps them. Text of the application has the kind `other`.
  *
- * @param next the line behind it, on which the daemon may go on
+ * @param next the following line, on which the daemon may continue
  */
+export function decodeClientLines(line: string, next = ''): readonly ClientLine[] {
+  return recordsIn(line).map(({ text }, at, all) =>
+    decodeRecord(text, at === all.length - 1 ? next : ''),
+  );
+}
+
+/** The same for a line with one record. */
 export function decodeClientLine(line: string, next = ''): ClientLine {
-  const plain = withoutSecrets(unwrapped(line));
+  return decodeClientLines(line, next)[0] ?? decodeRecord('', '');
+}
+
+/** Whether a line ends with a header of the daemon whose message is on the next line. */
+export function mayContinue(line: string): boolean {
+  return decodeClientLines(line, 'message').at(-1)?.lines === 2;
+}
+
+function decodeRecord(text: string, next: string): ClientLine {
+  const plain = withoutSecrets(text);
   const mark = plain.indexOf(threadMark);
   if (mark >= 0) {
     const record = sdk5Record(plain, mark);
@@ -47,35 +58,6 @@ export function decodeClientLine(line: string, next = ''): ClientLine {
   const [, time = '', host = '', unit = '', process, rest = ''] = journal;
   const prefix: JournalPrefix = { time, host, unit };
   return { ...sdk3Line(rest, next), process: Number(process), journal: prefix };
-}
-
-/**
- * The records in a line: more than one where two processes wrote at the same time. Together they are the line.
- */
-export function recordsIn(line: string): readonly string[] {
-  const records: string[] = [];
-  let start = 0;
-  let mark = line.indexOf(threadMark);
-  while (mark >= 0) {
-    mark = line.indexOf(threadMark, mark + 1);
-    const next = mark < 0 ? undefined : startOf(line, mark);
-    if (next?.[1] === undefined) continue;
-    const at = mark - next[0].length;
-    records.push(line.slice(start, at));
-    start = at;
-  }
-  return start === 0 ? [line] : [...records, line.slice(start)];
-}
-
-function unwrapped(line: string): string {
-  const plain = line.includes('\u001b') ? line.replace(colours, '') : line;
-  const text = plain.startsWith('{') ? jsonText.exec(plain)?.[1] : undefined;
-  if (text === undefined) return plain.endsWith('\r') ? plain.slice(0, -1) : plain;
-  try {
-    return (JSON.parse(`"${text}"`) as string).trimEnd();
-  } catch {
-    return text; // no escape that JSON knows: shown as it is
-  }
 }
 
 function startOf(line: string, mark: number): RegExpExecArray | null {
@@ -113,6 +95,7 @@ function sdk5Record(line: string, mark: number): ClientLine | undefined {
     component: version?.[1],
     sdkVersion: version?.[2],
     codes: codesIn(message),
+    repeats: undefined,
     lines: 1,
   };
 }
@@ -130,11 +113,14 @@ const sdkVersion = /^Reporting sdk version (\w+):([^\s:]+)/;
 
 /** The HSM that a message names; undefined where it names several. */
 function addressIn(message: string): Pick<ClientLine, 'hsm' | 'port'> | undefined {
-  const [first, ...others] = Array.from(message.matchAll(hsmAddress), (found) => ({
-    hsm: found[1] ?? found[3],
-    port: Number(found[2] ?? found[4]),
-  }));
-  return others.every(({ hsm }) => hsm === first?.hsm) ? first : undefined;
+  hsmAddress.lastIndex = 0;
+  const first = hsmAddress.exec(message);
+  if (first === null) return undefined;
+  const hsm = first[1] ?? first[3];
+  for (let next = hsmAddress.exec(message); next !== null; next = hsmAddress.exec(message)) {
+    if ((next[1] ?? next[3]) !== hsm) return undefined;
+  }
+  return { hsm, port: Number(first[2] ?? first[4]) };
 }
 
 /** A line of the daemon, of a tool or of a library of Client SDK 3. */
@@ -143,8 +129,8 @@ function sdk3Line(line: string, next: string): ClientLine {
   const daemon = daemonHeader.exec(line);
   if (daemon === null) return toolLine(line);
   const [, printedTime, level, name, text = ''] = daemon;
-  const isBroken = text === '' && next !== '' && !daemonHeader.test(next);
-  const message = isBroken ? withoutSecrets(next.trimEnd()) : text;
+  const continued = text === '' ? continuation(next) : undefined;
+  const message = continued ?? text;
   const node = /\bon node:(\d+)/.exec(message)?.[1];
   return {
     kind: 'record',
@@ -156,8 +142,16 @@ function sdk3Line(line: string, next: string): ClientLine {
     key: keyHandle.exec(message)?.[1],
     node: node === undefined ? undefined : Number(node),
     codes: codesIn(message),
-    lines: isBroken ? 2 : 1,
+    lines: continued === undefined ? 1 : 2,
   };
+}
+
+/** The text of a line that is no record of its own. */
+function continuation(next: string): string | undefined {
+  const [line, other] = decodeClientLines(next.trimEnd());
+  return line?.kind === 'other' && line.message !== '' && other === undefined
+    ? line.message
+    : undefined;
 }
 
 /** What tools and libraries print, each with what it says of the line. */

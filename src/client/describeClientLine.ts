@@ -2,6 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { adviceFacts, factSentences, type Description } from '../audit/describe/description';
 import { responseByCode, responseByText } from '../audit/reference/responses';
 import { printable } from '../audit/text/printable';
+import { perMessage } from './clientDecoder';
 import type { ClientCode, ClientLine } from './clientLine';
 import type { ClientFact, ClientMessage } from './reference/clientMessage';
 import { messageIn } from './reference/messages';
@@ -13,7 +14,7 @@ export type Explanation =
   | { readonly kind: 'code'; readonly fact: ClientFact; readonly code: ClientCode };
 
 /** The row of the reference tables that says most about a line; undefined where none does. */
-export function explanationOf(line: ClientLine): Explanation | undefined {
+export const explanationOf = perMessage((line): Explanation | undefined => {
   const { function: name, message: text } = line;
   const message = messageIn(name === undefined ? text : `${name}: ${text}`);
   const found = message && ({ kind: 'message', fact: message } as const);
@@ -23,6 +24,14 @@ export function explanationOf(line: ClientLine): Explanation | undefined {
     if (fact !== undefined) return { kind: 'code', fact, code };
   }
   return found;
+});
+
+/** The message, after the context brackets if they hold anything. */
+export function messageWithContext({
+  context = [],
+  message,
+}: Pick<ClientLine, 'context' | 'message'>): string {
+  return context.join('') === '' ? message : `[${context.join('][')}] ${message}`;
 }
 
 export function isFailed({ code }: ClientCode): boolean {

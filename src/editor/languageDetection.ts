@@ -10,7 +10,7 @@ const openLanguages: readonly string[] = ['log', 'plaintext'];
 const headLength = 4096;
 
 /** The same for lines of a client, which may come after many others of its application. */
-const clientHeadLength = 1 << 16;
+const clientHeadLength = 1 << 20;
 
 /** What the head of every audit log holds. Without it the decoder need not be loaded to say no. */
 const clue = /Opcode|op_code/;
@@ -58,13 +58,14 @@ export class LanguageDetection implements vscode.Disposable {
     if (!openLanguages.includes(document.languageId) || this.chosen.has(key)) return;
     // Of what is open already the rest would count as activation: the first look at settings takes ms.
     await nextTurn();
-    const head = new vscode.Range(document.positionAt(0), document.positionAt(clientHeadLength));
-    const text = document.getText(head);
-    const isClient = looksLikeClientLog(text);
-    const mayBeAudit = clue.test(text.slice(0, headLength));
+    const head = (length: number): string =>
+      document.getText(new vscode.Range(document.positionAt(0), document.positionAt(length)));
+    const text = head(headLength);
+    const mayBeAudit = clue.test(text);
+    const isClient = looksLikeClientLog(mayBeAudit ? text : head(clientHeadLength));
     if (!isClient && !mayBeAudit) return;
     if (!this.enabled.valueFor(document.uri) || isAssociated(document)) return;
-    const isAudit = mayBeAudit && (await isAuditLog(text.slice(0, headLength)));
+    const isAudit = mayBeAudit && (await isAuditLog(text));
     if (!isAudit && !isClient) return;
     const language = isAudit ? auditLanguage : clientLanguage;
     this.detected.set(key, language);

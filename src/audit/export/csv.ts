@@ -124,15 +124,6 @@ export function csvLine(event: LogEvent, text: string, origin: EventOrigin): str
   return `${cells.text}${who === undefined ? '' : whoCells(who)}\r\n`;
 }
 
-/** A row with some cells, with its line end. */
-export function csvRow(
-  row: Readonly<Partial<Record<Column, string | number | undefined>>>,
-): string {
-  const cells = new Cells();
-  for (const column of csvColumns) cells.set(column, row[column]);
-  return `${cells.text}\r\n`;
-}
-
 /** Nothing in it that would need a look. */
 const plain = /^[\w.:/ ]*$/;
 /** What a spreadsheet would run, in the wide forms that some take for the same too. */

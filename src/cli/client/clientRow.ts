@@ -1,42 +1,39 @@
 import * as l10n from '@vscode/l10n';
 import { cell, none } from '../../audit/decoded/decodedCell';
 import type { EventColumn } from '../../audit/decoded/decodedColumns';
-import { csvRow } from '../../audit/export/csv';
-import { isoMicroseconds } from '../../audit/time/moments';
-import { clientRemainder } from '../../client/clientJson';
+import { csvCell, csvColumns } from '../../audit/export/csv';
+import { perMessage } from '../../client/clientDecoder';
+import { headerMembers, messageMembers, utcTime } from '../../client/clientJson';
 import type { ClientLine } from '../../client/clientLine';
-import { explanationOf } from '../../client/describeClientLine';
+import { explanationOf, messageWithContext } from '../../client/describeClientLine';
 import type { PlacedClientLine } from '../input/eventBatch';
 
 /** What a line of a client says in the columns of events. */
 export function clientCell(line: ClientLine, column: EventColumn): string {
-  const part = line.function ?? line.module?.split('::').at(-1);
-  switch (column) {
-    case 'time':
-      return timeOf(line) ?? none;
-    case 'outcome':
-      return cell(line.level?.toLowerCase() ?? none);
-    case 'opcode':
-      // `cloudhsm_pkcs11::session::C_OpenSession` is the function at its end.
-      return part === undefined ? l10n.t('client') : cell(l10n.t('client: {0}', part));
-    case 'subject':
-      return line.key === undefined ? none : l10n.t('key {0}', line.key);
-    case 'response':
-      return cell(line.codes.map(({ name, code }) => name ?? `0x${code?.toString(16)}`).join(' '));
-    case 'meaning': {
-      const meaning = explanationOf(line)?.fact.meaning;
-      const words = cell(line.message);
-      return meaning === undefined ? words : `${words} (${l10n.t(meaning).replace(/\.$/, '')})`;
-    }
-    case 'hsm':
-      return cell(line.hsm ?? none);
-    default:
-      return none;
-  }
+  if (column === 'time') return timeOf(line) ?? none;
+  if (column === 'outcome') return line.level?.toLowerCase() ?? none;
+  return messageCells(line)[column] ?? none;
 }
 
-function timeOf({ time }: ClientLine): string | undefined {
-  return time === undefined ? undefined : isoMicroseconds(BigInt(time) * 1000n);
+const messageCells = perMessage((line): Partial<Record<EventColumn, string>> => {
+  // `cloudhsm_pkcs11::session::C_OpenSession` is the function at its end.
+  const part = line.function ?? line.module?.split('::').at(-1);
+  const meaning = explanationOf(line)?.fact.meaning;
+  const { context = [], messageCode } = line;
+  const message = messageCode === undefined ? line.message : `${messageCode}: ${line.message}`;
+  const words = cell(messageWithContext({ context, message }).trim());
+  return {
+    opcode: part === undefined ? l10n.t('client') : cell(l10n.t('client: {0}', part)),
+    subject: line.key === undefined ? none : l10n.t('key {0}', line.key),
+    response: cell(line.codes.map(({ name, code }) => name ?? `0x${code?.toString(16)}`).join(' ')),
+    meaning: meaning === undefined ? words : `${words} (${l10n.t(meaning).replace(/\.$/, '')})`,
+    hsm: cell(line.hsm ?? none),
+  };
+});
+
+/** With microseconds, as events have it. */
+function timeOf({ time, printedTime }: ClientLine): string | undefined {
+  return time === undefined ? undefined : `${utcTime(time, printedTime).slice(0, -1)}000Z`;
 }
 
 /** Whether the client says that something failed. */
@@ -46,11 +43,14 @@ export function isClientError({ level = '' }: ClientLine): boolean {
 
 /** The line in the columns of events. What has none is in `other`. */
 export function clientCsv({ line, source }: PlacedClientLine): string {
-  return csvRow({
-    ...source,
-    kind: 'client',
-    time: timeOf(line),
-    key: line.key,
-    other: clientRemainder(line),
-  });
+  const { file = '', line: number = '', offset = '', length = '' } = source;
+  const other = `"{${headerMembers(line).replaceAll('"', '""')}${otherEnd(line)}`;
+  const place = `${csvCell(file)},${number},${offset},${length}`;
+  return `client,${timeOf(line) ?? ''}${beforeKey}${line.key ?? ''},,${other},${place}${afterPlace}\r\n`;
 }
+
+const beforeKey = ','.repeat(csvColumns.indexOf('key') - csvColumns.indexOf('time'));
+const afterPlace = ','.repeat(csvColumns.length - 1 - csvColumns.indexOf('length'));
+
+/** The rest of the cell `other`, with its closing quote. */
+const otherEnd = perMessage((line) => csvCell(`${messageMembers(line, undefined)}}`).slice(1));

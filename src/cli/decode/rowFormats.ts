@@ -1,4 +1,4 @@
-import { csvHeader, csvLine, whoCells } from '../../audit/export/csv';
+import { csvHeader, csvLine, whoCells, whoColumns } from '../../audit/export/csv';
 import { ndjsonLine, whoMembers } from '../../audit/export/ndjson';
 import { clientJson } from '../../client/clientJson';
 import { clientCsv } from '../client/clientRow';
@@ -41,6 +41,7 @@ export const ndjsonWhoFormat: Format = {
 export const csvWhoFormat: Format = {
   ...csvFormat,
   head: () => csvHeader(true),
+  client: (line) => `${clientCsv(line).slice(0, -2)}${','.repeat(whoColumns.length)}\r\n`,
   needsWho: true,
   printWho: whoCells,
 };

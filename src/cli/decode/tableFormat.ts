@@ -13,6 +13,7 @@ import { printedText } from '../../audit/print/eventWriter';
 import type { PrintedCell, PrintWho } from '../../audit/print/textTemplate';
 import { printable } from '../../audit/text/printable';
 import { cutToWidth, padToWidth, textWidth } from '../../audit/text/textWidth';
+import { perMessage } from '../../client/clientDecoder';
 import { styled } from '../colours';
 import { clientCell, isClientError } from '../client/clientRow';
 import type { EventBatch, PlacedClientLine } from '../input/eventBatch';
@@ -127,15 +128,32 @@ export class TableFormat implements Format {
   }
 
   client({ line }: PlacedClientLine): string {
-    const cells = this.columns.map((column) => {
+    const cellOf = (column: EventColumn): string => {
       const shown = clientCell(line, column);
       return column === 'time' && line.time !== undefined
         ? this.clock(shown, line.time * 1000)
         : shown;
-    });
-    const text = this.line(cells);
+    };
+    // The usual columns begin with these two.
+    const text = this.line(
+      this.choice.columns?.map(cellOf) ?? [
+        cellOf('time'),
+        cellOf('outcome'),
+        this.clientRest(line),
+      ],
+    );
     return `${isClientError(line) ? styled(this.io, 'red', text) : text}\n`;
   }
+
+  /** What follows time and outcome. On a terminal that is the message: its own column would be cut off. */
+  private readonly clientRest = perMessage((line) => {
+    if (this.room < Infinity) return l10n.t('client: {0}', clientCell(line, 'meaning'));
+    return this.columns
+      .map((column, index) => padToWidth(clientCell(line, column), this.widths[index] ?? 0))
+      .slice(2)
+      .join(gap)
+      .trimEnd();
+  });
 
   get needsWho(): boolean {
     return this.columns.includes('by');

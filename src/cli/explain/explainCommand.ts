@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import type { Description } from '../../audit/describe/description';
 import { printable, quoted } from '../../audit/text/printable';
 import { ClientFailures } from '../../client/clientFailures';
-import { decodeClientLine } from '../../client/decodeClientLine';
+import { decodeClientLines } from '../../client/decodeClientLine';
 import { describeClientFailure } from '../../client/describeClientFailure';
 import { describeClientLine } from '../../client/describeClientLine';
 import type { Command } from '../command';
@@ -119,8 +119,8 @@ class ExplainedText {
 /** What a line names, of either log. */
 function describeLine(line: string): readonly Description[] {
   const opcodes = line.match(/\bCN_\w+/g) ?? [];
-  const description = describeClientLine(decodeClientLine(line));
-  return [...opcodes.flatMap(describeCode), ...(description === undefined ? [] : [description])];
+  const descriptions = decodeClientLines(line).flatMap((one) => describeClientLine(one) ?? []);
+  return [...opcodes.flatMap(describeCode), ...descriptions];
 }
 
 /** A description for a terminal. */

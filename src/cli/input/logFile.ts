@@ -1,8 +1,5 @@
 import { namesIn } from '../../sources/files/namesIn';
-import { looksLikeAuditLog } from '../../audit/text/looksLikeAuditLog';
-import { looksLikeClientLog } from '../../client/looksLikeClientLog';
-import type { OpenedLog } from '../../sources/files/openLog';
-import { clientBatches } from '../client/clientBatch';
+import { clientBatches, isClientLog } from '../client/clientFile';
 import type { Complaints } from '../complaints';
 import type { Io } from '../io';
 import { changedEncoding, holdsUtf16 } from '../../sources/files/utf8';
@@ -77,8 +74,8 @@ function logFile(
       const raw = isOnce ? undefined : io.openRaw(file);
       if (raw === undefined) {
         const opened = await io.open(file);
-        yield* hasClients && isClientLog(opened)
-          ? clientBatches(opened, isOnce)
+        yield* hasClients && (await isClientLog(opened, isOnce ? undefined : io))
+          ? clientBatches(opened)
           : openedBatches(opened, { stream, cluster }, isOnce);
         return;
       }
@@ -92,12 +89,6 @@ function logFile(
       if (other !== undefined) throw changedEncoding(other);
     },
   };
-}
-
-/** Lines of a client may stand among those of an application; where events do too the log is one of an HSM. */
-function isClientLog({ head }: OpenedLog): boolean {
-  const text = new TextDecoder().decode(head);
-  return looksLikeClientLog(text) && !looksLikeAuditLog(text);
 }
 
 /** Where the file goes on in another encoding, as PowerShell appends it: in lines that no event has. */

@@ -1,6 +1,7 @@
 import type * as vscode from 'vscode';
 import { hostSlicing, inSlices } from '../../audit/slices';
 import { ClientFailures, type ClientFailure } from '../../client/clientFailures';
+import { withoutColours } from '../../client/looksLikeClientLog';
 import { withoutSecrets } from '../../client/secrets';
 
 /** What is to be said about a log of the client. */
@@ -48,7 +49,8 @@ function* readingSteps(
     }
     const following = at + 1 < document.lineCount ? document.lineAt(at + 1).text : '';
     if (at === next) next += failures.add(line, following, at);
-    if (withoutSecrets(line) !== line) secrets.push(at);
+    const plain = withoutColours(line);
+    if (withoutSecrets(plain) !== plain) secrets.push(at);
     line = following;
   }
   return { failures: failures.all, secrets };

@@ -43,6 +43,8 @@ export interface OpenedLog extends PathNames {
   text(): AsyncIterable<Uint8Array>;
   /** Whether the bytes of that text are those of the file. */
   readonly hasPlaces: boolean;
+  /** The length of the byte order mark before that text. */
+  readonly mark: number;
   /** What has been found besides events; whole when the batches have ended. */
   readonly reading: Reading;
   /**
@@ -69,6 +71,8 @@ export interface OpenLogOptions {
   /** How much a compressed file may unpack to. */
   readonly limits?: Partial<GunzipLimits>;
   readonly signal?: AbortSignal;
+  /** Recognises another kind of log by its beginning, so that a pipe is not waited on for events. */
+  readonly isOtherLog?: (head: string) => boolean;
   /** What `-` reads. */
   readonly standardInput?: AsyncIterable<Uint8Array>;
 }
@@ -100,7 +104,7 @@ export async function openLog(path: string, options: OpenLogOptions = {}): Promi
   await Promise.race([queue.peek(headLength), sleep(headMs, undefined, { ref: false })]);
   const utf8 = await Utf8.of(queue);
   const { chunks, isOriginal, mark } = utf8;
-  const { head, container, isKnown } = await recognise(chunks);
+  const { head, container, isKnown } = await recognise(chunks, options);
   const other = isKnown ? undefined : otherForm(head);
   if (other !== undefined) reading.note({ kind: 'damaged', place: undefined, damage: other });
   const hasPlaces = isOriginal && !isCompressed;
@@ -131,6 +135,7 @@ export async function openLog(path: string, options: OpenLogOptions = {}): Promi
     isCompressed,
     head,
     text: all,
+    mark,
     hasPlaces,
     reading,
     parts: isRaw ? () => indexedChunks(all(), again === undefined, mark) : undefined,
@@ -184,7 +189,10 @@ async function unpacked(
 }
 
 /** Reads as much as it takes to know the container. */
-async function recognise(chunks: AsyncGenerator<Uint8Array>): Promise<{
+async function recognise(
+  chunks: AsyncGenerator<Uint8Array>,
+  { isOtherLog }: OpenLogOptions,
+): Promise<{
   readonly head: Uint8Array;
   readonly container: Container;
   readonly isKnown: boolean;
@@ -194,7 +202,9 @@ async function recognise(chunks: AsyncGenerator<Uint8Array>): Promise<{
     const { text } = new ByteText(head.subarray(0, headLength));
     const container = recognised(text, goesOn);
     if (container !== undefined) return { head, container, isKnown: true };
-    if (!goesOn) return { head, container: unrecognised(text), isKnown: false };
+    if (!goesOn || isOtherLog?.(text) === true) {
+      return { head, container: unrecognised(text), isKnown: false };
+    }
     const next = await chunks.next();
     if (next.done !== true) head = joined(head, next.value);
     goesOn = next.done !== true && head.length < headLength;

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { gzipSync } from 'node:zlib';
+import { parse } from 'csv-parse/sync';
 import { clientRecord, connecting } from '../../fixtures/clientLines';
 import { schemaFaults } from '../../fixtures/reportSchema';
 import { runCommand } from './fakeIo';
@@ -61,6 +62,41 @@ describe('logs of the client', () => {
     assert.match(
       output,
       /^client,2026-03-12T03:12:10\.000000Z,.*""message"":""C_OpenSession failed/m,
+    );
+  });
+
+  it('fill the columns of CSV, also with --who', async () => {
+    const log = { 'a,b': clientRecord({ module: 'm', message: 'Key 7 is "odd"' }) };
+    for (const who of [[], ['--who']]) {
+      const { output } = await runCommand(['decode', '--format', 'csv', ...who, 'a,b'], log);
+      const [row = {}] = parse<Record<string, string>>(output, { columns: true });
+      assert.deepEqual(Object.fromEntries(Object.entries(row).filter(([, cell]) => cell !== '')), {
+        kind: 'client',
+        time: '2026-03-12T03:12:07.140000Z',
+        key: '7',
+        other: JSON.stringify({
+          level: 'ERROR',
+          process: 4711,
+          thread: 3,
+          module: 'm',
+          message: 'Key 7 is "odd"',
+        }),
+        file: 'a,b',
+        line: '1',
+        offset: '0',
+        length: String(log['a,b'].length),
+      });
+    }
+  });
+
+  it('show their messages on a narrow terminal', async () => {
+    const { output } = await runCommand(['decode', ...names], files, {
+      isTerminal: true,
+      width: 80,
+    });
+    assert.match(
+      output,
+      /client: a line of the application\n.*error +client: C_OpenSession failed/,
     );
   });
 

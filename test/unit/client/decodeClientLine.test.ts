@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import * as fc from 'fast-check';
-import { decodeClientLine, recordsIn } from '../../../src/client/decodeClientLine';
+import { recordsIn } from '../../../src/client/wrappedRecords';
+import { decodeClientLine } from '../../../src/client/decodeClientLine';
 import { clientRecord, connected } from '../../fixtures/clientLines';
 
 const word = fc.stringMatching(/^[a-zA-Z_]{1,12}$/);
@@ -74,9 +75,10 @@ describe('a line of a client log', () => {
   it('into which two processes wrote holds two records', () => {
     const one = clientRecord();
     const other = clientRecord({ process: 12 });
-    assert.deepEqual(recordsIn(one + other), [one, other]);
-    assert.deepEqual(recordsIn(one), [one]);
-    assert.deepEqual(recordsIn('a line of an application'), ['a line of an application']);
+    const texts = (line: string) => recordsIn(line).map(({ text }) => text);
+    assert.deepEqual(texts(one + other), [one, other]);
+    assert.deepEqual(texts(one), [one]);
+    assert.deepEqual(texts('a line of an application'), ['a line of an application']);
   });
 
   it('names an HSM only where it names one', () => {

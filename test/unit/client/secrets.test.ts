@@ -27,6 +27,16 @@ const lines = [
   `pkcs11:token=hsm1?pin-value=bob:${secret}`,
   `CKR_PIN_INCORRECT for PIN bob:${secret}`,
   `{"pin": "bob:${secret}"}`,
+  `aws-cloudhsm>loginHSM co admin -${secret}`,
+  `HSM_PASSWORD=****${secret}`,
+  `HSM_PASSWORD='it'"'"'s ${secret}'`,
+  `HSM_PASS=${secret}`,
+  `ENV HSM_PASSWORD ${secret}`,
+  `System.setProperty("HSM_PASSWORD", "${secret}");`,
+  `["login", "--password", "${secret}"]`,
+  `keytool -list -storepass ${secret}`,
+  `{ password => '${secret}' }`,
+  `CLOUDHSM_PIN is bob:${secret}`,
 ];
 
 describe('a password or PIN in a line', () => {
@@ -48,6 +58,9 @@ describe('a password or PIN in a line', () => {
       'aws-cloudhsm>loginHSM CO admin -hpswd',
       'Enter password:',
       'docker run -p 8080:80 app',
+      'mkdir -p /opt/cloudhsm/run',
+      clientRecord({ module: 'cloudhsm_pkcs11::pin::C_SetPIN' }),
+      'C_SetPIN: CKR_PIN_INVALID',
       'mapping 3 pins on the board',
       'Incorrect password for user bob',
       clientRecord(),

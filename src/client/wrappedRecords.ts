@@ -1,0 +1,96 @@
+import { looksLikeClientLog, withoutColours } from './looksLikeClientLog';
+
+/** A line as the client or the application wrote it, and its columns in the line of the file. */
+export interface WrappedRecord {
+  readonly text: string;
+  readonly start: number;
+  readonly end: number;
+}
+
+/** A JSON record, or one member of an indented JSON document. */
+const jsonStart = /^[\s[,]*(?:\{\s*)?"[^"]{1,64}"\s*:/;
+/** A member with a string, which may be cut off. Logs Insights lists a name and a value instead. */
+const jsonMember =
+  /"([\w@.-]{1,64})"\s*(?:,\s*"value"\s*)?:\s*"(?!@message",)([^"\\]*(?:\\.[^"\\]*)*)/g;
+/** Where container runtimes, CloudWatch Logs and journalctl put a line. */
+const messageName = /^(?:log|@?message|MESSAGE)$/;
+/** A row of a CSV file from the CloudWatch console: the time, then the message. */
+const csvRow = /^(?:\d{13}|\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{3}),(?:"([^"]*(?:""[^"]*)*)|([^,]*))/;
+/** A row of `filter-log-events` or `get-log-events` with `--output text`. */
+const textRow = /^EVENTS\t(?:\d+\t\d{13}\t[^\t]*|\d{13})\t(.*?)(?:\t\d{13})?$/;
+const header =
+  /\d{4}-\d\d-\d\dT[\d:.+Z-]{9,24} +(?:[A-Z]{4,5} +\[\d{1,10}\] ThreadId\(|liquidSecurity [A-Z]{3}: )/g;
+
+/**
+ * The records in a line of a file, without colours and without the JSON, CSV or AWS CLI row around them.
+ * There are several if a wrapper holds several, or if two processes wrote at once.
+ */
+export function recordsIn(line: string): readonly WrappedRecord[] {
+  const plain = withoutColours(line.endsWith('\r') ? line.slice(0, -1) : line);
+  const messages = jsonStart.test(plain) ? jsonMessages(plain) : rowMessages(plain);
+  return messages.length === 0 ? mergedRecords(plain) : messages.flatMap(linesOf);
+}
+
+function jsonMessages(line: string): readonly WrappedRecord[] {
+  const messages: WrappedRecord[] = [];
+  for (const { 0: member, 1: name = '', 2: escaped = '', index } of line.matchAll(jsonMember)) {
+    if (!messageName.test(name) && !looksLikeClientLog(escaped)) continue;
+    const end = index + member.length;
+    messages.push({ text: unescaped(escaped), start: end - escaped.length, end });
+  }
+  return messages;
+}
+
+function unescaped(text: string): string {
+  try {
+    return JSON.parse(`"${text}"`) as string;
+  } catch {
+    return text; // an invalid escape: shown as it is
+  }
+}
+
+function rowMessages(line: string): readonly WrappedRecord[] {
+  const [, quoted, bare = ''] = csvRow.exec(line) ?? [];
+  const text =
+    quoted?.replaceAll('""', '"') ??
+    (bare !== '' && looksLikeClientLog(bare) ? bare : textRow.exec(line)?.[1]);
+  return text === undefined ? [] : [{ text, start: 0, end: line.length }];
+}
+
+/** A message may have several lines, and each may be JSON again: FireLens forwards a container's records so. */
+function linesOf(message: WrappedRecord): readonly WrappedRecord[] {
+  return message.text
+    .split(/[\r\n]+/)
+    .filter((line) => line !== '')
+    .flatMap((line) =>
+      jsonStart.test(line) ? recordsIn(line) : mergedRecords(withoutColours(line)),
+    )
+    .map(({ text }) => ({ ...message, text }));
+}
+
+function mergedRecords(line: string): readonly WrappedRecord[] {
+  const records: WrappedRecord[] = [];
+  let start = 0;
+  header.lastIndex = 1;
+  for (let found = header.exec(line); found !== null; found = header.exec(line)) {
+    const text = line.slice(start, found.index);
+    // Other text before the first header is a prefix, such as the journal's.
+    if (start === 0 && !looksLikeClientLog(text)) continue;
+    records.push({ text, start, end: found.index });
+    start = found.index;
+  }
+  records.push({ text: line.slice(start), start, end: line.length });
+  return records;
+}
+
+/** Whether a text begins as the JSON of CloudWatch Logs or Logs Insights, spread over many lines. */
+export function isIndentedExport(head: string): boolean {
+  return /^\s*[[{]\s*\n/.test(head) && /"(?:events|logEvents|ingestionTime|@message)"/.test(head);
+}
+
+/** A line of such a document, ready for `recordsIn`; empty if it has only brackets, times or ids. */
+export function exportedLine(line: string, previous: string): string {
+  if (previous.trimEnd().endsWith('"@message",')) return line.replace('"value"', '"message"');
+  const isStructure = /^\s*(?:[[\]{},]+\s*$|"(?!@?message"|log")[^"]*":)/.test(line);
+  return isStructure && !looksLikeClientLog(line) ? '' : line;
+}
