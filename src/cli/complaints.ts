@@ -3,6 +3,7 @@ import { skippedSentence } from '../audit/containers/account/readingNotes';
 import { doubtfulEvents, doubtSentence, type EventDoubt } from '../audit/event/eventDoubt';
 import { isInUtf16, isOtherEncoding, otherEncodingSentence } from '../audit/text/otherEncoding';
 import { printable } from '../audit/text/printable';
+import { withoutSecrets } from '../audit/text/secrets';
 import { exitCodes } from './exitCodes';
 import type { FileBatch } from './input/eventBatch';
 import { DamagedFile } from './input/openedBatches';
@@ -275,7 +276,7 @@ export function betweenSentence({
   firstLine,
   firstText,
 }: Omit<FileAccount, 'file'>): string {
-  const shown = printable(firstText, 60);
+  const shown = printable(withoutSecrets(firstText), 60);
   if (places === 1) {
     return firstLine === undefined
       ? l10n.t('text in it is no audit event and is left out: “{0}”.', shown)

@@ -1,6 +1,6 @@
 import type { ClientLine, JournalPrefix } from './clientLine';
 import { codesIn } from './clientCodes';
-import { withoutSecrets } from './secrets';
+import { withoutSecrets } from '../audit/text/secrets';
 import { recordsIn } from './wrappedRecords';
 
 /** What every header of Client SDK 5 has, and no other text. */

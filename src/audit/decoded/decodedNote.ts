@@ -2,6 +2,7 @@ import * as l10n from '@vscode/l10n';
 import type { AuditLog } from '../table/auditLog';
 import { firstOtherLine, firstWord } from '../table/otherText';
 import { printable } from '../text/printable';
+import { withoutSecrets } from '../text/secrets';
 
 /** How a line of a decoded view begins that is no event. */
 const mark = '! ';
@@ -28,5 +29,7 @@ export function noteBefore(log: AuditLog, row: number): string | undefined {
   if (first === end) return undefined;
   const line = firstOtherLine(log, row, first, end).line + 1;
   const text = content.slice(first, end).trimEnd();
-  return noteLine(l10n.t('line {0} is no audit event: {1}', line, printable(text, 80)));
+  return noteLine(
+    l10n.t('line {0} is no audit event: {1}', line, printable(withoutSecrets(text), 80)),
+  );
 }

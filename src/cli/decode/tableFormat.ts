@@ -12,6 +12,7 @@ import { outcomeOf } from '../../audit/event/outcome';
 import { printedText } from '../../audit/print/eventWriter';
 import type { PrintedCell, PrintWho } from '../../audit/print/textTemplate';
 import { printable } from '../../audit/text/printable';
+import { withoutSecrets } from '../../audit/text/secrets';
 import { cutToWidth, padToWidth, textWidth } from '../../audit/text/textWidth';
 import { perMessage } from '../../client/clientDecoder';
 import { styled } from '../colours';
@@ -168,7 +169,7 @@ export class TableFormat implements Format {
   }
 
   readonly between = (text: string, line: number | undefined): string => {
-    const shown = printable(text, 80);
+    const shown = printable(withoutSecrets(text), 80);
     const sentence =
       line === undefined
         ? l10n.t('this is no audit event: {0}', shown)

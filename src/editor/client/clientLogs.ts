@@ -2,7 +2,7 @@ import type * as vscode from 'vscode';
 import { hostSlicing, inSlices } from '../../audit/slices';
 import { ClientFailures, type ClientFailure } from '../../client/clientFailures';
 import { withoutColours } from '../../client/looksLikeClientLog';
-import { withoutSecrets } from '../../client/secrets';
+import { withoutSecrets } from '../../audit/text/secrets';
 
 /** What is to be said about a log of the client. */
 export interface ClientLog {

@@ -134,6 +134,15 @@ describe('logs of the client', () => {
     assert.equal(code, 1);
   });
 
+  it('show no password of a transcript that was pasted above audit events', async () => {
+    for (const format of ['table', 'ndjson']) {
+      const { output, complaints } = await runCommand(['decode', '--format', format, 'a'], {
+        a: `aws-cloudhsm>loginHSM CO admin hunter2\n\n${event}`,
+      });
+      assert.match(output + complaints, /admin \*{4}/);
+    }
+  });
+
   it('show no password in any format', async () => {
     const secret =
       'loginHSM CO admin hunter2\naws-cloudhsm > login --username admin --password hunter2\n';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { clientJson } from '../../../src/client/clientJson';
 import { decodeClientLine } from '../../../src/client/decodeClientLine';
-import { withoutSecrets } from '../../../src/client/secrets';
+import { withoutSecrets } from '../../../src/audit/text/secrets';
 import { clientRecord } from '../../fixtures/clientLines';
 
 const secret = 'Tr0ub4dor&3';

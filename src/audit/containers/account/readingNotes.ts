@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../text/printable';
+import { withoutSecrets } from '../../text/secrets';
 import { describeDamage } from './describeDamage';
 import type { Reading } from './reading';
 
@@ -31,8 +32,12 @@ export function readingNotes(reading: Reading): readonly string[] {
   const { foreign, foreignCount, skippedCount } = reading;
   const texts = foreign.map(({ place, text }) =>
     place?.line === undefined
-      ? l10n.t('this is no audit event: {0}', printable(text.trim(), 80))
-      : l10n.t('line {0} is no audit event: {1}', place.line, printable(text.trim(), 80)),
+      ? l10n.t('this is no audit event: {0}', printable(withoutSecrets(text.trim()), 80))
+      : l10n.t(
+          'line {0} is no audit event: {1}',
+          place.line,
+          printable(withoutSecrets(text.trim()), 80),
+        ),
   );
   const more = foreignCount - foreign.length;
   return [
