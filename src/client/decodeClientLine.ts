@@ -108,7 +108,8 @@ function timeOf(printedTime: string | undefined): number | undefined {
 }
 
 const hsmAddress = /\bIP: "([^"]+)", Port: (\d+)|\bHSM (\S+):(\d+) is connecting/g;
-const keyHandle = /\b(?:Key:? |handle: )(\d{1,20})\b/;
+/** Any other handle may be that of a PKCS #11 session or object, which the audit log does not know. */
+const keyHandle = /\bKey(?::? | created on the HSM with handle: )(\d{1,20})\b/;
 const sdkVersion = /^Reporting sdk version (\w+):([^\s:]+)/;
 
 /** The HSM that a message names; undefined where it names several. */

@@ -1,15 +1,35 @@
 import * as l10n from '@vscode/l10n';
-import type { RecordTable } from '../../audit/report/recordTable';
+import type { ClusterRecord } from '../../audit/record/clusterRecord';
+import { cellText, type RecordRow, type RecordTable } from '../../audit/report/recordTable';
+import { printable } from '../../audit/text/printable';
+import { AuditLinks } from '../../client/auditLinks';
+import { ClientMentions } from '../../client/clientMentions';
+import type { ListedHsm } from '../../client/hsmAddress';
 import { ClientFailures } from '../../client/clientFailures';
 import { explanationOf } from '../../client/describeClientLine';
 import { failureTitle } from '../../client/describeClientFailure';
+import { HumanError } from '../../sources/humanError';
+import { styled } from '../colours';
+import type { Complaints } from '../complaints';
 import type { FileBatch } from '../input/eventBatch';
+import type { LogFile } from '../input/logFile';
+import type { Io } from '../io';
+import { momentWords } from '../record/momentOption';
 
-/** What failed in logs of the client, each failure once. */
+class ClientLog {
+  readonly failures = new ClientFailures();
+  readonly mentions = new ClientMentions();
+  /** Unix µs of the last line that had a time. */
+  time = -Infinity;
+}
+
+/** What failed in logs of the client, each failure once, and what the audit log adds. */
 export class ClientReport {
   /** By file: numbers of processes are those of one machine. */
-  private readonly files = new Map<string, ClientFailures>();
+  private readonly files = new Map<string, ClientLog>();
   private lines = 0;
+  private group: LogFile | undefined;
+  private links: RecordTable | undefined;
 
   /** Whether any of the files was a log of a client. */
   get isEmpty(): boolean {
@@ -23,18 +43,76 @@ export class ClientReport {
     until = Infinity,
   ): void {
     if (client === undefined) return;
-    let failures = this.files.get(file);
-    if (failures === undefined) this.files.set(file, (failures = new ClientFailures()));
+    const log = this.files.get(file) ?? new ClientLog();
+    this.files.set(file, log);
     for (let row = 0; row < length; row++) {
       const { line, source } = client(row);
-      if (line.time !== undefined && line.time * 1000 > until) return;
-      failures.addDecoded({ line, at: source.line ?? row });
+      if (line.time !== undefined) log.time = line.time * 1000;
+      if (log.time > until) continue;
+      const at = source.line ?? row;
+      log.failures.addDecoded({ line, at });
+      log.mentions.add(line, at);
       this.lines++;
     }
   }
 
+  addAuditLog(file: LogFile): void {
+    if (file.hsms !== undefined) this.group = file;
+  }
+
+  /** Looks up what the client logs mention, once all files are read. */
+  async link(record: ClusterRecord, complaints: Pick<Complaints, 'say'>): Promise<void> {
+    if (this.isEmpty) return;
+    const links = new AuditLinks(record, await this.listedHsms(complaints));
+    this.links = {
+      name: 'clientLinks',
+      title: l10n.t('The client and the audit log'),
+      columns: {
+        kind: { title: l10n.t('Kind') },
+        subject: { title: l10n.t('Subject') },
+        what: { title: l10n.t('What') },
+        file: { title: l10n.t('File') },
+        line: { title: l10n.t('Line') },
+      },
+      rows: [...this.files].flatMap(([file, { mentions }]) =>
+        links.of(mentions).map(({ sentence, ...link }) => ({ ...link, what: sentence, file })),
+      ),
+    };
+  }
+
+  private async listedHsms(
+    complaints: Pick<Complaints, 'say'>,
+  ): Promise<readonly ListedHsm[] | undefined> {
+    const hasAddress = [...this.files.values()].some(({ mentions }) => mentions.addresses.size > 0);
+    if (this.group === undefined || !hasAddress) return undefined;
+    try {
+      return await this.group.hsms?.();
+    } catch (error) {
+      if (!(error instanceof HumanError)) throw error;
+      complaints.say(
+        this.group.name,
+        l10n.t('addresses are not linked to HSMs. {0}', error.message),
+      );
+      return undefined;
+    }
+  }
+
+  get tables(): readonly RecordTable[] {
+    return this.links === undefined ? [this.table] : [this.table, this.links];
+  }
+
+  /** For people. Messages and remedies are too long for columns, so each row is a paragraph. */
+  text(io: Pick<Io, 'hasColours'>, isLocal: boolean): string {
+    return this.tables
+      .map(
+        ({ title, rows }) =>
+          `${styled(io, 'bold', `${title} (${rows.length})`)}\n${rows.map((row) => paragraph(row, isLocal)).join('')}`,
+      )
+      .join('\n');
+  }
+
   get table(): RecordTable {
-    const rows = Array.from(this.files, ([file, failures]) =>
+    const rows = Array.from(this.files, ([file, { failures }]) =>
       failures.all.map((failure) => {
         const { first, last, count } = failure;
         const usecs = (ms: number | undefined) => (ms === undefined ? null : ms * 1000);
@@ -69,4 +147,18 @@ export class ClientReport {
       rows,
     };
   }
+}
+
+function paragraph(row: RecordRow, isLocal: boolean): string {
+  const text = (key: string): string => printable(cellText(row[key], 'plain') ?? '', 1024);
+  const times = [...new Set([row.first, row.last])].flatMap((time) =>
+    typeof time === 'number' ? momentWords(time, isLocal) : [],
+  );
+  const where = [
+    `${text('file')}:${text('line')}`,
+    Number(row.count) > 1 ? l10n.t('{0} times', text('count')) : '',
+    times.join(' – '),
+  ];
+  const lines = [text('what'), where.filter(Boolean).join(', '), text('remedy')];
+  return `  ${lines.filter(Boolean).join('\n    ')}\n`;
 }

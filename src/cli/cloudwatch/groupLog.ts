@@ -2,6 +2,7 @@ import * as l10n from '@vscode/l10n';
 import type { StreamEvent } from '../../sources/fetch/eventMerge';
 import { unreadWords } from '../../sources/fetch/unreadWords';
 import { HumanError } from '../../sources/humanError';
+import type { LogSource } from '../../sources/logSource';
 import { allTime } from '../../sources/timeRange';
 import type { CommandWords } from '../command';
 import type { FileBatch } from '../input/eventBatch';
@@ -26,15 +27,20 @@ export function isGroup(word: string, { identify }: Pick<Io, 'identify'>): boole
  * @param words with the options that say which account is asked, and the only stream that is wanted, if any
  */
 export function groupLog(name: string, words: CommandWords, io: Io): LogFile {
+  let source: LogSource | undefined;
   return {
     name,
     isOnce: true,
+    async hsms() {
+      const health = await source?.health?.();
+      return (await health?.facts(clusterOf(name)))?.hsms;
+    },
     async *batches() {
       const stopping = new AbortController();
       const { signal } = stopping;
       const ends = io.onInterrupt(() => stopping.abort());
       try {
-        const source = await sourceOf(words, io, signal);
+        source = await sourceOf(words, io, signal);
         const streams = await askedStreams(words, source, clusterOf(name), allTime.from, signal);
         const fetched = new FetchedRange({ source, streams, range: allTime, signal }, io);
         for await (const events of fetched.events()) yield new GroupBatch(events);

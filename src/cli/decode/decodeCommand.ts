@@ -1,6 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { systemClock } from '../../sources/clock';
 import { exitCodeOption, matchCode } from '../anyMatch';
+import { ClientClocks } from '../client/clientClocks';
 import { stringValue, type Command } from '../command';
 import { Complaints } from '../complaints';
 import { exitCodes } from '../exitCodes';
@@ -78,10 +79,12 @@ async function print(
   const [only] = files;
   const isMerged = files.length > 1;
   const reading = await readingProgress(io, files);
+  const clocks = new ClientClocks();
   const runs = isMerged
     ? mergedEvents(files, {
         looked({ name }, batch) {
           complaints.read(name, batch);
+          clocks.add(name, batch);
           reading(batch);
         },
         failed: ({ name }, error) => complaints.failed(name, error),
@@ -115,6 +118,7 @@ async function print(
     isShown = output.hasBegun;
   }
   await output.flush();
+  clocks.warn(complaints);
 }
 
 /** Reads a file once before its events are printed: later events tell who sent earlier ones. */

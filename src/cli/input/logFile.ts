@@ -1,4 +1,5 @@
 import { namesIn } from '../../sources/files/namesIn';
+import type { ListedHsm } from '../../client/hsmAddress';
 import { clientBatches, isClientLog } from '../client/clientFile';
 import type { Complaints } from '../complaints';
 import type { Io } from '../io';
@@ -19,6 +20,8 @@ export interface LogFile {
   batches(isWhole?: boolean): AsyncIterable<FileBatch>;
   /** It can be read once only: standard input, a pipe. */
   readonly isOnce: boolean;
+  /** For a log group that was read: asks AWS for the HSMs of its cluster; undefined if there is no such cluster. */
+  readonly hsms?: () => Promise<readonly ListedHsm[] | undefined>;
 }
 
 /**

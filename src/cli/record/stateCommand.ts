@@ -61,6 +61,7 @@ export const state: Command = {
     const client = new ClientReport();
     const record = await readRecord(words, io, complaints, {
       onClient: (file, batch) => client.add(file, batch, until),
+      onLog: (file) => client.addAuditLog(file),
     });
     if (record === undefined) return exitCodes.failed;
     const log = Number.isFinite(record.last) ? record : undefined;
@@ -82,6 +83,7 @@ export const state: Command = {
     }
     const where = FoundInRecord.of(words, record, io);
     if (other === undefined) {
+      if (log !== undefined) await client.link(record, complaints);
       const found = stateAt(record, at);
       await io.write(stateText(found, log, client, format, io, isLocal, where));
     } else {
@@ -102,7 +104,7 @@ function stateText(
   isLocal: boolean,
   where: FoundInRecord | undefined,
 ): string {
-  const ofClient = client.isEmpty || where !== undefined ? [] : [client.table];
+  const ofClient = client.isEmpty || where !== undefined ? [] : client.tables;
   const all = stateTables(found);
   const tables = [...(where?.in(all) ?? all), ...ofClient];
   if (format === 'csv') return tablesCsv(tables);
@@ -124,5 +126,8 @@ function stateText(
   if (found.gaps.length > 0) {
     head.push(l10n.t('Events are missing: what they hold could change each answer.'));
   }
-  return `${head.join('\n')}\n\n${(log === undefined && !client.isEmpty ? ofClient : tables).map((table) => tableText(table, io, isLocal)).join('\n')}`;
+  const ofCluster = log === undefined && !client.isEmpty ? [] : (where?.in(all) ?? all);
+  const texts = ofCluster.map((table) => tableText(table, io, isLocal));
+  if (ofClient.length > 0) texts.push(client.text(io, isLocal));
+  return `${head.join('\n')}\n\n${texts.join('\n')}`;
 }

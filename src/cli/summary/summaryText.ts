@@ -7,7 +7,6 @@ import { styled } from '../colours';
 import { shownName } from '../complaints';
 import type { Io } from '../io';
 import { tableJson } from '../../audit/report/recordTable';
-import { tableText } from '../record/tableText';
 import { localClock } from '../localClock';
 import { byFrequency, type Count, type FileSummary, type LogSummary } from './logSummary';
 
@@ -22,6 +21,8 @@ export function summaryText(
   isLocal: boolean,
 ): string {
   const { events, failures, certificates, withoutTime, withoutResult } = summary;
+  // “Failures 0” would be wrong above the failures of a client.
+  if (events === 0 && !summary.client.isEmpty) return summary.client.text(io, isLocal);
   const failed = l10n.t('Failures  {0}', number(failures));
   const lines = [
     ...table(
@@ -58,7 +59,7 @@ export function summaryText(
   });
   add(l10n.t('Users'), summary.users, (user) => quoted(user));
   add(l10n.t('Responses'), summary.responses, (response) => printable(response));
-  const client = summary.client.isEmpty ? '' : `\n${tableText(summary.client.table, io, isLocal)}`;
+  const client = summary.client.isEmpty ? '' : `\n${summary.client.text(io, isLocal)}`;
   return `${lines.join('\n')}\n${client}`;
 }
 

@@ -1,0 +1,41 @@
+import * as l10n from '@vscode/l10n';
+import { clockSentence, refusedRows } from '../../client/auditLinks';
+import { ClientMentions } from '../../client/clientMentions';
+import { clockOffset } from '../../client/clockOffset';
+import type { Complaints } from '../complaints';
+import type { FileBatch } from '../input/eventBatch';
+
+/** Warns when a merge by time misleads because the clock of a client is off. */
+export class ClientClocks {
+  private readonly clients = new Map<string, ClientMentions>();
+  /** Unix ms. */
+  private readonly refused: number[] = [];
+
+  add(file: string, { client, length, log: { table } }: FileBatch): void {
+    if (client === undefined) {
+      for (const row of refusedRows(table)) this.refused.push(table.time(row) / 1000);
+      return;
+    }
+    const mentions = this.clients.get(file) ?? new ClientMentions();
+    this.clients.set(file, mentions);
+    for (let row = 0; row < length; row++) {
+      const { line, source } = client(row);
+      mentions.add(line, source.line ?? row);
+    }
+  }
+
+  warn(complaints: Pick<Complaints, 'say'>): void {
+    for (const [file, { failedLogins }] of this.clients) {
+      const failed = failedLogins.map(({ time }) => time);
+      const offset = clockOffset(
+        failed,
+        this.refused.sort((one, other) => one - other),
+      );
+      if (offset === undefined) continue;
+      complaints.say(
+        file,
+        `${clockSentence(offset)} ${l10n.t('Its lines are merged by the times that they print.')}`,
+      );
+    }
+  }
+}

@@ -1,0 +1,59 @@
+import { perMessage } from './clientDecoder';
+import type { ClientLine } from './clientLine';
+import { isFailedRecord } from './describeClientLine';
+
+/** Where and when a client log mentions something. */
+export interface Mention {
+  readonly line: number;
+  /** Unix ms on the client's clock. */
+  readonly time: number | undefined;
+}
+
+/** No more addresses than this are kept, and no more keys. */
+const most = 200;
+/** The lines of one failure are written within this many ms. */
+const sameFailureMs = 20;
+
+/**
+ * What a client log mentions that the cluster knows too. PKCS #11 sessions, object handles and node numbers are
+ * left out: no public source maps them to the audit log.
+ */
+export class ClientMentions {
+  /** The first mention of each. */
+  readonly addresses = new Map<string, Mention>();
+  /** The last failure with each key handle. */
+  readonly keys = new Map<string, Mention>();
+  private readonly logins: (Mention & { readonly time: number })[] = [];
+
+  add(decoded: ClientLine, line: number): void {
+    const { hsm, key, time } = decoded;
+    if (hsm !== undefined && !this.addresses.has(hsm) && this.addresses.size < most) {
+      this.addresses.set(hsm, { line, time });
+    }
+    if (!isFailedRecord(decoded)) return;
+    if (key !== undefined && (this.keys.size < most || this.keys.has(key)))
+      this.keys.set(key, { line, time });
+    if (time === undefined || !isFailedLogin(decoded)) return;
+    if (Math.abs(time - (this.logins.at(-1)?.time ?? Infinity)) > sameFailureMs)
+      this.logins.push({ line, time });
+  }
+
+  /** Oldest first. */
+  get failedLogins(): readonly (Mention & { readonly time: number })[] {
+    return this.logins.toSorted((one, other) => one.time - other.time);
+  }
+}
+
+/** Unknown user, wrong password, user of another role. */
+const refusals: readonly (number | undefined)[] = [157, 163, 206];
+
+/** A login that an HSM refused. One that failed in the library, such as a second one, leaves no audit event. */
+const isFailedLogin = perMessage(
+  ({ message, codes }) =>
+    /Incorrect authentication credentials|AccountLockedException/.test(message) ||
+    codes.some(({ set, code, name }) =>
+      set === 'hsm'
+        ? refusals.includes(code)
+        : name === 'CKR_PIN_INCORRECT' || name === 'CKR_PIN_LOCKED',
+    ),
+);
