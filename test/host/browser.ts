@@ -1,5 +1,4 @@
-import { chromium as playwright } from 'playwright-core';
-import type { Browser } from 'playwright-core';
+import { chromium as playwright, type Browser } from 'playwright-core';
 import { findChromium } from './chromium';
 
 /** A headless Chromium. Playwright ends it with our process. */
@@ -14,3 +13,6 @@ export async function launchBrowser(): Promise<Browser> {
     env: { ...Object.fromEntries(inherited), ...env },
   });
 }
+
+/** A style sheet. Without a graphics card, a progress bar keeps a core busy. */
+export const noAnimations = '*, ::before, ::after { animation: none !important }';

@@ -7,7 +7,7 @@ import { readFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { format } from 'node:util';
-import { launchBrowser } from './browser';
+import { launchBrowser, noAnimations } from './browser';
 import { exitOnSignals } from './childProcess';
 import { launchArguments } from './launchArguments';
 import { automationAddress } from './pageAddress';
@@ -37,7 +37,7 @@ async function main(): Promise<number> {
     ...(args.extensionsDir ? { extensionsDir: args.extensionsDir } : {}),
   });
   const browser = await launchBrowser();
-  const page = await browser.newPage({ viewport: { width: 1400, height: 900 } });
+  const page = await browser.newPage({ viewport: { width: 800, height: 500 } });
 
   const over = new Promise<number>((resolve, reject) => {
     page.exposeFunction('codeAutomationExit', resolve).catch(reject);
@@ -57,6 +57,8 @@ async function main(): Promise<number> {
   };
   try {
     await page.goto(server.origin + automationAddress(`127.0.0.1:${server.port}`, content));
+    // Nobody looks at this window, and the processor would paint it.
+    await page.addStyleTag({ content: `body { opacity: 0 } ${noAnimations}` });
     const code = await Promise.race([over, tooLong()]);
     if (code === 0) consoleLines.length = 0;
     return code;

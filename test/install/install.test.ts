@@ -54,7 +54,7 @@ describe('cloudhsm-logs, installed outside of the checkout', () => {
     const folder = path.join(scratch.path, name);
     await mkdir(folder);
     await writeFile(path.join(folder, 'package.json'), '{ "private": true }\n');
-    await runNpm(folder, ['install', '--no-audit', '--no-fund', spec]);
+    await runNpm(folder, ['install', '--no-audit', '--no-fund', '--prefer-offline', spec]);
     return path.join(folder, 'node_modules/.bin/cloudhsm-logs');
   }
 

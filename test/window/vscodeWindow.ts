@@ -1,6 +1,7 @@
 import { mkdir } from 'node:fs/promises';
 import * as path from 'node:path';
 import { errors, type Locator, type Page } from 'playwright-core';
+import { noAnimations } from '../host/browser';
 import type { Settings } from '../host/quietSettings';
 import {
   boxOfText,
@@ -44,6 +45,7 @@ export class VSCodeWindow {
 
   /** Waits until VS Code knows what its extensions bring, and says nothing of connecting or starting. */
   async extensionHostReady(): Promise<void> {
+    await this.page.addStyleTag({ content: noAnimations });
     // The window is drawn seconds before: it has no view, command or language of an extension then.
     await this.page.waitForFunction(
       (mark) => performance.getEntriesByName(mark).length > 0,
