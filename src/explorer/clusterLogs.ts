@@ -1,7 +1,8 @@
 import * as l10n from '@vscode/l10n';
 import { fetchedAgain } from '../audit/explore/missingEvents';
-import { type Search, withoutTime } from '../audit/explore/search/search';
+import { type Search, withoutTime, asksFor } from '../audit/explore/search/search';
 import { allTimes } from '../audit/explore/search/searchTimes';
+import { mayFindIn } from '../audit/explore/search/termTests';
 import type { Note } from '../audit/explore/shown';
 import { queryPattern } from '../audit/search/searchQuery';
 import { unreadWords } from '../sources/fetch/unreadWords';
@@ -47,18 +48,25 @@ const freshMs = 60_000;
 /** Between two polls while no tab shows the tail, in ms. */
 const restingInterval = 30_000;
 
+/** What outlasts a window. */
+export interface ClusterMemory {
+  /** The streams when they were last listed, by which the disk is read without a connection. */
+  readonly streams?: readonly string[];
+  /** Characters of a searched time that are read. */
+  readonly allowance?: number;
+  /** The terms of searches that someone has asked CloudWatch for. */
+  readonly asked?: readonly string[];
+}
+
 export interface ClusterLogsHost {
   readonly cluster: Cluster;
   readonly source: () => LogSource;
   /** Reads ranges by way of what is kept on disk. */
   readonly read: (options: Omit<RangeReadOptions, 'key'>) => Promise<RangeRead>;
-  /** The names of the streams when they were last listed, by which the disk is read without a connection. */
-  readonly knownStreams: { get(): readonly string[]; set(names: readonly string[]): void };
+  readonly memory: { get(): ClusterMemory; update(change: ClusterMemory): void };
   readonly clock: Clock;
   /** Whether someone is using the window. */
   readonly isActive: () => boolean;
-  /** Characters of a searched time that are read without asking. */
-  readonly allowance?: number;
 }
 
 /** One call of `read`. */
@@ -89,12 +97,23 @@ export class ClusterLogs implements ReadableLogs {
   private following: Following | undefined;
 
   constructor(private readonly host: ClusterLogsHost) {
-    this.allowance = host.allowance ?? usualAllowance;
+    const { allowance = usualAllowance, asked = [] } = host.memory.get();
+    this.allowance = allowance;
+    for (const terms of asked) this.searched.set(terms, []);
   }
 
   /** The parts of a range that were not read. */
   unread(range = allTime): readonly TimeRange[] {
     return uncovered(range, this.covered);
+  }
+
+  /** A stream over the longest time around a range that was read without a break; undefined where the range has one. */
+  unbroken(
+    stream: string,
+    { from, to }: TimeRange,
+  ): { readonly range: TimeRange; readonly text: string } | undefined {
+    const range = this.covered.find((part) => part.from <= from && part.to >= to);
+    return range && { range, text: this.logs.textIn(stream, range) };
   }
 
   needs(search: Search): boolean {
@@ -118,6 +137,7 @@ export class ClusterLogs implements ReadableLogs {
         2 * this.logs.charactersIn(searchedRange(search.time)),
       );
     }
+    this.host.memory.update({ allowance: this.allowance, asked: [...this.searched.keys()] });
   }
 
   notes(search: Search): readonly Note[] {
@@ -137,9 +157,10 @@ export class ClusterLogs implements ReadableLogs {
     try {
       const run = { streams: await this.listStreams(search, signal), tell, signal };
       if (this.isStale) await this.readNewest(run);
-      for (const { hsm, ...range } of this.gaps.splice(0)) {
+      for (const { hsm, ...range } of [...this.gaps]) {
         const streams = run.streams.filter(({ name }) => name === hsm);
         const read = await this.fetch({ range, again: range }, { ...run, streams });
+        this.gaps.shift();
         this.isGapEmpty =
           this.take(read) === 0 && read.every(({ failure }) => failure === undefined);
         throwFailure(read);
@@ -215,26 +236,33 @@ export class ClusterLogs implements ReadableLogs {
     return this.unsearched(search).length === 0 ? 'all' : 'not yet';
   }
 
-  /** Without a filter pattern CloudWatch would send every event, so someone has to ask for that. */
+  /** Without a filter pattern CloudWatch would send every event, so someone has to ask for that, unless the streams are quiet. */
   private partsToSearch(search: Search): readonly TimeRange[] {
+    const { logs } = this.logs.indexed;
+    const characters = logs.reduce(
+      (sum, { origin, log }) => sum + (mayFindIn(search, origin) ? log.content.length : 0),
+      0,
+    );
     const isWanted =
-      this.searched.has(withoutTime(search)) || queryPattern({ filter: {}, where: search }) !== '';
+      (asksFor(search, 'hsm') && characters < this.allowance / 10) ||
+      this.searched.has(withoutTime(search)) ||
+      queryPattern({ filter: {}, where: search }) !== '';
     return isWanted && this.howSearched(search) === 'not yet' ? this.unsearched(search) : [];
   }
 
   /** Where that fails, what is on the disk is shown with the error. */
   private async listStreams({ time }: Search, signal: AbortSignal): Promise<readonly LogStream[]> {
-    const { cluster, knownStreams, read } = this.host;
+    const { cluster, memory, read } = this.host;
     const source = this.host.source();
     try {
       const streams = await streamsSince(source, cluster, 0, signal);
-      knownStreams.set(streams.map(({ name }) => name));
+      memory.update({ streams: streams.map(({ name }) => name) });
       return streams;
     } catch (error) {
       if (signal.aborted || this.covered.length > 0) throw error;
       const withoutRequests = { source, range: searchedRange(time), signal: AbortSignal.abort() };
       const kept = await Promise.all(
-        knownStreams.get().map(async (name) => ({
+        (memory.get().streams ?? []).map(async (name) => ({
           name,
           ...(await read({ ...withoutRequests, stream: { cluster, name } })),
         })),
@@ -329,19 +357,21 @@ export class ClusterLogs implements ReadableLogs {
     return all;
   }
 
-  private async searchUnread(search: Search, { tell, signal }: Run): Promise<void> {
+  private async searchUnread(search: Search, { streams, tell, signal }: Run): Promise<void> {
     const parts = this.partsToSearch(search);
     if (parts.length === 0) return;
     const { cluster, source, clock } = this.host;
     const onProgress = ({ found }: SearchProgress): void =>
       tell(this.soFar(l10n.t('Searching CloudWatch: {0} found', found)));
+    const names = streams.flatMap(({ name }) => (mayFindIn(search, name) ? name : []));
     const { events, unread, failure, isCapped } = await searchLogs(
       source(),
       {
         cluster,
         query: { filter: {}, where: { ...search, time: allTimes } },
+        streams: asksFor(search, 'hsm') ? names : undefined,
         range: allTime,
-        parts,
+        parts: names.length === 0 ? [] : parts,
       },
       { clock, random: Math.random, signal, onProgress },
     );

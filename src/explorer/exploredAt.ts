@@ -2,6 +2,7 @@ import * as vscode from 'vscode';
 import { parseSearch } from '../audit/explore/search/parseSearch';
 import type { Search } from '../audit/explore/search/search';
 import { clockOfNow } from '../audit/explore/search/searchTimes';
+import { AuditLog } from '../audit/table/auditLog';
 import { printable } from '../audit/text/printable';
 import { searchAddress } from '../documents/asText/releasedAddresses';
 import { type MadeIn, restBeforeReading } from '../documents/asText/restBeforeReading';
@@ -20,8 +21,8 @@ import { systemClock } from '../sources/clock';
 import { sampleConnectionName } from '../sources/connections/connection';
 import { HumanError } from '../sources/humanError';
 import type { LogSource } from '../sources/logSource';
-import { searchedRange, allTime } from '../sources/timeRange';
-import { ClusterLogs } from './clusterLogs';
+import { searchedRange, allTime, type TimeRange } from '../sources/timeRange';
+import { ClusterLogs, type ClusterMemory } from './clusterLogs';
 import { unreadSentence } from './clusterNotes';
 import { FileLogs, type LogInput } from './fileLogs';
 import { LogReading } from './logReading';
@@ -62,8 +63,11 @@ async function exploredCluster(
   const sample =
     connection === sampleConnectionName ? await sourceOf(connection).health?.() : undefined;
   const now = (): number => (sample ?? systemClock).now();
-  const key = `streams ${clusterUri(connection, logGroup).path}`;
+  const key = `cluster ${clusterUri(connection, logGroup).path}`;
   const cluster = baseName({ path: logGroup });
+  const remembered = (): ClusterMemory => globalState.get(key, {});
+  const remember = (memory: ClusterMemory): void =>
+    void globalState.update(key, memory).then(undefined, report);
   let first: LogSource | undefined;
   const logs = new ClusterLogs({
     cluster: { logGroup, name: cluster, arn: undefined },
@@ -75,10 +79,7 @@ async function exploredCluster(
       );
     },
     read: (options) => readRange(connection, options),
-    knownStreams: {
-      get: () => globalState.get(key, []),
-      set: (names) => void globalState.update(key, names).then(undefined, report),
-    },
+    memory: { get: remembered, update: (change) => remember({ ...remembered(), ...change }) },
     clock: { ...systemClock, now },
     isActive: () => vscode.window.state.active,
   });
@@ -91,10 +92,26 @@ async function exploredCluster(
       const range = isPatchy ? searchedRange(time) : allTime;
       const unread = logs.unread(range);
       const missing = unread.length === 0 ? undefined : unreadSentence(unread);
-      const source = streamUri({ connection, logGroup, stream: log.origin, range });
-      return { ...log, source, cluster, missing, isPatchy, isExplored: true };
+      const of = (part: TimeRange): SourceLog => {
+        const source = streamUri({ connection, logGroup, stream: log.origin, range: part });
+        return { ...log, source, cluster, isExplored: true };
+      };
+      const unbroken = (): SourceLog => {
+        const part = logs.unbroken(log.origin, range);
+        if (part !== undefined) return { ...of(part.range), log: AuditLog.of(part.text) };
+        throw new HumanError(
+          vscode.l10n.t(
+            '{0} This needs every event of its time: choose a shorter time in the explorer, or Read more there.',
+            missing ?? '',
+          ),
+        );
+      };
+      return isPatchy ? { ...of(range), missing, isPatchy, unbroken } : of(range);
     },
-    dispose: () => reading.dispose(),
+    dispose: () => {
+      remember({ streams: remembered().streams ?? [] });
+      reading.dispose();
+    },
   };
 }
 

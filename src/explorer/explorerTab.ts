@@ -4,6 +4,7 @@ import { searchedFor } from '../audit/explore/emptyWords';
 import { idOfRow } from '../audit/explore/eventIds';
 import type { ExplorerState } from '../audit/explore/explored';
 import { ExplorerModel } from '../audit/explore/explorerModel';
+import { withFixedTimes } from '../audit/explore/search/filterSearch';
 import type { Search } from '../audit/explore/search/search';
 import { termOf } from '../audit/explore/search/searchTerms';
 import type { Details } from '../audit/explore/shown';
@@ -48,6 +49,8 @@ export interface TabHost {
 /** What a command wants a tab to show. What is left out stays as it is. */
 export interface TabRequest {
   readonly search?: string | undefined;
+  /** Whether the tab keeps its own search where that shows the event. */
+  readonly mayKeepSearch?: boolean;
   /** The id of the event to select. */
   readonly event?: string | undefined;
   readonly live?: LiveMode;
@@ -84,7 +87,7 @@ export class ExplorerTab implements vscode.Disposable {
   ) {
     const { uri, explored } = document;
     const { reading, now } = explored;
-    const live = (this.live = new LiveSwitch(reading, () => panel.visible));
+    const live = (this.live = new LiveSwitch(reading, panel, uri));
     const state = (): ExplorerState => ({
       isReading: reading.isReading,
       canFetch: reading.source.canFetch,
@@ -105,10 +108,11 @@ export class ExplorerTab implements vscode.Disposable {
     });
     this.subscriptions = vscode.Disposable.from(
       this.work,
+      live,
       panel.webview.onDidReceiveMessage((message: FromPage) => this.receive(message)),
       panel.onDidChangeViewState(() => {
         this.isReady &&= panel.visible;
-        this.setContext();
+        this.live.showState();
       }),
       reading.onDidChange(() => this.work.update()),
       host.columns.onDidChange(() => this.work.update()),
@@ -119,13 +123,19 @@ export class ExplorerTab implements vscode.Disposable {
   dispose(): void {
     clearTimeout(this.resting);
     this.covering.abort();
-    this.live.set('off');
     this.subscriptions.dispose();
   }
 
   /** The search in force, or the one that is on its way. */
   get search(): Search {
     return this.model.parse(this.text);
+  }
+
+  /** The search that finds the same rows at any later time. In a pause it ends with the last of them. */
+  get fixedSearch(): string {
+    const { search, live } = this;
+    const to = Math.min(search.time.to, live.pausedAt + 1);
+    return withFixedTimes({ ...search, time: { ...search.time, to } });
   }
 
   /** The logs that `events` counts in. */
@@ -139,9 +149,10 @@ export class ExplorerTab implements vscode.Disposable {
     return this.model.events(this.selectedLine);
   }
 
-  request({ search, event, live, wish, focus }: TabRequest): void {
+  request({ search, mayKeepSearch, event, live, wish, focus }: TabRequest): void {
     if (search !== undefined) this.mayRestore = false;
-    this.setSearch(search ?? this.text);
+    const isKept = mayKeepSearch === true && this.lineOf(event) !== undefined;
+    this.setSearch(isKept ? this.text : (search ?? this.text));
     if (event !== undefined) [this.selected, this.isRevealDue] = [event, true];
     if (live !== undefined) this.live.set(live);
     if (wish !== undefined) this.reading.source.want(wish, this.search);
@@ -266,7 +277,11 @@ export class ExplorerTab implements vscode.Disposable {
   }
 
   private setSearch(text: string): void {
-    if (text !== this.text) this.top = undefined;
+    if (text !== this.text) {
+      this.top = undefined;
+      // Whoever takes a filter off wants to see what stands around the selected event.
+      this.isRevealDue = this.text.startsWith(text);
+    }
     this.text = text;
     this.work.search(text);
     clearTimeout(this.resting);
@@ -281,7 +296,7 @@ export class ExplorerTab implements vscode.Disposable {
   }
 
   private show(): void {
-    this.setContext();
+    this.live.showState();
     if (!this.isReady) return;
     const { document, live, model, reading, selectedLine: selected } = this;
     const notes = [...reading.source.notes(this.search), ...live.notes];
@@ -304,13 +319,6 @@ export class ExplorerTab implements vscode.Disposable {
       this.request({ wish: Wish.reload });
     };
     return error && (this.host.remedy(error, run) ?? { title: vscode.l10n.t('Try Again'), run });
-  }
-
-  /** The keys of a tail go by it. */
-  private setContext(): void {
-    const modes = { on: 'running', paused: 'paused', off: 'stopped', unavailable: undefined };
-    if (!this.panel.active) return;
-    void vscode.commands.executeCommand('setContext', 'cloudhsm.tailMode', modes[this.live.state]);
   }
 
   private lineOf(id: string | undefined): number | undefined {

@@ -1,5 +1,9 @@
+import * as vscode from 'vscode';
 import * as l10n from '@vscode/l10n';
 import type { Overview, Note } from '../audit/explore/shown';
+import { baseName } from '../documents/files/baseName';
+import { tabName } from '../documents/files/tabName';
+import { liveCost } from '../sources/tail/attention';
 import type { LogReading } from './logReading';
 import { type ReadLogs, type Audience, warning, Wish } from './readableLogs';
 
@@ -12,12 +16,19 @@ export class LiveSwitch {
   private isAsked = false;
   private frozen: ReadLogs | undefined;
   private readonly audience: Audience;
+  /** Reminds of a tail that costs while its tab is hidden. */
+  private readonly status = vscode.window.createStatusBarItem(vscode.StatusBarAlignment.Left, 50);
 
   constructor(
     private readonly reading: LogReading,
-    isShown: () => boolean,
+    private readonly panel: vscode.WebviewPanel,
+    uri: vscode.Uri,
   ) {
-    this.audience = { isAsked: () => this.isAsked, isShown };
+    this.audience = { isAsked: () => this.isAsked, isShown: () => panel.visible };
+    this.status.name = l10n.t('CloudHSM: Tail');
+    this.status.text = `$(pulse) ${l10n.t('Live: {0}', tabName(baseName(uri)))}`;
+    this.status.tooltip = liveCost();
+    this.status.command = { title: '', command: 'vscode.open', arguments: [uri] };
   }
 
   get state(): Overview['live'] {
@@ -32,6 +43,15 @@ export class LiveSwitch {
     return (this.state === 'paused' ? this.frozen : undefined) ?? this.reading.soFar;
   }
 
+  /** In a pause the time of the last event that is shown, Unix µs; else Infinity. */
+  get pausedAt(): number {
+    if (this.state !== 'paused') return Infinity;
+    return Math.max(
+      0,
+      ...this.logs.logs.map(({ log }) => log.table.time(log.length - 1)).filter(Number.isFinite),
+    );
+  }
+
   get notes(): readonly Note[] {
     if (this.state !== 'paused') return [];
     const count = ({ logs }: ReadLogs): number =>
@@ -41,6 +61,21 @@ export class LiveSwitch {
       count(this.reading.soFar) - count(this.logs),
     );
     return [warning(text, { id: Wish.live, label: l10n.t('Resume') })];
+  }
+
+  /** Tells the status bar, and the keys of a tail. */
+  showState(): void {
+    const { panel, state, status } = this;
+    if (this.isAsked && state !== 'off' && state !== 'unavailable' && !panel.visible) status.show();
+    else status.hide();
+    const modes = { on: 'running', paused: 'paused', off: 'stopped', unavailable: undefined };
+    if (panel.active)
+      void vscode.commands.executeCommand('setContext', 'cloudhsm.tailMode', modes[state]);
+  }
+
+  dispose(): void {
+    this.reading.leave(this.audience);
+    this.status.dispose();
   }
 
   /** @param mode left out: as before, to begin again after a failure */

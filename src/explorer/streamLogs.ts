@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { inSlices, hostSlicing } from '../audit/slices';
 import { AuditLog } from '../audit/table/auditLog';
 import { eventTexts } from '../documents/streams/fetchedLog';
-import { compareEvents } from '../sources/eventOrder';
+import { compareEvents, inOrder } from '../sources/eventOrder';
 import { HumanError } from '../sources/humanError';
 import type { StoredEvent } from '../sources/logSource';
 import type { TimeRange } from '../sources/timeRange';
@@ -32,7 +32,7 @@ export class StreamLogs {
   add(name: string, events: readonly StoredEvent[]): readonly StoredEvent[] {
     const stream = this.streams.get(name) ?? { events: [], text: '' };
     const fresh = unknownEvents(stream.events, events);
-    const [first, last] = [fresh[0], stream.events.at(-1)];
+    const [first] = fresh;
     if (first === undefined) return fresh;
     const text = eventTexts(fresh);
     if (stream.text.length + text.length > mostCharacters) {
@@ -43,13 +43,22 @@ export class StreamLogs {
       );
     }
     this.streams.set(name, stream);
-    for (const event of fresh) stream.events.push(event);
-    if (last === undefined || compareEvents(last, first) <= 0) stream.text += text;
+    const later = stream.events.splice(
+      stream.events.findLastIndex((event) => compareEvents(event, first) <= 0) + 1,
+    );
+    const merged = inOrder([...later, ...fresh]);
+    for (const event of merged) stream.events.push(event);
+    if (later.length === 0) stream.text += text;
     else {
-      stream.text = eventTexts(stream.events.sort(compareEvents));
+      stream.text = stream.text.slice(0, -eventTexts(later).length) + eventTexts(merged);
       this.edition++;
     }
     return fresh;
+  }
+
+  textIn(name: string, { from, to }: TimeRange): string {
+    const events = this.streams.get(name)?.events ?? [];
+    return eventTexts(events.filter(({ timestamp }) => timestamp >= from && timestamp < to));
   }
 
   /** How much text of a range is here. */

@@ -1,7 +1,6 @@
 import * as vscode from 'vscode';
 import { clusterInPath } from '../../audit/containers/streamNames';
 import type { ShownEvent } from '../../audit/decoded/decodedView';
-import { withFixedTimes } from '../../audit/explore/search/filterSearch';
 import { type DecodedAddress, decodedAddress } from '../../documents/asText/decodedAddress';
 import type { SourceLog } from '../../documents/asText/sourceLogs';
 import { explorerUri } from '../../documents/explorerAddress';
@@ -39,7 +38,7 @@ export async function chosenEvents({
     const { events, at } = tab.events();
     const { address, explored } = tab.document;
     return {
-      address: { sources: [explorerUri(address)], search: withFixedTimes(tab.search) },
+      address: { sources: [explorerUri(address)], search: tab.fixedSearch },
       logs: tab.logs,
       event: events.at(at),
       selected: undefined,
@@ -91,4 +90,18 @@ export async function allChosenEvents(
       'retry',
     );
   return chosen;
+}
+
+/** The same for evidence and reports, to which events that were not read would look lost. */
+export async function unbrokenEvents(
+  context: Parameters<typeof chosenEvents>[0],
+): Promise<ChosenEvents> {
+  const chosen = await allChosenEvents(context);
+  if (chosen.logs.every(({ unbroken }) => unbroken === undefined)) return chosen;
+  return {
+    ...chosen,
+    logs: chosen.logs.map((log) => log.unbroken?.() ?? log),
+    event: undefined,
+    selected: undefined,
+  };
 }

@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { withoutLinks } from '../../audit/text/withoutLinks';
 import { bareName, baseName } from '../../documents/files/baseName';
 import {
   exportPieces,
@@ -19,9 +20,10 @@ export const exportEvents: CommandFactory = (context) => async () => {
   const choice = await exportChoice(chosen, context.clock());
   if (choice === undefined) return;
   const { list } = choice;
+  if (!choice.isSelection && !(await acceptsPart(list))) return;
   const format = await askForFormat();
   if (format === undefined) return;
-  const target = await targetOf([...new Set(list.sources)], format);
+  const target = await targetOf(chosen.address.sources, list, format);
   if (target === undefined) return;
   await withCancellableProgress(
     vscode.l10n.t('Exporting {0} events', list.events.length.toLocaleString(vscode.env.language)),
@@ -41,6 +43,17 @@ export const exportEvents: CommandFactory = (context) => async () => {
       : vscode.l10n.t('{0} events are in {1}.', count, name),
   );
 };
+
+/** Asks where events are known to be left out: the file itself cannot say that. */
+async function acceptsPart({ logs }: EventList): Promise<boolean> {
+  const missing = new Set(logs.flatMap((log) => log.missing ?? []));
+  if (missing.size === 0) return true;
+  const accept = vscode.l10n.t('Export What Is Shown');
+  return (
+    (await vscode.window.showWarningMessage(withoutLinks([...missing].join(' ')), accept)) ===
+    accept
+  );
+}
 
 async function exported(
   list: EventList,
@@ -104,10 +117,11 @@ async function askForFormat(): Promise<Format | undefined> {
 
 async function targetOf(
   sources: readonly vscode.Uri[],
+  list: EventList,
   { extension }: Format,
 ): Promise<vscode.Uri | undefined> {
   const [source] = sources;
   const name = source === undefined ? 'events' : bareName(source);
   const file = `${name}${sources.length > 1 ? '-merged' : ''}-events.${extension}`;
-  return askForTarget(vscode.l10n.t('Export events'), folderOf(source), file);
+  return askForTarget(vscode.l10n.t('Export events'), folderOf(list.sources[0]), file);
 }

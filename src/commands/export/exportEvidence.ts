@@ -5,7 +5,7 @@ import { hostSlicing } from '../../audit/slices';
 import { writeWholeFolder } from '../../documents/files/wholeFiles';
 import { HumanError } from '../../sources/humanError';
 import type { CommandFactory } from '../context';
-import { allChosenEvents } from './chosenEvents';
+import { unbrokenEvents } from './chosenEvents';
 import { exportChoice } from './exportChoice';
 import { folderOf } from './exportTarget';
 import { withoutLinks } from '../../audit/text/withoutLinks';
@@ -17,7 +17,7 @@ import { rawSources } from './rawSource';
  * the one that a person chooses.
  */
 export const exportEvidence: CommandFactory = (context) => async () => {
-  const chosen = await allChosenEvents(context);
+  const chosen = await unbrokenEvents(context);
   const unsaved = vscode.workspace.textDocuments.find(
     (document) =>
       document.isDirty &&

@@ -12,12 +12,12 @@ import { baseName } from '../../documents/files/baseName';
 import { HumanError } from '../../sources/humanError';
 import type { CommandFactory } from '../context';
 import { withCancellableProgress } from '../progress';
-import { allChosenEvents } from './chosenEvents';
+import { unbrokenEvents } from './chosenEvents';
 import { askForTarget, folderOf, offerToOpen } from './exportTarget';
 
 /** Asks for a period, writes the report on the logs that are shown, and opens it in a browser. */
 export const writeAuditReport: CommandFactory = (context) => async () => {
-  const { logs } = await allChosenEvents(context);
+  const { logs } = await unbrokenEvents(context);
   const sources = logs.map(({ source }) => source);
   const clusters = new Set(logs.flatMap(({ cluster }) => cluster ?? []));
   if (clusters.size > 1 || sources.some((source) => searchAddress(source) !== undefined)) {

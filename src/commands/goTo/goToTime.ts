@@ -1,5 +1,7 @@
 import * as vscode from 'vscode';
 import type { ShownEvents } from '../../audit/decoded/shownEvents';
+import { searchOfTime } from '../../audit/explore/search/filterSearch';
+import { allOf, withoutTime } from '../../audit/explore/search/search';
 import { isoMicroseconds } from '../../audit/time/moments';
 import { timeDoubt } from '../../audit/time/timeDoubt';
 import { parsePastedTime, type TimeContext } from '../../audit/time/timeInput';
@@ -23,9 +25,22 @@ export const goToTime: CommandFactory = (context) => async () => {
     last: events.timeOf(last),
     now: context.clock() * 1000,
   };
-  const typed = await askForTime(times, (usecs) => landing(events, usecs));
+  const tab = context.activeExplorer();
+  const isUnread = (usecs: number): boolean =>
+    tab?.document.explored.reading.soFar.unread?.some(
+      ({ from, to }) => usecs >= from && usecs < to,
+    ) === true;
+  const typed = await askForTime(times, (usecs) =>
+    isUnread(usecs)
+      ? vscode.l10n.t('not read yet; the ten minutes from then on are fetched')
+      : landing(events, usecs),
+  );
   if (typed === undefined) return;
-  show(events.atTime(typed) ?? last);
+  if (!isUnread(typed)) show(events.atTime(typed) ?? last);
+  else
+    tab?.request({
+      search: allOf(withoutTime(tab.search), searchOfTime({ from: typed, to: typed + 600e6 })),
+    });
 };
 
 /** What stands at a time, to be said before Enter is pressed. */

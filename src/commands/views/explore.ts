@@ -43,15 +43,9 @@ async function showExplorer(
   const { uri, search } = await explorerTarget(mergedAddress(chosen));
   const cursor = await cursorEvent(context, first);
   const event = cursor && idOfRow(cursor.of.table, cursor.row);
-  // Back from the raw text of a file, its explorer keeps its search.
-  const isBack = search === '' && cursor !== undefined;
-  await (
-    await context.explorers()
-  ).show(uri, {
-    search: isBack ? undefined : search,
-    event,
-    ...state(search, context),
-  });
+  const wanted = state(search, context);
+  const mayKeepSearch = addressOf(first).search === '' && wanted.search === undefined;
+  await (await context.explorers()).show(uri, { search, mayKeepSearch, event, ...wanted });
 }
 
 /** Opens the explorer, or the decoded text for someone who prefers that. */
@@ -121,9 +115,10 @@ export const pauseTail = leadingTo(() => ({ live: 'paused' }));
 export const stopTail = leadingTo(() => ({ live: 'off' }));
 
 /** Shows only what comes from now on. */
-export const clearTail = leadingTo((search, { clock }) => ({
-  search: withTerm(search, searchOfTime({ from: clock() * 1000, to: Infinity }), 'only'),
-}));
+export const clearTail = leadingTo((search, { activeExplorer, clock }) => {
+  const now = activeExplorer()?.document.explored.now() ?? clock();
+  return { search: withTerm(search, searchOfTime({ from: now * 1000, to: Infinity }), 'only') };
+});
 
 /** Shows what came before, too. */
 export const openTailed = leadingTo((search, { clock }) => ({

@@ -1,6 +1,5 @@
 import * as vscode from 'vscode';
 import type { ShownEvent } from '../../audit/decoded/decodedView';
-import { withFixedTimes } from '../../audit/explore/search/filterSearch';
 import { type DecodedAddress, viewUri } from '../../documents/asText/decodedAddress';
 import { explorerUri } from '../../documents/explorerAddress';
 import { HumanError } from '../../sources/humanError';
@@ -14,7 +13,7 @@ export const openAsText: CommandFactory = (context) => async (chosen?: vscode.Ur
   if (tab !== undefined) {
     const { events, at } = tab.events();
     const sources = [explorerUri(tab.document.address)];
-    await openText(context, { sources, search: withFixedTimes(tab.search) }, events.at(at));
+    await openText(context, { sources, search: tab.fixedSearch }, events.at(at));
     return;
   }
   const uri = chosen ?? activeText();

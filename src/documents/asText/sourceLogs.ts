@@ -18,6 +18,11 @@ export interface SourceLog extends NamedLog {
   readonly source: vscode.Uri;
   /** Whether the explorer's reader made it, rather than a document of the editor. */
   readonly isExplored?: boolean;
+  /**
+   * Of a patchy log, the part around the searched time that has every event.
+   * @throws HumanError where that time was not read whole
+   */
+  readonly unbroken?: () => SourceLog;
 }
 
 function streamName(source: vscode.Uri): string | undefined {

@@ -4,7 +4,11 @@ import { missingIn } from '../../../src/audit/explore/missingEvents';
 import { ClusterRecord } from '../../../src/audit/record/clusterRecord';
 import { atOnce } from '../../../src/audit/slices';
 import { eventTexts } from '../../../src/documents/streams/fetchedLog';
-import { ClusterLogs, type ClusterLogsHost } from '../../../src/explorer/clusterLogs';
+import {
+  ClusterLogs,
+  type ClusterLogsHost,
+  type ClusterMemory,
+} from '../../../src/explorer/clusterLogs';
 import { tailNotes } from '../../../src/explorer/clusterNotes';
 import { type ReadLogs, Wish } from '../../../src/explorer/readableLogs';
 import { RangeReader } from '../../../src/sources/fetch/rangeReader';
@@ -12,7 +16,7 @@ import { HumanError } from '../../../src/sources/humanError';
 import type { ListPage, LogSource, LogStream, StoredEvent } from '../../../src/sources/logSource';
 import { systemClock } from '../../../src/sources/clock';
 import type { TailState } from '../../../src/sources/tail/tail';
-import { searchedRange } from '../../../src/sources/timeRange';
+import { searchedRange, allTime, endOfTime } from '../../../src/sources/timeRange';
 import { textOf } from '../../fixtures/exploredCluster';
 import { searched } from '../../fixtures/filters';
 import { tellStory } from '../../fixtures/sample/story';
@@ -41,7 +45,8 @@ class OneHsm extends MemorySource {
 describe('the logs of a cluster in the explorer', function () {
   this.timeout(20_000);
   let scratch: ScratchSpool;
-  let known: readonly string[] = [];
+  let memory: ClusterMemory;
+  beforeEach(() => (memory = {}));
   beforeEach(async () => (scratch = await scratchSpool(systemClock)));
   afterEach(() => scratch.remove());
 
@@ -62,11 +67,16 @@ describe('the logs of a cluster in the explorer', function () {
       cluster: stream.cluster,
       source: () => source,
       read: (asked) => reader.read({ ...asked, key: [asked.stream.name] }),
-      knownStreams: { get: () => known, set: (names) => (known = names) },
+      memory: { get: () => memory, update: (change) => (memory = { ...memory, ...change }) },
       clock: systemClock,
       isActive: () => true,
       ...more,
     });
+  }
+
+  function longLogs(): ClusterLogs {
+    memory = { allowance: little };
+    return logsOf(new OneHsm(stored));
   }
 
   async function read(logs: ClusterLogs, search = all, told: ReadLogs[] = []): Promise<ReadLogs> {
@@ -86,7 +96,7 @@ describe('the logs of a cluster in the explorer', function () {
   });
 
   it('say what is not read of a long log, and read on when asked', async () => {
-    const logs = logsOf(new OneHsm(stored), { allowance: little });
+    const logs = longLogs();
     let now = await read(logs);
     assert.match(said(logs), /^Not read: before 2026-04-\d\d \d\d:\d\d\. \[Read more\]$/);
     while (said(logs) !== '') {
@@ -97,7 +107,7 @@ describe('the logs of a cluster in the explorer', function () {
   });
 
   it('read the time of a search, and what lies between is not called missing', async () => {
-    const logs = logsOf(new OneHsm(stored), { allowance: little });
+    const logs = longLogs();
     await read(logs);
     const search = searched('since:2026-03-12T03:00Z until:2026-03-12T04:00Z');
     const now = await read(logs, search);
@@ -115,7 +125,7 @@ describe('the logs of a cluster in the explorer', function () {
     ['failed', true],
   ] as const) {
     it(`are searched for ${text} where they are not read${isOffered ? ', once that is asked for' : ''}`, async () => {
-      const logs = logsOf(new OneHsm(stored), { allowance: little });
+      const logs = longLogs();
       const search = searched(text);
       await read(logs);
       if (isOffered) {
@@ -126,6 +136,12 @@ describe('the logs of a cluster in the explorer', function () {
       const failures = (log: string) => log.match(/HSM Error/g)?.length;
       assert.equal(failures(storedText(await read(logs, search))), failures(eventTexts(stored)));
       assert.match(said(logs, search), /^Searched by what events print/);
+      const nextWindow = await read(logsOf(new OneHsm(stored)), search);
+      assert.equal(failures(storedText(nextWindow)), failures(eventTexts(stored)));
+      assert.equal(logs.unbroken(stream.name, allTime), undefined);
+      const { text: newest = '?' } =
+        logs.unbroken(stream.name, { from: stored.at(-1)!.timestamp, to: endOfTime }) ?? {};
+      assert.ok(eventTexts(stored).endsWith(newest), 'evidence has no search results in it');
     });
   }
 

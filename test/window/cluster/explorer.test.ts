@@ -110,5 +110,8 @@ describe('the explorer of a cluster', () => {
     await window().line('CN_GENERATE_KEY');
     await picture(window(), 'explorer-event-text');
     await offered();
+    await editorAction(window(), 'Explore…');
+    await explorer.selected('Made key');
+    assert.equal(await explorer.search.inputValue(), 'key:262152');
   });
 });

@@ -109,9 +109,13 @@ describe('the explorer of a cluster in CloudWatch', () => {
     await explorer.covered(/^44 events(?!.*do not allow)/);
   });
 
-  it('ends its live session when its tab is closed', async () => {
+  it('shows a live session in the status bar while its tab is hidden, and ends it with the tab', async () => {
     await explorer.page.getByRole('button', { name: 'Live' }).click();
     await sessions(1);
+    await editorAction(window(), 'Open as Text');
+    await window()
+      .page.locator('.statusbar-item', { hasText: `Live: ${cluster}` })
+      .waitFor();
     await window().runCommand('View: Close All Editors');
     await sessions(0);
     assert.deepEqual(await window().notifications(), []);

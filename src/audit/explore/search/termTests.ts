@@ -7,7 +7,7 @@ import type { Vocabulary } from '../../scan/vocabulary';
 import type { EventTable } from '../../table/eventTable';
 import { exactOf, type ExactNumber } from '../../text/exactNumber';
 import { isAbout, isHsm, isOpcode, numberIn, saysResponse } from './saidValues';
-import type { Term, Wanted } from './search';
+import type { Term, Wanted, Search } from './search';
 import { shapeWords } from './shapeWords';
 
 /** A log that is searched. */
@@ -283,4 +283,12 @@ function numberTest(
     const place = extrasAt[at] ?? 0;
     return isOne(extras[place + one]) || isOne(extras[place + two]) || isOne(extras[place + three]);
   };
+}
+
+/** Whether the `hsm:` terms of a search let events of a stream through. */
+export function mayFindIn({ terms }: Search, stream: string): boolean {
+  return terms.every(
+    ({ isNot, wanted }) =>
+      wanted.kind !== 'hsm' || wanted.values.some((value) => isHsm(stream, value)) !== isNot,
+  );
 }
