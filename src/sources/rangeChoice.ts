@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { parseTimeRange } from '../audit/time/timeRange';
-import { allTime, endOfTime, type TimeRange } from './timeRange';
+import { allTime, type TimeRange } from './timeRange';
 
 /** A range of time that is offered by name. */
 export interface RangePreset {
@@ -32,11 +32,6 @@ const quiet = day;
 export function endOfChoice({ now, newest = now }: RangeMoments): number {
   const ended = newest + quiet < now;
   return Math.ceil(((ended ? newest : Math.max(now, newest)) + 1) / 1000) * 1000;
-}
-
-/** A range that was chosen up to now, without its end: whatever comes later belongs to it, too. */
-export function openEnded({ from, to }: TimeRange, moments: RangeMoments): TimeRange {
-  return { from, to: to < endOfChoice(moments) ? to : endOfTime };
 }
 
 /** The ranges that are asked for most. */

@@ -6,7 +6,6 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import { AuditLog } from '../../src/audit/table/auditLog';
-import { decodedText } from '../../src/audit/decoded/decodedText';
 import { FetchedStream, firstEvents } from '../../src/documents/streams/fetchedStream';
 import { ShownStreams } from '../../src/documents/streams/shownStreams';
 import type { StreamStore } from '../../src/documents/streams/streamStore';
@@ -17,6 +16,7 @@ import { openSpool } from '../../src/sources/fetch/openSpool';
 import { Spool } from '../../src/sources/spool/spool';
 import { nodeSpoolFiles } from '../../src/sources/spool/spoolFiles';
 import { allTime } from '../../src/sources/timeRange';
+import { decodedText } from '../fixtures/decodedText';
 import { type FetchRun, streamOfBench } from './fetchStream';
 
 /** What a click on a stream makes, up to the text of the decoded tab. */

@@ -3,7 +3,7 @@ import { mkdir, rename, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import * as vscode from 'vscode';
-import { decodedUri } from '../../src/documents/asText/decodedAddress';
+import { viewUri } from '../../src/documents/asText/decodedAddress';
 
 /** How long anything that the editor does by itself may take. */
 const patienceMs = 10_000;
@@ -130,4 +130,9 @@ const changed = new Set<string>();
 export async function resetSettings(): Promise<void> {
   for (const key of changed) await set(key, undefined);
   changed.clear();
+}
+
+/** The address of a log's decoded view, of all its events or of those that a search finds. */
+export function decodedUri(source: vscode.Uri, search = ''): vscode.Uri {
+  return viewUri({ sources: [source], search });
 }

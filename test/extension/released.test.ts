@@ -4,7 +4,6 @@ import * as path from 'node:path';
 import { cp, readFile } from 'node:fs/promises';
 import { commands } from '../../src/commands/commandTable';
 import { explorerTarget, addressOf } from '../../src/commands/views/explorerTarget';
-import { decodedUri } from '../../src/documents/asText/decodedAddress';
 import { baseName } from '../../src/documents/files/baseName';
 import { ShownStreams } from '../../src/documents/streams/shownStreams';
 import { Favourites } from '../../src/sidebar/favourites';
@@ -14,7 +13,15 @@ import { startEndpoint } from '../endpoint/server';
 import { projectRoot } from '../host/projectPaths';
 import { type TemporaryFolder, temporaryFolder } from '../host/temporaryFolder';
 import { loginOf } from './auditTexts';
-import { activated, activeEditor, closeEditors, resetSettings, set, until } from './openDocuments';
+import {
+  activated,
+  activeEditor,
+  closeEditors,
+  resetSettings,
+  set,
+  until,
+  decodedUri,
+} from './openDocuments';
 
 /** Version 0.1.0 wrote all of this, about four logins of alice and bob in turn. Its workspace was /tmp/released. */
 const fixtures = path.join(projectRoot, 'test/fixtures/released');

@@ -48,18 +48,6 @@ export async function pickLogRow(
   return pickOne<ClusterNode | StreamNode>(title, rows.map(itemIn(context)));
 }
 
-/** Asks for a cluster, then for any number of its streams. */
-export async function pickStreamRows(
-  context: Asking,
-  title: string,
-): Promise<readonly StreamNode[]> {
-  const cluster = await pickClusterRow(context, title);
-  if (cluster === undefined) return [];
-  const items = (await streamsOf(context, cluster)).map(itemIn(context));
-  const chosen = await vscode.window.showQuickPick(items, { title, canPickMany: true });
-  return (chosen ?? []).map(({ row }) => row);
-}
-
 /**
  * Asks for a connection; where there is only one, takes it.
  *

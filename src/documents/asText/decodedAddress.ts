@@ -19,11 +19,6 @@ export interface DecodedAddress {
   readonly search: string;
 }
 
-/** The address of a log's decoded view, of all its events or of those that a search finds. */
-export function decodedUri(source: vscode.Uri, search = ''): vscode.Uri {
-  return viewUri({ sources: [source], search });
-}
-
 /**
  * The address of a view. Everything that makes the view stands in it, so that its tab survives a reload
  * of the window; the name is what the tab shows.

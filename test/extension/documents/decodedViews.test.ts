@@ -2,7 +2,7 @@ import * as assert from 'node:assert/strict';
 import { gzipSync } from 'node:zlib';
 import * as vscode from 'vscode';
 import { searchOfFilter } from '../../../src/audit/explore/search/filterSearch';
-import { decodedAddress, decodedUri, viewUri } from '../../../src/documents/asText/decodedAddress';
+import { decodedAddress, viewUri } from '../../../src/documents/asText/decodedAddress';
 import { auditLog, auditText, hostileNames, loginOf, someTime } from '../auditTexts';
 import {
   activated,
@@ -16,6 +16,7 @@ import {
   showLine,
   until,
   languageReady,
+  decodedUri,
 } from '../openDocuments';
 
 const failure = { code: 163, verdict: 'error', text: 'RET_USER_LOGIN_FAILURE' } as const;

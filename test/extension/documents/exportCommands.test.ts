@@ -2,7 +2,7 @@ import * as assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import * as vscode from 'vscode';
 import { rawSource } from '../../../src/commands/export/rawSource';
-import { decodedUri, viewUri } from '../../../src/documents/asText/decodedAddress';
+import { viewUri } from '../../../src/documents/asText/decodedAddress';
 import { clusterUri } from '../../../src/documents/explorerAddress';
 import type { Manifest } from '../../../src/documents/export/evidence/manifest';
 import { streamUri } from '../../../src/documents/streams/streamAddress';
@@ -18,6 +18,7 @@ import {
   set,
   settled,
   until,
+  decodedUri,
 } from '../openDocuments';
 import { searchUri, rangeUri } from '../releasedUris';
 

@@ -1,6 +1,6 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { decodedUri, viewUri } from '../../../src/documents/asText/decodedAddress';
+import { viewUri } from '../../../src/documents/asText/decodedAddress';
 import { streamUri } from '../../../src/documents/streams/streamAddress';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
 import { loginOf, someTime } from '../auditTexts';
@@ -13,6 +13,7 @@ import {
   settled,
   showLine,
   until,
+  decodedUri,
 } from '../openDocuments';
 
 const connection = 'cursors';

@@ -1,8 +1,8 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { viewUri, decodedUri } from '../../../src/documents/asText/decodedAddress';
+import { viewUri } from '../../../src/documents/asText/decodedAddress';
 import { streamUri } from '../../../src/documents/streams/streamAddress';
-import { activated } from '../openDocuments';
+import { activated, decodedUri } from '../openDocuments';
 
 interface Manifest {
   readonly contributes: {

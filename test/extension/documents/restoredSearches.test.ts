@@ -1,13 +1,12 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { decodedUri } from '../../../src/documents/asText/decodedAddress';
 import type { FoundAddress } from '../../../src/documents/asText/releasedAddresses';
 import { clusterUri } from '../../../src/documents/explorerAddress';
 import { streamAddress } from '../../../src/documents/streams/streamAddress';
 import { systemClock } from '../../../src/sources/clock';
 import type { StoredEvent } from '../../../src/sources/logSource';
 import type { Endpoint } from '../../endpoint/server';
-import { activeEditor, until } from '../openDocuments';
+import { activeEditor, until, decodedUri } from '../openDocuments';
 import { searchUri } from '../releasedUris';
 import { sampleConnection as connection, useSampleEndpoint } from '../sampleEndpoint';
 import { messages, shownEvents, type StoredStream } from '../storedStreams';

@@ -1,6 +1,5 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { decodedUri } from '../../../src/documents/asText/decodedAddress';
 import { streamUri } from '../../../src/documents/streams/streamAddress';
 import { startEndpoint } from '../../endpoint/server';
 import { auditLog, auditText, someTime } from '../auditTexts';
@@ -15,6 +14,7 @@ import {
   resetSettings,
   set,
   until,
+  decodedUri,
 } from '../openDocuments';
 
 const withGap = auditLog(

@@ -1,11 +1,6 @@
 import * as assert from 'node:assert/strict';
-import {
-  openEnded,
-  rangePresets,
-  typedRange,
-  type RangeMoments,
-} from '../../../src/sources/rangeChoice';
-import { allTime, endOfTime } from '../../../src/sources/timeRange';
+import { rangePresets, typedRange, type RangeMoments } from '../../../src/sources/rangeChoice';
+import { allTime } from '../../../src/sources/timeRange';
 
 const moments: RangeMoments = {
   now: Date.parse('2026-03-12T10:00:00Z') - 1,
@@ -55,16 +50,6 @@ describe('the choice of a time range', () => {
     const presets = rangePresets(moments);
     assert.equal(iso(presets[1]?.range), '2026-03-12T09:00:00Z 2026-03-12T10:00:00Z');
     assert.equal(presets.at(-1)?.range, allTime);
-  });
-
-  it('leaves a range open that goes up to now, and no other one', () => {
-    for (const asked of [moments, ended]) {
-      for (const { label, range } of rangePresets(asked)) {
-        assert.equal(openEnded(range, asked).to, endOfTime, label);
-      }
-    }
-    const closed = typedRange('03:00 to 04:00', moments) ?? assert.fail();
-    assert.deepEqual(openEnded(closed, moments), closed);
   });
 
   it('ends at the newest event where this clock is behind that', () => {

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { AuditLog } from '../../../../src/audit/table/auditLog';
-import { decodedText } from '../../../../src/audit/decoded/decodedText';
 import { auditLogs } from '../../../fixtures/auditLogs';
+import { decodedText } from '../../../fixtures/decodedText';
 
 function lines(text: string, stream?: string): string[] {
   return decodedText(AuditLog.of(text), stream).text.split('\n').slice(0, -1);

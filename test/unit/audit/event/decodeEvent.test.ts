@@ -8,8 +8,8 @@ import {
   type Span,
 } from '../../../../src/audit/event/auditEvent';
 import { AuditLog } from '../../../../src/audit/table/auditLog';
-import { decodedText } from '../../../../src/audit/decoded/decodedText';
 import { outcomeOf } from '../../../../src/audit/event/outcome';
+import { decodedText } from '../../../fixtures/decodedText';
 import { eventText } from '../../../fixtures/sample/eventText';
 import { auditLogs, eventFacts, eventForms } from '../../../fixtures/auditLogs';
 
