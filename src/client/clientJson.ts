@@ -4,7 +4,7 @@ import { jsonString, JsonMembers } from '../audit/export/jsonText';
 import { sourceJson } from '../audit/export/ndjson';
 import { perMessage } from './clientDecoder';
 import type { ClientCode, ClientLine } from './clientLine';
-import { explanationOf, messageWithContext } from './describeClientLine';
+import { explanationOf } from './describeClientLine';
 
 /** The version of the format that `schemas/client-1.schema.json` describes. */
 const clientJsonVersion = 1;
@@ -43,7 +43,7 @@ export function messageMembers(line: ClientLine, key: string | undefined): strin
   const { codes } = line;
   const { object = '' } = new JsonMembers()
     .addString('module', line.module)
-    .addString('message', messageWithContext(line))
+    .addString('message', line.message)
     .add('codes', codes.length === 0 ? undefined : `[${codes.map(codeJson).join()}]`)
     .addString('hsm', line.hsm)
     .addString('key', key)

@@ -26,14 +26,6 @@ export const explanationOf = perMessage((line): Explanation | undefined => {
   return found;
 });
 
-/** The message, after the context brackets if they hold anything. */
-export function messageWithContext({
-  context = [],
-  message,
-}: Pick<ClientLine, 'context' | 'message'>): string {
-  return context.join('') === '' ? message : `[${context.join('][')}] ${message}`;
-}
-
 export function isFailed({ code }: ClientCode): boolean {
   return code !== 0;
 }

@@ -2,7 +2,7 @@
 export interface ListedHsm {
   readonly id: string;
   readonly address: string | undefined;
-  readonly addressV6: string | undefined;
+  readonly addressV6?: string | undefined;
 }
 
 /** The HSM that has an address now. One that was deleted or replaced is not listed. */

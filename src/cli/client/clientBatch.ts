@@ -1,4 +1,4 @@
-import type { EventOrigin, EventSource } from '../../audit/export/exportedEvent';
+import type { EventOrigin } from '../../audit/export/exportedEvent';
 import { AuditLog } from '../../audit/table/auditLog';
 import type { FileBatch, PlacedClientLine } from '../input/eventBatch';
 

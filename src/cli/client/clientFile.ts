@@ -17,10 +17,13 @@ const longestLine = 1 << 21;
 /** Threads and processes write their lines up to this many ms out of order. */
 const jitterMs = 5000;
 
-const auditClue = /Opcode|op_code/;
+/** In any form of export. A user name in an event may look like a line of a client. */
+function hasEvents(text: string): boolean {
+  return text.includes('op_code') || (text.includes('CN_') && /opcode/i.test(text));
+}
 
 export function beginsClientLog(head: string): boolean {
-  return looksLikeClientLog(head) && !looksLikeAuditLog(head);
+  return looksLikeClientLog(head) && !hasEvents(head) && !looksLikeAuditLog(head);
 }
 
 /**
@@ -35,13 +38,13 @@ export async function isClientLog(
 ): Promise<boolean> {
   let text = Buffer.from(head.subarray(0, batchBytes)).toString();
   if (beginsClientLog(text)) return true;
-  if (io === undefined || auditClue.test(text)) return false;
+  if (io === undefined || hasEvents(text)) return false;
   const again = await io.open(path);
   try {
     for await (const chunk of again.text()) {
       // The overlap finds a header that two chunks share.
       text = text.slice(-256) + Buffer.from(chunk).toString('latin1');
-      if (auditClue.test(text)) return false;
+      if (hasEvents(text)) return false;
       if (looksLikeClientLog(text)) return true;
     }
   } catch {
@@ -72,6 +75,8 @@ export async function* clientBatches(
     throw error;
   }
   yield reader.end();
+  // Tools print the responses of the HSM too, which look like the remains of audit events.
+  opened.reading.damages.delete('lines');
   const notes = damageNotes(opened.reading);
   if (notes.length > 0) throw new DamagedFile(notes);
 }

@@ -5,7 +5,7 @@ import { csvCell, csvColumns } from '../../audit/export/csv';
 import { perMessage } from '../../client/clientDecoder';
 import { headerMembers, messageMembers, utcTime } from '../../client/clientJson';
 import type { ClientLine } from '../../client/clientLine';
-import { explanationOf, messageWithContext } from '../../client/describeClientLine';
+import { explanationOf } from '../../client/describeClientLine';
 import type { PlacedClientLine } from '../input/eventBatch';
 
 /** What a line of a client says in the columns of events. */
@@ -21,7 +21,8 @@ const messageCells = perMessage((line): Partial<Record<EventColumn, string>> => 
   const meaning = explanationOf(line)?.fact.meaning;
   const { context = [], messageCode } = line;
   const message = messageCode === undefined ? line.message : `${messageCode}: ${line.message}`;
-  const words = cell(messageWithContext({ context, message }).trim());
+  const brackets = context.join('') === '' ? '' : `[${context.join('][')}] `;
+  const words = cell(brackets + message.trim());
   return {
     opcode: part === undefined ? l10n.t('client') : cell(l10n.t('client: {0}', part)),
     subject: line.key === undefined ? none : l10n.t('key {0}', line.key),
@@ -43,7 +44,7 @@ export function isClientError({ level = '' }: ClientLine): boolean {
 
 /** The line in the columns of events. What has none is in `other`. */
 export function clientCsv({ line, source }: PlacedClientLine): string {
-  const { file = '', line: number = '', offset = '', length = '' } = source;
+  const { file, line: number = '', offset = '', length = '' } = source;
   const other = `"{${headerMembers(line).replaceAll('"', '""')}${otherEnd(line)}`;
   const place = `${csvCell(file)},${number},${offset},${length}`;
   return `client,${timeOf(line) ?? ''}${beforeKey}${line.key ?? ''},,${other},${place}${afterPlace}\r\n`;

@@ -62,6 +62,13 @@ describe('a log of the client', () => {
     assert.equal(await hoverAt(document, new vscode.Position(0, 3)), undefined);
   });
 
+  it('has the same hover in CloudWatch JSON on one line', async () => {
+    const events = log.split('\n').map((message) => ({ timestamp: 1, message }));
+    const document = await openedLog('lambda.log', JSON.stringify({ events }));
+    const { words } = await hoverOn(document, 'returning 0x00000006');
+    assert.match(words, /fewer than two HSMs.*CKR_FUNCTION_FAILED/s);
+  });
+
   it('lists each failure once, in the outline and among the problems', async () => {
     const expected = [`C_SignInit: ${cause}`, '10.0.1.10: connecting since 03:12, 7 attempts'];
     const document = await openedLog('failures.log');

@@ -3,6 +3,7 @@ import { gzipSync } from 'node:zlib';
 import { clientBatches } from '../../../src/cli/client/clientFile';
 import { looksLikeClientLog } from '../../../src/client/looksLikeClientLog';
 import { openLog } from '../../../src/sources/files/openLog';
+import { auditLogText } from '../../bench/fixtures/auditLog';
 import { clientRecord, connected } from '../../fixtures/clientLines';
 import { runCommand } from './fakeIo';
 
@@ -96,6 +97,18 @@ describe('a client log', () => {
     assert.match(run.complaints, /cut off/);
   });
 
+  it('is not taken for a damaged audit log when it is a transcript', async () => {
+    const run = await decoded('Cfm3FindKey returned: 0x00 : HSM Return: SUCCESS\n'.repeat(5));
+    assert.deepEqual([run.rows.length, run.complaints], [5, '']);
+  });
+
+  it('is not seen in the user name of an exported audit event', async () => {
+    const event = auditLogText(20, 1).replace(/(User Name\s*: ).*/, '$1aws-cloudhsm>');
+    const { output } = await decoded((await decoded(event)).output);
+    assert.match(output, /"kind":"audit".*aws-cloudhsm>/);
+    assert.doesNotMatch(output, /"kind":"client"/);
+  });
+
   it('gives a line from a pipe without waiting for the next', async () => {
     async function* pipe() {
       yield Buffer.from(`${clientRecord()}\n`);
@@ -108,7 +121,7 @@ describe('a client log', () => {
 
   it('shows context brackets and the message code as printed', async () => {
     const log = clientRecord({ context: ['', 'a b'], message: 'QQ123: New' });
-    assert.deepEqual((await decoded(log)).messages, ['[][a b] New']);
+    assert.deepEqual((await decoded(log)).messages, ['New']);
     assert.match((await runCommand(['decode', 'a'], { a: log })).output, /\[\]\[a b\] QQ123: New/);
   });
 });
