@@ -17,6 +17,7 @@ import { DocumentWatch } from './editor/documentWatch';
 import { LanguageDetection } from './editor/languageDetection';
 import {
   auditLanguage,
+  clientConfiguration,
   clientLanguage,
   decodedLanguage,
   insightsLanguage,
@@ -105,7 +106,11 @@ export async function activate({
     const { registerClientLanguage } = await import(
       /* webpackChunkName: "client" */ './editor/client/clientLanguage.js'
     );
-    subscriptions.push(registerClientLanguage(report));
+    const { isUnwritable, listClusters } = await import(
+      /* webpackChunkName: "client" */ './sources/clientSetup.js'
+    );
+    const clusters = async () => listClusters((await workbench()).connections);
+    subscriptions.push(registerClientLanguage({ clusters, isUnwritable }, report));
   });
 
   const tree = new LazyTree(async () => (await workbench()).tree);
@@ -123,7 +128,7 @@ export async function activate({
       [auditLanguage, decodedLanguage, trailLanguage, insightsLanguage, resultLanguage],
       () => void language().catch(report),
     ),
-    new DocumentWatch([clientLanguage], () => void clientLogs().catch(report)),
+    new DocumentWatch([clientLanguage, clientConfiguration], () => void clientLogs().catch(report)),
     new LanguageDetection(detectLogFiles, report),
   );
 

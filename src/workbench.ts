@@ -331,6 +331,10 @@ export class Workbench implements vscode.Disposable {
     await Promise.race([this.queryRuns.stop(), systemClock.sleep(mostToEnd)]);
   }
 
+  get connections(): Pick<Connections, 'all' | 'source'> {
+    return { all: () => this.context.connections.all(), source: this.context.sourceOf };
+  }
+
   dispose(): void {
     vscode.Disposable.from(this.subscription, this.edits, ...this.late).dispose();
   }

@@ -5,7 +5,7 @@ export class DocumentWatch implements vscode.Disposable {
   private readonly subscription: vscode.Disposable;
 
   constructor(
-    private readonly languages: readonly string[],
+    private readonly languages: vscode.DocumentSelector,
     private readonly found: () => void,
   ) {
     // A change of the language comes as close and open.
@@ -17,7 +17,7 @@ export class DocumentWatch implements vscode.Disposable {
     this.subscription.dispose();
   }
 
-  private look({ languageId }: vscode.TextDocument): void {
-    if (this.languages.includes(languageId)) this.found();
+  private look(document: vscode.TextDocument): void {
+    if (vscode.languages.match(this.languages, document) > 0) this.found();
   }
 }

@@ -11,6 +11,9 @@ export function isAudit({ isClosed, languageId }: vscode.TextDocument): boolean 
 /** The language of logs of the client. */
 export const clientLanguage = 'cloudhsm-client';
 
+/** The configuration files of Client SDK 5. */
+export const clientConfiguration = { language: 'json', pattern: '**/cloudhsm-*.cfg' };
+
 /** The language of decoded views. */
 export const decodedLanguage = 'cloudhsm-decoded';
 

@@ -4,9 +4,13 @@ import { ClientHover } from './clientHover';
 import { ClientLogs } from './clientLogs';
 import { ClientOutline } from './clientOutline';
 import { ClientProblems } from './clientProblems';
+import { ConfigurationProblems, type ConfigurationChecks } from './configurationProblems';
 
-/** Registers what the editor offers in logs of the client. Loaded when the first one opens. */
-export function registerClientLanguage(report: (error: unknown) => void): vscode.Disposable {
+/** Registers what the editor offers in logs and configurations of the client. Loaded when the first one opens. */
+export function registerClientLanguage(
+  checks: ConfigurationChecks,
+  report: (error: unknown) => void,
+): vscode.Disposable {
   const logs = new ClientLogs();
   const { languages } = vscode;
   return vscode.Disposable.from(
@@ -15,5 +19,6 @@ export function registerClientLanguage(report: (error: unknown) => void): vscode
       label: 'CloudHSM',
     }),
     new ClientProblems(logs, report),
+    new ConfigurationProblems(checks, report),
   );
 }

@@ -1,6 +1,9 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { activated, closeEditors, opened, until } from '../openDocuments';
+import { SampleSource } from '../../../src/sources/sample/sampleSource';
+import { fillWithHealth } from '../../endpoint/sampleData';
+import { opened, until } from '../openDocuments';
+import { useSampleEndpoint } from '../sampleEndpoint';
 import { hoverOn } from './hovers';
 
 const configuration = `{
@@ -16,8 +19,32 @@ const configuration = `{
 `;
 
 describe('the configuration of a client', () => {
-  before(activated);
-  after(closeEditors);
+  const served = useSampleEndpoint();
+
+  it('warns of a log that cannot be written and, on request, of an address that is no HSM', async () => {
+    await fillWithHealth(served().endpoint, new SampleSource(), 1);
+    const servers = [{ hostname: '10.0.1.17' }, { hostname: '10.0.9.9' }];
+    const text = JSON.stringify({
+      clusters: [{ cluster: { servers } }],
+      logging: { log_file: __dirname },
+    });
+    const { uri } = await opened('client/cloudhsm-jce.cfg', text);
+    const found = () =>
+      vscode.languages
+        .getDiagnostics(uri)
+        .map(({ message }) => message)
+        .join('\n');
+    await until('the log is checked', () => found().startsWith('You cannot write this log'));
+    const [lens] = await vscode.commands.executeCommand<vscode.CodeLens[]>(
+      'vscode.executeCodeLensProvider',
+      uri,
+    );
+    await vscode.commands.executeCommand(lens?.command?.command ?? '', uri);
+    assert.match(
+      found(),
+      /^No HSM of cluster-sampledemo2 has the address 10\.0\.9\.9.*\nYou cannot/,
+    );
+  });
 
   it('is JSON, with its members explained and a warning for what causes trouble', async () => {
     const document = await opened('client/cloudhsm-pkcs11.cfg', configuration);
