@@ -15,7 +15,7 @@ import { countWords, printReport, runBench, timeWords, type Figure } from './rep
 import { runProcess } from './wholeProcess';
 
 const size = amount(1_000_000_000, 100_000);
-const rounds = 3;
+const rounds = 1;
 const commands = ['summary', 'decode --format ndjson', 'decode --format csv', 'decode'];
 
 /** @returns the number of lines */
@@ -61,7 +61,7 @@ function clientBench(): void {
     printReport(
       'Client logs',
       [
-        `${countWords(bytes)} bytes, ${countWords(lines)} lines; output to /dev/null, medians of ${rounds} runs in turn.`,
+        `${countWords(bytes)} bytes, ${countWords(lines)} lines; output to /dev/null, one run each.`,
       ],
       commands.map((command): Figure => {
         const own = ms[command]!;
