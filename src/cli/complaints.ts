@@ -2,6 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { skippedSentence } from '../audit/containers/account/readingNotes';
 import { doubtfulEvents, doubtSentence, type EventDoubt } from '../audit/event/eventDoubt';
 import { isInUtf16, isOtherEncoding, otherEncodingSentence } from '../audit/text/otherEncoding';
+import { countLineEnds } from '../audit/text/linePlaces';
 import { printable } from '../audit/text/printable';
 import { withoutSecrets } from '../audit/text/secrets';
 import { exitCodes } from './exitCodes';
@@ -13,6 +14,9 @@ import { unreadable } from '../sources/files/unreadable';
 
 /** The beginning of an event as text, or of a record with one. */
 const ofOtherForm = /Time\s*:\s*\d\d\/\d\d\/\d\d|^\s*\{.*"(?:opcode|message|@message)"\s*:/;
+
+/** Such a record right below an event, which has taken it for a line of its own. */
+const recordBelow = /\n.*usecs:\d{16}\\[nr]|\n\{.*"(?:opcode|message|@message)"\s*:/;
 
 /** A file as a person knows it. */
 export function shownName(file: string): string {
@@ -91,13 +95,18 @@ export class Complaints {
       const { line } = batch.origin(row).source ?? {};
       if (known !== undefined) known.count++;
       else state.doubts.set(doubt, { count: 1, line });
+      if (own !== 'other-text') continue;
+      const text = batch.eventText(row);
+      const below = text.search(recordBelow);
+      if (below >= 0) this.otherForm(file, line && line + countLineEnds(text, 0, below + 1));
       // The reader of a file says it of UTF-16 in other text.
-      if (own === 'other-text' && isInUtf16(batch.eventText(row))) this.otherEncoding(file, line);
+      if (isInUtf16(text)) this.otherEncoding(file, line);
     }
   }
 
   /** Events stand there in another form than that of the file's beginning. */
   private otherForm(file: string, line: number | undefined): void {
+    if (this.state(file).failed) return;
     const sentence =
       line === undefined
         ? l10n.t(

@@ -99,6 +99,10 @@ export type Damage =
   | 'letters'
   /** The lines of events are there, but not as they belong together, or without their beginnings. */
   | 'lines'
+  /** The whole file is events as Python prints a dictionary. */
+  | 'python'
+  /** The whole file is our own table for people. */
+  | 'table'
   /** The whole file is events as the AWS command line prints them for people. */
   | 'output';
 

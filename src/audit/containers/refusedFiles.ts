@@ -23,6 +23,7 @@ const refused: readonly (readonly [Damage, (head: ContainerHead) => boolean])[] 
   ['tar', ({ text }) => text.startsWith('ustar', 257)],
   ['parquet', ({ text }) => text.startsWith('PAR1')],
   ['azure', isAzure],
+  ['python', ({ text }) => /^\[*\{'/.test(text) && /': '(?:\\n)?Time ?:/.test(text)],
 ];
 
 /** Each is told for what it is, and nothing of it is read. */

@@ -11,6 +11,10 @@ export type EventDoubt =
   | 'no-command'
   /** The same of the first event of a part of a log. */
   | 'cut-beginning'
+  /** It has no response, and a line that was not understood. */
+  | 'unread-result'
+  /** Nothing shows that its response is that of its command. */
+  | 'loose-lines'
   /** Its time cannot be read. */
   | 'unread-time'
   /** Its time has no seconds. */
@@ -42,10 +46,13 @@ export function doubtOf(facts: ShapeFacts | undefined): EventDoubt | undefined {
   if (!/\w/.test(facts.opcode ?? '')) return 'no-command';
   const { timeFault = 'half' } = facts;
   if (doubtOfTime[timeFault] !== undefined) return doubtOfTime[timeFault];
+  const hasResult = facts.responseText !== undefined;
+  if (!hasResult && (facts.has & Has.otherLabel) !== 0) return 'unread-result';
   if ((facts.has & Has.otherText) !== 0) return 'other-text';
   if ((facts.has & Has.repeated) !== 0) return 'repeated-label';
   if (facts.bare !== 0 && hasOddName(facts)) return 'odd-name';
-  return (facts.has & Has.otherLabel) !== 0 ? 'other-label' : undefined;
+  if ((facts.has & Has.otherLabel) !== 0) return 'other-label';
+  return hasResult && (facts.has & (Has.sequence | Has.session)) === 0 ? 'loose-lines' : undefined;
 }
 
 /** Whether a name goes on where its number should stand: `CN_CRYPTO_USER (1),`. */
@@ -74,6 +81,8 @@ export function* doubtfulEvents(
       if (doubt === undefined && !doubts.has(shape)) {
         doubts.set(shape, (doubt = doubtOf(piece.vocabulary.shape(shape).facts)));
       }
+      // The times between picked lines keep events apart.
+      if (doubt === 'loose-lines' && !Number.isNaN(piece.times[at])) doubt = undefined;
       if (doubt !== undefined) yield { row: first + at, doubt };
       if (lostNames.size === 0) continue;
       const { user, target } = piece.vocabulary.shape(shape);
@@ -102,6 +111,16 @@ export function doubtSentence(doubt: EventDoubt, count: number, line: number | u
     case 'cut-beginning':
       return l10n.t(
         'the first event has lost its beginning, with the command. The log was cut there.',
+      );
+    case 'unread-result':
+      return l10n.t(
+        'a line in {0} has an unknown label, and none is a response. Failures among them are not counted.',
+        where,
+      );
+    case 'loose-lines':
+      return l10n.t(
+        'no time, sequence number or session ties the lines of {0} together. If grep picked them, a response may belong to another command.',
+        where,
       );
     case 'unread-time':
       return l10n.t(

@@ -165,6 +165,9 @@ function trimLineEnd(text: string, end: number): number {
   return end > 0 && text.charCodeAt(end - 1) === 0x0d ? end - 1 : end;
 }
 
+/** What an HSM prints only behind the opcode. */
+const behindOpcode: readonly FieldId[] = ['response', 'userName', 'privateKey', 'key'];
+
 /** Where the audit event ends whose first line is [start, firstEnd). */
 function auditEnd(text: string, start: number, firstEnd: number): number {
   const next = collapsedEventAfter(text, start, firstEnd);
@@ -190,6 +193,8 @@ function auditEnd(text: string, start: number, firstEnd: number): number {
       const isDoubled = !blank && seen.size > 1 && text.slice(before, last) === text.slice(at, end);
       const isRepeated = label !== undefined && seen.has(label) && !isDoubled;
       if (isRepeated && (blank || label !== 'time')) break;
+      // `grep` has left a response without its command: this is the command of a later event.
+      if (label === 'opcode' && !seen.has('time') && behindOpcode.some((id) => seen.has(id))) break;
       seen.add(label);
       blank = false;
       const joined = joinedEventIn(text, at, end);

@@ -20,6 +20,8 @@ const leastWords = 4;
 /** Events without their times are read all the same. */
 const ownLine = /^[ \t]*Opcode[ \t]*:/m;
 
+const ownTable = /^Time \(.{1,40}\) +Outcome +Opcode /m;
+
 /** Why a file in which no container is recognised may hold a log all the same; undefined for none. */
 export function otherForm(head: Uint8Array): Damage | undefined {
   if (workbook.test(new TextDecoder('latin1').decode(head.subarray(0, 256)))) return 'workbook';
@@ -27,6 +29,7 @@ export function otherForm(head: Uint8Array): Damage | undefined {
     bytes.every((byte, at) => head[at] === byte);
   if (archives.some(starts)) return 'archive';
   const text = new TextDecoder('latin1').decode(head);
+  if (ownTable.test(text)) return 'table';
   const words = text.match(wordsOfEvents)?.length ?? 0;
   return words < leastWords || ownLine.test(text) ? undefined : 'lines';
 }

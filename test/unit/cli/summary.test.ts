@@ -126,11 +126,43 @@ describe('the summary of logs', () => {
     const events = sampleEvents(1, 12).slice(0, 6);
     const text = events.map(({ message }) => `${message}\n\n`).join('');
     const records = events.map((event) => `${JSON.stringify(event)}\n`).join('');
-    for (const both of [text + records, records + text]) {
+    for (const both of [text + records, records + text, text + login(1, 'alice') + records]) {
       const { code, complaints } = await runCommand(['summary', 'a.log'], { 'a.log': both });
       assert.equal(code, 2);
       assert.match(complaints, /from line \d+ on there are events in another form than before/);
     }
+  });
+
+  it('counts a message once that a record has twice, and twice where two records have it', async () => {
+    const message = login(1, 'alice');
+    const record = { message, event: { original: message } };
+    for (const twice of [
+      JSON.stringify({ hits: [record, record] }),
+      JSON.stringify({ message: { 0: message, 1: message } }),
+      `message,event.original\n${`"${message}","${message}"\n`.repeat(2)}`,
+    ]) {
+      assert.equal((await summaryOf({ 'a.log': twice })).events, 2, twice);
+    }
+  });
+
+  it('gives no failure to the command that grep found behind it, and doubts the one before', async () => {
+    const lines = ['Response : 163:HSM Error: Login failure\n', 'Opcode : CN_LOGOUT (0xe)\n'];
+    const { opcodes } = await summaryOf({ 'a.log': lines.join('') });
+    assert.equal(opcodes.find(({ name }) => name === 'CN_LOGOUT')?.failures, 0);
+    const { complaints } = await runCommand(['summary', '-'], { '-': lines.toReversed().join('') });
+    assert.match(complaints, /a response may belong to another command/);
+  });
+
+  it('says that failures are not counted where the label of responses was changed', async () => {
+    const text = login(1, 'alice', true).replace('Response', 'Antwort');
+    const { complaints } = await runCommand(['summary', '-'], { '-': text });
+    assert.match(complaints, /none is a response\. Failures among them are not counted/);
+  });
+
+  it('names its own table for people as such', async () => {
+    const { output } = await runCommand(['decode', '-'], { '-': login(1, 'alice') });
+    const { complaints } = await runCommand(['summary', '-'], { '-': output });
+    assert.match(complaints, /this is a table of decoded events/);
   });
 
   it('reads a line behind a mark, as people put before what matters', async () => {

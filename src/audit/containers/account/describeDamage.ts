@@ -13,6 +13,8 @@ const wholeFile: ReadonlySet<Damage> = new Set([
   'azure',
   'workbook',
   'output',
+  'python',
+  'table',
   'lines',
 ]);
 
@@ -30,8 +32,9 @@ export function describeDamage(
 ): string {
   const where = placeOf(part);
   const sentences = sentencesOf(part.damage);
+  if (where === undefined) return sentences;
   return [
-    where === undefined ? sentences : `${where}: ${sentences}`,
+    `${where}: ${sentences}`,
     ...samePlaces(others.slice(0, mostPlaces - 1).map(placeOf), count - 1),
   ].join(' ');
 }
@@ -128,6 +131,14 @@ function sentencesOf(damage: Damage): string {
     case 'lines':
       return l10n.t(
         'this is a CloudHSM audit log whose lines were sorted, cut off at their beginnings or written with other letters or blanks: which make an event cannot be told. Get the log again as the HSM wrote it.',
+      );
+    case 'python':
+      return l10n.t(
+        'this is a dictionary as Python prints it, which is not JSON. Write the events with json.dump.',
+      );
+    case 'table':
+      return l10n.t(
+        'this is a table of decoded events, which lacks some of their fields. Read the original log, or decode it with --format ndjson or csv.',
       );
     case 'output':
       return l10n.t(

@@ -148,6 +148,8 @@ export class CsvRecords extends WindowedRecords {
     this.origins ??= new OriginColumns(columns, index);
     const origin = this.origins.originOf(said);
     cells.forEach((cell, at) => {
+      // Kibana has the message in `event.original` too.
+      if (at !== index && hasMessage && said[at] === said[index]) return;
       // Where a line end or a quote was lost, a record has cells of another one.
       if (at === index || isEvent(text, cell)) {
         this.giveMessage(seen, cell, said[at] ?? '', at === index ? origin : {});

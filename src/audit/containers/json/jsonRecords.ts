@@ -20,6 +20,8 @@ export class JsonRecords extends WindowedRecords implements JsonOutput {
   /** Where the values of the piece begin that have been given. */
   private readonly taken = new Set<number>();
   private takenMiddles = 0;
+  /** The last value of the piece that was given with each text. */
+  private readonly given = new Map<string, JsonValue>();
   private readonly messages = new SplitEvents(this.output);
   /** What is said around the value that is given. */
   private around: Origin = {};
@@ -90,6 +92,7 @@ export class JsonRecords extends WindowedRecords implements JsonOutput {
     const { value, isWhole } = JsonValue.read(bytes, start, end, placeOf);
     const before = this.output.count;
     this.taken.clear();
+    this.given.clear();
     this.takenMiddles = 0;
     if (value !== undefined) {
       this.nested(value, piece.kind === 'value');
@@ -164,6 +167,10 @@ export class JsonRecords extends WindowedRecords implements JsonOutput {
       return;
     }
     this.takenMiddles += countOf(middle, text, 0, text.length);
+    // Logstash and Elasticsearch keep copies of a message: `event.original`, `fields`.
+    const same = this.given.get(text.trim());
+    if (same !== undefined && message.isBeside(same)) return;
+    this.given.set(text.trim(), message);
     this.messages.message(text, message.place, withDefault(origin, this.around));
   }
 

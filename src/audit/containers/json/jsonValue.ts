@@ -1,4 +1,4 @@
-import { parseTree, type Node, type ParseError } from 'jsonc-parser';
+import { getNodePath, parseTree, type Node, type ParseError } from 'jsonc-parser';
 import type { ByteText } from '../records/byteText';
 import type { SourcePlace } from '../container';
 
@@ -129,6 +129,20 @@ export class JsonValue {
     return (this.node.children ?? [])
       .filter((node) => this.isRead(node))
       .map((node) => this.of(node));
+  }
+
+  /**
+   * Whether it and another value of the same document are different members of one record. The same member of two
+   * records is not, nor are elements of a list or members that are numbered like them.
+   */
+  isBeside(other: JsonValue): boolean {
+    const [own, others] = [getNodePath(this.node), getNodePath(other.node)];
+    const fork = own.findIndex((step, at) => step !== others[at]);
+    if (!/\D/.test(String(own[fork] ?? ''))) return false;
+    const [below, belowOther] = [own, others].map((path) =>
+      path.filter((step, at) => at > fork && typeof step === 'string').join(),
+    );
+    return below === '' || below !== belowOther;
   }
 
   /** A value that a fault is inside of still has what stands before the fault; a cut string has not. */

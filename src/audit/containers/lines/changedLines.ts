@@ -4,7 +4,7 @@ import { isPieceEnd } from '../../text/segments';
 import type { Container, ContainerSink, UnwrapOptions } from '../container';
 import type { WindowText } from '../records/recordWindow';
 import { WindowedRecords } from '../records/windowedRecords';
-import { isAsLong, lineChangeOf, type LineChange } from './lineChange';
+import { isRestOf, lineChangeOf, type LineChange } from './lineChange';
 import { labelPlace, RepeatedPrefix, type LineStart } from './repeatedPrefix';
 
 /**
@@ -88,10 +88,9 @@ class ChangedLines extends WindowedRecords {
       if (isOfOther || isPiece || (isTime && change?.isReversed !== true)) give(at);
       const last = lines.at(-1);
       const goesOn =
-        change?.width !== undefined &&
+        change !== undefined &&
         last !== undefined &&
-        isAsLong(text.slice(last.line, last.end), change.width) &&
-        labelPlace(line) === undefined;
+        isRestOf(text.slice(last.line, last.end), line, change);
       const ownEnd = isQuoted ? at + line.trimEnd().length - 1 : end;
       lines.push({ line: at, start: at + start, end: ownEnd, goesOn });
       of = own;
@@ -109,12 +108,12 @@ class ChangedLines extends WindowedRecords {
     const [first] = lines;
     const end = lines.at(-1)?.end;
     if (first === undefined || end === undefined) return;
-    const { suffix = '' } = this.change ?? {};
+    const { suffix = '', isWrapped = false } = this.change ?? {};
     const inOrder = this.change?.isReversed === true ? lines.toReversed() : lines;
     const text = inOrder
       .map(({ start, end, goesOn }, index) => {
         // A blank at which a line was broken is text.
-        const isBroken = inOrder[index + 1]?.goesOn === true;
+        const isBroken = !isWrapped && inOrder[index + 1]?.goesOn === true;
         const printed = bytes.decode(start, end);
         const line = isBroken ? printed.replace(/\r$/, '') : printed.trimEnd();
         // Of an empty line in a frame the prefix has taken the blanks.
@@ -124,6 +123,7 @@ class ChangedLines extends WindowedRecords {
           : line.endsWith(suffix)
             ? line.slice(0, line.length - suffix.length)
             : line;
+        if (goesOn && isWrapped) return ` ${own.trimStart()}`;
         return index === 0 || goesOn ? own : `\n${own}`;
       })
       .join('');

@@ -18,6 +18,8 @@ export interface LineChange {
   readonly isQuoted: boolean;
   /** Where a terminal or `fold` has broken long lines, in columns. */
   readonly width: number | undefined;
+  /** Long lines are broken at blanks, as mail programs and `fold -s` do. */
+  readonly isWrapped: boolean;
   /** Lines with the same label stand together: which belong to one event cannot be told. */
   readonly isSorted: boolean;
 }
@@ -67,7 +69,9 @@ export function lineChangeOf(head: string): LineChange | undefined {
     : (widthOf(lines, labelled, columnsOf) ?? widthOf(lines, labelled, charactersOf));
   const pieceLabel = isReversed ? undefined : pieceLabelOf(labels);
   const isQuoted = !hasPrefix && areQuoted(labelled);
+  const isWrapped = width === undefined && !hasPrefix && areWrapped(lines, labelled);
   const isChanged =
+    isWrapped ||
     hasPrefix ||
     isSorted ||
     isReversed ||
@@ -76,7 +80,7 @@ export function lineChangeOf(head: string): LineChange | undefined {
     suffix !== '' ||
     width !== undefined;
   return isChanged
-    ? { hasPrefix, suffix, isReversed, pieceLabel, isQuoted, width, isSorted }
+    ? { hasPrefix, suffix, isReversed, pieceLabel, isQuoted, width, isWrapped, isSorted }
     : undefined;
 }
 
@@ -134,6 +138,17 @@ function areScrambled(labelled: readonly LabelledLine[]): boolean {
   return times > 1 && inside * 2 > times;
 }
 
+/** Whether each time goes on in the next line, with its `usecs`. */
+function areWrapped(lines: readonly string[], labelled: readonly LabelledLine[]): boolean {
+  const times = labelled.filter(({ label, index }) => label === 'Time' && index + 1 < lines.length);
+  return (
+    times.length > 0 &&
+    times.every(
+      ({ text, index }) => /,\s*$/.test(text) && /^\s*usecs:/.test(lines[index + 1] ?? ''),
+    )
+  );
+}
+
 function areQuoted(labelled: readonly LabelledLine[]): boolean {
   const times = labelled.filter(({ label }) => label === 'Time');
   const isQuoted = ({ text }: LabelledLine): boolean => /^\s*".*"\s*$/.test(text);
@@ -180,9 +195,13 @@ function widthOf(
   return areBroken ? width : undefined;
 }
 
-/** Whether a line may be broken at a width. Terminals count columns, other tools characters: tabs differ. */
-export function isAsLong(line: string, width: number): boolean {
-  return charactersOf(line) === width || columnsOf(line) === width;
+/** Whether a line was the end of the one before it. */
+export function isRestOf(before: string, line: string, { width, isWrapped }: LineChange): boolean {
+  if (isWrapped) return before.trim() !== '' && /^\s*(?:usecs:|[^:\s][^:]*$)/.test(line);
+  if (width === undefined) return false;
+  // Terminals count columns, other tools characters: tabs differ.
+  const isFull = charactersOf(before) === width || columnsOf(before) === width;
+  return isFull && labelPlace(line) === undefined;
 }
 
 /** How many columns of a terminal a line takes: tabs go to the next eighth one. */

@@ -64,6 +64,9 @@ const changes: Readonly<Record<string, (events: readonly StoredEvent[]) => strin
     line.includes(',') ? `"${line}"` : line,
   ),
   'lines in reverse order': (events) => `${lines(events).toReversed().join('\n')}\n`,
+  'lines broken at a blank, as mail programs do': eachLine((line) =>
+    line.replace(/ (?=usecs:)|(?<=HSM Error:) (?=\w+$)/, '\n'),
+  ),
   'lines broken at column 50': broken(50),
   'lines with tabs, broken behind 30 characters': eachLine((line) =>
     line.replace(/.{30}(?=.)/g, '$&\n'),

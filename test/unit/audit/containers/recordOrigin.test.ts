@@ -25,6 +25,24 @@ const records: Readonly<Record<string, object>> = {
     },
   },
   Logstash: { cloudwatch_logs: { log_group: logGroup, log_stream: stream }, message },
+  'Logstash with the original': {
+    message,
+    event: { original: message },
+    logGroup,
+    log_stream: stream,
+  },
+  'Kibana with its fields': {
+    _source: { message, logGroup, log_stream: stream },
+    fields: { message: [message], 'message.keyword': [message] },
+  },
+  'Splunk with a forwarded record': {
+    result: { _raw: JSON.stringify({ logGroup, logStream: stream, message }) },
+  },
+  Athena: {
+    ResultSet: {
+      Rows: [{ Data: [logGroup, stream, message].map((VarCharValue) => ({ VarCharValue })) }],
+    },
+  },
   'Fluent Bit': { date: 1.5, tag: `${cluster}.${stream}`, log: message },
   Fluentd: { message, metadata: { log_group_name: logGroup, log_stream_name: stream } },
   Splunk: { preview: false, result: { _raw: message, source: `us-east-1:${logGroup}:${stream}` } },

@@ -15,6 +15,12 @@ describe('a file that is not read', () => {
   };
   const files: readonly (readonly [name: string, content: string])[] = [
     ['a tar', `${'hsm.log'.padEnd(257, '\0')}ustar\0${'00'.padEnd(249, '\0')}${message}\n`],
+    [
+      'Python',
+      JSON.stringify({ events: [{ message }] })
+        .replaceAll('":', '": ')
+        .replaceAll('"', "'"),
+    ],
     ['Parquet', `PAR1\u0015\u0004${message}`],
     ['Azure Cloud HSM', `${Object.keys(azure).join()}\n${Object.values(azure).join()}\n`],
     ['Azure Cloud HSM', JSON.stringify([azure])],

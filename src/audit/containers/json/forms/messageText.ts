@@ -18,6 +18,8 @@ export const messageText: JsonForm = {
     if (holdsEvent(value) || value.string === '' || isEventLine(value))
       return (output) => output.message(value, {});
     if (isRow(value) && value.elements.some(holdsEvent)) return ofRow(value.elements);
+    const cells = athenaCells(members);
+    if (cells.some(holdsEvent)) return ofRow(cells);
     const messages = [...members.values()].filter((one) => holdsEvent(one) || isEventLine(one));
     if (messages.length === 0) return undefined;
     return (output) => {
@@ -26,6 +28,12 @@ export const messageText: JsonForm = {
     };
   },
 };
+
+/** The cells of a row of `aws athena get-query-results`. */
+function athenaCells(members: ReadonlyMap<string, JsonValue>): readonly JsonValue[] {
+  const cells = members.get('Data')?.elements ?? [];
+  return cells.flatMap((cell) => cell.members.get('VarCharValue') ?? []);
+}
 
 function ofRow(elements: readonly JsonValue[]): GiveEvents {
   const messages = elements.filter(holdsEvent);
@@ -45,11 +53,17 @@ function ofRow(elements: readonly JsonValue[]): GiveEvents {
 const eventStart =
   /(?:^|\n)[ \t]*Time[ \t]*:[ \t]*\d\d\/\d\d\/\d\d|^\s*\{\s*"(?:object_handle|op_code)"/;
 
+/** Splunk and Sumo Logic keep a forwarded record of JSON as a string. */
+const recordWithEvent =
+  /^\s*[[{][^]*?"(?:(?:\\[nr])*Time ?: ?\d\d\\?\/\d\d|\{(?:\\[nrt]| )*\\"(?:object_handle|op_code)\\")/;
+
 /** Whether a value is a string that an event stands in. */
 export function holdsEvent(value: JsonValue): boolean {
   const text = value.string ?? '';
   // What a tool has put before the event is on its first line.
-  return eventStart.test(text) || isEventStart(text, 0, lineEnd(text, 0));
+  return (
+    eventStart.test(text) || isEventStart(text, 0, lineEnd(text, 0)) || recordWithEvent.test(text)
+  );
 }
 
 /** Whether a value is a line of an event, or the blank one behind it: container runtimes write an object a line. */
