@@ -9,6 +9,7 @@ import { exitCodes } from './exitCodes';
 import type { FileBatch } from './input/eventBatch';
 import { DamagedFile } from './input/openedBatches';
 import type { Io } from './io';
+import { OutOfMemory } from './memory';
 import { ChangedFile } from '../sources/files/fileBytes';
 import { unreadable } from '../sources/files/unreadable';
 
@@ -124,8 +125,13 @@ export class Complaints {
     this.failed(file, new DamagedFile([otherEncodingSentence(line)]));
   }
 
-  /** A file could not be read, or not to its end. */
+  /**
+   * A file could not be read, or not to its end.
+   *
+   * @throws OutOfMemory, which is no fault of the file
+   */
   failed(file: string, error: unknown): void {
+    if (error instanceof OutOfMemory) throw error;
     const state = this.state(file);
     state.failed = true;
     this.raise(exitCodes.failed);

@@ -60,3 +60,15 @@ export interface Io {
    */
   onInterrupt(interrupted: () => void): () => void;
 }
+
+/** Writes texts as they are made, some at a time: all of them may be more than a string holds. */
+export async function writeAll(io: Pick<Io, 'write'>, texts: Iterable<string>): Promise<void> {
+  let held = '';
+  for (const text of texts) {
+    held += text;
+    if (held.length < 1 << 16) continue;
+    await io.write(held);
+    held = '';
+  }
+  await io.write(held);
+}

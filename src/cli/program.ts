@@ -1,8 +1,9 @@
 import { withColours } from './colours';
 import { parseCommandLine } from './commandLine';
-import { commands } from './commands';
+import type { Command } from './command';
 import { exitCodes } from './exitCodes';
 import type { Io } from './io';
+import { OutOfMemory } from './memory';
 import { version } from './version';
 
 /**
@@ -11,7 +12,7 @@ import { version } from './version';
  * @param words the arguments behind the program's name
  */
 export async function runProgram(words: readonly string[], io: Io): Promise<number> {
-  const asked = parseCommandLine(words, commands);
+  const asked = parseCommandLine(words, await commandsFor(words[0]));
   switch (asked.kind) {
     case 'help':
       await io.write(asked.text);
@@ -25,6 +26,25 @@ export async function runProgram(words: readonly string[], io: Io): Promise<numb
     case 'run':
       return asked.command
         .run(asked.words, withColours(io, asked.words))
+        .catch((error: unknown) => {
+          if (!(error instanceof OutOfMemory)) throw error;
+          io.complain(`cloudhsm-logs: ${error.message}\n`);
+          return exitCodes.failed;
+        })
         .finally(() => io.status?.(''));
+  }
+}
+
+/** The commands that read files fastest are loaded alone: loading all takes as long as reading 50 MB. */
+async function commandsFor(name: string | undefined): Promise<readonly Command[]> {
+  switch (name) {
+    case 'decode':
+      return [(await import(/* webpackMode: "eager" */ './decode/decodeCommand.js')).decode];
+    case 'summary':
+      return [(await import(/* webpackMode: "eager" */ './summary/summaryCommand.js')).summary];
+    case 'check':
+      return [(await import(/* webpackMode: "eager" */ './check/checkCommand.js')).check];
+    default:
+      return (await import(/* webpackMode: "eager" */ './commands.js')).commands;
   }
 }

@@ -28,12 +28,12 @@ export interface SarifResult {
   readonly accepted?: string | undefined;
 }
 
-/** Results in SARIF 2.1.0, for code scanning and viewers of it. */
-export function sarifText(
+/** Results in SARIF 2.1.0, for code scanning and viewers of it, a result at a time. */
+export function* sarifParts(
   rules: readonly SarifRule[],
   results: readonly SarifResult[],
   files: readonly FileAccount[],
-): string {
+): Iterable<string> {
   const indexes = new Map(rules.map(({ id }, index) => [id, index]));
   const log = {
     $schema: 'https://json.schemastore.org/sarif-2.1.0.json',
@@ -59,32 +59,39 @@ export function sarifText(
             toolExecutionNotifications: files.flatMap(notifications),
           },
         ],
-        results: results.map(({ rule, level, sentence, origin, sequence, related, accepted }) => ({
-          ruleId: rule,
-          ruleIndex: indexes.get(rule) ?? -1,
-          level,
-          message: { text: withoutLinks(sentence) },
-          locations: locations(origin),
-          ...(sequence === undefined
-            ? {}
-            : { properties: { sequence: `0x${sequence.toString(16)}` } }),
-          ...(related.length === 0
-            ? {}
-            : {
-                relatedLocations: related.flatMap((one, id) =>
-                  locations(one).map((location) => ({ id, ...location })),
-                ),
-              }),
-          ...(accepted === undefined
-            ? {}
-            : {
-                suppressions: [{ kind: 'external', justification: withoutLinks(accepted) }],
-              }),
-        })),
+        results: [],
       },
     ],
   };
-  return `${JSON.stringify(log, undefined, 2)}\n`;
+  const frame = JSON.stringify(log, undefined, 2);
+  const inList = frame.lastIndexOf('[]') + 1;
+  yield frame.slice(0, inList);
+  let parting = '\n';
+  for (const { rule, level, sentence, origin, sequence, related, accepted } of results) {
+    const result = {
+      ruleId: rule,
+      ruleIndex: indexes.get(rule) ?? -1,
+      level,
+      message: { text: withoutLinks(sentence) },
+      locations: locations(origin),
+      ...(sequence === undefined ? {} : { properties: { sequence: `0x${sequence.toString(16)}` } }),
+      ...(related.length === 0
+        ? {}
+        : {
+            relatedLocations: related.flatMap((one, id) =>
+              locations(one).map((location) => ({ id, ...location })),
+            ),
+          }),
+      ...(accepted === undefined
+        ? {}
+        : {
+            suppressions: [{ kind: 'external', justification: withoutLinks(accepted) }],
+          }),
+    };
+    yield (parting + JSON.stringify(result, undefined, 2)).replaceAll('\n', '\n        ');
+    parting = ',\n';
+  }
+  yield `${results.length === 0 ? '' : '\n      '}${frame.slice(inList)}\n`;
 }
 
 /** What a reader of the report must know of a file: without it the report would seem to be of all of it. */

@@ -5,6 +5,7 @@ import { Has } from '../scan/shape';
 import type { AuditLog } from '../table/auditLog';
 import { isOtherText } from '../table/otherText';
 import { Part, type EventKind, type EventKinds } from './eventKinds';
+import type { LineGroups } from './lineGroups';
 import { optionalLines } from './optionalLines';
 
 /** The fields that only events of some log types print. */
@@ -58,6 +59,7 @@ export interface AddedLine {
 export function* addedLines(
   log: AuditLog,
   kinds: EventKinds,
+  groups: LineGroups,
   cuts: ReadonlySet<number>,
 ): Generator<undefined, readonly AddedLine[], undefined> {
   const foreign = foreignIn(kinds);
@@ -73,7 +75,7 @@ export function* addedLines(
       events.set(label, (events.get(label) ?? 0) + 1);
   }
   const isRare = (label: string): boolean => (events.get(label) ?? 0) * 4 <= log.length;
-  const added = [...(yield* optionalLines(log, kinds))].filter(({ row }) => !cuts.has(row));
+  const added = [...(yield* optionalLines(log, kinds, groups))].filter(({ row }) => !cuts.has(row));
   const known = new Set(added.map(({ row }) => row));
   for (const [at, row] of rows.entries()) {
     if (at % eventsOfStep === 0) yield;

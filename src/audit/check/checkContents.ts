@@ -9,6 +9,7 @@ import { cutEvents, missingLabels } from './cutEvents';
 import { Has, otherRole } from '../scan/shape';
 import { Part, type EventKinds } from './eventKinds';
 import type { Findings } from './findings';
+import { LineGroups } from './lineGroups';
 import { shortEvents } from './shortEvents';
 import type { StreamRows } from './streamRows';
 
@@ -24,10 +25,11 @@ export function* checkContents(
   checkResponses(kinds, findings);
   checkRoles(kinds, findings);
   yield;
-  const short = yield* shortEvents(log, kinds);
+  const groups = yield* LineGroups.of(log.table, kinds);
+  const short = yield* shortEvents(log, kinds, groups);
   const cuts = checkCuts(log, kinds, [...joined, ...short], findings);
   yield;
-  checkAdditions(yield* addedLines(log, kinds, cuts), findings);
+  checkAdditions(yield* addedLines(log, kinds, groups, cuts), findings);
   checkEnds(log, kinds, streams, findings);
 }
 

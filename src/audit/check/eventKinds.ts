@@ -1,5 +1,8 @@
-import { Ended, type EventTable } from '../table/eventTable';
+import { Ended } from '../event/ended';
+import type { EventTable } from '../table/eventTable';
 import { Has, type ShapeFacts } from '../scan/shape';
+import type { TablePiece } from '../scan/tablePiece';
+import { shapeKey, type Vocabulary } from '../scan/vocabulary';
 
 /** The parts of an audit event that say whether it is whole, a bit each. */
 export const Part = {
@@ -77,45 +80,51 @@ export function commandOf({ opcode, logType, ended }: ShapeFacts): string | unde
 export function* eventKinds(table: EventTable): Generator<undefined, EventKinds, undefined> {
   // A shape has four numbers: its events may say a time or not, and a reboot counter or not.
   const numbers = new Uint32Array(table.length);
-  const firstNumbers = new Map<ShapeFacts, number>();
+  const known = new Map<string, { readonly facts: ShapeFacts; readonly first: number }>();
+  /** Each thread and each part of a joined log numbers the shapes in its own way. */
+  const numberings = new Map<Vocabulary, number[]>();
   const counts: number[] = [];
   const firstRows: number[] = [];
   const firstNumber = (facts: ShapeFacts): number => {
-    let number = firstNumbers.get(facts);
-    if (number === undefined) {
-      firstNumbers.set(facts, (number = counts.length));
+    const key = shapeKey(facts);
+    let shape = known.get(key);
+    if (shape === undefined) {
+      known.set(key, (shape = { facts, first: counts.length }));
       counts.push(0, 0, 0, 0);
     }
-    return number;
+    return shape.first;
+  };
+  const add = (
+    { times, shapes, reboots, vocabulary }: TablePiece,
+    rows: number,
+    row: number,
+  ): void => {
+    const ofShape = numberings.get(vocabulary) ?? [];
+    numberings.set(vocabulary, ofShape);
+    let start = -1;
+    let counted = 0;
+    for (let at = 0; at < rows; at++) {
+      if (reboots[at] !== start) {
+        start = reboots[at] ?? 0;
+        counted = vocabulary.start(start)?.counter === undefined ? 0 : 2;
+      }
+      const shape = shapes[at] ?? 0;
+      const first = (ofShape[shape] ??= firstNumber(vocabulary.shape(shape).facts));
+      const number = first + counted + (Number.isNaN(times[at]) ? 0 : 1);
+      numbers[row + at] = number;
+      const count = counts[number] ?? 0;
+      if (count === 0) firstRows[number] = row + at;
+      counts[number] = count + 1;
+    }
   };
   let row = 0;
   for (const { piece, rows } of table.parts()) {
     yield;
-    const { times, shapes, reboots, vocabulary } = piece;
-    const ofShape = new Map<number, number>();
-    const ofStart = new Map<number, number>();
-    for (let at = 0; at < rows; at++, row++) {
-      const shape = shapes[at] ?? 0;
-      let number = ofShape.get(shape);
-      if (number === undefined) {
-        ofShape.set(shape, (number = firstNumber(vocabulary.shape(shape).facts)));
-      }
-      const start = reboots[at] ?? 0;
-      let counted = ofStart.get(start);
-      if (counted === undefined) {
-        counted = vocabulary.start(start)?.counter === undefined ? 0 : 2;
-        ofStart.set(start, counted);
-      }
-      number += counted;
-      if (!Number.isNaN(times[at])) number += 1;
-      numbers[row] = number;
-      const count = counts[number] ?? 0;
-      if (count === 0) firstRows[number] = row;
-      counts[number] = count + 1;
-    }
+    add(piece, rows, row);
+    row += rows;
   }
   const all = new Map<number, EventKind>();
-  for (const [facts, first] of firstNumbers) {
+  for (const { facts, first } of known.values()) {
     for (let number = first; number < first + 4; number++) {
       const count = counts[number] ?? 0;
       if (count === 0) continue;

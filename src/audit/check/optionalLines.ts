@@ -2,7 +2,7 @@ import type { FieldId } from '../event/auditEvent';
 import type { AuditLog } from '../table/auditLog';
 import type { AddedLine } from './addedLines';
 import { commandOf, type EventKinds } from './eventKinds';
-import { visitDistances } from './shortEvents';
+import type { LineGroup as Group, LineGroups } from './lineGroups';
 
 /** Lines that newer firmware prints in every event. */
 const ofAll: ReadonlySet<FieldId> = new Set(['versionNo', 'userId']);
@@ -24,14 +24,6 @@ const fewestInNewer = 50;
 /** No log has so many kinds and lengths of events; more of them are not looked at. */
 const mostGroups = 4096;
 
-/** Events of one start of an HSM that are of one kind and have the next event as far behind them: they have the same lines. */
-interface Group {
-  readonly start: string;
-  readonly kind: number;
-  readonly firstRow: number;
-  count: number;
-}
-
 /** How many events could have a line, and how many have it. */
 interface Share {
   all: number;
@@ -45,22 +37,9 @@ interface Share {
 export function* optionalLines(
   log: AuditLog,
   kinds: EventKinds,
+  lineGroups: LineGroups,
 ): Generator<undefined, readonly AddedLine[], undefined> {
-  const starts = new Map<string, Map<number, Group>>();
-  const groups: Group[] = [];
-  yield* visitDistances(log, (row, lines, start) => {
-    let ofStart = starts.get(start);
-    if (ofStart === undefined) starts.set(start, (ofStart = new Map<number, Group>()));
-    const kind = kinds.number(row);
-    const key = groupKey(kind, lines);
-    const group = ofStart.get(key);
-    if (group !== undefined) group.count++;
-    else if (groups.length < mostGroups) {
-      const first: Group = { start, kind, firstRow: row, count: 1 };
-      ofStart.set(key, first);
-      groups.push(first);
-    }
-  });
+  const groups = lineGroups.all.slice(0, mostGroups);
   const labels = new Map<Group, ReadonlySet<FieldId>>();
   const shares = new Map<string, Share>();
   const share = (...names: readonly string[]): Share => {
@@ -109,18 +88,10 @@ export function* optionalLines(
   }
   const added: AddedLine[] = [];
   if (found.size === 0) return added;
-  yield* visitDistances(log, (row, lines, start) => {
-    const group = starts.get(start)?.get(groupKey(kinds.number(row), lines));
-    const id = group && found.get(group);
+  yield* lineGroups.visit((group, row) => {
+    const id = found.get(group);
     const field = id && log.event(row).fields.find((one) => one.id === id);
     if (field) added.push({ row, text: `${field.label}: ${field.value}` });
   });
   return added;
-}
-
-/** Events with more lines than that are alike. */
-const mostLines = 0xfffff;
-
-function groupKey(kind: number, lines = mostLines): number {
-  return kind * (mostLines + 1) + Math.min(lines, mostLines);
 }

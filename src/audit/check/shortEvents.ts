@@ -1,6 +1,7 @@
 import type { LogEvent } from '../event/auditEvent';
 import type { AuditLog } from '../table/auditLog';
 import { commandOf, optionalParts, type EventKinds } from './eventKinds';
+import type { LineGroup, LineGroups } from './lineGroups';
 
 /** So many events of a command show which lines all of them have: some lines are printed for some events only. */
 const enoughEvents = 50;
@@ -19,10 +20,10 @@ interface Distance {
 class Distances {
   private readonly all: Distance[] = [];
 
-  add(row: number, lines: number): void {
+  add({ lines, firstRow, count }: LineGroup): void {
     const known = this.all.find((one) => one.lines === lines);
-    if (known === undefined) this.all.push({ lines, firstRow: row, events: 1 });
-    else known.events++;
+    if (known === undefined) this.all.push({ lines, firstRow, events: count });
+    else known.events += count;
   }
 
   /** The usual distance, where a few events have a shorter one; undefined where none has, or many. */
@@ -45,24 +46,26 @@ class Distances {
 export function* shortEvents(
   log: AuditLog,
   kinds: EventKinds,
+  groups: LineGroups,
 ): Generator<undefined, readonly number[], undefined> {
   const commands = commandNumbers(kinds);
   const starts = new Map<string, Distances[]>();
-  yield* visitDistances(log, (row, lines, start) => {
-    const command = commands[kinds.number(row)];
-    if (command === undefined || lines === undefined) return;
+  for (const group of groups.all) {
+    const { start, kind, lines } = group;
+    const command = commands[kind];
+    if (command === undefined || lines < 0) continue;
     let ofStart = starts.get(start);
     if (ofStart === undefined) starts.set(start, (ofStart = []));
-    (ofStart[command] ??= new Distances()).add(row, lines);
-  });
+    (ofStart[command] ??= new Distances()).add(group);
+  }
   const found: number[] = [];
   const usual = new Map(
     Array.from(starts, ([start, all]) => [start, all.map((distances) => distances.usual)]),
   );
   if (![...usual.values()].some((all) => all.some((one) => one !== undefined))) return found;
-  yield* visitDistances(log, (row, lines, start) => {
-    const other = usual.get(start)?.[commands[kinds.number(row)] ?? -1];
-    if (other === undefined || lines === undefined || lines >= other.lines) return;
+  yield* groups.visit(({ start, kind, lines }, row) => {
+    const other = usual.get(start)?.[commands[kind] ?? -1];
+    if (other === undefined || lines < 0 || lines >= other.lines) return;
     const labels = new Set(labelsOf(log.event(row)));
     if (!labelsOf(log.event(other.firstRow)).every((label) => labels.has(label))) found.push(row);
   });
@@ -86,28 +89,4 @@ function commandNumbers(kinds: EventKinds): readonly (number | undefined)[] {
 
 function labelsOf({ fields }: LogEvent): readonly string[] {
   return fields.map(({ label }) => label);
-}
-
-/**
- * Calls `visit` for each event, with the start of the HSM that it is of.
- *
- * @param visit gets no number of lines for the last one
- */
-export function* visitDistances(
-  { table }: AuditLog,
-  visit: (row: number, lines: number | undefined, start: string) => void,
-): Generator<undefined, void, undefined> {
-  let row = 0;
-  let line = 0;
-  let start = '';
-  for (const { piece, rows } of table.parts()) {
-    yield;
-    for (let at = 0; at < rows; at++, row++) {
-      const next = piece.line + (piece.lines[at] ?? 0);
-      if (row > 0) visit(row - 1, next - line, start);
-      line = next;
-      start = piece.vocabulary.startKey(piece.reboots[at] ?? 0);
-    }
-  }
-  if (row > 0) visit(row - 1, undefined, start);
 }

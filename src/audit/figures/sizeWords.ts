@@ -12,3 +12,8 @@ export function sizeWords(bytes: number): string {
   }
   return `${digits(size, unit === 0 || size >= 10 ? 0 : 1)} ${units[unit] ?? ''}`;
 }
+
+/** A whole number as `1,234,567`. The first `toLocaleString` of a process takes 15 ms. */
+export function countDigits(count: number): string {
+  return String(count).replace(/\B(?=(?:\d{3})+$)/g, ',');
+}

@@ -12,6 +12,17 @@ interface Named {
   readonly code: bigint | undefined;
 }
 
+/** Logs have few different opcodes, types and responses, and each of thousands of small files has them again. */
+function remembered<Value>(read: (text: string) => Value): (text: string) => Value {
+  const known = new Map<string, Value>();
+  return (text) => {
+    if (known.size > 4096) known.clear();
+    let value = known.get(text);
+    if (value === undefined) known.set(text, (value = read(text)));
+    return value;
+  };
+}
+
 const utf8 = new TextDecoder();
 
 /** What the scanner's numbers stand for: read once each, with the decoder's own readers, for a vocabulary. */
@@ -21,6 +32,11 @@ export class ScannedWords {
   private knownShapes = 0;
   /** The values of each class by their number. */
   private texts: string[][] = [];
+  private readonly named = remembered((printed): Named => {
+    const { nameEnd, code } = parseNamed(printed);
+    return { name: printed.slice(0, nameEnd), code };
+  });
+  private readonly response = remembered(parseResponse);
 
   constructor(private readonly memory: ScanMemory) {}
 
@@ -98,9 +114,9 @@ export class ScannedWords {
     ): Named | undefined => {
       const printed = value(ValueClass[field], number);
       if (printed === undefined) return undefined;
-      const { nameEnd, code } = parseNamed(printed);
-      if (code === undefined) bare |= Bare[field];
-      return { name: printed.slice(0, nameEnd), code };
+      const read = this.named(printed);
+      if (read.code === undefined) bare |= Bare[field];
+      return read;
     };
     const commandType = named('commandType', (low >>> 16) & 0xff);
     const opcode = named('opcode', operation);
@@ -108,7 +124,7 @@ export class ScannedWords {
     const userType = named('userType', high >>> 24);
     if (userType !== undefined && userTypeDisagrees(userType)) bare |= otherRole;
     const response = value(ValueClass.response, result);
-    const read = response === undefined ? undefined : parseResponse(response);
+    const read = response === undefined ? undefined : this.response(response);
     const { code, verdict } = read ?? {};
     const responseText = response?.slice(read?.textStart);
     return {

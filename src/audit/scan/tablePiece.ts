@@ -14,6 +14,9 @@ export interface PieceForm {
   readonly isUnbroken: boolean;
 }
 
+/** What a piece of a table is made of. */
+export type PieceParts = Pick<TablePiece, 'form' | 'vocabulary' | 'buffer'>;
+
 /** Bytes a row and an extra: the columns as they follow each other in the buffer. */
 function bufferLength({ rows, extras, wide }: PieceForm): number {
   return rows * (8 + 4 + 4 + 4 + (wide ? 8 : 4) + 2 + 2 + 2) + extras * 4;
@@ -37,6 +40,12 @@ export class TablePiece {
   readonly lengths: Uint16Array;
   readonly lines: Uint16Array;
   readonly extrasAt: Uint16Array;
+
+  /** The same columns, with places and lines that count from elsewhere. */
+  static moved({ form, vocabulary, buffer }: PieceParts, by: number, lines: number): TablePiece {
+    const its = { ...form, start: form.start + by, line: form.line + lines };
+    return new TablePiece(its, vocabulary, buffer);
+  }
 
   constructor(
     readonly form: PieceForm,

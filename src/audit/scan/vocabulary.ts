@@ -14,6 +14,30 @@ export function startKey(start: Start | undefined): string {
   return `${start?.counter ?? ''} ${start?.stream ?? ''}`;
 }
 
+/** The same for shapes. */
+export function shapeKey(facts: ShapeFacts): string {
+  const { commandType, opcode, opcodeCode, logType, userType, responseCode } = facts;
+  const { responseFault, responseText, timeFault } = facts;
+  return JSON.stringify([
+    facts.isCertificate,
+    // A name that is not there differs from an empty one.
+    ...[
+      commandType,
+      opcode,
+      logType,
+      userType,
+      responseCode,
+      responseFault,
+      responseText,
+      timeFault,
+    ].map((value) => value ?? null),
+    opcodeCode?.toString(),
+    facts.ended,
+    facts.has,
+    facts.bare,
+  ]);
+}
+
 /** What was added to a vocabulary, for one in another thread. */
 export interface VocabularyNews {
   readonly names: readonly (readonly [number: number, name: string])[];
@@ -143,27 +167,7 @@ export class Vocabulary {
   }
 
   numberOfShape(facts: ShapeFacts): number {
-    const { commandType, opcode, opcodeCode, logType, userType, responseCode } = facts;
-    const { responseFault, responseText, timeFault } = facts;
-    const key = JSON.stringify([
-      facts.isCertificate,
-      // A name that is not there differs from an empty one.
-      ...[
-        commandType,
-        opcode,
-        logType,
-        userType,
-        responseCode,
-        responseFault,
-        responseText,
-        timeFault,
-      ].map((value) => value ?? null),
-      opcodeCode?.toString(),
-      facts.ended,
-      facts.has,
-      facts.bare,
-    ]);
-    return given(this.ownShapes, key, (number) => this.setShape(number, facts));
+    return given(this.ownShapes, shapeKey(facts), (number) => this.setShape(number, facts));
   }
 
   /** What was added since the last call. */

@@ -23,35 +23,32 @@ export class JoinedTexts {
 
   /** The number of the text that holds a row's event. */
   textOf(row: number): number {
-    const start = this.log.table.start(row);
-    let low = 0;
-    let high = this.starts.length - 1;
-    while (low < high) {
-      const middle = (low + high + 1) >>> 1;
-      if ((this.starts[middle] ?? 0) <= start) low = middle;
-      else high = middle - 1;
-    }
-    return low;
+    return lastAtOrBefore(this.starts, this.log.table.start(row));
   }
 
   /** Where a text begins in the log's. */
   startOf(text: number): number {
     return this.starts[text] ?? 0;
   }
+}
 
-  /** How many events of its text stand before that of a row. */
-  rowInText(row: number): number {
-    const start = this.startOf(this.textOf(row));
-    const { table } = this.log;
-    const before = table.rowAtOrBefore(start);
-    return row - (before >= 0 && table.start(before) === start ? before : before + 1);
+/** The index of the last of some ascending numbers that is not above a value; 0 where none is. */
+export function lastAtOrBefore(numbers: ArrayLike<number>, value: number): number {
+  let low = 0;
+  let high = numbers.length - 1;
+  while (low < high) {
+    const middle = (low + high + 1) >>> 1;
+    if ((numbers[middle] ?? 0) <= value) low = middle;
+    else high = middle - 1;
   }
+  return low;
 }
 
 const eventBeginning = /Time|\{/y;
 
 /** What keeps a text apart from the one before it: no event may take lines of the next one. */
 function partingBefore(text: string): string {
+  if (text.startsWith('Time')) return '\n\n';
   eventBeginning.lastIndex = contentStart(text, 0, lineEnd(text, 0));
   return eventBeginning.test(text) ? '\n\n' : '\n--\n';
 }

@@ -1,6 +1,6 @@
+import { Ended } from '../event/ended';
 import type { Shape } from '../scan/shape';
 import type { TablePiece } from '../scan/tablePiece';
-import { Ended } from './eventTable';
 
 /** How many events have a number in common, and how many of those failed. */
 export interface Tally {
@@ -32,8 +32,6 @@ export interface PieceTally {
   readonly withoutTime: number;
 }
 
-type Numbers = Uint16Array | Uint32Array;
-
 /** Counts by small numbers, in columns that are kept from piece to piece. */
 class Counter {
   private events = new Int32Array(0);
@@ -48,12 +46,12 @@ class Counter {
     this.failures = new Int32Array(2 * room);
   }
 
-  /** Counts a row whose number is not negative. */
-  add(number: number, failed: number): void {
-    const count = (this.events[number] ?? 0) + 1;
+  /** Counts rows whose number is not negative. */
+  add(number: number, events: number, failed: number): void {
+    const count = (this.events[number] ?? 0) + events;
     this.events[number] = count;
     this.failures[number] = (this.failures[number] ?? 0) + failed;
-    if (count === 1) this.numbers.push(number);
+    if (count === events) this.numbers.push(number);
   }
 
   /** What was counted: it begins anew. */
@@ -68,7 +66,8 @@ class Counter {
   }
 }
 
-const byShape = new Counter();
+/** Four numbers a shape: its events, whether they failed, and where their extras have the two names. */
+let byShape = new Int32Array(0);
 const byStart = new Counter();
 const byName = new Counter();
 const known = new WeakMap<TablePiece, PieceTally>();
@@ -86,76 +85,70 @@ export function tallyOf(piece: TablePiece, rows: number): PieceTally {
   return tally;
 }
 
-/** The loops stand in functions of their own, which know arrays only: so the engine keeps them fast. */
+/** The loops stand in functions of their own: so the engine keeps them fast. */
 function counted(piece: TablePiece, rows: number): PieceTally {
-  const { shapes, vocabulary, extras, extrasAt } = piece;
-  for (const counter of [byShape, byStart, byName]) counter.reserve(vocabulary.room);
-  const firsts = firstOfEach(shapes, rows, vocabulary.room);
-  /** Of each shape: whether it failed, and where a row's extras have its names. */
-  const places = new Int8Array(3 * vocabulary.room);
-  const kinds = firsts.map((at) => {
+  const { shapes, vocabulary } = piece;
+  const { room } = vocabulary;
+  byStart.reserve(room);
+  byName.reserve(room);
+  if (byShape.length < 4 * room) byShape = new Int32Array(8 * room);
+  const kinds = countShapes(piece, rows, byShape).map((at) => {
     const number = shapes[at] ?? 0;
     const shape = vocabulary.shape(number);
-    places.set([shape.facts.ended === Ended.failure ? 1 : 0, shape.user, shape.target], 3 * number);
-    return { shape, at };
+    const events = byShape[4 * number] ?? 0;
+    byShape[4 * number] = 0;
+    byShape[4 * number + 1] = shape.facts.ended === Ended.failure ? 1 : 0;
+    byShape[4 * number + 2] = shape.user;
+    byShape[4 * number + 3] = shape.target;
+    return { shape, at, events };
   });
-  countRows(byShape, shapes, shapes, places, rows);
-  countRows(byStart, piece.reboots, shapes, places, rows);
-  if (kinds.some(({ shape }) => shape.user >= 0 || shape.target >= 0)) {
-    countNames(extras, extrasAt, shapes, places, rows);
-  }
-  const counts = byShape.take();
-  return {
-    kinds: kinds.map((kind, index) => ({ ...kind, events: counts[index]?.events ?? 0 })),
-    starts: byStart.take(),
-    names: byName.take(),
-    length: lengthOf(piece, rows),
-    ...timesOf(piece.times, rows),
-  };
+  for (let at = 0; at < rows;) at = countStart(piece, at, rows, byShape);
+  const { first, last, withoutTime } = timesOf(piece.times, rows);
+  const length = lengthOf(piece, rows);
+  return { kinds, starts: byStart.take(), names: byName.take(), length, first, last, withoutTime };
 }
 
-/** Where each number stands first. */
-function firstOfEach(numbers: Numbers, rows: number, room: number): readonly number[] {
-  const seen = new Uint8Array(room);
+/** @returns where each shape stands first */
+function countShapes({ shapes }: TablePiece, rows: number, ofShapes: Int32Array): number[] {
   const firsts: number[] = [];
   for (let at = 0; at < rows; at++) {
-    const number = numbers[at] ?? 0;
-    if (seen[number] !== 0) continue;
-    seen[number] = 1;
-    firsts.push(at);
+    const place = 4 * (shapes[at] ?? 0);
+    const count = ofShapes[place] ?? 0;
+    if (count === 0) firsts.push(at);
+    ofShapes[place] = count + 1;
   }
   return firsts;
 }
 
-function countRows(
-  counter: Counter,
-  numbers: Numbers,
-  shapes: Numbers,
-  places: Int8Array,
+/**
+ * Counts rows and their names for as long as they are of one start.
+ *
+ * @returns the row behind them
+ */
+function countStart(
+  { shapes, reboots, extras, extrasAt }: TablePiece,
+  from: number,
   rows: number,
-): void {
-  for (let at = 0; at < rows; at++) {
-    counter.add(numbers[at] ?? 0, places[3 * (shapes[at] ?? 0)] ?? 0);
-  }
-}
-
-function countNames(
-  extras: Uint32Array,
-  extrasAt: Uint16Array,
-  shapes: Numbers,
-  places: Int8Array,
-  rows: number,
-): void {
-  for (let at = 0; at < rows; at++) {
-    const place = 3 * (shapes[at] ?? 0);
-    const user = places[place + 1] ?? -1;
-    const target = places[place + 2] ?? -1;
+  ofShapes: Int32Array,
+): number {
+  const start = reboots[from] ?? 0;
+  let failures = 0;
+  let at = from;
+  for (; at < rows && reboots[at] === start; at++) {
+    const place = 4 * (shapes[at] ?? 0);
+    const failed = ofShapes[place + 1] ?? 0;
+    const user = ofShapes[place + 2] ?? -1;
+    const target = ofShapes[place + 3] ?? -1;
+    failures += failed;
+    if (user < 0 && target < 0) continue;
     const extra = extrasAt[at] ?? 0;
     const name = user < 0 ? -1 : (extras[extra + user] ?? -1);
     const other = target < 0 ? -1 : (extras[extra + target] ?? -1);
-    if (name >= 0) byName.add(name, places[place] ?? 0);
-    if (other >= 0 && other !== name) byName.add(other, places[place] ?? 0);
+    if (name >= 0) byName.add(name, 1, failed);
+    if (other >= 0 && other !== name) byName.add(other, 1, failed);
   }
+  byStart.add(start, at - from, failures);
+  return at;
 }
 
 function lengthOf(
@@ -175,7 +168,9 @@ function timesOf(
   times: Float64Array,
   rows: number,
 ): Pick<PieceTally, 'first' | 'last' | 'withoutTime'> {
-  let [first, last, withoutTime] = [Infinity, -Infinity, 0];
+  let first = Infinity;
+  let last = -Infinity;
+  let withoutTime = 0;
   for (let at = 0; at < rows; at++) {
     const time = times[at] ?? NaN;
     if (time < first) first = time;

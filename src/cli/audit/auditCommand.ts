@@ -8,6 +8,7 @@ import { sinceOption, timeMistake, timeRangeOf, untilOption } from '../cloudwatc
 import { stringValue, type Command, type CommandWords } from '../command';
 import { Complaints } from '../complaints';
 import { exitCodes } from '../exitCodes';
+import { writeAll } from '../io';
 import { filesMistake } from '../fileWords';
 import { localMistake, localOption } from '../localClock';
 import { clusterOperands, clusterOptions } from '../record/clusterLogs';
@@ -104,10 +105,11 @@ export const audit: Command = {
       findings = findingsOf(record, given.rules, period.from, period.to).filter(
         ({ events }) => where === undefined || events.some((event) => where.has(event)),
       );
-      await io.write(
+      await writeAll(
+        io,
         format === 'sarif'
           ? await findingsSarif(findings, record, given.rules, events, accounts)
-          : findingsText(findings, record, period, io, words.values.local === true),
+          : [findingsText(findings, record, period, io, words.values.local === true)],
       );
     }
     const least = stringValue(words, 'fail-on') as Level | undefined;

@@ -10,7 +10,7 @@ import { styled } from '../colours';
 import type { FileAccount } from '../complaints';
 import type { Io } from '../io';
 import { localClock } from '../localClock';
-import { sarifText, type SarifLevel } from '../sarif';
+import { sarifParts, type SarifLevel } from '../sarif';
 import type { ReadEvents } from './readEvents';
 
 /** No more findings of a rule are listed on a terminal. */
@@ -71,7 +71,7 @@ export async function findingsSarif(
   { rules }: RuleSet,
   events: ReadEvents,
   files: readonly FileAccount[],
-): Promise<string> {
+): Promise<Iterable<string>> {
   const places = Float64Array.from(new Set(findings.flatMap((one) => one.events))).sort();
   const origins = new Map<Place, EventOrigin>();
   for await (const { place, origin } of events.read(places)) origins.set(place, origin);
@@ -90,5 +90,5 @@ export async function findingsSarif(
     link: references.find((one) => one.startsWith('https://')),
     level: sarifLevels[level],
   }));
-  return sarifText(shown, results, files);
+  return sarifParts(shown, results, files);
 }

@@ -6,12 +6,12 @@ import { fileStreamOption, filesMistake, sampleOption } from '../fileWords';
 import { exitCodes } from '../exitCodes';
 import type { FileBatch } from '../input/eventBatch';
 import { namedLogs } from '../input/logFile';
-import type { Io } from '../io';
+import { writeAll, type Io } from '../io';
 import { readingProgress } from '../progress';
 import { reportedRows } from '../where/reportedRows';
 import { whereOption } from '../where/whereOption';
 import { CheckedStream, type PlacedFinding } from './checkedStream';
-import { reportJson, reportSarif, reportText, verdictText } from './reports';
+import { reportJson, reportSarif, reportText } from './reports';
 
 /** Tests the integrity of logs. */
 export const check: Command = {
@@ -60,7 +60,7 @@ export const check: Command = {
       const { name } = log;
       complaints.begin(name);
       try {
-        for await (const batch of log.batches(true)) {
+        for await (const batch of log.batches()) {
           complaints.read(name, batch);
           progress(batch);
           for (const stream of deal(batch, streams, name)) {
@@ -81,7 +81,7 @@ export const check: Command = {
       }
     });
     const files = complaints.accounts;
-    await io.write(report(stringValue(words, 'format'), findings, files, io));
+    await writeAll(io, report(stringValue(words, 'format'), findings, files, io));
     // Where text is no event, one may have been damaged until it was none any more.
     const hasOther = files.some(({ places }) => places > 0);
     if (hasOther || findings.some(({ finding }) => finding.severity !== 'information')) {
@@ -96,14 +96,14 @@ function report(
   findings: readonly PlacedFinding[],
   files: readonly FileAccount[],
   io: Pick<Io, 'hasColours'>,
-): string {
+): Iterable<string> {
   switch (format) {
     case 'json':
       return reportJson(findings, files);
     case 'sarif':
       return reportSarif(findings, files);
     default:
-      return reportText(findings, io) + verdictText(findings, files);
+      return reportText(findings, files, io);
   }
 }
 

@@ -1,9 +1,13 @@
+import * as l10n from '@vscode/l10n';
+import type { CheckOptions } from '../../audit/check/findings';
 import type { AuditLog } from '../../audit/table/auditLog';
-import { checkLog, type CheckOptions } from '../../audit/check/checkLog';
+import { checkLog } from '../../audit/check/checkLog';
 import type { Finding } from '../../audit/check/finding';
 import type { EventOrigin } from '../../audit/export/exportedEvent';
 import type { FileBatch } from '../input/eventBatch';
-import { JoinedTexts } from '../../audit/table/joinedTexts';
+import { assertMemory } from '../memory';
+import { joinedLog } from '../../audit/table/joinedLog';
+import { JoinedTexts, lastAtOrBefore } from '../../audit/table/joinedTexts';
 
 /** A finding with the place of its event in the file that holds it. */
 export interface PlacedFinding {
@@ -16,8 +20,8 @@ export interface PlacedFinding {
 
 interface Piece {
   readonly batch: FileBatch;
-  /** The only row of the batch that it is; undefined for all of them. */
-  readonly row: number | undefined;
+  /** The rows of the batch that it is; undefined for all of them. */
+  readonly rows: number[] | undefined;
 }
 
 /** All that is there of one log stream, from however many files: an export comes in parts. */
@@ -29,20 +33,24 @@ export class CheckedStream {
   constructor(readonly name: string | undefined) {}
 
   add(batch: FileBatch): void {
-    this.pieces.push({ batch, row: undefined });
+    this.pieces.push({ batch, rows: undefined });
   }
 
   /** Adds one event of a batch that holds several streams. */
   addRow(batch: FileBatch, row: number): void {
-    this.pieces.push({ batch, row });
+    const last = this.pieces.at(-1);
+    if (last?.batch === batch) last.rows?.push(row);
+    else this.pieces.push({ batch, rows: [row] });
   }
 
   /** Unix µs of its last event; -Infinity where none has a time. */
   get last(): number {
     let latest = -Infinity;
-    for (const { batch, row } of this.pieces) {
-      const [from, to] = row === undefined ? [0, batch.length] : [row, row + 1];
-      for (let at = from; at < to; at++) if (batch.time(at) > latest) latest = batch.time(at);
+    for (const { batch, rows } of this.pieces) {
+      for (let at = 0; at < (rows ?? batch).length; at++) {
+        const time = batch.time(rows?.[at] ?? at);
+        if (time > latest) latest = time;
+      }
     }
     return latest;
   }
@@ -64,27 +72,61 @@ export class CheckedStream {
       sequence: log.table.sequence(finding.row),
     }));
     // Files stand one behind the other in no order of their own.
-    return findings.filter(
-      ({ finding, origin, related }) =>
-        finding.code !== 'sequence-decrease' || origin.source?.file === related?.source?.file,
+    return withRunsFolded(
+      findings.filter(
+        ({ finding, origin, related }) =>
+          finding.code !== 'sequence-decrease' || origin.source?.file === related?.source?.file,
+      ),
     );
   }
 
-  /** All of it as one log. A whole file is read in place, however large it is. */
-  private joined(): { readonly log: AuditLog; readonly originOf: (row: number) => EventOrigin } {
-    const [only, ...others] = this.pieces;
-    if (only !== undefined && only.row === undefined && others.length === 0) {
-      return { log: only.batch.log, originOf: (row) => only.batch.origin(row) };
-    }
-    const texts = new JoinedTexts(
-      this.pieces.map(({ batch, row }) =>
-        row === undefined ? batch.log.text : batch.eventText(row),
-      ),
-    );
-    const originOf = (row: number): EventOrigin => {
-      const piece = this.pieces[texts.textOf(row)];
-      return piece?.batch.origin(piece.row ?? texts.rowInText(row)) ?? {};
+  /** All of it as one log. Batches are read in place, however large they are. */
+  private joined(): PlacedLog {
+    const parts = this.pieces.map(logOf);
+    let length = 0;
+    const firstRows = parts.map(({ log }) => (length += log.length) - log.length);
+    return {
+      log: joinedLog(parts.map(({ log }) => log)),
+      originOf(row) {
+        const part = lastAtOrBefore(firstRows, row);
+        return parts[part]?.originOf(row - (firstRows[part] ?? 0)) ?? {};
+      },
     };
-    return { log: texts.log, originOf };
   }
+}
+
+/** So many findings in a row are one. */
+const shortestRun = 1000;
+
+function withRunsFolded(findings: readonly PlacedFinding[]): readonly PlacedFinding[] {
+  const runs: [PlacedFinding, ...PlacedFinding[]][] = [];
+  for (const placed of findings) {
+    const { code, severity, row } = placed.finding;
+    const run = runs.at(-1);
+    const last = run?.at(-1)?.finding;
+    // Where each event is doubled, every second one has the finding.
+    if (last?.code === code && last.severity === severity && row - last.row <= 2) run?.push(placed);
+    else runs.push([placed]);
+  }
+  return runs.flatMap((run) => {
+    if (run.length < shortestRun) return run;
+    const [first] = run;
+    const more = l10n.t('{0} more findings of this kind follow in a row.', run.length - 1);
+    return {
+      ...first,
+      finding: { ...first.finding, sentence: `${first.finding.sentence} ${more}` },
+    };
+  });
+}
+
+interface PlacedLog {
+  readonly log: AuditLog;
+  readonly originOf: (row: number) => EventOrigin;
+}
+
+function logOf({ batch, rows }: Piece): PlacedLog {
+  if (rows === undefined) return { log: batch.log, originOf: (row) => batch.origin(row) };
+  assertMemory();
+  const texts = new JoinedTexts(rows.map((row) => batch.eventText(row)));
+  return { log: texts.log, originOf: (row) => batch.origin(rows[texts.textOf(row)] ?? 0) };
 }

@@ -2,28 +2,33 @@ import * as l10n from '@vscode/l10n';
 import { checkByCode, checks, checkTitle, type Severity } from '../../audit/check/checks';
 import type { EventOrigin, EventSource } from '../../audit/export/exportedEvent';
 import { JsonMembers, jsonString } from '../../audit/export/jsonText';
+import { countDigits } from '../../audit/figures/sizeWords';
 import { printable } from '../../audit/text/printable';
 import { styled } from '../colours';
 import { shownName, type FileAccount } from '../complaints';
 import type { Io } from '../io';
-import { sarifText, type SarifLevel } from '../sarif';
+import { sarifParts, type SarifLevel } from '../sarif';
 import type { PlacedFinding } from './checkedStream';
 
 /** Findings for people, a line each: place, severity, code, sentence. */
-export function reportText(findings: readonly PlacedFinding[], io: Pick<Io, 'hasColours'>): string {
+export function* reportText(
+  findings: readonly PlacedFinding[],
+  files: readonly FileAccount[],
+  io: Pick<Io, 'hasColours'>,
+): Iterable<string> {
   const words: Readonly<Record<Severity, string>> = {
     error: styled(io, 'red', l10n.t('error')),
     warning: styled(io, 'magenta', l10n.t('warning')),
     information: l10n.t('note'),
   };
-  const lines = findings.map(({ finding, origin, sequence }) => {
+  for (const { finding, origin, sequence } of findings) {
     const number = sequence === undefined ? '' : ` (0x${sequence.toString(16)})`;
     const severity = words[finding.severity];
     const check = checkByCode(finding.code);
     const title = check === undefined ? finding.code : checkTitle(check);
-    return `${place(origin)}${number}: ${severity}: ${title} [${finding.code}]\n    ${finding.sentence}\n`;
-  });
-  return lines.join('');
+    yield `${place(origin)}${number}: ${severity}: ${title} [${finding.code}]\n    ${finding.sentence}\n`;
+  }
+  yield verdictText(findings, files);
 }
 
 /** `a.log:31`, as editors and terminals link it. */
@@ -35,10 +40,7 @@ function place({ source, stream }: EventOrigin): string {
 }
 
 /** What was found, in a line. */
-export function verdictText(
-  findings: readonly PlacedFinding[],
-  files: readonly FileAccount[],
-): string {
+function verdictText(findings: readonly PlacedFinding[], files: readonly FileAccount[]): string {
   const count = (severity: Severity): number =>
     findings.filter(({ finding }) => finding.severity === severity).length;
   const places = files.reduce((sum, file) => sum + file.places, 0);
@@ -46,7 +48,7 @@ export function verdictText(
   return [
     l10n.t(
       'Events checked: {0}. Errors: {1}, warnings: {2}, notes: {3}.',
-      eventsIn(files).toLocaleString('en-US'),
+      countDigits(eventsIn(files)),
       count('error'),
       count('warning'),
       count('information'),
@@ -62,22 +64,20 @@ function eventsIn(files: readonly FileAccount[]): number {
 }
 
 /** Findings for programs: one JSON object. */
-export function reportJson(
+export function* reportJson(
   findings: readonly PlacedFinding[],
   files: readonly FileAccount[],
-): string {
-  const list = findings.map(
-    ({ finding, origin, related, sequence }) =>
-      new JsonMembers()
-        .addString('code', finding.code)
-        .addString('severity', finding.severity)
-        .addString('field', finding.field)
-        .addString('stream', origin.stream)
-        .addString('sequence', sequence === undefined ? undefined : `0x${sequence.toString(16)}`)
-        .addString('sentence', finding.sentence)
-        .add('source', sourceJson(origin.source))
-        .add('related', sourceJson(related?.source)).object,
-  );
+): Iterable<string> {
+  const json = ({ finding, origin, related, sequence }: PlacedFinding): string | undefined =>
+    new JsonMembers()
+      .addString('code', finding.code)
+      .addString('severity', finding.severity)
+      .addString('field', finding.field)
+      .addString('stream', origin.stream)
+      .addString('sequence', sequence === undefined ? undefined : `0x${sequence.toString(16)}`)
+      .addString('sentence', finding.sentence)
+      .add('source', sourceJson(origin.source))
+      .add('related', sourceJson(related?.source)).object;
   const accounts = files.map(
     ({ file, events, places, skipped, unread }) =>
       new JsonMembers()
@@ -91,7 +91,9 @@ export function reportJson(
   );
   const lines = (objects: readonly (string | undefined)[]): string =>
     objects.map((one) => `\n${one ?? '{}'}`).join();
-  return `{"v":1,"events":${eventsIn(files)},"files":[${lines(accounts)}],"findings":[${lines(list)}]}\n`;
+  yield `{"v":1,"events":${eventsIn(files)},"files":[${lines(accounts)}],"findings":[`;
+  for (const [index, one] of findings.entries()) yield (index > 0 ? ',' : '') + lines([json(one)]);
+  yield ']}\n';
 }
 
 function sourceJson(source: EventSource | undefined): string | undefined {
@@ -115,7 +117,7 @@ const levels: Readonly<Record<Severity, SarifLevel>> = {
 export function reportSarif(
   findings: readonly PlacedFinding[],
   files: readonly FileAccount[],
-): string {
+): Iterable<string> {
   const rules = checks.map((check) => ({
     id: check.code,
     title: checkTitle(check),
@@ -130,5 +132,5 @@ export function reportSarif(
     sequence,
     related: related === undefined ? [] : [related],
   }));
-  return sarifText(rules, results, files);
+  return sarifParts(rules, results, files);
 }

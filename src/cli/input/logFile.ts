@@ -3,6 +3,7 @@ import type { ListedHsm } from '../../client/hsmAddress';
 import { clientBatches, isClientLog } from '../client/clientFile';
 import type { Complaints } from '../complaints';
 import type { Io } from '../io';
+import { assertMemory } from '../memory';
 import { changedEncoding, holdsUtf16 } from '../../sources/files/utf8';
 import { doubtfulEvents } from '../../audit/event/eventDoubt';
 import type { FileBatch } from './eventBatch';
@@ -12,12 +13,8 @@ import { openedBatches } from './openedBatches';
 /** A log that a command reads. */
 export interface LogFile {
   readonly name: string;
-  /**
-   * Its events in the order of the file. A second time begins anew, where `isOnce` is not set.
-   *
-   * @param isWhole whether a log as an HSM writes it is one batch; else only parts of it are in memory
-   */
-  batches(isWhole?: boolean): AsyncIterable<FileBatch>;
+  /** Its events in the order of the file. A second time begins anew, where `isOnce` is not set. */
+  batches(): AsyncIterable<FileBatch>;
   /** It can be read once only: standard input, a pipe. */
   readonly isOnce: boolean;
   /** For a log group that was read: asks AWS for the HSMs of its cluster; undefined if there is no such cluster. */
@@ -73,19 +70,24 @@ function logFile(
   return {
     name: file,
     isOnce,
-    async *batches(isWhole = false) {
+    async *batches() {
       const raw = isOnce ? undefined : io.openRaw(file);
       if (raw === undefined) {
         const opened = await io.open(file);
-        yield* hasClients && (await isClientLog(opened, isOnce ? undefined : io))
-          ? clientBatches(opened)
-          : openedBatches(opened, { stream, cluster }, isOnce);
+        const batches =
+          hasClients && (await isClientLog(opened, isOnce ? undefined : io))
+            ? clientBatches(opened)
+            : openedBatches(opened, { stream, cluster }, isOnce);
+        for await (const batch of batches) {
+          assertMemory();
+          yield batch;
+        }
         return;
       }
       let other: number | undefined;
-      for await (const part of isWhole ? [await raw.whole()] : raw.parts()) {
+      for await (const part of raw.parts()) {
         const batch = new IndexedBatch(part, { stream, cluster });
-        if (isWhole) part.close(); // others may be read before the batch is done with
+        assertMemory();
         yield batch;
         other ??= otherEncodingIn(batch);
       }

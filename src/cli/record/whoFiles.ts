@@ -10,9 +10,9 @@ export function whoFiles(files: readonly LogFile[]): readonly LogFile[] {
   const logs = new WhoLogs(files.map(({ name }) => name));
   return files.map((file, log) => ({
     ...file,
-    async *batches(isWhole) {
+    async *batches() {
       let from = 0;
-      for await (const batch of file.batches(isWhole)) {
+      for await (const batch of file.batches()) {
         if (batch.client !== undefined) {
           yield batch;
           continue;

@@ -5,6 +5,7 @@ import { Complaints } from '../complaints';
 import { exitCodes } from '../exitCodes';
 import { fileStreamOption, filesMistake, sampleOption } from '../fileWords';
 import { namedLogs } from '../input/logFile';
+import { writeAll } from '../io';
 import { localMistake, localOption } from '../localClock';
 import { readingProgress } from '../progress';
 import { SearchedFiles } from '../where/searchedFiles';
@@ -65,7 +66,7 @@ export const summary: Command = {
     }
     const isJson = stringValue(words, 'format') === 'json';
     const isLocal = words.values.local === true;
-    await io.write(isJson ? summaryJson(counted) : summaryText(counted, io, isLocal));
+    await writeAll(io, isJson ? summaryJson(counted) : summaryText(counted, io, isLocal));
     where?.end();
     complaints.tellDoubts();
     const code = complaints.end(true);

@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { duration, isoMicroseconds } from '../../audit/time/moments';
+import { countDigits as number } from '../../audit/figures/sizeWords';
 import { printable, quoted } from '../../audit/text/printable';
 import { jsonString } from '../../audit/export/jsonText';
 import { opcodeByName } from '../../audit/reference/opcodes';
@@ -15,24 +16,24 @@ import { byFrequency, type Count, type FileSummary, type LogSummary } from './lo
  *
  * @param isLocal whether its times are on this machine's clock
  */
-export function summaryText(
+export function* summaryText(
   summary: LogSummary,
   io: Pick<Io, 'hasColours'>,
   isLocal: boolean,
-): string {
+): Iterable<string> {
   const { events, failures, certificates, withoutTime, withoutResult } = summary;
   // “Failures 0” would be wrong above the failures of a client.
   if (events === 0 && !summary.client.isEmpty) return summary.client.text(io, isLocal);
   const failed = l10n.t('Failures  {0}', number(failures));
+  yield* table(
+    l10n.t('Files'),
+    [l10n.t('events'), l10n.t('bytes')],
+    summary.files.map(({ events, bytes, ...file }) => ({
+      numbers: [events, bytes],
+      name: [shownName(file.file), ...besides(file)].join(' '),
+    })),
+  );
   const lines = [
-    ...table(
-      l10n.t('Files'),
-      [l10n.t('events'), l10n.t('bytes')],
-      summary.files.map(({ events, bytes, ...file }) => ({
-        numbers: [events, bytes],
-        name: [shownName(file.file), ...besides(file)].join(' '),
-      })),
-    ),
     '',
     l10n.t('Events    {0}', number(events)),
     failures > 0 ? styled(io, 'red', failed) : failed,
@@ -43,24 +44,29 @@ export function summaryText(
     ...(withoutTime > 0 ? [l10n.t('Without a time  {0}', number(withoutTime))] : []),
     ...timeLines(summary, isLocal ? localClock : iso),
   ];
+  yield `${lines.join('\n')}\n`;
   const unknown = l10n.t('(not named)');
-  const add = (title: string, counts: ReadonlyMap<string | undefined, Count>, name: Name): void => {
+  function* section(
+    title: string,
+    counts: ReadonlyMap<string | undefined, Count>,
+    name: Name,
+  ): Iterable<string> {
     if (counts.size === 0) return;
     const rows = byFrequency(counts).map(([key, { events, failures }]) => ({
       numbers: [events, failures],
       name: key === undefined ? unknown : name(key),
     }));
-    lines.push('', ...table(title, [l10n.t('events'), l10n.t('failed')], rows));
-  };
-  add(l10n.t('Streams'), streamsOf(summary), (stream) => printable(stream));
-  add(l10n.t('Opcodes'), summary.opcodes, (opcode) => {
+    yield '\n';
+    yield* table(title, [l10n.t('events'), l10n.t('failed')], rows);
+  }
+  yield* section(l10n.t('Streams'), streamsOf(summary), (stream) => printable(stream));
+  yield* section(l10n.t('Opcodes'), summary.opcodes, (opcode) => {
     const meaning = opcodeByName(opcode)?.short;
     return meaning === undefined ? printable(opcode) : `${printable(opcode)}  ${l10n.t(meaning)}`;
   });
-  add(l10n.t('Users'), summary.users, (user) => quoted(user));
-  add(l10n.t('Responses'), summary.responses, (response) => printable(response));
-  const client = summary.client.isEmpty ? '' : `\n${summary.client.text(io, isLocal)}`;
-  return `${lines.join('\n')}\n${client}`;
+  yield* section(l10n.t('Users'), summary.users, (user) => quoted(user));
+  yield* section(l10n.t('Responses'), summary.responses, (response) => printable(response));
+  if (!summary.client.isEmpty) yield `\n${summary.client.text(io, isLocal)}`;
 }
 
 /** The streams; of several files that do not name theirs each is one of its own. */
@@ -94,10 +100,6 @@ function besides({
   ];
 }
 
-function number(count: number): string {
-  return count.toLocaleString('en-US');
-}
-
 function iso(usecs: number): string | undefined {
   return Number.isNaN(usecs) ? undefined : isoMicroseconds(BigInt(usecs));
 }
@@ -115,29 +117,25 @@ function timeLines(
 }
 
 /** Numbers to the right under their heads, then the name. */
-function table(
+function* table(
   title: string,
   heads: readonly string[],
   rows: readonly { readonly numbers: readonly number[]; readonly name: string }[],
-): readonly string[] {
-  const cells = rows.map(({ numbers }) => numbers.map(number));
+): Iterable<string> {
   const widths = heads.map((head, column) =>
-    Math.max(head.length, ...cells.map((row) => row[column]?.length ?? 0)),
+    Math.max(
+      head.length,
+      number(rows.reduce((most, { numbers }) => Math.max(most, numbers[column] ?? 0), 0)).length,
+    ),
   );
   const line = (row: readonly string[], name: string): string =>
-    `${row.map((cell, column) => cell.padStart(widths[column] ?? 0)).join('  ')}  ${name}`;
-  return [line(heads, title), ...rows.map(({ name }, index) => line(cells[index] ?? [], name))];
+    `${row.map((cell, column) => cell.padStart(widths[column] ?? 0)).join('  ')}  ${name}\n`;
+  yield line(heads, title);
+  for (const { numbers, name } of rows) yield line(numbers.map(number), name);
 }
 
 /** A summary for programs: one JSON object on one line. Counts are of events. */
-export function summaryJson(summary: LogSummary): string {
-  const counts = (map: ReadonlyMap<string | undefined, Count>): string =>
-    `[${byFrequency(map)
-      .map(
-        ([name, { events, failures }]) =>
-          `{"name":${name === undefined ? 'null' : jsonString(name)},"events":${events},"failures":${failures}}`,
-      )
-      .join()}]`;
+export function* summaryJson(summary: LogSummary): Iterable<string> {
   const files = summary.files
     .map(
       ({ file, bytes, bytesBetween, places, skipped, events, unclear, isBroken }) =>
@@ -150,5 +148,13 @@ export function summaryJson(summary: LogSummary): string {
   };
   const { events, failures, certificates, withoutTime, withoutResult, first, last } = summary;
   const client = summary.client.isEmpty ? '' : `,"client":${tableJson(summary.client.table)}`;
-  return `{"v":1,"events":${events},"failures":${failures},"certificateEvents":${certificates},"withoutTime":${withoutTime},"withoutResult":${withoutResult},"first":${time(first)},"last":${time(last)},"files":[${files}],"streams":${counts(summary.streams)},"opcodes":${counts(summary.opcodes)},"users":${counts(summary.users)},"responses":${counts(summary.responses)}${client}}\n`;
+  yield `{"v":1,"events":${events},"failures":${failures},"certificateEvents":${certificates},"withoutTime":${withoutTime},"withoutResult":${withoutResult},"first":${time(first)},"last":${time(last)},"files":[${files}]`;
+  for (const list of ['streams', 'opcodes', 'users', 'responses'] as const) {
+    yield `,"${list}":[`;
+    for (const [index, [name, count]] of byFrequency<string | undefined>(summary[list]).entries()) {
+      yield `${index > 0 ? ',' : ''}{"name":${name === undefined ? 'null' : jsonString(name)},"events":${count.events},"failures":${count.failures}}`;
+    }
+    yield ']';
+  }
+  yield `${client}}\n`;
 }

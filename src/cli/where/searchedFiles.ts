@@ -38,8 +38,8 @@ export class SearchedFiles {
     const select = (batch: FileBatch): FileBatch => this.select(batch);
     this.files = files.map((file) => ({
       ...file,
-      async *batches(isWhole) {
-        for await (const batch of file.batches(isWhole)) yield select(batch);
+      async *batches() {
+        for await (const batch of file.batches()) yield select(batch);
       },
     }));
   }

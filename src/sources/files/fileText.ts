@@ -1,7 +1,8 @@
 import type { LogBytes } from '../../audit/scan/logBytes';
 import type { LogText } from '../../audit/text/logText';
 
-/** How much is read at once: events are mostly looked at in their order. */
+/** How much is read at once, at first and at most: events are mostly looked at in their order. */
+const firstBytes = 1 << 11;
 const windowBytes = 1 << 18;
 
 /** More than that is not read by way of it. */
@@ -9,13 +10,15 @@ const fewBytes = 1 << 14;
 
 /** A stretch of the file that is in memory. */
 class Window {
-  private readonly buffer: Buffer;
+  private buffer = Buffer.alloc(0);
   private start = 0;
   private end = 0;
 
-  /** @param size in bytes */
-  constructor(size: number) {
-    this.buffer = Buffer.allocUnsafe(size);
+  /** How much to read at a place: little for a single look, ever more for whoever reads on. */
+  sizeAt(start: number): number {
+    const size = this.end - this.start;
+    const isNear = start >= this.start && start < this.end + size;
+    return isNear ? Math.min(windowBytes, 4 * size) : firstBytes;
   }
 
   has(start: number, end: number): boolean {
@@ -23,6 +26,7 @@ class Window {
   }
 
   moveTo(start: number, end: number, bytes: LogBytes): void {
+    if (this.buffer.length < end - start) this.buffer = Buffer.allocUnsafe(end - start);
     bytes.fill(this.buffer.subarray(0, end - start), start);
     this.start = start;
     this.end = end;
@@ -85,9 +89,10 @@ export class FileText implements LogText {
   private window(start: number, end: number): Window {
     const { used } = this;
     if (used?.has(start, end) === true) return used;
-    const next = this.other ?? new Window(Math.min(windowBytes, this.length));
+    const next = this.other ?? new Window();
     if (!next.has(start, end)) {
-      next.moveTo(start, Math.min(this.length, start + windowBytes), this.bytes);
+      const size = Math.max(end - start, next.sizeAt(start), used?.sizeAt(start) ?? 0);
+      next.moveTo(start, Math.min(this.length, start + size), this.bytes);
     }
     this.other = used;
     return (this.used = next);

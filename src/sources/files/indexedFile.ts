@@ -10,7 +10,6 @@ import { indexBytes } from '../../audit/table/indexLog';
 import { BytesFrom, ReopenedBytes } from './fileBytes';
 import { FileIndexing, type IndexingOptions } from './fileIndexing';
 import { FileText } from './fileText';
-import type { PieceParts } from './partIndex';
 import { isRawLog } from './rawLog';
 import { encodingSample, textEncoding, type TextEncoding } from './textEncoding';
 
@@ -100,11 +99,14 @@ export function openRawFile(
   // Thousands of small files are read one after the other: what waits for the file system's threads takes ten times as long.
   const bytes = new ReopenedBytes(openSync(path, 'r'), path);
   try {
-    if (isRawLog(bytes.head(headLength))) {
+    // A small file is indexed once, to recognise it and to read it.
+    const small = bytes.size < headLength ? loaded(bytes, options) : undefined;
+    const table = small !== undefined && 'log' in small ? small.log.table : undefined;
+    if (isRawLog(bytes.head(headLength), table)) {
       return {
         whole: (onProgress) =>
-          indexedWhole(bytes, { ...options, ...(onProgress && { onProgress }) }),
-        parts: () => indexedParts(bytes, options),
+          indexedWhole(bytes, { ...options, ...(onProgress && { onProgress }) }, small),
+        parts: () => indexedParts(bytes, options, small),
       };
     }
   } catch (error) {
@@ -115,10 +117,14 @@ export function openRawFile(
   return undefined;
 }
 
-async function indexedWhole(bytes: ReopenedBytes, options: IndexOptions): Promise<IndexedFile> {
+async function indexedWhole(
+  bytes: ReopenedBytes,
+  options: IndexOptions,
+  known?: Loaded,
+): Promise<IndexedFile> {
   const { signal, onProgress } = options;
   try {
-    const opened = loaded(bytes, options);
+    const opened = known ?? loaded(bytes, options);
     if ('log' in opened) {
       onProgress?.({ file: opened, bytes: opened.size });
       return opened;
@@ -132,7 +138,7 @@ async function indexedWhole(bytes: ReopenedBytes, options: IndexOptions): Promis
     let line = 0;
     for await (const { part, pieces, lines } of indexing.inOrder()) {
       signal?.throwIfAborted();
-      for (const piece of pieces) table.add(moved(piece, 0, line));
+      for (const piece of pieces) table.add(TablePiece.moved(piece, 0, line));
       line += lines;
       if (part.to > part.from) onProgress?.({ file, bytes: part.to });
     }
@@ -146,9 +152,10 @@ async function indexedWhole(bytes: ReopenedBytes, options: IndexOptions): Promis
 async function* indexedParts(
   bytes: ReopenedBytes,
   options: IndexOptions,
+  known: Loaded | undefined,
 ): AsyncGenerator<IndexedFile, void, undefined> {
   try {
-    const opened = loaded(bytes, options);
+    const opened = known ?? loaded(bytes, options);
     if ('log' in opened) {
       yield opened;
       return;
@@ -163,7 +170,7 @@ async function* indexedParts(
       const { from, to } = part;
       if (to > from) {
         const table = new EventTable();
-        for (const piece of pieces) table.add(moved(piece, -from, 0));
+        for (const piece of pieces) table.add(TablePiece.moved(piece, -from, 0));
         const log = new AuditLog(new FileText(new BytesFrom(bytes, from), to - from), table);
         yield indexedFile({ path: bytes.path, size: to - from, mark: 0, from, line }, log, closed);
       }
@@ -178,17 +185,10 @@ function indexingOptions({ workers, signal, partSize }: IndexOptions): IndexingO
   return { workers: workers ?? availableParallelism() - 1, signal, partSize };
 }
 
-/** A piece whose places and lines count from elsewhere. */
-function moved({ form, vocabulary, buffer }: PieceParts, by: number, lines: number): TablePiece {
-  const its = { ...form, start: form.start + by, line: form.line + lines };
-  return new TablePiece(its, vocabulary, buffer);
-}
-
 /** All of a file that is small, or whose characters are no bytes; of any other its size and its byte order mark. */
-function loaded(
-  bytes: ReopenedBytes,
-  { partSize }: IndexOptions,
-): IndexedFile | { readonly size: number; readonly mark: number } {
+type Loaded = IndexedFile | { readonly size: number; readonly mark: number };
+
+function loaded(bytes: ReopenedBytes, { partSize }: IndexOptions): Loaded {
   const { path, size } = bytes;
   const { name, mark } = textEncoding(bytes.head(encodingSample));
   if (name === 'utf-8' && (size > mostInMemory || partSize !== undefined)) return { size, mark };
@@ -200,8 +200,13 @@ function loaded(
 type About = Pick<IndexedFile, 'path' | 'size' | 'mark' | 'from' | 'line'>;
 
 function indexedFile(about: About, log: AuditLog, closeFile: () => void): IndexedFile {
+  const { path, size, mark, from, line } = about;
   return {
-    ...about,
+    path,
+    size,
+    mark,
+    from,
+    line,
     log,
     bytes: log.content instanceof FileText ? log.content : undefined,
     stretch(first, last) {

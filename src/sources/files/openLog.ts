@@ -31,11 +31,6 @@ export interface OpenedLog extends PathNames {
   /** The path as it was given; `-` for standard input. */
   readonly path: string;
   readonly container: ContainerName;
-  /**
-   * Whether the file is UTF-8 text without compression or prefixes, so that an index of its bytes
-   * (`openIndexedFile`) gives the same events with the same places. Standard input never is.
-   */
-  readonly isPlainText: boolean;
   readonly isCompressed: boolean;
   /** The beginning of its text in UTF-8: as much as it took to know the container. */
   readonly head: Uint8Array;
@@ -127,11 +122,6 @@ export async function openLog(path: string, options: OpenLogOptions = {}): Promi
     stream,
     cluster,
     container: container.name,
-    isPlainText:
-      path !== '-' &&
-      hasPlaces &&
-      (container.name === 'raw' || container.name === 'certificates') &&
-      hasBareReturns(head, true) !== true,
     isCompressed,
     head,
     text: all,

@@ -1,7 +1,7 @@
 import { Indexing } from '../../audit/scan/indexing';
 import type { LogBytes } from '../../audit/scan/logBytes';
 import type { Scanner } from '../../audit/scan/scanner';
-import type { TablePiece } from '../../audit/scan/tablePiece';
+import type { PieceParts, TablePiece } from '../../audit/scan/tablePiece';
 import type { Vocabulary, VocabularyNews } from '../../audit/scan/vocabulary';
 import type { FilePart, FileParts, PartPlan } from './fileParts';
 
@@ -25,9 +25,6 @@ export const Counter = {
   /** How many parts may be done before that. */
   ahead: 3,
 } as const;
-
-/** What a piece of a table is made of. */
-export type PieceParts = Pick<TablePiece, 'form' | 'vocabulary' | 'buffer'>;
 
 /** What a worker sends for each part that it has indexed. */
 export interface PartMessage {

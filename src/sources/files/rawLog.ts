@@ -4,6 +4,7 @@ import { hasBareReturns } from '../../audit/containers/text/bareReturns';
 import { lastCertainStart } from '../../audit/scan/certainStart';
 import { MemoryBytes } from '../../audit/scan/logBytes';
 import { Has, type ShapeFacts } from '../../audit/scan/shape';
+import type { EventTable } from '../../audit/table/eventTable';
 import { indexBytes } from '../../audit/table/indexLog';
 import { tallyOf } from '../../audit/table/pieceTally';
 import { textEncoding } from './textEncoding';
@@ -12,19 +13,26 @@ import { textEncoding } from './textEncoding';
  * Whether a log that begins so is one as an HSM writes it: then its own bytes are read, and indexed in parallel.
  *
  * @param head its first bytes: `headLength`, or all
+ * @param table the events in them, where they are indexed already
  */
-export function isRawLog(head: Uint8Array): boolean {
+export function isRawLog(head: Uint8Array, table?: EventTable): boolean {
   const { name, mark } = textEncoding(head);
   const text = head.subarray(mark);
-  if (name === 'utf-8' && isFlawless(text, head.length < headLength)) return true;
+  if (name === 'utf-8' && isFlawless(table ?? wholeEvents(text, head.length < headLength)))
+    return true;
   return recognised(new ByteText(text).text)?.name === 'raw' && hasBareReturns(head, true) !== true;
 }
 
+/** The events of a file's beginning, without a last one that may go on. */
+function wholeEvents(head: Uint8Array, isWhole: boolean): EventTable {
+  const bytes = new MemoryBytes(head);
+  const { length } = head;
+  return indexBytes(bytes, isWhole ? length : (lastCertainStart(bytes, 0, length) ?? 0));
+}
+
 /** Whether the scanner understands all of it. That is known sooner than what all other forms would look like. */
-function isFlawless(text: Uint8Array, isWhole: boolean): boolean {
-  const bytes = new MemoryBytes(text);
-  const end = isWhole ? text.length : (lastCertainStart(bytes, 0, text.length) ?? 0);
-  const parts = [...indexBytes(bytes, end).parts()];
+function isFlawless(table: EventTable): boolean {
+  const parts = [...table.parts()];
   return (
     parts.length > 0 &&
     parts.every(

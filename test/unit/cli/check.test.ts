@@ -299,13 +299,9 @@ describe('the check of what was not all read', () => {
         return (
           raw && {
             ...raw,
-            async whole() {
-              const whole = await raw.whole();
-              const close = (): void => {
-                whole.close();
-                change(file);
-              };
-              return { ...whole, close };
+            async *parts() {
+              yield* raw.parts();
+              change(file);
             },
           }
         );
@@ -316,6 +312,28 @@ describe('the check of what was not all read', () => {
       assert.equal(code, 2);
     });
   }
+
+  it('finds the same in a log that is read in many parts as in one', async () => {
+    const file = path.join(folder.path, 'parts.log');
+    const lines = auditLogText(1500, 5).split('\n');
+    await writeFile(file, lines.filter((_, at) => at % 397 !== 396).join('\n'));
+    const inParts = (partSize: number) =>
+      runCommand(
+        ['check', file],
+        {},
+        { openRaw: () => openRawFile(file, { workers: 0, partSize }) },
+      );
+    const whole = await runOnDisk(['check', file]);
+    assert.match(whole.output, /cut-event/);
+    assert.equal((await inParts(3000)).output, whole.output);
+  });
+
+  it('reports thousands of equal findings in a row as one with a count', async () => {
+    const text = Array.from({ length: 2400 }, (_, at) => event(at >> 1)).join('');
+    const { output } = await runCommand(['check', 'a.log'], { 'a.log': text });
+    assert.equal(output.match(/duplicate-event/g)?.length, 1);
+    assert.match(output, /1199 more findings of this kind follow in a row/);
+  });
 
   it('ends with 1 where text is no event, and says so in the verdict', async () => {
     const text = `${event(0)}Timx: lost\n\n${event(1)}`;

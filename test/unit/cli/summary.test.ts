@@ -6,6 +6,8 @@ import fc from 'fast-check';
 import { outcomeOf } from '../../../src/audit/event/outcome';
 import { fieldOf } from '../../../src/audit/event/auditEvent';
 import { AuditLog } from '../../../src/audit/table/auditLog';
+import { LogSummary } from '../../../src/cli/summary/logSummary';
+import { summaryText } from '../../../src/cli/summary/summaryText';
 import { auditLogs } from '../../fixtures/auditLogs';
 import { recordForms } from '../../fixtures/containers/recordForms';
 import { sampleEvents } from '../../fixtures/containers/storedEvents';
@@ -157,6 +159,13 @@ describe('the summary of logs', () => {
     const text = login(1, 'alice', true).replace('Response', 'Antwort');
     const { complaints } = await runCommand(['summary', '-'], { '-': text });
     assert.match(complaints, /none is a response\. Failures among them are not counted/);
+  });
+
+  it('lists more users than a call takes arguments', () => {
+    const summary = new LogSummary();
+    for (let user = 0; user < 150_000; user++)
+      summary.users.set(`u${user}`, { events: 1, failures: 0 });
+    assert.match([...summaryText(summary, {}, false)].at(-1) ?? '', /"u149999"\n$/);
   });
 
   it('names its own table for people as such', async () => {

@@ -57,8 +57,6 @@ describe('opening a log', () => {
         assert.deepEqual(messages(read), stored);
         assert.deepEqual([read.log.reading.damaged, read.log.reading.foreign], [[], []]);
       }
-      assert.equal(plain.log.isPlainText, container === 'raw');
-      assert.equal(compressed.log.isPlainText, false);
       assert.ok(compressed.records.every(({ source }) => source === undefined));
       assert.deepEqual(
         compressed.records.map(({ record }) => record),
