@@ -114,6 +114,8 @@ export interface ContainerSink {
 
 /** What an unwrapper needs to know. */
 export interface UnwrapOptions {
+  /** The text of bytes that are all ASCII, else undefined: for a host that is faster at it than `TextDecoder`. */
+  readonly asciiText?: (bytes: Uint8Array) => string | undefined;
   /** The stream and cluster by the file's name, for events whose container says nothing. */
   readonly stream?: string | undefined;
   readonly cluster?: string | undefined;

@@ -69,9 +69,8 @@ function formBehindText(text: string): ContainerName | undefined {
 
 function findForm(text: string): ContainerName | undefined {
   // Only ASCII is looked at: what other bytes mean makes no difference.
-  const bytes = new ByteText(
-    Uint8Array.from(text.trimStart(), (character) => character.charCodeAt(0)),
-  );
+  const ascii = text.trimStart().replace(/[^\0-\x7f]/g, '?');
+  const bytes = new ByteText(new TextEncoder().encode(ascii), ascii);
   let form: ContainerName | undefined;
   new JsonCutter().cut(bytes.text, true, ({ kind, start, end }) => {
     if (kind === 'lost' || kind === 'text' || form !== undefined) return;

@@ -1,5 +1,10 @@
+import { atOnce } from '../slices';
+import { ChainedText, lastAtOrBefore } from '../text/chainedText';
 import { contentStart, lineEnd } from '../text/fieldLine';
 import { AuditLog } from './auditLog';
+
+/** About so much is joined into one string: one above 128 kB gets new pages from the kernel, which is slow. */
+const joinedLength = 1 << 16;
 
 /** Texts as one log, which knows of each event the text that it was in. */
 export class JoinedTexts {
@@ -9,7 +14,8 @@ export class JoinedTexts {
 
   constructor(texts: readonly string[]) {
     this.starts = new Float64Array(texts.length);
-    const parts: string[] = [];
+    const joined = new ChainedText();
+    let parts: string[] = [];
     let length = 0;
     texts.forEach((text, index) => {
       const parting = index === 0 ? '' : partingBefore(text);
@@ -17,8 +23,11 @@ export class JoinedTexts {
       this.starts[index] = length;
       parts.push(parting, text);
       length += text.length;
+      if (length - joined.length < joinedLength && index + 1 < texts.length) return;
+      joined.add(parts.join(''));
+      parts = [];
     });
-    this.log = AuditLog.of(parts.join(''));
+    this.log = atOnce(AuditLog.inSteps(joined));
   }
 
   /** The number of the text that holds a row's event. */
@@ -30,18 +39,6 @@ export class JoinedTexts {
   startOf(text: number): number {
     return this.starts[text] ?? 0;
   }
-}
-
-/** The index of the last of some ascending numbers that is not above a value; 0 where none is. */
-export function lastAtOrBefore(numbers: ArrayLike<number>, value: number): number {
-  let low = 0;
-  let high = numbers.length - 1;
-  while (low < high) {
-    const middle = (low + high + 1) >>> 1;
-    if ((numbers[middle] ?? 0) <= value) low = middle;
-    else high = middle - 1;
-  }
-  return low;
 }
 
 const eventBeginning = /Time|\{/y;

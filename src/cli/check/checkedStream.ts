@@ -7,7 +7,8 @@ import type { EventOrigin } from '../../audit/export/exportedEvent';
 import type { FileBatch } from '../input/eventBatch';
 import { assertMemory } from '../memory';
 import { joinedLog } from '../../audit/table/joinedLog';
-import { JoinedTexts, lastAtOrBefore } from '../../audit/table/joinedTexts';
+import { lastAtOrBefore } from '../../audit/text/chainedText';
+import { JoinedTexts } from '../../audit/table/joinedTexts';
 
 /** A finding with the place of its event in the file that holds it. */
 export interface PlacedFinding {

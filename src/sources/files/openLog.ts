@@ -24,7 +24,7 @@ import { indexedChunks, type ChunkPart } from './indexedChunks';
 import { namesIn, type PathNames } from './namesIn';
 import { otherForm } from './otherForm';
 import { recordGunzip } from './recordGunzip';
-import { Utf8 } from './utf8';
+import { asciiText, Utf8 } from './utf8';
 
 /** One file (or standard input) whose form is known and whose events are still to be read. */
 export interface OpenedLog extends PathNames {
@@ -78,6 +78,9 @@ export interface OpenLogOptions {
  */
 const headMs = 100;
 
+/** So many bytes become text at a time. A string above 128 kB gets new pages from the kernel, which is slow. */
+const portion = 1 << 16;
+
 /** Gzip in gzip in gzip: nobody packs more often. */
 const deepest = 3;
 
@@ -116,7 +119,12 @@ export async function openLog(path: string, options: OpenLogOptions = {}): Promi
     places: hasPlaces,
     offset: mark,
     gunzip: recordGunzip,
+    asciiText,
   });
+  const push = (bytes: Uint8Array): void => {
+    for (let at = 0; at < bytes.length; at += portion)
+      unwrapper.push(bytes.subarray(at, at + portion));
+  };
   return {
     path,
     stream,
@@ -131,11 +139,11 @@ export async function openLog(path: string, options: OpenLogOptions = {}): Promi
     parts: isRaw ? () => indexedChunks(all(), again === undefined, mark) : undefined,
     async *batches() {
       signal?.throwIfAborted();
-      unwrapper.push(head);
+      push(head);
       yield reading.take();
       for await (const chunk of chunks) {
         signal?.throwIfAborted();
-        unwrapper.push(chunk);
+        push(chunk);
         yield reading.take();
       }
       signal?.throwIfAborted();

@@ -1,3 +1,4 @@
+import { isAscii } from 'node:buffer';
 import * as l10n from '@vscode/l10n';
 import { wideLetters } from '../../audit/text/otherEncoding';
 import { HumanError } from '../humanError';
@@ -42,6 +43,12 @@ export class Utf8 {
       this.fault = { error };
     }
   }
+}
+
+/** The text of bytes that are all ASCII; undefined for others. */
+export function asciiText(bytes: Uint8Array): string | undefined {
+  if (!isAscii(bytes)) return undefined;
+  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString('latin1');
 }
 
 async function* encoded(

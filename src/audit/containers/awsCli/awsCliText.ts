@@ -96,7 +96,7 @@ class CliTextRecords extends WindowedRecords {
       this.give(seen, start, text.length, record, ended);
       start = text.length;
     }
-    this.window.drop(text, start);
+    this.window.drop(start);
   }
 
   /** @param open the record that the line may be of */

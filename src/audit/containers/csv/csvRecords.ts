@@ -60,7 +60,7 @@ export class CsvRecords extends WindowedRecords {
       const lineEnd = text.indexOf('\n', at);
       at = lineEnd < 0 ? text.length : lineEnd + 1;
     }
-    this.window.drop(text, at);
+    this.window.drop(at);
     if (isTooLong) this.read(false);
   }
 
@@ -121,7 +121,7 @@ export class CsvRecords extends WindowedRecords {
       records.columns = columns;
       records.messages = messages;
       return records;
-    });
+    }, options);
   }
 
   /** A record with a column a field. */

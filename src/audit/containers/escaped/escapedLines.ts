@@ -57,6 +57,6 @@ class EscapedLines extends WindowedRecords {
       told = Math.min(end + 1, whole); // what follows begins on the next line
     }
     if (ended || (isFull && told === 0)) give(told, whole);
-    this.window.drop(text, told);
+    this.window.drop(told);
   }
 }

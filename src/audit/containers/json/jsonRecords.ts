@@ -39,8 +39,8 @@ export class JsonRecords extends WindowedRecords implements JsonOutput {
     super(sink, options, longestRecord);
     const begin = (own: ContainerSink): JsonRecords =>
       new JsonRecords(own, { ...options, offset: 0 });
-    this.alone = new AlikeRecords(begin);
-    this.listed = new AlikeRecords(begin);
+    this.alone = new AlikeRecords(begin, options);
+    this.listed = new AlikeRecords(begin, options);
   }
 
   override end(): void {
@@ -62,7 +62,7 @@ export class JsonRecords extends WindowedRecords implements JsonOutput {
       (piece) => this.give(seen, piece),
       (at) => this.giveAlike(seen, at),
     );
-    this.window.drop(text, kept);
+    this.window.drop(kept);
     if (ended || !this.window.isTooLong) return;
     this.sink.note({ kind: 'damaged', place: placeOf(kept, text.length), damage: 'long' });
     this.read(true);

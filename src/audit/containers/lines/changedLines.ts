@@ -57,7 +57,7 @@ class ChangedLines extends WindowedRecords {
     const change = (this.change ??= lineChangeOf(text));
     if (change?.isSorted === true) {
       this.sink.note({ kind: 'damaged', place: undefined, damage: 'lines', lost: text.length });
-      this.window.drop(text, text.length);
+      this.window.drop(text.length);
       return;
     }
     const isFull = ended || this.window.isTooLong;
@@ -97,7 +97,7 @@ class ChangedLines extends WindowedRecords {
       if (isTime && change?.isReversed === true) give(next);
     }
     if (isFull) give(limit);
-    this.window.drop(text, lines[0]?.line ?? told);
+    this.window.drop(lines[0]?.line ?? told);
   }
 
   private give(

@@ -1,6 +1,6 @@
 import { PrintMemory } from '../../print/printMemory';
 import { Hole, numbered, textTemplate, type TemplatePart } from '../../print/textTemplate';
-import type { ContainerSink, EventRecord, Unwrapper } from '../container';
+import type { ContainerSink, EventRecord, UnwrapOptions, Unwrapper } from '../container';
 import type { RecordOutput } from './recordOutput';
 import type { WindowText } from './recordWindow';
 
@@ -41,7 +41,10 @@ export class AlikeRecords {
   };
 
   /** @param begin gives a reader that reads what it is given as this text's next record */
-  constructor(private readonly begin: (sink: ContainerSink) => Unwrapper) {}
+  constructor(
+    private readonly begin: (sink: ContainerSink) => Unwrapper,
+    private readonly options: UnwrapOptions,
+  ) {}
 
   /**
    * Gives the events of the records that stand one behind the other from a place on, as long as they are known.
@@ -65,7 +68,8 @@ export class AlikeRecords {
         continue;
       }
       const { starts, sizes, lines } = memory;
-      const text = decoder.decode(memory.output.subarray(0, sizes[count - 1]));
+      const rewritten = memory.output.subarray(0, sizes[count - 1]);
+      const text = this.options.asciiText?.(rewritten) ?? decoder.decode(rewritten);
       let written = 0;
       for (let number = 0; number < count; number++) {
         const events = this.events.get(lines[number] ?? 0);
@@ -166,6 +170,7 @@ const values: readonly (readonly [hole: keyof typeof Hole, pattern: string])[] =
     'name',
     String.raw`(?<= : |HSM (?:Return|Error): |"name":")[A-Za-z][\w.@-]{0,62}(?= \(|\\?[nr"]|\s)`,
   ],
+  ['name', String.raw`(?<= : \d+:HSM )(?:Return|Error)(?=:)`],
   // A user's name in our own tables stands before the type.
   ['name', String.raw`(?<=,)(?!CN_)[A-Za-z][\w.@-]{0,62}(?=,CN_\w+,)`],
   ['decimal', String.raw`(?<![\w.-]|\d:)[1-9]\d{0,10}(?![\w.-]|:\d)`],
@@ -173,15 +178,22 @@ const values: readonly (readonly [hole: keyof typeof Hole, pattern: string])[] =
 ];
 const anyValue = new RegExp(values.map(([, pattern]) => `(${pattern})`).join('|'), 'g');
 
+const messageStart = /"Time ?: [\d/ :.]{24}, usecs:\d{16}(?:\\[nr]|[\n\r])/;
+const beforeNumber = /(?:[^"] : |\\t: |\t: | \()(?:0x)?$/;
+
 /** The fixed text of a record and its holes. */
 function recordParts(record: string): readonly TemplatePart[] {
   const parts: TemplatePart[] = [];
   let fixed = 0;
+  const hasMessage = messageStart.test(record);
   for (const { 0: value, index, ...found } of record.matchAll(anyValue)) {
-    if (value === '0') continue;
+    // A message is copied whatever its numbers are. Elsewhere 0 may mean success, or no key.
+    const isCopied =
+      hasMessage && /^\d{1,8}$/.test(value) && beforeNumber.test(record.slice(fixed, index));
+    if (value === '0' && !isCopied) continue;
     const [hole] = values.find((_, at) => found[at + 1] !== undefined) ?? ['digits'];
     const next = hole === 'digits' ? numbered(Hole.digits, value.length) : Hole[hole];
-    parts.push({ text: record.slice(fixed, index), next });
+    parts.push({ text: record.slice(fixed, index), next: isCopied ? Hole.hex : next });
     fixed = index + value.length;
   }
   parts.push({ text: record.slice(fixed), next: Hole.end });

@@ -10,9 +10,13 @@ export class ByteText {
   readonly isAscii: boolean;
   readonly text: string;
 
-  constructor(readonly bytes: Uint8Array) {
+  /** @param ascii their text, where it is known to be ASCII */
+  constructor(
+    readonly bytes: Uint8Array,
+    ascii?: string,
+  ) {
     // ASCII, which most logs are, is decoded as UTF-8 many times sooner.
-    const text = utf8.decode(bytes);
+    const text = ascii ?? utf8.decode(bytes);
     // Any other character takes more bytes than it has units, and what is none becomes U+FFFD.
     this.isAscii = text.length === bytes.length && !text.includes('\ufffd');
     this.text = this.isAscii

@@ -1,4 +1,3 @@
-import { countLineEnds } from '../../text/linePlaces';
 import { ByteText } from './byteText';
 import type { SourcePlace, UnwrapOptions } from '../container';
 import { LineCounter } from './lineCounter';
@@ -19,6 +18,8 @@ export class RecordWindow {
   private enough = 0;
   private offset: number;
   private line = 1;
+  /** Of the text that was looked at last. */
+  private lines = new LineCounter('', 1);
 
   /** @param longest what no record is longer than, in bytes */
   constructor(
@@ -41,10 +42,10 @@ export class RecordWindow {
   }
 
   look(): WindowText {
-    const bytes = new ByteText(this.rest.bytes);
+    const bytes = new ByteText(this.rest.bytes, this.options.asciiText?.(this.rest.bytes));
     const { text } = bytes;
     const { offset } = this;
-    const lines = new LineCounter(text, this.line);
+    const lines = (this.lines = new LineCounter(text, this.line));
     const hasPlaces = this.options.places !== false;
     return {
       bytes,
@@ -56,9 +57,9 @@ export class RecordWindow {
     };
   }
 
-  /** Lets go of the first characters of a text that was looked at. */
-  drop(text: string, count: number): void {
-    this.line += countLineEnds(text, 0, count);
+  /** Lets go of the first characters of the text that was looked at last. */
+  drop(count: number): void {
+    this.line = this.lines.at(count);
     this.offset += count;
     this.rest.drop(count);
     this.enough = Math.min(2 * this.rest.length, this.longest);

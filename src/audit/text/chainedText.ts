@@ -1,0 +1,46 @@
+import type { LogText } from './logText';
+
+/** Texts one behind the other, without a copy of them. */
+export class ChainedText implements LogText {
+  length = 0;
+  private readonly texts: LogText[] = [];
+  private readonly starts: number[] = [];
+  private whole: string | undefined;
+
+  add(text: LogText): void {
+    this.whole = undefined;
+    this.texts.push(text);
+    this.starts.push(this.length);
+    this.length += text.length;
+  }
+
+  charCodeAt(at: number): number {
+    const index = lastAtOrBefore(this.starts, at);
+    return this.texts[index]?.charCodeAt(at - (this.starts[index] ?? 0)) ?? NaN;
+  }
+
+  slice(start = 0, end = this.length): string {
+    let text = '';
+    for (let index = lastAtOrBefore(this.starts, start); ; index++) {
+      const from = this.starts[index] ?? end;
+      if (from >= end) return text;
+      text += this.texts[index]?.slice(Math.max(0, start - from), end - from) ?? '';
+    }
+  }
+
+  toString(): string {
+    return (this.whole ??= this.slice());
+  }
+}
+
+/** The index of the last of some ascending numbers that is not above a value; 0 where none is. */
+export function lastAtOrBefore(numbers: ArrayLike<number>, value: number): number {
+  let low = 0;
+  let high = numbers.length - 1;
+  while (low < high) {
+    const middle = (low + high + 1) >>> 1;
+    if ((numbers[middle] ?? 0) <= value) low = middle;
+    else high = middle - 1;
+  }
+  return low;
+}
