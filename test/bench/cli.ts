@@ -3,13 +3,14 @@ import { mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import { writeCliInputs, type CliInputs } from './fixtures/cliInputs';
+import { lnavOptions } from './lnav';
 import { amount, mediansInTurn } from './measure';
 import { countWords, printReport, runBench, timeWords, type Figure } from './report';
 import { runProcess } from './wholeProcess';
 
 const size = amount(50_000_000, 100_000);
 const smallFiles = amount(5000, 20);
-const rounds = 3;
+const rounds = 5;
 
 /** Time, sequence, opcode, response and user as columns, as one line of awk. */
 const awkColumns =
@@ -21,12 +22,16 @@ interface Comparison {
   readonly theirs?: string;
   /** How many times as long as theirs it may take. */
   readonly most?: number;
+  /** How long it may take, where a time is the goal. */
+  readonly mostMs?: number;
   /** The file whose bytes count, where a rate is the goal, in MB/s. */
   readonly rate?: { readonly of: string; readonly least: number };
 }
 
-function comparisons(input: CliInputs): readonly Comparison[] {
+function comparisons(input: CliInputs, folder: string): readonly Comparison[] {
   const awk = `awk '${awkColumns}' ${input.log}`;
+  const lnav = `lnav ${lnavOptions(folder).join(' ')} -c ';SELECT log_time, usecs, log_body FROM cloudhsm_log' -c ':write-jsonlines-to -' ${input.log}`;
+  const hasLnav = runProcess('lnav', ['--version']) !== undefined;
   const csv = { of: input.large, least: 500 };
   const other = (file: string): Comparison => ({
     ours: `summary ${file}`,
@@ -44,6 +49,11 @@ function comparisons(input: CliInputs): readonly Comparison[] {
     { ours: `decode --format ndjson ${input.log}`, theirs: awk, most: 1 },
     { ours: `decode --format csv ${input.log}`, theirs: awk, most: 1.5 },
     { ours: `decode ${input.log}`, theirs: awk, most: 1.5 },
+    ...(hasLnav ? ['summary', 'check', 'decode --format ndjson'] : []).map((command) => ({
+      ours: `${command} ${input.log}`,
+      theirs: lnav,
+      most: 0.1,
+    })),
     { ours: `summary ${input.packed}`, theirs: `gzip -dc ${input.packed} | wc -l`, most: 1 },
     { ours: `summary ${input.letters}`, theirs: `cloudhsm-logs summary ${input.log}`, most: 1.5 },
     {
@@ -51,9 +61,8 @@ function comparisons(input: CliInputs): readonly Comparison[] {
       theirs: `cloudhsm-logs decode --format csv ${input.log}`,
       most: 2,
     },
-    other(input.json),
-    other(input.lines),
-    { ours: `summary ${input.small}` },
+    ...input.records.map(other),
+    { ours: `summary ${input.small}`, mostMs: 1000 },
   ];
 }
 
@@ -66,7 +75,7 @@ function cliBench(): void {
   const folder = mkdtempSync(path.join(tmpdir(), 'cloudhsm-bench-'));
   try {
     const inputs = writeCliInputs(folder, size, smallFiles);
-    const compared = comparisons(inputs);
+    const compared = comparisons(inputs, folder);
     // A check ends with 1 where it finds something.
     const run = (script: string): number =>
       runProcess('sh', [
@@ -83,9 +92,9 @@ function cliBench(): void {
     printReport(
       'Command line',
       [
-        `audit.log: ${countWords(inputs.bytes)} bytes, ${countWords(inputs.events)} events; large.log: 20 times as much; whole processes, output to /dev/null, medians of ${rounds} runs in turn.`,
+        `audit.log: ${countWords(inputs.bytes)} bytes, ${countWords(inputs.events)} events; large.*: 20 times as much; whole processes, output to /dev/null, medians of ${rounds} runs in turn.`,
       ],
-      compared.map(({ ours, theirs, most, rate }): Figure => {
+      compared.map(({ ours, theirs, most, mostMs, rate }): Figure => {
         const its = ms[`cloudhsm-logs ${ours}`]!;
         const beside = theirs === undefined ? undefined : ms[theirs]!;
         const pace = rate && statSync(rate.of).size / 1000 / its;
@@ -100,6 +109,9 @@ function cliBench(): void {
             beside !== undefined && {
               goal: { words: `at most ${most} times`, met: its <= most * beside },
             }),
+          ...(mostMs !== undefined && {
+            goal: { words: `at most ${timeWords(mostMs)}`, met: its <= mostMs },
+          }),
           ...(rate &&
             pace !== undefined && {
               goal: { words: `at least ${rate.least} MB/s`, met: pace >= rate.least },

@@ -4,13 +4,14 @@
  *
  *     node out/test/bench/index.js [FOLDER OF THE BUNDLES, default out/test]
  */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { availableParallelism, cpus, hostname, tmpdir } from 'node:os';
 import * as path from 'node:path';
 import { auditEvents, certificateEvents } from './fixtures/auditLog';
 import { writeLog } from './fixtures/writeLog';
 import { amount, mediansInTurn } from './measure';
 import { countWords, printReport, runBench, timeWords, type Figure } from './report';
+import { lnavOptions } from './lnav';
 import { runProcess } from './wholeProcess';
 
 const bytes = amount(1_000_000_000, 1_000_000);
@@ -27,22 +28,6 @@ const mostFirstMs = 20;
 const mostRowBytes = 40;
 const mostDecodeMs = 0.02;
 const leastCertificateRate = 200;
-
-/** How lnav is told the format: the first line of an event begins it, the others belong to it. */
-const lnavFormat = {
-  cloudhsm_log: {
-    title: 'AWS CloudHSM audit log',
-    regex: {
-      event: {
-        pattern:
-          '^Time: (?<timestamp>\\d\\d/\\d\\d/\\d\\d \\d\\d:\\d\\d:\\d\\d\\.\\d{6}), usecs:(?<usecs>\\d+)(?<body>.*)$',
-      },
-    },
-    'timestamp-format': ['%m/%d/%y %H:%M:%S.%f'],
-    value: { usecs: { kind: 'integer' } },
-    sample: [{ line: 'Time: 03/12/26 03:12:07.140812, usecs:1773285127140812' }],
-  },
-};
 
 /** What test/bench/indexFileOnce.ts prints. */
 interface Indexed {
@@ -79,11 +64,8 @@ function indexBench(): void {
 }
 
 function measure(folder: string, file: string, part: string, certificates: string): void {
-  const formats = path.join(folder, 'lnav/formats/cloudhsm');
-  mkdirSync(formats, { recursive: true });
-  writeFileSync(path.join(formats, 'cloudhsm.json'), JSON.stringify(lnavFormat));
   const query = ';SELECT count(*) FROM cloudhsm_log';
-  const lnav = ['-n', '-N', '-I', path.join(folder, 'lnav'), '-c', query, part];
+  const lnav = [...lnavOptions(folder), '-c', query, part];
   const has = (command: string): boolean => runProcess(command, ['--version']) !== undefined;
   const command =
     (name: string, ...args: readonly string[]) =>

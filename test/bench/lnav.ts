@@ -1,0 +1,26 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
+import * as path from 'node:path';
+
+/** How lnav is told the format: the first line of an event begins it, the others belong to it. */
+const lnavFormat = {
+  cloudhsm_log: {
+    title: 'AWS CloudHSM audit log',
+    regex: {
+      event: {
+        pattern:
+          '^Time: (?<timestamp>\\d\\d/\\d\\d/\\d\\d \\d\\d:\\d\\d:\\d\\d\\.\\d{6}), usecs:(?<usecs>\\d+)(?<body>.*)$',
+      },
+    },
+    'timestamp-format': ['%m/%d/%y %H:%M:%S.%f'],
+    value: { usecs: { kind: 'integer' } },
+    sample: [{ line: 'Time: 03/12/26 03:12:07.140812, usecs:1773285127140812' }],
+  },
+};
+
+/** Writes that format into a folder, and gives the options with which lnav uses it without a screen. */
+export function lnavOptions(folder: string): readonly string[] {
+  const formats = path.join(folder, 'lnav/formats/cloudhsm');
+  mkdirSync(formats, { recursive: true });
+  writeFileSync(path.join(formats, 'cloudhsm.json'), JSON.stringify(lnavFormat));
+  return ['-n', '-N', '-I', path.join(folder, 'lnav')];
+}
