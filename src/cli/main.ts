@@ -41,10 +41,10 @@ async function run(words: readonly string[]): Promise<number> {
     import(/* webpackMode: "eager" */ './program.js'),
     import(/* webpackMode: "eager" */ './processIo.js'),
   ]);
-  const running = runProgram(words, processIo(process, interrupts));
   // Not before an interrupt that came meanwhile has been told of.
-  setImmediate(() => interrupts.begun());
-  return running;
+  return runProgram(words, processIo(process, interrupts), () =>
+    setImmediate(() => interrupts.begun()),
+  );
 }
 
 /** Ends the process when all is written. By itself it would wait for whoever never answers, such as a proxy. */

@@ -10,9 +10,15 @@ import { version } from './version';
  * Runs the command line and gives its exit code.
  *
  * @param words the arguments behind the program's name
+ * @param onLoaded called right before the command begins
  */
-export async function runProgram(words: readonly string[], io: Io): Promise<number> {
+export async function runProgram(
+  words: readonly string[],
+  io: Io,
+  onLoaded?: () => void,
+): Promise<number> {
   const asked = parseCommandLine(words, await commandsFor(words[0]));
+  onLoaded?.();
   switch (asked.kind) {
     case 'help':
       await io.write(asked.text);

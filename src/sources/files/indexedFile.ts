@@ -101,8 +101,7 @@ export function openRawFile(
   try {
     // A small file is indexed once, to recognise it and to read it.
     const small = bytes.size < headLength ? loaded(bytes, options) : undefined;
-    const table = small !== undefined && 'log' in small ? small.log.table : undefined;
-    if (isRawLog(bytes.head(headLength), table)) {
+    if (isRawLog(bytes.head(headLength), small?.log?.table)) {
       return {
         whole: (onProgress) =>
           indexedWhole(bytes, { ...options, ...(onProgress && { onProgress }) }, small),
@@ -125,7 +124,7 @@ async function indexedWhole(
   const { signal, onProgress } = options;
   try {
     const opened = known ?? loaded(bytes, options);
-    if ('log' in opened) {
+    if (opened.log !== undefined) {
       onProgress?.({ file: opened, bytes: opened.size });
       return opened;
     }
@@ -156,7 +155,7 @@ async function* indexedParts(
 ): AsyncGenerator<IndexedFile, void, undefined> {
   try {
     const opened = known ?? loaded(bytes, options);
-    if ('log' in opened) {
+    if (opened.log !== undefined) {
       yield opened;
       return;
     }
@@ -186,7 +185,8 @@ function indexingOptions({ workers, signal, partSize }: IndexOptions): IndexingO
 }
 
 /** All of a file that is small, or whose characters are no bytes; of any other its size and its byte order mark. */
-type Loaded = IndexedFile | { readonly size: number; readonly mark: number };
+type Loaded =
+  IndexedFile | { readonly size: number; readonly mark: number; readonly log?: undefined };
 
 function loaded(bytes: ReopenedBytes, { partSize }: IndexOptions): Loaded {
   const { path, size } = bytes;

@@ -142,7 +142,7 @@ export class JsonRecords extends WindowedRecords implements JsonOutput {
   private giveLeft(value: JsonValue): boolean {
     if (this.taken.has(value.start)) return false;
     if (holdsEvent(value)) {
-      this.message(value, {});
+      if (!this.given.has(value.string?.trim() ?? '')) this.message(value, {});
       return true;
     }
     if (value.type === 'string' && value.printed.search(middle) >= 0) {
@@ -169,7 +169,7 @@ export class JsonRecords extends WindowedRecords implements JsonOutput {
     this.takenMiddles += countOf(middle, text, 0, text.length);
     // Logstash and Elasticsearch keep copies of a message: `event.original`, `fields`.
     const same = this.given.get(text.trim());
-    if (same !== undefined && message.isBeside(same)) return;
+    if (same !== undefined && holdsEvent(message) && message.isBeside(same)) return;
     this.given.set(text.trim(), message);
     this.messages.message(text, message.place, withDefault(origin, this.around));
   }

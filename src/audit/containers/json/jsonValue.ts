@@ -140,9 +140,12 @@ export class JsonValue {
     const fork = own.findIndex((step, at) => step !== others[at]);
     if (!/\D/.test(String(own[fork] ?? ''))) return false;
     const [below, belowOther] = [own, others].map((path) =>
-      path.filter((step, at) => at > fork && typeof step === 'string').join(),
+      path
+        .slice(fork + 1)
+        .map((step) => (typeof step === 'string' ? `.${step}` : '[]'))
+        .join(''),
     );
-    return below === '' || below !== belowOther;
+    return below === '[]' || below === '' || below !== belowOther;
   }
 
   /** A value that a fault is inside of still has what stands before the fault; a cut string has not. */
