@@ -21,7 +21,6 @@ import {
   resultLanguage,
   trailLanguage,
 } from './editor/languages';
-import { LookupsAhead } from './editor/references/lookupsAhead';
 import { Outline, type OutlineChoice } from './editor/symbols/outline';
 import { ProblemFixes } from './editor/problems/problemFixes';
 import { Problems } from './editor/problems/problems';
@@ -62,13 +61,7 @@ export function registerLanguage(workbench: Workbench): vscode.Disposable {
 }
 
 /** What helps to read an audit log, and to find the way in it. */
-function registerReading({
-  audit,
-  decoded,
-  reader,
-  report,
-  streams,
-}: Workbench): vscode.Disposable {
+function registerReading({ audit, decoded, reader, streams }: Workbench): vscode.Disposable {
   const { languages } = vscode;
   const hintSetting = new ConfigValue<'on' | 'off'>('inlayHints', 'on');
   const hints = new InlayHints(audit, hintSetting);
@@ -88,7 +81,6 @@ function registerReading({
     languages.registerInlayHintsProvider(auditLanguage, hints),
     languages.registerCodeLensProvider(auditLanguage, lenses),
     languages.registerDocumentRangeSemanticTokensProvider(auditLanguage, colours, colourLegend),
-    new LookupsAhead(audit, report),
   );
 }
 

@@ -231,7 +231,6 @@ async function editorBench(): Promise<void> {
           ...under('Folding', times.foldingMs, 150),
           beside: ratio(times.foldingMs, text, times.textMs),
         },
-        shown('Lookups made ahead, in slices', times.aheadMs),
         shown('References, the first time', times.firstReferencesMs),
         under(
           `References of the busiest key (${countWords(times.busyKeyEvents)})`,

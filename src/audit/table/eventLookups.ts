@@ -101,19 +101,6 @@ export class EventLookups {
     return { table: this.table, name: '' };
   }
 
-  /**
-   * Makes in steps of about a millisecond what the first question about a key or a user needs, so that
-   * it need not wait for a pass over all rows.
-   */
-  *ahead(): Generator<undefined, void, undefined> {
-    const { length } = this.table;
-    const byKey = yield* Postings.steps(length, this.visitKeys);
-    const byUser = yield* Postings.steps(length, this.visitUsers);
-    if (length !== this.table.length) return; // the log has grown meanwhile
-    this.once('key', () => byKey);
-    this.once('user', () => byUser);
-  }
-
   private byKey(): Postings<ExactNumber> {
     return this.once('key', () => Postings.of(this.table.length, this.visitKeys));
   }

@@ -1,8 +1,3 @@
-import { atOnce } from '../slices';
-
-/** How many rows are visited between two steps. */
-const rowsOfStep = 4096;
-
 /** Calls `add` for each value that a row has. */
 type VisitValues<Value> = (row: number, add: (value: Value) => void) => void;
 
@@ -26,14 +21,6 @@ export class Postings<Value> {
    * @param visit calls `add` for each value of a row; one that was added for the row before is left out
    */
   static of<Value>(length: number, visit: VisitValues<Value>): Postings<Value> {
-    return atOnce(Postings.steps(length, visit));
-  }
-
-  /** The same in steps of about a millisecond. */
-  static *steps<Value>(
-    length: number,
-    visit: VisitValues<Value>,
-  ): Generator<undefined, Postings<Value>, undefined> {
     const numbers = new Map<Value, number>();
     // Row and value number of each entry, in the order of the rows.
     let entries = new Uint32Array(Math.max(64, 2 * length));
@@ -65,10 +52,7 @@ export class Postings<Value> {
       entries[end++] = row;
       entries[end++] = number;
     };
-    for (; row < length; row++) {
-      if ((row + 1) % rowsOfStep === 0) yield;
-      visit(row, add);
-    }
+    for (; row < length; row++) visit(row, add);
     const starts = new Uint32Array(counts.length + 1);
     counts.forEach((count, number) => {
       starts[number + 1] = (starts[number] ?? 0) + count;

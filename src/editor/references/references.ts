@@ -28,6 +28,8 @@ export class References implements vscode.ReferenceProvider {
     if (own === undefined) return [];
     const subject = subjectAt(own, document.offsetAt(position))?.subject;
     if (subject === undefined) return [];
+    // Events all over the log are read. VS Code has mostly joined its lines by now: that beats part by part.
+    own.content.toString();
     const here = openLog({ uri: document.uri, log: own });
     // A session handle means something else in the log of another HSM.
     const others =

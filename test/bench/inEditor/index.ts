@@ -8,7 +8,6 @@ import * as path from 'node:path';
 import * as vscode from 'vscode';
 import { checkLog } from '../../../src/audit/check/checkLog';
 import { Reader } from '../../../src/audit/time/moments';
-import { atOnce } from '../../../src/audit/slices';
 import { AuditDocuments } from '../../../src/editor/reading/auditDocuments';
 import { AuditHover } from '../../../src/editor/auditHover';
 import { Folding } from '../../../src/editor/symbols/folding';
@@ -112,7 +111,6 @@ async function measured(): Promise<EditorTimes> {
   const indexMs = milliseconds(() => documents.log(document)); // of a text that is there
   const log = documents.log(document);
   const keyAt = document.positionAt(text.indexOf(`: ${busyKey}`) + 3);
-  const aheadMs = milliseconds(() => atOnce(log.lookups.ahead()));
   const references = new References(documents, {
     logs: () => [],
     sourcesOf: (tab) => [tab],
@@ -153,7 +151,6 @@ async function measured(): Promise<EditorTimes> {
     outlineMs: await outlineTime('auto'),
     wholeOutlineMs: await outlineTime('all'),
     foldingMs: await medianOf(() => new Folding(documents).provideFoldingRanges(document)),
-    aheadMs,
     firstReferencesMs,
     referencesMs: await medianOf(() => references.provideReferences(document, keyAt)),
     highlightsMs: await medianOf(() => highlights.provideDocumentHighlights(document, keyAt)),

@@ -4,7 +4,6 @@ import { AuditLog } from '../../../../src/audit/table/auditLog';
 import { EventTable } from '../../../../src/audit/table/eventTable';
 import { EventLookups } from '../../../../src/audit/table/eventLookups';
 import { sequenceGap } from '../../../../src/audit/subjects/relations';
-import { auditLogText } from '../../../bench/fixtures/auditLog';
 import { auditLogs } from '../../../fixtures/auditLogs';
 
 /** The rows for which it is so, found by looking at each. */
@@ -67,15 +66,6 @@ function scannedGap({ table }: AuditLog, row: number): unknown {
 }
 
 describe('the lookups', () => {
-  it('find the same by key and user when that was made ahead, in steps', () => {
-    const text = auditLogText(10_000, 5);
-    const asked = AuditLog.of(text).lookups;
-    const ahead = AuditLog.of(text).lookups;
-    assert.equal([...ahead.ahead()].length, 4, 'steps');
-    for (const key of asked.keys()) assert.deepEqual(ahead.onKey(key), asked.onKey(key));
-    for (const user of asked.users()) assert.deepEqual(ahead.ofUser(user), asked.ofUser(user));
-  });
-
   it('find by key, user, session, opcode, response and outcome what a search of every row finds', () => {
     const logs = fc.oneof(
       meetingLogs,
