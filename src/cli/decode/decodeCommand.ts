@@ -78,6 +78,9 @@ async function print(
 ): Promise<void> {
   const [only] = files;
   const isMerged = files.length > 1;
+  if (only !== undefined && !isMerged && !only.isOnce && format.needsWho && !isReadBefore) {
+    await readBefore(only, await readingProgress(io, files));
+  }
   const reading = await readingProgress(io, files);
   const clocks = new ClientClocks();
   const runs = isMerged
@@ -91,10 +94,7 @@ async function print(
       })
     : only === undefined
       ? []
-      : fileRuns(only, complaints);
-  if (only !== undefined && !isMerged && !only.isOnce && format.needsWho && !isReadBefore) {
-    await readBefore(only, reading);
-  }
+      : fileRuns(only, complaints, reading);
   const output = new FormattedOutput(format, io);
   let printed = 0;
   const printing = new Progress(io, systemClock, eventWords);
@@ -108,7 +108,7 @@ async function print(
       const last = Math.min(to, from + limit - printed);
       await output.write(batch, from, last, output.hasBegun && !isMerged, (row) => {
         const sum = printed + row - from;
-        printing.reached(sum, all === undefined ? undefined : sum / all);
+        if (all !== undefined) printing.reached(sum, sum / all);
       });
       printed += last - from;
       if (printed >= limit) return output.flush();
@@ -137,10 +137,12 @@ async function readBefore(
 async function* fileRuns(
   file: LogFile,
   complaints: Complaints,
+  reading: (batch: { readonly bytes: number }) => void,
 ): AsyncGenerator<readonly EventRun[], void, undefined> {
   try {
     for await (const batch of file.batches()) {
       complaints.read(file.name, batch);
+      reading(batch);
       yield [{ batch, from: 0, to: batch.length }];
     }
   } catch (error) {

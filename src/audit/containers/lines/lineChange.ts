@@ -195,9 +195,15 @@ function widthOf(
   return areBroken ? width : undefined;
 }
 
+/** Lines that are wrapped at blanks have room for the time in words at least. */
+const timeWidth = 'Time: 03/12/26 03:12:07.140812,'.length;
+
 /** Whether a line was the end of the one before it. */
 export function isRestOf(before: string, line: string, { width, isWrapped }: LineChange): boolean {
-  if (isWrapped) return before.trim() !== '' && /^\s*(?:usecs:|[^:\s][^:]*$)/.test(line);
+  if (isWrapped) {
+    const hadRoom = before.trim() === '' || columnsOf(`${before} ${line}`) <= timeWidth;
+    return !hadRoom && /^\s*(?:usecs:|[^:\s][^:]*$)/.test(line);
+  }
   if (width === undefined) return false;
   // Terminals count columns, other tools characters: tabs differ.
   const isFull = charactersOf(before) === width || columnsOf(before) === width;
