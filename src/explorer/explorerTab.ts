@@ -305,6 +305,8 @@ export class ExplorerTab implements vscode.Disposable {
     const top = this.lineOf(this.top) ?? 0;
     const { version } = overview;
     this.send({ type: 'overview', overview, top, selected });
+    // The first screen goes with it, so that the page need not ask.
+    this.send({ type: 'lines', version, first: top, lines: model.lines(top, firstLines) });
     this.showDetails(selected);
     const line = this.isRevealDue ? this.lineOf(this.selected) : undefined;
     if (line !== undefined) this.send({ type: 'reveal', version, line });

@@ -16,25 +16,34 @@ export interface ModelInput {
   readonly report: (error: unknown) => void;
 }
 
-/** Keeps a model up with its logs and its search. The model does one job at a time, and a search goes first. */
+/** While files are read, the model takes what is new no more often than this, in ms: each time it counts all again. */
+const readingMs = 1000;
+
+/**
+ * Keeps a model up with its logs and its search. The model does one job at a time. A search goes first: explaining and
+ * judging wait for it, and then go on where they were.
+ */
 export class ModelWork {
   /** The logs that the model's lines are of. */
   taken: ReadLogs | undefined;
   private wantedSearch: string | undefined;
   private readonly due = { update: false, explain: false, judge: false };
   private working: Promise<void> | undefined;
-  /** Ends a job that gives way to a search. */
-  private job = new AbortController();
-  private isDisposed = false;
+  /** Ends a search that gives way to the next one. */
+  private searching = new AbortController();
+  private readonly lifetime = new AbortController();
+  /** When the model last took events. */
+  private takenAt = -Infinity;
 
   constructor(
     private readonly model: ExplorerModel,
     private readonly input: ModelInput,
+    private readonly slicing = { foreground: hostSlicing, background: backgroundSlicing },
   ) {}
 
   search(text: string): void {
     this.wantedSearch = text;
-    this.job.abort();
+    this.searching.abort();
     this.proceed();
   }
 
@@ -51,8 +60,9 @@ export class ModelWork {
   }
 
   dispose(): void {
-    this.isDisposed = true;
-    this.job.abort();
+    this.wantedSearch = undefined;
+    this.lifetime.abort();
+    this.searching.abort();
   }
 
   private proceed(): void {
@@ -60,46 +70,67 @@ export class ModelWork {
   }
 
   private async catchUp(): Promise<void> {
+    const { signal } = this.lifetime;
     try {
-      await hostSlicing.pause();
-      for (let job = this.nextJob(); job !== undefined; job = this.nextJob()) {
-        const { signal } = (this.job = new AbortController());
-        await job(signal).catch((error: unknown) => {
-          if (!signal.aborted) throw error;
-        });
-        if (!signal.aborted) this.input.changed();
+      await this.slicing.foreground.pause();
+      while (!signal.aborted) {
+        while (this.wantedSearch !== undefined) await this.runSearch(this.wantedSearch);
+        const job = this.nextJob();
+        if (job === undefined) return;
+        await job();
+        signal.throwIfAborted();
+        this.input.changed();
       }
+    } catch (error) {
+      if (!signal.aborted) throw error;
     } finally {
       this.working = undefined;
     }
   }
 
-  private nextJob(): ((signal: AbortSignal) => Promise<unknown>) | undefined {
-    const { due, input, model, wantedSearch } = this;
-    if (this.isDisposed) return undefined;
-    if (wantedSearch !== undefined) {
-      this.wantedSearch = undefined;
-      return (signal) => {
-        model.tell(input.state());
-        return inSlices(model.search(wantedSearch), hostSlicing, signal);
-      };
+  private async runSearch(text: string): Promise<void> {
+    const { input, model } = this;
+    const { signal } = (this.searching = new AbortController());
+    this.wantedSearch = undefined;
+    try {
+      model.tell(input.state());
+      await inSlices(model.search(text), this.slicing.foreground, signal);
+      input.changed();
+    } catch (error) {
+      if (!signal.aborted) throw error;
     }
+  }
+
+  /** Runs steps, and between them the searches that are asked for. */
+  private async inBackground(steps: Generator<undefined, unknown, undefined>): Promise<void> {
+    const { background } = this.slicing;
+    const pause = async (): Promise<void> => {
+      await background.pause();
+      while (this.wantedSearch !== undefined) await this.runSearch(this.wantedSearch);
+    };
+    await inSlices(steps, { ...background, pause }, this.lifetime.signal);
+  }
+
+  private nextJob(): (() => Promise<void>) | undefined {
+    const { due, input, model } = this;
     const { isReading, canFetch } = input.state();
     // A file is soon read to its end; a cluster may take minutes, and a live one never rests.
     if (due.explain && (canFetch || !(isReading || due.update))) {
-      return async (signal) => {
-        await inSlices(model.explain(), backgroundSlicing, signal);
+      return async () => {
+        await this.inBackground(model.explain());
         due.explain = false;
         due.judge = true;
       };
     }
     if (due.judge && !due.explain && !isReading) {
-      return async (signal) => {
-        await inSlices(model.judge(await input.rules()), backgroundSlicing, signal);
+      return async () => {
         due.judge = false;
+        await this.inBackground(model.judge(await input.rules()));
       };
     }
-    return due.update ? () => this.take() : undefined;
+    const isEarly =
+      isReading && !canFetch && this.slicing.foreground.now() < this.takenAt + readingMs;
+    return due.update && !isEarly ? () => this.take() : undefined;
   }
 
   private async take(): Promise<void> {
@@ -110,8 +141,9 @@ export class ModelWork {
       // What is half taken cannot be given up.
       await inSlices(
         model.take(read.logs.map(exploredLog), read.edition !== taken?.edition),
-        hostSlicing,
+        this.slicing.foreground,
       );
+      if (read.logs.length > 0) this.takenAt = this.slicing.foreground.now();
       due.explain = true;
     }
     // What counts as missing depends on what was read.

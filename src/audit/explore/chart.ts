@@ -1,8 +1,9 @@
 import * as l10n from '@vscode/l10n';
 import { lastNotAbove } from '../record/numberList';
-import { Ended } from '../table/eventTable';
 import type { Clock } from './clock';
 import type { EventColumns } from './eventColumns';
+import { countMarked } from './eventMarks';
+import type { Explored } from './explored';
 import type { SearchedTime } from './search/searchTimes';
 import type { Chart } from './shown';
 
@@ -36,29 +37,24 @@ export function chartSpan(
 
 /** The events that are found in a time, bar by bar. */
 export function* barsOf(
-  { columns, kinds, length }: EventColumns,
+  { events: all, counts, clock }: Pick<Explored, 'events' | 'counts' | 'clock'>,
   found: Uint8Array,
   { from, to }: { readonly from: number; readonly to: number },
-  clock: Clock,
 ): Generator<
   undefined,
   Pick<Chart, 'from' | 'to' | 'events' | 'failed' | 'labels' | 'ticks'>,
   undefined
 > {
-  const { times, kinds: kindOf } = columns;
-  const hasFailed = Uint8Array.from(kinds.all, ({ facts }) =>
-    Number(facts.ended === Ended.failure),
-  );
   const timeOf = (bar: number): number => from + ((to - from) * bar) / bars;
-  const placeAt = (ms: number): number =>
-    lastNotAbove(length, (place) => times[place] ?? 0, ms * 1000 - 0.5) + 1;
+  const placeAt = (ms: number): number => all.placeAt(ms * 1000);
   const events: number[] = [];
   const failed: number[] = [];
   const labels: string[] = [];
   let next = placeAt(from);
   for (let bar = 0; bar < bars; bar++) {
     const end = placeAt(timeOf(bar + 1));
-    const { count, failures } = countFound(found, kindOf, hasFailed, next, end);
+    const count = countMarked(found, next, end);
+    const failures = countAmong(found, counts.failures, next, end);
     next = end;
     if (bar % barsOfStep === 0) yield;
     events.push(count);
@@ -75,20 +71,12 @@ export function* barsOf(
   return { from, to, events, failed, labels, ticks: ticksOf(from, to, clock) };
 }
 
-function countFound(
-  found: Uint8Array,
-  kinds: Uint32Array,
-  hasFailed: Uint8Array,
-  from: number,
-  to: number,
-): { readonly count: number; readonly failures: number } {
-  let [count, failures] = [0, 0];
-  for (let place = from; place < to; place++) {
-    if (found[place] === 0) continue;
-    count++;
-    failures += hasFailed[kinds[place] ?? 0] ?? 0;
-  }
-  return { count, failures };
+/** How many of some ascending places are found, from one place up to another. */
+function countAmong(found: Uint8Array, places: Uint32Array, from: number, to: number): number {
+  let count = 0;
+  let at = lastNotAbove(places.length, (index) => places[index] ?? 0, from - 1) + 1;
+  for (; at < places.length && (places[at] ?? 0) < to; at++) count += found[places[at] ?? 0] ?? 0;
+  return count;
 }
 
 /** Round times, few enough to be read beside each other. */

@@ -76,8 +76,8 @@ export class Clock {
     return (isThisYear ? this.dayFormat : this.dayOfYearFormat).format(ms);
   }
 
-  private year(ms: number): string | undefined {
-    return this.partsFormat.formatToParts(ms).find(({ type }) => type === 'year')?.value;
+  private year(ms: number): number {
+    return new Date(ms + this.offset(ms * 1000)).getUTCFullYear();
   }
 
   /** A heading: the day, and `today` behind that of now. */
@@ -117,7 +117,7 @@ export class Clock {
   date(usecs: number): string {
     const ms = usecs / 1000;
     const day = this.shortDayFormat.format(ms);
-    return this.year(ms) === this.year(this.now()) ? day : `${day} ${this.year(ms) ?? ''}`;
+    return this.year(ms) === this.year(this.now()) ? day : `${day} ${this.year(ms)}`;
   }
 
   /** When the day of a moment began, Unix µs. */

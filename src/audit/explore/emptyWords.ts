@@ -1,5 +1,4 @@
 import * as l10n from '@vscode/l10n';
-import { lastNotAbove } from '../record/numberList';
 import { printable } from '../text/printable';
 import type { EventColumns } from './eventColumns';
 import { type Search, withoutTime } from './search/search';
@@ -28,10 +27,8 @@ export function emptyWords(
     };
   }
   const { from, to } = search.time;
-  const { times } = events.columns;
-  const before = lastNotAbove(events.length, (place) => times[place] ?? 0, from - 0.5) + 1;
-  const after =
-    events.length - 1 - lastNotAbove(events.length, (place) => times[place] ?? 0, to - 0.5);
+  const before = events.placeAt(from);
+  const after = events.length - events.placeAt(to);
   if (before + after === 0) return { words: [{ text: l10n.t('No event matches.') }], actions: [] };
   return {
     words: [{ text: l10n.t('No event of this time matches.') }],

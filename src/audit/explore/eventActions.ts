@@ -4,6 +4,7 @@ import type { Command } from '../record/commands';
 import { logOf, rowOf, type RecordLog } from '../record/recordLog';
 import { hsmOf } from '../record/startEvents';
 import type { EventColumns } from './eventColumns';
+import { inParts } from './inParts';
 import { WrongPasswords } from './wrongPasswords';
 
 /** So many events are looked at between two steps: about a millisecond. */
@@ -14,8 +15,6 @@ const longestDelay = 6_000_000;
 const furthest = 0xffff;
 /** So soon after it connects, in µs, a client logs in. */
 const connecting = 2_000_000;
-/** So many things that may go on are remembered before the old ones are dropped. */
-const mostBegun = 4096;
 
 /** What begins something that another event of the same HSM ends. */
 const beginnings: Readonly<Partial<Record<Command, Command>>> = {
@@ -32,9 +31,10 @@ export class EventActions {
   /** How many events are explained. */
   private length = 0;
   readonly wrongPasswords = new WrongPasswords();
-  /** What may go on, with the place of its event. */
+  /** Backups and restores that go on, with the place of their event. */
   private readonly begun = new Map<string, number>();
-  private keysSeen = 0;
+  /** Of each key the place of the event that made it, plus 1, until it is copied out. */
+  private made = new Uint32Array(0);
   /** Connections on which nobody has logged in yet, the oldest first. */
   private connections = new Map<string, number>();
 
@@ -42,11 +42,24 @@ export class EventActions {
 
   /** Explains the events that are not yet, in steps. */
   *explain(record: ClusterRecord): Generator<undefined, void, undefined> {
+    const { events } = this;
+    yield* events.named.learn(record.keys);
+    const made = new Uint32Array(events.named.length);
+    made.set(this.made);
+    this.made = made;
+    yield* inParts(
+      this.length,
+      events.length,
+      (_from, to) => this.explainUpTo(record, to),
+      eventsOfStep,
+    );
+    this.joinConnections(events.length - 1, Infinity);
+  }
+
+  private explainUpTo(record: ClusterRecord, end: number): void {
     const { events, wrongPasswords } = this;
-    yield* this.learnKeys(record);
-    for (; this.length < events.length; this.length++) {
+    for (; this.length < end; this.length++) {
       const place = this.length;
-      if (place % eventsOfStep === eventsOfStep - 1) yield;
       const { columns, kinds } = events;
       const number = columns.kinds[place] ?? 0;
       const kind = kinds.all[number];
@@ -58,11 +71,10 @@ export class EventActions {
       const { command } = kind;
       if (command === 'other') continue;
       wrongPasswords.next(place, command, kind);
-      if (command === 'login')
+      if (command === 'login' && this.connections.size > 0)
         this.joinConnections(place, (columns.times[place] ?? 0) - connecting);
       this.follow(record, place, command, kind.log, log, row, hsm);
     }
-    this.joinConnections(events.length - 1, Infinity);
   }
 
   /**
@@ -87,14 +99,6 @@ export class EventActions {
     }
   }
 
-  private *learnKeys({ keys }: ClusterRecord): Generator<undefined, void, undefined> {
-    for (; this.keysSeen < keys.length; this.keysSeen++) {
-      if (this.keysSeen % eventsOfStep === eventsOfStep - 1) yield;
-      const key = keys[this.keysSeen];
-      if (key !== undefined) this.events.named.learn(key);
-    }
-  }
-
   private follow(
     record: ClusterRecord,
     place: number,
@@ -112,6 +116,7 @@ export class EventActions {
     switch (command) {
       case 'connect':
       case 'login': {
+        if (command === 'login' && this.connections.size === 0) return;
         const session = log.table.exactSession(row);
         if (session === undefined) return;
         const connection = `${hsm} ${connectionOf(session)}`;
@@ -128,41 +133,38 @@ export class EventActions {
       }
       case 'generate-key':
       case 'import-key':
-        this.begin(`key ${this.events.columns.keys[place] ?? 0}`, place);
+        this.made[this.events.columns.keys[place] ?? 0] = place + 1;
         return;
       case 'extract-key':
-        this.end(`key ${this.events.columns.keys[place] ?? 0}`, place);
+        this.copiedOut(place);
         return;
       case 'backup-begin':
       case 'restore-begin':
-        this.begin(`${command} ${hsm}`, place);
+        this.begun.set(`${command} ${hsm}`, place);
         return;
       case 'backup-end':
       case 'restore-end':
-        this.end(`${beginnings[command] ?? ''} ${hsm}`, place, Infinity);
+        this.end(`${beginnings[command] ?? ''} ${hsm}`, place);
         return;
       default:
         return;
     }
   }
 
-  private begin(what: string, place: number): void {
-    const { begun } = this;
-    begun.delete(what);
-    begun.set(what, place);
-    if (begun.size <= mostBegun) return;
-    for (const [old, at] of begun) {
-      if (!old.includes('-begin ') || place - at > furthest) begun.delete(old);
-      if (begun.size <= mostBegun / 2) break;
-    }
+  private copiedOut(place: number): void {
+    const { times, keys } = this.events.columns;
+    const key = keys[place] ?? 0;
+    const first = (this.made[key] ?? 0) - 1;
+    if (first < 0) return;
+    this.made[key] = 0;
+    if ((times[place] ?? 0) - (times[first] ?? 0) < longestDelay) this.join(first, place, place);
   }
 
-  private end(what: string, place: number, longest = longestDelay): void {
-    const { times } = this.events.columns;
+  private end(what: string, place: number): void {
     const first = this.begun.get(what);
     if (first === undefined) return;
     this.begun.delete(what);
-    if ((times[place] ?? 0) - (times[first] ?? 0) < longest) this.join(first, place, place);
+    this.join(first, place, place);
   }
 
   /** Where the event of a row stands, shortly before another one. */
@@ -184,8 +186,10 @@ export class EventActions {
    */
   private join(one: number, other: number, now: number): void {
     const { behind } = this.events.columns;
-    const roots = [one, other].map((place) => place - (behind[place] ?? 0));
-    const [first, last] = [Math.min(...roots), Math.max(...roots)];
+    const root = one - (behind[one] ?? 0);
+    const otherRoot = other - (behind[other] ?? 0);
+    const first = Math.min(root, otherRoot);
+    const last = Math.max(root, otherRoot);
     if (first === last || now - first > furthest) return;
     for (let place = last; place <= now; place++) {
       if (place - (behind[place] ?? 0) === last) behind[place] = place - first;

@@ -1,9 +1,10 @@
 import type { ShownEvent } from '../decoded/decodedView';
 import type { Shape } from '../scan/shape';
+import type { TablePiece } from '../scan/tablePiece';
 import type { ExactNumber } from '../text/exactNumber';
 import { lastNotAbove } from '../record/numberList';
 import { eventIdentity } from './eventIds';
-import { EventKinds } from './eventKinds';
+import { type EventKind, EventKinds } from './eventKinds';
 import type { ExploredLog } from './exploredLog';
 import { inParts } from './inParts';
 import { NamedKeys } from './namedKeys';
@@ -47,6 +48,14 @@ class Columns {
   }
 }
 
+/** A piece of a log's table, and the row at which it begins. */
+interface LogPiece {
+  readonly explored: ExploredLog;
+  readonly log: number;
+  readonly piece: TablePiece;
+  readonly first: number;
+}
+
 /**
  * The events of several logs in the order of time, as columns. Events of one log keep their order where their times are
  * the same, and one without a time stays behind the one before it. The clocks of HSMs differ a little, so that the order
@@ -80,58 +89,97 @@ export class EventColumns {
     return { log: this.kinds.all[kinds[place] ?? 0]?.log ?? 0, row: rows[place] ?? 0 };
   }
 
+  /** The place of the first event that is not before a time, Unix µs. */
+  placeAt(time: number): number {
+    const { times } = this.columns;
+    return lastNotAbove(this.length, (place) => times[place] ?? 0, time - 0.5) + 1;
+  }
+
+  /** The places of the events of some kinds, from a time up to another without that, Unix µs. */
+  *placesOf(
+    isWanted: (kind: EventKind) => boolean,
+    from = -Infinity,
+    to = Infinity,
+  ): Generator<number, undefined, undefined> {
+    const wanted = Uint8Array.from(this.kinds.all, (kind) => Number(isWanted(kind)));
+    if (!wanted.includes(1)) return;
+    const { kinds } = this.columns;
+    const end = this.placeAt(to);
+    let place = nextWanted(kinds, wanted, this.placeAt(from), end);
+    for (; place < end; place = nextWanted(kinds, wanted, place + 1, end)) yield place;
+  }
+
   /** Takes the rows of logs that are not in it yet. */
   *read(logs: readonly ExploredLog[]): Generator<undefined, void, undefined> {
-    for (const [log, { table }] of logs.entries()) {
+    for (const [log, explored] of logs.entries()) {
+      const { table } = explored;
       const from = this.taken[log]?.rows ?? 0;
       const to = table.length;
       this.taken[log] = { rows: to, last: table.time(to - 1) };
       if (from === to) continue;
-      const added = yield* this.readRows(logs, log, from, to);
+      const added = yield* this.readRows(explored, log, from, to);
       const count = yield* this.dropKnown(logs, added);
       if (count > 0) yield* this.merge(added, count);
     }
   }
 
   private *readRows(
-    logs: readonly ExploredLog[],
+    explored: ExploredLog,
     log: number,
     from: number,
     to: number,
   ): Generator<undefined, Columns, undefined> {
-    const explored = logs[log];
     const added = new Columns(to - from);
-    if (explored === undefined) return added;
-    const { kinds } = this;
-    const { table, streamOf } = explored;
-    const { times, rows, keys } = added;
-    let time = -Infinity;
-    let isSorted = true;
+    const sorted: boolean[] = [];
     let first = 0;
-    for (const { piece, rows: length } of table.parts()) {
-      const { vocabulary } = piece;
-      let stream: string | undefined;
-      let source = kinds.source(log, vocabulary, stream);
-      for (let row = Math.max(first, from); row < Math.min(first + length, to); row++) {
-        const at = row - first;
-        const place = row - from;
-        if (place % eventsOfStep === eventsOfStep - 1) yield;
-        if (streamOf !== undefined) {
-          const own = streamOf(row);
-          if (own !== stream) source = kinds.source(log, vocabulary, (stream = own));
-        }
-        const shape = vocabulary.shape(piece.shapes[at] ?? 0);
-        const own = piece.times[at] ?? NaN;
-        if (own < time) isSorted = false;
-        if (!Number.isNaN(own)) time = own;
-        times[place] = time;
-        rows[place] = row;
-        added.kinds[place] = kinds.kindOf(source, piece, shape, at, log, logs, row);
-        if (hasKeys(shape)) keys[place] = this.keysOf(explored, row);
-      }
-      first += length;
+    for (const { piece, rows } of explored.table.parts()) {
+      const part = { explored, log, piece, first };
+      const read = (row: number, end: number): void => {
+        sorted.push(this.readPart(part, row, end, added, row - from));
+      };
+      yield* inParts(Math.max(first, from), Math.min(first + rows, to), read, eventsOfStep);
+      first += rows;
     }
-    return isSorted ? added : inOrder(added);
+    return sorted.includes(false) ? inOrder(added) : added;
+  }
+
+  /**
+   * Writes the rows [from, to) of a log into columns, from the place `start` on.
+   *
+   * @returns whether they are in the order of time
+   */
+  private readPart(
+    { explored, log, piece, first }: LogPiece,
+    from: number,
+    to: number,
+    { times, rows, keys, kinds: kindOf }: Columns,
+    start: number,
+  ): boolean {
+    const { kinds } = this;
+    const { streamOf } = explored;
+    const { vocabulary, shapes, times: printed, extras, extrasAt } = piece;
+    let stream: string | undefined;
+    let source = kinds.source(log, vocabulary, stream);
+    let time = start === 0 ? -Infinity : (times[start - 1] ?? 0);
+    let isSorted = true;
+    for (let row = from, place = start; row < to; row++, place++) {
+      const at = row - first;
+      if (streamOf !== undefined) {
+        const own = streamOf(row);
+        if (own !== stream) source = kinds.source(log, vocabulary, (stream = own));
+      }
+      const shape = vocabulary.shape(shapes[at] ?? 0);
+      const own = printed[at] ?? NaN;
+      if (own < time) isSorted = false;
+      if (!Number.isNaN(own)) time = own;
+      times[place] = time;
+      rows[place] = row;
+      kindOf[place] = kinds.kindOf(source, piece, shape, at, log, explored, row);
+      if (!hasKeys(shape)) continue;
+      const handle = onlyKey(shape, extras, extrasAt[at] ?? 0);
+      keys[place] = handle === 0 ? this.keysOf(explored, row) : this.named.numberOf(handle);
+    }
+    return isSorted;
   }
 
   private keysOf({ table }: ExploredLog, row: number): number {
@@ -161,8 +209,8 @@ export class EventColumns {
       const log = logs[kinds.all[columns.kinds[place] ?? 0]?.log ?? 0];
       return log === undefined ? '' : eventIdentity(log.log, columns.rows[place] ?? 0);
     };
-    const earliest = added.times[0] ?? 0;
-    let known = lastNotAbove(length, (place) => old.times[place] ?? 0, earliest - 0.5) + 1;
+    let known = this.placeAt(added.times[0] ?? 0);
+    if (known === length && !hasEqualNeighbours(added.times)) return added.room;
     let count = 0;
     yield* inParts(0, added.room, (from, to) => {
       for (let place = from; place < to; place++) {
@@ -189,12 +237,16 @@ export class EventColumns {
   /** Puts sorted events where they belong. */
   private *merge(added: Columns, count: number): Generator<undefined, void, undefined> {
     const { columns: old, length } = this;
+    if (length === 0) {
+      [this.columns, this.length] = [added, count];
+      return;
+    }
     const earliest = added.times[0] ?? 0;
     const same = lastNotAbove(length, (index) => old.times[index] ?? 0, earliest) + 1;
     const isBehind = same === length;
     // Where all of them are later, nothing that is there moves.
     const hasRoom = isBehind && old.room >= length + count;
-    const room = length === 0 ? count : Math.max(old.room, Math.ceil((length + count) * 1.25));
+    const room = Math.max(old.room, Math.ceil((length + count) * 1.25));
     const merged = hasRoom ? old : new Columns(room);
     if (!hasRoom) merged.copy(old, 0, 0, same);
     if (isBehind) {
@@ -226,6 +278,29 @@ export class EventColumns {
 
 function hasKeys(shape: Shape): boolean {
   return shape.privateKey >= 0 || shape.publicKey >= 0 || shape.key >= 0;
+}
+
+/** The handle of an event that names one secret or private key of 32 bits, as nearly all do; else 0. */
+function onlyKey(
+  { privateKey, publicKey, wideKeys }: Shape,
+  extras: Uint32Array,
+  at: number,
+): number {
+  if (wideKeys || privateKey < 0 || (publicKey >= 0 && extras[at + publicKey] !== 0)) return 0;
+  return extras[at + privateKey] ?? 0;
+}
+
+function hasEqualNeighbours(times: Float64Array): boolean {
+  for (let place = 1; place < times.length; place++) {
+    if (times[place] === times[place - 1]) return true;
+  }
+  return false;
+}
+
+function nextWanted(kinds: Uint32Array, wanted: Uint8Array, from: number, end: number): number {
+  let place = from;
+  while (place < end && wanted[kinds[place] ?? 0] === 0) place++;
+  return place;
 }
 
 function inOrder(columns: Columns): Columns {

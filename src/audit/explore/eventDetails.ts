@@ -14,6 +14,7 @@ import {
 import { duration } from '../time/moments';
 import { printable } from '../text/printable';
 import type { Clock } from './clock';
+import type { EventColumns } from './eventColumns';
 import type { EventFolds } from './eventFolds';
 import { idOf } from './eventIds';
 import type { EventKind } from './eventKinds';
@@ -41,7 +42,7 @@ export function eventDetails(
   const keys = columns.keys[place] ?? 0;
   const { sentences, facts } = descriptionOf(event);
   const [meaning, ...notes] = sentences;
-  const cause = record === undefined ? [] : passwordWords(kind, time, record);
+  const cause = record === undefined ? [] : passwordWords(kind, time, record, folds.events);
   const paragraphs: Words[] = [
     ...(meaning === undefined ? [] : [[{ text: meaning }]]),
     ...(locked.has(place) ? [[{ text: lockedSentence() }]] : []),
@@ -52,7 +53,7 @@ export function eventDetails(
   ];
   return {
     id: idOf(logs, folds.events, place),
-    title: textOf(whatHappened(kind, named.handles(keys), named.lifeOf(keys))),
+    title: textOf(whatHappened(kind, named.handles(keys), named.lifeOf(keys, time))),
     paragraphs,
     facts: factsOf(event, kind, clock.full(time)),
     rawTitle: rawTitle(folds, index, clock),
@@ -108,10 +109,15 @@ function adviceOf(facts: Description['facts'], hasCause: boolean): readonly Word
 }
 
 /** Who changed the password shortly before it no longer fitted. */
-function passwordWords(kind: EventKind, time: number, record: ClusterRecord): readonly Words[] {
+function passwordWords(
+  kind: EventKind,
+  time: number,
+  record: ClusterRecord,
+  events: EventColumns,
+): readonly Words[] {
   const { user, command, facts } = kind;
   if (command !== 'login' || facts.responseCode !== 163 || user === undefined) return [];
-  const change = passwordChange(user, time, record);
+  const change = passwordChange(user, time, record, events);
   const by = change === undefined ? undefined : record.actor(change.event).name;
   if (change === undefined || by === undefined) return [];
   const sentence = l10n.t(

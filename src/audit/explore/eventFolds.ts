@@ -28,7 +28,7 @@ export class EventFolds {
    * @param shown as `shownEvents` gives them
    * @param order whether a line has the place of its last events, or of its first ones
    * @param nextDay when the next day begins after a time
-   * @param alone events that no line may hide among others
+   * @param alone failures that no line may hide among others
    */
   static *of(
     events: EventColumns,

@@ -35,8 +35,8 @@ export class EventKinds {
   private readonly kindOfCombination: number[] = [];
   private readonly byText = new Map<string, number>();
   private readonly alike = new Map<string, number>();
-  /** Of each kind those that differ in what the record says. */
-  private readonly withWho: (Map<string, number> | undefined)[] = [];
+  /** Of each kind those that differ in what the record says, by who sent the command. */
+  private readonly withWho: (Map<string | undefined, number[]> | undefined)[] = [];
   private lastSource = 0;
   private readonly sources = new Map<Vocabulary, Map<string, number>>();
 
@@ -62,7 +62,7 @@ export class EventKinds {
     shape: Shape,
     at: number,
     log: number,
-    logs: readonly ExploredLog[],
+    explored: ExploredLog,
     row: number,
   ): number {
     const { extras } = piece;
@@ -78,8 +78,6 @@ export class EventKinds {
     );
     const known = this.kindOfCombination[combination];
     if (known !== undefined) return known;
-    const explored = logs[log];
-    if (explored === undefined) throw new RangeError(`no log ${log}`);
     const { length } = this.all;
     const kind = this.add(log, explored, row, shape.facts, isTimed);
     if (kind === length) this.samples.add(kind, piece, at, shape);
@@ -109,15 +107,16 @@ export class EventKinds {
     if (kind === undefined) return number;
     const isInferred = sure === 'inferred';
     if (kind.who === name && kind.isInferred === isInferred && kind.hsm === hsm) return number;
-    const known = (this.withWho[number] ??= new Map<string, number>());
-    const key = `${sure}\n${hsm}\n${name ?? ''}`;
-    let found = known.get(key);
-    if (found === undefined) {
-      const { length } = this.all;
-      found = this.numberOf({ ...kind, who: name, isInferred, hsm });
-      if (found === length) this.samples.addLike(found, number);
-      known.set(key, found);
+    const byName = (this.withWho[number] ??= new Map<string | undefined, number[]>());
+    const known = byName.get(name) ?? [];
+    for (const one of known) {
+      const other = this.all[one];
+      if (other?.isInferred === isInferred && other.hsm === hsm) return one;
     }
+    const { length } = this.all;
+    const found = this.numberOf({ ...kind, who: name, isInferred, hsm });
+    if (found === length) this.samples.addLike(found, number);
+    byName.set(name, [...known, found]);
     return found;
   }
 

@@ -1,11 +1,11 @@
 import type { EventColumn } from '../decoded/decodedColumns';
-import type { Finding as RuleFinding } from '../findings/finding';
 import type { ClusterRecord } from '../record/clusterRecord';
 import type { Clock } from './clock';
 import type { Reading } from './coverage';
 import type { EventColumns } from './eventColumns';
 import type { ExploredLog } from './exploredLog';
 import type { MissingEvents } from './missingEvents';
+import type { SeriousFinding } from './seriousFindings';
 import type { Overview } from './shown';
 import type { KindCounts } from './valueCounts';
 
@@ -25,7 +25,7 @@ export interface Explored {
   /** Undefined until the logs are explained. */
   readonly record: ClusterRecord | undefined;
   readonly missing: readonly MissingEvents[];
-  readonly ruleFindings: readonly RuleFinding[];
+  readonly ruleFindings: readonly SeriousFinding[];
   readonly state: ExplorerState;
   readonly clock: Clock;
 }

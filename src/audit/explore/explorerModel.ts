@@ -18,6 +18,7 @@ import { stateOf, withTerm } from './search/searchTerms';
 import type { SearchClock } from './search/searchTimes';
 import { suggestions, type KnownValue, type Suggestions } from './search/suggestions';
 import { inOrder, noSelection, selectionOf, type Selection } from './selection';
+import { seriousFindings } from './seriousFindings';
 import type { Details, Line, Overview } from './shown';
 import { timeTerms } from './timeTerms';
 import { countAll, knownValues } from './valueCounts';
@@ -34,7 +35,8 @@ const noReading: ExplorerState = {
 /**
  * All that the explorer's page asks, from the logs and the search. It does not read logs nor wait: whoever has them gives
  * them to `take`, again whenever they have grown. What may take longer is written as steps, for `inSlices`; until they are
- * done, everything is answered as before. One such work at a time: the next one begins when the last one is done or given up.
+ * done, everything is answered as before. One such work at a time, but a whole `search` may run between two steps of
+ * `explain` or `judge`.
  */
 export class ExplorerModel {
   private explored: Explored;
@@ -42,6 +44,10 @@ export class ExplorerModel {
   private table: ExplorerTable;
   private current: Overview;
   private known: readonly KnownValue[] | undefined;
+  /** The selection that is shown and that of all events, while the events and their order stay the same. */
+  private reusable: readonly Selection[] = [];
+  /** How many searches have begun. */
+  private searches = 0;
 
   constructor(options: ClockOptions) {
     const events = new EventColumns();
@@ -55,7 +61,7 @@ export class ExplorerModel {
       clock: new Clock(options),
     };
     this.actions = new EventActions(events);
-    const selection = noSelection(parseSearch('', this.searchClock), events);
+    const selection = noSelection(parseSearch('', this.searchClock), this.explored);
     this.table = this.tableOf(selection, 'newest', new Set());
     this.current = this.told(atOnce(overviewOf(this.explored, selection, () => this.values)), 0);
   }
@@ -96,7 +102,9 @@ export class ExplorerModel {
     if (!isGrown || events.moves !== moves) this.actions = new EventActions(events);
     this.explored = { ...this.explored, logs, events };
     if (!isGrown) this.explored = { ...this.explored, record: undefined, ...nothingFound };
-    return yield* this.anew({});
+    if (events.moves === moves) return yield* this.anew({});
+    const findings = this.explored.ruleFindings.map(({ finding }) => finding);
+    return yield* this.anew({ ruleFindings: yield* seriousFindings(findings, this.explored) });
   }
 
   /** Takes how far the logs are read. */
@@ -127,7 +135,10 @@ export class ExplorerModel {
   ): Generator<undefined, Overview, undefined> {
     const { record, logs } = this.explored;
     if (record === undefined || areOfSeveralClusters(logs)) return this.current;
-    const ruleFindings = yield* findingsInSteps(record, rules);
+    const ruleFindings = yield* seriousFindings(
+      yield* findingsInSteps(record, rules),
+      this.explored,
+    );
     this.explored = { ...this.explored, ruleFindings };
     return yield* this.search(this.current.search);
   }
@@ -137,6 +148,7 @@ export class ExplorerModel {
     const counts = yield* countAll(this.explored.events);
     this.explored = { ...this.explored, ...known, counts };
     this.known = undefined;
+    this.reusable = [];
     return yield* this.search(this.current.search);
   }
 
@@ -145,9 +157,15 @@ export class ExplorerModel {
     const { explored } = this;
     const { locked } = this.actions.wrongPasswords;
     const search = this.parse(text);
-    const selection = yield* selectionOf(search, explored, this.table.order, locked);
+    const number = ++this.searches;
+    const { order } = this.table;
+    const selection = yield* selectionOf(search, explored, order, locked, this.reusable);
     const said = yield* overviewOf(explored, selection, () => this.values);
-    const { order, open } = this.table;
+    if (number !== this.searches) return this.current; // a later one has overtaken it
+    if (order !== this.table.order) return yield* this.search(text);
+    const whole = this.reusable.find(({ folds, found }) => folds.shown.length === found.length);
+    this.reusable = whole === undefined ? [selection] : [selection, whole];
+    const { open } = this.table;
     const isSame = text === this.current.search;
     this.table = this.tableOf(selection, order, isSame ? open : new Set());
     return (this.current = this.told(said));
@@ -166,6 +184,7 @@ export class ExplorerModel {
   sort(order: Overview['order']): Overview {
     const { selection, open } = this.table;
     const { locked } = this.actions.wrongPasswords;
+    this.reusable = [];
     this.table = this.tableOf(inOrder(selection, this.explored, order, locked), order, open);
     return (this.current = this.told(this.current));
   }

@@ -32,7 +32,11 @@ export function facetOf(
 ): Facet | undefined {
   const { values, all } = countsOf(events, counts, field);
   if (all === 0) return undefined;
-  const stated = values.map(([value, count]) => {
+  // Reading the search once for each of a thousand keys would take longer than the search.
+  const candidates = values.filter(
+    ([value], index) => field !== 'key' || index < mostValues || search.includes(value),
+  );
+  const stated = candidates.map(([value, count]) => {
     const term = termOf(field, value);
     return { value, count, term, state: stateOf(search, term) };
   });

@@ -95,7 +95,7 @@ export class Folding {
     const { behind, keys, times, kinds } = events.columns;
     const { length } = shown;
     const end = Math.min(this.index + count, length);
-    const hasAlone = alone.size > 0;
+    const { ofSessions } = events.named;
     let { index, lastAlike, lastKey, lastTime } = this;
     while (index < end) {
       const start = index;
@@ -103,14 +103,15 @@ export class Folding {
       const root = first - (behind[first] ?? 0);
       let face = first;
       let last = first;
-      let isAlone = hasAlone && alone.has(first);
+      // Only failures stand alone, and a look into the set takes longer than all else here.
+      let isAlone = joins[kinds[first] ?? 0] === 1 && alone.has(first);
       for (index++; index < length; index++) {
         const place = shown[index] ?? 0;
         const distance = behind[place] ?? 0;
         if (distance === 0 || place - distance !== root) break;
         // A connection is there for the login that comes on it.
         if (isConnection[kinds[face] ?? 0] === 1) face = place;
-        isAlone ||= hasAlone && alone.has(place);
+        isAlone ||= joins[kinds[place] ?? 0] === 1 && alone.has(place);
         last = place;
       }
       const kind = kinds[face] ?? 0;
@@ -127,12 +128,12 @@ export class Folding {
       const isRoutine =
         routine !== Routine.none &&
         !isAlone &&
-        (routine === Routine.always || events.named.lifeOf(key)?.kind === 'session');
+        (routine === Routine.always || ofSessions[key] === 1);
       const user = isRoutine ? (who[kind] ?? 0) : 0;
       if (user !== 0 || this.runUser !== 0) this.addToRun(user, isLater);
       const own = alike[kind] ?? 0;
       lastTime = times[last] ?? 0;
-      if (joins[kind] === 1 && !isAlone) {
+      if (joins[kind] === 1 && !isAlone && user === 0) {
         const isOpen = openKey[own] === key && time - (openTime[own] ?? 0) <= longestPause;
         if (!isSame && isOpen) this.moved.push({ line: openLine[own] ?? 0, from: start });
         else if (!isSame) {

@@ -1,8 +1,7 @@
-import { lastNotAbove } from '../record/numberList';
 import type { EventColumns } from './eventColumns';
 import type { ExploredLog } from './exploredLog';
 import { inParts } from './inParts';
-import { matchingRows } from './search/matchingRows';
+import { matchingRows, matchingRowsInSteps } from './search/matchingRows';
 import { numberIn } from './search/saidValues';
 import type { Search, Term } from './search/search';
 import { allTimes } from './search/searchTimes';
@@ -17,19 +16,27 @@ export function* foundEvents(
   events: EventColumns,
 ): Generator<undefined, Uint8Array, undefined> {
   const { columns, length } = events;
-  const { times, kinds } = columns;
   const { from, to } = search.time;
   const found = new Uint8Array(length);
-  const before = (time: number): number =>
-    lastNotAbove(length, (place) => times[place] ?? 0, time - 0.5) + 1;
-  const first = from === -Infinity ? 0 : before(from);
-  const end = to === Infinity ? length : before(to);
+  const first = from === -Infinity ? 0 : events.placeAt(from);
   const answers = foundKinds(search, events);
-  yield* inParts(first, end, (one, last) => {
-    for (let place = one; place < last; place++) found[place] = answers[kinds[place] ?? 0] ?? 0;
-  });
+  if (!answers.includes(1)) return found;
+  const end = events.placeAt(to);
+  if (!answers.includes(0)) found.fill(1, first, end);
+  else
+    yield* inParts(first, end, (one, last) => markKinds(found, columns.kinds, answers, one, last));
   if (!search.terms.every(isOfKind)) yield* keepRows(search, logs, events, found);
   return found;
+}
+
+function markKinds(
+  found: Uint8Array,
+  kinds: Uint32Array,
+  answers: Uint8Array,
+  from: number,
+  to: number,
+): void {
+  for (let place = from; place < to; place++) found[place] = answers[kinds[place] ?? 0] ?? 0;
 }
 
 /** Whether what a term asks for is the same for all events of a kind. */
@@ -91,18 +98,25 @@ function* keepRows(
   );
   const ofRows: Uint8Array[] = [];
   for (const { log, table } of logs) {
-    yield;
     const isFound = new Uint8Array(table.length);
     const textOf = (row: number): string => log.eventText(row);
-    for (const row of matchingRows({ ...search, terms }, { table, textOf })) isFound[row] = 1;
+    const rows = yield* matchingRowsInSteps({ ...search, terms }, { table, textOf });
+    rows.forEach((row) => (isFound[row] = 1));
     ofRows.push(isFound);
   }
-  const logOfKind = Uint16Array.from(kinds.all, ({ log }) => log);
-  const { rows, kinds: kindOf } = columns;
-  yield* inParts(0, length, (from, to) => {
-    for (let place = from; place < to; place++) {
-      if (found[place] === 0) continue;
-      found[place] = ofRows[logOfKind[kindOf[place] ?? 0] ?? 0]?.[rows[place] ?? 0] ?? 0;
-    }
-  });
+  const ofKinds = kinds.all.map(({ log }) => ofRows[log]);
+  yield* inParts(0, length, (from, to) => markRows(found, columns, ofKinds, from, to));
+}
+
+/** @param ofKinds of each kind, which rows of its log are found */
+function markRows(
+  found: Uint8Array,
+  { rows, kinds }: EventColumns['columns'],
+  ofKinds: readonly (Uint8Array | undefined)[],
+  from: number,
+  to: number,
+): void {
+  for (let place = from; place < to; place++) {
+    if (found[place] === 1) found[place] = ofKinds[kinds[place] ?? 0]?.[rows[place] ?? 0] ?? 0;
+  }
 }

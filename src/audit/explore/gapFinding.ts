@@ -1,5 +1,4 @@
 import * as l10n from '@vscode/l10n';
-import { lastNotAbove } from '../record/numberList';
 import type { Clock } from './clock';
 import type { EventColumns } from './eventColumns';
 import { filledWords } from './filledWords';
@@ -22,19 +21,15 @@ const everywhere: ReadonlySet<string> = new Set([
 const mostEvents = 100_000;
 
 /** What is missing, and what other HSMs recorded meanwhile. */
-export function gapFinding(
-  missing: MissingEvents,
-  { columns, kinds, length }: EventColumns,
-  clock: Clock,
-): Finding {
+export function gapFinding(missing: MissingEvents, events: EventColumns, clock: Clock): Finding {
   const { hsm, count, from, to } = missing;
-  const { times, behind, kinds: kindOf } = columns;
-  const place = (time: number): number =>
-    lastNotAbove(length, (index) => times[index] ?? 0, time) + 1;
+  const { columns, kinds } = events;
+  const { behind, kinds: kindOf } = columns;
   /** The actions of others, and whether this HSM has them too. */
   const actions = new Map<number, boolean>();
-  const first = place(from);
-  for (let index = first; index < Math.min(place(to), first + mostEvents); index++) {
+  const first = events.placeAt(from + 1);
+  const end = Math.min(events.placeAt(to + 1), first + mostEvents);
+  for (let index = first; index < end; index++) {
     const kind = kinds.all[kindOf[index] ?? 0];
     if (kind === undefined || !everywhere.has(kind.command) || kind.facts.ended !== 1) continue;
     const action = index - (behind[index] ?? 0);

@@ -1,7 +1,14 @@
+import { lastNotAbove } from '../record/numberList';
+
 /** Events that belong to a line before them. They end where a line or others begin. */
 export interface MovedEvents {
   readonly line: number;
   readonly from: number;
+}
+
+/** Events of a line that stand together. */
+interface Stretch extends MovedEvents {
+  readonly to: number;
 }
 
 /** The events of lines, those of each together. */
@@ -25,56 +32,52 @@ export function gatheredLines(
   order: 'newest' | 'oldest',
 ): GatheredLines {
   if (moved.length === 0) return { shown, firsts, anchors: new Map() };
-  const isApart = new Uint8Array(firsts.length);
-  for (const { line } of moved) isApart[line] = 1;
-  /** Of each line that stood apart its parts, in the order of time. */
-  const parts = new Map<number, (readonly [from: number, to: number])[]>();
-  visitParts(firsts, moved, shown.length, (line, from, to) => {
-    if (isApart[line] === 0) return;
-    const known = parts.get(line);
-    if (known === undefined) parts.set(line, [[from, to]]);
-    else known.push([from, to]);
-  });
+  const partsOf = new Map<number, Stretch[]>();
+  /** What leaves its place, in the order of time. */
+  const apart: Stretch[] = [];
+  const stretch = (line: number, from: number): Stretch => {
+    const nextLine = lastNotAbove(firsts.length, (one) => firsts[one] ?? 0, from) + 1;
+    const nextMoved = lastNotAbove(moved.length, (one) => moved[one]?.from ?? 0, from) + 1;
+    const to = Math.min(firsts[nextLine] ?? shown.length, moved[nextMoved]?.from ?? shown.length);
+    const part = { line, from, to };
+    apart.push(part);
+    return part;
+  };
+  for (const { line, from } of moved) {
+    const parts = partsOf.get(line) ?? [stretch(line, firsts[line] ?? 0)];
+    parts.push(stretch(line, from));
+    partsOf.set(line, parts);
+  }
+  apart.sort((one, other) => one.from - other.from);
   const together = new Uint32Array(shown.length);
   const starts = new Uint32Array(firsts.length);
   const anchors = new Map<number, number>();
-  let [lines, end] = [0, 0];
-  visitParts(firsts, moved, shown.length, (line, from, to) => {
-    if (isApart[line] === 0) {
-      starts[lines++] = end;
-      for (let index = from; index < to; index++) together[end++] = shown[index] ?? 0;
-      return;
+  let [lines, end, nextLine, nextEvent] = [0, 0, 0, 0];
+  const copy = (from: number, to: number): void => {
+    if (to - from === 1) together[end] = shown[from] ?? 0;
+    else if (to > from) together.set(shown.subarray(from, to), end);
+    end += to - from;
+  };
+  /** Takes over the lines before an event as they are. */
+  const keepUpTo = (event: number): void => {
+    for (; nextLine < firsts.length && (firsts[nextLine] ?? 0) < event; nextLine++) {
+      const first = firsts[nextLine] ?? 0;
+      if (first >= nextEvent) starts[lines++] = end + first - nextEvent;
     }
-    const own = parts.get(line) ?? [];
-    const anchor = own.at(order === 'newest' ? -1 : 0);
-    if (anchor?.[0] !== from) return;
+    copy(nextEvent, event);
+  };
+  for (const part of apart) {
+    keepUpTo(part.from);
+    nextEvent = part.to;
+    const parts = partsOf.get(part.line) ?? [];
+    if (parts.at(order === 'newest' ? -1 : 0) !== part) continue;
     const start = end;
-    for (const [first, last] of own) {
-      if (first === from) anchors.set(lines, end - start);
-      together.set(shown.subarray(first, last), end);
-      end += last - first;
+    for (const one of parts) {
+      if (one === part) anchors.set(lines, end - start);
+      copy(one.from, one.to);
     }
     starts[lines++] = start;
-  });
-  return { shown: together, firsts: starts.subarray(0, lines), anchors };
-}
-
-/** Visits what stands together: the beginnings of lines and what belongs to a line before, as they follow each other. */
-function visitParts(
-  firsts: Uint32Array,
-  moved: readonly MovedEvents[],
-  end: number,
-  visit: (line: number, from: number, to: number) => void,
-): void {
-  let [line, next] = [0, 0];
-  while (line < firsts.length || next < moved.length) {
-    const own = firsts[line] ?? end;
-    const other = moved[next];
-    const isMoved = other !== undefined && other.from < own;
-    const number = isMoved ? other.line : line;
-    const from = isMoved ? other.from : own;
-    if (isMoved) next++;
-    else line++;
-    visit(number, from, Math.min(firsts[line] ?? end, moved[next]?.from ?? end));
   }
+  keepUpTo(shown.length);
+  return { shown: together, firsts: starts.subarray(0, lines), anchors };
 }

@@ -6,14 +6,16 @@ const eventsOfStep = 131_072;
  * times slower.
  *
  * @param work is told from which event on, and up to which one without that
+ * @param size how many events are one step, where the work on each is more than comparing numbers
  */
 export function* inParts(
   from: number,
   to: number,
   work: (from: number, to: number) => void,
+  size = eventsOfStep,
 ): Generator<undefined, void, undefined> {
-  for (let next = from; next < to; next += eventsOfStep) {
-    work(next, Math.min(next + eventsOfStep, to));
+  for (let next = from; next < to; next += size) {
+    work(next, Math.min(next + size, to));
     yield;
   }
 }

@@ -33,38 +33,44 @@ export function lineEvents(
 ): LineEvents {
   const { columns, kinds } = events;
   const { behind, times } = columns;
-  const hsms = new Set<string>();
-  const all = new Set<Command>();
-  const alike = new Set<number>();
-  let commands = new Set<Command>();
-  let [actions, root, face, faceKind] = [0, -1, shown[from] ?? 0, 0];
+  // A line may stand for millions of events: the loop only notes their kinds.
+  const seen = new Uint8Array(kinds.all.length);
+  const all: EventKind[] = [];
+  let [actions, root, face, faceKind, firstKind] = [0, -1, shown[from] ?? 0, 0, 0];
+  /** The events of the action that speaks. */
+  let [start, end] = [from, from];
+  let isMixed = false;
   /** A connection is there for the login that comes on it. */
   let awaitsLogin = false;
   for (let index = from; index < to; index++) {
     const place = shown[index] ?? 0;
-    const kind = kinds.all[columns.kinds[place] ?? 0];
+    const number = columns.kinds[place] ?? 0;
+    const kind = kinds.all[number];
     if (kind === undefined) continue;
-    const { command } = kind;
-    // A client connects to HSMs on which nothing comes of it.
-    if (command !== 'connect') hsms.add(kind.hsm);
-    all.add(command);
+    if (seen[number] === 0) all.push(kind);
+    seen[number] = 1;
     const own = place - (behind[place] ?? 0);
     const isNew = own !== root;
     if (isNew) {
-      if (actions > 0) alike.add(faceKind);
+      isMixed ||= faceKind !== firstKind;
       actions++;
       root = own;
     }
     const speaks = speaker === 'last' || actions === 1;
-    if (isNew && speaks) commands = new Set();
-    if (speaks) commands.add(command);
+    if (isNew && speaks) start = index;
+    if (speaks) end = index + 1;
     if (isNew || awaitsLogin) {
       faceKind = kind.alike;
+      if (actions === 1) firstKind = faceKind;
       if (speaks) face = place;
-      awaitsLogin = command === 'connect';
+      awaitsLogin = kind.command === 'connect';
     }
   }
-  alike.add(faceKind);
+  const commandAt = (place: number): Command =>
+    kinds.all[columns.kinds[place] ?? 0]?.command ?? 'other';
+  const commands = new Set(Array.from(shown.subarray(start, end), commandAt));
+  // A client connects to HSMs on which nothing comes of it.
+  const hsms = all.filter(({ command }) => command !== 'connect').map(({ hsm }) => hsm);
   const kind = kinds.all[columns.kinds[face] ?? 0];
   if (kind === undefined) throw new RangeError(`no event ${from}`);
   return {
@@ -75,7 +81,8 @@ export function lineEvents(
     actions,
     // The one that executed the command first.
     hsms: [...new Set([kind.hsm, ...hsms])],
-    mixed: alike.size > 1 ? all : undefined,
+    mixed:
+      isMixed || faceKind !== firstKind ? new Set(all.map(({ command }) => command)) : undefined,
     from: times[shown[from] ?? 0] ?? NaN,
     to: times[shown[to - 1] ?? 0] ?? NaN,
   };

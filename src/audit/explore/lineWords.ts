@@ -32,7 +32,12 @@ export function foldLine(context: LineContext, fold: number, isOpen: boolean): E
   const speaker = order === 'newest' ? 'last' : 'first';
   const line = lineEvents(folds, from, to, speaker);
   const keys = columns.keys[line.face] ?? 0;
-  const what = whatHappenedIn(line, named.handles(keys), named.lifeOf(keys), shortHsm);
+  const what = whatHappenedIn(
+    line,
+    named.handles(keys),
+    named.lifeOf(keys, columns.times[line.face] ?? 0),
+    shortHsm,
+  );
   const repeated = line.actions === 1 ? undefined : repetition(line, order, clock);
   const fold_ = to - from === 1 ? 'none' : isOpen ? 'open' : 'closed';
   return { ...eventLine(context, line.face, line.kind, what, line.hsms, repeated), fold: fold_ };
@@ -52,7 +57,11 @@ export function innerLine(context: LineContext, event: number): EventLine {
   const kind = kinds.all[columns.kinds[place] ?? 0];
   if (kind === undefined) throw new RangeError(`no event ${event}`);
   const keys = columns.keys[place] ?? 0;
-  const what = whatHappened(kind, named.handles(keys), named.lifeOf(keys));
+  const what = whatHappened(
+    kind,
+    named.handles(keys),
+    named.lifeOf(keys, columns.times[place] ?? 0),
+  );
   return { ...eventLine(context, place, kind, what, [kind.hsm], undefined), fold: 'inner' };
 }
 

@@ -1,5 +1,10 @@
 import type { KeyLife } from '../record/keys';
+import { lastNotAbove } from '../record/numberList';
 import type { ExactNumber } from '../text/exactNumber';
+import { inParts } from './inParts';
+
+/** So many keys are looked at between two steps: about a millisecond. */
+const keysOfStep = 8192;
 
 /** Gives a number to the keys that an event names: nearly always one, of a pair two. 0 is for events that name none. */
 export class NamedKeys {
@@ -8,8 +13,10 @@ export class NamedKeys {
   private readonly several = new Map<number, readonly ExactNumber[]>();
   private readonly ofOne = new Map<ExactNumber, number>();
   private readonly ofSeveral = new Map<string, number>();
-  /** What the record knows of the key of a number. */
-  private readonly lives: (KeyLife | undefined)[] = [];
+  /** What the record knows of the keys that had the handle of a number, the oldest first. */
+  private lives: (KeyLife[] | undefined)[] = [];
+  /** 1 for the numbers of handles that only session keys are known to have had. */
+  ofSessions = new Uint8Array(0);
 
   /** All numbers are below it. */
   get length(): number {
@@ -58,13 +65,37 @@ export class NamedKeys {
     }
   }
 
-  /** Takes what the record knows of a key; of several that had one handle the last one counts. */
-  learn(life: KeyLife): void {
-    const number = this.ofOne.get(life.handle);
-    if (number !== undefined) this.lives[number] = life;
+  /** Takes what the record knows of keys, in steps. */
+  *learn(keys: readonly KeyLife[]): Generator<undefined, void, undefined> {
+    const lives = new Array<KeyLife[] | undefined>(this.length);
+    const ofSessions = new Uint8Array(this.length);
+    const ofTokens = new Uint8Array(this.length);
+    const add = (from: number, to: number): void => {
+      for (const life of keys.slice(from, to)) {
+        const number = this.ofOne.get(life.handle);
+        if (number === undefined) continue;
+        const known = lives[number];
+        if (known === undefined) lives[number] = [life];
+        else known.push(life);
+        const { kind } = life;
+        if (kind === 'token') ofTokens[number] = 1;
+        ofSessions[number] = Number(kind === 'session' && ofTokens[number] === 0);
+      }
+    };
+    yield* inParts(0, keys.length, add, keysOfStep);
+    this.lives = lives;
+    this.ofSessions = ofSessions;
   }
 
-  lifeOf(number: number): KeyLife | undefined {
-    return this.lives[number];
+  /** The keys that had a handle, the oldest first. */
+  livesOf(handle: ExactNumber): readonly KeyLife[] {
+    return this.lives[this.ofOne.get(handle) ?? 0] ?? [];
+  }
+
+  /** The key that had the handle of a number at a time, Unix µs: an HSM uses handles again. */
+  lifeOf(number: number, time: number): KeyLife | undefined {
+    const lives = this.lives[number] ?? [];
+    const began = (index: number): number => lives[index]?.marks[0]?.time ?? -Infinity;
+    return lives[Math.max(0, lastNotAbove(lives.length, began, time))];
   }
 }

@@ -73,7 +73,7 @@ export function readingOf(
 }
 
 function* chartOf(
-  { events, record, missing, state, clock }: Explored,
+  { events, counts, record, missing, state, clock }: Explored,
   { search, foundEver, found, folds }: Selection,
 ): Generator<undefined, Chart | undefined, undefined> {
   const { time } = search;
@@ -86,7 +86,7 @@ function* chartOf(
     found !== foundEver && own.to - own.from >= (whole.to - whole.from) / mostTimesLonger;
   const span = isChosen ? whole : own;
   return {
-    ...(yield* barsOf(events, isChosen ? foundEver : found, span, clock)),
+    ...(yield* barsOf({ events, counts, clock }, isChosen ? foundEver : found, span)),
     ...(isChosen && { chosen: [time.from / 1000, time.to / 1000] }),
     lanes:
       record === undefined

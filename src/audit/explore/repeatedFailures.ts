@@ -1,9 +1,9 @@
 import * as l10n from '@vscode/l10n';
 import type { ClusterRecord } from '../record/clusterRecord';
 import { printable } from '../text/printable';
-import type { Clock } from './clock';
 import type { EventColumns } from './eventColumns';
 import type { EventKind } from './eventKinds';
+import type { Explored } from './explored';
 import { filledWords } from './filledWords';
 import { inParts } from './inParts';
 import { termOf, withTerm } from './search/searchTerms';
@@ -19,6 +19,8 @@ const fewest = 3;
 /** Failures that were so shortly before the last event, in µs, go on. */
 const justNow = 600_000_000;
 
+type Known = Pick<Explored, 'events' | 'record' | 'clock'>;
+
 /** The same failure of the same user, again and again. */
 export interface RepeatedFailure {
   readonly kind: EventKind;
@@ -30,10 +32,10 @@ export interface RepeatedFailure {
   readonly goesOn: boolean;
 }
 
-/** The failures among events that are repeated, those that matter most first: what goes on, then what is most frequent. */
+/** Of the failures at some places those that are repeated, those that matter most first: what goes on, then what is most frequent. */
 export function* repeatedFailures(
   { columns, kinds, length }: EventColumns,
-  found: Uint8Array,
+  failures: Uint32Array,
 ): Generator<undefined, readonly RepeatedFailure[], undefined> {
   const { times, kinds: kindOf } = columns;
   const alike = Uint32Array.from(kinds.all, (kind) =>
@@ -54,12 +56,11 @@ export function* repeatedFailures(
     const goesOn = (times[length - 1] ?? 0) - last < justNow;
     all.push({ kind, count, from: from[number] ?? 0, to: last, goesOn });
   };
-  yield* inParts(0, length, (first, last) => {
-    for (let place = first; place < last; place++) {
-      if (found[place] === 0) continue;
+  yield* inParts(0, failures.length, (first, last) => {
+    for (let at = first; at < last; at++) {
+      const place = failures[at] ?? 0;
       const kind = kindOf[place] ?? 0;
       const number = alike[kind] ?? 0;
-      if (number === 0) continue;
       const time = times[place] ?? 0;
       if (time - (to[number] ?? 0) > longestPause) {
         end(number);
@@ -80,10 +81,10 @@ export function* repeatedFailures(
 /** `payments_app: 79 failed logins since 03:05, wrong password. security_officer changed it at 03:04.` */
 export function failureFinding(
   { kind, count, from, to, goesOn }: RepeatedFailure,
-  record: ClusterRecord | undefined,
   search: string,
-  clock: Clock,
+  known: Known,
 ): Finding {
+  const { events, clock } = known;
   const { user, who, facts, command } = kind;
   const name = who ?? user;
   const since = goesOn ? l10n.t('since {0}', clock.moment(from)) : clock.at(from);
@@ -94,33 +95,33 @@ export function failureFinding(
       : l10n.t('{0}, {1} times {2}, {3}.', failureWords(facts), clock.count(count), since, reason);
   const subject: Words =
     name === undefined ? [] : [{ text: printable(name, 64), look: 'strong' }, { text: ': ' }];
-  const cause =
-    command === 'login' && name !== undefined ? passwordBefore(name, from, record, clock) : [];
-  const last: Words = goesOn
-    ? [{ text: ` ${l10n.t('Last try at {0}.', clock.time(to))}` }]
-    : loginAfter(name, to, record, clock);
+  const isLogin = command === 'login' && name !== undefined;
+  const cause = isLogin ? passwordBefore(name, from, known) : [];
+  const login = isLogin ? firstLogin(events, name, to, to + 24 * longestPause) : undefined;
+  // Another client may log in between two tries, so the next try must be overdue as well.
+  const quiet = (events.columns.times[events.length - 1] ?? to) - to;
+  const isOver = !goesOn || (login !== undefined && quiet > (2 * (to - from)) / (count - 1));
+  const last = [
+    ...(isOver ? [] : [l10n.t('Last try at {0}.', clock.time(to))]),
+    ...(login === undefined ? [] : [l10n.t('A login succeeded {0}.', clock.at(login))]),
+  ].map((sentence) => ({ text: ` ${sentence}` }));
   const terms = [
     ...(name === undefined ? [] : [termOf('user', name)]),
     'is:failed',
     ...(facts.responseCode === undefined ? [] : [termOf('response', facts.responseCode)]),
-    ...timeTerms(from, to),
+    ...timeTerms(from, goesOn ? Infinity : to),
   ];
   return {
     words: [...subject, { text: what }, ...cause, ...last],
-    level: goesOn ? 'high' : 'medium',
+    level: isOver ? 'medium' : 'high',
     search: terms.reduce<string>((text, term) => withTerm(text, term, 'only'), search),
     link: l10n.t('Show only these'),
   };
 }
 
 /** Who changed the password that no longer fits: since then nobody has logged in with it. */
-export function passwordBefore(
-  name: string,
-  failure: number,
-  record: ClusterRecord | undefined,
-  clock: Clock,
-): Words {
-  const change = passwordChange(name, failure, record);
+function passwordBefore(name: string, failure: number, { events, record, clock }: Known): Words {
+  const change = passwordChange(name, failure, record, events);
   const by = change === undefined ? undefined : record?.actor(change.event);
   if (change === undefined || by?.name === undefined) return [];
   const who = { text: printable(by.name, 64), look: 'strong' } as const;
@@ -128,29 +129,30 @@ export function passwordBefore(
 }
 
 /** The last change of a user's password before a failure, if the user has not logged in since. */
-export function passwordChange(name: string, failure: number, record: ClusterRecord | undefined) {
+export function passwordChange(
+  name: string,
+  failure: number,
+  record: ClusterRecord | undefined,
+  events: EventColumns,
+) {
   const changes = record?.users
     .filter((user) => user.name === name)
     .flatMap((user) => user.passwords);
   const change = changes?.findLast(({ time }) => time < failure);
-  if (record === undefined || change === undefined) return undefined;
-  const hasLogin = record.logins.some(
-    ({ user, since = -Infinity }) => user === name && since > change.time && since < failure,
-  );
-  return hasLogin ? undefined : change;
+  return change && firstLogin(events, name, change.time, failure) === undefined
+    ? change
+    : undefined;
 }
 
-/** That it worked in the end: a person who remembered, or one who guessed. */
-function loginAfter(
-  name: string | undefined,
-  failure: number,
-  record: ClusterRecord | undefined,
-  clock: Clock,
-): Words {
-  const login = record?.logins.find(
-    ({ user, since = -Infinity }) =>
-      user === name && since > failure && since - failure < 24 * longestPause,
-  );
-  if (login?.since === undefined) return [];
-  return [{ text: ` ${l10n.t('A login succeeded {0}.', clock.at(login.since))}` }];
+/** When a user first logged in between two times, Unix µs. */
+function firstLogin(
+  events: EventColumns,
+  name: string,
+  after: number,
+  before: number,
+): number | undefined {
+  const isLogin = ({ command, user, facts }: EventKind): boolean =>
+    command === 'login' && user === name && facts.ended === Ended.success;
+  const [place] = events.placesOf(isLogin, after + 1, before);
+  return place === undefined ? undefined : events.columns.times[place];
 }

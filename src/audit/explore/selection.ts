@@ -1,6 +1,6 @@
 import { atOnce } from '../slices';
-import type { EventColumns } from './eventColumns';
 import { EventFolds } from './eventFolds';
+import { areSameMarks } from './eventMarks';
 import type { Explored } from './explored';
 import { facetFields, facetOf } from './facets';
 import { foundEvents } from './foundEvents';
@@ -8,7 +8,7 @@ import { isEmptySearch, type Search } from './search/search';
 import { allTimes } from './search/searchTimes';
 import type { Facet } from './shown';
 import { shownEvents } from './shownEvents';
-import { countKinds } from './valueCounts';
+import { type KindCounts, countKinds } from './valueCounts';
 
 /** What a search finds, and all that is counted of it. */
 export interface Selection {
@@ -17,6 +17,7 @@ export interface Selection {
   /** Of each event, by its place, whether it is found; the second one whatever its time. */
   readonly found: Uint8Array;
   readonly foundEver: Uint8Array;
+  readonly counts: KindCounts;
   readonly facets: readonly Facet[];
 }
 
@@ -24,21 +25,26 @@ export interface Selection {
  * Finds events, and counts them. Goes on in steps.
  *
  * @param alone the places of events that no line may hide among others
+ * @param earlier selections of the same events in the same order: most typed letters find what one of them has found
  */
 export function* selectionOf(
   search: Search,
   { logs, events, clock, counts: all }: Explored,
   order: 'newest' | 'oldest',
   alone: ReadonlySet<number>,
+  earlier: readonly Selection[],
 ): Generator<undefined, Selection, undefined> {
   const found = yield* foundEvents(search, logs, events);
   const isTimed = search.time.from !== -Infinity && search.time.to !== Infinity;
   const foundEver = isTimed
     ? yield* foundEvents({ ...search, time: allTimes }, logs, events)
     : found;
-  const shown = yield* shownEvents(events, found);
-  const folds = yield* EventFolds.of(events, shown, order, (time) => clock.nextDay(time), alone);
-  const counts = isEmptySearch(search) ? all : yield* countKinds(events, found);
+  const same = earlier.find((one) => areSameMarks(one.found, found));
+  const nextDay = (time: number): number => clock.nextDay(time);
+  const folds =
+    same?.folds ??
+    (yield* EventFolds.of(events, yield* shownEvents(events, found), order, nextDay, alone));
+  const counts = same?.counts ?? (isEmptySearch(search) ? all : yield* countKinds(events, found));
   const facets: (Facet | undefined)[] = [];
   for (const field of facetFields) {
     yield;
@@ -58,6 +64,7 @@ export function* selectionOf(
     folds,
     found,
     foundEver,
+    counts,
     facets: facets.filter((facet) => facet !== undefined),
   };
 }
@@ -75,7 +82,7 @@ export function inOrder(
 }
 
 /** What is shown before there is anything. */
-export function noSelection(search: Search, events: EventColumns): Selection {
+export function noSelection(search: Search, { events, counts }: Explored): Selection {
   const found = new Uint8Array(0);
-  return { search, folds: EventFolds.none(events), found, foundEver: found, facets: [] };
+  return { search, folds: EventFolds.none(events), found, foundEver: found, counts, facets: [] };
 }

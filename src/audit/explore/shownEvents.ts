@@ -1,4 +1,5 @@
 import type { EventColumns } from './eventColumns';
+import { countMarked } from './eventMarks';
 import { inParts } from './inParts';
 
 /**
@@ -12,10 +13,10 @@ export function* shownEvents(
   found: Uint8Array,
 ): Generator<undefined, Uint32Array, undefined> {
   const { behind } = columns;
-  const shown = new Uint32Array(length);
+  const shown = new Uint32Array(countMarked(found, 0, length) + 1);
   let count = 0;
   yield* inParts(0, length, (from, to) => {
-    count = addShown(found, behind, from, to, shown, count);
+    if (countMarked(found, from, to) > 0) count = addShown(found, behind, from, to, shown, count);
   });
   return shown.subarray(0, count);
 }
@@ -31,15 +32,16 @@ function addShown(
 ): number {
   let count = before;
   for (let place = from; place < to; place++) {
-    if (found[place] === 0) continue;
+    const isFound = found[place] ?? 0;
     const distance = behind[place] ?? 0;
+    // Written also where it is not found: a branch on that cannot be predicted.
     if (distance === 0) shown[count] = place;
-    else {
+    else if (isFound === 1) {
       const at = endOfAction(shown, behind, count, place - distance);
       if (at < count) shown.copyWithin(at + 1, at, count);
       shown[at] = place;
     }
-    count++;
+    count += isFound;
   }
   return count;
 }

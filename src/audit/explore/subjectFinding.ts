@@ -1,10 +1,13 @@
 import * as l10n from '@vscode/l10n';
+import { categoryOf } from '../event/category';
+import { Ended } from '../event/ended';
 import type { ClusterRecord } from '../record/clusterRecord';
 import { livesOf, type SubjectLife } from '../record/subjectLives';
 import { exactOf, type ExactNumber } from '../text/exactNumber';
 import { printable } from '../text/printable';
 import type { Clock } from './clock';
-import type { EventFolds } from './eventFolds';
+import type { EventColumns } from './eventColumns';
+import type { EventKind } from './eventKinds';
 import { filledWords } from './filledWords';
 import type { Search } from './search/search';
 import type { Finding, Part, Words } from './shown';
@@ -30,23 +33,14 @@ const mostNamed = 2;
 export function subjectFinding(
   subject: Subject,
   record: ClusterRecord,
-  { events, shown }: EventFolds,
+  events: EventColumns,
   clock: Clock,
 ): Finding | undefined {
   const life = livesOf(record, subject).at(-1);
   if (life === undefined) return undefined;
-  const { columns, kinds } = events;
-  const exports: number[] = [];
-  const passwords: number[] = [];
-  for (const place of subject.key === undefined && shown.length > 10_000 ? [] : shown) {
-    const kind = kinds.all[columns.kinds[place] ?? 0];
-    if (kind === undefined || columns.behind[place] !== 0) continue;
-    if (kind.facts.opcode?.startsWith('CN_WRAP_KEY') === true)
-      exports.push(columns.times[place] ?? 0);
-    if (kind.command === 'change-password') passwords.push(columns.times[place] ?? 0);
-  }
+  const exports = subject.key === undefined ? [] : exportsOf(subject.key, life, events);
   const sentences = [madeWords(life, clock)];
-  if (subject.key !== undefined && exports.length > 0) {
+  if (exports.length > 0) {
     const when = exports.slice(0, mostNamed).map((time) => clock.date(time));
     sentences.push([
       {
@@ -65,7 +59,11 @@ export function subjectFinding(
   const on =
     life.deleted !== null || life.on.length === 0
       ? []
-      : [{ text: `. ${l10n.t('It is on {0} HSMs', life.on.length)}` }];
+      : [
+          {
+            text: `. ${life.on.length === 1 ? l10n.t('It is on 1 HSM') : l10n.t('It is on {0} HSMs', life.on.length)}`,
+          },
+        ];
   const about = subject.key === undefined ? l10n.t('User {0}: ') : l10n.t('Key {0}: ');
   const parts = sentences.flatMap((words, index) =>
     index === 0 ? words : [{ text: ', ' }, ...words],
@@ -76,6 +74,23 @@ export function subjectFinding(
     search: '',
     link: '',
   };
+}
+
+/** Whether a key has left the HSM by such an event. */
+export function isExport({ facts }: EventKind): boolean {
+  return facts.ended === Ended.success && categoryOf(facts.opcode ?? '') === 'key export';
+}
+
+/** When a key was exported, whatever else the search asks for. Unix µs. */
+function exportsOf(
+  key: ExactNumber,
+  { made }: SubjectLife,
+  events: EventColumns,
+): readonly number[] {
+  const { times, keys, behind } = events.columns;
+  return [...events.placesOf(isExport, made ?? -Infinity)]
+    .filter((place) => behind[place] === 0 && events.named.handles(keys[place] ?? 0).includes(key))
+    .map((place) => times[place] ?? 0);
 }
 
 function madeWords({ made, madeBy, role, origin }: SubjectLife, clock: Clock): Words {

@@ -2,6 +2,7 @@ import { categoryOf } from '../event/category';
 import { Ended } from '../table/eventTable';
 import type { EventColumns } from './eventColumns';
 import type { EventKind } from './eventKinds';
+import { countMarked } from './eventMarks';
 import { inParts } from './inParts';
 import type { KnownValue } from './search/suggestions';
 
@@ -15,6 +16,8 @@ const mostKeys = 1000;
 export interface KindCounts {
   readonly kinds: Uint32Array;
   readonly keys: Uint32Array;
+  /** The places of those that failed, ascending. */
+  readonly failures: Uint32Array;
 }
 
 /** Counts the events that are found, in steps. */
@@ -24,18 +27,39 @@ export function* countKinds(
 ): Generator<undefined, KindCounts, undefined> {
   const kinds = new Uint32Array(events.kinds.all.length);
   const keys = new Uint32Array(events.named.length);
-  const { kinds: kindOf, keys: keyOf } = events.columns;
+  const hasFailed = Uint8Array.from(events.kinds.all, ({ facts }) =>
+    Number(facts.ended === Ended.failure),
+  );
+  const failures: number[] = [];
+  const sums = { kinds, keys, failures, hasFailed };
   yield* inParts(0, found.length, (from, to) => {
-    for (let place = from; place < to; place++) {
-      if (found[place] === 0) continue;
-      const kind = kindOf[place] ?? 0;
-      const key = keyOf[place] ?? 0;
-      kinds[kind] = (kinds[kind] ?? 0) + 1;
-      keys[key] = (keys[key] ?? 0) + 1;
-    }
+    if (countMarked(found, from, to) > 0) addUp(sums, events.columns, found, from, to);
   });
   events.named.spread(keys);
-  return { kinds, keys };
+  return { kinds, keys, failures: new Uint32Array(failures) };
+}
+
+interface Sums extends Omit<KindCounts, 'failures'> {
+  readonly failures: number[];
+  /** 1 for the kinds of failures. */
+  readonly hasFailed: Uint8Array;
+}
+
+function addUp(
+  { kinds, keys, failures, hasFailed }: Sums,
+  { kinds: kindOf, keys: keyOf }: EventColumns['columns'],
+  found: Uint8Array,
+  from: number,
+  to: number,
+): void {
+  for (let place = from; place < to; place++) {
+    if (found[place] === 0) continue;
+    const kind = kindOf[place] ?? 0;
+    const key = keyOf[place] ?? 0;
+    kinds[kind] = (kinds[kind] ?? 0) + 1;
+    keys[key] = (keys[key] ?? 0) + 1;
+    if (hasFailed[kind] === 1) failures.push(place);
+  }
 }
 
 export function countAll(events: EventColumns): Generator<undefined, KindCounts, undefined> {

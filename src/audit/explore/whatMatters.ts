@@ -1,7 +1,4 @@
 import * as l10n from '@vscode/l10n';
-import type { Finding as RuleFinding } from '../findings/finding';
-import type { ClusterRecord } from '../record/clusterRecord';
-import { rowOf } from '../record/recordLog';
 import type { Explored } from './explored';
 import { areOfSeveralClusters } from './exploredLog';
 import { gapFinding } from './gapFinding';
@@ -10,6 +7,7 @@ import { failureFinding, repeatedFailures } from './repeatedFailures';
 import type { Search } from './search/search';
 import { withTerm } from './search/searchTerms';
 import type { Selection } from './selection';
+import type { SeriousFinding } from './seriousFindings';
 import type { Finding } from './shown';
 import { subjectFinding, subjectOf } from './subjectFinding';
 import { timeTerms } from './timeTerms';
@@ -20,7 +18,7 @@ const most = 3;
 /** What matters in the events that are shown, the most important first. */
 export function* whatMatters(
   { logs, events, record, ruleFindings, missing: all, clock }: Explored,
-  { search, folds, found }: Selection,
+  { search, folds, found, counts }: Selection,
 ): Generator<undefined, readonly Finding[], undefined> {
   const subject = subjectOf(search);
   const life =
@@ -29,15 +27,12 @@ export function* whatMatters(
     folds.length === 0 ||
     areOfSeveralClusters(logs)
       ? undefined
-      : subjectFinding(subject, record, folds, clock);
-  const repeated = yield* repeatedFailures(events, found);
+      : subjectFinding(subject, record, events, clock);
+  const repeated = yield* repeatedFailures(events, counts.failures);
   const failures = repeated
     .slice(0, most)
-    .map((one) => failureFinding(one, record, search.text, clock));
-  const ofRules =
-    subject === undefined && record !== undefined
-      ? byRule(ruleFindings, search).map((all) => ruleFinding(all, record, search))
-      : [];
+    .map((one) => failureFinding(one, search.text, { events, record, clock }));
+  const ofRules = byRule(ruleFindings, search, found).map((all) => ruleFinding(all, search));
   const missing = missingWithin(all, search.time);
   const [gap] = [...missing].sort((one, other) => other.count - one.count);
   const gaps = gap === undefined ? [] : [gapFinding(gap, events, clock)];
@@ -48,37 +43,29 @@ export function* whatMatters(
   return [...(life === undefined ? [] : [life]), ...others].slice(0, most);
 }
 
-/** The findings of each rule, where they are serious and within the time that is shown. */
+/** The findings of each rule that are about events that are shown. */
 function byRule(
-  findings: readonly RuleFinding[],
-  { time: { from, to } }: Search,
-): readonly (readonly RuleFinding[])[] {
-  const found = new Map<string, RuleFinding[]>();
+  findings: readonly SeriousFinding[],
+  { terms, time: { from, to } }: Search,
+  found: Uint8Array,
+): readonly (readonly SeriousFinding[])[] {
+  const rules = new Map<string, SeriousFinding[]>();
   for (const one of findings) {
-    const isSerious = one.level === 'high' || one.level === 'critical';
-    if (!isSerious || one.exception !== undefined || one.time < from || one.time >= to) continue;
-    const known = found.get(one.rule.id);
-    if (known === undefined) found.set(one.rule.id, [one]);
+    const { time, rule } = one.finding;
+    if (time < from || time >= to) continue;
+    if (terms.length > 0 && !one.places.some((place) => found[place] === 1)) continue;
+    const known = rules.get(rule.id);
+    if (known === undefined) rules.set(rule.id, [one]);
     else known.push(one);
   }
-  return [...found.values()];
+  return [...rules.values()];
 }
 
 /** What a rule has found, in the words of the latest case. */
-function ruleFinding(
-  all: readonly RuleFinding[],
-  record: ClusterRecord,
-  { text }: Search,
-): Finding {
-  const last = all.at(-1);
-  const times = all.flatMap(({ time, events }) => [
-    time,
-    ...events.map((event) => record.tableOf(event).time(rowOf(event))),
-  ]);
-  const [from, to] = times.reduce(
-    ([least, most], time) => [Math.min(least, time), Math.max(most, time)],
-    [Infinity, -Infinity],
-  );
+function ruleFinding(all: readonly SeriousFinding[], { text }: Search): Finding {
+  const last = all.at(-1)?.finding;
+  const from = all.reduce((least, one) => Math.min(least, one.from), Infinity);
+  const to = all.reduce((latest, one) => Math.max(latest, one.to), -Infinity);
   const others = all.length - 1;
   const more = others === 0 ? '' : ` ${l10n.t('And {0} more before.', others)}`;
   return {

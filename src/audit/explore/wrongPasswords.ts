@@ -13,20 +13,17 @@ const wrongPassword = 163;
 export class WrongPasswords {
   /** The places of the events that most likely locked a user. */
   readonly locked = new Set<number>();
-  private readonly inRow = new Map<string, number>();
+  /** By user and HSM. */
+  private readonly inRow = new Map<string, Map<string, number>>();
 
   next(place: number, command: Command, { facts, hsm, user, target }: EventKind): void {
     const name = command === 'change-password' ? (target ?? user) : user;
-    if (name === undefined) return;
-    if (command === 'login') {
-      const of = `${hsm} ${name}`;
-      if (facts.ended === Ended.success) this.inRow.delete(of);
-      if (facts.responseCode !== wrongPassword) return;
-      const count = (this.inRow.get(of) ?? 0) + 1;
-      this.inRow.set(of, count);
-      if (count === most) this.locked.add(place);
-    } else if (command === 'change-password' && facts.ended === Ended.success) {
-      this.inRow.delete(`${hsm} ${name}`);
-    }
+    if (name === undefined || (command !== 'login' && command !== 'change-password')) return;
+    if (facts.ended === Ended.success) this.inRow.get(name)?.delete(hsm);
+    if (command !== 'login' || facts.responseCode !== wrongPassword) return;
+    const counts = this.inRow.get(name) ?? new Map<string, number>();
+    const count = (counts.get(hsm) ?? 0) + 1;
+    this.inRow.set(name, counts.set(hsm, count));
+    if (count === most) this.locked.add(place);
   }
 }

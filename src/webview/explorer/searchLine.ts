@@ -3,9 +3,6 @@ import { button, element } from '../element';
 import { icon } from './icon';
 import type { PageWords } from './messages';
 
-/** How long typing rests before it is searched for, in ms. */
-const restMs = 60;
-
 export interface SearchHost {
   readonly words: PageWords;
   search(text: string): void;
@@ -34,7 +31,6 @@ export class SearchLine {
   /** The text that the faults are of. */
   private read = '';
   private sent = '';
-  private resting: ReturnType<typeof setTimeout> | undefined;
 
   constructor(private readonly host: SearchHost) {
     const { words } = host;
@@ -126,9 +122,8 @@ export class SearchLine {
 
   private typed(): void {
     this.paint();
+    this.send();
     this.ask();
-    clearTimeout(this.resting);
-    this.resting = setTimeout(() => this.send(), restMs);
   }
 
   private write(text: string): void {
@@ -138,7 +133,6 @@ export class SearchLine {
   }
 
   private send(): void {
-    clearTimeout(this.resting);
     if (this.input.value === this.sent) return;
     this.sent = this.input.value;
     this.host.search(this.sent);
