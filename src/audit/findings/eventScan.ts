@@ -1,10 +1,10 @@
+import { Ended } from '../event/ended';
 import type { ClusterRecord } from '../record/clusterRecord';
 import { documentedName } from '../record/commands';
 import { NumberList } from '../record/numberList';
 import { logOf, placeOf, rowOf, type Place } from '../record/recordLog';
 import { hsmOf } from '../record/startEvents';
 import type { ShapeFacts } from '../scan/shape';
-import { Ended } from '../table/eventTable';
 
 /** So many rows are looked at between two steps. */
 const rowsOfStep = 8192;
@@ -42,7 +42,9 @@ export function* scanEvents(
     }
   }
   return {
-    refusedLogins: inOrder(record, found.refusedLogins),
+    refusedLogins: inOrder(record, found.refusedLogins).filter(
+      (place) => record.copyOf(logOf(place), rowOf(place)) === undefined,
+    ),
     copiesIn: inOrder(record, found.copiesIn),
     actions: inOrder(record, found.actions),
   };

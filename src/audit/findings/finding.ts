@@ -1,6 +1,6 @@
 import type { Gap } from '../record/hsms';
 import type { Place } from '../record/recordLog';
-import type { Exception, Level, Rule } from './rule';
+import type { Exception, Level, Rule, Where } from './rule';
 
 /** Something in the record of a cluster that a rule looks for. */
 export interface Finding {
@@ -19,6 +19,8 @@ export interface Finding {
   readonly sure: 'recorded' | 'inferred';
   /** What is missing in the log and could change it. */
   readonly gaps: readonly Gap[];
+  /** Whom or what it is about, as the conditions of an exception. */
+  readonly subject: Where;
   /** Why it alarms nobody; undefined where it does. */
   readonly exception: Exception | undefined;
 }

@@ -7,7 +7,7 @@ import { RecordFacts } from './recordFacts';
 import type { Exception, Level, Rule, RuleSet, Where } from './rule';
 import type { FactRow } from './tables/factTable';
 import { factTables } from './tables/factTables';
-import { meets } from './values';
+import { literal, meets } from './values';
 
 /** So many rows are tested between two steps. */
 const rowsOfStep = 256;
@@ -27,19 +27,24 @@ export function findingsOf(
   return atOnce(findingsInSteps(record, rules, from, to));
 }
 
-/** The same in steps of about a millisecond. */
+/**
+ * The same in steps of about a millisecond.
+ *
+ * @param isPart whether the logs are just those that are open, and not meant to be all of the cluster
+ */
 export function* findingsInSteps(
   record: ClusterRecord,
   { rules, exceptions }: RuleSet,
   from = -Infinity,
   to = Infinity,
+  isPart = false,
 ): Generator<undefined, readonly Finding[], undefined> {
-  const facts = yield* RecordFacts.read(record, from, to, (opcode) =>
+  const isAction = (opcode: string): boolean =>
     rules.some(
       ({ table, where }) =>
         table === 'actions' && (where.opcode === undefined || meets(opcode, where.opcode)),
-    ),
-  );
+    );
+  const facts = yield* RecordFacts.read(record, from, to, isAction, isPart);
   const findings: Finding[] = [];
   let tested = 0;
   for (const [name, table] of Object.entries(factTables)) {
@@ -70,37 +75,48 @@ function excuses({ rule, where, since, until }: Exception, { id }: Rule, row: Fa
 /** There may be very many: what they say is made when somebody reads it. */
 class RowFinding implements Finding {
   readonly level: Level;
+  private readonly shown: FactRow;
 
   constructor(
     readonly rule: Rule,
-    private readonly row: FactRow,
+    row: FactRow,
     readonly exception: Exception | undefined,
   ) {
     const { raise, level } = rule;
+    this.shown = row.shownFor?.(rule.where) ?? row;
     this.level = raise !== undefined && meetsAll(row, raise.where) ? raise.level : level;
   }
 
   get time(): number {
-    return this.row.time;
+    return this.shown.time;
   }
 
   get sure(): 'recorded' | 'inferred' {
-    return this.row.sure;
+    return this.shown.sure;
   }
 
   get events(): readonly Place[] {
-    return this.row.events;
+    return this.shown.events;
   }
 
   get event(): Place {
     return this.events.at(-1) ?? placeOf(0, 0);
   }
 
+  get subject(): Where {
+    const where: Record<string, string> = {};
+    for (const column of factTables[this.rule.table]?.subject ?? []) {
+      const value = this.shown.value(column);
+      if (typeof value === 'string') where[column] = literal(value);
+    }
+    return where;
+  }
+
   get gaps(): readonly Gap[] {
-    return this.row.gaps;
+    return this.shown.gaps;
   }
 
   get sentence(): string {
-    return this.row.sentence;
+    return this.shown.sentence;
   }
 }

@@ -39,6 +39,10 @@ export function readRules(text: string): RuleSet {
     rules.set(rule.id, rule);
   }
   const ids = [...rules.keys()];
+  // Before the levels: a rule that is turned off keeps its exceptions.
+  const exceptions = reader
+    .items(root.get('exceptions'))
+    .map((node) => exceptionOf(reader, node, ids, rules));
   const given = root.get('levels');
   for (const [id, node] of given === undefined ? [] : reader.members(given, ids)) {
     const rule = rules.get(id);
@@ -46,9 +50,6 @@ export function readRules(text: string): RuleSet {
     if (level === off || rule === undefined) rules.delete(id);
     else rules.set(id, { ...rule, level: level, raise: undefined });
   }
-  const exceptions = reader
-    .items(root.get('exceptions'))
-    .map((node) => exceptionOf(reader, node, ids, rules));
   return { rules: [...rules.values()], exceptions };
 }
 

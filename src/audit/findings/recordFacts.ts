@@ -1,4 +1,5 @@
 import type { ClusterRecord } from '../record/clusterRecord';
+import { keysOf } from '../record/commands';
 import type { Gap, Hsm } from '../record/hsms';
 import type { KeyLife } from '../record/keys';
 import { lastNotAbove } from '../record/numberList';
@@ -28,6 +29,7 @@ export class RecordFacts {
   private readonly lastEvents = new Map<string, number>();
   private takenIn: Set<Place> | undefined;
   private othersUnseen: boolean | undefined;
+  private wholeFrom: number | undefined;
   private officers: readonly UserLife[] | undefined;
   private lastLogins: Map<string, LastLogin> | undefined;
   private lives: Map<ExactNumber, KeyLife[]> | undefined;
@@ -37,6 +39,7 @@ export class RecordFacts {
     readonly from: number,
     readonly to: number,
     private readonly scan: EventScan,
+    readonly isPart: boolean,
   ) {
     this.wrongPasswords = new WrongPasswords(record, scan.refusedLogins);
   }
@@ -45,14 +48,16 @@ export class RecordFacts {
    * @param from Unix µs, the first moment that is looked at
    * @param to Unix µs, the first one behind it
    * @param isAction whether a rule asks for a command, by its documented name
+   * @param isPart whether the logs are just those that are open, and not meant to be all of the cluster
    */
   static *read(
     record: ClusterRecord,
     from: number,
     to: number,
     isAction: (opcode: string) => boolean,
+    isPart = false,
   ): Generator<undefined, RecordFacts, undefined> {
-    return new RecordFacts(record, from, to, yield* scanEvents(record, isAction));
+    return new RecordFacts(record, from, to, yield* scanEvents(record, isAction), isPart);
   }
 
   /** The last moment of the time that is looked at: what is said of a state is said of then. */
@@ -72,7 +77,7 @@ export class RecordFacts {
     }
   }
 
-  /** Who was refused in the time that is looked at, once for each HSM that did it. */
+  /** Who was refused in the time that is looked at, once for all HSMs. */
   *refusedLogins(): Iterable<{ readonly user: string; readonly userType: string | undefined }> {
     for (const place of this.scan.refusedLogins) {
       const table = this.record.tableOf(place);
@@ -93,10 +98,8 @@ export class RecordFacts {
 
   /** What it rests on that somebody ran a command: the login, the approvals, the event itself last. */
   evidenceOf(command: Place): readonly Place[] {
-    const actor = this.record.actor(command);
-    const login = actor.name === undefined ? undefined : actor.login;
     const approvals = this.record.approvalsOf(command).map(({ event }) => event);
-    return [...(login === undefined ? [] : [login]), ...approvals, command];
+    return [...this.record.actorEvidence(command), ...approvals, command];
   }
 
   /** The event that a copy is one of; the event itself where it is none. */
@@ -137,6 +140,28 @@ export class RecordFacts {
     return this.record.gaps.filter(
       (gap) => gap.from <= to && gap.to >= from && (hsm === undefined || gap.hsm === hsm),
     );
+  }
+
+  /**
+   * From when on no login or change of users can be missing, Unix µs. Every HSM records those, so a gap hides none while
+   * the log of another HSM is whole.
+   */
+  get wholeSince(): number {
+    if (this.wholeFrom !== undefined) return this.wholeFrom;
+    const { record, end } = this;
+    const hsms = record.hsms.map((hsm) => ({
+      hsm,
+      gaps: this.gapsBetween(-Infinity, end, hsm.name),
+    }));
+    const isCovered = ({ from, to }: Gap): boolean =>
+      hsms.some(
+        ({ hsm, gaps }) =>
+          hsm.first <= Math.max(from, record.first) &&
+          hsm.last + settled >= to &&
+          !gaps.some((gap) => gap.from <= to && gap.to >= from),
+      );
+    const last = record.gaps.findLast((gap) => gap.from <= end && !isCovered(gap));
+    return (this.wholeFrom = record.isMixed ? end : Math.min(end, last?.to ?? -Infinity));
   }
 
   /** How many crypto officers are known to be there at a time, without one. */
@@ -193,7 +218,7 @@ export class RecordFacts {
 
   /** How long a key has been there at a time, in µs; at least so long where it is older than the log. */
   ageOf(key: KeyLife, time: number): number {
-    return time - (key.made?.time ?? this.record.first);
+    return time - ((key.made ?? key.appeared)?.time ?? this.record.first);
   }
 
   /**
@@ -211,9 +236,13 @@ export class RecordFacts {
     if (!isSeen || record.isMixed || this.gapsBetween(time, time + settled).length > 0) {
       return undefined;
     }
-    return others.length === 0 && (this.othersUnseen ??= this.areOthersUnseen())
-      ? undefined
-      : false;
+    return this.lacksOtherHsms(time) ? undefined : false;
+  }
+
+  /** Whether the logs show one HSM at a time, of a cluster that may have more. */
+  lacksOtherHsms(time: number): boolean {
+    if (this.membersAt(time).length > 1) return false;
+    return this.isPart || (this.othersUnseen ??= this.areOthersUnseen());
   }
 
   /**
@@ -221,6 +250,7 @@ export class RecordFacts {
    * others.
    */
   private areOthersUnseen(): boolean {
+    if (this.record.hsms.length === 1 && this.scan.copiesIn.length > 0) return true;
     return this.scan.actions.some((event) => {
       if (this.record.tableOf(event).opcode(rowOf(event)) !== copyOut) return false;
       const [handle] = this.keysOf(event);
@@ -232,12 +262,7 @@ export class RecordFacts {
 
   /** The keys that an event names. */
   keysOf(event: Place): readonly ExactNumber[] {
-    const handles: ExactNumber[] = [];
-    this.record.tableOf(event).visitKeys(rowOf(event), (handle, isOther) => {
-      // `Key Handle` stands beside the two others in some logs, with a number of its own.
-      if (handle !== 0 && !(isOther && handles.length > 0)) handles.push(handle);
-    });
-    return handles;
+    return keysOf(this.record.tableOf(event), rowOf(event));
   }
 }
 

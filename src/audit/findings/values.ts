@@ -31,17 +31,25 @@ export function meets(value: Value, condition: Condition): boolean {
   return lessThan === undefined || number < amount(lessThan);
 }
 
-/** Text may have `*` for any characters. */
+/** Text may have `*` for any characters, and `\*` for an asterisk. */
 function isSame(value: NonNullable<Value>, wanted: string | number | boolean): boolean {
   if (typeof value === 'string') return isLike(value, String(wanted));
   if (typeof value === 'object') return value.length === wanted;
   return value === (typeof wanted === 'string' ? amount(wanted) : wanted);
 }
 
+/** The condition that only this text meets. */
+export function literal(text: string): string {
+  return text.replaceAll('*', '\\*');
+}
+
 function isLike(value: string, wanted: string): boolean {
-  const [first = '', ...others] = wanted.split('*');
+  if (!wanted.includes('*')) return value === wanted;
+  const [first = '', ...others] = wanted
+    .split(/(?<!\\)\*/)
+    .map((part) => part.replaceAll('\\*', '*'));
   const last = others.pop();
-  if (last === undefined) return value === wanted;
+  if (last === undefined) return value === first;
   if (value.length < first.length + last.length) return false;
   if (!value.startsWith(first) || !value.endsWith(last)) return false;
   const end = value.length - last.length;

@@ -1,7 +1,6 @@
 import type { ClusterRecord } from '../record/clusterRecord';
 import { lastNotAbove } from '../record/numberList';
 import { logOf, rowOf, type Place } from '../record/recordLog';
-import { hsmOf } from '../record/startEvents';
 
 /** Tries of a user that an HSM refused. */
 export interface Failures {
@@ -12,14 +11,10 @@ export interface Failures {
 
 const wrongPassword = 163;
 
-/** So much later, in µs, another HSM refuses the same try. */
-const longestDelay = 1_000_000;
-
 /** A password that was tried once, on however many HSMs. */
 interface Try {
   readonly time: number;
   readonly event: Place;
-  readonly hsms: string[];
 }
 
 /** Who tried wrong passwords when. */
@@ -41,15 +36,8 @@ export class WrongPasswords {
     const user = log?.table.user(row);
     if (log === undefined || user === undefined) return;
     if (log.table.responseCode(row) !== wrongPassword) return;
-    const time = log.table.time(row);
-    const hsm = hsmOf(log, row);
     const tries = this.tries.get(user);
-    const last = tries?.[tries.length - 1];
-    if (last !== undefined && time - last.time <= longestDelay && !last.hsms.includes(hsm)) {
-      last.hsms.push(hsm);
-      return;
-    }
-    const one = { time, event, hsms: [hsm] };
+    const one = { time: log.table.time(row), event };
     if (tries === undefined) this.tries.set(user, [one]);
     else tries.push(one);
   }

@@ -1,6 +1,7 @@
+import { Ended } from '../event/ended';
 import { connectionOf } from '../event/sessionHandle';
 import { opcodeByName } from '../reference/opcodes';
-import { Ended, type EventTable } from '../table/eventTable';
+import type { EventTable } from '../table/eventTable';
 import type { LoginStart, Stay } from './logins';
 import type { Place } from './recordLog';
 import type { UserIds } from './userIds';
@@ -74,7 +75,7 @@ function isUnstated(table: EventTable, row: number): boolean {
 }
 
 /** The login on whose connection an event came, in the same start of its HSM. */
-function stayOf(table: EventTable, row: number, start: LoginStart): Stay | undefined {
+export function stayOf(table: EventTable, row: number, start: LoginStart): Stay | undefined {
   const session = table.exactSession(row);
   const sequence = Number(table.exactSequence(row));
   if (session === undefined || Number.isNaN(sequence)) return undefined;

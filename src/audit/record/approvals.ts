@@ -49,6 +49,11 @@ export class Approvals {
     this.open.delete(connection);
   }
 
+  /** Whether the connection that ran a command had asked for a token. */
+  hadToken(command: Place): boolean {
+    return this.approved.has(command);
+  }
+
   /** The approvals that were given between the last token of the connection that ran a command and the command. */
   of(command: Place): readonly Change[] {
     const [from, to] = this.approved.get(command) ?? [0, 0];

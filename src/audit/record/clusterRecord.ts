@@ -1,7 +1,7 @@
-import { actorOf, type Actor } from './actors';
+import { actorOf, stayOf, type Actor } from './actors';
 import type { Gap, Hsm } from './hsms';
 import type { KeyLife } from './keys';
-import type { ConnectionSession, Login } from './logins';
+import type { ConnectionSession, Login, Stay } from './logins';
 import type { Change } from './presence';
 import { logOf, placeOf, rowOf, type Place, type RecordLog } from './recordLog';
 import { Replay } from './replay';
@@ -87,6 +87,31 @@ export class ClusterRecord {
   }
 
   actor(event: Place): Actor {
+    const own = this.actorOnHsm(event);
+    const witness = own.name === undefined ? this.tables.witnesses.get(event) : undefined;
+    const name = witness === undefined ? undefined : this.actorOnHsm(witness).name;
+    return name === undefined ? own : { name, sure: 'inferred', login: undefined };
+  }
+
+  /** The events that the name of a command's sender rests on: a login, a logout, or the command on another HSM. */
+  actorEvidence(event: Place): readonly Place[] {
+    const onHsm = (command: Place): readonly Place[] => {
+      const stay = this.stayOf(command);
+      if (stay === undefined || stay.login.user !== this.actorOnHsm(command).name) return [];
+      return [stay.event ?? stay.login.event, stay.logout].filter((one) => one !== undefined);
+    };
+    const own = onHsm(event);
+    const witness = this.tables.witnesses.get(event);
+    return own.length > 0 || witness === undefined ? own : [...onHsm(witness), witness];
+  }
+
+  /** The login on whose connection an event came. */
+  stayOf(event: Place): Stay | undefined {
+    const start = this.replay.startOf(event);
+    return start && stayOf(this.tableOf(event), rowOf(event), start);
+  }
+
+  private actorOnHsm(event: Place): Actor {
     const table = this.tableOf(event);
     return actorOf(table, rowOf(event), this.replay.startOf(event), this.tables.userIds);
   }
@@ -147,6 +172,11 @@ export class ClusterRecord {
   /** The commands that set how many approvals are needed. */
   get quorums(): readonly Change[] {
     return this.tables.quorums;
+  }
+
+  /** Whether the sender of a command had asked for a quorum token. */
+  hadToken(command: Place): boolean {
+    return this.tables.approvals.hadToken(command);
   }
 
   /** The events that approved a command on users or the quorum. */

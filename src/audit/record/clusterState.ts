@@ -23,7 +23,7 @@ export interface UserState {
   readonly on: readonly string[];
   /** How sure `made` and `madeBy` are, as far as they are known. */
   readonly sure: Sure;
-  /** The event that made it. */
+  /** The event that made it, or in which it appeared. */
   readonly event: Place | undefined;
 }
 
@@ -35,7 +35,7 @@ export interface KeyState {
   readonly madeBy: string | null;
   readonly on: readonly string[];
   readonly sure: Sure;
-  /** The event that made it. */
+  /** The event that made it, or in which it appeared. */
   readonly event: Place | undefined;
 }
 
@@ -140,7 +140,7 @@ function userState(
       lastLogin: lastLogin !== null && lastLogin >= (made ?? -Infinity) ? lastLogin : null,
       on: namesOf(on),
       sure,
-      event: user.made?.event,
+      event: (user.made ?? user.appeared)?.event,
     },
   ];
 }
@@ -150,7 +150,7 @@ function keyState(record: ClusterRecord, key: KeyLife, at: number): readonly Key
   if (on === undefined) return [];
   const { handle, kind = null, origin = null } = key;
   const { made, madeBy, sure } = makingOf(record, key.made);
-  const where = { on: namesOf(on), event: key.made?.event };
+  const where = { on: namesOf(on), event: (key.made ?? key.appeared)?.event };
   return [{ handle: String(handle), kind, origin, made, madeBy, sure, ...where }];
 }
 
@@ -167,7 +167,7 @@ export function makingOf(
   if (made === undefined) return { made: null, madeBy: null, sure: 'unknown' };
   if (isFirst) return { made: made.time, madeBy: null, sure: 'inferred' };
   const by = record.actor(made.event);
-  const sure = by.sure === 'unknown' ? 'recorded' : by.sure;
+  const sure = made.isCopy === true || by.sure === 'inferred' ? 'inferred' : 'recorded';
   return { made: made.time, madeBy: by.name ?? null, sure };
 }
 

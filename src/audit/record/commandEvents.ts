@@ -1,8 +1,9 @@
+import { Ended } from '../event/ended';
 import { connectionOf } from '../event/sessionHandle';
-import { Ended, type EventTable } from '../table/eventTable';
+import type { EventTable } from '../table/eventTable';
 import type { ExactNumber } from '../text/exactNumber';
 import { actorOf, printedActor, printedId } from './actors';
-import type { Command } from './commands';
+import { keysOf, type Command } from './commands';
 import type { KeyOrigin } from './keys';
 import type { Connection } from './logins';
 import type { Change } from './presence';
@@ -25,6 +26,21 @@ const origins: Readonly<Partial<Record<Command, KeyOrigin>>> = {
   'derive-key': 'derived',
 };
 
+/** Commands that a client sends to every HSM. */
+const sentToAll: ReadonlySet<Command> = new Set([
+  'login',
+  'create-user',
+  'delete-user',
+  'change-password',
+  'set-quorum',
+  'get-token',
+  'approve-token',
+  'delete-token',
+  'destroy-key',
+  'tombstone-key',
+  'change-key',
+]);
+
 /** What the commands of clients say of logins, users, the quorum and keys. */
 export class CommandEvents {
   /**
@@ -42,6 +58,7 @@ export class CommandEvents {
     const ended = table.ended(row);
     if (ended !== Ended.success) {
       if (command === 'login') this.refused(event);
+      if (ended === Ended.failure && sentToAll.has(command)) this.foldFailure(event);
       return;
     }
     this.learnId(event);
@@ -81,13 +98,21 @@ export class CommandEvents {
   }
 
   /** A refused login shows whether the HSM has the user. */
-  private refused({ table, row, start, time }: ReadEvent): void {
+  private refused({ table, row, start, time, place }: ReadEvent): void {
     const user = table.user(row);
     if (user === undefined) return;
     const code = table.responseCode(row);
     const type = table.userType(row);
-    if (code === wrongPassword) this.tables.users.seen(user, type, start.life, time);
+    if (code === wrongPassword)
+      this.tables.users.seen(user, type, start.life, { time, event: place });
     else if (unknownUser.has(code)) this.tables.users.missing(user, type, start.life, time);
+  }
+
+  /** A command that several HSMs refuse for the same reason is one attempt. */
+  private foldFailure(event: ReadEvent): void {
+    const { table, row } = event;
+    const subject = keysOf(table, row)[0] ?? table.targetUser(row) ?? table.user(row);
+    this.isCopy(event, subject, `${table.opcode(row)} ${table.responseCode(row)}`);
   }
 
   private learnId({ table, row, start, time }: ReadEvent): void {
@@ -112,7 +137,8 @@ export class CommandEvents {
     const connection = this.connection(event);
     const user = table.user(row);
     const type = table.userType(row);
-    if (command === 'login' && user !== undefined) users.seen(user, type, start.life, time);
+    if (command === 'login' && user !== undefined)
+      users.seen(user, type, start.life, { time, event: place });
     if (connection === undefined) return;
     if (command === 'close-session') {
       keys.disconnect(connection, { time, event: place }, table.exactSession(row));
@@ -122,7 +148,7 @@ export class CommandEvents {
     approvals.drop(connection);
     if (command === 'connect') logins.connect(start, connection, { time, event: place });
     else if (command !== 'login') {
-      logins.end(start, connection, user, type, time, command === 'logout');
+      logins.end(start, connection, user, type, { time, event: place }, command === 'logout');
     } else if (user !== undefined) {
       const original = logins.login(start, connection, user, type, place, time);
       if (original?.event !== undefined) copies.add(place, original.event);
@@ -130,11 +156,21 @@ export class CommandEvents {
   }
 
   /** Whether another HSM has recorded the same command before. */
-  private isCopy(event: ReadEvent, subject: string | ExactNumber | undefined): boolean {
-    const { table, row, start, time, place } = event;
-    const { copies } = this.tables;
-    const command = table.opcode(row) ?? '';
-    return copies.fold(command, subject, start.hsm, time, place, this.maySame) !== undefined;
+  private isCopy(
+    { table, row, start, time, place }: ReadEvent,
+    subject: string | ExactNumber | undefined,
+    command = table.opcode(row) ?? '',
+  ): boolean {
+    const { copies, gaps, witnesses } = this.tables;
+    const original = copies.fold(command, subject, start.hsm, time, place, this.maySame);
+    if (original === undefined) return false;
+    if (gaps.length > 0 && subject !== undefined) {
+      const isOriginalKnown = this.actorName(original) !== undefined;
+      const isCopyKnown = this.actorName(place) !== undefined;
+      if (isOriginalKnown && !isCopyKnown) witnesses.set(place, original);
+      if (isCopyKnown && !isOriginalKnown) witnesses.set(original, place);
+    }
+    return true;
   }
 
   /** Whether two events may be of the same user. */
@@ -198,11 +234,7 @@ export class CommandEvents {
 
   private onKeys(event: ReadEvent): void {
     const { table, row } = event;
-    const handles: ExactNumber[] = [];
-    table.visitKeys(row, (handle, isOther) => {
-      // `Key Handle` stands beside the two others in some logs, with a number of its own.
-      if (handle !== 0 && !(isOther && handles.length > 0)) handles.push(handle);
-    });
+    const handles = keysOf(table, row);
     for (const handle of handles) this.onKey(event, handle);
     // Older firmware does not print which key was shared.
     if (handles.length === 0 && event.command === 'change-key') this.isCopy(event, undefined);
@@ -213,32 +245,32 @@ export class CommandEvents {
     const { life, hsm } = start;
     const { keys, copies } = this.tables;
     const origin = origins[command];
+    const change = { time, event: place };
     if (origin !== undefined) {
       const session = table.exactSession(row) ?? 0;
-      const change = { time, event: place };
       keys.make(handle, origin, life, change, this.connection(event), session);
       return;
     }
     switch (command) {
       case 'extract-key':
         copies.keyOut(handle, hsm, time, place);
-        keys.copied(handle, life, time);
+        keys.copied(handle, life, change, false);
         return;
       case 'insert-key':
         copies.keyIn(handle, hsm, time, place);
-        keys.copied(handle, life, time);
+        keys.copied(handle, life, change, true);
         return;
       case 'destroy-key':
       case 'tombstone-key':
         if (this.isCopy(event, handle)) return;
-        keys.delete(handle, life, { time, event: place }, command === 'tombstone-key');
+        keys.delete(handle, life, change, command === 'tombstone-key');
         return;
       case 'change-key':
         this.isCopy(event, handle);
-        keys.seen(handle, life, time);
+        keys.seen(handle, life, change);
         return;
       default:
-        keys.seen(handle, life, time);
+        keys.seen(handle, life, change);
     }
   }
 }

@@ -1,4 +1,6 @@
 import type { ShapeFacts } from '../scan/shape';
+import type { EventTable } from '../table/eventTable';
+import type { ExactNumber } from '../text/exactNumber';
 
 /** What a command means for the record; all others mean no more than that somebody sent them. */
 export type Command =
@@ -81,4 +83,14 @@ export function documentedName(opcode: string): string {
 /** What the command of an event is; the same for all events that share their facts. */
 export function commandOf({ opcode = '' }: Pick<ShapeFacts, 'opcode'>): Command {
   return commands.get(opcode) ?? commands.get(documentedName(opcode)) ?? 'other';
+}
+
+/** The keys that a command was run on. */
+export function keysOf(table: EventTable, row: number): readonly ExactNumber[] {
+  const handles: ExactNumber[] = [];
+  table.visitKeys(row, (handle, isOther) => {
+    // `Key Handle` stands beside the two others in some logs, with a number of its own.
+    if (handle !== 0 && !(isOther && handles.length > 0)) handles.push(handle);
+  });
+  return handles;
 }

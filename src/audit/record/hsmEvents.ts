@@ -1,4 +1,4 @@
-import { Ended } from '../table/eventTable';
+import { Ended } from '../event/ended';
 import type { HsmLife, Backup } from './hsms';
 import type { ReadEvent, RecordTables, ReplayStart } from './tables';
 
@@ -15,9 +15,9 @@ export class HsmEvents {
     const { life } = start;
     const isFirst = Number.isNaN(life.first);
     if (this.current.get(life) !== start) this.begin(event, sequence, isFirst);
-    life.saw(time);
     if (life.ended !== undefined && event.command !== 'end') life.ended = undefined;
     if (start.isOneHsm) this.number(event, sequence);
+    life.saw(time);
     this.tables.users.check(life, time);
   }
 
@@ -41,6 +41,10 @@ export class HsmEvents {
     if (isNew) life.replaces = replaced?.name;
     // One that joins later is made from a backup, also where its log does not begin with that.
     if (isNew && command !== 'restore-begin' && this.tables.hsms.length > 0) this.fill(event);
+    if (command === 'initialise' && this.tables.hsms.length === 0) {
+      this.tables.users.isFromStart = true;
+      this.tables.keys.isFromStart = true;
+    }
     this.tables.hsms.push(life);
   }
 
@@ -57,7 +61,9 @@ export class HsmEvents {
     } else {
       const missing = sequence - Math.floor(start.sequence) - 1 - start.unnumbered;
       if (missing > 0) {
-        const from = Number.isNaN(start.time) ? -Infinity : start.time;
+        // The first events of a start came after the last one of the start before.
+        const earlier = start.life.last < time ? start.life.last : -Infinity;
+        const from = Number.isNaN(start.time) ? earlier : start.time;
         const last = BigInt(own) - 1n;
         this.tables.gaps.push({
           hsm: start.hsm,
@@ -71,6 +77,7 @@ export class HsmEvents {
         });
         start.addGap(sequence, from, time, this.mayHideLogin(start.life, from));
         start.life.gapEnd = time;
+        this.tables.keys.addGap(start.life, from);
       }
       start.unnumbered = 0;
     }

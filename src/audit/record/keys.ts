@@ -18,6 +18,7 @@ export interface KeyLife extends Life {
 class Key implements KeyLife {
   told: 'token' | 'session' | undefined;
   ending: Change | undefined;
+  appeared: Change | undefined;
   wentUnseen = false;
   private more: Mark[] | undefined;
 
@@ -25,10 +26,10 @@ class Key implements KeyLife {
   constructor(
     private readonly keys: Keys,
     readonly handle: ExactNumber,
-    readonly made: Change | undefined,
-    readonly origin: KeyOrigin | undefined,
+    public made: Change | undefined,
+    public origin: KeyOrigin | undefined,
     private readonly first: Hsm,
-    private readonly since: number,
+    readonly since: number,
   ) {}
 
   get ended(): Change | undefined {
@@ -53,6 +54,13 @@ class Key implements KeyLife {
     return none;
   }
 
+  /** Gives a key its making after its copy was read. */
+  wasMade(hsm: HsmLife, change: Change): void {
+    this.made = change;
+    this.appeared = undefined;
+    this.isOn(hsm, change.time);
+  }
+
   isOn(hsm: HsmLife, time: number): void {
     if (hsm === this.first || this.more?.some((mark) => mark.hsm === hsm) === true) return;
     const mark = { hsm, time, isThere: true };
@@ -62,6 +70,9 @@ class Key implements KeyLife {
 }
 
 const none: readonly Hsm[] = [];
+
+/** By how much the clocks of two HSMs may differ, in µs. */
+const clockSkew = 1_000_000;
 
 /** All keys of a cluster, as its events tell them one behind the other. */
 export class Keys {
@@ -77,6 +88,10 @@ export class Keys {
    * goes with its connection.
    */
   hasCopies = false;
+  /** Whether the log begins with the cluster, so that no key is older. */
+  isFromStart = false;
+  /** Keys that were first seen as they entered an HSM, in the order of time. */
+  private readonly arrived: Key[] = [];
 
   private add(
     handle: ExactNumber,
@@ -102,6 +117,11 @@ export class Keys {
   ): void {
     const known = this.latest.get(handle);
     if (known !== undefined && known.ending === undefined) {
+      if (known.appeared !== undefined && change.time - known.appeared.time < clockSkew) {
+        known.origin = origin;
+        known.wasMade(hsm, change);
+        return;
+      }
       // What a key is derived from may be what the event names.
       if (origin === 'derived') {
         known.isOn(hsm, change.time);
@@ -117,7 +137,7 @@ export class Keys {
   }
 
   /** An event shows that the HSM has a key. */
-  seen(handle: ExactNumber, hsm: HsmLife, time: number): Key {
+  seen(handle: ExactNumber, hsm: HsmLife, change: Change, isEntering = false): Key {
     let key = this.latest.get(handle);
     if (key?.wentUnseen === true) {
       // It did not go with its connection after all.
@@ -126,15 +146,28 @@ export class Keys {
       key.told = 'token';
     }
     if (key?.ending !== undefined) key = undefined;
-    if (key === undefined) return this.add(handle, undefined, undefined, hsm, time);
-    key.isOn(hsm, time);
+    if (key === undefined) {
+      key = this.add(handle, undefined, undefined, hsm, change.time);
+      if (isEntering || this.isFromStart) key.appeared = change;
+      if (isEntering) this.arrived.push(key);
+    }
+    key.isOn(hsm, change.time);
     return key;
   }
 
   /** A copy of it leaves an HSM or enters one: only token keys are copied. */
-  copied(handle: ExactNumber, hsm: HsmLife, time: number): void {
-    this.seen(handle, hsm, time).told = 'token';
+  copied(handle: ExactNumber, hsm: HsmLife, change: Change, isEntering: boolean): void {
+    this.seen(handle, hsm, change, isEntering).told = 'token';
     this.hasCopies = true;
+  }
+
+  /** The log of an HSM lacks events since a time: new keys that reached the others meanwhile were made on it. */
+  addGap(hsm: HsmLife, from: number): void {
+    if (!this.isFromStart || !Number.isFinite(from)) return;
+    const before = this.arrived.findLastIndex(({ since }) => since <= from);
+    for (const key of this.arrived.splice(before + 1)) {
+      if (key.appeared !== undefined) key.wasMade(hsm, { ...key.appeared, isCopy: true });
+    }
   }
 
   /** @param isToken whether the command is the one for token keys */
@@ -142,7 +175,7 @@ export class Keys {
     const known = this.latest.get(handle);
     // Another HSM does the same later.
     if (known?.ending !== undefined && !known.wentUnseen) return;
-    const key = this.seen(handle, hsm, change.time);
+    const key = this.seen(handle, hsm, change);
     key.ending = change;
     if (isToken) key.told = 'token';
     else key.told ??= 'session';

@@ -57,6 +57,8 @@ export interface Stay {
   readonly to: number;
   /** The last event on the connection that names the user. */
   readonly named: number;
+  /** The logout that names the user, where the CN_LOGIN is missing. */
+  readonly logout?: Place;
 }
 
 interface OpenStay extends Stay {
@@ -237,7 +239,7 @@ export class Logins {
     known: Connection,
     user: string | undefined,
     userType: string | undefined,
-    time: number,
+    { time, event: logout }: Change,
     isLogout: boolean,
   ): void {
     const { sequence, gapEnd, gapEndTime, hsm } = start;
@@ -259,7 +261,7 @@ export class Logins {
         login.hsm = hsm;
         login.until = time;
         const [event, to, named] = [undefined, sequence, sequence];
-        stayOn({ login, event, connection: known, on: start, from: gapEnd, to, named });
+        stayOn({ login, event, connection: known, on: start, from: gapEnd, to, named, logout });
       }
     }
     known.settle(sequence);

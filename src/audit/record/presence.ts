@@ -14,12 +14,16 @@ export interface Change {
   /** Unix µs. */
   readonly time: number;
   readonly event: Place;
+  /** The event itself is in a gap: `event` is its copy on another HSM. */
+  readonly isCopy?: true;
 }
 
 /** What a user and a key have in common: it is made, it is on some HSMs, it is deleted. */
 export interface Life {
-  /** Undefined where the log does not show it: then it is older than the log. */
+  /** Undefined where the log does not show it. */
   readonly made: Change | undefined;
+  /** The first event on one whose making is missing, unless it may be older than the log. */
+  readonly appeared: Change | undefined;
   readonly ended: Change | undefined;
   /** In the order of time. */
   readonly marks: readonly Mark[];
@@ -54,11 +58,16 @@ export function isOn(life: Life, hsm: Hsm, time: number): boolean {
 /** Whether it is older than all that the log says of it, so that no HSM was seen to have it yet. */
 function isOld(life: Life, time: number): boolean {
   const [first] = life.marks;
-  return life.made === undefined && (first === undefined || time < first.time);
+  return beginOf(life) === -Infinity && (first === undefined || time < first.time);
+}
+
+/** From when on it is known to exist, Unix µs. */
+function beginOf({ made, appeared }: Life): number {
+  return (made ?? appeared)?.time ?? -Infinity;
 }
 
 function isAlive(life: Life, time: number): boolean {
-  if (life.made !== undefined && life.made.time > time) return false;
+  if (beginOf(life) > time) return false;
   return life.ended === undefined || life.ended.time > time;
 }
 
@@ -68,7 +77,7 @@ export function placesAt(
   hsms: readonly Hsm[],
   time: number,
 ): readonly Hsm[] | undefined {
-  if (life.made !== undefined && life.made.time > time) return undefined;
+  if (beginOf(life) > time) return undefined;
   const { ended, keptOn } = life;
   // Most that there ever was is gone for good: only a backup brings it back.
   if (ended !== undefined && ended.time <= time && keptOn.length === 0) {

@@ -71,10 +71,10 @@ export class Replay {
     const from = logs.map((_, log) => this.read[log]?.rows ?? 0);
     const events = yield* startEvents(logs, from);
     if (this.read.length > 0 && !events.every((one) => this.follows(one))) return false;
-    const { userIds, logins } = this.tables;
-    const late = userIds.learned + logins.foundLate;
+    const { userIds, logins, witnesses } = this.tables;
+    const late = userIds.learned + logins.foundLate + witnesses.size;
     yield* this.visit(events);
-    if (userIds.learned + logins.foundLate > late) this.answers = {};
+    if (userIds.learned + logins.foundLate + witnesses.size > late) this.answers = {};
     this.read = logs.map((log) => {
       const rows = log.table.length;
       return { rows, last: rows === 0 ? '' : rowWords(log, rows - 1) };

@@ -18,7 +18,8 @@ interface Done {
 }
 
 export interface UserChange extends Done {
-  readonly change: 'made' | 'activated' | 'password' | 'deleted';
+  /** `appeared`: its making is not in the log. */
+  readonly change: 'made' | 'appeared' | 'activated' | 'password' | 'deleted';
   readonly name: string;
   readonly role: string | null;
   readonly approvedBy: readonly string[];
@@ -26,7 +27,7 @@ export interface UserChange extends Done {
 
 export interface KeyChange extends Done {
   /** `gone`: with its connection, as session keys do. */
-  readonly change: 'made' | 'deleted' | 'gone';
+  readonly change: 'made' | 'appeared' | 'deleted' | 'gone';
   readonly handle: string;
   readonly kind: 'token' | 'session' | null;
 }
@@ -71,9 +72,9 @@ export function changesBetween(record: ClusterRecord, from: number, to: number):
   // With the first event of the log everything changes.
   const isBetween = (time: number): boolean =>
     (time > from || (time === from && time === record.first)) && time <= to;
-  const done = ({ time, event }: Change): Done => {
+  const done = ({ time, event, isCopy }: Change): Done => {
     const { name = null, sure } = record.actor(event);
-    return { time, by: name, sure, event };
+    return { time, by: name, sure: isCopy === true ? 'inferred' : sure, event };
   };
   const between = (change: Change | undefined): readonly Change[] =>
     change !== undefined && isBetween(change.time) ? [change] : [];
@@ -81,8 +82,9 @@ export function changesBetween(record: ClusterRecord, from: number, to: number):
     all: readonly One[],
   ): readonly One[] => all.toSorted((one, other) => (one.time ?? from) - (other.time ?? from));
 
+  const byUnknown = { by: null, sure: 'unknown' } as const;
   const users = record.users.flatMap((user) => {
-    const { name, type, made, activated, passwords, ended } = user;
+    const { name, type, made, appeared, activated, passwords, ended } = user;
     const row = (what: UserChange['change'], change: Change): UserChange => ({
       change: what,
       name,
@@ -92,6 +94,11 @@ export function changesBetween(record: ClusterRecord, from: number, to: number):
     });
     return [
       ...between(made).map((one) => row('made', one)),
+      ...between(appeared).map((one) => ({
+        ...row('appeared', one),
+        ...byUnknown,
+        approvedBy: [],
+      })),
       ...between(activated).map((one) => row('activated', one)),
       ...passwords
         .filter((one) => one !== activated && isBetween(one.time))
@@ -99,10 +106,16 @@ export function changesBetween(record: ClusterRecord, from: number, to: number):
       ...between(ended).map((one) => row('deleted', one)),
     ];
   });
-  const keys = record.keys.flatMap(({ handle, kind = null, made, ended, wentUnseen }) => {
+  const keys = record.keys.flatMap(({ handle, kind = null, made, appeared, ended, wentUnseen }) => {
     const key = { handle: String(handle), kind };
     return [
       ...between(made).map((one): KeyChange => ({ change: 'made', ...key, ...done(one) })),
+      ...between(appeared).map((one): KeyChange => ({
+        change: 'appeared',
+        ...key,
+        ...one,
+        ...byUnknown,
+      })),
       ...between(ended).map((one): KeyChange =>
         wentUnseen
           ? { change: 'gone', ...key, ...one, by: null, sure: 'inferred' }

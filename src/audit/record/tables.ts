@@ -2,8 +2,7 @@ import type { EventTable } from '../table/eventTable';
 import { Approvals } from './approvals';
 import type { Command } from './commands';
 import { Copies } from './copies';
-import type { HsmLife } from './hsms';
-import { type Gap } from './hsms';
+import type { HsmLife, Gap } from './hsms';
 import { Keys } from './keys';
 import { LoginStart, Logins } from './logins';
 import type { Change } from './presence';
@@ -18,6 +17,8 @@ export class RecordTables {
   readonly logins = new Logins((connection, change) => this.keys.disconnect(connection, change));
   readonly approvals = new Approvals();
   readonly copies = new Copies();
+  /** For a command whose sender a gap hides: the same command on another HSM, where the sender is known. */
+  readonly witnesses = new Map<Place, Place>();
   readonly userIds = new UserIds();
   readonly hsms: HsmLife[] = [];
   readonly gaps: Gap[] = [];

@@ -16,6 +16,7 @@ export interface UserLife extends Life {
 
 class User implements UserLife {
   type: string | undefined;
+  appeared: Change | undefined;
   activated: Change | undefined;
   readonly passwords: Change[] = [];
   ended: Change | undefined;
@@ -70,6 +71,8 @@ export class Users {
   private readonly told: Told[] = [];
   /** The beginning of the cluster, where the log has it. */
   private initialised: Change | undefined;
+  /** Whether the log begins with the cluster, so that no user is older. */
+  isFromStart = false;
 
   private find(name: string, type: string | undefined): User | undefined {
     return this.latest.get(name)?.findLast((user) => isSameType(user.type, type));
@@ -113,7 +116,11 @@ export class Users {
   }
 
   delete(name: string, type: string | undefined, hsm: HsmLife, { time, event }: Change): void {
-    const user = this.find(name, type) ?? this.add(name, type, undefined);
+    let user = this.find(name, type);
+    if (user === undefined) {
+      user = this.add(name, type, undefined);
+      if (this.isFromStart) user.appeared = { time, event };
+    }
     if (user.ended === undefined) {
       user.ended = { time, event };
       this.told.push({ user, hsm, time, event, isDeletion: true });
@@ -129,7 +136,7 @@ export class Users {
     change: Change,
     isCopy: boolean,
   ): void {
-    const user = this.seen(name, type, hsm, change.time);
+    const user = this.seen(name, type, hsm, change);
     if (isCopy) return;
     user.passwords.push(change);
     if (type !== preOfficer) return;
@@ -138,7 +145,7 @@ export class Users {
   }
 
   /** An event shows that the HSM has a user. */
-  seen(name: string, type: string | undefined, hsm: HsmLife, time: number): User {
+  seen(name: string, type: string | undefined, hsm: HsmLife, { time, event }: Change): User {
     let user = this.find(name, type);
     if (user?.ended !== undefined && !isOn(user, hsm, time)) {
       // It was left on this one, or was made again unseen.
@@ -149,6 +156,7 @@ export class Users {
       const isFirst = type === preOfficer && this.initialised !== undefined;
       user = this.add(name, type, isFirst ? this.initialised : undefined, isFirst);
       if (user.made !== undefined) user.isOn(hsm, user.made.time);
+      else if (this.isFromStart) user.appeared = { time, event };
     }
     if (type !== undefined && type !== preOfficer) user.type = type;
     user.isOn(hsm, time);

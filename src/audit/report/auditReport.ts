@@ -57,7 +57,7 @@ export function* reportInSteps(
   sections.push(findingsSection(section), limitsSection(), evidenceSection());
   const evidence = citations.number();
   const report: AuditReport = {
-    from: begin,
+    from: Math.max(from, begin),
     to: end,
     version,
     summary: summary(section),

@@ -33,6 +33,7 @@ type Columns = keyof typeof columns;
 export const actionTable: FactTable<Columns> = {
   about: 'a successful command of a client, once for all HSMs',
   columns,
+  subject: ['by', 'user', 'key'],
   *rows(facts) {
     for (const event of facts.actions()) yield new ActionRow(facts, event);
   },
@@ -80,11 +81,22 @@ class ActionRow implements FactRow<Columns> {
 
   private get approvals(): number | undefined {
     const { facts, event, time, actor } = this;
-    const { length } = facts.record.approvalsOf(event);
+    const { record } = facts;
+    const { length } = record
+      .approvalsOf(event)
+      .filter((one) => actor.name === undefined || record.actor(one.event).name !== actor.name);
     if (length > 0) return length;
     // The token is asked for between the login and the command, on the same HSM.
     if (actor.name === undefined || actor.login === undefined) return undefined;
-    const gaps = facts.gapsBetween(facts.timeOf(actor.login), time, facts.hsmOf(event));
+    const hadToken = record.hadToken(event);
+    if (facts.lacksOtherHsms(time)) {
+      // Only the logout shows that this HSM executed the commands, and so would have seen the token.
+      const stay = record.stayOf(event);
+      if (hadToken || stay === undefined || stay.named === stay.from) return undefined;
+    }
+    // A token may be approved on any HSM.
+    const hsm = hadToken ? undefined : facts.hsmOf(event);
+    const gaps = facts.gapsBetween(facts.timeOf(actor.login), time, hsm);
     return gaps.length > 0 ? undefined : 0;
   }
 
@@ -99,7 +111,7 @@ class ActionRow implements FactRow<Columns> {
   }
 
   value(column: Columns): Value {
-    const { facts, event, time, key } = this;
+    const { facts, event, time } = this;
     switch (column) {
       case 'opcode':
         return this.opcode;
@@ -122,9 +134,9 @@ class ActionRow implements FactRow<Columns> {
       case 'key':
         return facts.keysOf(event)[0]?.toString();
       case 'keyKind':
-        return key?.kind;
+        return this.key?.kind;
       case 'keyAge':
-        return key === undefined ? undefined : facts.ageOf(key, time);
+        return this.key && facts.ageOf(this.key, time);
       case 'takenIn':
         return facts.isTakenIn(event);
       case 'failuresBeforeLogin':

@@ -12,6 +12,7 @@ type Columns = keyof typeof columns;
 export const clusterTable: FactTable<Columns> = {
   about: 'the cluster at the end of the time that is looked at',
   columns,
+  subject: [],
   *rows(facts) {
     if (facts.record.first <= facts.end) yield new ClusterRow(facts);
   },
@@ -27,9 +28,10 @@ class ClusterRow implements FactRow<Columns> {
 
   value(column: Columns): Value {
     const { facts, time } = this;
-    if (column === 'hsms') return facts.membersAt(time).length;
+    if (column === 'hsms') return facts.isPart ? undefined : facts.membersAt(time).length;
     // Officers who did nothing since the log began are not in it.
-    const isWhole = facts.record.users.some(({ isFirst }) => isFirst);
+    const isWhole =
+      facts.wholeSince === -Infinity && facts.record.users.some(({ isFirst }) => isFirst);
     return isWhole ? facts.officersAt(time) : undefined;
   }
 

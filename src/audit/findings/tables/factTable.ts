@@ -1,6 +1,7 @@
 import type { Gap } from '../../record/hsms';
 import type { Place } from '../../record/recordLog';
 import type { RecordFacts } from '../recordFacts';
+import type { Where } from '../rule';
 import type { ColumnKind, Value } from '../values';
 
 /** A row that rules look at. All that takes work is found out when it is asked for. */
@@ -15,6 +16,8 @@ export interface FactRow<Column extends string = string> {
   readonly gaps: readonly Gap[];
   /** What the row says. */
   readonly sentence: string;
+  /** The row as a rule with these conditions shows it, where it has several things to say. */
+  shownFor?(where: Where): FactRow<Column>;
 }
 
 /** A table of the record as rules know it. */
@@ -22,6 +25,8 @@ export interface FactTable<Column extends string = string> {
   /** What each row is, for whoever writes a rule. */
   readonly about: string;
   readonly columns: Readonly<Record<Column, ColumnKind>>;
+  /** The columns that say whom or what a row is about: an exception for one finding names them. */
+  readonly subject: readonly Column[];
   /** The rows of the time that is looked at. */
   rows(facts: RecordFacts): Iterable<FactRow<Column>>;
 }

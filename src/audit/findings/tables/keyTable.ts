@@ -21,6 +21,7 @@ type Columns = keyof typeof columns;
 export const keyTable: FactTable<Columns> = {
   about: 'a key that was made in the time that is looked at',
   columns,
+  subject: ['key'],
   *rows(facts) {
     const areCopied = areCopiedEverywhere(facts);
     for (const key of facts.record.keys) {
@@ -55,14 +56,18 @@ function missingOn(facts: RecordFacts, key: KeyLife, made: Change): readonly Hsm
   const canTell =
     !facts.record.isMixed &&
     members.length > 1 &&
-    members.every((hsm) => facts.wroteAfter(hsm, made.time)) &&
-    !(key.ended !== undefined && key.ended.time < done) &&
-    facts.gapsBetween(made.time, done).length === 0;
+    !(key.ended !== undefined && key.ended.time < done);
   if (!canTell) return undefined;
-  return members.filter(
+  const { marks } = key;
+  const unseen = members.filter(
     (hsm) =>
-      !key.marks.some((mark) => mark.hsm === hsm) && !hsm.fillings.some(({ at }) => at > made.time),
+      !marks.some((mark) => mark.hsm === hsm) && !hsm.fillings.some(({ at }) => at > made.time),
   );
+  const missing = unseen.filter(
+    (hsm) =>
+      facts.wroteAfter(hsm, made.time) && facts.gapsBetween(made.time, done, hsm.name).length === 0,
+  );
+  return missing.length === 0 && unseen.length > 0 ? undefined : missing;
 }
 
 class KeyRow implements FactRow<Columns> {
@@ -99,7 +104,7 @@ class KeyRow implements FactRow<Columns> {
   }
 
   get events(): readonly Place[] {
-    return [this.made.event];
+    return this.facts.evidenceOf(this.made.event);
   }
 
   get sentence(): string {

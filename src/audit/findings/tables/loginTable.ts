@@ -24,6 +24,7 @@ type Columns = keyof typeof columns;
 export const loginTable: FactTable<Columns> = {
   about: 'a successful login, once for all HSMs',
   columns,
+  subject: ['user'],
   *rows(facts) {
     for (const login of facts.record.logins) {
       const { since, event } = login;

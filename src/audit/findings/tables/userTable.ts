@@ -1,12 +1,13 @@
 import * as l10n from '@vscode/l10n';
 import { roleOf } from '../../record/clusterState';
 import type { Gap, Hsm } from '../../record/hsms';
-import { isOn, placesAt } from '../../record/presence';
+import { isOn, placesAt, type Change } from '../../record/presence';
 import type { Place } from '../../record/recordLog';
 import type { UserLife } from '../../record/users';
 import { duration } from '../../time/moments';
 import { named, namesOf } from '../names';
 import { settled, type RecordFacts } from '../recordFacts';
+import type { Where } from '../rule';
 import type { Value } from '../values';
 import type { FactRow, FactTable } from './factTable';
 
@@ -22,6 +23,7 @@ type Columns = keyof typeof columns;
 export const userTable: FactTable<Columns> = {
   about: 'a user who exists at the end of the time that is looked at',
   columns,
+  subject: ['user'],
   *rows(facts) {
     const { record, end } = facts;
     for (const user of record.users) {
@@ -40,15 +42,26 @@ class UserRow implements FactRow<Columns> {
     private readonly facts: RecordFacts,
     private readonly user: UserLife,
     private readonly on: readonly Hsm[],
+    private readonly isAboutHsms = true,
   ) {
     this.time = facts.end;
   }
 
+  shownFor(where: Where): UserRow {
+    return new UserRow(this.facts, this.user, this.on, where.missingOn !== undefined);
+  }
+
+  /** A deletion after the time that is looked at changes nothing in it. */
+  private get deletion(): Change | undefined {
+    const { ended } = this.user;
+    return ended !== undefined && ended.time <= this.time ? ended : undefined;
+  }
+
   private get missingOn(): readonly Hsm[] {
-    const { facts, time, user, on } = this;
-    if (facts.record.isMixed) return [];
+    const { facts, time, on } = this;
+    if (!this.isAboutHsms || facts.record.isMixed) return [];
     // Whoever was deleted came back with a backup, if that was the last one.
-    if (user.ended !== undefined && !on.every((hsm) => this.isContentKnown(hsm))) return [];
+    if (this.deletion !== undefined && !on.every((hsm) => this.isContentKnown(hsm))) return [];
     return facts.membersAt(time).filter((hsm) => this.isMissingOn(hsm, time));
   }
 
@@ -63,7 +76,7 @@ class UserRow implements FactRow<Columns> {
   /** Whether an HSM surely lacks the user: its log, or that of the HSM it was filled from, shows all since. */
   private isMissingOn(hsm: Hsm, time: number): boolean {
     const { facts, user } = this;
-    const told = Math.max(user.made?.time ?? -Infinity, user.ended?.time ?? -Infinity);
+    const told = Math.max(user.made?.time ?? -Infinity, this.deletion?.time ?? -Infinity);
     if (isOn(user, hsm, time) || time <= told + settled) return false;
     const filling = hsm.fillings.findLast(({ at }) => at <= time);
     const said = user.marks.findLast((mark) => mark.hsm === hsm && mark.time <= time);
@@ -82,10 +95,16 @@ class UserRow implements FactRow<Columns> {
   private get lastSeen(): { readonly time: number; readonly event: Place | undefined } {
     const { facts, user } = this;
     const login = facts.lastLoginOf(user.name);
-    const since = user.made?.time ?? facts.record.first;
+    const first = user.made ?? user.appeared;
+    const since = first?.time ?? facts.record.first;
     return login !== undefined && login.until >= since
       ? { time: login.until, event: login.event }
-      : { time: since, event: user.made?.event };
+      : { time: since, event: first?.event };
+  }
+
+  /** For how long the user surely was not logged in, in µs. */
+  private get silence(): number {
+    return this.time - Math.max(this.lastSeen.time, this.facts.wholeSince);
   }
 
   value(column: Columns): Value {
@@ -97,15 +116,17 @@ class UserRow implements FactRow<Columns> {
       case 'missingOn':
         return this.missingOn.length;
       case 'silence':
-        return this.time - this.lastSeen.time;
+        return this.silence;
     }
   }
 
   get events(): readonly Place[] {
-    const { made, passwords, ended } = this.user;
-    const changes = [made, passwords.at(-1), ended].flatMap((one) => one?.event ?? []);
+    const { made, passwords } = this.user;
+    const password = passwords.findLast(({ time }) => time <= this.time);
+    const changes = [made, password, this.deletion].flatMap((one) => one?.event ?? []);
     const { event } = this.lastSeen;
-    return event === undefined || this.missingOn.length > 0 ? changes : [...changes, event];
+    const isShownAtChange = this.missingOn.length > 0 && changes.length > 0;
+    return event === undefined || isShownAtChange ? changes : [...changes, event];
   }
 
   get gaps(): readonly Gap[] {
@@ -117,15 +138,15 @@ class UserRow implements FactRow<Columns> {
   }
 
   get sentence(): string {
-    const { user, on, missingOn, time } = this;
+    const { user, on, missingOn } = this;
     const name = named(user.name);
     if (missingOn.length > 0) {
       const [there, missing] = [on, missingOn].map((hsms) => namesOf(hsms.map((hsm) => hsm.name)));
-      return user.ended === undefined
+      return this.deletion === undefined
         ? l10n.t('{0} is on {1}, and not on {2}.', name, there ?? '', missing ?? '')
         : l10n.t('{0} was deleted, and is still on {1}.', name, there ?? '');
     }
-    const silence = duration(BigInt(Math.round(time - this.lastSeen.time)));
+    const silence = duration(BigInt(Math.round(this.silence)));
     return l10n.t('{0} was not logged in for {1}.', name, silence);
   }
 }

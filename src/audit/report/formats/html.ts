@@ -123,7 +123,7 @@ function spansText(spans: readonly HsmSpan[], { from, to }: ShownReport): string
   };
   const rows = spans.map(({ name, first, last, restarts, gaps }) => {
     const marksOf = [
-      stretch('there', first, last),
+      last < from ? '' : stretch('there', first, last),
       ...restarts
         .filter((time) => time >= from && time <= to)
         .map((time) => stretch('restart', time, time)),

@@ -10,7 +10,7 @@ export function completenessSection({ facts, citations }: SectionFacts): ReportS
   const { record, from, end } = facts;
   const gaps = record.gaps.filter((gap) => gap.from <= end && gap.to >= from);
   const missing = gaps.reduce((sum, { first, last }) => sum + (last - first + 1n), 0n);
-  const hsms = record.hsms.filter(({ first, last }) => first <= end && last >= from);
+  const hsms = record.hsms.filter(({ first, ended = Infinity }) => first <= end && ended >= from);
   const states = stateAt(record, end).hsms;
   return {
     id: 'completeness',
@@ -23,7 +23,7 @@ export function completenessSection({ facts, citations }: SectionFacts): ReportS
                 'Every HSM numbers its events. No number is missing between the first and the last event of each start.',
               )
             : l10n.t(
-                'Every HSM numbers its events. {0} are missing, in {1} places. What they hold could change each answer about that time.',
+                'Every HSM numbers its events. Missing events: {0}. Gaps: {1}. What they hold could change each answer about that time.',
                 String(missing),
                 gaps.length,
               ),

@@ -48,7 +48,11 @@ export function keysSection(section: SectionFacts, changes: StateChanges): Repor
           ),
         ],
       },
-      at('keysBefore', l10n.t('At the beginning, {0}', timeWords(begin)), begin),
+      at(
+        'keysBefore',
+        l10n.t('At the beginning, {0}', timeWords(Math.max(facts.from, begin))),
+        begin,
+      ),
       at('keysAfter', l10n.t('At the end, {0}', timeWords(end)), end),
       changePart(section, lasting, 'keys', 'keyChanges', changed),
       {

@@ -28,10 +28,14 @@ export function usersSection(section: SectionFacts, changes: StateChanges): Repo
     id: 'users',
     title: l10n.t('Users'),
     parts: [
-      at('usersBefore', l10n.t('At the beginning, {0}', timeWords(begin)), begin),
+      at(
+        'usersBefore',
+        l10n.t('At the beginning, {0}', timeWords(Math.max(facts.from, begin))),
+        begin,
+      ),
       at('usersAfter', l10n.t('At the end, {0}', timeWords(end)), end),
       changePart(section, changes, 'users', 'userChanges', l10n.t('What changed between')),
-      changePart(section, changes, 'quorum', 'quorum', l10n.t('How many have to approve, set')),
+      changePart(section, changes, 'quorum', 'quorum', l10n.t('Quorum settings')),
       { title: l10n.t('Logins'), table: accessTable(section) },
     ],
   };

@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
 import { bundledRules } from '../../../../src/audit/findings/bundledRules';
 import type { Finding } from '../../../../src/audit/findings/finding';
-import { findingsOf } from '../../../../src/audit/findings/findings';
+import { findingsInSteps, findingsOf } from '../../../../src/audit/findings/findings';
 import { readRules } from '../../../../src/audit/findings/readRules';
 import { ClusterRecord } from '../../../../src/audit/record/clusterRecord';
+import { atOnce } from '../../../../src/audit/slices';
 import { opcodes, userTypes } from '../../../fixtures/sample/codes';
 import { seededRandom } from '../../../fixtures/sample/random';
 import { clusterStory, recordLogs, smallCluster } from '../../../fixtures/cluster/clusterStory';
@@ -260,6 +261,76 @@ describe('findings', () => {
       all.filter(({ time }) => time === login.time).map(({ sentence }) => sentence),
     );
     assert.ok(part.every(({ time }) => time >= login.time && time <= login.time));
+  });
+
+  it('of an earlier time stay when the user is deleted later, each in the words of its rule', () => {
+    const cluster = smallCluster(1, false);
+    const admin = cluster.connect(cluster.hsms[0]).logIn('admin');
+    admin.lose(cluster.hsms[2]!);
+    admin.createUser('half');
+    cluster.pass(100 * aDay);
+    for (const hsm of cluster.members) cluster.backUp(hsm);
+    const end = Number(cluster.now) - 1e6;
+    admin.deleteUser('half');
+    assert.deepEqual(
+      found(cluster.events, bundled, undefined, end)
+        .filter(({ subject }) => subject.user === 'half')
+        .map(({ sentence }) => sentence),
+      [
+        'half is on hsm-aaaaaaaaaaa, hsm-bbbbbbbbbbb, and not on hsm-ccccccccccc.',
+        'half was not logged in for 100 days.',
+      ],
+    );
+  });
+
+  it('call a user dormant across a gap only where another HSM would have seen a login', () => {
+    const cluster = smallCluster(1, false);
+    for (let round = 0; round < 2; round++) {
+      cluster.pass(50 * aDay);
+      for (const hsm of cluster.members) cluster.backUp(hsm);
+    }
+    const [first = [], ...others] = cluster.events;
+    const cut = first.toSpliced(-4, 1);
+    assert.ok(idsOf(found([cut, ...others])).includes('dormant-user'));
+    assert.ok(!idsOf(found([cut])).includes('dormant-user'));
+  });
+
+  it('name a key that one HSM lacks, although the log of another one ends with its copy', () => {
+    const cluster = smallCluster(1, false);
+    const client = cluster.connect(cluster.hsms[0]).logIn('payments_app');
+    client.makeTokenKey();
+    client.makeTokenKey();
+    client.lose(cluster.hsms[2]!);
+    client.makeTokenKey();
+    cluster.backUp(cluster.hsms[2]!);
+    assert.deepEqual(idsOf(found(cluster.events)), ['key-not-copied']);
+  });
+
+  it('do not take the approval of the sender for a quorum', () => {
+    const said = sentences('user-without-quorum', (cluster) => {
+      const admin = cluster.connect().logIn('admin');
+      admin.setQuorum();
+      admin.askApproval(['admin']);
+      admin.createUser('alone');
+    });
+    assert.deepEqual(said, ['admin created alone.']);
+  });
+
+  it('of any part of the log of one HSM are findings of the whole cluster', () => {
+    const key = ({ rule, subject }: Finding): string =>
+      `${rule.id} ${JSON.stringify(subject.key ?? subject.user)}`;
+    const whole = new Set(found(story.events).map(key));
+    const ofParts = story.events.flatMap((own) =>
+      [0, 10, 20, 30, 40, 50].flatMap((from) => {
+        const record = new ClusterRecord(recordLogs([own.slice(from, from + 40)]));
+        return atOnce(findingsInSteps(record, bundled, undefined, undefined, true)).map(key);
+      }),
+    );
+    assert.ok(ofParts.length > 0);
+    assert.deepEqual(
+      ofParts.filter((one) => !whole.has(one)),
+      [],
+    );
   });
 
   it('rest on events, the one that shows them last', () => {
