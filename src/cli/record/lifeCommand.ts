@@ -2,6 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { jsonString } from '../../audit/export/jsonText';
 import type { LifeSubject } from '../../audit/record/subjectLife';
 import { tableJson, tablesCsv } from '../../audit/report/recordTable';
+import { logSpanWords } from '../../audit/report/stateText';
 import { exactOf } from '../../audit/text/exactNumber';
 import { quoted } from '../../audit/text/printable';
 import { stringValue, type Command, type CommandWords } from '../command';
@@ -11,6 +12,7 @@ import { filesMistake } from '../fileWords';
 import { localMistake } from '../localClock';
 import { clusterOperands } from './clusterLogs';
 import { lifeTables } from './lifeTables';
+import { momentWords } from './momentOption';
 import { readRecord, recordOptions } from './readRecord';
 import { tableText } from './tableText';
 
@@ -46,7 +48,7 @@ export const life: Command = {
     const record = await readRecord(words, io, complaints);
     if (record === undefined) return exitCodes.failed;
     const subject = subjectOf(words);
-    const [lives, events] = lifeTables(record, subject);
+    const [lives, events, gaps] = lifeTables(record, subject);
     const name = subject.user ?? String(subject.key);
     if (events.rows.length === 0) {
       io.complain(`cloudhsm-logs: ${l10n.t('no event is on {0}.', quoted(name))}\n`);
@@ -54,14 +56,19 @@ export const life: Command = {
     }
     const format = stringValue(words, 'format');
     const isLocal = words.values.local === true;
-    if (format === 'csv') await io.write(tablesCsv([lives, events]));
+    if (format === 'csv') await io.write(tablesCsv([lives, events, gaps]));
     else if (format === 'json') {
       const kind = subject.user === undefined ? 'key' : 'user';
       await io.write(
-        `{"v":1,"${kind}":${jsonString(name)},"lives":${tableJson(lives)},"events":${tableJson(events)}}\n`,
+        `{"v":1,"${kind}":${jsonString(name)},"lives":${tableJson(lives)},"events":${tableJson(events)},"gaps":${tableJson(gaps)}}\n`,
       );
     } else {
-      await io.write([lives, events].map((table) => tableText(table, io, isLocal)).join('\n'));
+      const tables = gaps.rows.length > 0 ? [lives, events, gaps] : [lives, events];
+      const parts = tables.map((table) => tableText(table, io, isLocal));
+      if (Number.isFinite(record.first)) {
+        parts.push(`${logSpanWords(record, (usecs) => momentWords(usecs, isLocal))}\n`);
+      }
+      await io.write(parts.join('\n'));
     }
     complaints.tellDoubts();
     return complaints.end(false);

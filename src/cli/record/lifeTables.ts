@@ -1,15 +1,22 @@
 import * as l10n from '@vscode/l10n';
 import type { ClusterRecord } from '../../audit/record/clusterRecord';
+import { gapState } from '../../audit/record/clusterState';
+import type { Gap } from '../../audit/record/hsms';
 import { rowOf } from '../../audit/record/recordLog';
 import { lifeOf, type LifeEvent, type LifeSubject } from '../../audit/record/subjectLife';
 import { livesOf } from '../../audit/record/subjectLives';
 import type { RecordTable } from '../../audit/report/recordTable';
+import { gapColumns } from '../../audit/report/stateTables';
 
-/** Its lives, and all events of them: columns have the names of the JSON, in its order. */
+/** Its lives, their events, and the gaps that may hold more: columns have the names of the JSON, in its order. */
 export function lifeTables(
   record: ClusterRecord,
   subject: LifeSubject,
-): readonly [lives: RecordTable, events: RecordTable] {
+): readonly [lives: RecordTable, events: RecordTable, gaps: RecordTable] {
+  const lives = livesOf(record, subject);
+  const isInLife = ({ from, to }: Gap): boolean =>
+    lives.length === 0 ||
+    lives.some(({ made, deleted }) => to >= (made ?? -Infinity) && from <= (deleted ?? Infinity));
   const isUser = subject.user !== undefined;
   const approved = { title: l10n.t('Approved by') };
   const by = { title: l10n.t('By') };
@@ -31,7 +38,7 @@ export function lifeTables(
         on: { title: l10n.t('On') },
         sure,
       },
-      rows: livesOf(record, subject) as unknown as RecordTable['rows'],
+      rows: lives as unknown as RecordTable['rows'],
     },
     {
       name: 'events',
@@ -49,6 +56,12 @@ export function lifeTables(
         sequence: { title: l10n.t('Sequence'), form: 'hex' },
       },
       rows: lifeOf(record, subject).map((event) => eventRow(record, event)),
+    },
+    {
+      name: 'gaps',
+      title: l10n.t('Missing events that could change this'),
+      columns: gapColumns(),
+      rows: record.gaps.filter(isInLife).map((gap) => ({ ...gapState(gap) })),
     },
   ];
 }

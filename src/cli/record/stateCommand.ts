@@ -3,6 +3,8 @@ import { jsonString } from '../../audit/export/jsonText';
 import { stateAt, type ClusterState } from '../../audit/record/clusterState';
 import { tableJson, tablesCsv } from '../../audit/report/recordTable';
 import { stateTables } from '../../audit/report/stateTables';
+import { stateHead } from '../../audit/report/stateText';
+import { parseMoment, type LogTimes } from '../../audit/time/typedMoment';
 import { stringValue, type Command } from '../command';
 import { ClientReport } from '../client/clientReport';
 import { Complaints } from '../complaints';
@@ -14,13 +16,7 @@ import { FoundInRecord, recordSearchMistake } from '../where/foundInRecord';
 import { whereOption } from '../where/whereOption';
 import { changesText } from './changes';
 import { clusterOperands } from './clusterLogs';
-import {
-  type LogTimes,
-  momentMistake,
-  momentOption,
-  momentWords,
-  parseMoment,
-} from './momentOption';
+import { momentMistake, momentOption, momentWords } from './momentOption';
 import { readRecord, recordOptions } from './readRecord';
 import { tableText } from './tableText';
 
@@ -112,22 +108,9 @@ function stateText(
     const members = tables.map((table) => `"${table.name}":${tableJson(table)}`);
     return `{"v":1,"at":${jsonString(momentWords(found.at))},${members.join()}}\n`;
   }
-  const head = [l10n.t('At {0}', momentWords(found.at, isLocal))];
-  if (log !== undefined) {
-    const { first, last } = log;
-    head.push(
-      l10n.t(
-        'The log goes from {0} to {1}.',
-        momentWords(first, isLocal),
-        momentWords(last, isLocal),
-      ),
-    );
-  }
-  if (found.gaps.length > 0) {
-    head.push(l10n.t('Events are missing: what they hold could change each answer.'));
-  }
+  const head = stateHead(found, log, (usecs) => momentWords(usecs, isLocal));
   const ofCluster = log === undefined && !client.isEmpty ? [] : (where?.in(all) ?? all);
   const texts = ofCluster.map((table) => tableText(table, io, isLocal));
   if (ofClient.length > 0) texts.push(client.text(io, isLocal));
-  return `${head.join('\n')}\n\n${texts.join('\n')}`;
+  return [head, ...texts].join('\n');
 }

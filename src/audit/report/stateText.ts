@@ -1,0 +1,57 @@
+import * as l10n from '@vscode/l10n';
+import { namesOf } from '../findings/names';
+import type { ClusterState } from '../record/clusterState';
+import { timeWords } from '../time/moments';
+import type { LogTimes } from '../time/typedMoment';
+import { alignedTable } from './alignedTable';
+import { stateTables } from './stateTables';
+
+/** Says which time an answer can know of. */
+export function logSpanWords({ first, last }: LogTimes, time: (usecs: number) => string): string {
+  return l10n.t('The log goes from {0} to {1}.', time(first), time(last));
+}
+
+/** The lines above the tables of a state: its time, and what limits it. */
+export function stateHead(
+  { at, gaps, hsms, logins }: ClusterState,
+  log: LogTimes | undefined,
+  time: (usecs: number) => string,
+): string {
+  const lines = [l10n.t('At {0}', time(at))];
+  if (log !== undefined) lines.push(logSpanWords(log, time));
+  if (gaps.length > 0) {
+    lines.push(l10n.t('Events are missing: what they hold could change each answer.'));
+  }
+  // Only the executing HSM records a logout, and a gap at the time of the login hides which one that is.
+  const doubtful = logins.filter(
+    ({ since, hsm }) =>
+      since !== null &&
+      gaps.some(
+        (gap) =>
+          since < (gap.before ?? Infinity) && (gap.hsm === hsm || since > (gap.after ?? -Infinity)),
+      ),
+  );
+  if (doubtful.length > 0) {
+    const users = namesOf([...new Set(doubtful.map(({ user }) => user))]);
+    lines.push(l10n.t('They may include a logout of {0}.', users));
+  }
+  if (hsms.length === 1 && logins.length > 0) {
+    lines.push(
+      l10n.t('This is the log of one HSM. A login that ended on another HSM is listed as open.'),
+    );
+  }
+  return `${lines.join('\n')}\n`;
+}
+
+/**
+ * A state as a text for the editor.
+ *
+ * @param other a state that it is compared with
+ */
+export function stateDocument(state: ClusterState, log: LogTimes, other?: ClusterState): string {
+  const others = other && stateTables(other);
+  const tables = stateTables(state).map((table, index) =>
+    alignedTable(table, { time: timeWords, alignWith: others?.[index]?.rows }),
+  );
+  return [stateHead(state, log, (usecs) => `${timeWords(usecs)} UTC`), ...tables].join('\n');
+}
