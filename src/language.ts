@@ -22,6 +22,7 @@ import {
   trailLanguage,
 } from './editor/languages';
 import { Outline, type OutlineChoice } from './editor/symbols/outline';
+import { FindingProblems } from './editor/problems/findingProblems';
 import { ProblemFixes } from './editor/problems/problemFixes';
 import { Problems } from './editor/problems/problems';
 import { References } from './editor/references/references';
@@ -142,13 +143,15 @@ function registerQueries({
   );
 }
 
-/** What the checks find, and what may be done about it. */
+/** What the checks and the audit rules find, and what may be done about it. */
 function registerProblems({
   audit,
   decoded,
   hiddenProblems,
+  logs,
   report,
   streams,
+  teamRules,
 }: Workbench): vscode.Disposable {
   const ruleSetting = new ConfigValue<unknown>('check.rules', {});
   const changes = new vscode.EventEmitter<void>();
@@ -158,12 +161,16 @@ function registerProblems({
     isHidden: (uri: vscode.Uri, code: string) => hiddenProblems.isHidden(uri, code),
     onDidChange: changes.event,
   };
+  const excerpts = excerptsIn(streams);
+  const checks = new Problems(audit, decoded, rules, excerpts, report);
+  const nameOf = (uri: vscode.Uri) => logs.nameOf(uri);
   return vscode.Disposable.from(
     ruleSetting,
     changes,
     ruleSetting.onDidChange(() => changes.fire()),
     hiddenProblems.onDidChange(() => changes.fire()),
-    new Problems(audit, decoded, rules, excerptsIn(streams), report),
+    checks,
+    new FindingProblems({ checks, views: decoded, excerpts, rules: teamRules, nameOf, report }),
     vscode.languages.registerCodeActionsProvider(auditLanguage, new ProblemFixes(fetched, audit), {
       providedCodeActionKinds: [vscode.CodeActionKind.QuickFix],
     }),

@@ -4,6 +4,7 @@ import { bundledRules } from './audit/findings/bundledRules';
 import { Reader } from './audit/time/moments';
 import { askForMfaCode } from './commands/connections/askForMfaCode';
 import type { Command, Context } from './commands/context';
+import { TeamRules, defaultRulesFile } from './commands/record/teamRules';
 import { reporting, remedyButton } from './commands/reporting';
 import { ConfigValue } from './configValue';
 import { DecodedDocuments, type ExploredSources } from './documents/asText/decodedDocuments';
@@ -89,6 +90,7 @@ export class Workbench implements vscode.Disposable {
   readonly connectionNames: () => readonly string[];
   readonly tree: ClusterTree;
   readonly hiddenProblems: HiddenProblems;
+  readonly teamRules: TeamRules;
   readonly report: (error: unknown) => void;
   private readonly context: Context;
   /** Each is made once: a command may remember its last run. */
@@ -102,6 +104,8 @@ export class Workbench implements vscode.Disposable {
       host;
     this.report = report;
     this.hiddenProblems = new HiddenProblems(state);
+    const rulesFile = new ConfigValue<unknown>('rulesFile', defaultRulesFile);
+    this.teamRules = new TeamRules(rulesFile);
     const clock = (): number => Date.now();
     this.reader = new Reader(clock, vscode.env.language);
     const connectionSetting = new ConfigValue<unknown>('connections', []);
@@ -254,6 +258,8 @@ export class Workbench implements vscode.Disposable {
       askAbove,
       this.tree,
       this.hiddenProblems,
+      rulesFile,
+      this.teamRules,
       connections.onDidChange(() => {
         this.streams.connectionsChanged();
         this.tree.refresh();
@@ -303,6 +309,7 @@ export class Workbench implements vscode.Disposable {
       version,
       audit,
       hiddenProblems,
+      teamRules: this.teamRules,
       largeLogs,
       log,
       profiles,

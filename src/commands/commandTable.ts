@@ -11,6 +11,8 @@ import {
   goToPreviousOfSession,
   goToPreviousOfUser,
 } from './goTo/goToNeighbour';
+import { addException } from './record/addException';
+import { compareTwoTimes, showClusterAt } from './record/showClusterAt';
 import { addFavourite, removeFavourite } from './tree/favourites';
 import { clearNameFilter, filterNames } from './tree/filterNames';
 import { checkLogs } from './cluster/checkLogs';
@@ -71,6 +73,7 @@ import { openAsText } from './views/openAsText';
 /** The commands, by what package.json calls them. */
 export const commands: Readonly<Record<string, CommandFactory>> = {
   addConnection,
+  addException,
   clearTail,
   openTailed,
   pauseTail,
@@ -83,6 +86,7 @@ export const commands: Readonly<Record<string, CommandFactory>> = {
   filterNames,
   checkLogs,
   chooseQueryRange,
+  compareTwoTimes,
   copyArn,
   openInConsole,
   copyEventAsJson,
@@ -137,6 +141,7 @@ export const commands: Readonly<Record<string, CommandFactory>> = {
   runQuery,
   searchAgain,
   searchEvents,
+  showClusterAt,
   showHiddenProblems,
   showHealth,
   showLog,

@@ -19,6 +19,7 @@ import type { ResultDocuments } from '../queries/resultDocuments';
 import type { ClusterTree } from '../sidebar/clusterTree';
 import type { AwsConnection } from '../sources/connections/connection';
 import type { AwsProfile } from '../sources/cloudwatch/login/profiles';
+import type { TeamRules } from './record/teamRules';
 
 /** The connections as commands change them. */
 export interface EditableConnections {
@@ -69,6 +70,7 @@ export interface Context {
   readonly prefersText: () => boolean;
   readonly audit: AuditDocuments;
   readonly hiddenProblems: HiddenProblems;
+  readonly teamRules: TeamRules;
   /** Takes notice of logs that are too large for extensions. */
   readonly largeLogs: Pick<LargeLogStatus, 'add'>;
   readonly log: vscode.LogOutputChannel;

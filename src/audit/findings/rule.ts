@@ -55,3 +55,9 @@ export interface RuleSet {
   readonly rules: readonly Rule[];
   readonly exceptions: readonly Exception[];
 }
+
+/** The rules in force, and the file that some of them are from. */
+export interface GivenRules {
+  readonly rules: RuleSet;
+  readonly rulesFile: { readonly name: string; readonly sha256: string } | undefined;
+}

@@ -1,5 +1,5 @@
-import { bundledRules } from '../findings/bundledRules';
-import type { RuleSet } from '../findings/rule';
+import { defaultRules } from '../findings/bundledRules';
+import type { GivenRules } from '../findings/rule';
 import type { ClusterRecord } from '../record/clusterRecord';
 import { logOf, rowOf } from '../record/recordLog';
 import { hsmOf } from '../record/startEvents';
@@ -18,7 +18,7 @@ interface LogReportRequest extends Pick<ReportRequest, 'record' | 'files' | 'ver
   /** Unix µs; left out: all. */
   readonly from?: number;
   readonly to?: number;
-  readonly rules?: RuleSet;
+  readonly rules?: GivenRules | undefined;
 }
 
 /** The report on logs that are in memory, as HTML. In steps. */
@@ -27,11 +27,11 @@ export function* logReport({
   placeOf,
   from = -Infinity,
   to = Infinity,
-  rules = { rules: bundledRules, exceptions: [] },
+  rules = defaultRules,
   ...request
 }: LogReportRequest): Generator<undefined, string, undefined> {
   const { record } = request;
-  const { report } = yield* reportInSteps({ ...request, from, to, rules, rulesFile: undefined });
+  const { report } = yield* reportInSteps({ ...request, from, to, ...rules });
   const writer = reportWriter(report, 'html');
   const pieces = [...writer.head()];
   for (const event of writer.events) {

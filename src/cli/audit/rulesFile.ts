@@ -1,19 +1,12 @@
 import { createHash } from 'node:crypto';
 import * as l10n from '@vscode/l10n';
-import { bundledRules } from '../../audit/findings/bundledRules';
+import { defaultRules } from '../../audit/findings/bundledRules';
 import { readRules } from '../../audit/findings/readRules';
-import type { RuleSet } from '../../audit/findings/rule';
+import type { GivenRules } from '../../audit/findings/rule';
 import { RulesFault } from '../../audit/findings/ruleReader';
-import type { ReportRequest } from '../../audit/report/auditReport';
 import { shownName } from '../complaints';
 import type { Io } from '../io';
 import { unreadable } from '../../sources/files/unreadable';
-
-/** The rules of a command, and the file that some of them are from. */
-export interface GivenRules {
-  readonly rules: RuleSet;
-  readonly rulesFile: ReportRequest['rulesFile'];
-}
 
 /**
  * Reads the file of `--rules`.
@@ -24,9 +17,7 @@ export async function readRulesFile(
   file: string | undefined,
   io: Pick<Io, 'read' | 'complain'>,
 ): Promise<GivenRules | undefined> {
-  if (file === undefined) {
-    return { rules: { rules: bundledRules, exceptions: [] }, rulesFile: undefined };
-  }
+  if (file === undefined) return defaultRules;
   const name = shownName(file);
   try {
     const pieces: Uint8Array[] = [];

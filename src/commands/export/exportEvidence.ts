@@ -30,6 +30,7 @@ export const exportEvidence: CommandFactory = (context) => async () => {
       ),
     );
   }
+  const rules = await context.teamRules.read();
   const choice = await exportChoice(chosen, context.clock());
   if (choice === undefined) return;
   const { sources } = choice.list;
@@ -47,6 +48,7 @@ export const exportEvidence: CommandFactory = (context) => async () => {
         isSelection: choice.isSelection,
         now,
         version: context.version,
+        rules,
       },
       { slicing: hostSlicing, signal, progress },
     );

@@ -1,35 +1,21 @@
 import * as vscode from 'vscode';
-import { clusterLog } from '../../audit/decoded/viewRecords';
-import { ClusterRecord } from '../../audit/record/clusterRecord';
+import type { ClusterRecord } from '../../audit/record/clusterRecord';
 import { logReport } from '../../audit/report/logReport';
 import { hostSlicing, inSlices } from '../../audit/slices';
 import { timeWords } from '../../audit/time/moments';
 import { timeDoubt } from '../../audit/time/timeDoubt';
 import { parseTimeRange, type TimeSpan } from '../../audit/time/timeRange';
-import { searchAddress } from '../../documents/asText/releasedAddresses';
 import { placesIn } from '../../documents/export/evidence/evidenceRecord';
 import { baseName } from '../../documents/files/baseName';
-import { HumanError } from '../../sources/humanError';
 import type { CommandFactory } from '../context';
 import { withCancellableProgress } from '../progress';
-import { unbrokenEvents } from './chosenEvents';
+import { shownRecord } from '../record/shownRecord';
 import { askForTarget, folderOf, offerToOpen } from './exportTarget';
 
 /** Asks for a period, writes the report on the logs that are shown, and opens it in a browser. */
 export const writeAuditReport: CommandFactory = (context) => async () => {
-  const { logs } = await unbrokenEvents(context);
-  const sources = logs.map(({ source }) => source);
-  const clusters = new Set(logs.flatMap(({ cluster }) => cluster ?? []));
-  if (clusters.size > 1 || sources.some((source) => searchAddress(source) !== undefined)) {
-    throw new HumanError(
-      vscode.l10n.t(
-        'A report is on the whole logs of one cluster. Open or merge those, not the results of a search.',
-      ),
-    );
-  }
-  const record = await withCancellableProgress(vscode.l10n.t('Reading the logs'), (signal) =>
-    inSlices(ClusterRecord.inSteps(logs.map(clusterLog)), hostSlicing, signal),
-  );
+  const { sources, logs, record } = await shownRecord(context);
+  const rules = await context.teamRules.read();
   const span = await askForPeriod(record);
   if (span === undefined) return;
   const target = await askForTarget(
@@ -42,6 +28,7 @@ export const writeAuditReport: CommandFactory = (context) => async () => {
   await withCancellableProgress(vscode.l10n.t('Writing the report'), async (signal) => {
     const steps = logReport({
       record,
+      rules,
       version: context.version,
       logs: logs.map(({ log }) => log),
       from: span.from,
@@ -70,9 +57,6 @@ function nameOf(source: vscode.Uri | undefined): string {
 
 /** The time that the report is on, Unix µs, both ends included; undefined where nobody says it. */
 async function askForPeriod({ first, last }: ClusterRecord): Promise<TimeSpan | undefined> {
-  if (!Number.isFinite(first)) {
-    throw new HumanError(vscode.l10n.t('No event with a time was found in this log.'));
-  }
   const all = { from: first, to: last };
   const period = (text: string): TimeSpan | undefined =>
     text.trim() === '' ? all : parseTimeRange(text, { near: last, first, last }, 'since');

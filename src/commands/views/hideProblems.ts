@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { problemCode, problemSource } from '../../editor/problems/problemSource';
+import { findingSource, problemCode, problemSource } from '../../editor/problems/problemSource';
 import { HumanError } from '../../sources/humanError';
 import type { Command, CommandFactory } from '../context';
 
@@ -15,7 +15,10 @@ export const hideProblems: CommandFactory =
 async function askForCode(uri: vscode.Uri): Promise<string | undefined> {
   const codes = vscode.languages
     .getDiagnostics(uri)
-    .filter(({ source }) => source === problemSource)
+    .filter(
+      ({ source, code }) =>
+        code !== undefined && (source === problemSource || source === findingSource),
+    )
     .map(problemCode);
   if (codes.length === 0) throw new HumanError(vscode.l10n.t('No problem is shown in this file.'));
   const items = [...new Set(codes)].map((code) => {

@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
 import type { AuditDocuments } from '../reading/auditDocuments';
 import type { FetchedDocument, FetchedLookup } from '../fetched/fetchedDocument';
+import { FindingDiagnostic } from './findingDiagnostic';
 import { partlyLoaded } from './problems';
 import { problemCode, problemSource } from './problemSource';
 
@@ -15,7 +16,7 @@ const answeredByMissing: readonly string[] = [
 /** Those that older events may answer: none of them lies between two that are here. */
 const answeredByOlder: readonly string[] = [partlyLoaded, 'late-start', 'filtered-log'];
 
-/** What may be done about a problem: fetch what is missing, or hide it. */
+/** What may be done about a problem: fetch what is missing, add an exception, or hide it. */
 export class ProblemFixes implements vscode.CodeActionProvider {
   constructor(
     private readonly fetched: FetchedLookup,
@@ -33,7 +34,16 @@ export class ProblemFixes implements vscode.CodeActionProvider {
     );
     const fetched = this.fetched(uri);
     const way = fetched && wayToMore(fetched);
-    return own.flatMap((problem) => {
+    const ofFindings = diagnostics
+      .filter((problem) => problem instanceof FindingDiagnostic)
+      .flatMap((problem) => [
+        action(vscode.l10n.t('Add an exception to “{0}”…', problem.finding.rule), problem, {
+          command: 'cloudhsm.addException',
+          arguments: [problem.finding],
+        }),
+        hideFix(uri, problem),
+      ]);
+    const ofChecks = own.flatMap((problem) => {
       const code = problemCode(problem);
       const fetch =
         way?.answers.includes(code) === true
@@ -46,16 +56,14 @@ export class ProblemFixes implements vscode.CodeActionProvider {
       return [
         ...(fetch ? [fetch] : []),
         ...(again ? [again] : []),
-        action(vscode.l10n.t('Hide “{0}” in this file', code), problem, {
-          command: 'cloudhsm.hideProblems',
-          arguments: [uri, code],
-        }),
+        hideFix(uri, problem),
         action(vscode.l10n.t('Change what “{0}” counts as…', code), problem, {
           command: 'workbench.action.openSettings',
           arguments: ['cloudhsm.check.rules'],
         }),
       ];
     });
+    return [...ofChecks, ...ofFindings];
   }
 
   /** Asks again for exactly the time of a gap, between the two events at its sides. */
@@ -101,6 +109,14 @@ function wayToMore({ hasOlder, isRange, missing }: FetchedDocument): WayToMore |
     command: 'cloudhsm.openOlderEvents',
     answers: answeredByOlder,
   };
+}
+
+function hideFix(uri: vscode.Uri, problem: vscode.Diagnostic): vscode.CodeAction {
+  const code = problemCode(problem);
+  return action(vscode.l10n.t('Hide “{0}” in this file', code), problem, {
+    command: 'cloudhsm.hideProblems',
+    arguments: [uri, code],
+  });
 }
 
 function action(

@@ -59,6 +59,9 @@ export class Problems implements vscode.Disposable {
   private readonly collection = vscode.languages.createDiagnosticCollection('cloudhsm');
   /** The check of each open log by its address, whether it waits, runs or is done. */
   private readonly checks = new Map<string, AbortController>();
+  private readonly checked = new vscode.EventEmitter<{ uri: vscode.Uri; log?: AuditLog }>();
+  /** Fires when the problems of a text are shown; without a log where it is closed or cannot be checked. */
+  readonly onDidCheck = this.checked.event;
   private readonly subscription: vscode.Disposable;
 
   /** @param report takes every error, for the log */
@@ -90,10 +93,15 @@ export class Problems implements vscode.Disposable {
     this.checkAll();
   }
 
+  /** Whether problems with a code are hidden in a file, or turned off in the settings. */
+  isOff(uri: vscode.Uri, code: string): boolean {
+    return this.level(uri, code, 'information') === 'off';
+  }
+
   dispose(): void {
     for (const check of this.checks.values()) check.abort();
     this.checks.clear();
-    vscode.Disposable.from(this.subscription, this.collection).dispose();
+    vscode.Disposable.from(this.subscription, this.collection, this.checked).dispose();
   }
 
   private checkAll(): void {
@@ -125,6 +133,7 @@ export class Problems implements vscode.Disposable {
       }
       const problems = await inSlices(this.problemSteps(uri, log), hostSlicing, signal);
       this.collection.set(uri, problems);
+      this.checked.fire(isContainer(log) ? { uri } : { uri, log });
     } catch (error) {
       if (!signal.aborted) this.report(error);
     }
@@ -148,6 +157,7 @@ export class Problems implements vscode.Disposable {
     this.checks.get(uri.toString())?.abort();
     this.checks.delete(uri.toString());
     this.collection.delete(uri);
+    this.checked.fire({ uri });
   }
 
   private *problemSteps(

@@ -7,6 +7,7 @@ import { clusterUri } from '../../../src/documents/explorerAddress';
 import type { Manifest } from '../../../src/documents/export/evidence/manifest';
 import { streamUri } from '../../../src/documents/streams/streamAddress';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
+import { answer, stopAnswering } from '../answers';
 import { auditLog, loginOf, someTime } from '../auditTexts';
 import {
   activated,
@@ -21,16 +22,6 @@ import {
   decodedUri,
 } from '../openDocuments';
 import { searchUri, rangeUri } from '../releasedUris';
-
-/** Answers in the place of a person until the test is over. */
-function answer(name: keyof typeof vscode.window, by: (...given: never[]) => unknown): void {
-  const { [name]: own } = vscode.window;
-  const set = (value: unknown): void => void Object.assign(vscode.window, { [name]: value });
-  undo.push(() => set(own));
-  set((...given: never[]) => Promise.resolve(by(...given)));
-}
-
-const undo: (() => void)[] = [];
 
 /** Chooses the rows with these labels, one list after another. */
 function choose(...labels: readonly string[]): void {
@@ -75,11 +66,7 @@ describe('exporting', () => {
     folder = vscode.Uri.joinPath(await file(`export/${Date.now()}/x`, ''), '..');
   });
   afterEach(async () => {
-    // The last first: a function may have been answered for twice.
-    undo
-      .splice(0)
-      .reverse()
-      .forEach((one) => one());
+    stopAnswering();
     await closeEditors();
   });
   after(async () => {

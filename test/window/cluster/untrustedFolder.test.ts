@@ -34,7 +34,11 @@ describe('a folder that nobody trusts', function () {
         // Of no harm, so that it counts: it shows that the file was read.
         'cloudhsm.inlayHints': 'on',
       }),
-      'gap.hsmaudit': auditLog(auditText(), auditText({ sequence: 9 })),
+      'gap.hsmaudit': auditLog(
+        auditText(),
+        auditText({ sequence: 9, opcode: { name: 'CN_WRAP_KEY', code: 0x1a } }),
+      ),
+      'cloudhsm-rules.json': JSON.stringify({ levels: { 'key-exported': 'off' } }),
       'costly.cwli': query,
     },
     settings: {
@@ -56,6 +60,7 @@ describe('a folder that nobody trusts', function () {
       hasText: 'sequence-gap',
     });
     await problem.first().waitFor();
+    await page.locator('.markers-panel-container').getByText('A key was exported').waitFor();
     await picture(window(), 'restricted-mode');
     await page.keyboard.press('Control+Shift+M');
   });

@@ -1,6 +1,8 @@
 import * as l10n from '@vscode/l10n';
 import type * as vscode from 'vscode';
+import type { GivenRules } from '../../../audit/findings/rule';
 import { baseName } from '../../files/baseName';
+import { sha256 } from '../../files/sha256';
 import { exportPieces, type EventList } from '../exportedEvents';
 import { inSlices, type Slicing } from '../../../audit/slices';
 import { completeness, recordOf, reportOn } from './evidenceRecord';
@@ -36,6 +38,8 @@ export interface EvidenceRequest {
   /** Unix ms. */
   readonly now: number;
   readonly version: string;
+  /** Those of the report; left out: the bundled ones. */
+  readonly rules?: GivenRules;
 }
 
 export interface EvidenceRun {
@@ -112,7 +116,13 @@ export async function evidenceFiles(
     record &&
     (await add(
       names.report,
-      encoder.encode(await inSlices(reportOn(record, list.logs, ofLogs, version), slicing, signal)),
+      encoder.encode(
+        await inSlices(
+          reportOn(record, list.logs, ofLogs, version, request.rules),
+          slicing,
+          signal,
+        ),
+      ),
     ));
   const manifest: Manifest = {
     format: 'cloudhsm-evidence/1',
@@ -161,10 +171,4 @@ function instructions(): string {
     ),
     '',
   ].join('\n');
-}
-
-/** In hexadecimal. */
-async function sha256(bytes: Uint8Array): Promise<string> {
-  const digest = await crypto.subtle.digest('SHA-256', bytes);
-  return [...new Uint8Array(digest)].map((byte) => byte.toString(16).padStart(2, '0')).join('');
 }

@@ -1,5 +1,6 @@
 import type { NamedLog } from '../../../audit/decoded/decodedView';
 import { clusterLog } from '../../../audit/decoded/viewRecords';
+import type { GivenRules } from '../../../audit/findings/rule';
 import { ClusterRecord } from '../../../audit/record/clusterRecord';
 import type { Gap } from '../../../audit/record/hsms';
 import { logOf } from '../../../audit/record/recordLog';
@@ -64,10 +65,12 @@ export function reportOn(
   logs: readonly NamedLog[],
   sources: readonly EvidenceSource[],
   version: string,
+  rules: GivenRules | undefined,
 ): Generator<undefined, string, undefined> {
   return logReport({
     record,
     version,
+    rules,
     logs: logs.map(({ log }) => log),
     files: [...new Set(sources)].map(({ file, events, bytes, sha256, missing }) => ({
       name: file,

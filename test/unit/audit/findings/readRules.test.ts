@@ -5,8 +5,9 @@ import { bundledRules } from '../../../../src/audit/findings/bundledRules';
 import { levels } from '../../../../src/audit/findings/rule';
 import { readRules } from '../../../../src/audit/findings/readRules';
 import { RulesFault } from '../../../../src/audit/findings/ruleReader';
+import { withException } from '../../../../src/audit/findings/withException';
 import { factTables } from '../../../../src/audit/findings/tables/factTables';
-import { meets } from '../../../../src/audit/findings/values';
+import { meets, literal } from '../../../../src/audit/findings/values';
 import { projectRoot } from '../../../host/projectPaths';
 import { schemaFaults } from '../../../fixtures/reportSchema';
 
@@ -111,5 +112,34 @@ describe('a condition', () => {
     assert.equal(meets(minutes, { atLeast: 3, within: '10m' }), true);
     assert.equal(meets(minutes, { atLeast: 4, within: '10m' }), false);
     assert.equal(meets(minutes, { atLeast: 4 }), true);
+  });
+});
+
+describe('an exception that is added to a rules file', () => {
+  const exception = {
+    rule: 'shared-account',
+    where: { role: literal('a*') },
+    reason: 'A "drill"',
+    since: '2026-03-02',
+    until: '2026-03-02',
+  };
+
+  it('leaves comments and other exceptions as they are, also of a rule that is off', () => {
+    const text = '{\n\t// ours\n\t"levels": { "shared-account": "off" },\n}\n';
+    const twice = withException(withException(text, exception), { ...exception, reason: 'Again' });
+    assert.match(twice, /^\t\/\/ ours\n[^]*^\t"exceptions"/m);
+    assert.deepEqual(
+      readRules(twice).exceptions.map(({ reason }) => reason),
+      ['A "drill"', 'Again'],
+    );
+  });
+
+  it('covers nobody else where a name has an asterisk', () => {
+    const condition = readRules(withException('', exception)).exceptions[0]?.where.role ?? '';
+    assert.deepEqual([meets('a*', condition), meets('admin', condition)], [true, false]);
+  });
+
+  it('is refused where the file has a mistake', () => {
+    assert.throws(() => withException('{ "exceptions": 1 }', exception), RulesFault);
   });
 });

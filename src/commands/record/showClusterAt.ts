@@ -1,0 +1,92 @@
+import * as vscode from 'vscode';
+import { stateAt, type ClusterState } from '../../audit/record/clusterState';
+import { stateDocument } from '../../audit/report/stateText';
+import { timeWords } from '../../audit/time/moments';
+import { timeDoubt } from '../../audit/time/timeDoubt';
+import { parseTimeRange } from '../../audit/time/timeRange';
+import { parseMoment, type LogTimes } from '../../audit/time/typedMoment';
+import type { CommandFactory, Context } from '../context';
+import { shownRecord } from './shownRecord';
+
+/** The moment to show, and an earlier one to compare it with. Unix µs. */
+interface Moments {
+  readonly from?: number;
+  readonly to: number;
+}
+
+interface Question {
+  readonly title: string;
+  readonly hint: string;
+  readonly parse: (text: string, log: LogTimes) => Moments | undefined;
+}
+
+/** Lists the users, keys, open logins and HSMs of a moment, or compares those of two. */
+export const showClusterAt: CommandFactory = (context) => () =>
+  showStates(context, {
+    title: vscode.l10n.t('Show the Cluster at a Time'),
+    hint: vscode.l10n.t(
+      'Type a time, or two with “to” between them to compare. Leave empty for the end of the log.',
+    ),
+    parse: (text, log) => {
+      const to = text === '' ? log.last : parseMoment(text, log.last / 1000, log);
+      return to === undefined ? twoMoments(text, log) : { to };
+    },
+  });
+
+/** Opens the states of two moments in the diff editor. */
+export const compareTwoTimes: CommandFactory = (context) => () =>
+  showStates(context, {
+    title: vscode.l10n.t('Compare Two Times'),
+    hint: vscode.l10n.t(
+      'Type two times with “to” between them, a day or a month. Leave empty for the whole log.',
+    ),
+    parse: twoMoments,
+  });
+
+function twoMoments(text: string, { first, last }: LogTimes): Moments | undefined {
+  if (text === '') return { from: first, to: last };
+  const span = parseTimeRange(text, { near: last, first, last }, 'since');
+  return span && { from: Math.max(span.from, first), to: span.to };
+}
+
+async function showStates(context: Context, question: Question): Promise<void> {
+  const { record } = await shownRecord(context);
+  const moments = await askForMoments(question, record);
+  if (moments === undefined) return;
+  const open = (state: ClusterState, other?: ClusterState): Thenable<vscode.TextDocument> =>
+    vscode.workspace.openTextDocument({
+      language: 'plaintext',
+      content: stateDocument(state, record, other),
+    });
+  const after = stateAt(record, moments.to);
+  if (moments.from === undefined) {
+    await vscode.window.showTextDocument(await open(after));
+    return;
+  }
+  const before = stateAt(record, moments.from);
+  const [left, right] = await Promise.all([open(before, after), open(after, before)]);
+  const title = `${timeWords(before.at)} ↔ ${timeWords(after.at)}`;
+  await vscode.commands.executeCommand('vscode.diff', left.uri, right.uri, title);
+}
+
+async function askForMoments(
+  { title, hint, parse }: Question,
+  log: LogTimes,
+): Promise<Moments | undefined> {
+  const span = vscode.l10n.t(
+    'The log holds {0} to {1} (UTC).',
+    timeWords(log.first),
+    timeWords(log.last),
+  );
+  const typed = await vscode.window.showInputBox({
+    title,
+    prompt: `${span} ${hint}`,
+    ignoreFocusOut: true,
+    validateInput: (text) => {
+      const moments = parse(text.trim(), log);
+      if (moments === undefined) return timeDoubt(text) ?? hint;
+      return moments.to < log.first ? `${span} ${vscode.l10n.t('Type a later time.')}` : undefined;
+    },
+  });
+  return typed === undefined ? undefined : parse(typed.trim(), log);
+}

@@ -1,0 +1,46 @@
+import * as vscode from 'vscode';
+import type { NamedLog } from '../../audit/decoded/decodedView';
+import { clusterLog } from '../../audit/decoded/viewRecords';
+import { ClusterRecord } from '../../audit/record/clusterRecord';
+import { hostSlicing, inSlices } from '../../audit/slices';
+import { searchAddress } from '../../documents/asText/releasedAddresses';
+import { baseName } from '../../documents/files/baseName';
+import { HumanError } from '../../sources/humanError';
+import type { Context } from '../context';
+import { chosenEvents } from '../export/chosenEvents';
+import { withCancellableProgress } from '../progress';
+
+interface ShownRecord {
+  readonly sources: readonly vscode.Uri[];
+  readonly logs: readonly NamedLog[];
+  readonly record: ClusterRecord;
+}
+
+/**
+ * Replays the logs that are shown.
+ *
+ * @throws HumanError where they are search results, of several clusters, or without a time
+ */
+export async function shownRecord(context: Context): Promise<ShownRecord> {
+  const { address, logs } = await chosenEvents(context);
+  const { sources } = address;
+  const clusters = new Set(logs.flatMap(({ cluster }) => cluster ?? []));
+  if (clusters.size > 1 || sources.some((source) => searchAddress(source) !== undefined)) {
+    throw new HumanError(
+      vscode.l10n.t(
+        'This needs the whole logs of one cluster. Open or merge those, not the results of a search.',
+      ),
+    );
+  }
+  const [only] = logs.length === 1 ? sources : [];
+  const named = logs.map((log, index) =>
+    clusterLog({ ...(only && { fileName: baseName(only) }), ...log }, index),
+  );
+  const record = await withCancellableProgress(vscode.l10n.t('Reading the logs'), (signal) =>
+    inSlices(ClusterRecord.inSteps(named), hostSlicing, signal),
+  );
+  if (!Number.isFinite(record.first)) {
+    throw new HumanError(vscode.l10n.t('No event with a time was found in this log.'));
+  }
+  return { sources, logs, record };
+}

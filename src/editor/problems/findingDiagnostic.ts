@@ -1,0 +1,35 @@
+import * as vscode from 'vscode';
+import type { Finding } from '../../audit/findings/finding';
+import { levelWord } from '../../audit/findings/findingGroups';
+import type { Where } from '../../audit/findings/rule';
+import { findingSource } from './problemSource';
+
+/** What an exception needs to know of a finding. */
+export interface FindingCase {
+  readonly rule: string;
+  readonly where: Where;
+  /** Unix µs. */
+  readonly time: number;
+}
+
+/** A finding in Problems. It is never an error: it is something to ask about. */
+export class FindingDiagnostic extends vscode.Diagnostic {
+  readonly finding: FindingCase;
+
+  constructor(range: vscode.Range, { rule, level, sentence, sure, gaps, subject, time }: Finding) {
+    const { Warning, Information } = vscode.DiagnosticSeverity;
+    const words =
+      sure === 'inferred'
+        ? vscode.l10n.t('{0} ({1}, inferred): {2}', rule.title, levelWord(level), sentence)
+        : vscode.l10n.t('{0} ({1}): {2}', rule.title, levelWord(level), sentence);
+    super(
+      range,
+      gaps.length === 0 ? words : `${words} ${vscode.l10n.t('Missing events could change this.')}`,
+      level === 'high' || level === 'critical' ? Warning : Information,
+    );
+    this.source = findingSource;
+    const page = rule.references.find((reference) => reference.startsWith('https://'));
+    this.code = page === undefined ? rule.id : { value: rule.id, target: vscode.Uri.parse(page) };
+    this.finding = { rule: rule.id, where: subject, time };
+  }
+}

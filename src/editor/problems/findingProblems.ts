@@ -1,0 +1,183 @@
+import * as vscode from 'vscode';
+import { clusterInPath } from '../../audit/containers/streamNames';
+import type { Finding } from '../../audit/findings/finding';
+import { levels, type RuleSet } from '../../audit/findings/rule';
+import { ClusterRecord } from '../../audit/record/clusterRecord';
+import { logOf, rowOf } from '../../audit/record/recordLog';
+import { backgroundSlicing, inSlices } from '../../audit/slices';
+import { firstLine } from '../../audit/subjects/subjectPlaces';
+import type { ViewedLog, ViewedLogs } from '../decoded/viewedLogs';
+import { rangeOf } from '../eventRange';
+import { EventNames } from '../symbols/eventName';
+import type { Excerpts } from './excerpt';
+import { FindingDiagnostic } from './findingDiagnostic';
+import type { Problems } from './problems';
+import { findingSource } from './problemSource';
+
+/** No more findings are listed for one log: those of the highest level, and of these the newest. */
+const most = 200;
+
+/** Rules on these tables judge the end of the log, which an excerpt does not show. */
+const stateTables: readonly string[] = ['users', 'cluster'];
+
+interface FindingSources {
+  readonly checks: Pick<Problems, 'onDidCheck' | 'isOff'>;
+  readonly views: Pick<ViewedLogs, 'sourcesOf'>;
+  readonly excerpts: Pick<Excerpts, 'of'>;
+  readonly rules: { current(): Promise<RuleSet>; readonly onDidChange: vscode.Event<void> };
+  /** The HSM of a log, where its address names it. */
+  readonly nameOf: (uri: vscode.Uri) => string | undefined;
+  /** Takes every error, for the log. */
+  readonly report: (error: unknown) => void;
+}
+
+/**
+ * What the audit rules find in the open logs, as Problems at their events. A log is audited after its checks are shown:
+ * alone, or together with the logs that it is merged with.
+ */
+export class FindingProblems implements vscode.Disposable {
+  private readonly collection = vscode.languages.createDiagnosticCollection('cloudhsm-audit');
+  /** By address. */
+  private readonly logs = new Map<string, ViewedLog>();
+  /** By the addresses of their logs. */
+  private readonly runs = new Map<string, AbortController>();
+  private readonly subscription: vscode.Disposable;
+
+  constructor(private readonly sources: FindingSources) {
+    this.subscription = vscode.Disposable.from(
+      sources.checks.onDidCheck(({ uri, log }) => {
+        if (log === undefined || sources.excerpts.of(uri) === 'search') {
+          this.runs.get(uri.toString())?.abort();
+          this.logs.delete(uri.toString());
+          this.collection.delete(uri);
+        } else {
+          this.logs.set(uri.toString(), { uri, log });
+          void this.audit(this.groupOf(uri));
+        }
+      }),
+      sources.rules.onDidChange(() => {
+        for (const { uri } of this.logs.values()) void this.audit(this.groupOf(uri));
+      }),
+    );
+  }
+
+  dispose(): void {
+    for (const run of this.runs.values()) run.abort();
+    vscode.Disposable.from(this.subscription, this.collection).dispose();
+  }
+
+  /** The logs of the largest merge of one cluster that a log is in; else that log alone. */
+  private groupOf(uri: vscode.Uri): readonly ViewedLog[] {
+    const own = this.logs.get(uri.toString());
+    if (own === undefined) return [];
+    let largest = [own];
+    for (const { input } of vscode.window.tabGroups.all.flatMap(({ tabs }) => tabs)) {
+      if (!(input instanceof vscode.TabInputText)) continue;
+      const merged = this.sources.views.sourcesOf(input.uri);
+      const group = merged.flatMap((source) => this.logs.get(source.toString()) ?? []);
+      const clusters = new Set(merged.flatMap(({ path }) => clusterInPath(path) ?? []));
+      const isUsable = group.length === merged.length && clusters.size <= 1;
+      if (isUsable && group.includes(own) && group.length > largest.length) largest = group;
+    }
+    return largest;
+  }
+
+  private async audit(group: readonly ViewedLog[]): Promise<void> {
+    const key = keyOf(group);
+    this.runs.get(key)?.abort();
+    const run = new AbortController();
+    this.runs.set(key, run);
+    try {
+      const findings = await this.find(group, run.signal);
+      for (const one of group) {
+        const problems = await inSlices(
+          this.problemSteps(one, findings, group),
+          backgroundSlicing,
+          run.signal,
+        );
+        if (keyOf(this.groupOf(one.uri)) === key) this.collection.set(one.uri, problems);
+      }
+    } catch (error) {
+      if (!run.signal.aborted) this.sources.report(error);
+    } finally {
+      if (this.runs.get(key) === run) this.runs.delete(key);
+    }
+  }
+
+  private async find(
+    group: readonly ViewedLog[],
+    signal: AbortSignal,
+  ): Promise<readonly Finding[]> {
+    const { excerpts, nameOf } = this.sources;
+    const logs = group.map(({ uri, log: { table } }) => ({
+      table,
+      name: nameOf(uri) ?? vscode.workspace.asRelativePath(uri),
+    }));
+    const record = await inSlices(ClusterRecord.inSteps(logs), backgroundSlicing, signal);
+    const all = await this.sources.rules.current();
+    const isExcerpt = group.some(({ uri }) => excerpts.of(uri) !== undefined);
+    const rules = all.rules.filter(({ table }) => !isExcerpt || !stateTables.includes(table));
+    const { findingsInSteps } = await import(
+      /* webpackMode: "eager" */ '../../audit/findings/findings.js'
+    );
+    const steps = findingsInSteps(record, { ...all, rules }, -Infinity, Infinity, true);
+    return inSlices(steps, backgroundSlicing, signal);
+  }
+
+  private *problemSteps(
+    { uri, log }: ViewedLog,
+    findings: readonly Finding[],
+    group: readonly ViewedLog[],
+  ): Generator<undefined, vscode.Diagnostic[], undefined> {
+    const ids = [...new Set(findings.map(({ rule }) => rule.id))];
+    const off = new Set(ids.filter((id) => this.sources.checks.isOff(uri, id)));
+    const listed: Finding[] = [];
+    for (const finding of findings) {
+      if (finding.exception !== undefined || off.has(finding.rule.id)) continue;
+      if (group[logOf(finding.event)]?.uri === uri) listed.push(finding);
+      yield;
+    }
+    listed.sort((one, other) => levels.indexOf(one.level) - levels.indexOf(other.level));
+    const problems = listed.length > most ? [moreRemark(listed.length - most)] : [];
+    for (const finding of listed.slice(-most)) {
+      const problem = new FindingDiagnostic(rangeOf(firstLine(log, rowOf(finding.event))), finding);
+      problem.relatedInformation = evidenceOf(finding, group);
+      problems.push(problem);
+      yield;
+    }
+    return problems;
+  }
+}
+
+function keyOf(group: readonly ViewedLog[]): string {
+  return group.map(({ uri }) => uri.toString()).join(' ');
+}
+
+/** The other events that a finding rests on. */
+function evidenceOf(
+  { events, event }: Finding,
+  group: readonly ViewedLog[],
+): vscode.DiagnosticRelatedInformation[] {
+  return events.flatMap((place) => {
+    const source = group[logOf(place)];
+    if (source === undefined || place === event) return [];
+    const location = new vscode.Location(source.uri, rangeOf(firstLine(source.log, rowOf(place))));
+    return new vscode.DiagnosticRelatedInformation(
+      location,
+      new EventNames(source.log).name(rowOf(place)),
+    );
+  });
+}
+
+function moreRemark(count: number): vscode.Diagnostic {
+  const remark = new vscode.Diagnostic(
+    new vscode.Range(0, 0, 0, 0),
+    vscode.l10n.t(
+      'Findings that are not listed here: {0}. Run cloudhsm-logs audit to see all.',
+      count.toLocaleString(vscode.env.language),
+    ),
+    vscode.DiagnosticSeverity.Information,
+  );
+  remark.source = findingSource;
+  return remark;
+}

@@ -1,0 +1,149 @@
+import * as assert from 'node:assert/strict';
+import { readdir, readFile } from 'node:fs/promises';
+import * as path from 'node:path';
+import * as vscode from 'vscode';
+import { viewUri } from '../../../src/documents/asText/decodedAddress';
+import { problemCode } from '../../../src/editor/problems/problemSource';
+import { clusterStory } from '../../fixtures/cluster/clusterStory';
+import { answer, stopAnswering } from '../answers';
+import {
+  activeEditor,
+  closeEditors,
+  file,
+  languageReady,
+  resetSettings,
+  set,
+  until,
+} from '../openDocuments';
+
+const { executeCommand } = vscode.commands;
+
+function findingOf(uri: vscode.Uri, rule: string): vscode.Diagnostic | undefined {
+  return vscode.languages
+    .getDiagnostics(uri)
+    .find((one) => one.source === 'CloudHSM audit' && problemCode(one) === rule);
+}
+
+describe('the audit of open logs', () => {
+  const attack = 'login-after-failures';
+  let sources: vscode.Uri[];
+  let first: vscode.Uri;
+
+  before(async () => {
+    await languageReady();
+    sources = await Promise.all(
+      clusterStory().hsms.map(({ name, events }) =>
+        file(`findings/${name}.hsmaudit`, events.map(({ text }) => `${text}\n\n`).join('')),
+      ),
+    );
+    first = sources[0]!;
+  });
+  beforeEach(async () => {
+    await vscode.window.showTextDocument(first, { preview: false });
+    await until('the attack is found', () => findingOf(first, attack) !== undefined);
+  });
+  afterEach(async () => {
+    stopAnswering();
+    await resetSettings();
+    await closeEditors();
+  });
+
+  it('shows a finding at its event, with its evidence', () => {
+    const { message, range, relatedInformation } = findingOf(first, attack)!;
+    assert.match(message, /\(high\): admin logged in to hsm-aaaaaaaaaaa after 5 refused/);
+    const event = activeEditor().document.getText(range.with({ end: range.end.translate(9) }));
+    assert.match(event, /CN_LOGIN[^]*SUCCESS[^]*admin/);
+    assert.equal(relatedInformation?.length, 5);
+  });
+
+  it('compares HSMs while their logs are merged', async () => {
+    const isFound = (): boolean => findingOf(first, 'user-on-some-hsms') !== undefined;
+    assert.ok(!isFound());
+    await vscode.window.showTextDocument(viewUri({ sources, filter: {} }));
+    await until('a user is found on some HSMs only', isFound);
+    await executeCommand('workbench.action.closeActiveEditor');
+    await until('that finding is gone', () => !isFound());
+  });
+
+  it('writes an exception, which Problems, the report and evidence heed', async () => {
+    const rules = await file('findings/rules/team.json', '{ "levels": {} }');
+    await set('cloudhsm.rulesFile', 'findings/rules/team.json');
+    const fixes = await executeCommand<vscode.CodeAction[]>(
+      'vscode.executeCodeActionProvider',
+      first,
+      findingOf(first, attack)?.range,
+    );
+    const fix = fixes.find(({ title }) => title.includes(`exception to “${attack}”`))?.command;
+    const typed = ['A planned drill', '2026-03-31', ''];
+    answer('showInputBox', () => typed.shift());
+    await executeCommand(fix?.command ?? '', fix?.arguments?.[0]);
+    assert.deepEqual(JSON.parse(await readFile(rules.fsPath, 'utf8')), {
+      levels: {},
+      exceptions: [
+        {
+          rule: attack,
+          where: { user: 'admin' },
+          reason: 'A planned drill',
+          since: '2026-03-02',
+          until: '2026-03-31',
+        },
+      ],
+    });
+    await until('the finding is gone', () => findingOf(first, attack) === undefined);
+    assert.ok(findingOf(first, 'shared-account'));
+
+    const folder = vscode.Uri.joinPath(rules, '..');
+    answer('showInformationMessage', () => undefined);
+    answer('showSaveDialog', () => vscode.Uri.joinPath(folder, 'report.html'));
+    answer('showOpenDialog', () => [folder]);
+    await vscode.window.showTextDocument(first);
+    await executeCommand('cloudhsm.writeAuditReport');
+    await executeCommand('cloudhsm.exportEvidence');
+    const reports = (await readdir(folder.fsPath, { recursive: true })).filter((name) =>
+      name.endsWith('.html'),
+    );
+    assert.equal(reports.length, 2);
+    for (const name of reports) {
+      assert.match(
+        await readFile(path.join(folder.fsPath, name), 'utf8'),
+        /team\.json \(SHA-256 [^]*A planned drill/,
+      );
+    }
+  });
+
+  it('shows where a rules file is wrong', async () => {
+    const rules = await file('findings/wrong.json', `{\n"levels": { "${attack}": "of" } }`);
+    await set('cloudhsm.rulesFile', rules.fsPath);
+    await until('the mistake is shown', () =>
+      vscode.languages
+        .getDiagnostics(rules)
+        .some(
+          ({ message, range }) => range.start.line === 1 && message.includes('has to be one of'),
+        ),
+    );
+  });
+
+  it('lists the cluster at a time, and compares two times line by line', async () => {
+    answer('showInputBox', () => '2026-03-02 08:05');
+    await executeCommand('cloudhsm.showClusterAt');
+    assert.match(activeEditor().document.getText(), /^At 2026-03-02 08:05:00 UTC\n[^]*Users \(2\)/);
+    await executeCommand('workbench.action.revertAndCloseActiveEditor');
+
+    await vscode.window.showTextDocument(first);
+    answer('showInputBox', () => '08:05 to 09:00');
+    await executeCommand('cloudhsm.compareTwoTimes');
+    const input = vscode.window.tabGroups.activeTabGroup.activeTab?.input;
+    assert.ok(input instanceof vscode.TabInputTextDiff);
+    const before = (await vscode.workspace.openTextDocument(input.original)).getText();
+    const after = (await vscode.workspace.openTextDocument(input.modified)).getText();
+    assert.ok(after.includes(/^ {2}app_user.*/m.exec(before)![0]));
+    assert.deepEqual(
+      [before, after].map((text) => text.includes('security_officer')),
+      [false, true],
+    );
+    for (const uri of [input.original, input.modified]) {
+      await vscode.window.showTextDocument(uri);
+      await executeCommand('workbench.action.revertAndCloseActiveEditor');
+    }
+  });
+});
