@@ -4,6 +4,7 @@ import type { ClusterState } from '../record/clusterState';
 import { timeWords } from '../time/moments';
 import type { LogTimes } from '../time/typedMoment';
 import { alignedTable } from './alignedTable';
+import type { RecordTable } from './recordTable';
 import { stateTables } from './stateTables';
 
 /** Says which time an answer can know of. */
@@ -51,7 +52,17 @@ export function stateHead(
 export function stateDocument(state: ClusterState, log: LogTimes, other?: ClusterState): string {
   const others = other && stateTables(other);
   const tables = stateTables(state).map((table, index) =>
-    alignedTable(table, { time: timeWords, alignWith: others?.[index]?.rows }),
+    alignedTable(other === undefined ? table : withoutLastSeen(table), {
+      time: timeWords,
+      alignWith: others?.[index]?.rows,
+    }),
   );
   return [stateHead(state, log, (usecs) => `${timeWords(usecs)} UTC`), ...tables].join('\n');
+}
+
+/** The last login and the last event would mark every active user and HSM as changed. */
+function withoutLastSeen(table: RecordTable): RecordTable {
+  const lastSeen = table.name === 'hsms' ? 'last' : 'lastLogin';
+  const columns = Object.entries(table.columns).filter(([key]) => key !== lastSeen);
+  return { ...table, columns: Object.fromEntries(columns) };
 }

@@ -5,6 +5,7 @@ import { timeWords } from '../../audit/time/moments';
 import { timeDoubt } from '../../audit/time/timeDoubt';
 import { parseTimeRange } from '../../audit/time/timeRange';
 import { parseMoment, type LogTimes } from '../../audit/time/typedMoment';
+import { scratchText } from '../../documents/files/scratchTexts';
 import type { CommandFactory, Context } from '../context';
 import { shownRecord } from './shownRecord';
 
@@ -53,20 +54,23 @@ async function showStates(context: Context, question: Question): Promise<void> {
   const { record } = await shownRecord(context);
   const moments = await askForMoments(question, record);
   if (moments === undefined) return;
-  const open = (state: ClusterState, other?: ClusterState): Thenable<vscode.TextDocument> =>
-    vscode.workspace.openTextDocument({
-      language: 'plaintext',
-      content: stateDocument(state, record, other),
-    });
+  const write = (state: ClusterState, other?: ClusterState): Promise<vscode.Uri> =>
+    scratchText(
+      `${vscode.l10n.t('Cluster at {0}', timeWords(state.at).replaceAll(':', '.'))}.txt`,
+      stateDocument(state, record, other),
+      (error) => context.log.error(error),
+    );
   const after = stateAt(record, moments.to);
   if (moments.from === undefined) {
-    await vscode.window.showTextDocument(await open(after));
-    return;
+    await vscode.window.showTextDocument(await write(after), { preview: false });
+  } else {
+    const before = stateAt(record, moments.from);
+    const sides = await Promise.all([write(before, after), write(after, before)]);
+    const title = `${timeWords(before.at)} ↔ ${timeWords(after.at)}`;
+    await vscode.commands.executeCommand('vscode.diff', ...sides, title, { preview: false });
   }
-  const before = stateAt(record, moments.from);
-  const [left, right] = await Promise.all([open(before, after), open(after, before)]);
-  const title = `${timeWords(before.at)} ↔ ${timeWords(after.at)}`;
-  await vscode.commands.executeCommand('vscode.diff', left.uri, right.uri, title);
+  // Notes that are typed into it would be deleted with the file.
+  await vscode.commands.executeCommand('workbench.action.files.setActiveEditorReadonlyInSession');
 }
 
 async function askForMoments(

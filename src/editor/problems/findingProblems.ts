@@ -55,6 +55,10 @@ export class FindingProblems implements vscode.Disposable {
           void this.audit(this.groupOf(uri));
         }
       }),
+      vscode.window.tabGroups.onDidChangeTabs(({ opened, closed }) => {
+        for (const uri of this.mergesIn([...opened, ...closed]).flat())
+          void this.audit(this.groupOf(uri));
+      }),
       sources.rules.onDidChange(() => {
         for (const { uri } of this.logs.values()) void this.audit(this.groupOf(uri));
       }),
@@ -66,14 +70,21 @@ export class FindingProblems implements vscode.Disposable {
     vscode.Disposable.from(this.subscription, this.collection).dispose();
   }
 
+  /** The logs of each tab that merges several. */
+  private mergesIn(tabs: readonly vscode.Tab[]): readonly (readonly vscode.Uri[])[] {
+    return tabs
+      .map(({ input }) =>
+        input instanceof vscode.TabInputText ? this.sources.views.sourcesOf(input.uri) : [],
+      )
+      .filter(({ length }) => length > 1);
+  }
+
   /** The logs of the largest merge of one cluster that a log is in; else that log alone. */
   private groupOf(uri: vscode.Uri): readonly ViewedLog[] {
     const own = this.logs.get(uri.toString());
     if (own === undefined) return [];
     let largest = [own];
-    for (const { input } of vscode.window.tabGroups.all.flatMap(({ tabs }) => tabs)) {
-      if (!(input instanceof vscode.TabInputText)) continue;
-      const merged = this.sources.views.sourcesOf(input.uri);
+    for (const merged of this.mergesIn(vscode.window.tabGroups.all.flatMap(({ tabs }) => tabs))) {
       const group = merged.flatMap((source) => this.logs.get(source.toString()) ?? []);
       const clusters = new Set(merged.flatMap(({ path }) => clusterInPath(path) ?? []));
       const isUsable = group.length === merged.length && clusters.size <= 1;
@@ -139,7 +150,7 @@ export class FindingProblems implements vscode.Disposable {
     }
     listed.sort((one, other) => levels.indexOf(one.level) - levels.indexOf(other.level));
     const problems = listed.length > most ? [moreRemark(listed.length - most)] : [];
-    for (const finding of listed.slice(-most)) {
+    for (const finding of listed.slice(-most).reverse()) {
       const problem = new FindingDiagnostic(rangeOf(firstLine(log, rowOf(finding.event))), finding);
       problem.relatedInformation = evidenceOf(finding, group);
       problems.push(problem);
@@ -153,14 +164,15 @@ function keyOf(group: readonly ViewedLog[]): string {
   return group.map(({ uri }) => uri.toString()).join(' ');
 }
 
-/** The other events that a finding rests on. */
+/** The first and the last of the other events that a finding rests on: each takes a row of Problems. */
 function evidenceOf(
   { events, event }: Finding,
   group: readonly ViewedLog[],
 ): vscode.DiagnosticRelatedInformation[] {
-  return events.flatMap((place) => {
+  const others = events.filter((place) => place !== event);
+  return others.toSpliced(1, others.length - 2).flatMap((place) => {
     const source = group[logOf(place)];
-    if (source === undefined || place === event) return [];
+    if (source === undefined) return [];
     const location = new vscode.Location(source.uri, rangeOf(firstLine(source.log, rowOf(place))));
     return new vscode.DiagnosticRelatedInformation(
       location,

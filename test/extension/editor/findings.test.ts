@@ -1,4 +1,5 @@
 import * as assert from 'node:assert/strict';
+import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
@@ -53,7 +54,7 @@ describe('the audit of open logs', () => {
     assert.match(message, /\(high\): admin logged in to hsm-aaaaaaaaaaa after 5 refused/);
     const event = activeEditor().document.getText(range.with({ end: range.end.translate(9) }));
     assert.match(event, /CN_LOGIN[^]*SUCCESS[^]*admin/);
-    assert.equal(relatedInformation?.length, 5);
+    assert.equal(relatedInformation?.length, 2);
   });
 
   it('compares HSMs while their logs are merged', async () => {
@@ -127,7 +128,6 @@ describe('the audit of open logs', () => {
     answer('showInputBox', () => '2026-03-02 08:05');
     await executeCommand('cloudhsm.showClusterAt');
     assert.match(activeEditor().document.getText(), /^At 2026-03-02 08:05:00 UTC\n[^]*Users \(2\)/);
-    await executeCommand('workbench.action.revertAndCloseActiveEditor');
 
     await vscode.window.showTextDocument(first);
     answer('showInputBox', () => '08:05 to 09:00');
@@ -141,9 +141,7 @@ describe('the audit of open logs', () => {
       [before, after].map((text) => text.includes('security_officer')),
       [false, true],
     );
-    for (const uri of [input.original, input.modified]) {
-      await vscode.window.showTextDocument(uri);
-      await executeCommand('workbench.action.revertAndCloseActiveEditor');
-    }
+    await closeEditors();
+    await until('the texts are deleted', () => !existsSync(input.original.fsPath));
   });
 });

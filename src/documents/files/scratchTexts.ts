@@ -1,0 +1,35 @@
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import * as path from 'node:path';
+import * as vscode from 'vscode';
+import { fileName } from '../../audit/text/fileName';
+
+/**
+ * Puts a text into a private temporary file, which is deleted when its last tab closes. Unlike an untitled document it
+ * has a name, and closes without a question.
+ *
+ * @param report takes an error of the deletion
+ */
+export async function scratchText(
+  name: string,
+  text: string,
+  report: (error: Error) => void,
+): Promise<vscode.Uri> {
+  const folder = await mkdtemp(path.join(tmpdir(), 'cloudhsm-'));
+  const uri = vscode.Uri.file(path.join(folder, fileName(name)));
+  await writeFile(uri.fsPath, text);
+  const shows = (tab: vscode.Tab): boolean =>
+    urisOf(tab).some((one) => one.toString() === uri.toString());
+  const { tabGroups } = vscode.window;
+  const closing = tabGroups.onDidChangeTabs(({ closed }) => {
+    if (!closed.some(shows) || tabGroups.all.some(({ tabs }) => tabs.some(shows))) return;
+    closing.dispose();
+    rm(folder, { recursive: true, force: true }).catch(report);
+  });
+  return uri;
+}
+
+function urisOf({ input }: vscode.Tab): readonly vscode.Uri[] {
+  if (input instanceof vscode.TabInputTextDiff) return [input.original, input.modified];
+  return input instanceof vscode.TabInputText ? [input.uri] : [];
+}
