@@ -1,8 +1,6 @@
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import * as path from 'node:path';
 import * as vscode from 'vscode';
 import { fileName } from '../../audit/text/fileName';
+import { temporaryFile } from '../../sources/files/temporaryFile';
 
 /**
  * Puts a text into a private temporary file, which is deleted when its last tab closes. Unlike an untitled document it
@@ -15,16 +13,15 @@ export async function scratchText(
   text: string,
   report: (error: Error) => void,
 ): Promise<vscode.Uri> {
-  const folder = await mkdtemp(path.join(tmpdir(), 'cloudhsm-'));
-  const uri = vscode.Uri.file(path.join(folder, fileName(name)));
-  await writeFile(uri.fsPath, text);
+  const file = await temporaryFile(fileName(name), text);
+  const uri = vscode.Uri.file(file.path);
   const shows = (tab: vscode.Tab): boolean =>
     urisOf(tab).some((one) => one.toString() === uri.toString());
   const { tabGroups } = vscode.window;
   const closing = tabGroups.onDidChangeTabs(({ closed }) => {
     if (!closed.some(shows) || tabGroups.all.some(({ tabs }) => tabs.some(shows))) return;
     closing.dispose();
-    rm(folder, { recursive: true, force: true }).catch(report);
+    file.remove().catch(report);
   });
   return uri;
 }
