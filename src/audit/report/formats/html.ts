@@ -81,7 +81,9 @@ function* tableText(table: ShownTable, report: ShownReport): Generator<string, v
   for (const row of rows) {
     const cells = Object.entries(columns).map(([key, { form }]) => {
       const text = cellText(table, row, key, report);
-      const isCode = form === 'time' || form === 'hex';
+      // A browser would break the id of an HSM at its hyphen.
+      const isCode =
+        form === 'time' || form === 'hex' || /^(?:hsm-\w{1,17}(?:<br>|$))+$/.test(text);
       const kind = isCode ? ' class="code"' : /[^\s<>]{40}/.test(text) ? ' class="long"' : '';
       return `<td${kind}>${text}</td>`;
     });
