@@ -6,6 +6,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import { ClusterRecord } from '../../src/audit/record/clusterRecord';
+import { stateAt } from '../../src/audit/record/clusterState';
 import type { RecordLog } from '../../src/audit/record/recordLog';
 import { AuditLog } from '../../src/audit/table/auditLog';
 import { smallCluster, work } from '../fixtures/cluster/clusterStory';
@@ -74,6 +75,7 @@ function recordBench(): void {
         }),
         awk: () =>
           runProcess('sh', ['-c', `awk '${awkWho}' ${files.join(' ')} | tail -1`])?.ms ?? NaN,
+        state: timed(() => stateAt(record, (record.first + record.last) / 2)),
         step: () => longestStep(logs),
       },
       rounds,
@@ -102,6 +104,7 @@ function recordBench(): void {
       [
         beside('Replay: users, keys, logins, copies, gaps', ms.replay, goal),
         beside('Who sent each of the commands, then', ms.who),
+        { what: 'The state of one moment, then', measured: timeWords(ms.state) },
         {
           what: 'Longest step of the replay',
           measured: timeWords(ms.step),

@@ -15,7 +15,7 @@ type Interest = 'refusedLogins' | 'copiesIn' | 'actions';
 /** The events that findings rest on and that the tables of the record do not have: each once, in the order of time. */
 export interface EventScan {
   readonly refusedLogins: readonly Place[];
-  /** Keys that were copied into an HSM. */
+  /** Keys that were copied into an HSM, in no order. */
   readonly copiesIn: readonly Place[];
   /** Successful commands that a rule asks for. */
   readonly actions: readonly Place[];
@@ -41,12 +41,15 @@ export function* scanEvents(
       for (const interest of interests) found[interest].add(placeOf(log, row));
     }
   }
+  yield;
+  const actions = inOrder(record, found.actions);
+  yield;
   return {
     refusedLogins: inOrder(record, found.refusedLogins).filter(
       (place) => record.copyOf(logOf(place), rowOf(place)) === undefined,
     ),
-    copiesIn: inOrder(record, found.copiesIn),
-    actions: inOrder(record, found.actions),
+    copiesIn: [...found.copiesIn.values()],
+    actions,
   };
 }
 
@@ -67,21 +70,23 @@ function interestsOf(
 
 /** Logs may overlap: an event counts once. */
 function inOrder(record: ClusterRecord, places: NumberList): readonly Place[] {
-  const time = (place: Place): number => record.tableOf(place).time(rowOf(place));
-  const all = [...places.values()].filter((place) => !Number.isNaN(time(place)));
-  all.sort((one, other) => time(one) - time(other) || one - other);
+  const all = places.values();
+  const times = all.map((place) => record.tableOf(place).time(rowOf(place)));
+  const timeAt = (index = -1): number => times[index] ?? NaN;
+  const order = [...all.keys()].filter((index) => !Number.isNaN(timeAt(index)));
+  order.sort((one, other) => timeAt(one) - timeAt(other));
   const seen = new Set<string>();
-  let last = NaN;
-  return all.filter((place) => {
-    const now = time(place);
-    if (now !== last) seen.clear();
-    last = now;
+  const isFirst = (index: number, at: number): boolean => {
+    const time = timeAt(index);
+    if (time !== timeAt(order[at - 1]) && time !== timeAt(order[at + 1])) return true;
+    const place = all[index] ?? 0;
     const log = record.logs[logOf(place)];
     if (log === undefined) return false;
     const row = rowOf(place);
-    const id = `${hsmOf(log, row)} ${log.table.rebootCounter(row)} ${log.table.exactSequence(row)} ${log.table.opcode(row)}`;
+    const id = `${time} ${hsmOf(log, row)} ${log.table.rebootCounter(row)} ${log.table.exactSequence(row)} ${log.table.opcode(row)}`;
     if (seen.has(id)) return false;
     seen.add(id);
     return true;
-  });
+  };
+  return order.filter(isFirst).map((index) => all[index] ?? 0);
 }

@@ -63,7 +63,11 @@ export function* findingsInSteps(
 }
 
 function meetsAll(row: FactRow, where: Where): boolean {
-  return Object.entries(where).every(([column, condition]) => meets(row.value(column), condition));
+  for (const column in where) {
+    const condition = where[column];
+    if (condition !== undefined && !meets(row.value(column), condition)) return false;
+  }
+  return true;
 }
 
 function excuses({ rule, where, since, until }: Exception, { id }: Rule, row: FactRow): boolean {

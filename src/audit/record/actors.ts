@@ -58,7 +58,8 @@ export function actorOf(
     return { name, sure: 'recorded', login };
   }
   // Of commands on the quorum no source says whom the event names. It is the one who is logged in, as far as is known.
-  const likely = isUnstated(table, row) ? table.user(row) : undefined;
+  const named = table.user(row);
+  const likely = named !== undefined && isUnstated(table, row) ? named : undefined;
   const isKnown =
     stay !== undefined && start?.isDoubtful(stay, Number(table.exactSequence(row))) === false;
   if (isKnown) {
@@ -79,6 +80,6 @@ export function stayOf(table: EventTable, row: number, start: LoginStart): Stay 
   const session = table.exactSession(row);
   const sequence = Number(table.exactSequence(row));
   if (session === undefined || Number.isNaN(sequence)) return undefined;
-  const isFailedLogin = table.opcode(row) === 'CN_LOGIN' && table.ended(row) !== Ended.success;
+  const isFailedLogin = table.ended(row) !== Ended.success && table.opcode(row) === 'CN_LOGIN';
   return isFailedLogin ? undefined : start.stayAt(connectionOf(session), sequence, table.time(row));
 }

@@ -46,7 +46,7 @@ export class Approvals {
 
   /** The connection ends, or its tokens are deleted. */
   drop(connection: object): void {
-    this.open.delete(connection);
+    if (this.open.size > 0) this.open.delete(connection);
   }
 
   /** Whether the connection that ran a command had asked for a token. */

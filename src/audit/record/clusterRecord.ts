@@ -73,7 +73,8 @@ export class ClusterRecord {
     let last = -Infinity;
     for (const log of this.logs) {
       const { table } = log;
-      for (let row = 0; row < table.length; row++) {
+      // From the end, so that few events are later than the best one so far.
+      for (let row = table.length - 1; row >= 0; row--) {
         const own = table.time(row);
         if (own > last && own <= time && hsmOf(log, row) === hsm.name) last = own;
       }

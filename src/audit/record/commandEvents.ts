@@ -1,14 +1,11 @@
 import { Ended } from '../event/ended';
 import { connectionOf } from '../event/sessionHandle';
-import type { EventTable } from '../table/eventTable';
 import type { ExactNumber } from '../text/exactNumber';
-import { actorOf, printedActor, printedId } from './actors';
+import { actorOf, printedId } from './actors';
 import { keysOf, type Command } from './commands';
-import type { KeyOrigin } from './keys';
 import type { Connection } from './logins';
 import type { Change } from './presence';
-import { rowOf, type Place } from './recordLog';
-import type { ReadEvent, RecordTables, ReplayStart } from './tables';
+import type { ReadEvent, RecordTables } from './tables';
 
 const unknownUser: ReadonlySet<number | undefined> = new Set([157, 206]);
 const wrongPassword = 163;
@@ -20,11 +17,11 @@ const madeTypes: Readonly<Record<string, string>> = {
   CN_CREATE_APPLIANCE_USER: 'CN_APPLIANCE_USER',
 };
 
-const origins: Readonly<Partial<Record<Command, KeyOrigin>>> = {
+const origins = {
   'generate-key': 'generated',
   'import-key': 'imported',
   'derive-key': 'derived',
-};
+} as const;
 
 /** Commands that a client sends to every HSM. */
 const sentToAll: ReadonlySet<Command> = new Set([
@@ -43,25 +40,16 @@ const sentToAll: ReadonlySet<Command> = new Set([
 
 /** What the commands of clients say of logins, users, the quorum and keys. */
 export class CommandEvents {
-  /**
-   * @param tableOf the table that has an event
-   * @param startOf the start of an HSM that it is of
-   */
-  constructor(
-    private readonly tables: RecordTables,
-    private readonly tableOf: (event: Place) => EventTable | undefined,
-    private readonly startOf: (event: Place) => ReplayStart | undefined,
-  ) {}
+  constructor(private readonly tables: RecordTables) {}
 
   read(event: ReadEvent): void {
-    const { table, row, command } = event;
-    const ended = table.ended(row);
+    const { command, ended, namesId } = event.facts;
     if (ended !== Ended.success) {
       if (command === 'login') this.refused(event);
       if (ended === Ended.failure && sentToAll.has(command)) this.foldFailure(event);
       return;
     }
-    this.learnId(event);
+    if (namesId) this.learnId(event);
     switch (command) {
       case 'login':
       case 'logout':
@@ -117,7 +105,7 @@ export class CommandEvents {
 
   private learnId({ table, row, start, time }: ReadEvent): void {
     const id = printedId(table, row);
-    const name = id === undefined ? undefined : printedActor(table, row);
+    const name = table.user(row);
     if (id !== undefined && name !== undefined) {
       this.tables.userIds.learn(start.hsm, id, name, time);
     }
@@ -136,55 +124,41 @@ export class CommandEvents {
     const { logins, keys, approvals, copies, users } = this.tables;
     const connection = this.connection(event);
     const user = table.user(row);
-    const type = table.userType(row);
-    if (command === 'login' && user !== undefined)
-      users.seen(user, type, start.life, { time, event: place });
+    const type = event.facts.userType;
+    const change = { time, event: place };
+    if (command === 'login' && user !== undefined) users.seen(user, type, start.life, change);
     if (connection === undefined) return;
     if (command === 'close-session') {
-      keys.disconnect(connection, { time, event: place }, table.exactSession(row));
+      keys.disconnect(connection, change, table.exactSession(row));
       return;
     }
-    keys.disconnect(connection, { time, event: place });
+    keys.disconnect(connection, change);
     approvals.drop(connection);
-    if (command === 'connect') logins.connect(start, connection, { time, event: place });
+    if (command === 'connect') logins.connect(start, connection, change);
     else if (command !== 'login') {
-      logins.end(start, connection, user, type, { time, event: place }, command === 'logout');
+      logins.end(start, connection, user, type, change, command === 'logout');
     } else if (user !== undefined) {
-      const original = logins.login(start, connection, user, type, place, time);
+      const original = logins.login(start, connection, user, type, change);
       if (original?.event !== undefined) copies.add(place, original.event);
     }
   }
 
   /** Whether another HSM has recorded the same command before. */
   private isCopy(
-    { table, row, start, time, place }: ReadEvent,
+    event: ReadEvent,
     subject: string | ExactNumber | undefined,
-    command = table.opcode(row) ?? '',
+    command = event.facts.opcode,
   ): boolean {
-    const { copies, gaps, witnesses } = this.tables;
-    const original = copies.fold(command, subject, start.hsm, time, place, this.maySame);
+    const { table, row, start, place } = event;
+    const { copies, userIds, witnesses } = this.tables;
+    const { name } = actorOf(table, row, start.isOneHsm ? start : undefined, userIds);
+    const original = copies.fold(command, subject, event, name);
     if (original === undefined) return false;
-    if (gaps.length > 0 && subject !== undefined) {
-      const isOriginalKnown = this.actorName(original) !== undefined;
-      const isCopyKnown = this.actorName(place) !== undefined;
-      if (isOriginalKnown && !isCopyKnown) witnesses.set(place, original);
-      if (isCopyKnown && !isOriginalKnown) witnesses.set(original, place);
+    if (subject !== undefined && name !== original.by) {
+      if (name === undefined) witnesses.set(place, original.event);
+      else witnesses.set(original.event, place);
     }
     return true;
-  }
-
-  /** Whether two events may be of the same user. */
-  private readonly maySame = (one: Place, other: Place): boolean => {
-    const name = this.actorName(one);
-    if (name === undefined) return true;
-    const another = this.actorName(other);
-    return another === undefined || another === name;
-  };
-
-  private actorName(event: Place): string | undefined {
-    const table = this.tableOf(event);
-    if (table === undefined) return undefined;
-    return actorOf(table, rowOf(event), this.startOf(event), this.tables.userIds).name;
   }
 
   private onUser(event: ReadEvent): void {
@@ -198,9 +172,9 @@ export class CommandEvents {
     if (!isCopy) this.useToken(event, change);
     // Where a target is printed, the type is that of the one who acted.
     const isOwn = target === undefined || target === table.user(row);
-    const printed = isOwn ? table.userType(row) : undefined;
+    const printed = isOwn ? event.facts.userType : undefined;
     if (command === 'create-user') {
-      const type = madeTypes[table.opcode(row) ?? ''] ?? printed;
+      const type = madeTypes[event.facts.opcode] ?? printed;
       users.create(name, type, start.life, change, isCopy);
     } else if (command === 'delete-user') {
       users.delete(name, printed, start.life, change);
@@ -242,22 +216,23 @@ export class CommandEvents {
 
   private onKey(event: ReadEvent, handle: ExactNumber): void {
     const { table, row, start, time, place, command } = event;
-    const { life, hsm } = start;
+    const { life } = start;
     const { keys, copies } = this.tables;
-    const origin = origins[command];
     const change = { time, event: place };
-    if (origin !== undefined) {
-      const session = table.exactSession(row) ?? 0;
-      keys.make(handle, origin, life, change, this.connection(event), session);
-      return;
-    }
     switch (command) {
+      case 'generate-key':
+      case 'import-key':
+      case 'derive-key': {
+        const session = table.exactSession(row) ?? 0;
+        keys.make(handle, origins[command], life, change, this.connection(event), session);
+        return;
+      }
       case 'extract-key':
-        copies.keyOut(handle, hsm, time, place);
+        copies.keyOut(handle, event);
         keys.copied(handle, life, change, false);
         return;
       case 'insert-key':
-        copies.keyIn(handle, hsm, time, place);
+        copies.keyIn(handle, event);
         keys.copied(handle, life, change, true);
         return;
       case 'destroy-key':

@@ -1,4 +1,7 @@
-import type { ShapeFacts } from '../scan/shape';
+import { Ended } from '../event/ended';
+import { opcodeByName } from '../reference/opcodes';
+import { userTypeByName } from '../reference/userTypes';
+import { Has, type ShapeFacts } from '../scan/shape';
 import type { EventTable } from '../table/eventTable';
 import type { ExactNumber } from '../text/exactNumber';
 
@@ -85,12 +88,38 @@ export function commandOf({ opcode = '' }: Pick<ShapeFacts, 'opcode'>): Command 
   return commands.get(opcode) ?? commands.get(documentedName(opcode)) ?? 'other';
 }
 
+/** What the replay needs of the facts that many events share, worked out once for all of them. */
+export interface CommandFacts {
+  readonly command: Command;
+  readonly opcode: string;
+  /** A value of `Ended`. */
+  readonly ended: number;
+  readonly userType: string | undefined;
+  /** Whether such events print both the id and the name of the sender. */
+  readonly namesId: boolean;
+}
+
+export function commandFacts(facts: ShapeFacts | undefined): CommandFacts {
+  const { opcode = '', ended = Ended.unknown, userType, has = 0 } = facts ?? {};
+  const known = opcodeByName(opcode);
+  const namesSender = (has & Has.target) !== 0 || known?.users === 'actor';
+  const namesId = namesSender && (has & Has.userId) !== 0;
+  // The names of the reference are one string for all logs, and so are compared at once.
+  return {
+    command: commandOf({ opcode }),
+    opcode: known?.name ?? opcode,
+    ended,
+    userType: userTypeByName(userType ?? '')?.name ?? userType,
+    namesId,
+  };
+}
+
 /** The keys that a command was run on. */
 export function keysOf(table: EventTable, row: number): readonly ExactNumber[] {
-  const handles: ExactNumber[] = [];
-  table.visitKeys(row, (handle, isOther) => {
-    // `Key Handle` stands beside the two others in some logs, with a number of its own.
-    if (handle !== 0 && !(isOther && handles.length > 0)) handles.push(handle);
-  });
-  return handles;
+  const secret = table.exactHandle(row, 'privateKey');
+  const publicKey = table.exactHandle(row, 'publicKey');
+  if (secret !== 0 && publicKey !== 0) return [secret, publicKey];
+  // `Key Handle` stands beside the two others in some logs, with a number of its own.
+  const handle = secret || publicKey || table.exactHandle(row, 'key');
+  return handle === 0 ? [] : [handle];
 }

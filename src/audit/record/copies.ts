@@ -4,6 +4,9 @@ import { lastNotAbove, NumberList } from './numberList';
 
 /** A command whose copies may still come. */
 interface Action {
+  readonly subject: Subject;
+  /** Who sent it, where that is known. */
+  readonly by: string | undefined;
   readonly event: Place;
   readonly time: number;
   /** The HSMs that have recorded it. */
@@ -11,6 +14,13 @@ interface Action {
   /** The one before on the same subject, and how many there are. */
   readonly before: Action | undefined;
   readonly depth: number;
+}
+
+/** An event, and the HSM that recorded it. */
+interface HsmEvent {
+  readonly place: Place;
+  readonly time: number;
+  readonly start: { readonly hsm: string };
 }
 
 /** No more of the same commands are looked through, however fast they come. */
@@ -28,42 +38,41 @@ const fewCopies = 4096;
 /** No more commands of this kind are remembered than twice as many, unless they come that fast. */
 const mostRemembered = 1000;
 
-/** Whether the same user may have sent the commands of two events. */
-type IsSame = (original: Place, copy: Place) => boolean;
-
-const always = (): boolean => true;
-
 /** The latest commands of one kind. */
 class Recent {
-  private actions = new Map<Subject, Action>();
+  /** Mostly the only one whose copies may still come, so that the map stays empty. */
+  private newest: Action | undefined;
+  private readonly others = new Map<Subject, Action>();
   private oldest = -Infinity;
 
   constructor(private readonly longest: number) {}
 
-  /** @param isSame whether the same user may have sent both */
-  find(
-    subject: Subject,
-    hsm: string,
-    time: number,
-    event: Place,
-    isSame: IsSame,
-  ): Action | undefined {
-    let action = this.actions.get(subject);
+  private lastOn(subject: Subject): Action | undefined {
+    const { newest, others } = this;
+    if (newest !== undefined && newest.subject === subject) return newest;
+    return others.size === 0 ? undefined : others.get(subject);
+  }
+
+  find(subject: Subject, { start, time }: HsmEvent, by: string | undefined): Action | undefined {
+    let action = this.lastOn(subject);
     for (; action !== undefined && time - action.time <= this.longest; action = action.before) {
-      if (!action.hsms.includes(hsm) && isSame(action.event, event)) return action;
+      const maySame = by === undefined || action.by === undefined || action.by === by;
+      if (maySame && !action.hsms.includes(start.hsm)) return action;
     }
     return undefined;
   }
 
-  add(subject: Subject, hsm: string, time: number, event: Place): void {
-    const last = this.actions.get(subject);
-    const isInTime = last !== undefined && time - last.time <= this.longest;
+  add(subject: Subject, { start, time, place }: HsmEvent, by: string | undefined): void {
+    const { newest, others, longest } = this;
+    const last = this.lastOn(subject);
+    const isInTime = last !== undefined && time - last.time <= longest;
     const before = isInTime && last.depth < mostAtOnce ? last : undefined;
     const depth = before === undefined ? 0 : before.depth + 1;
-    this.actions.set(subject, { event, time, hsms: [hsm], before, depth });
-    if (this.actions.size > mostRemembered && time - this.oldest > this.longest) {
-      for (const [old, action] of this.actions) {
-        if (time - action.time > this.longest) this.actions.delete(old);
+    if (newest !== undefined && time - newest.time <= longest) others.set(newest.subject, newest);
+    this.newest = { subject, by, event: place, time, hsms: [start.hsm], before, depth };
+    if (others.size > mostRemembered && time - this.oldest > longest) {
+      for (const [old, action] of others) {
+        if (time - action.time > longest) others.delete(old);
       }
       this.oldest = time;
     }
@@ -90,47 +99,43 @@ export class Copies {
    * Finds the event of which this one is a copy, and remembers it: the same command on the same subject, on another HSM
    * shortly before. Two of the same HSM are two commands.
    *
-   * @param isSame whether the same user may have sent both
+   * @param by who sent it, where that is known: commands of two users are two commands
    */
   fold(
     command: string,
     subject: Subject,
-    hsm: string,
-    time: number,
-    event: Place,
-    isSame: IsSame,
-  ): Place | undefined {
+    event: HsmEvent,
+    by: string | undefined,
+  ): Action | undefined {
     let recent = this.commands.get(command);
     if (recent === undefined) this.commands.set(command, (recent = new Recent(longestDelay)));
-    return this.folded(recent, subject, hsm, time, event, isSame);
+    return this.folded(recent, subject, event, by);
   }
 
   private folded(
     recent: Recent,
     subject: Subject,
-    hsm: string,
-    time: number,
-    event: Place,
-    isSame: IsSame,
-  ): Place | undefined {
-    const original = recent.find(subject, hsm, time, event, isSame);
+    event: HsmEvent,
+    by: string | undefined,
+  ): Action | undefined {
+    const original = recent.find(subject, event, by);
     if (original === undefined) {
-      recent.add(subject, hsm, time, event);
+      recent.add(subject, event, by);
       return undefined;
     }
-    original.hsms.push(hsm);
-    this.add(event, original.event);
-    return original.event;
+    original.hsms.push(event.start.hsm);
+    this.add(event.place, original.event);
+    return original;
   }
 
   /** A key leaves an HSM. */
-  keyOut(handle: ExactNumber, hsm: string, time: number, event: Place): void {
-    this.ways.add(handle, hsm, time, event);
+  keyOut(handle: ExactNumber, event: HsmEvent): void {
+    this.ways.add(handle, event, undefined);
   }
 
   /** A key enters an HSM: a copy of its leaving another one. */
-  keyIn(handle: ExactNumber, hsm: string, time: number, event: Place): void {
-    this.folded(this.ways, handle, hsm, time, event, always);
+  keyIn(handle: ExactNumber, event: HsmEvent): void {
+    this.folded(this.ways, handle, event, undefined);
   }
 
   /** The event of which another one is a copy; undefined where it is none. */

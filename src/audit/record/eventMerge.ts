@@ -11,10 +11,10 @@ const eventsOfStep = 1024;
 class Cursor {
   index = 0;
   /** The printed time of the next event and of the one behind it, Unix µs; NaN where they have none. */
-  own: number;
-  private following: number;
+  own = NaN;
+  private following = NaN;
   /** When the next event is taken for having come. */
-  time: number;
+  time = NaN;
 
   constructor(
     readonly number: number,
@@ -31,8 +31,9 @@ class Cursor {
   }
 
   private timeOf(index: number): number {
-    const place = this.events.places[index];
-    if (place === undefined) return NaN;
+    const { places } = this.events;
+    if (index >= places.length) return NaN;
+    const place = places[index] ?? 0;
     return this.logs[logOf(place)]?.table.time(rowOf(place)) ?? NaN;
   }
 
@@ -62,15 +63,19 @@ export function* visitInOrder(
 ): Generator<undefined, void, undefined> {
   const heap = starts.map((events, number) => new Cursor(number, events, logs));
   heap.sort((one, other) => one.time - other.time || one.number - other.number);
-  let visited = 0;
-  while (heap[0] !== undefined) {
-    const [cursor] = heap;
-    const second = Math.min(heap[1]?.time ?? Infinity, heap[2]?.time ?? Infinity);
-    do {
-      if (++visited % eventsOfStep === 0) yield;
-      visit(cursor.number, cursor.index, cursor.own);
-      cursor.next();
-    } while (!cursor.isDone && cursor.time <= second);
+  while (heap.length > 0) {
+    visitSome(heap, visit);
+    yield;
+  }
+}
+
+/** One step. A function of its own, as loops in generators run much slower. */
+function visitSome(heap: Cursor[], visit: VisitEvent): void {
+  for (let visited = 0; visited < eventsOfStep; visited++) {
+    const cursor = heap[0];
+    if (cursor === undefined) return;
+    visit(cursor.number, cursor.index, cursor.own);
+    cursor.next();
     settle(heap);
   }
 }
@@ -83,7 +88,8 @@ function settle(heap: Cursor[]): void {
   let at = 0;
   for (;;) {
     const left = 2 * at + 1;
-    const right = heap[left + 1];
+    if (left >= heap.length) break;
+    const right = left + 1 < heap.length ? heap[left + 1] : undefined;
     let child = heap[left];
     let place = left;
     if (child !== undefined && right !== undefined && right.time < child.time) {

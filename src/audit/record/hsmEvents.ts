@@ -14,11 +14,16 @@ export class HsmEvents {
     const { start, time } = event;
     const { life } = start;
     const isFirst = Number.isNaN(life.first);
-    if (this.current.get(life) !== start) this.begin(event, sequence, isFirst);
+    if (!start.isCurrent) this.begin(event, sequence, isFirst);
     if (life.ended !== undefined && event.command !== 'end') life.ended = undefined;
-    if (start.isOneHsm) this.number(event, sequence);
+    if (start.isOneHsm) {
+      if (sequence !== start.sequence + 1) this.number(event, sequence);
+      start.sequence = sequence;
+      start.before = event.place;
+      start.time = time;
+    }
     life.saw(time);
-    this.tables.users.check(life, time);
+    this.tables.users.check(life, event);
   }
 
   private begin(event: ReadEvent, sequence: number, isFirst: boolean): void {
@@ -28,10 +33,12 @@ export class HsmEvents {
     if (before !== undefined) {
       // Events of a start that is over come late where clocks were set back.
       if ((start.rebootCounter ?? 0n) < (before.rebootCounter ?? 0n)) return;
+      before.isCurrent = false;
       this.stop(before, event);
       if (start.isOneHsm && before.isOneHsm) life.restarts.push(time);
     }
     this.current.set(life, start);
+    start.isCurrent = true;
     if (!isFirst) return;
     const replaced = this.tables.hsms.findLast(
       (one) =>
@@ -70,7 +77,7 @@ export class HsmEvents {
           rebootCounter: start.rebootCounter,
           first: last - BigInt(missing) + 1n,
           last,
-          after: start.before,
+          after: Number.isNaN(start.before) ? undefined : start.before,
           before: place,
           from,
           to: time,
@@ -81,9 +88,6 @@ export class HsmEvents {
       }
       start.unnumbered = 0;
     }
-    start.sequence = sequence;
-    start.before = place;
-    start.time = time;
   }
 
   /** Whether somebody may have logged in on an HSM since a time without a trace: every HSM records a login. */
@@ -97,8 +101,8 @@ export class HsmEvents {
 
   /** What an event says of its HSM. */
   read(event: ReadEvent): void {
-    const { command, table, row, start, time } = event;
-    if (table.ended(row) === Ended.failure) return;
+    const { command, facts, start, time } = event;
+    if (facts.ended === Ended.failure) return;
     const { life } = start;
     switch (command) {
       case 'backup-begin':

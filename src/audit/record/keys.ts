@@ -15,12 +15,19 @@ export interface KeyLife extends Life {
   readonly wentUnseen: boolean;
 }
 
+interface ChainedMark extends Mark {
+  readonly before: ChainedMark | undefined;
+}
+
 class Key implements KeyLife {
   told: 'token' | 'session' | undefined;
   ending: Change | undefined;
   appeared: Change | undefined;
   wentUnseen = false;
-  private more: Mark[] | undefined;
+  /** The one that made it. */
+  session: ExactNumber = 0;
+  /** The other HSMs that have it, the latest first. A chain takes less memory than an array. */
+  private more: ChainedMark | undefined;
 
   /** @param first the HSM that has it first, and since when */
   constructor(
@@ -46,8 +53,10 @@ class Key implements KeyLife {
 
   // There are many keys, and most are on one HSM only.
   get marks(): readonly Mark[] {
-    const first = { hsm: this.first, time: this.since, isThere: true };
-    return this.more === undefined ? [first] : [first, ...this.more];
+    const marks: Mark[] = [];
+    for (let mark = this.more; mark !== undefined; mark = mark.before) marks.push(mark);
+    marks.push({ hsm: this.first, time: this.since, isThere: true });
+    return marks.reverse();
   }
 
   get keptOn(): readonly Hsm[] {
@@ -62,10 +71,11 @@ class Key implements KeyLife {
   }
 
   isOn(hsm: HsmLife, time: number): void {
-    if (hsm === this.first || this.more?.some((mark) => mark.hsm === hsm) === true) return;
-    const mark = { hsm, time, isThere: true };
-    // An array that grows takes room for many more.
-    this.more = this.more === undefined ? [mark] : [...this.more, mark];
+    if (hsm === this.first) return;
+    for (let mark = this.more; mark !== undefined; mark = mark.before) {
+      if (mark.hsm === hsm) return;
+    }
+    this.more = { hsm, time, isThere: true, before: this.more };
   }
 }
 
@@ -78,11 +88,11 @@ const clockSkew = 1_000_000;
 export class Keys {
   readonly all: KeyLife[] = [];
   private readonly latest = new Map<ExactNumber, Key>();
-  /** The keys of each connection that may be session keys, with the session that made them. */
-  private readonly loose = new Map<
-    object,
-    { readonly key: Key; readonly session: ExactNumber }[]
-  >();
+  /** The key that was added last, and the highest handle: they answer most questions without the large map. */
+  private newest: Key | undefined;
+  private highest: ExactNumber = 0;
+  /** The keys of each connection that may be session keys. */
+  private readonly loose = new Map<object, Key[]>();
   /**
    * Whether the log shows that keys are copied from HSM to HSM: only then one that is not copied is a session key, and
    * goes with its connection.
@@ -92,6 +102,11 @@ export class Keys {
   isFromStart = false;
   /** Keys that were first seen as they entered an HSM, in the order of time. */
   private readonly arrived: Key[] = [];
+
+  private find(handle: ExactNumber): Key | undefined {
+    if (handle > this.highest) return undefined;
+    return this.newest?.handle === handle ? this.newest : this.latest.get(handle);
+  }
 
   private add(
     handle: ExactNumber,
@@ -103,6 +118,8 @@ export class Keys {
     const key = new Key(this, handle, made, origin, hsm, time);
     this.all.push(key);
     this.latest.set(handle, key);
+    this.newest = key;
+    if (handle > this.highest) this.highest = handle;
     return key;
   }
 
@@ -115,7 +132,7 @@ export class Keys {
     connection: object | undefined,
     session: ExactNumber,
   ): void {
-    const known = this.latest.get(handle);
+    const known = this.find(handle);
     if (known !== undefined && known.ending === undefined) {
       if (known.appeared !== undefined && change.time - known.appeared.time < clockSkew) {
         known.origin = origin;
@@ -131,14 +148,15 @@ export class Keys {
     }
     const key = this.add(handle, change, origin, hsm, change.time);
     if (connection === undefined) return;
+    key.session = session;
     const loose = this.loose.get(connection);
-    if (loose === undefined) this.loose.set(connection, [{ key, session }]);
-    else loose.push({ key, session });
+    if (loose === undefined) this.loose.set(connection, [key]);
+    else loose.push(key);
   }
 
   /** An event shows that the HSM has a key. */
   seen(handle: ExactNumber, hsm: HsmLife, change: Change, isEntering = false): Key {
-    let key = this.latest.get(handle);
+    let key = this.find(handle);
     if (key?.wentUnseen === true) {
       // It did not go with its connection after all.
       key.wentUnseen = false;
@@ -172,7 +190,7 @@ export class Keys {
 
   /** @param isToken whether the command is the one for token keys */
   delete(handle: ExactNumber, hsm: HsmLife, change: Change, isToken: boolean): void {
-    const known = this.latest.get(handle);
+    const known = this.find(handle);
     // Another HSM does the same later.
     if (known?.ending !== undefined && !known.wentUnseen) return;
     const key = this.seen(handle, hsm, change);
@@ -190,9 +208,9 @@ export class Keys {
     const made = this.loose.get(connection);
     if (made === undefined) return;
     if (session === undefined) this.loose.delete(connection);
-    for (const { key, session: own } of made) {
+    for (const key of made) {
       if (key.told !== undefined || key.ending !== undefined) continue;
-      if (session !== undefined && own !== session) continue;
+      if (session !== undefined && key.session !== session) continue;
       key.ending = change;
       key.wentUnseen = true;
     }

@@ -18,8 +18,6 @@ export interface Login {
   readonly event: Place | undefined;
   /** Unix µs; undefined while it is open. */
   readonly until: number | undefined;
-  /** On each HSM that recorded it, the first one first. */
-  readonly stays: readonly Stay[];
 }
 
 /** Told of a connection that ended in a gap: its end is not in the log. */
@@ -27,8 +25,8 @@ export type WhenLost = (connection: Connection, change: Change) => void;
 
 class OpenLogin implements Login {
   until: number | undefined = undefined;
-  // Replaced, not added to: there are very many, and an array that grows takes room for more.
-  stays: readonly OpenStay[] = noStays;
+  /** On the HSM that recorded it first; the others follow it by `next`. */
+  firstStay: OpenStay | undefined = undefined;
 
   constructor(
     readonly user: string,
@@ -42,8 +40,6 @@ class OpenLogin implements Login {
     return this.event === undefined ? undefined : this.known;
   }
 }
-
-const noStays: readonly OpenStay[] = [];
 
 /** A login on one HSM: who is logged in on a connection from one event to another. */
 export interface Stay {
@@ -66,23 +62,26 @@ interface OpenStay extends Stay {
   readonly connection: Connection;
   to: number;
   named: number;
+  next: OpenStay | undefined;
 }
 
 /** A client connection of one start of an HSM. */
 export class Connection {
   readonly stays: OpenStay[] = [];
+  /** The last of them. */
+  last: OpenStay | undefined;
   /** The last event that has nothing to do with whoever comes next. */
   private free = -1;
 
   /** The login that is open on it. */
   get open(): OpenStay | undefined {
-    const last = this.stays[this.stays.length - 1];
+    const { last } = this;
     return last?.to === Infinity && last.login.until === undefined ? last : undefined;
   }
 
   /** Up to where it is known who was there, or that nobody was. */
   get settled(): number {
-    const last = this.stays[this.stays.length - 1];
+    const { last } = this;
     return Math.max(this.free, (last?.to === Infinity ? last.from : last?.to) ?? -1);
   }
 
@@ -148,9 +147,10 @@ export class LoginStart {
    * @param time of the event, Unix µs: where the login ended on another HSM, no number tells it
    */
   stayAt(connection: ExactNumber, sequence: number, time: number): Stay | undefined {
-    const stays = this.connections.get(connection)?.stays;
-    if (stays === undefined) return undefined;
-    let stay = stays[stays.length - 1];
+    const known = this.connections.get(connection);
+    if (known === undefined) return undefined;
+    const { stays } = known;
+    let stay = known.last;
     if (stay !== undefined && stay.from > sequence) stay = stays[lastStay(stays, sequence)];
     if (stay === undefined || sequence > stay.to) return undefined;
     const { until = Infinity } = stay.login;
@@ -180,7 +180,7 @@ export class LoginStart {
 
 /** How much later another HSM may record the same login, in µs. */
 const longestDelay = 1_000_000;
-/** No more logins of one user are looked through, however fast they come. */
+/** No more than twice as many logins of one user are looked through, however fast they come. */
 const mostAtOnce = 64;
 
 /** All logins of a cluster, as its events tell them one behind the other. */
@@ -203,29 +203,31 @@ export class Logins {
     known: Connection,
     user: string,
     userType: string | undefined,
-    event: Place,
-    time: number,
+    change: Change,
   ): Login | undefined {
+    const { time, event } = change;
     const { sequence, hsm } = start;
-    this.replace(known.open, sequence - 1, { time, event });
+    this.replace(known.open, sequence - 1, change);
     let recent = this.recent.get(user);
     if (recent === undefined) this.recent.set(user, (recent = []));
-    while (
-      recent.length > mostAtOnce ||
-      (recent[0] !== undefined && time - recent[0].known > longestDelay)
-    ) {
-      recent.shift();
-    }
-    const original = recent.findLast(
-      (one) => one.userType === userType && one.stays.every(({ on }) => on.hsm !== hsm),
-    );
+    const original = lastNotOn(recent, time - longestDelay, userType, hsm);
     const login = original ?? new OpenLogin(user, userType, hsm, time, event);
     if (original === undefined) {
+      if (recent.length === 2 * mostAtOnce) recent.splice(0, mostAtOnce);
       recent.push(login);
       this.all.push(login);
     }
     const to = login.until === undefined ? Infinity : sequence;
-    stayOn({ login, event, connection: known, on: start, from: sequence, to, named: sequence });
+    stayOn({
+      login,
+      event,
+      connection: known,
+      on: start,
+      from: sequence,
+      to,
+      named: sequence,
+      next: undefined,
+    });
     return original;
   }
 
@@ -261,7 +263,17 @@ export class Logins {
         login.hsm = hsm;
         login.until = time;
         const [event, to, named] = [undefined, sequence, sequence];
-        stayOn({ login, event, connection: known, on: start, from: gapEnd, to, named, logout });
+        stayOn({
+          login,
+          event,
+          connection: known,
+          on: start,
+          from: gapEnd,
+          to,
+          named,
+          next: undefined,
+          logout,
+        });
       }
     }
     known.settle(sequence);
@@ -276,7 +288,7 @@ export class Logins {
       const login = this.all[index];
       if (login === undefined || login.known < gapStartTime - longestDelay) return undefined;
       const isOpen = login.user === user && login.until === undefined && login.known <= gapEndTime;
-      if (isOpen && login.stays.every(({ on }) => on.hsm !== hsm)) return login;
+      if (isOpen && !isRecordedOn(login, hsm)) return login;
     }
     return undefined;
   }
@@ -293,7 +305,7 @@ export class Logins {
    */
   private replace(stay: OpenStay | undefined, last: number, change: Change): void {
     leave(stay, last, change.time);
-    const first = stay?.login.stays[0];
+    const first = stay?.login.firstStay;
     if (first?.to !== Infinity || !(first.on.gapEnd > first.from)) return;
     const end = { time: first.on.gapEndTime, event: change.event };
     leave(first, first.on.gapEnd - 1, end.time);
@@ -310,21 +322,47 @@ export class Logins {
     for (let index = this.all.length - 1; index >= 0; index--) {
       const login = this.all[index];
       if (login === undefined || login.known < since) return false;
-      if (login.since !== undefined && login.stays.every(({ on }) => on.hsm !== hsm)) return true;
+      if (login.since !== undefined && !isRecordedOn(login, hsm)) return true;
     }
     return false;
   }
 }
 
+function isRecordedOn({ firstStay }: OpenLogin, hsm: string): boolean {
+  for (let stay = firstStay; stay !== undefined; stay = stay.next) {
+    if (stay.on.hsm === hsm) return true;
+  }
+  return false;
+}
+
+/** The latest login since a time, with a user type, that an HSM has not recorded yet. */
+function lastNotOn(
+  logins: readonly OpenLogin[],
+  since: number,
+  userType: string | undefined,
+  hsm: string,
+): OpenLogin | undefined {
+  for (let index = logins.length - 1; index >= 0; index--) {
+    const login = logins[index];
+    if (login === undefined || login.known < since) break;
+    if (login.userType === userType && !isRecordedOn(login, hsm)) return login;
+  }
+  return undefined;
+}
+
 function stayOn(stay: OpenStay): void {
-  const { login } = stay;
-  login.stays = login.stays.length === 0 ? [stay] : [...login.stays, stay];
+  const first = (stay.login.firstStay ??= stay);
+  if (first !== stay) {
+    stay.next = first.next;
+    first.next = stay;
+  }
   stay.connection.stays.push(stay);
+  stay.connection.last = stay;
 }
 
 /** A login ends on one HSM; on all where that one executes its commands. */
 function leave(stay: OpenStay | undefined, last: number, time: number): void {
   if (stay === undefined) return;
   stay.to = Math.max(stay.from, last);
-  if (stay.login.stays[0] === stay) stay.login.until ??= time;
+  if (stay.login.firstStay === stay) stay.login.until ??= time;
 }

@@ -1,4 +1,4 @@
-import type { Hsm } from './hsms';
+import type { Filling, Hsm } from './hsms';
 import type { Place } from './recordLog';
 
 /** What an event says of where a user or a key is. */
@@ -37,8 +37,8 @@ export interface Life {
 export function isOn(life: Life, hsm: Hsm, time: number): boolean {
   if (hsm.ended !== undefined && hsm.ended <= time) return false;
   const { ended } = life;
-  const mark = life.marks.findLast((one) => one.hsm === hsm && one.time <= time);
-  const filling = hsm.fillings.findLast(({ at }) => at <= time);
+  const mark = lastMark(life.marks, hsm, time);
+  const filling = lastFilling(hsm, time);
   const since = Math.max(mark?.time ?? -Infinity, filling?.at ?? -Infinity);
   // What was deleted everywhere is gone here too, but for an HSM that was filled with an older backup later.
   if (
@@ -53,6 +53,24 @@ export function isOn(life: Life, hsm: Hsm, time: number): boolean {
   if (filling === undefined || filling.backup === 'nothing' || !life.isKept) return false;
   if (filling.backup === 'cluster') return isAlive(life, filling.at);
   return isOn(life, filling.backup.hsm, filling.backup.at) || isOld(life, filling.backup.at);
+}
+
+/** The last that was said of an HSM up to a time. A plain loop: the replay asks at every login. */
+export function lastMark(marks: readonly Mark[], hsm: Hsm, time: number): Mark | undefined {
+  for (let index = marks.length - 1; index >= 0; index--) {
+    const mark = marks[index];
+    if (mark?.hsm === hsm && mark.time <= time) return mark;
+  }
+  return undefined;
+}
+
+/** What an HSM was last filled with up to a time. */
+export function lastFilling({ fillings }: Hsm, time: number): Filling | undefined {
+  for (let index = fillings.length - 1; index >= 0; index--) {
+    const filling = fillings[index];
+    if (filling !== undefined && filling.at <= time) return filling;
+  }
+  return undefined;
 }
 
 /** Whether it is older than all that the log says of it, so that no HSM was seen to have it yet. */

@@ -23,5 +23,5 @@ export function logOf(place: Place): number {
 }
 
 export function rowOf(place: Place): number {
-  return place % rowRoom;
+  return place >>> 0;
 }

@@ -1,6 +1,6 @@
 import type { ShapeFacts } from '../scan/shape';
 import { CommandEvents } from './commandEvents';
-import { commandOf, type Command } from './commands';
+import { commandFacts, type CommandFacts } from './commands';
 import { visitInOrder } from './eventMerge';
 import { HsmEvents } from './hsmEvents';
 import { HsmLife } from './hsms';
@@ -39,13 +39,9 @@ export class Replay {
   private readonly unnamed: UnnamedHsms[] = [];
   private readonly starts = new Map<string, ReplayStart>();
   private readonly lives = new Map<string, HsmLife>();
-  private readonly commands = new Map<ShapeFacts | undefined, Command>();
+  private readonly commands = new Map<ShapeFacts | undefined, CommandFacts>();
   private readonly hsmEvents = new HsmEvents(this.tables);
-  private readonly commandEvents = new CommandEvents(
-    this.tables,
-    (place) => this.logs[logOf(place)]?.table,
-    (place) => this.startOf(place),
-  );
+  private readonly commandEvents = new CommandEvents(this.tables);
   /** Of each log. */
   private lastStarts: (LastStart | undefined)[] = [];
   /** The time of the last event, Unix µs. */
@@ -118,6 +114,7 @@ export class Replay {
       time: this.time,
       start: first,
       command: 'other',
+      facts: commandFacts(undefined),
     };
     yield* visitInOrder(events, logs, (number, index, time) => {
       const place = events[number]?.places[index] ?? 0;
@@ -127,11 +124,14 @@ export class Replay {
       event.row = rowOf(place);
       event.start = starts[number] ?? first;
       if (!Number.isNaN(time)) event.time = time;
-      const facts = table.facts(event.row);
-      let command = commands.get(facts);
-      if (command === undefined) commands.set(facts, (command = commandOf(facts ?? {})));
-      event.command = command;
-      hsmEvents.next(event, events[number]?.sequences[index] ?? 0);
+      const shape = table.facts(event.row);
+      let facts = commands.get(shape);
+      if (facts === undefined) commands.set(shape, (facts = commandFacts(shape)));
+      event.facts = facts;
+      event.command = facts.command;
+      const sequence = events[number]?.sequences[index] ?? 0;
+      // As a small integer it takes no memory of its own in each login.
+      hsmEvents.next(event, (sequence | 0) === sequence ? sequence | 0 : sequence);
       commandEvents.read(event);
       hsmEvents.read(event);
     });

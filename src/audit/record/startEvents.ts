@@ -71,22 +71,26 @@ export function* startEvents(
 ): Generator<undefined, readonly StartEvents[], undefined> {
   const starts = new Map<string, Start>();
   for (const [log, recordLog] of logs.entries()) {
-    yield* addLog(log, recordLog, from[log] ?? 0, starts);
+    for (let row = from[log] ?? 0; row < recordLog.table.length; row += rowsOfStep) {
+      addRows(log, recordLog, row, starts);
+      yield;
+    }
   }
   return [...starts.values()].map((start) => inOrder(start, logs));
 }
 
-function* addLog(
+/** One step. */
+function addRows(
   log: number,
   { table, name, streamOf }: RecordLog,
   from: number,
   starts: Map<string, Start>,
-): Generator<undefined, void, undefined> {
+): void {
   let start: Start | undefined;
   let lastKey: string | undefined;
   let lastStream: string | undefined;
-  for (let row = from; row < table.length; row++) {
-    if ((row + 1) % rowsOfStep === 0) yield;
+  const to = Math.min(table.length, from + rowsOfStep);
+  for (let row = from; row < to; row++) {
     if (table.kind(row) === Kind.certificate) continue;
     const key = table.startKey(row);
     const stream = streamOf?.(row);

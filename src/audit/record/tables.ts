@@ -1,6 +1,6 @@
 import type { EventTable } from '../table/eventTable';
 import { Approvals } from './approvals';
-import type { Command } from './commands';
+import type { Command, CommandFacts } from './commands';
 import { Copies } from './copies';
 import type { HsmLife, Gap } from './hsms';
 import { Keys } from './keys';
@@ -28,8 +28,10 @@ export class RecordTables {
 
 /** One start of an HSM while its events are read. */
 export class ReplayStart extends LoginStart {
-  /** The event before. */
-  before: Place | undefined;
+  /** Whether it is the latest start of its HSM so far. */
+  isCurrent = false;
+  /** The event before; NaN where none is. */
+  before: Place = NaN;
   /** The time of the last event that has one, Unix µs. */
   time = NaN;
   /** How many events without a number came since the last one with one. */
@@ -54,4 +56,5 @@ export interface ReadEvent {
   time: number;
   start: ReplayStart;
   command: Command;
+  facts: CommandFacts;
 }

@@ -1,5 +1,5 @@
 import type { Hsm, HsmLife } from './hsms';
-import { isOn, type Change, type Life, type Mark } from './presence';
+import { isOn, lastMark, type Change, type Life, type Mark } from './presence';
 import type { Place } from './recordLog';
 
 /** A user of the cluster from its making to its end. */
@@ -38,7 +38,7 @@ class User implements UserLife {
   }
 
   isNotOn(hsm: HsmLife, time: number): void {
-    const last = this.marks.findLast((mark) => mark.hsm === hsm);
+    const last = lastMark(this.marks, hsm, Infinity);
     const filled = hsm.fillings.at(-1)?.at ?? -Infinity;
     if (last?.isThere === false && last.time >= filled) return;
     this.marks.push({ hsm, time, isThere: false });
@@ -49,8 +49,8 @@ const preOfficer = 'CN_CRYPTO_PRE_OFFICER';
 const officer = 'CN_CRYPTO_OFFICER';
 
 function isSameType(one: string | undefined, other: string | undefined): boolean {
-  const roles = [one, other].map((type) => (type === preOfficer ? officer : type));
-  return one === undefined || other === undefined || roles[0] === roles[1];
+  if (one === other || one === undefined || other === undefined) return true;
+  return (one === preOfficer && other === officer) || (one === officer && other === preOfficer);
 }
 
 /** So much later, in µs, the other HSMs have done what they were told. */
@@ -65,7 +65,7 @@ interface Told extends Change {
 /** All users of a cluster, as its events tell them one behind the other. */
 export class Users {
   readonly all: UserLife[] = [];
-  /** The latest one of each name and type. */
+  /** The latest one of each name and type, the newest first. */
   private readonly latest = new Map<string, User[]>();
   /** What was done to users, for a look whether the other HSMs did it too. */
   private readonly told: Told[] = [];
@@ -75,7 +75,10 @@ export class Users {
   isFromStart = false;
 
   private find(name: string, type: string | undefined): User | undefined {
-    return this.latest.get(name)?.findLast((user) => isSameType(user.type, type));
+    for (const user of this.latest.get(name) ?? []) {
+      if (isSameType(user.type, type)) return user;
+    }
+    return undefined;
   }
 
   private add(
@@ -87,7 +90,7 @@ export class Users {
     const user = new User(name, type, made, isFirst);
     this.all.push(user);
     const others = this.latest.get(name)?.filter((one) => !isSameType(one.type, type)) ?? [];
-    this.latest.set(name, [...others, user]);
+    this.latest.set(name, [user, ...others]);
     return user;
   }
 
@@ -173,8 +176,8 @@ export class Users {
    * Looks whether an HSM did what others were told before. Its next events show it, unless its log lacks some: then it
    * is taken to have done the same.
    */
-  check(hsm: HsmLife, time: number): void {
-    for (;;) {
+  check(hsm: HsmLife, { time }: Pick<Change, 'time'>): void {
+    while (hsm.changesChecked < this.told.length) {
       const told = this.told[hsm.changesChecked];
       if (told === undefined || told.time + settled > time) return;
       hsm.changesChecked++;
@@ -184,7 +187,7 @@ export class Users {
       if (!isDeletion) {
         if (hasGap && user.ended === undefined) user.isOn(hsm, told.time);
       } else if (!hasGap && isOn(user, hsm, told.time - 1)) {
-        const did = user.marks.some((mark) => mark.hsm === hsm && mark.time >= told.time);
+        const did = (lastMark(user.marks, hsm, Infinity)?.time ?? -Infinity) >= told.time;
         if (!did) user.keptOn.push(hsm);
       }
     }

@@ -145,9 +145,20 @@ export class EventTable {
     const piece = this.pieceOf(row);
     const shape = this.shape(row);
     if (piece === undefined || shape === undefined) return;
-    for (const place of [shape.privateKey, shape.publicKey, shape.key]) {
-      if (place >= 0) visit(this.exactKey(piece, shape, row, place), place === shape.key);
-    }
+    const { privateKey, publicKey, key } = shape;
+    if (privateKey >= 0) visit(this.exactKey(piece, shape, row, privateKey), false);
+    if (publicKey >= 0) visit(this.exactKey(piece, shape, row, publicKey), false);
+    if (key >= 0) visit(this.exactKey(piece, shape, row, key), true);
+  }
+
+  /** One key handle of an event, as a `number` where that is exact; 0 where it has none. */
+  exactHandle(row: number, which: 'privateKey' | 'publicKey' | 'key'): ExactNumber {
+    const piece = this.pieceOf(row);
+    const shape = this.shape(row);
+    if (piece === undefined || shape === undefined) return 0;
+    const place =
+      which === 'privateKey' ? shape.privateKey : which === 'key' ? shape.key : shape.publicKey;
+    return place < 0 ? 0 : this.exactKey(piece, shape, row, place);
   }
 
   privateKey(row: number): bigint | undefined {
@@ -189,7 +200,7 @@ export class EventTable {
 
   /** `User Name` as printed. Hostile text. */
   user(row: number): string | undefined {
-    return this.name(row, (shape) => shape.user);
+    return this.name(row, this.shape(row)?.user);
   }
 
   userType(row: number): string | undefined {
@@ -198,12 +209,12 @@ export class EventTable {
 
   /** `Target User Name` as printed. Hostile text. */
   targetUser(row: number): string | undefined {
-    return this.name(row, (shape) => shape.target);
+    return this.name(row, this.shape(row)?.target);
   }
 
   /** `User id` as printed: who acted. */
   userId(row: number): string | undefined {
-    return this.name(row, (shape) => shape.userId);
+    return this.name(row, this.shape(row)?.userId);
   }
 
   /** The log stream (the HSM's id) as far as what wraps the events says it. */
@@ -294,9 +305,9 @@ export class EventTable {
     return shape.wideKeys ? exactNumber(this.extraAt(piece, row, place + 1), low) : low;
   }
 
-  private name(row: number, place: (shape: Shape) => number): string | undefined {
-    const number = this.extra(row, place);
-    return number === undefined ? undefined : this.piece?.vocabulary.name(number);
+  private name(row: number, place = -1): string | undefined {
+    const piece = place < 0 ? undefined : this.pieceOf(row);
+    return piece?.vocabulary.name(this.extraAt(piece, row, place));
   }
 }
 

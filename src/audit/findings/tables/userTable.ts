@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { roleOf } from '../../record/clusterState';
 import type { Gap, Hsm } from '../../record/hsms';
-import { isOn, placesAt, type Change } from '../../record/presence';
+import { isOn, lastFilling, lastMark, placesAt, type Change } from '../../record/presence';
 import type { Place } from '../../record/recordLog';
 import type { UserLife } from '../../record/users';
 import { duration } from '../../time/moments';
@@ -66,9 +66,9 @@ class UserRow implements FactRow<Columns> {
   }
 
   /** Whether no gap can hide a later backup than the one that an HSM seems to be made from. */
-  private isContentKnown({ fillings }: Hsm): boolean {
+  private isContentKnown(hsm: Hsm): boolean {
     const { facts, time } = this;
-    const { at, backup } = fillings.findLast((one) => one.at <= time) ?? {};
+    const { at, backup } = lastFilling(hsm, time) ?? {};
     if (at === undefined || typeof backup !== 'object') return true;
     return facts.gapsBetween(backup.at, at).length === 0;
   }
@@ -78,8 +78,8 @@ class UserRow implements FactRow<Columns> {
     const { facts, user } = this;
     const told = Math.max(user.made?.time ?? -Infinity, this.deletion?.time ?? -Infinity);
     if (isOn(user, hsm, time) || time <= told + settled) return false;
-    const filling = hsm.fillings.findLast(({ at }) => at <= time);
-    const said = user.marks.findLast((mark) => mark.hsm === hsm && mark.time <= time);
+    const filling = lastFilling(hsm, time);
+    const said = lastMark(user.marks, hsm, time);
     if (said?.isThere === false && said.time >= (filling?.at ?? -Infinity)) return true;
     if (told === -Infinity || facts.gapsBetween(told, time, hsm.name).length > 0) return false;
     if (filling === undefined || filling.at <= told) {
