@@ -1,6 +1,5 @@
 import * as vscode from 'vscode';
 import { chosenColumns } from './audit/decoded/decodedColumns';
-import { bundledRules } from './audit/findings/bundledRules';
 import { Reader } from './audit/time/moments';
 import { askForMfaCode } from './commands/connections/askForMfaCode';
 import type { Command, Context } from './commands/context';
@@ -230,10 +229,7 @@ export class Workbench implements vscode.Disposable {
         streams: this.streams,
         globalState,
         columns,
-        rules: {
-          current: () => Promise.resolve({ rules: bundledRules, exceptions: [] }),
-          onDidChange: columns.onDidChange,
-        },
+        rules: this.teamRules,
         remedy: remedyButton,
         report,
       }));

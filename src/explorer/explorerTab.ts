@@ -102,7 +102,7 @@ export class ExplorerTab implements vscode.Disposable {
     this.work = new ModelWork(this.model, {
       logs: () => live.logs,
       state,
-      rules: host.rules.current,
+      rules: () => host.rules.current(),
       changed: () => this.show(),
       report: host.report,
     });

@@ -7,7 +7,7 @@ import { searchAddress } from '../../documents/asText/releasedAddresses';
 import { baseName } from '../../documents/files/baseName';
 import { HumanError } from '../../sources/humanError';
 import type { Context } from '../context';
-import { chosenEvents } from '../export/chosenEvents';
+import { unbrokenEvents } from '../export/chosenEvents';
 import { withCancellableProgress } from '../progress';
 
 interface ShownRecord {
@@ -22,13 +22,13 @@ interface ShownRecord {
  * @throws HumanError where they are search results, of several clusters, or without a time
  */
 export async function shownRecord(context: Context): Promise<ShownRecord> {
-  const { address, logs } = await chosenEvents(context);
-  const { sources } = address;
+  const { logs } = await unbrokenEvents(context);
+  const sources = logs.map(({ source }) => source);
   const clusters = new Set(logs.flatMap(({ cluster }) => cluster ?? []));
   if (clusters.size > 1 || sources.some((source) => searchAddress(source) !== undefined)) {
     throw new HumanError(
       vscode.l10n.t(
-        'This needs the whole logs of one cluster. Open or merge those, not the results of a search.',
+        'This needs the whole logs of one cluster. Explore those, not the results of a search.',
       ),
     );
   }

@@ -60,7 +60,7 @@ describe('the audit of open logs', () => {
   it('compares HSMs while their logs are merged', async () => {
     const isFound = (): boolean => findingOf(first, 'user-on-some-hsms') !== undefined;
     assert.ok(!isFound());
-    await vscode.window.showTextDocument(viewUri({ sources, filter: {} }));
+    await vscode.window.showTextDocument(viewUri({ sources, search: '' }));
     await until('a user is found on some HSMs only', isFound);
     await executeCommand('workbench.action.closeActiveEditor');
     await until('that finding is gone', () => !isFound());
