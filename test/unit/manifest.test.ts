@@ -38,9 +38,9 @@ const hidden = (menus.commandPalette ?? [])
   .filter(({ when }) => when === 'false')
   .map(({ command }) => command);
 
-/** Ids of version 0.1.0 for which the explorer has a control. They stay for keys that people have bound. */
+/** Quick fixes, and ids of version 0.1.0 for which the explorer has a control. */
 const controls =
-  /\.(?:openStreamDecoded|openLargeLog|mergeLogs|openTimeRange|searchEvents|openTailed|fetchGap)$/;
+  /\.(?:openStreamDecoded|openLargeLog|mergeLogs|openTimeRange|searchEvents|openTailed|fetchGap|addException)$/;
 
 /** What a hand does again and again while it reads. */
 const reading = commands
