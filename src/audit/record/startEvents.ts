@@ -103,6 +103,8 @@ function addRows(
       const id = startId(hsm, rebootCounter);
       start = starts.get(id);
       if (start === undefined) {
+        // An event that was cut before its opcode may have lost digits, and proves no restart.
+        if (row > 0 && table.opcode(row) === undefined) continue;
         start = new Start(hsm, rebootCounter, named !== undefined);
         starts.set(id, start);
       }

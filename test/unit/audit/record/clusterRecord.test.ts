@@ -3,6 +3,7 @@ import { ClusterRecord } from '../../../../src/audit/record/clusterRecord';
 import { stateAt } from '../../../../src/audit/record/clusterState';
 import { placesAt, type Life } from '../../../../src/audit/record/presence';
 import { atOnce } from '../../../../src/audit/slices';
+import { AuditLog } from '../../../../src/audit/table/auditLog';
 import { seededRandom } from '../../../fixtures/sample/random';
 import { clusterStory, recordLogs } from '../../../fixtures/cluster/clusterStory';
 import type { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
@@ -28,6 +29,16 @@ describe('the record of a cluster', () => {
       for (const { event, name } of named(clusterStory(seed))) {
         assert.equal(name, event.by, `${event.opcode} ${event.hsm} ${event.sequence}`);
       }
+    }
+  });
+
+  it('has no gap and no restart for a log that is cut within an event', () => {
+    const { log, name } = recordLogs(clusterStory().events)[0]!;
+    for (let end = log.table.start(20); end < log.table.end(20); end++) {
+      const { gaps, hsms } = new ClusterRecord([
+        { name, table: AuditLog.of(log.text.slice(0, end)).table },
+      ]);
+      assert.deepEqual([gaps, hsms[0]?.restarts], [[], []], log.text.slice(end - 30, end));
     }
   });
 
