@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
 import { ConfigValue } from './configValue';
 import { rangeScheme, searchScheme } from './documents/asText/textSchemes';
+import { explores } from './documents/explorerAddress';
 import { AuditHover } from './editor/auditHover';
 import { DecodedColours } from './editor/decoded/decodedColours';
 import { DecodedHover } from './editor/decoded/decodedHover';
@@ -170,7 +171,15 @@ function registerProblems({
     ruleSetting.onDidChange(() => changes.fire()),
     hiddenProblems.onDidChange(() => changes.fire()),
     checks,
-    new FindingProblems({ checks, views: decoded, excerpts, rules: teamRules, nameOf, report }),
+    new FindingProblems({
+      checks,
+      views: decoded,
+      explores,
+      excerpts,
+      rules: teamRules,
+      nameOf,
+      report,
+    }),
     vscode.languages.registerCodeActionsProvider(auditLanguage, new ProblemFixes(fetched, audit), {
       providedCodeActionKinds: [vscode.CodeActionKind.QuickFix],
     }),

@@ -2,6 +2,7 @@ import * as vscode from 'vscode';
 import { defaultLogGroupPrefix } from '../sources/connections/connection';
 import { explorerScheme } from './explorerScheme';
 import { mergedName } from './files/tabName';
+import { streamAddress } from './streams/streamAddress';
 
 /** Marks an address whose fragment lists files, folders or documents. */
 const logsAuthority = 'logs';
@@ -59,6 +60,19 @@ export function explorerAddress(uri: vscode.Uri): ExplorerAddress | undefined {
   if (connection === undefined || first === undefined) return undefined;
   const logGroup = first === '~' ? others.join('/') : `${defaultLogGroupPrefix}${first}`;
   return { kind: 'cluster', connection, logGroup };
+}
+
+/** Whether the explorer of an address shows the events of a file or of a stream. */
+export function explores(explorer: vscode.Uri, log: vscode.Uri): boolean {
+  const address = explorerAddress(explorer);
+  if (address?.kind !== 'cluster')
+    return (
+      address?.sources.some((source) =>
+        `${log.toString()}/`.startsWith(`${source.toString()}/`),
+      ) === true
+    );
+  const { connection, logGroup, range } = streamAddress(log) ?? {};
+  return connection === address.connection && logGroup === address.logGroup && range === undefined;
 }
 
 /** Undefined where one of them is no address. */

@@ -23,6 +23,8 @@ const stateTables: readonly string[] = ['users', 'cluster'];
 interface FindingSources {
   readonly checks: Pick<Problems, 'onDidCheck' | 'isOff'>;
   readonly views: Pick<ViewedLogs, 'sourcesOf'>;
+  /** Whether the explorer of an address shows the events of a document. */
+  readonly explores: (explorer: vscode.Uri, log: vscode.Uri) => boolean;
   readonly excerpts: Pick<Excerpts, 'of'>;
   readonly rules: { current(): Promise<RuleSet>; readonly onDidChange: vscode.Event<void> };
   /** The HSM of a log, where its address names it. */
@@ -33,7 +35,7 @@ interface FindingSources {
 
 /**
  * What the audit rules find in the open logs, as Problems at their events. A log is audited after its checks are shown:
- * alone, or together with the logs that it is merged with.
+ * alone, or together with the logs that it is merged or explored with.
  */
 export class FindingProblems implements vscode.Disposable {
   private readonly collection = vscode.languages.createDiagnosticCollection('cloudhsm-audit');
@@ -73,9 +75,13 @@ export class FindingProblems implements vscode.Disposable {
   /** The logs of each tab that merges several. */
   private mergesIn(tabs: readonly vscode.Tab[]): readonly (readonly vscode.Uri[])[] {
     return tabs
-      .map(({ input }) =>
-        input instanceof vscode.TabInputText ? this.sources.views.sourcesOf(input.uri) : [],
-      )
+      .map(({ input }) => {
+        if (input instanceof vscode.TabInputText) return this.sources.views.sourcesOf(input.uri);
+        if (!(input instanceof vscode.TabInputCustom)) return [];
+        return Array.from(this.logs.values(), ({ uri }) => uri).filter((uri) =>
+          this.sources.explores(input.uri, uri),
+        );
+      })
       .filter(({ length }) => length > 1);
   }
 

@@ -3,7 +3,6 @@ import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
-import { viewUri } from '../../../src/documents/asText/decodedAddress';
 import { problemCode } from '../../../src/editor/problems/problemSource';
 import { clusterStory } from '../../fixtures/cluster/clusterStory';
 import { answer, stopAnswering } from '../answers';
@@ -57,10 +56,10 @@ describe('the audit of open logs', () => {
     assert.equal(relatedInformation?.length, 2);
   });
 
-  it('compares HSMs while their logs are merged', async () => {
+  it('compares HSMs while their logs are explored together', async () => {
     const isFound = (): boolean => findingOf(first, 'user-on-some-hsms') !== undefined;
     assert.ok(!isFound());
-    await vscode.window.showTextDocument(viewUri({ sources, search: '' }));
+    await executeCommand('cloudhsm.explore', first, sources);
     await until('a user is found on some HSMs only', isFound);
     await executeCommand('workbench.action.closeActiveEditor');
     await until('that finding is gone', () => !isFound());
