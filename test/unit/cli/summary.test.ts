@@ -140,6 +140,7 @@ describe('the summary of logs', () => {
     const record = { message, event: { original: message } };
     for (const twice of [
       JSON.stringify({ hits: [record, record] }),
+      `{"message":${JSON.stringify(message)},"message":${JSON.stringify(message)}}`,
       JSON.stringify({ message: { 0: message, 1: message } }),
       `message,event.original\n${`"${message}","${message}"\n`.repeat(2)}`,
     ]) {

@@ -20,8 +20,8 @@ export class JsonRecords extends WindowedRecords implements JsonOutput {
   /** Where the values of the piece begin that have been given. */
   private readonly taken = new Set<number>();
   private takenMiddles = 0;
-  /** The last value of the piece that was given with each text. */
-  private readonly given = new Map<string, JsonValue>();
+  /** The values of the piece that were given with each text, in their order. */
+  private readonly given = new Map<string, JsonValue[]>();
   private readonly messages = new SplitEvents(this.output);
   /** What is said around the value that is given. */
   private around: Origin = {};
@@ -142,7 +142,7 @@ export class JsonRecords extends WindowedRecords implements JsonOutput {
   private giveLeft(value: JsonValue): boolean {
     if (this.taken.has(value.start)) return false;
     if (holdsEvent(value)) {
-      if (!this.given.has(value.string?.trim() ?? '')) this.message(value, {});
+      this.message(value, {});
       return true;
     }
     if (value.type === 'string' && value.printed.search(middle) >= 0) {
@@ -167,11 +167,18 @@ export class JsonRecords extends WindowedRecords implements JsonOutput {
       return;
     }
     this.takenMiddles += countOf(middle, text, 0, text.length);
-    // Logstash and Elasticsearch keep copies of a message: `event.original`, `fields`.
-    const same = this.given.get(text.trim());
-    if (same !== undefined && holdsEvent(message) && message.isBeside(same)) return;
-    this.given.set(text.trim(), message);
+    if (holdsEvent(message) && this.isCopy(message, text.trim())) return;
     this.messages.message(text, message.place, withDefault(origin, this.around));
+  }
+
+  /** Logstash and Elasticsearch keep copies of a message in its record: `event.original`, `fields`. */
+  private isCopy(message: JsonValue, text: string): boolean {
+    const same = this.given.get(text) ?? [];
+    const at = same.findLastIndex(({ start }) => start < message.start) + 1;
+    if ([same[at - 1], same[at]].some((one) => one?.isBeside(message))) return true;
+    same.splice(at, 0, message);
+    this.given.set(text, same);
+    return false;
   }
 
   written({ kind, text, origin }: WrittenEvent, value: JsonValue): void {
