@@ -169,6 +169,12 @@ describe('the summary of logs', () => {
     assert.match([...summaryText(summary, {}, false)].at(-1) ?? '', /"u149999"\n$/);
   });
 
+  it('tells of the rest of a record before the first whole one', async () => {
+    const record = JSON.stringify({ timestamp: 1, message: login(1, 'alice', true) });
+    const { events, files } = await summaryOf({ 'a.log': record.slice(40) + record });
+    assert.deepEqual([events, files[0]?.placesInNoEvent], [1, 1]);
+  });
+
   it('names its own table for people as such', async () => {
     const { output } = await runCommand(['decode', '-'], { '-': login(1, 'alice') });
     const { complaints } = await runCommand(['summary', '-'], { '-': output });

@@ -1,6 +1,6 @@
 import { RemovedBytes } from '../colours/removedBytes';
 import type { ContainerSink, UnwrapOptions, Unwrapper } from '../container';
-import { RepeatedPrefix, type LineStart } from '../lines/repeatedPrefix';
+import { labelPlace, RepeatedPrefix, type LineStart } from '../lines/repeatedPrefix';
 import { joined } from '../records/byteText';
 
 /** No tool puts more before a line. */
@@ -84,6 +84,11 @@ export class Prefixless implements Unwrapper {
     const last = this.starts.at(-1);
     if (stream !== last?.stream || cluster !== last?.cluster)
       this.starts.push({ line: this.line, stream, cluster });
+    // The rest of a record that was cut stands where a prefix would.
+    if (labelPlace(text.slice(0, at).replace(/\\[nrt]/g, ' ')) !== undefined) {
+      const place = { offset: this.given, length: at, line: this.line };
+      this.withPlaces().note({ kind: 'foreign', place, bytes: at, text: text.slice(0, at) });
+    }
     if (at > 0) this.removed.add(this.given, at);
     return at;
   }
