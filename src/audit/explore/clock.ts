@@ -22,7 +22,7 @@ export class Clock {
   private readonly dayFormat: Intl.DateTimeFormat;
   private readonly shortDayFormat: Intl.DateTimeFormat;
   private readonly dayOfYearFormat: Intl.DateTimeFormat;
-  private readonly fullFormat: Intl.DateTimeFormat;
+  private readonly dateFormat: Intl.DateTimeFormat;
   private readonly numberFormat: Intl.NumberFormat;
   private readonly partsFormat: Intl.DateTimeFormat;
 
@@ -37,7 +37,7 @@ export class Clock {
     this.dayFormat = make({ ...day, weekday: 'long' });
     this.dayOfYearFormat = make({ ...day, weekday: 'long', year: 'numeric' });
     this.shortDayFormat = make(day);
-    this.fullFormat = make({ dateStyle: 'full' });
+    this.dateFormat = make({ ...day, year: 'numeric' });
     this.partsFormat = make(
       { year: 'numeric', month: '2-digit', day: '2-digit', ...minute, second: '2-digit' },
       'en-GB',
@@ -65,7 +65,7 @@ export class Clock {
   full(usecs: number): string {
     if (!Number.isFinite(usecs)) return l10n.t('no time');
     const fraction = String(((usecs % 1e6) + 1e6) % 1e6).padStart(6, '0');
-    return `${this.fullFormat.format(usecs / 1000)}, ${this.time(usecs)}.${fraction} ${this.name}`;
+    return `${this.dateFormat.format(usecs / 1000)}, ${this.time(usecs)}.${fraction} ${this.name}`;
   }
 
   /** `Saturday, 18 April`; of another year with it. */
@@ -102,6 +102,16 @@ export class Clock {
     return l10n.t('{0}, {1}', this.date(usecs), this.minute(usecs));
   }
 
+  /** `2 March – 17 April`; within a day `12 March, 03:05 – 04:00`. */
+  span(first: number, last: number): string {
+    if (this.year(first / 1000) < this.year(last / 1000)) {
+      return [first, last].map((usecs) => this.dateFormat.format(usecs / 1000)).join(' – ');
+    }
+    return this.dayStart(first) === this.dayStart(last)
+      ? `${this.moment(first)} – ${this.minute(last)}`
+      : `${this.date(first)} – ${this.date(last)}`;
+  }
+
   /** When something happened, in a sentence: `at 03:05`, `yesterday at 03:14`, `on 12 March at 03:12`. */
   at(usecs: number): string {
     if (!Number.isFinite(usecs)) return l10n.t('at an unknown time');
@@ -115,9 +125,10 @@ export class Clock {
 
   /** `12 March`; of another year with it. */
   date(usecs: number): string {
+    if (!Number.isFinite(usecs)) return l10n.t('an unknown day');
     const ms = usecs / 1000;
-    const day = this.shortDayFormat.format(ms);
-    return this.year(ms) === this.year(this.now()) ? day : `${day} ${this.year(ms)}`;
+    const isThisYear = this.year(ms) === this.year(this.now());
+    return (isThisYear ? this.shortDayFormat : this.dateFormat).format(ms);
   }
 
   /** When the day of a moment began, Unix µs. */

@@ -34,6 +34,7 @@ export interface Covered {
   readonly missing: readonly MissingEvents[];
   /** Undefined until the logs are understood. */
   readonly record: ClusterRecord | undefined;
+  readonly isJudged: boolean;
 }
 
 /** Says which events are shown, and which are not there to be shown. */
@@ -47,6 +48,8 @@ export function coverageOf(covered: Covered, reading: Reading, clock: Clock): Co
   if (all > 0 && !reading.isReading) {
     if (record === undefined) add(l10n.t('Looking for missing events…'));
     else notes.push(missingNote(covered, reading, clock));
+    const isJudging = record !== undefined && !covered.isJudged && !areOfSeveralClusters(logs);
+    if (isJudging) add(l10n.t('Checking the rules…'));
   }
   if (record?.isMixed === true) {
     add(l10n.t('A log mixes several HSMs and does not say which wrote what'), true);
@@ -85,11 +88,7 @@ function spanWords({ hsms, first, last }: Covered, clock: Clock): string {
         ? l10n.t('Both HSMs')
         : l10n.t('All {0} HSMs', clock.count(hsms.length));
   if (!Number.isFinite(last)) return l10n.t('{0}, without times', which);
-  const isOneDay = clock.dayStart(first) === clock.dayStart(last);
-  const [from, to] = isOneDay
-    ? [clock.moment(first), clock.minute(last)]
-    : [clock.date(first), clock.date(last)];
-  return l10n.t('{0}, {1} – {2}', which, from, to);
+  return l10n.t('{0}, {1}', which, clock.span(first, last));
 }
 
 function missingNote({ missing }: Covered, { canFetch, unread = [] }: Reading, clock: Clock): Note {

@@ -187,8 +187,9 @@ export class EventColumns {
     let others: ExactNumber[] | undefined;
     table.visitKeys(row, (handle, isOther) => {
       // `Key Handle` stands beside the two others in some logs, with a number of its own.
-      if (handle === 0 || handle === first || (isOther && first !== 0)) return;
+      if (handle === 0 || handle === first) return;
       if (first === 0) first = handle;
+      else if (isOther) this.named.hasUnlisted = true;
       else (others ??= [first]).push(handle);
     });
     if (others !== undefined) return this.named.numberOfAll(others);
@@ -282,11 +283,12 @@ function hasKeys(shape: Shape): boolean {
 
 /** The handle of an event that names one secret or private key of 32 bits, as nearly all do; else 0. */
 function onlyKey(
-  { privateKey, publicKey, wideKeys }: Shape,
+  { privateKey, publicKey, key, wideKeys }: Shape,
   extras: Uint32Array,
   at: number,
 ): number {
-  if (wideKeys || privateKey < 0 || (publicKey >= 0 && extras[at + publicKey] !== 0)) return 0;
+  if (wideKeys || key >= 0 || privateKey < 0 || (publicKey >= 0 && extras[at + publicKey] !== 0))
+    return 0;
   return extras[at + privateKey] ?? 0;
 }
 

@@ -19,11 +19,14 @@ import type { EventFolds } from './eventFolds';
 import { idOf } from './eventIds';
 import type { EventKind } from './eventKinds';
 import { filledWords } from './filledWords';
+import { lineEvents } from './lineEvents';
 import { textOf, whoWords, type LineContext } from './lineWords';
 import { rawLines } from './rawLines';
 import { passwordChange } from './repeatedFailures';
+import { termOf } from './search/searchTerms';
 import { whatHappened } from './sentences';
 import type { Details, Words } from './shown';
+import { timeTerms } from './timeTerms';
 
 /** What is said of an event that is selected: what it means, what to do, and how it is known who did it. */
 export function eventDetails(
@@ -43,37 +46,35 @@ export function eventDetails(
   const { sentences, facts } = descriptionOf(event);
   const [meaning, ...notes] = sentences;
   const cause = record === undefined ? [] : passwordWords(kind, time, record, folds.events);
+  const note = {
+    label: l10n.t('Note'),
+    value: [{ text: notes.join(' '), look: 'quiet' }],
+  } as const;
   const paragraphs: Words[] = [
-    ...(meaning === undefined ? [] : [[{ text: meaning }]]),
+    ...(meaning === undefined || cause.length > 0 ? [] : [[{ text: meaning }]]),
     ...(locked.has(place) ? [[{ text: lockedSentence() }]] : []),
     ...cause,
     ...(outcomeOf(event) === 'failure' ? adviceOf(facts, cause.length > 0) : []),
     ...(record === undefined ? [] : actorWords(record, kind, row, (usecs) => clock.time(usecs))),
-    ...(notes.length === 0 ? [] : [[{ text: notes.join(' '), look: 'quiet' } as const]]),
   ];
   return {
     id: idOf(logs, folds.events, place),
     title: textOf(whatHappened(kind, named.handles(keys), named.lifeOf(keys, time))),
     paragraphs,
-    facts: factsOf(event, kind, clock.full(time)),
+    facts: [...factsOf(event, kind, clock.full(time)), ...(notes.length === 0 ? [] : [note])],
     rawTitle: rawTitle(folds, index, clock),
     raw: rawLines(event, log.eventText(row)),
   };
 }
 
-/** `Raw text, 79 of 79`: which one it is of those that its line speaks of. */
+/** `Raw text, 79 of 79`: which time it is of those that its line counts, or else which event of one action. */
 function rawTitle(folds: EventFolds, index: number, clock: Clock): string {
-  const { columns, kinds } = folds.events;
   const [from, to] = folds.eventsOf(folds.foldOf(index));
-  const isConnection = (event: number): boolean =>
-    kinds.all[columns.kinds[folds.shown[event] ?? 0] ?? 0]?.command === 'connect';
-  let [number, all] = [0, 0];
-  for (let event = from; event < to; event++) {
-    if (isConnection(event)) continue;
-    all++;
-    if (event <= index) number++;
-  }
-  return all < 2 || isConnection(index)
+  const actionsUpTo = (end: number): number => lineEvents(folds, from, end, 'first').actions;
+  const { actions } = folds.summaryOf(folds.foldOf(index));
+  const [number, all] =
+    actions > 1 ? [actionsUpTo(index + 1), actions] : [index - from + 1, to - from];
+  return all < 2
     ? l10n.t('Raw text')
     : l10n.t('Raw text, {0} of {1}', clock.count(number), clock.count(all));
 }
@@ -147,13 +148,17 @@ function actorWords(
     return why === undefined ? [] : [[{ text: why }]];
   }
   if (actor.sure !== 'inferred') return [];
-  const login =
-    actor.login === undefined ? NaN : record.tableOf(actor.login).time(rowOf(actor.login));
-  const [who] = whoWords({ ...kind, who: actor.name, isInferred: true });
-  const sentence = Number.isNaN(login)
-    ? l10n.t('By {0}: inferred from other events on the same connection.')
-    : l10n.t('By {0}: inferred from the login at {1} on the same connection.');
-  return [filledWords(sentence, who ?? '', timeOf(login))];
+  const who = whoWords({ ...kind, who: actor.name, isInferred: true });
+  const sentence = l10n.t('By {0}: inferred from {1} on the same connection.');
+  if (actor.login === undefined) return [filledWords(sentence, who, l10n.t('other events'))];
+  const [table, login] = [record.tableOf(actor.login), rowOf(actor.login)];
+  const time = table.time(login);
+  const sequence = termOf('seq', `0x${(table.exactSequence(login) ?? 0).toString(16)}`);
+  const link = {
+    text: Number.isNaN(time) ? l10n.t('the login') : l10n.t('the login at {0}', timeOf(time)),
+    search: [termOf('user', actor.name), sequence, ...timeTerms(time, time)].join(' '),
+  };
+  return [filledWords(sentence, who, link)];
 }
 
 function factsOf(event: LogEvent, kind: EventKind, time: string): Details['facts'] {

@@ -2,18 +2,24 @@ import { lastNotAbove } from '../record/numberList';
 import type { EventColumns } from './eventColumns';
 import { Folding } from './folding';
 import { gatheredLines, type GatheredLines } from './gatheredLines';
+import { lineEvents, type LineEvents } from './lineEvents';
 
 /** So many events are looked at between two steps: about a millisecond. */
-const eventsOfStep = 65_536;
+const eventsOfStep = 32_768;
+/** The summary of a line with so many events is kept. */
+const manyEvents = 256;
 
 /**
  * Events that are shown, and which of them one line stands for: an action on however many HSMs, and actions that follow
  * each other and say the same.
  */
 export class EventFolds {
+  private readonly summaries = new Map<number, LineEvents>();
+
   private constructor(
     readonly events: EventColumns,
     private readonly lines: GatheredLines,
+    private readonly order: 'newest' | 'oldest' = 'newest',
   ) {}
 
   /** The places of the events that are shown, line by line. */
@@ -40,7 +46,7 @@ export class EventFolds {
     const folding = new Folding(events, shown, nextDay, alone);
     while (folding.next(eventsOfStep)) yield;
     const firsts = folding.firsts.subarray(0, folding.length);
-    return new EventFolds(events, gatheredLines(shown, firsts, folding.moved, order));
+    return new EventFolds(events, gatheredLines(shown, firsts, folding.moved, order), order);
   }
 
   /** How many lines there are. */
@@ -51,6 +57,16 @@ export class EventFolds {
   /** The events of a line: from one index up to another, without that. */
   eventsOf(fold: number): readonly [from: number, to: number] {
     return [this.lines.firsts[fold] ?? 0, this.lines.firsts[fold + 1] ?? this.shown.length];
+  }
+
+  /** What the events of a line have in common. The newest or the oldest speaks for them, as the order is. */
+  summaryOf(fold: number): LineEvents {
+    const [from, to] = this.eventsOf(fold);
+    const summary =
+      this.summaries.get(fold) ??
+      lineEvents(this, from, to, this.order === 'newest' ? 'last' : 'first');
+    if (to - from >= manyEvents) this.summaries.set(fold, summary);
+    return summary;
   }
 
   foldOf(event: number): number {

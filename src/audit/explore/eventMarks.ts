@@ -1,6 +1,7 @@
 /** Work on arrays with a 0 or a 1 for each event, four events at a time. */
 
-function wordsOf(marks: Uint8Array): Int32Array {
+/** The marks of four events in each number; the last few may be in none. */
+export function wordsOf(marks: Uint8Array): Int32Array {
   return new Int32Array(marks.buffer, marks.byteOffset, marks.length >>> 2);
 }
 
@@ -23,4 +24,30 @@ export function areSameMarks(one: Uint8Array, other: Uint8Array): boolean {
   for (let at = 0; at < words.length; at++) if (words[at] !== otherWords[at]) return false;
   const rest = words.length * 4;
   return one.subarray(rest).every((mark, at) => mark === other[rest + at]);
+}
+
+/**
+ * Of the events [from, to) leaves those marked whose number is wanted.
+ *
+ * @param numbers a column
+ * @param wanted 0 or 1 for each number
+ */
+export function keepMarked(
+  marks: Uint8Array,
+  numbers: Uint32Array,
+  wanted: Uint8Array,
+  from: number,
+  to: number,
+): void {
+  const view = new DataView(marks.buffer, marks.byteOffset, marks.length);
+  let place = from;
+  for (; place + 4 <= to; place += 4) {
+    const four =
+      (wanted[numbers[place] ?? 0] ?? 0) |
+      ((wanted[numbers[place + 1] ?? 0] ?? 0) << 8) |
+      ((wanted[numbers[place + 2] ?? 0] ?? 0) << 16) |
+      ((wanted[numbers[place + 3] ?? 0] ?? 0) << 24);
+    view.setInt32(place, view.getInt32(place, true) & four, true);
+  }
+  for (; place < to; place++) if (wanted[numbers[place] ?? 0] === 0) marks[place] = 0;
 }

@@ -26,6 +26,8 @@ export interface Explored {
   readonly record: ClusterRecord | undefined;
   readonly missing: readonly MissingEvents[];
   readonly ruleFindings: readonly SeriousFinding[];
+  /** Whether the rules have been checked on these logs, if only when they were shorter. */
+  readonly isJudged: boolean;
   readonly state: ExplorerState;
   readonly clock: Clock;
 }

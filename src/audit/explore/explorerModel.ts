@@ -21,9 +21,9 @@ import { inOrder, noSelection, selectionOf, type Selection } from './selection';
 import { seriousFindings } from './seriousFindings';
 import type { Details, Line, Overview } from './shown';
 import { timeTerms } from './timeTerms';
-import { countAll, knownValues } from './valueCounts';
+import { countKinds, knownValues } from './valueCounts';
 
-const nothingFound: Pick<Explored, 'missing' | 'ruleFindings'> = { missing: [], ruleFindings: [] };
+const nothingFound = { missing: [], ruleFindings: [], isJudged: false } as const;
 
 const noReading: ExplorerState = {
   isReading: false,
@@ -54,7 +54,7 @@ export class ExplorerModel {
     this.explored = {
       logs: [],
       events,
-      counts: atOnce(countAll(events)),
+      counts: atOnce(countKinds(events)),
       record: undefined,
       ...nothingFound,
       state: noReading,
@@ -139,13 +139,13 @@ export class ExplorerModel {
       yield* findingsInSteps(record, rules),
       this.explored,
     );
-    this.explored = { ...this.explored, ruleFindings };
+    this.explored = { ...this.explored, ruleFindings, isJudged: true };
     return yield* this.search(this.current.search);
   }
 
   /** Shows what the search finds where more is known of the logs. */
   private *anew(known: Partial<Explored>): Generator<undefined, Overview, undefined> {
-    const counts = yield* countAll(this.explored.events);
+    const counts = yield* countKinds(this.explored.events);
     this.explored = { ...this.explored, ...known, counts };
     this.known = undefined;
     this.reusable = [];

@@ -2,7 +2,7 @@ import { ShownEvents } from '../decoded/shownEvents';
 import { eventDetails } from './eventDetails';
 import { placeWith } from './eventIds';
 import type { Explored } from './explored';
-import { foldFace, foldLine, innerLine, type LineContext } from './lineWords';
+import { foldLine, innerLine, type LineContext } from './lineWords';
 import { gapLine, missingWithin } from './missingEvents';
 import type { Selection } from './selection';
 import type { Details, Line, Overview } from './shown';
@@ -29,8 +29,8 @@ export class ExplorerTable {
   ) {
     const { logs, clock, state } = explored;
     const { folds, search } = selection;
-    this.context = { logs, folds, clock, order, locked, columns: state.columns ?? [] };
     const missing = missingWithin(explored.missing, search.time);
+    this.context = { logs, folds, clock, order, locked, missing, columns: state.columns ?? [] };
     const edges: GapEdge[] =
       missing.length > mostGaps || folds.length === 0
         ? []
@@ -95,7 +95,7 @@ export class ExplorerTable {
     if (at?.kind === 'inner') return at.event;
     if (at?.kind !== 'fold') return undefined;
     const { folds } = this.context;
-    return folds.indexOf(foldFace(this.context, at.fold));
+    return folds.indexOf(folds.summaryOf(at.fold).face);
   }
 
   /** The line of an event by its `id`; undefined where the search does not show it. */

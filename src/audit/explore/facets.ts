@@ -42,6 +42,8 @@ export function facetOf(
   });
   const chosen = stated.filter(({ state }) => state !== 'none');
   const others = stated.filter(({ state }) => state === 'none');
+  if (field === 'is')
+    others.sort((one, other) => Number(other.value === 'failed') - Number(one.value === 'failed'));
   return {
     title: titles[field](),
     values: [...chosen, ...others].slice(0, mostValues).map(({ value, count, term, state }) => ({

@@ -49,6 +49,7 @@ export class Folding {
   private readonly alike: Uint32Array;
   private readonly isConnection: Uint8Array;
   private readonly routines: Uint8Array;
+  private readonly ofSessions: Uint8Array;
   private readonly who: Uint32Array;
   /** Kinds whose events are added to their line also where others came between. */
   private readonly joins: Uint8Array;
@@ -69,6 +70,9 @@ export class Folding {
     this.alike = Uint32Array.from(all, (kind) => kind.alike);
     this.isConnection = Uint8Array.from(all, (kind) => Number(kind.command === 'connect'));
     this.routines = Uint8Array.from(all, routineOf);
+    // As long as there are keys, also before all are explained: a read past the end slows the loop for good.
+    this.ofSessions = new Uint8Array(events.named.length);
+    this.ofSessions.set(events.named.ofSessions);
     this.joins = Uint8Array.from(all, ({ facts, command }) =>
       Number(facts.ended === Ended.failure || command === 'connect'),
     );
@@ -91,13 +95,23 @@ export class Folding {
    */
   next(count: number): boolean {
     const { shown, events, firsts, alike, isConnection, routines, who, alone } = this;
-    const { joins, openLine, openKey, openTime } = this;
+    const { joins, openLine, openKey, openTime, ofSessions } = this;
     const { behind, keys, times, kinds } = events.columns;
     const { length } = shown;
     const end = Math.min(this.index + count, length);
-    const { ofSessions } = events.named;
-    let { index, lastAlike, lastKey, lastTime } = this;
+    let { index, lastAlike, lastKey } = this;
     while (index < end) {
+      if (this.runUser !== 0 && (this.runActions === 1 || this.runActions >= fewestRoutine)) {
+        const behindRun = this.endOfRun(index, end);
+        if (behindRun > index && this.runActions + behindRun - index >= fewestRoutine) {
+          const place = shown[behindRun - 1] ?? 0;
+          this.runActions += behindRun - index;
+          lastAlike = alike[kinds[place] ?? 0] ?? 0;
+          lastKey = keys[place] ?? 0;
+          this.lastTime = times[place] ?? 0;
+          index = behindRun;
+        }
+      }
       const start = index;
       const first = shown[index] ?? 0;
       const root = first - (behind[first] ?? 0);
@@ -122,7 +136,7 @@ export class Folding {
         this.midnight = Number.isFinite(time) ? this.nextDay(time) : -Number.MAX_VALUE;
         this.openTime.fill(-Infinity);
       }
-      const isLater = isNextDay || time - lastTime > longestPause;
+      const isLater = isNextDay || time - this.lastTime > longestPause;
       const isSame = !isLater && !isAlone && lastAlike === alike[kind] && lastKey === key;
       const routine = routines[kind] ?? 0;
       const isRoutine =
@@ -132,7 +146,7 @@ export class Folding {
       const user = isRoutine ? (who[kind] ?? 0) : 0;
       if (user !== 0 || this.runUser !== 0) this.addToRun(user, isLater);
       const own = alike[kind] ?? 0;
-      lastTime = times[last] ?? 0;
+      this.lastTime = times[last] ?? 0;
       if (joins[kind] === 1 && !isAlone && user === 0) {
         const isOpen = openKey[own] === key && time - (openTime[own] ?? 0) <= longestPause;
         if (!isSame && isOpen) this.moved.push({ line: openLine[own] ?? 0, from: start });
@@ -141,15 +155,34 @@ export class Folding {
           firsts[this.length++] = start;
         }
         openKey[own] = key;
-        openTime[own] = lastTime;
+        openTime[own] = this.lastTime;
       } else if (!isSame) firsts[this.length++] = start;
       lastAlike = isAlone ? -1 : own;
       lastKey = key;
     }
-    Object.assign(this, { index, lastAlike, lastKey, lastTime });
+    this.index = index;
+    this.lastAlike = lastAlike;
+    this.lastKey = lastKey;
     if (index < length) return true;
     this.addToRun(0, true);
     return false;
+  }
+
+  /** How far the everyday work goes on in actions of one event each: most of a large log, and little to ask of each. */
+  private endOfRun(from: number, end: number): number {
+    const { shown, who, routines, runUser, ofSessions } = this;
+    const { behind, keys, times, kinds } = this.events.columns;
+    const latest = Math.min(this.midnight, this.lastTime + longestPause);
+    let index = from;
+    for (; index < end - 1; index++) {
+      const place = shown[index] ?? 0;
+      const kind = kinds[place] ?? 0;
+      // Routine.onSessionKeys is the second bit, so that this needs no branch.
+      const allowed = Routine.always | ((ofSessions[keys[place] ?? 0] ?? 0) << 1);
+      if (who[kind] !== runUser || ((routines[kind] ?? 0) & allowed) === 0) break;
+      if (behind[shown[index + 1] ?? 0] !== 0 || (times[place] ?? 0) >= latest) break;
+    }
+    return index;
   }
 
   /** Enough everyday work of one user is one line, also where its actions are not equal. */

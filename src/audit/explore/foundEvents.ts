@@ -1,4 +1,6 @@
+import { exactOf } from '../text/exactNumber';
 import type { EventColumns } from './eventColumns';
+import { keepMarked } from './eventMarks';
 import type { ExploredLog } from './exploredLog';
 import { inParts } from './inParts';
 import { matchingRows, matchingRowsInSteps } from './search/matchingRows';
@@ -22,21 +24,23 @@ export function* foundEvents(
   const answers = foundKinds(search, events);
   if (!answers.includes(1)) return found;
   const end = events.placeAt(to);
-  if (!answers.includes(0)) found.fill(1, first, end);
-  else
-    yield* inParts(first, end, (one, last) => markKinds(found, columns.kinds, answers, one, last));
-  if (!search.terms.every(isOfKind)) yield* keepRows(search, logs, events, found);
+  const keep = (numbers: Uint32Array, wanted: Uint8Array) =>
+    inParts(first, end, (one, last) => keepMarked(found, numbers, wanted, one, last));
+  found.fill(1, first, end);
+  if (answers.includes(0)) yield* keep(columns.kinds, answers);
+  let needsRows = false;
+  for (const { wanted, isNot } of search.terms.filter((term) => !isOfKind(term))) {
+    if (
+      wanted.kind === 'key' &&
+      !isNot &&
+      !events.named.hasUnlisted &&
+      !wanted.numbers.includes(0n)
+    ) {
+      yield* keep(columns.keys, events.named.marksOf(wanted.numbers.map(exactOf)));
+    } else needsRows = true;
+  }
+  if (needsRows) yield* keepRows(search, logs, events, found);
   return found;
-}
-
-function markKinds(
-  found: Uint8Array,
-  kinds: Uint32Array,
-  answers: Uint8Array,
-  from: number,
-  to: number,
-): void {
-  for (let place = from; place < to; place++) found[place] = answers[kinds[place] ?? 0] ?? 0;
 }
 
 /** Whether what a term asks for is the same for all events of a kind. */

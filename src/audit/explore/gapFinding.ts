@@ -45,7 +45,7 @@ export function gapFinding(missing: MissingEvents, events: EventColumns, clock: 
   } as const;
   const others =
     elsewhere === 0
-      ? l10n.t('No other HSM has copies of them.')
+      ? l10n.t('These logs have no copies of them.')
       : elsewhere === count
         ? l10n.t('Other HSMs most likely have copies of all.')
         : l10n.t(

@@ -46,6 +46,7 @@ export function hsmLanes(
         name: shortHsm(hsm.name),
         title: printable(hsm.name),
         spans: spans.filter(([start, end_], index) => end_ > start || index === 0),
+        ...(ended.length > 0 && { after: l10n.t('HSM ended') }),
         marks: [...restarts, ...ended],
       };
     });

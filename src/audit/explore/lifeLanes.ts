@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import type { ClusterRecord } from '../record/clusterRecord';
+import type { Command } from '../record/commands';
 import type { Hsm } from '../record/hsms';
 import { isOn, type Life } from '../record/presence';
 import { categoryOf } from '../event/category';
@@ -7,10 +8,11 @@ import { Ended } from '../table/eventTable';
 import { printable } from '../text/printable';
 import type { Clock } from './clock';
 import type { EventFolds } from './eventFolds';
+import type { EventKind } from './eventKinds';
 import { shortHsm, textOf } from './lineWords';
 import { whatHappened } from './sentences';
 import type { Chart } from './shown';
-import type { Subject } from './subjectFinding';
+import { type Subject, isExport } from './subjectFinding';
 
 type Lane = Chart['lanes'][number];
 
@@ -24,6 +26,24 @@ const onKeys: ReadonlySet<string | undefined> = new Set([
   'key import',
 ]);
 
+/** The words above the marks. */
+const labels: Readonly<Partial<Record<Command, () => string>>> = {
+  'generate-key': () => l10n.t('made'),
+  'derive-key': () => l10n.t('derived'),
+  'import-key': () => l10n.t('imported'),
+  'change-key': () => l10n.t('changed'),
+  'destroy-key': () => l10n.t('deleted'),
+  'tombstone-key': () => l10n.t('deleted'),
+  'create-user': () => l10n.t('made'),
+  'change-password': () => l10n.t('new password'),
+  'delete-user': () => l10n.t('deleted'),
+};
+
+function labelOf(kind: EventKind): string | undefined {
+  if (kind.facts.ended !== Ended.success) return undefined;
+  return isExport(kind) ? l10n.t('exported') : labels[kind.command]?.();
+}
+
 /** A line for each HSM on which a key or a user was: from when to when, and what was done to it there. */
 export function lifeLanes(
   record: ClusterRecord,
@@ -35,23 +55,27 @@ export function lifeLanes(
   const lives: readonly Life[] =
     subject.key === undefined
       ? record.users.filter(({ name }) => name === subject.user)
-      : record.keys.filter(({ handle }) => handle === subject.key);
+      : events.named.livesOf(subject.key);
   const { columns, kinds, named } = events;
   const marks = new Map<string, Lane['marks'][number][]>();
-  let count = 0;
-  for (const place of shown) {
+  const isMarked = Uint8Array.from(kinds.all, ({ facts, user, target }) => {
+    const category = categoryOf(facts.opcode ?? '');
+    return Number(
+      subject.key === undefined
+        ? category === 'user' && (target ?? user) === subject.user
+        : onKeys.has(category),
+    );
+  });
+  for (const place of markedPlaces(shown, columns.kinds, isMarked)) {
     const kind = kinds.all[columns.kinds[place] ?? 0];
-    const category = categoryOf(kind?.facts.opcode ?? '');
-    const isMarked = subject.key === undefined ? category === 'user' : onKeys.has(category);
-    if (kind === undefined || !isMarked) continue;
-    if (++count > mostMarks) break;
+    if (kind === undefined) continue;
     const time = columns.times[place] ?? NaN;
     const what = textOf(whatHappened(kind, named.handles(columns.keys[place] ?? 0)));
     const mark = {
       time: time / 1000,
       title: l10n.t('{0}: {1}', clock.moment(time), what),
-      isWarning:
-        kind.facts.ended === Ended.failure || categoryOf(kind.facts.opcode ?? '') === 'key export',
+      label: labelOf(kind),
+      isWarning: kind.facts.ended === Ended.failure || isExport(kind),
     };
     marks.set(kind.hsm, [...(marks.get(kind.hsm) ?? []), mark]);
   }
@@ -59,10 +83,31 @@ export function lifeLanes(
     const spans = lives.flatMap((life) => spansOf(life, hsm, span));
     const own = marks.get(hsm.name) ?? [];
     if (spans.length === 0 && own.length === 0) return [];
-    return [
-      { name: shortHsm(hsm.name), title: printable(hsm.name), isLife: true, spans, marks: own },
-    ];
+    const isRestored = hsm.fillings.some(({ at }) => at / 1000 === spans[0]?.[0]);
+    const hasEnded = hsm.ended !== undefined && hsm.ended / 1000 === spans.at(-1)?.[1];
+    return {
+      name: shortHsm(hsm.name),
+      title: printable(hsm.name),
+      isLife: true,
+      spans,
+      marks: own,
+      ...(isRestored && { isInferred: true, before: l10n.t('from a backup') }),
+      ...(hasEnded && { after: l10n.t('HSM ended') }),
+    };
   });
+}
+
+function markedPlaces(
+  shown: Uint32Array,
+  kinds: Uint32Array,
+  isMarked: Uint8Array,
+): readonly number[] {
+  const places: number[] = [];
+  for (let at = 0; at < shown.length && places.length < mostMarks; at++) {
+    const place = shown[at] ?? 0;
+    if (isMarked[kinds[place] ?? 0] === 1) places.push(place);
+  }
+  return places;
 }
 
 /** When an HSM had it, Unix ms. */

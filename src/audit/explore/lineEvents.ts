@@ -1,5 +1,5 @@
 import type { Command } from '../record/commands';
-import type { EventFolds } from './eventFolds';
+import type { EventColumns } from './eventColumns';
 import type { EventKind } from './eventKinds';
 
 /** What the events of a line have in common, and in what they differ. */
@@ -26,7 +26,7 @@ export interface LineEvents {
  * @param speaker which of several actions speaks for the line
  */
 export function lineEvents(
-  { events, shown }: EventFolds,
+  { events, shown }: { readonly events: EventColumns; readonly shown: Uint32Array },
   from: number,
   to: number,
   speaker: 'first' | 'last',

@@ -8,7 +8,7 @@ import type { EventFolds } from './eventFolds';
 import { idOf } from './eventIds';
 import type { EventKind } from './eventKinds';
 import type { ExploredLog } from './exploredLog';
-import { lineEvents, type LineEvents } from './lineEvents';
+import type { LineEvents } from './lineEvents';
 import { whatHappened, whatHappenedIn } from './sentences';
 import type { EventLine, Line, Part, Words } from './shown';
 import { termOf } from './search/searchTerms';
@@ -22,15 +22,14 @@ export interface LineContext {
   /** The places of the events that most likely locked a user. */
   readonly locked: ReadonlySet<number>;
   readonly columns: readonly EventColumn[];
+  readonly missing: readonly { readonly from: number; readonly to: number }[];
 }
 
 /** A line that stands for all events of a fold. */
 export function foldLine(context: LineContext, fold: number, isOpen: boolean): EventLine {
   const { folds, clock, order } = context;
   const { named, columns } = folds.events;
-  const [from, to] = folds.eventsOf(fold);
-  const speaker = order === 'newest' ? 'last' : 'first';
-  const line = lineEvents(folds, from, to, speaker);
+  const line = folds.summaryOf(fold);
   const keys = columns.keys[line.face] ?? 0;
   const what = whatHappenedIn(
     line,
@@ -39,14 +38,8 @@ export function foldLine(context: LineContext, fold: number, isOpen: boolean): E
     shortHsm,
   );
   const repeated = line.actions === 1 ? undefined : repetition(line, order, clock);
-  const fold_ = to - from === 1 ? 'none' : isOpen ? 'open' : 'closed';
+  const fold_ = line.count === 1 ? 'none' : isOpen ? 'open' : 'closed';
   return { ...eventLine(context, line.face, line.kind, what, line.hsms, repeated), fold: fold_ };
-}
-
-/** The place of the event that speaks for a line. */
-export function foldFace({ folds, order }: LineContext, fold: number): number {
-  const [from, to] = folds.eventsOf(fold);
-  return lineEvents(folds, from, to, order === 'newest' ? 'last' : 'first').face;
 }
 
 /** The line of one event of a fold that is open. */
@@ -66,7 +59,7 @@ export function innerLine(context: LineContext, event: number): EventLine {
 }
 
 function eventLine(
-  { logs, folds, clock, locked, columns }: LineContext,
+  { logs, folds, clock, locked, columns, missing }: LineContext,
   place: number,
   kind: EventKind,
   happened: Words,
@@ -96,6 +89,7 @@ function eventLine(
     hsms: hsms.map((name) => ({ name: shortHsm(name), title: printable(name) })),
     ...(cells && { cells }),
     isFailed: kind.facts.ended === Ended.failure,
+    ...(missing.some(({ from, to }) => from < time && time < to) && { isInGap: true }),
     label: [...words, ...(cells ?? [])].filter((one) => one !== undefined && one !== '').join(', '),
   };
 }

@@ -17,6 +17,8 @@ export class NamedKeys {
   private lives: (KeyLife[] | undefined)[] = [];
   /** 1 for the numbers of handles that only session keys are known to have had. */
   ofSessions = new Uint8Array(0);
+  /** Whether an event has a handle that its number does not stand for. */
+  hasUnlisted = false;
 
   /** All numbers are below it. */
   get length(): number {
@@ -50,6 +52,17 @@ export class NamedKeys {
       this.several.set(number, [...handles]);
     }
     return number;
+  }
+
+  /** 1 for the numbers that stand for one of some handles. */
+  marksOf(handles: readonly ExactNumber[]): Uint8Array {
+    const marks = new Uint8Array(this.length);
+    for (const number of handles.flatMap((handle) => this.ofOne.get(handle) ?? []))
+      marks[number] = 1;
+    for (const [number, own] of this.several) {
+      if (own.some((handle) => handles.includes(handle))) marks[number] = 1;
+    }
+    return marks;
   }
 
   /** Gives the counts of numbers that stand for several keys to those of each. */

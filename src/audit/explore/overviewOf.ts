@@ -36,13 +36,13 @@ export function* overviewOf(
     chart: yield* chartOf(explored, selection),
     facets,
     clock: clock.name,
-    times: timeChoices(search.text),
+    times: timeChoices(search, clock),
   };
 }
 
 /** What changes as logs are read, also where no event comes. */
 export function readingOf(
-  { events, logs, record, missing, state, clock }: Explored,
+  { events, logs, record, isJudged, missing, state, clock }: Explored,
   { search, folds }: Selection,
   values: () => readonly KnownValue[],
 ): Pick<Overview, 'coverage' | 'empty' | 'live' | 'columns'> {
@@ -53,6 +53,7 @@ export function readingOf(
   const covered = {
     logs,
     record,
+    isJudged,
     missing: missingWithin(missing, search.time),
     shown,
     all,
@@ -88,6 +89,14 @@ function* chartOf(
   return {
     ...(yield* barsOf({ events, counts, clock }, isChosen ? foundEver : found, span)),
     ...(isChosen && { chosen: [time.from / 1000, time.to / 1000] }),
+    unread: (state.unread ?? []).map(({ from, to }) => [
+      Math.max(from / 1000, span.from),
+      Math.min(to / 1000, span.to),
+    ]),
+    hidesBars:
+      record !== undefined &&
+      subject?.key !== undefined &&
+      events.named.livesOf(subject.key).length === 1,
     lanes:
       record === undefined
         ? []

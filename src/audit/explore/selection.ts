@@ -44,7 +44,8 @@ export function* selectionOf(
   const folds =
     same?.folds ??
     (yield* EventFolds.of(events, yield* shownEvents(events, found), order, nextDay, alone));
-  const counts = same?.counts ?? (isEmptySearch(search) ? all : yield* countKinds(events, found));
+  const counts =
+    same?.counts ?? (isEmptySearch(search) ? all : yield* countKinds(events, folds.shown));
   const facets: (Facet | undefined)[] = [];
   for (const field of facetFields) {
     yield;
@@ -55,7 +56,10 @@ export function* selectionOf(
       const others = { ...search, terms };
       own = isEmptySearch(others)
         ? all
-        : yield* countKinds(events, yield* foundEvents(others, logs, events));
+        : yield* countKinds(
+            events,
+            yield* shownEvents(events, yield* foundEvents(others, logs, events)),
+          );
     }
     facets.push(facetOf(field, events, own, search.text, clock));
   }

@@ -10,8 +10,10 @@ export type Look = 'strong' | 'quiet' | 'failed' | 'code' | 'inferred';
 export interface Part {
   readonly text: string;
   readonly look?: Look;
-  /** The term that a click on it adds to the search: `user:payments_app`. */
+  /** The key or user whose life a click on it shows: `user:payments_app`. */
   readonly term?: string;
+  /** The search that a click on it shows, where it is no key or user. */
+  readonly search?: string;
 }
 
 /** A sentence or a cell. */
@@ -59,6 +61,10 @@ export interface Chart {
   readonly to: number;
   /** The time that the search chooses, Unix ms, where the bars show more than that. */
   readonly chosen?: readonly [from: number, to: number];
+  /** Times that were not read, Unix ms. */
+  readonly unread?: readonly (readonly [from: number, to: number])[];
+  /** Whether the lanes say all, as they do of one key. */
+  readonly hidesBars?: boolean;
   /** How many events each bar has, and how many of them failed. */
   readonly events: readonly number[];
   readonly failed: readonly number[];
@@ -70,10 +76,17 @@ export interface Chart {
     readonly title: string;
     /** Whether it is where a key or user was, and not what is known of an HSM. */
     readonly isLife?: boolean;
+    /** Whether no event says that it came to this HSM. */
+    readonly isInferred?: boolean;
+    /** What stands before and behind the line: `from a backup`, `HSM ended`. */
+    readonly before?: string;
+    readonly after?: string;
     readonly spans: readonly (readonly [from: number, to: number])[];
     readonly marks: readonly {
       readonly time: number;
       readonly title: string;
+      /** A word above it: `exported`. */
+      readonly label?: string | undefined;
       readonly isWarning: boolean;
     }[];
   }[];
@@ -154,6 +167,8 @@ export interface EventLine {
   /** One for each of the overview's `columns`. */
   readonly cells?: readonly string[];
   readonly isFailed: boolean;
+  /** Whether events of another HSM are missing at its time. */
+  readonly isInGap?: boolean;
   /** Whether it stands for several events; of those that it stands for, `inner`. */
   readonly fold: 'none' | 'closed' | 'open' | 'inner';
   /** What a screen reader hears. */

@@ -1,5 +1,5 @@
 import type { EventColumns } from './eventColumns';
-import { countMarked } from './eventMarks';
+import { countMarked, wordsOf } from './eventMarks';
 import { inParts } from './inParts';
 
 /**
@@ -16,7 +16,7 @@ export function* shownEvents(
   const shown = new Uint32Array(countMarked(found, 0, length) + 1);
   let count = 0;
   yield* inParts(0, length, (from, to) => {
-    if (countMarked(found, from, to) > 0) count = addShown(found, behind, from, to, shown, count);
+    count = addShown(found, behind, from, to, shown, count);
   });
   return shown.subarray(0, count);
 }
@@ -30,8 +30,13 @@ function addShown(
   shown: Uint32Array,
   before: number,
 ): number {
+  const words = wordsOf(found);
   let count = before;
   for (let place = from; place < to; place++) {
+    if ((place & 3) === 0 && place + 4 <= to && words[place >>> 2] === 0) {
+      place += 3;
+      continue;
+    }
     const isFound = found[place] ?? 0;
     const distance = behind[place] ?? 0;
     // Written also where it is not found: a branch on that cannot be predicted.

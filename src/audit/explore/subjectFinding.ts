@@ -36,7 +36,7 @@ export function subjectFinding(
   events: EventColumns,
   clock: Clock,
 ): Finding | undefined {
-  const life = livesOf(record, subject).at(-1);
+  const life = livesOf(record, subject, events.named.livesOf(subject.key ?? 0).slice(-1)).at(-1);
   if (life === undefined) return undefined;
   const exports = subject.key === undefined ? [] : exportsOf(subject.key, life, events);
   const sentences = [madeWords(life, clock)];

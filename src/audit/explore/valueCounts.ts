@@ -2,7 +2,6 @@ import { categoryOf } from '../event/category';
 import { Ended } from '../table/eventTable';
 import type { EventColumns } from './eventColumns';
 import type { EventKind } from './eventKinds';
-import { countMarked } from './eventMarks';
 import { inParts } from './inParts';
 import type { KnownValue } from './search/suggestions';
 
@@ -20,10 +19,10 @@ export interface KindCounts {
   readonly failures: Uint32Array;
 }
 
-/** Counts the events that are found, in steps. */
+/** Counts the events at some places, or else all, in steps. */
 export function* countKinds(
   events: EventColumns,
-  found: Uint8Array,
+  places?: Uint32Array,
 ): Generator<undefined, KindCounts, undefined> {
   const kinds = new Uint32Array(events.kinds.all.length);
   const keys = new Uint32Array(events.named.length);
@@ -32,11 +31,11 @@ export function* countKinds(
   );
   const failures: number[] = [];
   const sums = { kinds, keys, failures, hasFailed };
-  yield* inParts(0, found.length, (from, to) => {
-    if (countMarked(found, from, to) > 0) addUp(sums, events.columns, found, from, to);
-  });
+  yield* inParts(0, (places ?? events).length, (from, to) =>
+    addUp(sums, events.columns, places, from, to),
+  );
   events.named.spread(keys);
-  return { kinds, keys, failures: new Uint32Array(failures) };
+  return { kinds, keys, failures: new Uint32Array(failures).sort() };
 }
 
 interface Sums extends Omit<KindCounts, 'failures'> {
@@ -48,22 +47,18 @@ interface Sums extends Omit<KindCounts, 'failures'> {
 function addUp(
   { kinds, keys, failures, hasFailed }: Sums,
   { kinds: kindOf, keys: keyOf }: EventColumns['columns'],
-  found: Uint8Array,
+  places: Uint32Array | undefined,
   from: number,
   to: number,
 ): void {
-  for (let place = from; place < to; place++) {
-    if (found[place] === 0) continue;
+  for (let at = from; at < to; at++) {
+    const place = places === undefined ? at : (places[at] ?? 0);
     const kind = kindOf[place] ?? 0;
     const key = keyOf[place] ?? 0;
     kinds[kind] = (kinds[kind] ?? 0) + 1;
     keys[key] = (keys[key] ?? 0) + 1;
     if (hasFailed[kind] === 1) failures.push(place);
   }
-}
-
-export function countAll(events: EventColumns): Generator<undefined, KindCounts, undefined> {
-  return countKinds(events, new Uint8Array(events.length).fill(1));
 }
 
 const outcomes: Readonly<Record<number, string>> = {
@@ -146,7 +141,7 @@ function mostFrequent(counts: Uint32Array): { readonly numbers: number[]; readon
   return { numbers, all };
 }
 
-const suggested = ['user', 'what', 'is', 'key', 'hsm', 'opcode'] as const;
+const suggested = ['user', 'by', 'what', 'is', 'key', 'hsm', 'opcode'] as const;
 
 /** The values that the search line offers. */
 export function knownValues(events: EventColumns, counts: KindCounts): readonly KnownValue[] {

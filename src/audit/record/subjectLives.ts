@@ -25,7 +25,12 @@ export interface SubjectLife {
   readonly sure: Sure;
 }
 
-export function livesOf(record: ClusterRecord, subject: LifeSubject): readonly SubjectLife[] {
+/** @param keys where to look for a key, if not among all */
+export function livesOf(
+  record: ClusterRecord,
+  subject: LifeSubject,
+  keys = record.keys,
+): readonly SubjectLife[] {
   if (subject.user !== undefined) {
     return record.users
       .filter(({ name }) => name === subject.user)
@@ -36,7 +41,7 @@ export function livesOf(record: ClusterRecord, subject: LifeSubject): readonly S
         ...fateOf(record, user, user.isFirst),
       }));
   }
-  return record.keys
+  return keys
     .filter(({ handle }) => handle === subject.key)
     .map((key) => ({
       role: null,

@@ -1,14 +1,12 @@
 import type { Chart } from '../../audit/explore/shown';
 import { element } from '../element';
+import { hatching, laneParts, lanesHeight, textsInRow } from './chartLanes';
 import { drawn } from './icon';
 import type { PageWords } from './messages';
 
 /** In CSS pixels. */
 const barsHeight = 40;
 const left = 40;
-const laneHeight = 12;
-/** Where there are more lanes than this, they have no names. */
-const mostNamed = 6;
 
 export interface ChartHost {
   readonly words: PageWords;
@@ -81,24 +79,55 @@ export class ChartView {
   private draw(): void {
     const { chart, width } = this;
     if (chart === undefined) return;
-    const { from, to, events, failed, lanes, ticks, chosen } = chart;
+    const { from, to, lanes, ticks, chosen, unread = [], hidesBars = false } = chart;
     const x = (time: number): number =>
       left + Math.min(1, Math.max(0, (time - from) / (to - from || 1))) * (width - left);
-    const step = lanes.length > mostNamed ? laneHeight / 2 : laneHeight;
-    const lanesTop = barsHeight + 11;
-    const textTop = barsHeight + (lanes.length === 0 ? 16 : 17 + lanes.length * step);
-    const height = textTop + 4;
-    const most = Math.max(1, ...events);
-    const parts: SVGElement[] = [
-      patterns(),
-      drawn('text', { x: 0, y: 9 }, most.toLocaleString('en-US')),
+    const lanesTop = hidesBars ? 0 : barsHeight + 5;
+    const bottom = lanesTop + lanesHeight(lanes);
+    const tall = hidesBars ? bottom : barsHeight + 3;
+    const parts = [
+      drawn('defs', {}, ...['missing', 'unread', 'restored'].map(hatching)),
+      ...unread.flatMap(([start, end]) => this.unreadParts(x(start), x(end), tall)),
+      ...(hidesBars ? [] : this.barParts(chart)),
+      ...laneParts(lanes, x, lanesTop),
+      ...textsInRow(ticks, x, bottom + 11, 'tick'),
+      ...(chosen === undefined ? [] : frame(x(chosen[0]), x(chosen[1]), tall)),
     ];
+    const marked = this.chosen;
+    if (marked !== undefined) {
+      parts.push(
+        drawn('rect', {
+          x: left + marked.from * this.barWidth,
+          y: 0,
+          width: (marked.to - marked.from + 1) * this.barWidth,
+          height: tall,
+          class: this.isDragged || this.begin !== undefined ? 'marked' : 'pointed',
+        }),
+      );
+    }
+    const height = bottom + 15;
+    this.slider.replaceChildren(drawn('svg', { width, height, 'aria-hidden': 'true' }, ...parts));
+  }
+
+  private unreadParts(start: number, end: number, height: number): readonly SVGElement[] {
+    const width = end - start;
+    if (width < 1) return [];
+    const area = drawn('rect', { x: start, y: 0, width, height, class: 'unread' });
+    return width < 60
+      ? [area]
+      : [area, drawn('text', { x: start + 6, y: 24 }, this.host.words.unread)];
+  }
+
+  private barParts({ from, to, events, failed, chosen }: Chart): readonly SVGElement[] {
+    const { width, barWidth } = this;
+    const most = Math.max(1, ...events);
+    const parts: SVGElement[] = [drawn('text', { x: 0, y: 9 }, most.toLocaleString('en-US'))];
     events.forEach((count, bar) => {
       if (count === 0) return;
       // By the root, so that 3 events beside 84 are seen.
       const tall = Math.max(2, Math.sqrt(count / most) * barsHeight);
       const bad = (failed[bar] ?? 0) === 0 ? 0 : Math.max(2, (tall * (failed[bar] ?? 0)) / count);
-      const place = { x: left + bar * this.barWidth, width: Math.max(1.5, this.barWidth - 1.2) };
+      const place = { x: left + bar * barWidth, width: Math.max(1.5, barWidth - 1.2) };
       const time = from + ((bar + 0.5) * (to - from)) / events.length;
       const isOut = chosen !== undefined && (time < chosen[0] || time > chosen[1]);
       const look = isOut ? ' isOut' : '';
@@ -118,60 +147,7 @@ export class ChartView {
       }
     });
     parts.push(drawn('path', { d: `M${left} ${barsHeight + 2.5}H${width}`, class: 'axis' }));
-    lanes.forEach(({ name, title, isLife = false, spans, marks }, index) => {
-      const y = lanesTop + index * step;
-      const lane = drawn('g', {}, drawn('title', {}, title));
-      if (lanes.length <= mostNamed) lane.append(drawn('text', { x: 0, y: y + 3.5 }, name));
-      spans.forEach(([begin, end], at) => {
-        const before = spans[at - 1]?.[1];
-        if (before !== undefined && !isLife) {
-          const wide = Math.max(3, x(begin) - x(before));
-          lane.append(
-            drawn('rect', { x: x(before), y: y - 3, width: wide, height: 6, class: 'hole' }),
-          );
-        }
-        const tall = isLife ? 7 : 2;
-        const wide = Math.max(1, x(end) - x(begin));
-        lane.append(
-          drawn('rect', {
-            x: x(begin),
-            y: y - tall / 2,
-            width: wide,
-            height: tall,
-            class: isLife ? 'life' : 'span',
-          }),
-        );
-      });
-      for (const mark of marks) {
-        lane.append(
-          drawn(
-            'path',
-            {
-              d: `M${x(mark.time)} ${y - 5}l5 5-5 5-5-5z`,
-              class: mark.isWarning ? 'moment isWarning' : 'moment',
-            },
-            drawn('title', {}, mark.title),
-          ),
-        );
-      }
-      parts.push(lane);
-    });
-    parts.push(...tickTexts(ticks, x, textTop, width));
-    if (chosen !== undefined) parts.push(...frame(x(chosen[0]), x(chosen[1])));
-    const marked = this.chosen;
-    if (marked !== undefined) {
-      const start = left + marked.from * this.barWidth;
-      parts.push(
-        drawn('rect', {
-          x: start,
-          y: 0,
-          width: (marked.to - marked.from + 1) * this.barWidth,
-          height: barsHeight + 3,
-          class: this.isDragged || this.begin !== undefined ? 'marked' : 'pointed',
-        }),
-      );
-    }
-    this.slider.replaceChildren(drawn('svg', { width, height, 'aria-hidden': 'true' }, ...parts));
+    return parts;
   }
 
   private barAt(event: PointerEvent): number {
@@ -263,45 +239,12 @@ export class ChartView {
   }
 }
 
-/** Times below the chart, as many as have room. */
-function tickTexts(
-  ticks: Chart['ticks'],
-  x: (time: number) => number,
-  y: number,
-  width: number,
-): readonly SVGElement[] {
-  let free = left;
-  return ticks.flatMap(({ time, label }) => {
-    const long = label.length * 6;
-    const start = Math.min(x(time), width - long);
-    if (start < free) return [];
-    free = start + long + 14;
-    return [drawn('text', { x: start, y }, label)];
-  });
-}
-
 /** The borders of the time that the search chooses. */
-function frame(start: number, end: number): readonly SVGElement[] {
-  const height = barsHeight + 4;
+function frame(start: number, end: number, height: number): readonly SVGElement[] {
   // A short time would be hidden by its own borders.
   const [first, last] = [start - 2, Math.max(end, start + 2) + 2];
   return [
     drawn('rect', { x: first, y: 0, width: last - first, height, class: 'chosen' }),
     drawn('path', { d: `M${first} 0v${height}M${last} 0v${height}`, class: 'border' }),
   ];
-}
-
-/** What fills the times in which events are missing. */
-function patterns(): SVGElement {
-  const turned = {
-    width: 5,
-    height: 5,
-    patternUnits: 'userSpaceOnUse',
-    patternTransform: 'rotate(45)',
-  };
-  return drawn(
-    'defs',
-    {},
-    drawn('pattern', { id: 'missing', ...turned }, drawn('path', { d: 'M1 0V5' })),
-  );
 }

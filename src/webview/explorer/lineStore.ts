@@ -32,7 +32,9 @@ export class LineStore {
       this.lines = new Map();
       this.asked = new Set();
     }
-    lines.forEach((line, index) => this.lines.set(first + index, line));
+    lines.forEach((line, index) => {
+      if (!this.lines.has(first + index)) this.lines.set(first + index, line);
+    });
     return true;
   }
 

@@ -50,6 +50,7 @@ export function lineView(
       break;
     case 'event':
       row.className = `row event${line.isFailed ? ' isFailed' : ''} ${line.fold}`;
+      row.classList.toggle('isInGap', line.isInGap === true);
       row.setAttribute('aria-label', line.label);
       if (line.fold === 'open' || line.fold === 'closed') {
         row.setAttribute('aria-expanded', String(line.fold === 'open'));

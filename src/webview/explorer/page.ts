@@ -44,6 +44,8 @@ class Page {
   /** How many events were shown before those that `fresh` leads to. */
   private seen = 0;
   private state: PageState;
+  /** The links that were followed, the latest last. */
+  private readonly trail: { readonly from: string; readonly to: string }[] = [];
   /** What had the keyboard before VS Code took it. */
   private focused: HTMLElement | undefined;
 
@@ -55,7 +57,11 @@ class Page {
   ) {
     this.state = kept ?? { search: '', selected: undefined, top: undefined };
     const term = (text: string, not: boolean): void => send({ type: 'term', term: text, not });
-    this.host = { term, act: (id) => send({ type: 'action', id }) };
+    this.host = {
+      term,
+      follow: (search) => this.follow(search),
+      act: (id) => send({ type: 'action', id }),
+    };
     this.search = new SearchLine({
       words,
       search: (text) => send({ type: 'search', text }),
@@ -193,12 +199,12 @@ class Page {
     this.findings.replaceChildren(
       ...faults.map(({ sentence }) => element('p', { class: 'fault' }, sentence)),
       ...findings.map(({ words, level, search, link }) => {
-        const show = button(link, () => this.send({ type: 'search', text: search }));
+        const show = button(link, () => this.follow(search));
         show.className = 'link';
         return element(
           'p',
           { class: level },
-          element('span', {}, ...worded(words, this.host)),
+          element('span', { title: plain(words) }, ...worded(words, this.host)),
           ...(link === '' || search === shown ? [] : [show]),
         );
       }),
@@ -259,9 +265,21 @@ class Page {
     event.stopPropagation();
   }
 
-  /** Takes the last word off the search. */
+  private follow(search: string): void {
+    if (search !== this.search.text) this.trail.push({ from: this.search.text, to: search });
+    this.table.focus();
+    this.send({ type: 'search', text: search });
+  }
+
+  /** Goes back where a link has led to the search, else takes its last word off. */
   private dropFilter(): void {
     const { text } = this.search;
+    const link = this.trail.at(-1);
+    if (link?.to === text) {
+      this.trail.pop();
+      this.send({ type: 'search', text: link.from });
+      return;
+    }
     const words = text.match(/(?:"[^"]*"?|[^\s"])+/g) ?? [];
     const last = words.at(-1);
     if (last === undefined) return;

@@ -1,8 +1,9 @@
 import type { Line, Overview } from '../../audit/explore/shown';
 import { element } from '../element';
+import { DrawnRows, type ScreenLine } from './drawnRows';
 import type { FromPage, PageWords } from './messages';
 import { LineStore } from './lineStore';
-import { lineId, lineView, addedCell } from './lineView';
+import { lineId, addedCell } from './lineView';
 import { Scroller } from './scroller';
 import { plain, type WordHost } from './wording';
 
@@ -21,7 +22,7 @@ export interface TableHost extends WordHost {
   }): void;
   /** Goes to the text of the event. */
   openText(): void;
-  /** Takes the last filter off. */
+  /** Goes back, or takes the last filter off. */
   dropFilter(): void;
 }
 
@@ -46,8 +47,10 @@ export class Table {
   private readonly track = element('div');
   private readonly timeHead = element('button', { type: 'button', tabindex: '-1' });
   private readonly hsmHead = element('span', { role: 'columnheader', class: 'hsms' });
+  private readonly hint = element('span', { class: 'hint inferred', 'aria-hidden': 'true' });
   private readonly scroller = new Scroller(lineHeight);
   private readonly store: LineStore;
+  private readonly drawn: DrawnRows;
   private content: TableContent | undefined;
   /** Where the keyboard is. */
   private active: number | undefined;
@@ -64,15 +67,18 @@ export class Table {
     this.store = new LineStore((version, first, count) =>
       host.send({ type: 'lines', version, first, count }),
     );
+    this.drawn = new DrawnRows(this.rows, host);
     const heads = element(
       'div',
       { class: 'row head', role: 'row', 'aria-rowindex': '1' },
       element('span'),
       element('span', { role: 'columnheader', class: 'time' }, this.timeHead),
       element('span', { role: 'columnheader' }, words.who),
-      element('span', { role: 'columnheader' }, words.what),
+      element('span', { role: 'columnheader' }, words.what, this.hint),
       this.hsmHead,
     );
+    this.hint.textContent = words.inferred;
+    this.hint.hidden = true;
     this.bar.append(this.track);
     this.bar.tabIndex = -1;
     this.grid = element(
@@ -170,28 +176,25 @@ export class Table {
     store.want(first, end);
     this.paintBar();
     if (this.isStale) return;
-    const rows: HTMLElement[] = [];
+    const lines: ScreenLine[] = [];
     for (let line = first; line < end; line++) {
-      const row = lineView(
-        store.get(line),
-        {
-          line,
-          isActive: line === this.active,
-          isSelected: this.isSelected(line),
-          columns: this.content?.columns ?? [],
-        },
-        this.host,
-      );
-      row.style.transform = `translateY(${line * lineHeight - scroller.offset}px)`;
-      rows.push(row);
+      lines.push({
+        line,
+        content: store.get(line),
+        y: line * lineHeight - scroller.offset,
+        isActive: line === this.active,
+        isSelected: this.isSelected(line),
+        columns: this.content?.columns ?? [],
+      });
     }
-    this.rows.replaceChildren(...rows);
+    this.drawn.show(lines);
     this.paintDay(first);
     const { active } = this;
     if (active !== undefined && active >= first && active < end) {
       this.grid.setAttribute('aria-activedescendant', lineId(active));
     } else this.grid.removeAttribute('aria-activedescendant');
-    const hasHsms = rows.some((row) => row.querySelector('.hsms i') !== null);
+    this.hint.hidden = this.rows.querySelector('.inferred') === null;
+    const hasHsms = this.rows.querySelector('.hsms i') !== null;
     if (hasHsms) this.hsmHead.textContent = 'HSM';
     this.root.classList.toggle('oneHsm', this.hsmHead.textContent === '');
   }

@@ -26,12 +26,10 @@ export class TimeMenu {
     });
   }
 
-  show({ times, search }: Overview): void {
+  show({ times }: Overview): void {
     this.times = times;
     const { words } = this;
-    const isTyped = /(?:^|\s)-?(?:since|until):/i.test(search);
-    const chosen =
-      times.find(({ isChosen }) => isChosen)?.label ?? (isTyped ? words.typedTime : words.anyTime);
+    const chosen = times.find(({ isChosen }) => isChosen)?.label ?? words.anyTime;
     this.opener.replaceChildren(element('span', {}, chosen), icon('down'));
     this.opener.title = words.time;
     this.opener.setAttribute('aria-label', `${words.time}: ${chosen}`);
@@ -50,7 +48,7 @@ export class TimeMenu {
       return made;
     };
     this.list.replaceChildren(
-      item(this.words.anyTime, false, () => this.choose('')),
+      item(this.words.anyTime, !this.times.some(({ isChosen }) => isChosen), () => this.choose('')),
       ...this.times.map(({ label, term, isChosen }) =>
         item(label, isChosen, () => this.choose(term)),
       ),

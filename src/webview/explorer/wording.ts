@@ -5,6 +5,8 @@ import { button, element } from '../element';
 export interface WordHost {
   /** Adds a term to the search. */
   term(term: string, not: boolean): void;
+  /** Shows another search, from which Escape leads back. */
+  follow(search: string): void;
   act(id: string): void;
 }
 
@@ -14,11 +16,13 @@ export interface WordHost {
  * @param isReached whether the Tab key stops at what a click searches for
  */
 export function worded(words: Words, host: WordHost, isReached = true): readonly Node[] {
-  return words.map(({ text, look, term }) => {
-    if (term !== undefined) {
+  return words.map(({ text, look, term, search = term }) => {
+    if (search !== undefined) {
       const made = element('button', { type: 'button', class: `link ${look ?? ''}` }, text);
       if (!isReached) made.tabIndex = -1;
-      made.addEventListener('click', ({ altKey }) => host.term(term, altKey));
+      made.addEventListener('click', ({ altKey }) =>
+        altKey && term !== undefined ? host.term(term, true) : host.follow(search),
+      );
       return made;
     }
     switch (look) {

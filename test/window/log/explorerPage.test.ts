@@ -147,7 +147,7 @@ describe("the explorer's page in a browser of its own", () => {
     await page.keyboard.press('Alt+Enter');
     await sent('term', { term: 'by:security_officer', not: true });
     await row('Changed the password').getByText('payments_app').click();
-    await sent('term', { term: 'user:payments_app', not: false });
+    await sent('search', { text: 'user:payments_app' });
     await page.getByRole('button', { name: 'Show only these' }).click();
     await sent('search', { text: 'user:payments_app is:failed' });
     await page.getByRole('button', { name: '5 more' }).click();

@@ -51,7 +51,7 @@ export function suggestions(
     .filter((known) => field === undefined || known.field === field)
     .filter(({ value }) => value.toLowerCase().includes(typed))
     .sort((one, other) => other.count - one.count);
-  const items = fitting.map((known) => {
+  const items = fitting.slice(0, most).map((known) => {
     const term = termOf(known.field, known.value);
     return { label: printable(term, 80), detail: countWords(known.count), insert: `${term}${end}` };
   });

@@ -4,8 +4,15 @@ import { whatHappened } from '../../../../src/audit/explore/sentences';
 import { certificateOperations } from '../../../../src/audit/reference/certificateEvents';
 import { opcodes } from '../../../../src/audit/reference/opcodes';
 import { atOnce } from '../../../../src/audit/slices';
+import { opcodes as codes, responses } from '../../../../src/sources/sample/codes';
 import { clusterStory, smallCluster } from '../../../fixtures/cluster/clusterStory';
-import { exploredCluster, linesOf, textOf } from '../../../fixtures/exploredCluster';
+import {
+  eventLinesOf,
+  exploredCluster,
+  linesOf,
+  sentenceOf,
+  textOf,
+} from '../../../fixtures/exploredCluster';
 
 describe('what matters in the explorer', () => {
   it('names who tries the old password, since when, and who changed it', () => {
@@ -33,6 +40,94 @@ describe('what matters in the explorer', () => {
         .join('\n') ?? '';
     assert.match(said, /still has the old password: security_officer changed it/);
     assert.match(said, /What to do\./);
+    cluster.pass(5);
+    cluster.tryPassword('payments_app', first);
+    const later = atOnce(exploredCluster(cluster).search(finding.search));
+    assert.equal(later.coverage.shown, 13, 'and those that come later');
+    cluster.pass(60);
+    cluster.connect(first).logIn('payments_app');
+    const over = exploredCluster(cluster).overview.findings.find(
+      ({ link }) => link === finding.link,
+    );
+    assert.match(textOf(over?.words), /changed it at \d\d:\d\d\. A login succeeded at/);
+    assert.equal(over?.level, 'medium');
+  });
+
+  it('tells only of findings whose events the search shows', () => {
+    const model = exploredCluster(clusterStory());
+    const ofRules = (search: string): number =>
+      atOnce(model.search(search)).findings.filter(({ link }) => link === 'Show this time').length;
+    assert.notEqual(ofRules('-what:backup'), 0);
+    assert.equal(ofRules('opcode:CN_BACKUP_END'), 0);
+  });
+
+  it('does not call a key exported where the export failed', () => {
+    const cluster = smallCluster();
+    const key = cluster.connect().logIn('payments_app').makeTokenKey();
+    cluster.hsms[0]?.write({
+      usecs: cluster.now,
+      opcode: codes.wrapKey,
+      sessionHandle: 0xc004003,
+      response: responses.unknownUser,
+      details: { kind: 'keys', secret: key, public: 0 },
+    });
+    const { findings, chart } = atOnce(exploredCluster(cluster).search(`key:${key}`));
+    assert.match(textOf(findings[0]?.words), /by payments_app\. It is on 3 HSMs\.$/);
+    assert.deepEqual(
+      chart?.lanes.flatMap(({ marks }) => marks.flatMap(({ label }) => label ?? [])),
+      ['made'],
+    );
+  });
+
+  it('says where a key came from a backup, and where its HSM ended', () => {
+    const { chart } = atOnce(exploredCluster(clusterStory()).search('key:262145'));
+    const words = chart?.lanes.flatMap(({ before, after }) => before ?? after ?? []);
+    assert.deepEqual(words, ['HSM ended', 'from a backup']);
+  });
+
+  it('leads from an inferred name to the login that it rests on', () => {
+    const cluster = smallCluster();
+    const key = cluster.connect(cluster.hsms[0]).logIn('signing_app').makeSessionKey();
+    const model = exploredCluster(cluster);
+    atOnce(model.search(`key:${key}`));
+    const link = model
+      .details(1)
+      ?.paragraphs.flat()
+      .find(({ search }) => search !== undefined);
+    atOnce(model.search(link?.search ?? ''));
+    const lines = eventLinesOf(model);
+    assert.deepEqual(lines.map(sentenceOf), ['signing_app: Logged in']);
+    assert.equal(link?.text, `the login at ${lines[0]?.time}`);
+  });
+
+  it('numbers the raw text as its line counts, on however many HSMs', () => {
+    const cluster = smallCluster();
+    for (let count = 0; count < 3; count++) cluster.connect().logIn('backup_officer');
+    const model = exploredCluster(cluster);
+    assert.equal(eventLinesOf(model)[0]?.repeated?.times, '3×');
+    assert.equal(model.details(1)?.rawTitle, 'Raw text, 3 of 3');
+  });
+
+  it('tells apart the keys that had one handle', () => {
+    const cluster = smallCluster();
+    for (const seconds of [20n, 40n]) {
+      for (const opcode of [codes.generateKey, codes.destroyObject]) {
+        const details = { kind: 'keys', secret: 7, public: 0 } as const;
+        cluster.now += seconds * 1_000_000n;
+        cluster.hsms[0]?.write({ usecs: cluster.now, opcode, sessionHandle: 0xc004003, details });
+      }
+    }
+    const said = eventLinesOf(exploredCluster(cluster)).map(sentenceOf).join();
+    assert.deepEqual(said.match(/after \d+/g), ['after 40', 'after 20']);
+  });
+
+  it('names a typed time in the menu of times', () => {
+    const model = exploredCluster(smallCluster());
+    const chosen = (search: string) =>
+      atOnce(model.search(search)).times.find(({ isChosen }) => isChosen)?.label;
+    assert.equal(chosen('since:24h'), 'Last 24 hours');
+    assert.equal(chosen('since:2026-03-02T08:05Z'), 'Since 08:05');
+    assert.equal(chosen('failed'), undefined);
   });
 
   it('tells the life of a key, with a line for each HSM that had it', () => {

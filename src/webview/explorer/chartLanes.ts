@@ -1,0 +1,122 @@
+import type { Chart } from '../../audit/explore/shown';
+import { drawn } from './icon';
+
+type Lane = Chart['lanes'][number];
+/** Where a time is drawn. A time outside of the chart is at its edge. */
+type Scale = (time: number) => number;
+
+/** In CSS pixels. */
+const letterWidth = 6;
+const labelHeight = 13;
+/** Where there are more lanes than this, they have no words. */
+const mostNamed = 6;
+
+function laneHeight(lanes: readonly Lane[]): number {
+  if (lanes.length > mostNamed) return 6;
+  return lanes.some(({ isLife }) => isLife) ? 16 : 12;
+}
+
+/** The words of all marks, which share one row above the lanes. */
+function labelsOf(lanes: readonly Lane[]): Chart['ticks'] {
+  return lanes
+    .flatMap(({ marks }) => marks)
+    .flatMap(({ time, label }) => (label === undefined ? [] : { time, label }))
+    .sort((one, other) => one.time - other.time);
+}
+
+export function lanesHeight(lanes: readonly Lane[]): number {
+  return lanes.length * laneHeight(lanes) + (labelsOf(lanes).length === 0 ? 0 : labelHeight);
+}
+
+/** A line for each HSM, with its marks and their words. */
+export function laneParts(lanes: readonly Lane[], x: Scale, top: number): readonly SVGElement[] {
+  const step = laneHeight(lanes);
+  const first = top + lanesHeight(lanes) - (lanes.length - 0.5) * step;
+  return [
+    ...textsInRow(labelsOf(lanes), x, top + 10, 'label'),
+    ...lanes.map((lane, index) => {
+      const y = first + index * step;
+      const words = lanes.length > mostNamed ? [] : laneWords(lane, x, y + 3.5);
+      const marks = lane.marks.map(({ time, title, isWarning }) =>
+        drawn(
+          'path',
+          {
+            d: `M${x(time)} ${y - 5}l5 5-5 5-5-5z`,
+            class: isWarning ? 'moment isWarning' : 'moment',
+          },
+          drawn('title', {}, title),
+        ),
+      );
+      return drawn(
+        'g',
+        {},
+        drawn('title', {}, lane.title),
+        ...words,
+        ...spanParts(lane, x, y),
+        ...marks,
+      );
+    }),
+  ];
+}
+
+function laneWords(
+  { name, spans, before, after }: Lane,
+  x: Scale,
+  y: number,
+): readonly SVGElement[] {
+  const [start, end] = [x(spans[0]?.[0] ?? -Infinity) - 6, x(spans.at(-1)?.[1] ?? Infinity) + 8];
+  const words = [drawn('text', { x: 0, y }, name)];
+  if (before !== undefined && start - before.length * letterWidth > x(-Infinity)) {
+    words.push(drawn('text', { x: start, y, 'text-anchor': 'end' }, before));
+  }
+  if (after !== undefined && end + after.length * letterWidth < x(Infinity)) {
+    words.push(drawn('text', { x: end, y }, after));
+  }
+  return words;
+}
+
+function spanParts(
+  { spans, isLife = false, isInferred = false }: Lane,
+  x: Scale,
+  y: number,
+): readonly SVGElement[] {
+  const band = (from: number, to: number, height: number, look: string): SVGElement =>
+    drawn('rect', {
+      x: x(from),
+      y: y - height / 2,
+      width: Math.max(height / 2, x(to) - x(from)),
+      height,
+      class: look,
+    });
+  return spans.flatMap(([from, to], at) => {
+    if (isLife) return band(from, to, 7, isInferred && at === 0 ? 'life restored' : 'life');
+    const before = spans[at - 1]?.[1];
+    return [
+      ...(before === undefined ? [] : [band(before, from, 6, 'hole')]),
+      band(from, to, 2, 'span'),
+    ];
+  });
+}
+
+/** Words at their times, as many as have room. A tick begins at its time, a label has it in its middle. */
+export function textsInRow(
+  texts: Chart['ticks'],
+  x: Scale,
+  y: number,
+  look: 'tick' | 'label',
+): readonly SVGElement[] {
+  let free = 0;
+  return texts.flatMap(({ time, label }) => {
+    const long = label.length * letterWidth;
+    const start = Math.min(x(time) - (look === 'label' ? long / 2 : 0), x(Infinity) - long);
+    if (start < free) return [];
+    free = start + long + 8;
+    return drawn('text', { x: start, y, class: look }, label);
+  });
+}
+
+/** Slanted lines to fill an area with. The style sheet gives them their colour. */
+export function hatching(id: string): SVGElement {
+  const turned = { patternUnits: 'userSpaceOnUse', patternTransform: 'rotate(45)' };
+  return drawn('pattern', { id, width: 5, height: 5, ...turned }, drawn('path', { d: 'M1 0V5' }));
+}

@@ -1,0 +1,70 @@
+import assert from 'node:assert/strict';
+import { setImmediate } from 'node:timers/promises';
+import { bundledRules } from '../../../src/audit/findings/bundledRules';
+import { atOnce } from '../../../src/audit/slices';
+import { ModelWork } from '../../../src/explorer/modelWork';
+import { clusterStory, recordLogs } from '../../fixtures/cluster/clusterStory';
+import { emptyExplorer, exploredCluster, linesOf } from '../../fixtures/exploredCluster';
+
+describe("the work on an explorer's model", () => {
+  const cluster = clusterStory();
+  const logs = recordLogs(cluster.events).map(({ log, name }) => ({ log, name, origin: name }));
+
+  /** Work that pauses after every step, and is done by the next turn of the event loop. */
+  function stepwise(inBackground = (): void => undefined) {
+    const model = emptyExplorer(cluster);
+    const given = { logs, isReading: false, now: 0 };
+    const foreground = { now: () => given.now, pause: () => Promise.resolve(), sliceMs: 0 };
+    const background = { ...foreground, pause: () => Promise.resolve().then(inBackground) };
+    const work = new ModelWork(
+      model,
+      {
+        logs: () => ({ logs: given.logs, edition: 0, readTo: '' }),
+        state: () => ({
+          isReading: given.isReading,
+          canFetch: false,
+          readTo: '',
+          live: 'unavailable',
+        }),
+        rules: () => Promise.resolve({ rules: bundledRules, exceptions: [] }),
+        changed: () => undefined,
+        report: assert.ifError,
+      },
+      { foreground, background },
+    );
+    const update = async (change: Partial<typeof given>): Promise<number> => {
+      Object.assign(given, change);
+      work.update();
+      await setImmediate();
+      return model.overview.coverage.shown;
+    };
+    return { model, work, update };
+  }
+
+  it('answers a search between any two steps of explaining, which still comes to its end', async () => {
+    const typed = [''];
+    const answered: string[] = [];
+    const { model, work, update } = stepwise(() => {
+      answered.push(model.overview.search);
+      const text = typed.length % 2 === 0 ? 'by:admin' : 'by:payments_app';
+      if (typed.push(text) > 2000) work.dispose();
+      else work.search(text);
+    });
+    await update({});
+    assert.deepEqual([...answered, model.overview.search], typed);
+    const undisturbed = exploredCluster(cluster);
+    const { findings } = atOnce(undisturbed.search(model.overview.search));
+    assert.deepEqual(linesOf(model), linesOf(undisturbed));
+    assert.deepEqual(model.overview.findings, findings);
+  });
+
+  it('takes the first events of files at once, then once a second, and the last ones at once', async () => {
+    const [first = 0, second = 0] = logs.map(({ log }) => log.length);
+    const { update } = stepwise();
+    await update({ logs: [], isReading: true });
+    assert.equal(await update({ logs: logs.slice(0, 1) }), first);
+    assert.equal(await update({ logs: logs.slice(0, 2), now: 999 }), first);
+    assert.equal(await update({ now: 1000 }), first + second);
+    assert.equal(await update({ logs, isReading: false }), cluster.events.flat().length);
+  });
+});
