@@ -32,7 +32,8 @@ const benches = [
   { name: 'tail', what: 'a soak: 500 events a second for an hour, on a clock that does not wait' },
   {
     name: 'explorer',
-    what: 'search, count and draw three million events beside the filter of the decoded view',
+    what: 'open, search and scroll 1 GB in a window, beside an empty custom editor and lnav',
+    bundles: true,
   },
   { name: 'record', what: 'replay a million events of three HSMs beside awk' },
   { name: 'decodedView', what: 'the decoded view of 10,000 events' },

@@ -3,7 +3,7 @@
  *
  *     node out/test/bench/editor.js [FOLDER OF THE BUNDLES, default dist]
  */
-import { cp, mkdir, readFile, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import { runTests } from '@vscode/test-electron';
 import { hermeticAws } from '../host/hermeticAws';
@@ -12,12 +12,13 @@ import { projectRoot } from '../host/projectPaths';
 import { quietSettings } from '../host/quietSettings';
 import { temporaryFolder } from '../host/temporaryFolder';
 import { testEnvironment } from '../host/testEnvironment';
+import { controlExtension, extensionFolder } from './benchExtensions';
 import { auditLogOfSize } from './fixtures/auditLog';
 import { amount, median } from './measure';
-import { controlName, reportedActivation } from './reportedActivation';
+import { reportedActivation } from './reportedActivation';
 import type { Opening } from './inEditor/opening';
 import { inEditorEnvironment, type EditorTimes } from './inEditor/times';
-import { countWords, printReport, runBench, timeWords, type Figure } from './report';
+import { countWords, printReport, ratio, runBench, shown, under, type Figure } from './report';
 
 const smallBytes = amount(5_000_000, 100_000);
 const largeBytes = amount(50_000_000, 200_000);
@@ -34,42 +35,6 @@ const benchSettings = {
   // Else VS Code knows the language by the first line.
   'files.associations': { '*.data': 'plaintext' },
 };
-
-/**
- * The extension as it is installed: its own files, and the bundles wherever they are. All are copies: of code behind a
- * link VS Code does not know whose it is, and makes another `vscode` for it.
- */
-async function extensionFolder(scratch: string, bundles: string): Promise<string> {
-  const folder = path.join(scratch, 'extension');
-  await mkdir(folder);
-  for (const name of ['package.json', 'package.nls.json', 'syntaxes', 'media', 'sample']) {
-    await cp(path.join(projectRoot, name), path.join(folder, name), { recursive: true });
-  }
-  await cp(bundles, path.join(folder, 'dist'), { recursive: true });
-  return folder;
-}
-
-/** One that does nothing, in the same window: what VS Code itself takes for an activation. */
-async function controlExtension(scratch: string): Promise<string> {
-  const folder = path.join(scratch, 'control');
-  await mkdir(folder);
-  const manifest = {
-    name: 'control',
-    publisher: 'bench',
-    version: '1.0.0',
-    engines: { vscode: '^1.100.0' },
-    displayName: controlName,
-    main: './extension.js',
-    // Not with the log: what loads at the same time is in the times of both.
-    activationEvents: ['onStartupFinished'],
-  };
-  await writeFile(path.join(folder, 'package.json'), JSON.stringify(manifest));
-  await writeFile(
-    path.join(folder, 'extension.js'),
-    "require('vscode');\nexports.activate = () => undefined;\n",
-  );
-  return folder;
-}
 
 /** An event is missing near the end, so that the check finds something. */
 function withGap(text: string): string {
@@ -144,21 +109,8 @@ async function timesIn(scratch: string): Promise<Times> {
   return { ...(JSON.parse(text) as EditorTimes), activation };
 }
 
-function under(what: string, ms: number, most: number): Figure {
-  const goal = { words: `under ${timeWords(most)}`, met: ms < most };
-  return { what, measured: timeWords(ms), goal };
-}
-
-function shown(what: string, ms: number): Figure {
-  return { what, measured: timeWords(ms) };
-}
-
 function figure(what: string, ms: number, most: number | undefined): Figure {
   return most === undefined ? shown(what, ms) : under(what, ms, most);
-}
-
-function ratio(ms: number, what: string, beside: number): NonNullable<Figure['beside']> {
-  return { what, measured: timeWords(beside), ratio: ms / beside };
 }
 
 /** How long the event loop stood still, beside the same text as plain text, and the extension's part. */

@@ -1,95 +1,257 @@
 /**
- * The explorer on a large log, beside the filter and the counts of the decoded view: a typed letter with all that stands
- * around the lines, first lines, and how long a step holds the thread up.
+ * The explorer on a file of 1 GB in a served VS Code, beside an empty custom editor and lnav: first rows, all counts, typed
+ * letters and scrolling. All times are taken in the page.
  *
- *     node out/test/bench/explorer.js
+ *     node out/test/bench/explorer.js [FOLDER OF THE BUNDLES, default dist]
  */
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { appendFile, mkdir, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
-import { ExplorerModel } from '../../src/audit/explore/explorerModel';
-import { atOnce } from '../../src/audit/slices';
-import { openIndexedFile } from '../../src/sources/files/indexedFile';
-import { filteredRows } from '../fixtures/filters';
-import { auditEvents } from './fixtures/auditLog';
-import { writeLog } from './fixtures/writeLog';
-import { amount, mediansInTurn, milliseconds, timed } from './measure';
-import { countWords, printReport, runBench, timeWords, type Figure } from './report';
+import type { ToPage } from '../../src/webview/explorer/messages';
+import { projectRoot } from '../host/projectPaths';
+import { servedInstall } from '../host/servedInstall';
+import { temporaryFolder } from '../host/temporaryFolder';
+import { vscodeVersionNamed } from '../host/vscodeVersions';
+import { ExplorerPage } from '../window/explorerPage';
+import { openWindow } from '../window/openWindow';
+import type { VSCodeWindow } from '../window/vscodeWindow';
+import { controlExtension, extensionFolder } from './benchExtensions';
+import { busyHsm, writeBusyYear } from './fixtures/busyYear';
+import { lnavArguments } from './lnav';
+import { amount, median, share } from './measure';
+import { type BrowserScope, markedAt, wheelFrames } from './pageTimes';
+import { countWords, printReport, ratio, runBench, shown, under, type Figure } from './report';
+import { runProcess } from './wholeProcess';
 
-const bytes = amount(1_000_000_000, 1_000_000);
-const seed = 20_210_304;
-const rounds = 5;
-const mostLetterMs = 100;
-const mostLinesMs = 30;
+const bytes = amount(1_000_000_000, 500_000);
+const version = '1.139';
+const rounds = amount(5, 1);
+const frames = amount(300, 5);
+/** From the answer to a letter to the next letter, in ms. */
+const typingMs = amount(150, 0);
+const logName = `${busyHsm}.log`;
+const emptyName = 'nothing.empty';
 
-/** The longest step of a search, in ms: so long the editor waits. */
-function longestStep(model: ExplorerModel, text: string): number {
-  const steps = model.search(text);
-  let [longest, isDone] = [0, false];
-  while (!isDone) {
-    longest = Math.max(
-      longest,
-      milliseconds(() => (isDone = steps.next().done === true)),
-    );
-  }
-  return longest;
-}
-
-async function explorerBench(): Promise<void> {
-  const folder = mkdtempSync(path.join(tmpdir(), 'cloudhsm-bench-'));
-  try {
-    const file = path.join(folder, 'hsm-aaaaaaaaaaa.log');
-    writeLog(file, auditEvents(seed), bytes);
-    const { log } = await openIndexedFile(file);
-    measure(log);
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-  }
-}
-
-function measure(log: Awaited<ReturnType<typeof openIndexedFile>>['log']): void {
-  const { table } = log;
-  const model = new ExplorerModel({ now: () => Date.UTC(2026, 2, 12), locale: 'en-GB' });
-  const taken = milliseconds(() => atOnce(model.take([{ log, table, name: 'hsm-aaaaaaaaaaa' }])));
-  const search = (text: string) => timed(() => atOnce(model.search(text)));
-  const ms = mediansInTurn(
-    {
-      failed: search('is:failed'),
-      filterFailed: timed(() => filteredRows(table, { outcomes: ['failure'] })),
-      user: search('user:backup_operator'),
-      filterUser: timed(() => filteredRows(table, { users: ['backup_operator'] })),
-      letter: search('backup_o'),
-      all: search(''),
-      lines: timed(() => model.lines(Math.floor(model.overview.lines / 2), 100)),
-      step: () => longestStep(model, 'is:failed'),
-    },
-    rounds,
-  );
-  const beside = (what: string, own: number, other: string, its: number): Figure => ({
-    what,
-    measured: timeWords(own),
-    beside: { what: other, measured: timeWords(its), ratio: own / its },
-    goal: { words: `at most ${mostLetterMs} ms`, met: own <= mostLetterMs },
+/** Runs in a page behind its own script, and marks the moments at which it first shows something. */
+function markStages(events: string): void {
+  const { document, performance, MutationObserver } = globalThis as unknown as BrowserScope;
+  const left = new Set([
+    { mark: 'rows', selector: '.row.event', text: /./ },
+    { mark: 'counts', selector: '.coverage', text: new RegExp(`^${events} events`) },
+    { mark: 'explained', selector: '.coverage', text: /2 missing/ },
+    { mark: 'judged', selector: '.coverage', text: /2 missing(?!Checking)/ },
+  ]);
+  const observer = new MutationObserver(() => {
+    for (const stage of left) {
+      if (!stage.text.test(document.querySelector(stage.selector)?.textContent ?? '')) continue;
+      left.delete(stage);
+      setTimeout(() => performance.mark(stage.mark));
+    }
+    if (left.size === 0) observer.disconnect();
   });
-  printReport(
-    'Explorer',
-    [
-      `${countWords(table.length)} events, seed ${seed}; medians of ${rounds} runs in turn. Each search counts all filters and draws the chart too.`,
-    ],
-    [
-      beside('Search for failures', ms.failed, 'the filter alone', ms.filterFailed),
-      beside('Search for a user', ms.user, 'the filter alone', ms.filterUser),
-      beside('A letter typed', ms.letter, 'the filter alone', ms.filterUser),
-      beside('All events', ms.all, 'the filter alone', ms.filterUser),
-      {
-        what: '100 lines in the middle',
-        measured: timeWords(ms.lines),
-        goal: { words: `at most ${mostLinesMs} ms`, met: ms.lines <= mostLinesMs },
+  observer.observe(document, { childList: true, subtree: true });
+  performance.mark('page-ready');
+}
+
+/** An extension with a custom editor that draws one row when its page gets an answer. */
+function emptyEditor(scratch: string, probe: string): Promise<string> {
+  const html = `<body><script>
+    const draw = () => (document.body.innerHTML = '<p class="row event">row</p>');
+    addEventListener('message', () => requestAnimationFrame(draw));
+    acquireVsCodeApi().postMessage('ready');${probe}
+  </script></body>`;
+  const selector = [{ filenamePattern: emptyName }];
+  return controlExtension(
+    scratch,
+    { customEditors: [{ viewType: 'bench.empty', displayName: 'Empty', selector }] },
+    `vscode.window.registerCustomEditorProvider('bench.empty', {
+      openCustomDocument: (uri) => ({ uri, dispose() {} }),
+      resolveCustomEditor(_document, { webview }) {
+        webview.options = { enableScripts: true };
+        webview.onDidReceiveMessage(() => webview.postMessage('row'));
+        webview.html = ${JSON.stringify(html)};
       },
-      { what: 'The longest step of a search', measured: timeWords(ms.step) },
-      { what: 'Taking in the indexed log, once', measured: timeWords(taken) },
-    ],
+    });`,
   );
 }
 
-runBench(explorerBench);
+/** Clicks on a file. @returns what tells the ms from the click to a mark of its page */
+async function open(
+  window: VSCodeWindow,
+  name: string,
+): Promise<(mark: string) => Promise<number>> {
+  const explorer = new ExplorerPage(() => window);
+  await explorer.open(name);
+  await window.page.locator('.tab.active', { hasText: name }).waitFor();
+  const click = await markedAt(window.page.locator('body'), 'click');
+  return async (mark) => (await markedAt(explorer.page.locator('body'), mark)) - click;
+}
+
+async function close({ page }: VSCodeWindow): Promise<void> {
+  await page.locator('.tab.active').click({ button: 'middle' });
+  await page.locator('iframe.webview').waitFor({ state: 'detached' });
+}
+
+/** Opens the empty editor and then the log, which stays open. All in ms from the click. */
+async function openBoth(window: VSCodeWindow) {
+  const empty = await open(window, emptyName);
+  const [emptyReady, emptyRows] = [await empty('page-ready'), await empty('rows')];
+  await close(window);
+  const log = await open(window, logName);
+  const [ready, rows, counts] = [await log('page-ready'), await log('rows'), await log('counts')];
+  return { emptyReady, emptyRows, ready, rows, counts, timeOf: log };
+}
+
+/** Types each search over the one before it. @returns the ms from each key to the frame with its rows */
+async function letterTimes(window: VSCodeWindow, searches: readonly string[]): Promise<number[]> {
+  const { search } = new ExplorerPage(() => window);
+  const times: number[] = [];
+  for (const text of searches) {
+    await search.selectText();
+    for (let length = 1; length <= text.length; length++) {
+      const answer = await search.evaluateHandle(
+        (_input, typed) => {
+          const scope = globalThis as unknown as BrowserScope;
+          let [pressed, isAnswered] = [NaN, false];
+          scope.addEventListener('keydown', ({ timeStamp }) => (pressed = timeStamp), {
+            once: true,
+          });
+          const ms = new Promise<number>((resolve) => {
+            const listening = new AbortController();
+            const receive = (message: ToPage): void => {
+              isAnswered ||= message.type === 'overview' && message.overview.search === typed;
+              if (!isAnswered || message.type !== 'lines') return;
+              listening.abort();
+              scope.requestAnimationFrame(() =>
+                setTimeout(() => resolve(scope.performance.now() - pressed)),
+              );
+            };
+            scope.addEventListener('message', ({ data }) => receive(data as ToPage), {
+              signal: listening.signal,
+            });
+          });
+          return { ms };
+        },
+        text.slice(0, length),
+      );
+      await window.page.keyboard.type(text.charAt(length - 1));
+      times.push(await answer.evaluate(({ ms }) => ms));
+      await window.page.waitForTimeout(typingMs);
+    }
+  }
+  return times;
+}
+
+/** @param lnavMs undefined where it is not installed */
+async function measure(
+  window: VSCodeWindow,
+  key: number,
+  lnavMs: number | undefined,
+): Promise<readonly Figure[]> {
+  const first = await openBoth(window);
+  const runs = [first];
+  while (runs.length < rounds) {
+    await close(window);
+    runs.push(await openBoth(window));
+  }
+  const middle = (of: (run: typeof first) => number): number => median(runs.map(of));
+  const { timeOf } = runs.at(-1) ?? first;
+  const [explained, judged] = [await timeOf('explained'), await timeOf('judged')];
+  const turns = Array.from({ length: frames }, () => ({ deltaY: 66 }));
+  const { between } = await wheelFrames(
+    new ExplorerPage(() => window).page.locator('.table'),
+    turns,
+  );
+  const searches = ['pay', 'signing_app login', 'failed', 'user:archive_app', `key:${key}`];
+  const letters = await letterTimes(window, searches.slice(0, amount(searches.length, 1)));
+  const rows = middle((run) => run.rows - run.ready);
+  const clicked = middle((run) => run.rows);
+  const counts = middle((run) => run.counts);
+  const rate = (1000 * between.length) / between.reduce((sum, ms) => sum + ms);
+  const empty = 'an empty custom editor';
+  return [
+    {
+      ...under('First rows after the page is ready', rows, 100),
+      beside: ratio(
+        rows,
+        empty,
+        middle((run) => run.emptyRows - run.emptyReady),
+      ),
+    },
+    {
+      ...shown('First rows after the click', clicked),
+      beside: ratio(
+        clicked,
+        empty,
+        middle((run) => run.emptyRows),
+      ),
+    },
+    shown('First rows after the first click in a window', first.rows),
+    under(
+      'All counts after the page is ready',
+      middle((run) => run.counts - run.ready),
+      1000,
+    ),
+    {
+      ...shown('All counts after the click', counts),
+      ...(lnavMs !== undefined && {
+        beside: ratio(counts, '`lnav -n` counting the events, once', lnavMs),
+      }),
+    },
+    shown('Inferred users and gaps after the click, once', explained),
+    shown('Findings of the rules after the click, once', judged),
+    under('A typed letter', median(letters), 100),
+    under(`A typed letter, slowest of ${letters.length}`, Math.max(...letters), 100),
+    {
+      what: 'Frames a second, scrolling three rows in each',
+      measured: rate.toFixed(1),
+      goal: { words: '60', met: Math.round(rate) >= 60 },
+    },
+    shown('A frame while scrolling, slowest of 20', share(between, 0.95)),
+  ];
+}
+
+async function benchIn(scratch: string): Promise<void> {
+  const folder = path.join(scratch, 'logs');
+  const log = path.join(folder, logName);
+  await mkdir(folder);
+  await writeFile(path.join(folder, emptyName), '');
+  const { events, key } = writeBusyYear(log, bytes);
+  const lnavMs = runProcess('lnav', lnavArguments(scratch, log))?.ms;
+  const bundles = path.resolve(projectRoot, process.argv[2] ?? 'dist');
+  const extension = await extensionFolder(scratch, bundles);
+  const probe = `\n;(${markStages.toString()})('${countWords(events)}');`;
+  await appendFile(path.join(extension, 'dist', 'explorer.js'), probe);
+  const window = await openWindow({
+    folder,
+    size: { width: 1280, height: 800 },
+    settings: { 'workbench.editorAssociations': { '*.log': 'cloudhsm.explorer.file' } },
+    under: {
+      install: await servedInstall(vscodeVersionNamed(version)),
+      developmentPath: extension,
+      extensionsDir: undefined,
+    },
+    companions: [await emptyEditor(scratch, probe)],
+  });
+  try {
+    await window.page.evaluate(() => {
+      const scope = globalThis as unknown as BrowserScope;
+      scope.addEventListener('click', () => scope.performance.mark('click'), { capture: true });
+    });
+    printReport(
+      'Explorer',
+      [
+        `VS Code ${version}, served, in Chromium without a graphics card; ${countWords(bytes / 1e6)} MB with ${countWords(events)} events, in the page cache.`,
+        `Medians of ${rounds} openings in turn. A letter counts from its key to the frame with its rows, counts and chart.`,
+        ...(lnavMs === undefined ? ['Not installed here: lnav.'] : []),
+      ],
+      await measure(window, key, lnavMs),
+    );
+  } finally {
+    await window.close();
+  }
+}
+
+runBench(async () => {
+  const scratch = await temporaryFolder('cloudhsm-bench-explorer');
+  await benchIn(scratch.path).finally(() => scratch.remove());
+});

@@ -15,7 +15,8 @@ import type { FromPage, Timeline, ToPage } from '../../src/webview/messages';
 import { launchBrowser } from '../host/browser';
 import { openBarePage, type BarePage } from '../host/barePage';
 import { projectRoot } from '../host/projectPaths';
-import { amount, median } from './measure';
+import { amount, median, share } from './measure';
+import { type BrowserScope, type FrameTimes, wheelFrames } from './pageTimes';
 import { countWords, printReport, runBench, sizeWords, timeWords } from './report';
 
 const hsmCount = 28;
@@ -59,23 +60,6 @@ function manyEvents(count: number): Timeline {
   };
 }
 
-interface BrowserScope {
-  readonly performance: {
-    now(): number;
-    clearMeasures(): void;
-    getEntriesByName(name: string): readonly { readonly duration: number }[];
-  };
-  readonly WheelEvent: new (type: string, init: object) => unknown;
-  readonly MessageChannel: new () => {
-    readonly port1: { onmessage: () => void };
-    readonly port2: { postMessage(message: unknown): void };
-  };
-  requestAnimationFrame(callback: (time: number) => void): void;
-  readonly document: {
-    querySelector(selector: string): { dispatchEvent(event: unknown): void } | null;
-  };
-}
-
 /** ms from the arrival of the metrics to the end of drawing them, as the page itself measures it. */
 async function drawMs(view: BarePage<ToPage, FromPage>): Promise<number> {
   const page = healthPage({
@@ -98,52 +82,16 @@ async function drawMs(view: BarePage<ToPage, FromPage>): Promise<number> {
 }
 
 /** ms of each frame while the wheel is turned in every one of them: in, sideways, and out. */
-async function frameTimes(
-  view: BarePage<ToPage, FromPage>,
-  count: number,
-): Promise<{ readonly between: number[]; readonly work: number[] }> {
-  return view.page.evaluate(
-    (total) =>
-      new Promise<{ between: number[]; work: number[] }>((resolve) => {
-        const scope = globalThis as unknown as BrowserScope;
-        const { document, performance, WheelEvent, MessageChannel } = scope;
-        const canvas = document.querySelector('.timeline canvas')!;
-        const between: number[] = [];
-        const work: number[] = [];
-        let last: number | undefined;
-        let started = 0;
-        const turn = (time: number): void => {
-          if (last !== undefined) between.push(time - last);
-          last = time;
-          if (between.length >= total) {
-            resolve({ between, work });
-            return;
-          }
-          const step = between.length % 40;
-          const init =
-            step < 15
-              ? { deltaY: -60 }
-              : step < 25
-                ? { deltaY: 40, shiftKey: true }
-                : { deltaY: 60 };
-          canvas.dispatchEvent(
-            new WheelEvent('wheel', { ...init, bubbles: true, cancelable: true }),
-          );
-          started = performance.now();
-          // After the page's own callback of this frame.
-          scope.requestAnimationFrame(turn);
-          const channel = new MessageChannel();
-          channel.port1.onmessage = () => work.push(performance.now() - started);
-          channel.port2.postMessage(0);
-        };
-        scope.requestAnimationFrame(turn);
-      }),
-    count,
-  );
-}
-
-function share(values: readonly number[], part: number): number {
-  return [...values].sort((one, other) => one - other)[Math.floor(values.length * part)] ?? 0;
+function frameTimes(view: BarePage<ToPage, FromPage>, count: number): Promise<FrameTimes> {
+  const turns = Array.from({ length: count }, (_, frame) => {
+    const step = frame % 40;
+    return step < 15
+      ? { deltaY: -60 }
+      : step < 25
+        ? { deltaY: 40, shiftKey: true }
+        : { deltaY: 60 };
+  });
+  return wheelFrames(view.page.locator('.timeline canvas').first(), turns);
 }
 
 async function main(): Promise<void> {

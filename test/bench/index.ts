@@ -9,9 +9,9 @@ import { availableParallelism, cpus, hostname, tmpdir } from 'node:os';
 import * as path from 'node:path';
 import { auditEvents, certificateEvents } from './fixtures/auditLog';
 import { writeLog } from './fixtures/writeLog';
+import { lnavArguments } from './lnav';
 import { amount, mediansInTurn } from './measure';
 import { countWords, printReport, runBench, timeWords, type Figure } from './report';
-import { lnavOptions } from './lnav';
 import { runProcess } from './wholeProcess';
 
 const bytes = amount(1_000_000_000, 1_000_000);
@@ -64,8 +64,7 @@ function indexBench(): void {
 }
 
 function measure(folder: string, file: string, part: string, certificates: string): void {
-  const query = ';SELECT count(*) FROM cloudhsm_log';
-  const lnav = [...lnavOptions(folder), '-c', query, part];
+  const lnav = lnavArguments(folder, part);
   const has = (command: string): boolean => runProcess(command, ['--version']) !== undefined;
   const command =
     (name: string, ...args: readonly string[]) =>

@@ -24,3 +24,8 @@ export function lnavOptions(folder: string): readonly string[] {
   writeFileSync(path.join(formats, 'cloudhsm.json'), JSON.stringify(lnavFormat));
   return ['-n', '-N', '-I', path.join(folder, 'lnav')];
 }
+
+/** The arguments with which lnav counts the events of a log. */
+export function lnavArguments(folder: string, log: string): readonly string[] {
+  return [...lnavOptions(folder), '-c', ';SELECT count(*) FROM cloudhsm_log', log];
+}

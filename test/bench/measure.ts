@@ -12,6 +12,11 @@ export function median(values: readonly number[]): number {
   return [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)]!;
 }
 
+/** The value below which a part of the values lies, such as 0.95. */
+export function share(values: readonly number[], part: number): number {
+  return [...values].sort((one, other) => one - other)[Math.floor(values.length * part)] ?? 0;
+}
+
 /** Milliseconds that the work takes. */
 export function milliseconds(work: () => unknown): number {
   const start = process.hrtime.bigint();

@@ -12,6 +12,22 @@ export interface Figure {
   readonly goal?: Goal;
 }
 
+/** A time with a goal, in ms. */
+export function under(what: string, ms: number, most: number): Figure {
+  const goal = { words: `under ${timeWords(most)}`, met: ms < most };
+  return { what, measured: timeWords(ms), goal };
+}
+
+/** A time without a goal. */
+export function shown(what: string, ms: number): Figure {
+  return { what, measured: timeWords(ms) };
+}
+
+/** What a time is compared with. */
+export function ratio(ms: number, what: string, beside: number): NonNullable<Figure['beside']> {
+  return { what, measured: timeWords(beside), ratio: ms / beside };
+}
+
 /** Prints what a bench found: a heading, how it was measured, and the table. */
 export function printReport(title: string, how: readonly string[], figures: readonly Figure[]) {
   console.log(`## ${title}\n`);

@@ -3,9 +3,7 @@ import { servedInstall } from '../host/servedInstall';
 import { vscodeVersionNamed } from '../host/vscodeVersions';
 import { openWindow } from '../window/openWindow';
 import type { VSCodeWindow } from '../window/vscodeWindow';
-
-/** What the extension beside is called. */
-export const controlName = 'Bench Control';
+import { controlName } from './benchExtensions';
 
 /** How long an extension may take to stand in the list, and what of that one page of it gets, in ms. */
 const patienceMs = 60_000;

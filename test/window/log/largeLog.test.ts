@@ -1,7 +1,7 @@
 import * as path from 'node:path';
 import * as assert from 'node:assert/strict';
-import { auditLogOfSize, auditEvents } from '../../bench/fixtures/auditLog';
-import { writeLog } from '../../bench/fixtures/writeLog';
+import { auditLogOfSize } from '../../bench/fixtures/auditLog';
+import { busyHsm, writeBusyYear } from '../../bench/fixtures/busyYear';
 import { ExplorerPage } from '../explorerPage';
 import { picture } from '../pictures';
 import { rowMenu } from '../treeActions';
@@ -28,18 +28,31 @@ describe('a log that VS Code hands to no extension', () => {
   });
 
   it('of 1 GB answers what is wrong, what is missing, what happened to a key and who did it', async () => {
-    writeLog(path.join(window().folder ?? '', 'huge.log'), auditEvents(7), 1e9);
-    await rowMenu(window(), 'huge.log', 'Explore…');
-    await explorer.covered(/^2,\d{3},\d{3} events.*None missing/);
-    await explorer.page.locator('.findings', { hasText: /failed logins/ }).waitFor();
+    const name = `${busyHsm}.log`;
+    const { events, key } = writeBusyYear(path.join(window().folder ?? '', name), 1e9);
+    const said = (text: RegExp) =>
+      explorer.page.locator('.findings p', { hasText: text }).waitFor();
+    await rowMenu(window(), name, 'Explore…');
+    await explorer.covered(`${events.toLocaleString('en')} events`);
+    await said(/^payments_app: 79 failed logins .*wrong password\. security_officer changed it/);
+    await explorer.covered('2 missing');
     await picture(window(), 'explorer-large');
     await explorer.search.fill('opcode:CN_WRAP_KEY');
-    await explorer.covered(' of 2,');
     await explorer.search.press('Enter');
-    await explorer.selected('Exported');
-    await window().page.keyboard.press('Shift+F12');
-    await explorer.page.locator('.findings', { hasText: /Key \d+: / }).waitFor();
-    await explorer.page.locator('.rows .who .inferred').first().waitFor();
+    await explorer
+      .row('Exported')
+      .getByRole('button', { name: String(key) })
+      .click();
+    await said(/^Key \d+: made on April 2.* by payments_app, exported on July 31.*, deleted on/);
+    await explorer
+      .row(/archive_app.*Exported/)
+      .locator('.time')
+      .click();
+    await explorer.page.getByRole('heading', { name: /^Exported/ }).waitFor();
     await picture(window(), 'explorer-large-key');
+    await explorer.page.getByRole('button', { name: /^the login at/ }).click();
+    await explorer.selected(/archive_app.*Logged in/);
+    await window().page.keyboard.press('Escape');
+    await explorer.selected('Exported');
   });
 });

@@ -4,7 +4,6 @@ import { whatHappened } from '../../../../src/audit/explore/sentences';
 import { certificateOperations } from '../../../../src/audit/reference/certificateEvents';
 import { opcodes } from '../../../../src/audit/reference/opcodes';
 import { atOnce } from '../../../../src/audit/slices';
-import { opcodes as codes, responses } from '../../../../src/sources/sample/codes';
 import { clusterStory, smallCluster } from '../../../fixtures/cluster/clusterStory';
 import {
   eventLinesOf,
@@ -13,6 +12,7 @@ import {
   sentenceOf,
   textOf,
 } from '../../../fixtures/exploredCluster';
+import { responses } from '../../../fixtures/sample/codes';
 
 describe('what matters in the explorer', () => {
   it('names who tries the old password, since when, and who changed it', () => {
