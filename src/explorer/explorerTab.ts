@@ -71,6 +71,8 @@ export class ExplorerTab implements vscode.Disposable {
   private mayRestore = true;
   /** VS Code unloads the page of a hidden tab. */
   private isReady = false;
+  /** While the page loads for the first time, VS Code keeps messages for it. */
+  private isLoading = true;
   private focus: PageCommand | undefined;
   private covering = new AbortController();
   private resting: NodeJS.Timeout | undefined;
@@ -172,7 +174,7 @@ export class ExplorerTab implements vscode.Disposable {
     if ('version' in message && message.version !== model.overview.version) return;
     switch (message.type) {
       case 'ready':
-        this.isReady = true;
+        [this.isReady, this.isLoading] = [true, false];
         this.send({ type: 'words', words: pageWords() });
         if (this.mayRestore && message.state !== undefined) this.restore(message.state);
         else this.show();
@@ -297,7 +299,9 @@ export class ExplorerTab implements vscode.Disposable {
 
   private show(): void {
     this.live.showState();
-    if (!this.isReady) return;
+    if (this.isLoading && this.panel.visible && this.model.overview.lines > 0)
+      this.send({ type: 'words', words: pageWords(), isEarly: true });
+    else if (!this.isReady) return;
     const { document, live, model, reading, selectedLine: selected } = this;
     const notes = [...reading.source.notes(this.search), ...live.notes];
     const overview = readingOverview(model.overview, document, notes, this.remedy?.title ?? '');
@@ -308,6 +312,7 @@ export class ExplorerTab implements vscode.Disposable {
     // The first screen goes with it, so that the page need not ask.
     this.send({ type: 'lines', version, first: top, lines: model.lines(top, firstLines) });
     this.showDetails(selected);
+    if (!this.isReady) return;
     const line = this.isRevealDue ? this.lineOf(this.selected) : undefined;
     if (line !== undefined) this.send({ type: 'reveal', version, line });
     if (this.focus !== undefined) this.send({ type: 'command', command: this.focus });

@@ -17,7 +17,7 @@ export interface ModelInput {
 }
 
 /** While files are read, the model takes what is new no more often than this, in ms: each time it counts all again. */
-const readingMs = 1000;
+const readingMs = 2000;
 
 /**
  * Keeps a model up with its logs and its search. The model does one job at a time. A search goes first: explaining and

@@ -28,6 +28,8 @@ const rounds = amount(5, 1);
 const frames = amount(300, 5);
 /** From the answer to a letter to the next letter, in ms. */
 const typingMs = amount(150, 0);
+/** Before a file is opened, so that the window has finished what came before, in ms. */
+const settlingMs = amount(3000, 0);
 const logName = `${busyHsm}.log`;
 const emptyName = 'nothing.empty';
 
@@ -80,6 +82,7 @@ async function open(
   name: string,
 ): Promise<(mark: string) => Promise<number>> {
   const explorer = new ExplorerPage(() => window);
+  await window.page.waitForTimeout(settlingMs);
   await explorer.open(name);
   await window.page.locator('.tab.active', { hasText: name }).waitFor();
   const click = await markedAt(window.page.locator('body'), 'click');
@@ -161,7 +164,15 @@ async function measure(
     new ExplorerPage(() => window).page.locator('.table'),
     turns,
   );
-  const searches = ['pay', 'signing_app login', 'failed', 'user:archive_app', `key:${key}`];
+  const searches = [
+    'a',
+    'payments',
+    'signing_app login',
+    'failed',
+    'user:archive_app',
+    `key:${key}`,
+    String(key),
+  ];
   const letters = await letterTimes(window, searches.slice(0, amount(searches.length, 1)));
   const rows = middle((run) => run.rows - run.ready);
   const clicked = middle((run) => run.rows);

@@ -18,14 +18,6 @@ export function countMarked(marks: Uint8Array, from: number, to: number): number
   return count;
 }
 
-export function areSameMarks(one: Uint8Array, other: Uint8Array): boolean {
-  if (one.length !== other.length) return false;
-  const [words, otherWords] = [wordsOf(one), wordsOf(other)];
-  for (let at = 0; at < words.length; at++) if (words[at] !== otherWords[at]) return false;
-  const rest = words.length * 4;
-  return one.subarray(rest).every((mark, at) => mark === other[rest + at]);
-}
-
 /**
  * Of the events [from, to) leaves those marked whose number is wanted.
  *

@@ -9,6 +9,7 @@ import { EventColumns } from './eventColumns';
 import type { Explored, ExplorerState } from './explored';
 import { type ExploredLog, areOfSeveralClusters } from './exploredLog';
 import { ExplorerTable } from './explorerTable';
+import { fingerprintOf } from './foundEvents';
 import { lineText } from './lineWords';
 import { missingIn } from './missingEvents';
 import { overviewOf, readingOf, type Said } from './overviewOf';
@@ -22,6 +23,9 @@ import { seriousFindings } from './seriousFindings';
 import type { Details, Line, Overview } from './shown';
 import { timeTerms } from './timeTerms';
 import { countKinds, knownValues } from './valueCounts';
+
+/** So many selections are kept for searches that find the same, each up to 9 bytes an event. */
+const keptSelections = 3;
 
 const nothingFound = { missing: [], ruleFindings: [], isJudged: false } as const;
 
@@ -44,7 +48,7 @@ export class ExplorerModel {
   private table: ExplorerTable;
   private current: Overview;
   private known: readonly KnownValue[] | undefined;
-  /** The selection that is shown and that of all events, while the events and their order stay the same. */
+  /** The latest selections and that of all events, while the events and their order stay the same. */
   private reusable: readonly Selection[] = [];
   /** How many searches have begun. */
   private searches = 0;
@@ -95,7 +99,10 @@ export class ExplorerModel {
     isRewritten = false,
   ): Generator<undefined, Overview, undefined> {
     const known = this.explored.events;
-    const isGrown = !isRewritten && known.isOf(logs);
+    // Reading a few events again is quicker than copying very many behind them.
+    const rows = logs.reduce((sum, { table }) => sum + table.length, 0);
+    const isWorthKeeping = this.explored.record !== undefined || known.length * 16 > rows;
+    const isGrown = !isRewritten && isWorthKeeping && known.isOf(logs);
     const events = isGrown ? known : new EventColumns();
     const { moves } = events;
     yield* events.read(logs);
@@ -163,8 +170,11 @@ export class ExplorerModel {
     const said = yield* overviewOf(explored, selection, () => this.values);
     if (number !== this.searches) return this.current; // a later one has overtaken it
     if (order !== this.table.order) return yield* this.search(text);
-    const whole = this.reusable.find(({ folds, found }) => folds.shown.length === found.length);
-    this.reusable = whole === undefined ? [selection] : [selection, whole];
+    const whole = fingerprintOf(this.parse(''), explored.events, explored.counts.kinds);
+    const others = this.reusable.filter(({ fingerprint }) => fingerprint !== selection.fingerprint);
+    this.reusable = [selection, ...others].filter(
+      ({ fingerprint }, age) => age < keptSelections || fingerprint === whole,
+    );
     const { open } = this.table;
     const isSame = text === this.current.search;
     this.table = this.tableOf(selection, order, isSame ? open : new Set());

@@ -1,5 +1,5 @@
+import { Ended } from '../event/ended';
 import type { Command } from '../record/commands';
-import { Ended } from '../table/eventTable';
 import type { EventColumns } from './eventColumns';
 import type { EventKind } from './eventKinds';
 import type { MovedEvents } from './gatheredLines';
@@ -34,7 +34,7 @@ function routineOf({ facts, command }: EventKind): number {
 
 /** Finds out where lines begin, some events at a time. */
 export class Folding {
-  readonly firsts: Uint32Array;
+  firsts = new Uint32Array(0);
   length = 0;
   private index = 0;
   /** What the last action said: its kind and its keys; -1 where nothing may be added to it. */
@@ -66,7 +66,6 @@ export class Folding {
     private readonly alone: ReadonlySet<number>,
   ) {
     const { all } = events.kinds;
-    this.firsts = new Uint32Array(shown.length);
     this.alike = Uint32Array.from(all, (kind) => kind.alike);
     this.isConnection = Uint8Array.from(all, (kind) => Number(kind.command === 'connect'));
     this.routines = Uint8Array.from(all, routineOf);
@@ -94,6 +93,7 @@ export class Folding {
    * @returns whether there are more
    */
   next(count: number): boolean {
+    this.makeRoom(Math.min(this.length + count, this.shown.length));
     const { shown, events, firsts, alike, isConnection, routines, who, alone } = this;
     const { joins, openLine, openKey, openTime, ofSessions } = this;
     const { behind, keys, times, kinds } = events.columns;
@@ -166,6 +166,13 @@ export class Folding {
     if (index < length) return true;
     this.addToRun(0, true);
     return false;
+  }
+
+  private makeRoom(lines: number): void {
+    if (this.firsts.length >= lines) return;
+    const wider = new Uint32Array(Math.min(lines * 3, this.shown.length));
+    wider.set(this.firsts.subarray(0, this.length));
+    this.firsts = wider;
   }
 
   /** How far the everyday work goes on in actions of one event each: most of a large log, and little to ask of each. */

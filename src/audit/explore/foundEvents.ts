@@ -43,6 +43,19 @@ export function* foundEvents(
   return found;
 }
 
+/**
+ * The same for searches that surely find the same events, and made without a look at any event.
+ *
+ * @param counts how many events there are of each kind
+ */
+export function fingerprintOf(search: Search, events: EventColumns, counts: Uint32Array): string {
+  const answers = foundKinds(search, events).filter((_answer, kind) => counts[kind] !== 0);
+  const others = search.terms
+    .filter((term) => !isOfKind(term))
+    .map(({ from, to }) => search.text.slice(from, to));
+  return [answers.join(''), search.time.from, search.time.to, ...others].join('\n');
+}
+
 /** Whether what a term asks for is the same for all events of a kind. */
 function isOfKind({ wanted }: Term): boolean {
   switch (wanted.kind) {

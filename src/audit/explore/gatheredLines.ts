@@ -21,7 +21,7 @@ export interface GatheredLines {
 }
 
 /**
- * Puts the events of each line together.
+ * Puts the events of each line together, within `shown` itself.
  *
  * @param order whether a line has the place of its last events, or of its first ones
  */
@@ -49,13 +49,13 @@ export function gatheredLines(
     partsOf.set(line, parts);
   }
   apart.sort((one, other) => one.from - other.from);
-  const together = new Uint32Array(shown.length);
+  const offset = apart[0]?.from ?? 0;
+  const before = shown.slice(offset, apart.at(-1)?.to);
   const starts = new Uint32Array(firsts.length);
   const anchors = new Map<number, number>();
   let [lines, end, nextLine, nextEvent] = [0, 0, 0, 0];
   const copy = (from: number, to: number): void => {
-    if (to - from === 1) together[end] = shown[from] ?? 0;
-    else if (to > from) together.set(shown.subarray(from, to), end);
+    if (from !== end) shown.set(before.subarray(from - offset, to - offset), end);
     end += to - from;
   };
   /** Takes over the lines before an event as they are. */
@@ -79,5 +79,5 @@ export function gatheredLines(
     starts[lines++] = start;
   }
   keepUpTo(shown.length);
-  return { shown: together, firsts: starts.subarray(0, lines), anchors };
+  return { shown, firsts: starts.subarray(0, lines), anchors };
 }

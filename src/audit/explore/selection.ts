@@ -1,9 +1,8 @@
 import { atOnce } from '../slices';
 import { EventFolds } from './eventFolds';
-import { areSameMarks } from './eventMarks';
 import type { Explored } from './explored';
 import { facetFields, facetOf } from './facets';
-import { foundEvents } from './foundEvents';
+import { fingerprintOf, foundEvents } from './foundEvents';
 import { isEmptySearch, type Search } from './search/search';
 import { allTimes } from './search/searchTimes';
 import type { Facet } from './shown';
@@ -13,6 +12,7 @@ import { type KindCounts, countKinds } from './valueCounts';
 /** What a search finds, and all that is counted of it. */
 export interface Selection {
   readonly search: Search;
+  readonly fingerprint: string;
   readonly folds: EventFolds;
   /** Of each event, by its place, whether it is found; the second one whatever its time. */
   readonly found: Uint8Array;
@@ -34,12 +34,13 @@ export function* selectionOf(
   alone: ReadonlySet<number>,
   earlier: readonly Selection[],
 ): Generator<undefined, Selection, undefined> {
-  const found = yield* foundEvents(search, logs, events);
+  const fingerprint = fingerprintOf(search, events, all.kinds);
+  const same = earlier.find((one) => one.fingerprint === fingerprint);
+  const found = same?.found ?? (yield* foundEvents(search, logs, events));
   const isTimed = search.time.from !== -Infinity && search.time.to !== Infinity;
   const foundEver = isTimed
-    ? yield* foundEvents({ ...search, time: allTimes }, logs, events)
+    ? (same?.foundEver ?? (yield* foundEvents({ ...search, time: allTimes }, logs, events)))
     : found;
-  const same = earlier.find((one) => areSameMarks(one.found, found));
   const nextDay = (time: number): number => clock.nextDay(time);
   const folds =
     same?.folds ??
@@ -65,6 +66,7 @@ export function* selectionOf(
   }
   return {
     search,
+    fingerprint,
     folds,
     found,
     foundEver,
@@ -88,5 +90,13 @@ export function inOrder(
 /** What is shown before there is anything. */
 export function noSelection(search: Search, { events, counts }: Explored): Selection {
   const found = new Uint8Array(0);
-  return { search, folds: EventFolds.none(events), found, foundEver: found, counts, facets: [] };
+  return {
+    search,
+    fingerprint: '',
+    folds: EventFolds.none(events),
+    found,
+    foundEver: found,
+    counts,
+    facets: [],
+  };
 }

@@ -34,7 +34,8 @@ export type WordName =
 export type PageCommand = 'focusSearch' | 'focusTable' | 'focusTime';
 
 export type ToPage =
-  | { readonly type: 'words'; readonly words: PageWords }
+  /** With `isEarly` it was sent before `ready`: what follows knows nothing of a state that the page has kept. */
+  | { readonly type: 'words'; readonly words: PageWords; readonly isEarly?: boolean }
   | {
       readonly type: 'overview';
       readonly overview: Overview;

@@ -332,6 +332,7 @@ let page: Page | undefined;
 window.addEventListener('message', ({ data }) => {
   const message = data as ToPage;
   if (message.type === 'words') {
+    if (message.isEarly === true && api.getState() !== undefined) return;
     page ??= new Page(
       message.words,
       api.getState(),

@@ -58,13 +58,13 @@ describe("the work on an explorer's model", () => {
     assert.deepEqual(model.overview.findings, findings);
   });
 
-  it('takes the first events of files at once, then once a second, and the last ones at once', async () => {
+  it('takes the first events of files at once, then every two seconds, and the last ones at once', async () => {
     const [first = 0, second = 0] = logs.map(({ log }) => log.length);
     const { update } = stepwise();
     await update({ logs: [], isReading: true });
     assert.equal(await update({ logs: logs.slice(0, 1) }), first);
-    assert.equal(await update({ logs: logs.slice(0, 2), now: 999 }), first);
-    assert.equal(await update({ now: 1000 }), first + second);
+    assert.equal(await update({ logs: logs.slice(0, 2), now: 1999 }), first);
+    assert.equal(await update({ now: 2000 }), first + second);
     assert.equal(await update({ logs, isReading: false }), cluster.events.flat().length);
   });
 });

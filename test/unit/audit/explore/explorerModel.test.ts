@@ -63,6 +63,21 @@ describe('the explorer', () => {
     }
   });
 
+  it('shows the same of a search that is typed letter by letter as of one that is pasted', () => {
+    const cluster = clusterStory(3);
+    const [typed, pasted] = [exploredCluster(cluster), exploredCluster(cluster)];
+    const text = 'app -by:admin key:262145';
+    for (let length = 1; length <= text.length; length++) {
+      pasted.sort('newest'); // forgets what earlier searches have found
+      const [one, other] = [typed, pasted].map((model) => ({
+        ...atOnce(model.search(text.slice(0, length))),
+        version: 0,
+        lines: linesOf(model),
+      }));
+      assert.deepEqual(one, other);
+    }
+  });
+
   it('counts for each filter what a click on it would show', () => {
     const model = exploredCluster(clusterStory(4));
     for (const { values } of model.overview.facets) {
