@@ -126,10 +126,9 @@ export class ClusterLogs implements ReadableLogs {
   }
 
   want(action: string, search: Search): void {
-    const gap = fetchedAgain(action);
     const terms = withoutTime(search);
-    if (gap !== undefined) this.gaps.push(gap);
-    else if (action === Wish.reload) this.isReloadWanted = true;
+    this.gaps.push(...fetchedAgain(action));
+    if (action === Wish.reload) this.isReloadWanted = true;
     else if (action === Wish.search) this.searched.set(terms, this.searched.get(terms) ?? []);
     else if (action === Wish.more) {
       this.allowance = Math.max(
@@ -146,7 +145,7 @@ export class ClusterLogs implements ReadableLogs {
         ? []
         : unreadNotes(this.unread(searchedRange(search.time)), this.howSearched(search))),
       ...(this.isGapEmpty
-        ? [warning(l10n.t('The events of that gap are missing in CloudWatch, too.'))]
+        ? [warning(l10n.t('The events of a gap are missing in CloudWatch, too.'))]
         : []),
       ...(this.following === undefined ? [] : tailNotes(this.following)),
     ];
@@ -161,8 +160,8 @@ export class ClusterLogs implements ReadableLogs {
         const streams = run.streams.filter(({ name }) => name === hsm);
         const read = await this.fetch({ range, again: range }, { ...run, streams });
         this.gaps.shift();
-        this.isGapEmpty =
-          this.take(read) === 0 && read.every(({ failure }) => failure === undefined);
+        const added = this.take(read);
+        this.isGapEmpty ||= added === 0 && read.every(({ failure }) => failure === undefined);
         throwFailure(read);
       }
       await this.readBack(search, run);

@@ -55,7 +55,7 @@ export function coverageOf(covered: Covered, reading: Reading, clock: Clock): Co
     add(l10n.t('A log mixes several HSMs and does not say which wrote what'), true);
   }
   if (covered.repeats > 0) {
-    add(l10n.t('{0} are there twice and count once', clock.count(covered.repeats)));
+    add(l10n.t('Duplicates left out: {0}', clock.count(covered.repeats)));
   }
   if (areOfSeveralClusters(logs)) {
     add(
@@ -91,16 +91,18 @@ function spanWords({ hsms, first, last }: Covered, clock: Clock): string {
   return l10n.t('{0}, {1}', which, clock.span(first, last));
 }
 
+/** So many gaps are fetched by one click, the newest ones. */
+const mostFetched = 200;
+
 function missingNote({ missing }: Covered, { canFetch, unread = [] }: Reading, clock: Clock): Note {
   const count = missing.reduce((sum, one) => sum + one.count, 0);
-  const [first, ...others] = missing;
-  if (first === undefined) {
+  if (count === 0) {
     const text =
       unread.length === 0 ? l10n.t('None missing') : l10n.t('None missing in what was read');
     return { words: [{ text }], isWarning: false };
   }
   const words = [{ text: l10n.t('{0} missing', clock.count(count)) }];
-  return canFetch && others.length === 0
-    ? { words, isWarning: true, action: fetchAgain(first) }
+  return canFetch
+    ? { words, isWarning: true, action: fetchAgain(...missing.slice(-mostFetched)) }
     : { words, isWarning: true };
 }

@@ -1,7 +1,7 @@
 import { connectionOf } from '../event/sessionHandle';
 import type { ClusterRecord } from '../record/clusterRecord';
 import type { Command } from '../record/commands';
-import { logOf, rowOf, type RecordLog } from '../record/recordLog';
+import { logOf, placeOf, rowOf, type RecordLog } from '../record/recordLog';
 import { hsmOf } from '../record/startEvents';
 import type { EventColumns } from './eventColumns';
 import { inParts } from './inParts';
@@ -47,16 +47,17 @@ export class EventActions {
     const made = new Uint32Array(events.named.length);
     made.set(this.made);
     this.made = made;
+    const afterGaps = new Set(record.gaps.map(({ before }) => before));
     yield* inParts(
       this.length,
       events.length,
-      (_from, to) => this.explainUpTo(record, to),
+      (_from, to) => this.explainUpTo(record, afterGaps, to),
       eventsOfStep,
     );
     this.joinConnections(events.length - 1, Infinity);
   }
 
-  private explainUpTo(record: ClusterRecord, end: number): void {
+  private explainUpTo(record: ClusterRecord, afterGaps: ReadonlySet<number>, end: number): void {
     const { events, wrongPasswords } = this;
     for (; this.length < end; this.length++) {
       const place = this.length;
@@ -68,6 +69,7 @@ export class EventActions {
       const row = columns.rows[place] ?? 0;
       const hsm = hsmOf(log, row);
       columns.kinds[place] = kinds.explained(number, record.by(kind.log, row), hsm);
+      if (afterGaps.size > 0 && afterGaps.has(placeOf(kind.log, row))) wrongPasswords.afterGap(hsm);
       const { command } = kind;
       if (command === 'other') continue;
       wrongPasswords.next(place, command, kind);

@@ -143,7 +143,13 @@ export class ExplorerModel {
     const { record, logs } = this.explored;
     if (record === undefined || areOfSeveralClusters(logs)) return this.current;
     const ruleFindings = yield* seriousFindings(
-      yield* findingsInSteps(record, rules),
+      yield* findingsInSteps(
+        record,
+        rules,
+        -Infinity,
+        Infinity,
+        (this.explored.state.unread ?? []).length > 0,
+      ),
       this.explored,
     );
     this.explored = { ...this.explored, ruleFindings, isJudged: true };

@@ -29,7 +29,7 @@ export class ExplorerTable {
   ) {
     const { logs, clock, state } = explored;
     const { folds, search } = selection;
-    const missing = missingWithin(explored.missing, search.time);
+    const missing = missingWithin(explored.missing, search);
     this.context = { logs, folds, clock, order, locked, missing, columns: state.columns ?? [] };
     const edges: GapEdge[] =
       missing.length > mostGaps || folds.length === 0

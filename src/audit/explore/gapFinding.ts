@@ -46,12 +46,7 @@ export function gapFinding(missing: MissingEvents, events: EventColumns, clock: 
   const others =
     elsewhere === 0
       ? l10n.t('These logs have no copies of them.')
-      : elsewhere === count
-        ? l10n.t('Other HSMs most likely have copies of all.')
-        : l10n.t(
-            'Other HSMs most likely have copies of {0}; the rest is unknown.',
-            clock.count(elsewhere),
-          );
+      : l10n.t('Other HSMs may have copies of {0}.', clock.count(elsewhere));
   return {
     words: [
       ...filledWords(

@@ -37,7 +37,10 @@ export function foldLine(context: LineContext, fold: number, isOpen: boolean): E
     named.lifeOf(keys, columns.times[line.face] ?? 0),
     shortHsm,
   );
-  const repeated = line.actions === 1 ? undefined : repetition(line, order, clock);
+  const repeated =
+    line.actions === 1
+      ? undefined
+      : repetition(line, usualPause(folds, ...folds.eventsOf(fold)), order, clock);
   const fold_ = line.count === 1 ? 'none' : isOpen ? 'open' : 'closed';
   return { ...eventLine(context, line.face, line.kind, what, line.hsms, repeated), fold: fold_ };
 }
@@ -104,6 +107,7 @@ export function whoWords({ who, isInferred }: EventKind): readonly Part[] {
 /** How often it happened, on however many HSMs each time. */
 function repetition(
   { actions, from, to }: LineEvents,
+  pause: number,
   order: 'newest' | 'oldest',
   clock: Clock,
 ): NonNullable<EventLine['repeated']> {
@@ -111,10 +115,24 @@ function repetition(
     order === 'newest'
       ? l10n.t('since {0}', clock.time(from))
       : l10n.t('until {0}', clock.time(to));
-  const pause = (to - from) / (actions - 1) / 1e6;
   const words =
     pause >= 1 && actions > 2 ? l10n.t('{0}, every {1}', other, pauseWords(pause)) : other;
   return { times: l10n.t('{0}×', clock.count(actions)), words };
+}
+
+/** The median time between the last actions of a line, in seconds. */
+function usualPause({ events, shown }: EventFolds, from: number, to: number): number {
+  const { behind, times } = events.columns;
+  const last = shown.subarray(Math.max(from, to - 200), to);
+  const starts = Array.from(
+    new Set(last.map((place) => place - (behind[place] ?? 0))),
+    (place) => times[place] ?? 0,
+  );
+  const pauses = Float64Array.from(
+    starts.slice(1),
+    (time, before) => time - (starts[before] ?? 0),
+  ).sort();
+  return (pauses[(pauses.length - 1) >> 1] ?? 0) / 1e6;
 }
 
 function pauseWords(seconds: number): string {

@@ -3,7 +3,9 @@ import type { ClusterRecord } from '../record/clusterRecord';
 import type { Gap } from '../record/hsms';
 import type { Clock } from './clock';
 import { shortHsm } from './lineWords';
+import type { Search } from './search/search';
 import type { SearchedTime } from './search/searchTimes';
+import { mayFindIn } from './search/termTests';
 import type { Action, GapLine } from './shown';
 
 /** Events that an HSM wrote between two others, and that are not there. */
@@ -33,26 +35,30 @@ export function missingIn(
   return missing.sort((one, other) => one.from - other.from);
 }
 
-/** Those that lie in a time, if only in part. */
+/** Those that are of the HSMs of a search and lie in its time, if only in part. */
 export function missingWithin(
   missing: readonly MissingEvents[],
-  { from, to }: SearchedTime,
+  search: Search,
 ): readonly MissingEvents[] {
-  return missing.filter((one) => one.to >= from && one.from < to);
+  const { from, to } = search.time;
+  return missing.filter((one) => one.to >= from && one.from < to && mayFindIn(search, one.hsm));
 }
 
 /** What fetches them again; its id is read by `fetchedAgain`. */
-export function fetchAgain({ hsm, from, to }: MissingEvents): Action {
-  const [start, end] = [Math.floor(from / 1000), Math.ceil(to / 1000)];
-  return { id: `fetch ${start} ${end} ${hsm}`, label: l10n.t('Fetch again') };
+export function fetchAgain(...gaps: readonly MissingEvents[]): Action {
+  const lines = gaps.map(
+    ({ hsm, from, to }) => `fetch ${Math.floor(from / 1000)} ${Math.ceil(to / 1000)} ${hsm}`,
+  );
+  return { id: lines.join('\n'), label: l10n.t('Fetch again') };
 }
 
-/** What the action of that id is to fetch, Unix ms; undefined for any other action. */
-export function fetchedAgain(
-  id: string,
-): { readonly hsm: string; readonly from: number; readonly to: number } | undefined {
-  const [, from, to, hsm] = /^fetch (\d+) (\d+) (.+)$/s.exec(id) ?? [];
-  return hsm === undefined ? undefined : { hsm, from: Number(from), to: Number(to) };
+/** What the action of that id is to fetch, Unix ms; nothing for any other action. */
+export function fetchedAgain(id: string): readonly Pick<MissingEvents, 'hsm' | 'from' | 'to'>[] {
+  return Array.from(id.matchAll(/^fetch (\d+) (\d+) (.+)$/gm), ([, from, to, hsm = '']) => ({
+    hsm,
+    from: Number(from),
+    to: Number(to),
+  }));
 }
 
 /** The line where missing events begin, or where they end. */

@@ -54,7 +54,7 @@ export function readingOf(
     logs,
     record,
     isJudged,
-    missing: missingWithin(missing, search.time),
+    missing: missingWithin(missing, search),
     shown,
     all,
     first: Math.max(times[0] ?? NaN, search.time.from),

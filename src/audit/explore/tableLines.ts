@@ -42,17 +42,26 @@ export class TableLines {
     open: readonly number[],
   ) {
     const days = this.days(clock);
-    const cuts = [
-      ...edges.map((edge) => ({ fold: this.firstFrom(edge.time), edge })),
-      ...open.map((fold) => ({ fold, edge: undefined })),
-    ].sort((one, other) => one.fold - other.fold || (one.edge === undefined ? 1 : -1));
+    const dayOf = (time: number): number => (Number.isFinite(time) ? clock.dayStart(time) : time);
+    const gaps = edges
+      .toSorted((one, other) => one.time - other.time)
+      .map((edge) => ({ fold: this.firstFrom(edge.time), edge, day: dayOf(edge.time) }));
+    // A gap may lie on a day of which no event is shown.
+    for (const { fold, day } of gaps) {
+      if (!days.some(({ time }) => dayOf(time) === day))
+        days.push({ from: fold, to: fold, time: day });
+    }
+    days.sort((one, other) => one.time - other.time);
+    const cuts = [...gaps, ...open.map((fold) => ({ fold, edge: undefined, day: NaN }))].sort(
+      (one, other) => one.fold - other.fold,
+    );
     if (order === 'newest') days.reverse();
     for (const { from, to, time } of days) {
       this.add(1, () => ({ kind: 'day', time }));
       const parts: (() => void)[] = [];
       let next = from;
-      for (const { fold, edge } of cuts) {
-        const isHere = fold >= from && (fold < to || (fold === to && to === folds.length));
+      for (const { fold, edge, day } of cuts) {
+        const isHere = edge === undefined ? fold >= from && fold < to : day === dayOf(time);
         if (!isHere) continue;
         const first = next;
         if (fold > first) parts.push(() => this.addFolds(first, fold));

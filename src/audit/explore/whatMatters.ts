@@ -33,7 +33,7 @@ export function* whatMatters(
     .slice(0, most)
     .map((one) => failureFinding(one, search.text, { events, record, clock }));
   const ofRules = byRule(ruleFindings, search, found).map((all) => ruleFinding(all, search));
-  const missing = missingWithin(all, search.time);
+  const missing = missingWithin(all, search);
   const [gap] = [...missing].sort((one, other) => other.count - one.count);
   const gaps = gap === undefined ? [] : [gapFinding(gap, events, clock)];
   const rank = { high: 0, medium: 1, low: 2 };

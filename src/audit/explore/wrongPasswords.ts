@@ -1,5 +1,5 @@
+import { Ended } from '../event/ended';
 import type { Command } from '../record/commands';
-import { Ended } from '../table/eventTable';
 import type { EventKind } from './eventKinds';
 
 /** So many wrong passwords in a row lock a user. */
@@ -15,6 +15,11 @@ export class WrongPasswords {
   readonly locked = new Set<number>();
   /** By user and HSM. */
   private readonly inRow = new Map<string, Map<string, number>>();
+
+  /** A login may have succeeded among events that are not there. */
+  afterGap(hsm: string): void {
+    for (const counts of this.inRow.values()) counts.delete(hsm);
+  }
 
   next(place: number, command: Command, { facts, hsm, user, target }: EventKind): void {
     const name = command === 'change-password' ? (target ?? user) : user;

@@ -136,7 +136,7 @@ describe('the explorer', () => {
     assert.equal(model.overview.coverage.count, whole.overview.coverage.count);
     assert.deepEqual(eventLinesOf(model).map(sentenceOf), eventLinesOf(whole).map(sentenceOf));
     const notes = model.overview.coverage.notes.map(({ words }) => textOf(words));
-    assert.ok(notes.includes(`${repeats} are there twice and count once`), notes.join());
+    assert.ok(notes.includes(`Duplicates left out: ${repeats}`), notes.join());
   });
 
   it('begins anew where a file is another one by now', () => {

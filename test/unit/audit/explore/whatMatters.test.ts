@@ -12,7 +12,8 @@ import {
   sentenceOf,
   textOf,
 } from '../../../fixtures/exploredCluster';
-import { responses } from '../../../fixtures/sample/codes';
+import { opcodes as codes, responses } from '../../../fixtures/sample/codes';
+import type { KnownEvent } from '../../../fixtures/cluster/simulatedHsm';
 
 describe('what matters in the explorer', () => {
   it('names who tries the old password, since when, and who changed it', () => {
@@ -51,6 +52,39 @@ describe('what matters in the explorer', () => {
     );
     assert.match(textOf(over?.words), /changed it at \d\d:\d\d\. A login succeeded at/);
     assert.equal(over?.level, 'medium');
+  });
+
+  it('says how often a password is tried, and locks nobody across a gap', () => {
+    const cluster = smallCluster();
+    for (let attempt = 0; attempt < 7; attempt++) {
+      cluster.pass(60);
+      cluster.tryPassword('payments_app', cluster.hsms[0]!);
+    }
+    const said = (isLeft?: (event: KnownEvent) => boolean) =>
+      eventLinesOf(exploredCluster(cluster, isLeft)).map(sentenceOf).join('\n');
+    assert.match(said(), /6× .* every 6\d s\n.*locks the user/);
+    const middle = cluster.hsms[0]!.events.filter(({ opcode }) => opcode === 'CN_LOGIN').at(-4);
+    assert.doesNotMatch(
+      said((event) => event !== middle),
+      /locks the user/,
+    );
+  });
+
+  it('puts a gap under its own day, and leaves out those of other HSMs', () => {
+    const cluster = smallCluster();
+    const hsm = cluster.hsms[0]!;
+    const lost = hsm.events.at(-2);
+    cluster.pass(3 * 86_400);
+    cluster.tryPassword('payments_app', hsm);
+    const model = exploredCluster(cluster, (event) => event !== lost);
+    const kinds = (search: string): string => {
+      atOnce(model.search(search));
+      return linesOf(model)
+        .map((line) => (line.kind === 'gap' ? line.id.split(' ')[1] : line.kind))
+        .join(' ');
+    };
+    assert.equal(kinds('is:failed'), 'day event day end start');
+    assert.doesNotMatch(kinds(`-hsm:${hsm.name}`), /end|start/);
   });
 
   it('tells only of findings whose events the search shows', () => {
@@ -172,7 +206,7 @@ describe('what matters in the explorer', () => {
     assert.match(gaps[0] ?? '', new RegExp(`^Here end ${lost} missing events of aaaa`));
     assert.match(gaps[1] ?? '', /^After \d\d:\d\d:\d\d events of aaaa are missing$/);
     const said = findings.map(({ words }) => textOf(words)).join('\n');
-    assert.match(said, /events of aaaa are missing between .* Other HSMs most likely have copies/);
+    assert.match(said, /events of aaaa are missing between .* Other HSMs may have copies/);
     assert.equal(chart?.lanes.find(({ name }) => name === 'aaaa')?.spans.length, 2);
   });
 
