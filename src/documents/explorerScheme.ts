@@ -8,4 +8,4 @@ export const explorerViewTypes = ['cloudhsm.explorer', 'cloudhsm.explorer.file']
  * What a click on a row of the tree runs. It takes the selection, not the row as an argument: VS Code drops the
  * arguments of a row while that is redrawn, and the click would fail.
  */
-export const exploreSelected = 'cloudhsm.exploreSelected';
+export const exploreSelected = '_cloudhsm.exploreSelected';

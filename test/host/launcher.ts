@@ -37,7 +37,7 @@ async function main(): Promise<number> {
     ...(args.extensionsDir ? { extensionsDir: args.extensionsDir } : {}),
   });
   const browser = await launchBrowser();
-  const page = await browser.newPage({ viewport: { width: 800, height: 500 } });
+  const page = await browser.newPage({ viewport: { width: 800, height: 900 } });
 
   const over = new Promise<number>((resolve, reject) => {
     page.exposeFunction('codeAutomationExit', resolve).catch(reject);

@@ -58,6 +58,7 @@ describe('the audit of open logs', () => {
 
   it('compares HSMs while their logs are explored together', async () => {
     const isFound = (): boolean => findingOf(first, 'user-on-some-hsms') !== undefined;
+    await Promise.all(sources.map((source) => vscode.workspace.openTextDocument(source)));
     assert.ok(!isFound());
     await executeCommand('cloudhsm.explore', first, sources);
     await until('a user is found on some HSMs only', isFound);

@@ -165,10 +165,17 @@ describe('reading an audit log with the tools of the editor', () => {
     await page.keyboard.press('Escape');
   });
 
+  /** VS Code may still hold logs of other tests, with their problems. */
+  async function showProblemsOf(file: string): Promise<void> {
+    const { page } = window();
+    await page.keyboard.press('Control+Shift+M');
+    await page.locator('.part.panel').getByPlaceholder('Filter').fill(file);
+  }
+
   it('says in Problems what is missing, with a link and the event before', async () => {
     const { page } = window();
     await window().openFile('way.hsmaudit');
-    await page.keyboard.press('Control+Shift+M');
+    await showProblemsOf('way.hsmaudit');
     const panel = page.locator('.markers-panel-container');
     const problem = panel.locator('.monaco-list-row', { hasText: 'sequence-gap' });
     await problem.first().waitFor();
@@ -179,7 +186,7 @@ describe('reading an audit log with the tools of the editor', () => {
     const before = panel.locator('.monaco-list-row', { hasText: 'Compared with this event' });
     assert.match(plainText(await before.first().textContent()), /03:13:07\.140 CN_LOGIN failed/);
     await picture(window(), 'problems');
-    await page.keyboard.press('Control+Shift+M');
+    await page.keyboard.press('Control+J');
   });
 
   it('has an outline of the events, beside what is wrong in Problems', async () => {
@@ -195,13 +202,13 @@ describe('reading an audit log with the tools of the editor', () => {
     const shown = (await rows.allTextContents()).map(plainText).join('\n');
     assert.match(shown, /03:12:07\.140 CN_LOGIN ?payments_app/);
     assert.match(shown, /CN_LOGIN failed ?crypto_officer/);
-    await page.keyboard.press('Control+Shift+M');
+    await showProblemsOf('shift.hsmaudit');
     const problem = page.locator('.markers-panel-container .monaco-list-row', {
       hasText: 'are not here',
     });
     await problem.first().waitFor();
     await picture(window(), 'outline');
-    await page.keyboard.press('Control+Shift+M');
+    await page.keyboard.press('Control+J');
     await files.click();
   });
 
