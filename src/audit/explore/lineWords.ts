@@ -123,7 +123,7 @@ function repetition(
 /** The median time between the last actions of a line, in seconds. */
 function usualPause({ events, shown }: EventFolds, from: number, to: number): number {
   const { behind, times } = events.columns;
-  const last = shown.subarray(Math.max(from, to - 200), to);
+  const last = shown.subarray(Math.max(from, to - 64), to);
   const starts = Array.from(
     new Set(last.map((place) => place - (behind[place] ?? 0))),
     (place) => times[place] ?? 0,

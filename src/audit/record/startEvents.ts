@@ -166,7 +166,7 @@ function isOfOneHsm(start: Start, places: Float64Array, logs: readonly RecordLog
     let to = from + 1;
     while (to < places.length && logOf(places[to] ?? 0) === log) to++;
     const table = logs[log]?.table;
-    const rows = Uint32Array.from(places.subarray(from, to), rowOf);
+    const rows = new Uint32Array(places.subarray(from, to).map(rowOf));
     if (table !== undefined && !areOne(table, rows)) return false;
     from = to;
   }
