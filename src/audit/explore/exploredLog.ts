@@ -15,6 +15,6 @@ export function exploredLog(named: NamedLog, number: number): ExploredLog {
 }
 
 /** Users and key handles mean something within one cluster only. */
-export function areOfSeveralClusters(logs: readonly ExploredLog[]): boolean {
+export function areOfSeveralClusters(logs: readonly Pick<ClusterLog, 'cluster'>[]): boolean {
   return new Set(logs.flatMap(({ cluster }) => cluster ?? [])).size > 1;
 }

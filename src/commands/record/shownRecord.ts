@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { areOfSeveralClusters } from '../../audit/explore/exploredLog';
 import type { NamedLog } from '../../audit/decoded/decodedView';
 import { clusterLog } from '../../audit/decoded/viewRecords';
 import { ClusterRecord } from '../../audit/record/clusterRecord';
@@ -24,8 +25,7 @@ interface ShownRecord {
 export async function shownRecord(context: Context): Promise<ShownRecord> {
   const { logs } = await unbrokenEvents(context);
   const sources = logs.map(({ source }) => source);
-  const clusters = new Set(logs.flatMap(({ cluster }) => cluster ?? []));
-  if (clusters.size > 1 || sources.some((source) => searchAddress(source) !== undefined)) {
+  if (areOfSeveralClusters(logs) || sources.some((source) => searchAddress(source) !== undefined)) {
     throw new HumanError(
       vscode.l10n.t(
         'This needs the whole logs of one cluster. Explore those, not the results of a search.',
