@@ -9,14 +9,15 @@ import tseslint from 'typescript-eslint';
 export const layers = {
   audit: { imports: [], vscode: false, node: false },
   client: { imports: ['audit'], vscode: false, node: false },
-  sources: { imports: ['audit'], vscode: false, node: true },
+  explorerModel: { imports: ['audit', 'client'], vscode: false, node: false },
+  sources: { imports: ['audit', 'client'], vscode: false, node: true },
   alarms: { imports: ['audit'], vscode: false, node: false },
   editor: { imports: ['audit', 'client'], vscode: true, node: false },
-  documents: { imports: ['audit', 'sources'], vscode: true, node: false },
-  webview: { imports: ['audit'], vscode: false, node: false },
+  documents: { imports: ['audit', 'client', 'sources'], vscode: true, node: false },
+  webview: { imports: ['audit', 'explorerModel'], vscode: false, node: false },
   health: { imports: ['audit', 'sources', 'webview'], vscode: true, node: true },
   explorer: {
-    imports: ['audit', 'sources', 'documents', 'webview'],
+    imports: ['audit', 'client', 'explorerModel', 'sources', 'documents', 'webview'],
     vscode: true,
     node: true,
   },
@@ -25,6 +26,8 @@ export const layers = {
   commands: {
     imports: [
       'audit',
+      'client',
+      'explorerModel',
       'sources',
       'alarms',
       'editor',

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { categoryOf } from '../audit/event/category';
-import { filterOfSearch } from '../audit/explore/search/filterOfSearch';
-import type { Term } from '../audit/explore/search/search';
+import { filterOfSearch } from '../audit/search/filterOfSearch';
+import type { Term } from '../audit/search/search';
 import { filterQuery } from '../audit/filter/eventFilter';
 import { certificateOperations } from '../audit/reference/certificateEvents';
 import { auditMetricNamespace } from '../audit/reference/metrics';
@@ -11,8 +11,8 @@ import {
   queryPattern,
   queryWords,
   type SearchQuery,
-} from '../audit/search/searchQuery';
-import { searchCommands } from '../audit/search/searchCommands';
+} from '../audit/cloudwatchSearch/searchQuery';
+import { searchCommands } from '../audit/cloudwatchSearch/searchCommands';
 import { printable } from '../audit/text/printable';
 import { periodSeconds, type AlarmPlace, type AlarmPlan } from './alarmPlan';
 

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { ShownEvents } from '../audit/decoded/shownEvents';
 import type { DecodedView } from '../audit/decoded/decodedView';
-import { idOfRow } from '../audit/explore/eventIds';
+import { idOfRow } from '../explorerModel/eventIds';
 import { decodedAddress } from '../documents/asText/decodedAddress';
 import { auditLanguage, isAudit } from '../editor/languages';
 import { eventStart } from '../editor/eventRange';

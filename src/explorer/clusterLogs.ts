@@ -1,10 +1,10 @@
 import * as l10n from '@vscode/l10n';
-import { fetchedAgain } from '../audit/explore/missingEvents';
-import { type Search, withoutTime, asksFor } from '../audit/explore/search/search';
-import { allTimes } from '../audit/explore/search/searchTimes';
-import { mayFindIn } from '../audit/explore/search/termTests';
-import type { Note } from '../audit/explore/shown';
-import { queryPattern } from '../audit/search/searchQuery';
+import { fetchedAgain } from '../explorerModel/missingEvents';
+import { type Search, withoutTime, asksFor } from '../audit/search/search';
+import { allTimes } from '../audit/search/searchTimes';
+import { mayFindIn } from '../audit/search/termTests';
+import type { Note } from '../explorerModel/shown';
+import { queryPattern } from '../audit/cloudwatchSearch/searchQuery';
 import { unreadWords } from '../sources/fetch/unreadWords';
 import type { Clock } from '../sources/clock';
 import type { RangeReadOptions, RangeRead } from '../sources/fetch/rangeReader';

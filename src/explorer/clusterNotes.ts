@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import type { Note } from '../audit/explore/shown';
+import type { Note } from '../explorerModel/shown';
 import { printable } from '../audit/text/printable';
 import { timeWords } from '../audit/time/moments';
 import { mostFound } from '../sources/search/logSearch';

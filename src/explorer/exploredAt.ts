@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
-import { parseSearch } from '../audit/explore/search/parseSearch';
-import type { Search } from '../audit/explore/search/search';
-import { clockOfNow } from '../audit/explore/search/searchTimes';
+import { parseSearch } from '../audit/search/parseSearch';
+import type { Search } from '../audit/search/search';
+import { clockOfNow } from '../audit/search/searchTimes';
 import { AuditLog } from '../audit/table/auditLog';
 import { printable } from '../audit/text/printable';
 import { searchAddress } from '../documents/asText/releasedAddresses';

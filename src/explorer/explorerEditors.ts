@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import * as vscode from 'vscode';
-import { parseSearch } from '../audit/explore/search/parseSearch';
-import { clockOfNow } from '../audit/explore/search/searchTimes';
+import { parseSearch } from '../audit/search/parseSearch';
+import { clockOfNow } from '../audit/search/searchTimes';
 import { printable } from '../audit/text/printable';
 import type { HoldRequest, HeldLogs } from '../documents/asText/decodedDocuments';
 import { type ExplorerAddress, explorerAddress, explorerUri } from '../documents/explorerAddress';

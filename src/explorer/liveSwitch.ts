@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import * as l10n from '@vscode/l10n';
-import type { Overview, Note } from '../audit/explore/shown';
+import type { Overview, Note } from '../explorerModel/shown';
 import { baseName } from '../documents/files/baseName';
 import { tabName } from '../documents/files/tabName';
 import { liveCost } from '../sources/tail/attention';

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import type { Search } from '../audit/explore/search/search';
+import type { Search } from '../audit/search/search';
 import { type HumanError, asHumanError } from '../sources/humanError';
 import type { ReadLogs, Audience, ReadableLogs, Tell } from './readableLogs';
 

@@ -1,6 +1,6 @@
-import type { ExplorerState } from '../audit/explore/explored';
-import { exploredLog } from '../audit/explore/exploredLog';
-import type { ExplorerModel } from '../audit/explore/explorerModel';
+import type { ExplorerState } from '../explorerModel/explored';
+import { exploredLog } from '../explorerModel/exploredLog';
+import type { ExplorerModel } from '../explorerModel/explorerModel';
 import type { RuleSet } from '../audit/findings/rule';
 import { hostSlicing, inSlices, backgroundSlicing } from '../audit/slices';
 import type { ReadLogs } from './readableLogs';

@@ -1,7 +1,7 @@
 import type { NamedLog } from '../audit/decoded/decodedView';
-import type { Search } from '../audit/explore/search/search';
-import type { SearchedTime } from '../audit/explore/search/searchTimes';
-import type { Note, Action } from '../audit/explore/shown';
+import type { Search } from '../audit/search/search';
+import type { SearchedTime } from '../audit/search/searchTimes';
+import type { Note, Action } from '../explorerModel/shown';
 
 /** A log, and where it was read: a stream's name, or the address of a file or document. */
 export interface ReadLog extends NamedLog {

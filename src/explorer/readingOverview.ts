@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import type { Note, Overview } from '../audit/explore/shown';
+import type { Note, Overview } from '../explorerModel/shown';
 import { printable } from '../audit/text/printable';
 import { explorerScheme } from '../documents/explorerScheme';
 import type { ExplorerDocument } from './explorerEditors';

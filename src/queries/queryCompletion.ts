@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import { opcodes } from '../audit/reference/opcodes';
-import { auditParse } from '../audit/search/auditParse';
+import { auditParse } from '../audit/cloudwatchSearch/auditParse';
 import { headerKeys, readQueryDocument } from '../sources/insights/queryDocument';
 import {
   auditFields,

@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { auditParse } from '../audit/search/auditParse';
+import { auditParse } from '../audit/cloudwatchSearch/auditParse';
 
 /** A word of the query language, with what it does. */
 export interface QueryWord {

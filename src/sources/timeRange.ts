@@ -1,4 +1,4 @@
-import type { SearchedTime } from '../audit/explore/search/searchTimes';
+import type { SearchedTime } from '../audit/search/searchTimes';
 
 /** From `from` on, up to but without `to`. Unix ms. */
 export interface TimeRange {

@@ -1,8 +1,7 @@
-import { eventIdentity } from '../explore/eventIds';
-import { matchingRows } from '../explore/search/matchingRows';
-import type { Search } from '../explore/search/search';
+import { matchingRows } from '../search/matchingRows';
+import type { Search } from '../search/search';
 import type { ClusterRecords } from '../record/clusterRecords';
-import type { AuditLog } from '../table/auditLog';
+import { type AuditLog, eventIdentity } from '../table/auditLog';
 import type { NamedLog } from './decodedView';
 import { type EventOrder, logOrder, mergedOrder } from './mergedOrder';
 import { clusterLog } from './viewRecords';

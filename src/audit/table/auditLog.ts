@@ -131,3 +131,11 @@ function sharedRows(before: AuditLog, text: string): IndexFrom | undefined {
   }
   return { table, offset, line: before.table.line(rows) };
 }
+
+/** Equal for the same event in two logs, among the events of one moment. */
+export function eventIdentity(log: AuditLog, row: number): string {
+  const { table } = log;
+  const sequence = table.exactSequence(row);
+  if (sequence === undefined) return log.eventText(row).trim();
+  return `${sequence} ${table.rebootCounter(row)} ${table.exactSession(row)} ${table.opcode(row)}`;
+}

@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { matching, queryPattern } from '../../audit/search/searchQuery';
+import { matching, queryPattern } from '../../audit/cloudwatchSearch/searchQuery';
 import { systemClock } from '../../sources/clock';
 import { unreadWords } from '../../sources/fetch/unreadWords';
 import { exitCodeOption } from '../anyMatch';

@@ -1,13 +1,22 @@
 import * as l10n from '@vscode/l10n';
 import { categoryOf } from '../../audit/event/category';
 import { isEmptyFilter } from '../../audit/filter/eventFilter';
-import { allTimes } from '../../audit/explore/search/searchTimes';
-import { asksFor } from '../../audit/explore/search/search';
-import { longestPattern, queryPattern, type SearchQuery } from '../../audit/search/searchQuery';
+import { allTimes } from '../../audit/search/searchTimes';
+import { asksFor } from '../../audit/search/search';
+import {
+  longestPattern,
+  queryPattern,
+  type SearchQuery,
+} from '../../audit/cloudwatchSearch/searchQuery';
 import { quoted } from '../../audit/text/printable';
 import { askedSearch, whereOption } from '../where/whereOption';
 import { type CommandWords, type Option, stringValue, stringValues } from '../command';
-import { opcodeDoubt, opcodeMistake, opcodeName, opcodeNames } from '../../audit/search/opcodeWord';
+import {
+  opcodeDoubt,
+  opcodeMistake,
+  opcodeName,
+  opcodeNames,
+} from '../../audit/cloudwatchSearch/opcodeWord';
 
 /** The options that say which events are wanted. */
 export const wantedOptions: Readonly<Record<string, Option>> = {

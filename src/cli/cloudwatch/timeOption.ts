@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { quoted } from '../../audit/text/printable';
 import { timeDoubt } from '../../audit/time/timeDoubt';
-import { allTimes, clockOfNow, readEnd, readTime } from '../../audit/explore/search/searchTimes';
+import { allTimes, clockOfNow, readEnd, readTime } from '../../audit/search/searchTimes';
 import { askedSearch } from '../where/whereOption';
 import { type CommandWords, type Option, stringValue } from '../command';
 import type { Io } from '../io';

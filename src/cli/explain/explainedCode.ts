@@ -5,7 +5,7 @@ import { opcodeByName } from '../../audit/reference/opcodes';
 import { responseByCode, responseByText } from '../../audit/reference/responses';
 import { describeClientCode } from '../../client/describeClientLine';
 import { pkcs11ByCode, pkcs11ByName } from '../../client/reference/pkcs11Codes';
-import { opcodeName } from '../../audit/search/opcodeWord';
+import { opcodeName } from '../../audit/cloudwatchSearch/opcodeWord';
 
 const printedNumber = /^(?:0x[\da-f]{1,16}|\d{1,20})$/i;
 const printedName = /^(?:CKR|RET|ERR|CN)_\w+$/i;

@@ -1,8 +1,8 @@
 import * as l10n from '@vscode/l10n';
-import { matchingRows } from '../../audit/explore/search/matchingRows';
-import { parseSearch } from '../../audit/explore/search/parseSearch';
-import { asksFor, type Search } from '../../audit/explore/search/search';
-import { clockOfNow } from '../../audit/explore/search/searchTimes';
+import { matchingRows } from '../../audit/search/matchingRows';
+import { parseSearch } from '../../audit/search/parseSearch';
+import { asksFor, type Search } from '../../audit/search/search';
+import { clockOfNow } from '../../audit/search/searchTimes';
 import type { ClusterRecord } from '../../audit/record/clusterRecord';
 import { logOf, rowOf, type Place } from '../../audit/record/recordLog';
 import { hsmOf } from '../../audit/record/startEvents';

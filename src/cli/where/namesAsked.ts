@@ -1,4 +1,4 @@
-import type { Search } from '../../audit/explore/search/search';
+import type { Search } from '../../audit/search/search';
 import type { Vocabulary } from '../../audit/scan/vocabulary';
 import type { EventTable } from '../../audit/table/eventTable';
 

@@ -1,6 +1,6 @@
-import { matchingRows } from '../../audit/explore/search/matchingRows';
-import { parseSearch } from '../../audit/explore/search/parseSearch';
-import { clockOfNow } from '../../audit/explore/search/searchTimes';
+import { matchingRows } from '../../audit/search/matchingRows';
+import { parseSearch } from '../../audit/search/parseSearch';
+import { clockOfNow } from '../../audit/search/searchTimes';
 import { ClusterRecord } from '../../audit/record/clusterRecord';
 import type { AuditLog } from '../../audit/table/auditLog';
 import type { CheckedStream } from '../check/checkedStream';

@@ -1,10 +1,10 @@
 import * as l10n from '@vscode/l10n';
-import { matchingRows } from '../../audit/explore/search/matchingRows';
-import { NothingFound } from '../../audit/explore/search/nothingFound';
-import { parseSearch } from '../../audit/explore/search/parseSearch';
-import type { Search } from '../../audit/explore/search/search';
-import { clockOfNow, type SearchClock } from '../../audit/explore/search/searchTimes';
-import type { SearchedLog } from '../../audit/explore/search/termTests';
+import { matchingRows } from '../../audit/search/matchingRows';
+import { NothingFound } from '../../audit/search/nothingFound';
+import { parseSearch } from '../../audit/search/parseSearch';
+import type { Search } from '../../audit/search/search';
+import { clockOfNow, type SearchClock } from '../../audit/search/searchTimes';
+import type { SearchedLog } from '../../audit/search/termTests';
 import { tallyOf } from '../../audit/table/pieceTally';
 import { printable } from '../../audit/text/printable';
 import { isoTime } from '../../audit/time/moments';

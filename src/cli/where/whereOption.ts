@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
-import { parseSearch } from '../../audit/explore/search/parseSearch';
-import { isEmptySearch, type Search } from '../../audit/explore/search/search';
-import { clockOfNow } from '../../audit/explore/search/searchTimes';
+import { parseSearch } from '../../audit/search/parseSearch';
+import { isEmptySearch, type Search } from '../../audit/search/search';
+import { clockOfNow } from '../../audit/search/searchTimes';
 import { type CommandWords, type Option, stringValue } from '../command';
 
 /**

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { searchOfTime } from '../../audit/explore/search/filterSearch';
+import { searchOfTime } from '../../audit/search/filterSearch';
 import { clusterUri } from '../../documents/explorerAddress';
 import { baseName } from '../../documents/files/baseName';
 import { AuditLog } from '../../audit/table/auditLog';

@@ -1,12 +1,12 @@
 import * as vscode from 'vscode';
 import { searchAlarm, type WatchedSearch } from '../../alarms/searchAlarm';
-import { parseSearch } from '../../audit/explore/search/parseSearch';
-import { clockOfNow } from '../../audit/explore/search/searchTimes';
+import { parseSearch } from '../../audit/search/parseSearch';
+import { clockOfNow } from '../../audit/search/searchTimes';
 import { searchAddress } from '../../documents/asText/releasedAddresses';
 import { explorerAddress } from '../../documents/explorerAddress';
 import { HumanError } from '../../sources/humanError';
 import type { CommandFactory, Context } from '../context';
-import { alarmPlace, openAlarms } from '../cluster/openAlarms';
+import { alarmPlace, openAlarms } from './openAlarms';
 import { activeText, addressOf, explorerTarget } from '../views/explorerTarget';
 
 /** Opens a document with a metric filter and an alarm of what the active search or explorer looks for. */

@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import type { NamedLog } from '../../audit/decoded/decodedView';
-import { queryWords } from '../../audit/search/searchQuery';
+import { queryWords } from '../../audit/cloudwatchSearch/searchQuery';
 import { isoMicroseconds } from '../../audit/time/moments';
 import {
   searchAddress,

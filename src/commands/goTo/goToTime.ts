@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import type { ShownEvents } from '../../audit/decoded/shownEvents';
-import { searchOfTime } from '../../audit/explore/search/filterSearch';
-import { allOf, withoutTime } from '../../audit/explore/search/search';
+import { searchOfTime } from '../../audit/search/filterSearch';
+import { allOf, withoutTime } from '../../audit/search/search';
 import { isoMicroseconds } from '../../audit/time/moments';
 import { timeDoubt } from '../../audit/time/timeDoubt';
 import { parsePastedTime, type TimeContext } from '../../audit/time/timeInput';

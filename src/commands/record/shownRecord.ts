@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { areOfSeveralClusters } from '../../audit/explore/exploredLog';
+import { areOfSeveralClusters } from '../../explorerModel/exploredLog';
 import type { NamedLog } from '../../audit/decoded/decodedView';
 import { clusterLog } from '../../audit/decoded/viewRecords';
 import { ClusterRecord } from '../../audit/record/clusterRecord';

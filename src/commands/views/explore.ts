@@ -1,10 +1,10 @@
 import * as vscode from 'vscode';
-import { idOfRow } from '../../audit/explore/eventIds';
-import { searchOfTime } from '../../audit/explore/search/filterSearch';
-import { parseSearch } from '../../audit/explore/search/parseSearch';
-import { withoutTime } from '../../audit/explore/search/search';
-import { withTerm } from '../../audit/explore/search/searchTerms';
-import { clockOfNow } from '../../audit/explore/search/searchTimes';
+import { idOfRow } from '../../explorerModel/eventIds';
+import { searchOfTime } from '../../audit/search/filterSearch';
+import { parseSearch } from '../../audit/search/parseSearch';
+import { withoutTime } from '../../audit/search/search';
+import { withTerm } from '../../audit/search/searchTerms';
+import { clockOfNow } from '../../audit/search/searchTimes';
 import type { DecodedAddress } from '../../documents/asText/decodedAddress';
 import { isAudit } from '../../editor/languages';
 import type { TabRequest } from '../../explorer/explorerTab';

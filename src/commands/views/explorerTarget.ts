@@ -1,8 +1,8 @@
 import * as vscode from 'vscode';
 import { isWrappedLog } from '../../audit/containers/unwrappedLog';
-import { searchOfFilter, searchOfTime } from '../../audit/explore/search/filterSearch';
-import { allOf } from '../../audit/explore/search/search';
-import { termOf } from '../../audit/explore/search/searchTerms';
+import { searchOfFilter, searchOfTime } from '../../audit/search/filterSearch';
+import { allOf } from '../../audit/search/search';
+import { termOf } from '../../audit/search/searchTerms';
 import { type DecodedAddress, decodedAddress } from '../../documents/asText/decodedAddress';
 import { rangeAddress, searchAddress } from '../../documents/asText/releasedAddresses';
 import { clusterUri, logsUri, explorerAddress } from '../../documents/explorerAddress';

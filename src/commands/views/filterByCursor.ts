@@ -1,8 +1,8 @@
 import * as vscode from 'vscode';
 import { streamOfRow } from '../../audit/decoded/viewRecords';
-import { idOfRow } from '../../audit/explore/eventIds';
-import { searchOfFilter } from '../../audit/explore/search/filterSearch';
-import { allOf } from '../../audit/explore/search/search';
+import { idOfRow } from '../../explorerModel/eventIds';
+import { searchOfFilter } from '../../audit/search/filterSearch';
+import { allOf } from '../../audit/search/search';
 import type { EventFilter } from '../../audit/filter/eventFilter';
 import { sessionNotTold } from '../../audit/describe/describeHandle';
 import { sessionOf } from '../../audit/subjects/relations';

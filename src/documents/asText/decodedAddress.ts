@@ -1,8 +1,8 @@
 import * as vscode from 'vscode';
 import type { NamedLog } from '../../audit/decoded/decodedView';
 import type { WantedEvents } from '../../audit/decoded/foundOrder';
-import { parseSearch } from '../../audit/explore/search/parseSearch';
-import { clockOfNow } from '../../audit/explore/search/searchTimes';
+import { parseSearch } from '../../audit/search/parseSearch';
+import { clockOfNow } from '../../audit/search/searchTimes';
 import { parsedUris } from '../explorerAddress';
 import { explorerScheme } from '../explorerScheme';
 import { tabName, logPath, mergedName, longestName } from '../files/tabName';

@@ -1,9 +1,9 @@
 import type * as vscode from 'vscode';
-import { searchOfFilter, searchOfTime } from '../../audit/explore/search/filterSearch';
-import { allOf } from '../../audit/explore/search/search';
-import { termOf } from '../../audit/explore/search/searchTerms';
+import { searchOfFilter, searchOfTime } from '../../audit/search/filterSearch';
+import { allOf } from '../../audit/search/search';
+import { termOf } from '../../audit/search/searchTerms';
 import { parseFilter } from '../../audit/filter/eventFilter';
-import type { SearchQuery } from '../../audit/search/searchQuery';
+import type { SearchQuery } from '../../audit/cloudwatchSearch/searchQuery';
 import type { TimeSpan } from '../../audit/time/timeRange';
 import { clusterUri, parsedUris } from '../explorerAddress';
 import type { StreamAddress } from '../streams/streamAddress';

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import type { OpcodeCategory } from '../../audit/reference/opcode';
 import { opcodes } from '../../audit/reference/opcodes';
-import { auditParse } from '../../audit/search/auditParse';
+import { auditParse } from '../../audit/cloudwatchSearch/auditParse';
 
 /** A query that is there to be taken. */
 export interface LibraryQuery {

@@ -1,4 +1,4 @@
-import type { Chart } from '../../audit/explore/shown';
+import type { Chart } from '../../explorerModel/shown';
 import { element } from '../element';
 import { hatching, laneParts, lanesHeight, textsInRow } from './chartLanes';
 import { drawn } from './icon';

@@ -1,4 +1,4 @@
-import type { Chart } from '../../audit/explore/shown';
+import type { Chart } from '../../explorerModel/shown';
 import { drawn } from './icon';
 
 type Lane = Chart['lanes'][number];

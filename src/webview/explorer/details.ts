@@ -1,4 +1,4 @@
-import type { Details, RawLook } from '../../audit/explore/shown';
+import type { Details, RawLook } from '../../explorerModel/shown';
 import { element } from '../element';
 import type { PageWords } from './messages';
 import { actionButton, worded, type WordHost } from './wording';

@@ -1,4 +1,4 @@
-import type { Line } from '../../audit/explore/shown';
+import type { Line } from '../../explorerModel/shown';
 import { lineView, type LineState } from './lineView';
 import type { WordHost } from './wording';
 

@@ -1,4 +1,4 @@
-import type { Facet } from '../../audit/explore/shown';
+import type { Facet } from '../../explorerModel/shown';
 import { element } from '../element';
 import { filled } from '../words';
 import type { PageWords } from './messages';

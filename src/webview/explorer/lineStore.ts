@@ -1,4 +1,4 @@
-import type { Line } from '../../audit/explore/shown';
+import type { Line } from '../../explorerModel/shown';
 
 /** Lines come so many at a time. */
 const blockLength = 128;

@@ -1,4 +1,4 @@
-import type { EventLine, Line, Overview } from '../../audit/explore/shown';
+import type { EventLine, Line, Overview } from '../../explorerModel/shown';
 import { element } from '../element';
 import { icon } from './icon';
 import { actionButton, plain, worded, type WordHost } from './wording';

@@ -1,4 +1,5 @@
-import type { Details, Line, Overview, Suggestion } from '../../audit/explore/shown';
+import type { Suggestion } from '../../audit/search/suggestions';
+import type { Details, Line, Overview } from '../../explorerModel/shown';
 
 /** What the explorer's page and the extension say to each other. The page gets words and numbers, never a log. */
 

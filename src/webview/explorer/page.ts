@@ -1,4 +1,4 @@
-import type { Overview } from '../../audit/explore/shown';
+import type { Overview } from '../../explorerModel/shown';
 import { button, element } from '../element';
 import { ChartView } from './chart';
 import { DetailsView } from './details';

@@ -1,4 +1,5 @@
-import type { Overview, Suggestion } from '../../audit/explore/shown';
+import type { Suggestion } from '../../audit/search/suggestions';
+import type { Overview } from '../../explorerModel/shown';
 import { button, element } from '../element';
 import { icon } from './icon';
 import type { PageWords } from './messages';

@@ -1,4 +1,4 @@
-import type { Line, Overview } from '../../audit/explore/shown';
+import type { Line, Overview } from '../../explorerModel/shown';
 import { element } from '../element';
 import { DrawnRows, type ScreenLine } from './drawnRows';
 import type { FromPage, PageWords } from './messages';

@@ -1,4 +1,4 @@
-import type { Overview } from '../../audit/explore/shown';
+import type { Overview } from '../../explorerModel/shown';
 import { button, element } from '../element';
 import { icon } from './icon';
 import type { PageWords } from './messages';

@@ -1,4 +1,4 @@
-import type { Action, Words } from '../../audit/explore/shown';
+import type { Action, Words } from '../../explorerModel/shown';
 import { button, element } from '../element';
 
 /** What a click on a part of a sentence does. */

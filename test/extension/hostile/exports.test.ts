@@ -1,6 +1,6 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { termOf } from '../../../src/audit/explore/search/searchTerms';
+import { termOf } from '../../../src/audit/search/searchTerms';
 import { markdownText, oneLine } from '../../../src/audit/export/markdown';
 import { AuditLog } from '../../../src/audit/table/auditLog';
 import { fileName } from '../../../src/audit/text/fileName';

@@ -5,9 +5,9 @@ import { alarmName, isLogAlarm } from '../../../src/alarms/alarmPlan';
 import { awsCli } from '../../../src/alarms/awsCli';
 import { searchAlarm } from '../../../src/alarms/searchAlarm';
 import { categoryOf } from '../../../src/audit/event/category';
-import { parseSearch } from '../../../src/audit/explore/search/parseSearch';
-import { clockOfNow } from '../../../src/audit/explore/search/searchTimes';
-import type { SearchQuery } from '../../../src/audit/search/searchQuery';
+import { parseSearch } from '../../../src/audit/search/parseSearch';
+import { clockOfNow } from '../../../src/audit/search/searchTimes';
+import type { SearchQuery } from '../../../src/audit/cloudwatchSearch/searchQuery';
 
 const logGroup = '/aws/cloudhsm/cluster-abcdefghij2';
 

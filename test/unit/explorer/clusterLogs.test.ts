@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { exploredLog } from '../../../src/audit/explore/exploredLog';
-import { missingIn } from '../../../src/audit/explore/missingEvents';
+import { exploredLog } from '../../../src/explorerModel/exploredLog';
+import { missingIn } from '../../../src/explorerModel/missingEvents';
 import { ClusterRecord } from '../../../src/audit/record/clusterRecord';
 import { atOnce } from '../../../src/audit/slices';
 import { eventTexts } from '../../../src/documents/streams/fetchedLog';

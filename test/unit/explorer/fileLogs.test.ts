@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { exploredLog } from '../../../src/audit/explore/exploredLog';
+import { exploredLog } from '../../../src/explorerModel/exploredLog';
 import { FileLogs } from '../../../src/explorer/fileLogs';
 import type { ReadLogs } from '../../../src/explorer/readableLogs';
 import { events, raw } from '../../fixtures/containers/readLog';

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { defaultColumns } from '../../../src/audit/decoded/decodedColumns';
 import { decodedSteps } from '../../../src/audit/decoded/decodedSteps';
-import { ExplorerModel } from '../../../src/audit/explore/explorerModel';
-import { queryWords } from '../../../src/audit/search/searchQuery';
+import { ExplorerModel } from '../../../src/explorerModel/explorerModel';
+import { queryWords } from '../../../src/audit/cloudwatchSearch/searchQuery';
 import { atOnce } from '../../../src/audit/slices';
 import { AuditLog } from '../../../src/audit/table/auditLog';
 import { trailEvent } from '../../../src/audit/trail/trailEvent';

@@ -97,7 +97,7 @@ export async function openClustersApi(
   options?: ClientOptions,
 ): Promise<OpenClustersApi> {
   const { TolerantJson1_1 } = await import(
-    /* webpackChunkName: "aws-trail" */ './../calls/tolerantJson.js'
+    /* webpackChunkName: "aws-trail" */ '../calls/tolerantJson.js'
   );
   const { connection, host, call } = await borrowedClient(given, options, {
     prefix: 'cloudhsm',

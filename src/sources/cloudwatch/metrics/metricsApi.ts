@@ -36,7 +36,7 @@ export async function openMetricsApi(
     ListMetricsCommand,
   } = await import(/* webpackChunkName: "aws-metrics" */ '@aws-sdk/client-cloudwatch');
   const { TolerantJson1_0 } = await import(
-    /* webpackChunkName: "aws-metrics" */ './../calls/tolerantJson.js'
+    /* webpackChunkName: "aws-metrics" */ '../calls/tolerantJson.js'
   );
   const connection = await serviceConnection(given, 'cloudwatch');
   const client = new CloudWatchClient({

@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict';
 import { categoryOf } from '../../../../src/audit/event/category';
 import { fieldOf } from '../../../../src/audit/event/auditEvent';
+import { Ended } from '../../../../src/audit/event/ended';
 import type { AuditLog } from '../../../../src/audit/table/auditLog';
-import { Ended, Kind } from '../../../../src/audit/table/eventTable';
+import { Kind } from '../../../../src/audit/table/eventTable';
 import { CloudWatchSource } from '../../../../src/sources/cloudwatch/cloudWatchSource';
-import { auditParse } from '../../../../src/audit/search/auditParse';
+import { auditParse } from '../../../../src/audit/cloudwatchSearch/auditParse';
 import type { InsightsTable } from '../../../../src/sources/insights/insightsTable';
 import { runInsights } from '../../../../src/sources/insights/insightsRun';
 import { queryLibrary } from '../../../../src/sources/insights/queryLibrary';

@@ -1,0 +1,67 @@
+import type { EventFilter } from '../filter/eventFilter';
+import type { Outcome } from '../event/outcome';
+import { sessionBits } from '../event/sessionHandle';
+import { isoMicroseconds } from '../time/moments';
+import { allOf, type Search, withoutTime } from './search';
+import type { SearchField } from './searchFields';
+import { termOf } from './searchTerms';
+import type { SearchedTime } from './searchTimes';
+
+const ended: Readonly<Record<Outcome, string>> = {
+  success: 'ok',
+  failure: 'failed',
+  unknown: 'unknown',
+};
+
+/** The search that finds what a filter shows. */
+export function searchOfFilter(filter: EventFilter): string {
+  const { from, to } = filter;
+  const hex = (number: bigint): string => `0x${number.toString(16)}`;
+  const terms = [
+    several(
+      'is',
+      filter.outcomes?.map((outcome) => ended[outcome]),
+    ),
+    several('what', filter.categories),
+    several('opcode', filter.opcodes),
+    several('user', filter.users),
+    several('key', filter.keys?.map(String)),
+    several('session', filter.sessions?.map(hex)),
+    several(
+      'connection',
+      filter.connections?.map((connection) => hex(connection << sessionBits)),
+    ),
+    several('start', filter.reboots?.map(hex)),
+    several('hsm', filter.streams),
+    from === undefined ? undefined : timeTerm('since', from),
+    // The last moment of a filter belongs to it.
+    to === undefined ? undefined : timeTerm('until', to + 1n),
+  ];
+  return terms.filter((term) => term !== undefined).join(' ');
+}
+
+/** The search for a time. An open end is left out. */
+export function searchOfTime({ from, to }: SearchedTime): string {
+  const term = (field: 'since' | 'until', usecs: number): string =>
+    usecs > 0 && usecs <= Number.MAX_SAFE_INTEGER
+      ? (timeTerm(field, BigInt(Math.round(usecs))) ?? '')
+      : '';
+  return allOf(term('since', from), term('until', to));
+}
+
+/** The text of a search for an address: `since:2h` becomes the time that it means now. */
+export function withFixedTimes(search: Search): string {
+  return allOf(withoutTime(search), searchOfTime(search.time));
+}
+
+/** A time as a search has it where it is kept: the same on every day and in every zone. */
+export function timeTerm(field: 'since' | 'until', usecs: bigint): string | undefined {
+  const time = isoMicroseconds(usecs)?.replace(/\.?0+Z$/, 'Z');
+  return time === undefined ? undefined : `${field}:${time}`;
+}
+
+function several(field: SearchField, values: readonly string[] = []): string | undefined {
+  if (values.length === 0) return undefined;
+  const terms = values.map((value) => termOf(field, value).slice(field.length + 1));
+  return `${field}:${terms.join(',')}`;
+}

@@ -1,0 +1,112 @@
+import type { TablePiece } from '../scan/tablePiece';
+import type { Vocabulary } from '../scan/vocabulary';
+import { atOnce } from '../slices';
+import { inParts } from '../inParts';
+import type { Search, Wanted } from './search';
+import { termTest, type RowTest, type SearchedLog, type TermTest } from './termTests';
+
+/** What is left to ask the events of a shape. */
+const Plan = { unknown: 0, none: 1, all: 2, some: 3 } as const;
+
+/** So many events are tested between two steps where their text is read, which may be on the disk. */
+const textsOfStep = 512;
+
+/** The rows of a log that a search finds, in its order: 10 ms for three million, as a rule. */
+export function matchingRows(search: Search, log: SearchedLog): Uint32Array {
+  return atOnce(matchingRowsInSteps(search, log));
+}
+
+/** The same in steps. */
+export function* matchingRowsInSteps(
+  search: Search,
+  log: SearchedLog,
+): Generator<undefined, Uint32Array, undefined> {
+  const size = search.terms.some(({ wanted }) => wanted.kind === 'text') ? textsOfStep : undefined;
+  const terms = [...search.terms].sort((one, other) => cost(one.wanted) - cost(other.wanted));
+  const found = new FoundRows(search.time, log.table.length);
+  let first = 0;
+  /** Threads that indexed parts of the log have a vocabulary each. */
+  const plansOf = new Map<Vocabulary, ShapePlans>();
+  // The table may grow between two steps.
+  for (const { piece, rows } of [...log.table.parts()]) {
+    const { vocabulary } = piece;
+    const plans =
+      plansOf.get(vocabulary) ??
+      new ShapePlans(
+        vocabulary,
+        terms.map((term) => termTest(term, log, vocabulary)),
+      );
+    plansOf.set(vocabulary, plans);
+    yield* inParts(0, rows, (from, to) => found.add(plans, piece, first, from, to), size);
+    first += rows;
+  }
+  return found.rows.slice(0, found.count);
+}
+
+class FoundRows {
+  readonly rows: Uint32Array;
+  count = 0;
+
+  constructor(
+    private readonly time: Search['time'],
+    room: number,
+  ) {
+    this.rows = new Uint32Array(room);
+  }
+
+  /** Tests the rows [start, end) of a piece that begins at the row `first` of its table. */
+  add(plans: ShapePlans, piece: TablePiece, first: number, start: number, end: number): void {
+    const { from, to } = this.time;
+    const isTimed = from !== -Infinity || to !== Infinity;
+    const { shapes, times } = piece;
+    const { kinds, left } = plans;
+    for (let at = start; at < end; at++) {
+      const shape = shapes[at] ?? 0;
+      let kind = kinds[shape] ?? Plan.unknown;
+      if (kind === Plan.unknown) kind = plans.make(shape);
+      if (kind === Plan.none) continue;
+      if (isTimed) {
+        const time = times[at] ?? NaN;
+        if (!(time >= from && time < to)) continue;
+      }
+      if (kind === Plan.all || left[shape]?.(piece, at, first + at) === true)
+        this.rows[this.count++] = first + at;
+    }
+  }
+}
+
+/** What each shape of a vocabulary leaves to ask. */
+class ShapePlans {
+  readonly kinds: Uint8Array;
+  readonly left: RowTest[] = [];
+
+  constructor(
+    private readonly vocabulary: Vocabulary,
+    private readonly tests: readonly TermTest[],
+  ) {
+    this.kinds = new Uint8Array(vocabulary.room);
+  }
+
+  make(number: number): number {
+    const shape = this.vocabulary.shape(number);
+    const left: RowTest[] = [];
+    let kind: number = Plan.all;
+    for (const test of this.tests) {
+      const said = test(shape);
+      if (said === false) kind = Plan.none;
+      if (typeof said === 'function') left.push(said);
+    }
+    if (kind === Plan.all && left.length > 0) {
+      kind = Plan.some;
+      this.left[number] = left.reduce(
+        (one, other) => (piece, at, row) => one(piece, at, row) && other(piece, at, row),
+      );
+    }
+    return (this.kinds[number] = kind);
+  }
+}
+
+/** Text is read last, and who acted is asked before it. */
+function cost({ kind }: Wanted): number {
+  return kind === 'text' ? 2 : kind === 'by' || kind === 'user' || kind === 'word' ? 1 : 0;
+}

@@ -1,0 +1,73 @@
+import { tallyOf } from '../table/pieceTally';
+import { categoryOf } from '../event/category';
+import { Ended } from '../event/ended';
+import type { Search, Term } from './search';
+import { matchingRows } from './matchingRows';
+import { allTimes } from './searchTimes';
+import { correctionOf, type Correction, type KnownValue } from './suggestions';
+import type { SearchedLog } from './termTests';
+
+/** Why a search finds nothing in logs that are looked at one after the other. */
+export class NothingFound {
+  /** How many events there are. */
+  events = 0;
+  /** How many match at other times, and the last one of them, Unix µs. */
+  atOtherTimes = 0;
+  last = NaN;
+  private readonly lonely: Set<Term>;
+  private readonly counts = new Map<KnownValue['field'], Map<string, number>>();
+
+  constructor(private readonly search: Search) {
+    // Exact text would have to be read once more.
+    this.lonely = new Set(search.terms.filter(({ wanted }) => wanted.kind !== 'text'));
+  }
+
+  /** Looks through a log in which the search found nothing. */
+  add(log: SearchedLog): void {
+    const { search, lonely } = this;
+    const { table } = log;
+    this.events += table.length;
+    for (const term of [...lonely]) {
+      const alone = { ...search, terms: [term], time: allTimes };
+      if (matchingRows(alone, log).length > 0) lonely.delete(term);
+    }
+    if (search.time.from !== -Infinity || search.time.to !== Infinity) {
+      const rows = matchingRows({ ...search, time: allTimes }, log);
+      this.atOtherTimes += rows.length;
+      for (const row of rows) if (!(table.time(row) <= this.last)) this.last = table.time(row);
+    }
+    this.count(log);
+  }
+
+  /** What was meant by a word that no event has; undefined where each of them is somewhere, or nothing is near. */
+  get correction(): Correction | undefined {
+    const values = [...this.counts].flatMap(([field, counts]) =>
+      Array.from(counts, ([value, count]): KnownValue => ({ field, value, count })),
+    );
+    const terms = this.search.terms.filter((term) => this.lonely.has(term));
+    return correctionOf({ ...this.search, terms }, values);
+  }
+
+  private count({ table, name }: SearchedLog): void {
+    const add = (field: KnownValue['field'], value: string | undefined, count: number): void => {
+      if (value === undefined) return;
+      let counts = this.counts.get(field);
+      if (counts === undefined) this.counts.set(field, (counts = new Map<string, number>()));
+      counts.set(value, (counts.get(value) ?? 0) + count);
+    };
+    for (const { piece, rows } of table.parts()) {
+      const { kinds, names, starts } = tallyOf(piece, rows);
+      const { vocabulary } = piece;
+      for (const { number, events } of names) add('user', vocabulary.name(number), events);
+      for (const { number, events } of starts) {
+        add('hsm', vocabulary.start(number)?.stream ?? name, events);
+      }
+      for (const { shape, events } of kinds) {
+        const { opcode } = shape.facts;
+        add('is', shape.facts.ended === Ended.failure ? 'failed' : undefined, events);
+        add('opcode', opcode, events);
+        add('what', opcode === undefined ? undefined : categoryOf(opcode), events);
+      }
+    }
+  }
+}

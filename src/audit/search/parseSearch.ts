@@ -1,0 +1,192 @@
+import * as l10n from '@vscode/l10n';
+import type { Outcome } from '../event/outcome';
+import { quoted } from '../text/printable';
+import { parseHex } from '../text/values';
+import { timeDoubt } from '../time/timeDoubt';
+import { exactNumberOf } from './saidValues';
+import type { Search, SearchFault, Term, Wanted } from './search';
+import { likelyField, searchFieldOf, type SearchField } from './searchFields';
+import { allTimes, readEnd, readTime, type SearchClock, type SearchedTime } from './searchTimes';
+import { searchTokens, type Token, type TypedValue } from './searchTokens';
+
+const outcomes: Readonly<Record<string, Outcome>> = {
+  failed: 'failure',
+  failure: 'failure',
+  error: 'failure',
+  ok: 'success',
+  succeeded: 'success',
+  success: 'success',
+  unknown: 'unknown',
+};
+
+/**
+ * Reads a search: words, `"exact text"` and `field:value`, all of which an event must match, and `-` before what it must
+ * not. Never throws: what is not understood is told with its place, and the rest counts.
+ */
+export function parseSearch(text: string, clock: SearchClock): Search {
+  const terms: Term[] = [];
+  const faults: SearchFault[] = [];
+  const times: { readonly field: 'since' | 'until'; readonly token: Token }[] = [];
+  for (const token of searchTokens(text)) {
+    const { from, to, isNot } = token;
+    const place = { from, to };
+    if (text.slice(from, to) === 'OR') {
+      faults.push({ ...place, isLeftOut: true, sentence: noOr() });
+      continue;
+    }
+    if (token.isOpen)
+      faults.push({ ...place, isLeftOut: false, sentence: l10n.t('This quote has no end.') });
+    const field = token.field === undefined ? undefined : searchFieldOf(token.field);
+    if (field === 'since' || field === 'until') {
+      if (isNot) faults.push({ ...place, isLeftOut: true, sentence: noOtherTimes(field) });
+      else times.push({ field, token });
+      continue;
+    }
+    if (token.field !== undefined && field === undefined) {
+      faults.push({ ...place, isLeftOut: false, sentence: noField(token.field) });
+    }
+    const wanted = field === undefined ? wordOf(token) : valuesOf(field, token.values);
+    if (wanted === undefined) continue;
+    if (typeof wanted === 'string') faults.push({ ...place, isLeftOut: true, sentence: wanted });
+    else terms.push({ ...place, isNot, wanted });
+  }
+  return { text, terms, time: timeOf(times, clock, faults), faults };
+}
+
+/** A term without a field, or with one that does not exist; undefined for one that says nothing. */
+function wordOf({ field, values }: Token): Wanted | undefined {
+  const [value] = values;
+  if (field === undefined && value?.isQuoted === true) {
+    return value.text === '' ? undefined : { kind: 'text', text: value.text };
+  }
+  const word = values.map(({ text }) => text).join(',');
+  return { kind: 'word', word: field === undefined ? word : `${field}:${word}` };
+}
+
+/** What a field asks for, or what is wrong with its values. */
+function valuesOf(
+  field: Exclude<SearchField, 'since' | 'until'>,
+  values: readonly TypedValue[],
+): Wanted | string {
+  if (values.length === 0) {
+    return l10n.t('{0}: needs a value right behind it, without a blank.', field);
+  }
+  switch (field) {
+    case 'user':
+    case 'by':
+      return { kind: field, names: values.map(({ text }) => text) };
+    case 'hsm':
+    case 'what':
+      return { kind: field, values };
+    case 'is': {
+      const odd = values.find(({ text }) => !Object.hasOwn(outcomes, text.toLowerCase()));
+      if (odd !== undefined) {
+        return l10n.t('is: takes failed, ok or unknown, not {0}.', quoted(odd.text, 32));
+      }
+      return {
+        kind: field,
+        outcomes: values.flatMap(({ text }) => outcomes[text.toLowerCase()] ?? []),
+      };
+    }
+    case 'opcode':
+    case 'response': {
+      const numbers = values.map(({ text, isQuoted }) =>
+        isQuoted ? undefined : exactNumberOf(text),
+      );
+      return {
+        kind: field,
+        numbers: numbers.filter((number) => number !== undefined),
+        values: values.filter((_, index) => numbers[index] === undefined),
+      };
+    }
+    default: {
+      const isHex = field !== 'key';
+      const numbers = values.map(
+        ({ text }) => exactNumberOf(text) ?? (isHex ? bareHex(text) : undefined),
+      );
+      const odd = values.find((_, index) => numbers[index] === undefined);
+      if (odd !== undefined) {
+        return l10n.t(
+          '{0}: takes a number such as {1}, not {2}.',
+          field,
+          field === 'key' ? '262152' : '0x1d',
+          quoted(odd.text, 32),
+        );
+      }
+      return { kind: field, numbers: numbers.filter((number) => number !== undefined) };
+    }
+  }
+}
+
+function bareHex(text: string): bigint | undefined {
+  return parseHex(`0x${text}`);
+}
+
+function timeOf(
+  times: readonly { readonly field: 'since' | 'until'; readonly token: Token }[],
+  clock: SearchClock,
+  faults: SearchFault[],
+): SearchedTime {
+  let { from, to } = allTimes;
+  let start: { readonly typed: string; readonly usecs: number } | undefined;
+  for (const { field, token } of [...times].sort((one, other) =>
+    one.field === other.field ? 0 : one.field === 'since' ? -1 : 1,
+  )) {
+    const typed = token.values.map(({ text }) => text).join(',');
+    const usecs =
+      field === 'until' && start !== undefined
+        ? readEnd(typed, start.typed, start.usecs, clock)
+        : readTime(typed, clock);
+    const place = { from: token.from, to: token.to, isLeftOut: true };
+    if (usecs === undefined) {
+      faults.push({ ...place, sentence: timeDoubt(typed) ?? noTime(field, typed) });
+    } else if (field === 'since') {
+      from = Math.max(from, usecs);
+      start ??= { typed, usecs };
+    } else if (usecs <= from) {
+      faults.push({
+        ...place,
+        sentence: l10n.t(
+          'until: has to be after since:, and does not include the time that it names.',
+        ),
+      });
+    } else {
+      to = Math.min(to, usecs);
+    }
+  }
+  return { from, to };
+}
+
+function noTime(field: string, typed: string): string {
+  return typed === ''
+    ? l10n.t('{0}: needs a value right behind it, without a blank.', field)
+    : l10n.t(
+        '{0} is no time. Write 2h, 03:05, 2026-03-12 or 2026-03-12T03:12:07Z; quotes go around one with blanks.',
+        quoted(typed, 32),
+      );
+}
+
+function noOr(): string {
+  return l10n.t(
+    'There is no OR. A field takes several values, with commas between: user:alice,bob.',
+  );
+}
+
+function noOtherTimes(field: 'since' | 'until'): string {
+  return l10n.t(
+    'There is no -{0}:. Write {1}: for the other side.',
+    field,
+    field === 'since' ? 'until' : 'since',
+  );
+}
+
+function noField(name: string): string {
+  const likely = likelyField(name);
+  return likely === undefined
+    ? l10n.t('There is no field {0}:, so that this is searched for as it is.', name)
+    : l10n.t(
+        'There is no field {0}:, so that this is searched for as it is. Did you mean {1}:?',
+        name,
+        likely,
+      );
+}

@@ -1,0 +1,77 @@
+import { opcodeNames } from '../cloudwatchSearch/opcodeWord';
+import { unprintable } from '../text/printable';
+import { searchFieldOf, type SearchField } from './searchFields';
+import { quotedValueOf, searchTokens, type Token } from './searchTokens';
+
+/** What a search says of a term: only such events, all others, or nothing. */
+export type TermState = 'only' | 'not' | 'none';
+
+/** Nobody takes it for anything but a value. */
+const plainValue = /^[^\s,"“”]+$/;
+/** Whether it is a whole name of an HSM: none is longer, so that no other one begins with it. */
+export function isWholeHsm(name: string): boolean {
+  return /^hsm-[0-9a-z]{11}$/.test(name);
+}
+
+/** A term that finds a value as it is printed, whatever is in it: `user:payments_app`, `user:"a b"`. */
+export function termOf(field: SearchField | 'text', value: string | bigint | number): string {
+  const text = String(value);
+  if (field === 'text') return quotedValueOf(text);
+  const isPlain =
+    plainValue.test(text) &&
+    text.search(unprintable) < 0 &&
+    (field !== 'hsm' || isWholeHsm(text)) &&
+    (field !== 'opcode' || opcodeNames.includes(text));
+  return `${field}:${isPlain ? text : quotedValueOf(text)}`;
+}
+
+/**
+ * A search with a term added, with it excluded, or without it.
+ *
+ * `only` takes the place of other values of the same field: who clicks on one user after another sees each.
+ */
+export function withTerm(search: string, term: string, state: TermState): string {
+  const [asked] = searchTokens(term);
+  if (asked === undefined) return search;
+  const kept: string[] = [];
+  let isPlaced = state === 'none';
+  const written = state === 'not' ? `-${term}` : term;
+  for (const token of searchTokens(search)) {
+    const left = token.values.filter((value) => !isSame(token, value.text, asked));
+    const isReplaced =
+      state === 'only' && !token.isNot && asked.field !== undefined && isSameField(token, asked);
+    if (left.length === token.values.length && !isReplaced) {
+      kept.push(search.slice(token.from, token.to));
+    } else if (!isReplaced && left.length > 0) {
+      const values = left.map(({ typed }) => typed).join(',');
+      kept.push(`${token.isNot ? '-' : ''}${token.field ?? ''}:${values}`);
+    } else if (!isPlaced && token.isNot === (state === 'not')) {
+      kept.push(written);
+      isPlaced = true;
+    }
+  }
+  if (!isPlaced) kept.push(written);
+  return kept.join(' ');
+}
+
+/** What a search says of a term. */
+export function stateOf(search: string, term: string): TermState {
+  const [asked] = searchTokens(term);
+  if (asked === undefined) return 'none';
+  const found = searchTokens(search).find((token) =>
+    token.values.some(({ text }) => isSame(token, text, asked)),
+  );
+  return found === undefined ? 'none' : found.isNot ? 'not' : 'only';
+}
+
+function isSame(token: Token, value: string, asked: Token): boolean {
+  const [{ text, isQuoted } = { text: '', isQuoted: false }] = asked.values;
+  if (!isSameField(token, asked) || value !== text) return false;
+  // Exact text is another thing than a word.
+  return asked.field !== undefined || token.values[0]?.isQuoted === isQuoted;
+}
+
+function isSameField({ field }: Token, { field: other }: Token): boolean {
+  if (field === undefined || other === undefined) return field === other;
+  return (searchFieldOf(field) ?? field) === (searchFieldOf(other) ?? other);
+}

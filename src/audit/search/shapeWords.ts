@@ -1,0 +1,61 @@
+import * as l10n from '@vscode/l10n';
+import { categoryOf } from '../event/category';
+import { Ended } from '../event/ended';
+import { certificateOperationByName } from '../reference/certificateEvents';
+import { opcodeByName } from '../reference/opcodes';
+import { responseByCode, responseByText, type HsmResponse } from '../reference/responses';
+import { userTypeByName } from '../reference/userTypes';
+import type { ShapeFacts } from '../scan/shape';
+
+/**
+ * All that many equal events say, as printed and in the words that views have for it, in English and in the reader's
+ * language. In lower case, a line each.
+ */
+export function shapeWords(facts: ShapeFacts): string {
+  const { commandType, opcode, logType, userType = '', responseText } = facts;
+  const printed = [commandType, opcode, logType, userType, responseText];
+  const known = [...operationWords(facts), ...endWords(facts), ...responseWords(facts)]
+    .concat(sentence(facts) ?? [], userTypeByName(userType)?.role ?? [])
+    .flatMap((words) => [words, l10n.t(words)])
+    .map((words) => words.replace('{0}', ''));
+  return [...printed, ...known].join('\n').toLowerCase();
+}
+
+/** What an operation is about, and what it is called in views. */
+export function operationWords(facts: ShapeFacts): readonly string[] {
+  const { opcode = '' } = facts;
+  return [categoryOf(opcode), operationOf(facts)?.short].filter((words) => words !== undefined);
+}
+
+function operationOf({ opcode = '', isCertificate }: ShapeFacts) {
+  return isCertificate ? certificateOperationByName(opcode) : opcodeByName(opcode);
+}
+
+/** What happened, as the explorer's table says it. */
+function sentence(facts: ShapeFacts): string | undefined {
+  const known = operationOf(facts);
+  if (facts.ended !== Ended.failure) return known?.done;
+  return known !== undefined && 'failed' in known ? known.failed : undefined;
+}
+
+function endWords({ ended, isCertificate }: ShapeFacts): readonly string[] {
+  if (ended === Ended.unknown) return [];
+  const [word, verdict] =
+    ended === Ended.success ? ['succeeded', 'HSM Return'] : ['failed', 'HSM Error'];
+  return isCertificate ? [word] : [word, verdict];
+}
+
+/** What a response is called, by any firmware, and why the command failed. */
+export function responseWords(facts: ShapeFacts): readonly string[] {
+  const known = facts.isCertificate ? undefined : knownResponse(facts);
+  return known === undefined
+    ? []
+    : [known.name, ...(known.short === undefined ? [] : [known.short])];
+}
+
+function knownResponse({ responseCode, responseText = '' }: ShapeFacts): HsmResponse | undefined {
+  return (
+    (responseCode === undefined ? undefined : responseByCode(BigInt(responseCode))) ??
+    responseByText(responseText)
+  );
+}

@@ -1,0 +1,133 @@
+import * as l10n from '@vscode/l10n';
+import { lettersBetween } from '../text/lettersBetween';
+import { printable } from '../text/printable';
+import type { Search, Wanted } from './search';
+import { searchFieldNames, searchFieldOf, searchFields, type SearchField } from './searchFields';
+import { searchTokens } from './searchTokens';
+import { termOf } from './searchTerms';
+
+/** A value that events have, and how many. */
+export interface KnownValue {
+  readonly field: SearchField;
+  /** As printed. Hostile text. */
+  readonly value: string;
+  readonly count: number;
+}
+
+/** What the search line offers at a place of it. */
+export interface Suggestions {
+  /** What is inserted replaces the text from here on to the caret. */
+  readonly from: number;
+  readonly items: readonly Suggestion[];
+}
+
+/** So many are offered at once. */
+const most = 8;
+const usualTimes = ['1h', '24h', '7d', '30d'];
+
+/**
+ * What may be meant by the word before the caret: fields that begin so, and values that hold it, the most frequent
+ * first.
+ */
+export function suggestions(
+  text: string,
+  caret: number,
+  values: readonly KnownValue[],
+): Suggestions {
+  const [token] = searchTokens(text.slice(0, caret)).slice(-1);
+  if (token === undefined || token.to < caret) return { from: caret, items: fieldsFor('') };
+  const from = token.from + (text[token.from] === '-' ? 1 : 0);
+  const end = /^\s/.test(text.slice(caret)) ? '' : ' ';
+  const typed = (token.values.at(-1)?.text ?? '').toLowerCase();
+  const field = token.field === undefined ? undefined : searchFieldOf(token.field);
+  if (field === 'since' || field === 'until') {
+    const items = usualTimes
+      .filter((time) => time.startsWith(typed))
+      .map((time) => ({ label: `${field}:${time}`, detail: '', insert: `${field}:${time}${end}` }));
+    return { from, items };
+  }
+  const fitting = values
+    .filter((known) => field === undefined || known.field === field)
+    .filter(({ value }) => value.toLowerCase().includes(typed))
+    .sort((one, other) => other.count - one.count);
+  const items = fitting.slice(0, most).map((known) => {
+    const term = termOf(known.field, known.value);
+    return { label: printable(term, 80), detail: countWords(known.count), insert: `${term}${end}` };
+  });
+  const fields = token.field === undefined ? fieldsFor(typed) : [];
+  return { from, items: [...fields, ...items].slice(0, most) };
+}
+
+function fieldsFor(typed: string): readonly Suggestion[] {
+  return searchFieldNames
+    .filter((name) => name.startsWith(typed))
+    .map((name) => ({ label: `${name}:`, detail: searchFields[name](), insert: `${name}:` }));
+}
+
+function countWords(count: number): string {
+  return count === 1 ? l10n.t('1 event') : l10n.t('{0} events', count.toLocaleString('en'));
+}
+
+/** A term that no event has, and what is nearest to it. */
+export interface Correction {
+  /** As it was typed. */
+  readonly typed: string;
+  readonly known: KnownValue;
+  /** The search with it. */
+  readonly search: string;
+}
+
+/** Of one letter in so many another one may be meant. */
+const lettersOfMistake = 3;
+
+/** What was meant by a search that finds nothing: the first of its words that no value has, and the nearest one. */
+export function correctionOf(
+  search: Search,
+  values: readonly KnownValue[],
+): Correction | undefined {
+  for (const { isNot, wanted, from, to } of search.terms) {
+    const typed = typedIn(wanted);
+    if (isNot || typed === undefined) continue;
+    const lower = typed.toLowerCase();
+    const ofField = values.filter(({ field }) => wanted.kind === 'word' || field === wanted.kind);
+    const isThere = ofField.some(({ value }) =>
+      wanted.kind === 'word' ? value.toLowerCase().includes(lower) : value === typed,
+    );
+    if (isThere) continue;
+    const rated = ofField
+      .map((known) => ({ known, letters: lettersBetween(lower, known.value.toLowerCase()) }))
+      .filter(({ letters }) => letters * lettersOfMistake <= lower.length)
+      .sort((one, other) => one.letters - other.letters || other.known.count - one.known.count);
+    const [nearest] = rated;
+    if (nearest === undefined) continue;
+    const { known } = nearest;
+    const { text } = search;
+    const term = termOf(known.field, known.value);
+    return { typed, known, search: `${text.slice(0, from)}${term}${text.slice(to)}` };
+  }
+  return undefined;
+}
+
+function typedIn(wanted: Wanted): string | undefined {
+  switch (wanted.kind) {
+    case 'word':
+      return wanted.word;
+    case 'user':
+    case 'by':
+      return wanted.names[0];
+    case 'hsm':
+    case 'what':
+    case 'opcode':
+      return wanted.values[0]?.text;
+    default:
+      return undefined;
+  }
+}
+
+/** What the search line offers while somebody types. */
+export interface Suggestion {
+  readonly label: string;
+  readonly detail: string;
+  /** What replaces the text from `from` on to the caret. */
+  readonly insert: string;
+}

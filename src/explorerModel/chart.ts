@@ -1,0 +1,99 @@
+import * as l10n from '@vscode/l10n';
+import { lastNotAbove } from '../audit/record/numberList';
+import type { Clock } from './clock';
+import type { EventColumns } from './eventColumns';
+import { countMarked } from './eventMarks';
+import type { Explored } from './explored';
+import type { SearchedTime } from '../audit/search/searchTimes';
+import type { Chart } from './shown';
+
+const bars = 120;
+/** So many are counted between two steps: about a millisecond, where events are spread evenly. */
+const barsOfStep = 8;
+const second = 1000;
+const minute = 60 * second;
+const hour = 60 * minute;
+const day = 24 * hour;
+/** How far apart the times below the chart may be, in ms. */
+const distances = [
+  ...[1, 2, 5, 10, 30].map((count) => count * second),
+  ...[1, 2, 5, 10, 30].map((count) => count * minute),
+  ...[1, 3, 6, 12].map((count) => count * hour),
+  ...[1, 2, 7, 14, 28, 91, 182, 364, 1820].map((count) => count * day),
+];
+const mostTicks = 6;
+
+/** The time that a chart shows, Unix ms; undefined where no event has a time. */
+export function chartSpan(
+  { columns: { times }, length }: EventColumns,
+  { from, to }: SearchedTime,
+): { readonly from: number; readonly to: number } | undefined {
+  const first = times[lastNotAbove(length, (place) => times[place] ?? 0, -Infinity) + 1];
+  if (length === 0 || first === undefined) return undefined;
+  const start = Math.floor(Math.max(first, from) / 1000);
+  const end = Math.ceil(Math.min(times[length - 1] ?? 0, to) / 1000) + 1;
+  return { from: start, to: Math.max(end, start + bars) };
+}
+
+/** The events that are found in a time, bar by bar. */
+export function* barsOf(
+  { events: all, counts, clock }: Pick<Explored, 'events' | 'counts' | 'clock'>,
+  found: Uint8Array,
+  { from, to }: { readonly from: number; readonly to: number },
+): Generator<
+  undefined,
+  Pick<Chart, 'from' | 'to' | 'events' | 'failed' | 'labels' | 'ticks'>,
+  undefined
+> {
+  const timeOf = (bar: number): number => from + ((to - from) * bar) / bars;
+  const placeAt = (ms: number): number => all.placeAt(ms * 1000);
+  const events: number[] = [];
+  const failed: number[] = [];
+  const labels: string[] = [];
+  let next = placeAt(from);
+  for (let bar = 0; bar < bars; bar++) {
+    const end = placeAt(timeOf(bar + 1));
+    const count = countMarked(found, next, end);
+    const failures = countAmong(found, counts.failures, next, end);
+    next = end;
+    if (bar % barsOfStep === 0) yield;
+    events.push(count);
+    failed.push(failures);
+    labels.push(
+      l10n.t(
+        '{0}: {1} events, {2} failed',
+        clock.moment(timeOf(bar) * 1000),
+        clock.count(count),
+        clock.count(failures),
+      ),
+    );
+  }
+  return { from, to, events, failed, labels, ticks: ticksOf(from, to, clock) };
+}
+
+/** How many of some ascending places are found, from one place up to another. */
+function countAmong(found: Uint8Array, places: Uint32Array, from: number, to: number): number {
+  let count = 0;
+  let at = lastNotAbove(places.length, (index) => places[index] ?? 0, from - 1) + 1;
+  for (; at < places.length && (places[at] ?? 0) < to; at++) count += found[places[at] ?? 0] ?? 0;
+  return count;
+}
+
+/** Round times, few enough to be read beside each other. */
+function ticksOf(from: number, to: number, clock: Clock): Chart['ticks'] {
+  const distance = distances.find((one) => (to - from) / one <= mostTicks) ?? to - from;
+  const midnight = clock.dayStart(from * 1000) / 1000;
+  const ticks: { time: number; label: string }[] = [];
+  for (let time = midnight; time <= to; time += distance) {
+    if (time < from) continue;
+    const isMidnight = clock.dayStart(time * 1000) === time * 1000;
+    const label =
+      distance >= day || isMidnight
+        ? clock.date(time * 1000)
+        : distance < minute
+          ? clock.time(time * 1000)
+          : clock.minute(time * 1000);
+    ticks.push({ time, label });
+  }
+  return ticks;
+}

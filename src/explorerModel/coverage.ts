@@ -1,0 +1,108 @@
+import * as l10n from '@vscode/l10n';
+import type { ClusterRecord } from '../audit/record/clusterRecord';
+import { printable } from '../audit/text/printable';
+import type { Clock } from './clock';
+import { type ExploredLog, areOfSeveralClusters } from './exploredLog';
+import { fetchAgain, type MissingEvents } from './missingEvents';
+import type { SearchedTime } from '../audit/search/searchTimes';
+import type { Coverage, Note } from './shown';
+
+/** What only those know who read the logs. */
+export interface Reading {
+  readonly isReading: boolean;
+  /** `Read up to 03:14:20`, or how far the reading is. */
+  readonly readTo: string;
+  /** Whether missing events can be fetched. */
+  readonly canFetch: boolean;
+  /** Times that were not read, oldest first. Their events do not count as missing. */
+  readonly unread?: readonly SearchedTime[];
+}
+
+/** What the count and all else speak of. */
+export interface Covered {
+  readonly logs: readonly ExploredLog[];
+  /** How many events are shown, and how many there are. */
+  readonly shown: number;
+  readonly all: number;
+  /** The times of the first and the last event, Unix µs. */
+  readonly first: number;
+  readonly last: number;
+  readonly hsms: readonly string[];
+  /** How many events stand in several logs. */
+  readonly repeats: number;
+  /** In the time that is searched. */
+  readonly missing: readonly MissingEvents[];
+  /** Undefined until the logs are understood. */
+  readonly record: ClusterRecord | undefined;
+  readonly isJudged: boolean;
+}
+
+/** Says which events are shown, and which are not there to be shown. */
+export function coverageOf(covered: Covered, reading: Reading, clock: Clock): Coverage {
+  const { shown, all, logs, record } = covered;
+  const notes: Note[] = [];
+  const add = (text: string, isWarning = false): void => {
+    notes.push({ words: [{ text }], isWarning });
+  };
+  if (all > 0) add(spanWords(covered, clock));
+  if (all > 0 && !reading.isReading) {
+    if (record === undefined) add(l10n.t('Looking for missing events…'));
+    else notes.push(missingNote(covered, reading, clock));
+    const isJudging = record !== undefined && !covered.isJudged && !areOfSeveralClusters(logs);
+    if (isJudging) add(l10n.t('Checking the rules…'));
+  }
+  if (record?.isMixed === true) {
+    add(l10n.t('A log mixes several HSMs and does not say which wrote what'), true);
+  }
+  if (covered.repeats > 0) {
+    add(l10n.t('Duplicates left out: {0}', clock.count(covered.repeats)));
+  }
+  if (areOfSeveralClusters(logs)) {
+    add(
+      l10n.t('These logs are of several clusters. Explore one for its findings, keys and users'),
+      true,
+    );
+  }
+  const count = clock.count(all);
+  return {
+    count:
+      shown === all
+        ? all === 1
+          ? l10n.t('1 event')
+          : l10n.t('{0} events', count)
+        : l10n.t('{0} of {1} events', clock.count(shown), count),
+    shown,
+    notes,
+    readTo: reading.readTo,
+    isReading: reading.isReading,
+  };
+}
+
+/** `All 3 HSMs, 2 March – 17 April` */
+function spanWords({ hsms, first, last }: Covered, clock: Clock): string {
+  const [only] = hsms;
+  const which =
+    hsms.length === 1 && only !== undefined
+      ? printable(only, 64)
+      : hsms.length === 2
+        ? l10n.t('Both HSMs')
+        : l10n.t('All {0} HSMs', clock.count(hsms.length));
+  if (!Number.isFinite(last)) return l10n.t('{0}, without times', which);
+  return l10n.t('{0}, {1}', which, clock.span(first, last));
+}
+
+/** So many gaps are fetched by one click, the newest ones. */
+const mostFetched = 200;
+
+function missingNote({ missing }: Covered, { canFetch, unread = [] }: Reading, clock: Clock): Note {
+  const count = missing.reduce((sum, one) => sum + one.count, 0);
+  if (count === 0) {
+    const text =
+      unread.length === 0 ? l10n.t('None missing') : l10n.t('None missing in what was read');
+    return { words: [{ text }], isWarning: false };
+  }
+  const words = [{ text: l10n.t('{0} missing', clock.count(count)) }];
+  return canFetch
+    ? { words, isWarning: true, action: fetchAgain(...missing.slice(-mostFetched)) }
+    : { words, isWarning: true };
+}

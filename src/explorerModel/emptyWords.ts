@@ -1,0 +1,47 @@
+import * as l10n from '@vscode/l10n';
+import { printable } from '../audit/text/printable';
+import type { EventColumns } from './eventColumns';
+import { type Search, withoutTime } from '../audit/search/search';
+import { correctionOf, type KnownValue } from '../audit/search/suggestions';
+import type { Action, Overview } from './shown';
+
+/** What is said where no event is shown: what was meant by a word that no event has, or what there is instead. */
+export function emptyWords(
+  events: EventColumns,
+  search: Search,
+  values: readonly KnownValue[],
+): Overview['empty'] {
+  if (events.length === 0) {
+    return { words: [{ text: l10n.t('There is no audit event in it.') }], actions: [] };
+  }
+  const correction = correctionOf(search, values);
+  if (correction !== undefined) {
+    const { typed, known, search: meant } = correction;
+    const name = printable(known.value, 64);
+    return {
+      words: [
+        { text: `${l10n.t('No event says {0}.', printable(typed, 64))} ` },
+        { text: l10n.t('Did you mean {0}?', name) },
+      ],
+      actions: [searchFor(meant, name)],
+    };
+  }
+  const { from, to } = search.time;
+  const before = events.placeAt(from);
+  const after = events.length - events.placeAt(to);
+  if (before + after === 0) return { words: [{ text: l10n.t('No event matches.') }], actions: [] };
+  return {
+    words: [{ text: l10n.t('No event of this time matches.') }],
+    actions: [searchFor(withoutTime(search), l10n.t('Search all times'))],
+  };
+}
+
+/** What shows the events of another search; its id is read by `searchedFor`. */
+function searchFor(search: string, label: string): Action {
+  return { id: `search ${search}`, label };
+}
+
+/** The search that the action of an id asks for; undefined for any other action. */
+export function searchedFor(id: string): string | undefined {
+  return id.startsWith('search ') ? id.slice('search '.length) : undefined;
+}

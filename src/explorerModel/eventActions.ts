@@ -1,0 +1,200 @@
+import { connectionOf } from '../audit/event/sessionHandle';
+import type { ClusterRecord } from '../audit/record/clusterRecord';
+import type { Command } from '../audit/record/commands';
+import { logOf, placeOf, rowOf, type RecordLog } from '../audit/record/recordLog';
+import { hsmOf } from '../audit/record/startEvents';
+import type { EventColumns } from './eventColumns';
+import { inParts } from '../audit/inParts';
+import { WrongPasswords } from './wrongPasswords';
+
+/** So many events are looked at between two steps: about a millisecond. */
+const eventsOfStep = 1024;
+/** So much earlier, in µs, the first event of an action may be: no HSM copies later. */
+const longestDelay = 6_000_000;
+/** No more events stand between two of one action. */
+const furthest = 0xffff;
+/** So soon after it connects, in µs, a client logs in. */
+const connecting = 2_000_000;
+
+/** What begins something that another event of the same HSM ends. */
+const beginnings: Readonly<Partial<Record<Command, Command>>> = {
+  'backup-end': 'backup-begin',
+  'restore-end': 'restore-begin',
+};
+
+/**
+ * Says of events what the record knows: who sent their command, and which of them are one action. That is a command with
+ * its copies on other HSMs, a login with the connection that it came on, a new key that is sent to the other HSMs, the
+ * begin and end of a backup.
+ */
+export class EventActions {
+  /** How many events are explained. */
+  private length = 0;
+  readonly wrongPasswords = new WrongPasswords();
+  /** Backups and restores that go on, with the place of their event. */
+  private readonly begun = new Map<string, number>();
+  /** Of each key the place of the event that made it, plus 1, until it is copied out. */
+  private made = new Uint32Array(0);
+  /** Connections on which nobody has logged in yet, the oldest first. */
+  private connections = new Map<string, number>();
+
+  constructor(private readonly events: EventColumns) {}
+
+  /** Explains the events that are not yet, in steps. */
+  *explain(record: ClusterRecord): Generator<undefined, void, undefined> {
+    const { events } = this;
+    yield* events.named.learn(record.keys);
+    const made = new Uint32Array(events.named.length);
+    made.set(this.made);
+    this.made = made;
+    const afterGaps = new Set(record.gaps.map(({ before }) => before));
+    yield* inParts(
+      this.length,
+      events.length,
+      (_from, to) => this.explainUpTo(record, afterGaps, to),
+      eventsOfStep,
+    );
+    this.joinConnections(events.length - 1, Infinity);
+  }
+
+  private explainUpTo(record: ClusterRecord, afterGaps: ReadonlySet<number>, end: number): void {
+    const { events, wrongPasswords } = this;
+    for (; this.length < end; this.length++) {
+      const place = this.length;
+      const { columns, kinds } = events;
+      const number = columns.kinds[place] ?? 0;
+      const kind = kinds.all[number];
+      const log = kind === undefined ? undefined : record.logs[kind.log];
+      if (kind === undefined || log === undefined || kind.facts.isCertificate) continue;
+      const row = columns.rows[place] ?? 0;
+      const hsm = hsmOf(log, row);
+      columns.kinds[place] = kinds.explained(number, record.by(kind.log, row), hsm);
+      if (afterGaps.size > 0 && afterGaps.has(placeOf(kind.log, row))) wrongPasswords.afterGap(hsm);
+      const { command } = kind;
+      if (command === 'other') continue;
+      wrongPasswords.next(place, command, kind);
+      if (command === 'login' && this.connections.size > 0)
+        this.joinConnections(place, (columns.times[place] ?? 0) - connecting);
+      this.follow(record, place, command, kind.log, log, row, hsm);
+    }
+  }
+
+  /**
+   * A client connects to all HSMs, and logs in on the others only once one has let it in: connections without a login are
+   * those of the login that follows at once.
+   *
+   * @param now the place of the last event that was looked at
+   * @param before up to which time a login would have come
+   */
+  private joinConnections(now: number, before: number): void {
+    const { columns, kinds } = this.events;
+    const { times } = columns;
+    for (const [connection, place] of this.connections) {
+      const time = times[place] ?? 0;
+      if (time > before) return;
+      this.connections.delete(connection);
+      for (let next = place + 1; next <= now && (times[next] ?? 0) - time < connecting; next++) {
+        if (kinds.all[columns.kinds[next] ?? 0]?.command !== 'login') continue;
+        this.join(place, next, now);
+        break;
+      }
+    }
+  }
+
+  private follow(
+    record: ClusterRecord,
+    place: number,
+    command: Command,
+    number: number,
+    log: RecordLog,
+    row: number,
+    hsm: string,
+  ): void {
+    const original = record.copyOf(number, row);
+    if (original !== undefined) {
+      const first = this.placeOf(logOf(original), rowOf(original), place);
+      if (first !== undefined) this.join(first, place, place);
+    }
+    switch (command) {
+      case 'connect':
+      case 'login': {
+        if (command === 'login' && this.connections.size === 0) return;
+        const session = log.table.exactSession(row);
+        if (session === undefined) return;
+        const connection = `${hsm} ${connectionOf(session)}`;
+        if (command === 'connect') {
+          this.connections.delete(connection);
+          this.connections.set(connection, place);
+          return;
+        }
+        const connected = this.connections.get(connection);
+        if (connected === undefined) return;
+        this.connections.delete(connection);
+        this.join(connected, place, place);
+        return;
+      }
+      case 'generate-key':
+      case 'import-key':
+        this.made[this.events.columns.keys[place] ?? 0] = place + 1;
+        return;
+      case 'extract-key':
+        this.copiedOut(place);
+        return;
+      case 'backup-begin':
+      case 'restore-begin':
+        this.begun.set(`${command} ${hsm}`, place);
+        return;
+      case 'backup-end':
+      case 'restore-end':
+        this.end(`${beginnings[command] ?? ''} ${hsm}`, place);
+        return;
+      default:
+        return;
+    }
+  }
+
+  private copiedOut(place: number): void {
+    const { times, keys } = this.events.columns;
+    const key = keys[place] ?? 0;
+    const first = (this.made[key] ?? 0) - 1;
+    if (first < 0) return;
+    this.made[key] = 0;
+    if ((times[place] ?? 0) - (times[first] ?? 0) < longestDelay) this.join(first, place, place);
+  }
+
+  private end(what: string, place: number): void {
+    const first = this.begun.get(what);
+    if (first === undefined) return;
+    this.begun.delete(what);
+    this.join(first, place, place);
+  }
+
+  /** Where the event of a row stands, shortly before another one. */
+  private placeOf(log: number, row: number, before: number): number | undefined {
+    const { columns, kinds } = this.events;
+    const { times, rows } = columns;
+    const earliest = (times[before] ?? 0) - longestDelay;
+    for (let place = before - 1; place >= 0 && before - place <= furthest; place--) {
+      if (rows[place] === row && kinds.all[columns.kinds[place] ?? 0]?.log === log) return place;
+      if ((times[place] ?? 0) < earliest) return undefined;
+    }
+    return undefined;
+  }
+
+  /**
+   * Makes one action of those of two events. It is known by the earliest event of both.
+   *
+   * @param now the place of the last event that was looked at
+   */
+  private join(one: number, other: number, now: number): void {
+    const { behind } = this.events.columns;
+    const root = one - (behind[one] ?? 0);
+    const otherRoot = other - (behind[other] ?? 0);
+    const first = Math.min(root, otherRoot);
+    const last = Math.max(root, otherRoot);
+    if (first === last || now - first > furthest) return;
+    for (let place = last; place <= now; place++) {
+      if (place - (behind[place] ?? 0) === last) behind[place] = place - first;
+    }
+  }
+}

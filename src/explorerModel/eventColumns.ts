@@ -1,0 +1,315 @@
+import type { ShownEvent } from '../audit/decoded/decodedView';
+import type { Shape } from '../audit/scan/shape';
+import type { TablePiece } from '../audit/scan/tablePiece';
+import { eventIdentity } from '../audit/table/auditLog';
+import type { ExactNumber } from '../audit/text/exactNumber';
+import { lastNotAbove } from '../audit/record/numberList';
+import { type EventKind, EventKinds } from './eventKinds';
+import type { ExploredLog } from './exploredLog';
+import { inParts } from '../audit/inParts';
+import { NamedKeys } from './namedKeys';
+
+/** So many events are read between two steps: about a millisecond. */
+const eventsOfStep = 8192;
+
+/** Events as columns, 22 bytes each. */
+class Columns {
+  /** Unix µs; of an event without a time that of the one before it. */
+  readonly times: Float64Array;
+  readonly rows: Uint32Array;
+  /** Numbers of `EventKinds`. */
+  readonly kinds: Uint32Array;
+  /** Numbers of `NamedKeys`. */
+  readonly keys: Uint32Array;
+  /** How many places before it the first event of its action stands; 0 for that event itself. */
+  readonly behind: Uint16Array;
+
+  constructor(readonly room: number) {
+    this.times = new Float64Array(room);
+    this.rows = new Uint32Array(room);
+    this.kinds = new Uint32Array(room);
+    this.keys = new Uint32Array(room);
+    this.behind = new Uint16Array(room);
+  }
+
+  copy(from: Columns, at: number, to: number, count: number): void {
+    this.times.set(from.times.subarray(at, at + count), to);
+    this.rows.set(from.rows.subarray(at, at + count), to);
+    this.kinds.set(from.kinds.subarray(at, at + count), to);
+    this.keys.set(from.keys.subarray(at, at + count), to);
+    this.behind.set(from.behind.subarray(at, at + count), to);
+  }
+
+  copyOne(from: Columns, at: number, to: number): void {
+    this.times[to] = from.times[at] ?? 0;
+    this.rows[to] = from.rows[at] ?? 0;
+    this.kinds[to] = from.kinds[at] ?? 0;
+    this.keys[to] = from.keys[at] ?? 0;
+  }
+}
+
+/** A piece of a log's table, and the row at which it begins. */
+interface LogPiece {
+  readonly explored: ExploredLog;
+  readonly log: number;
+  readonly piece: TablePiece;
+  readonly first: number;
+}
+
+/**
+ * The events of several logs in the order of time, as columns. Events of one log keep their order where their times are
+ * the same, and one without a time stays behind the one before it. The clocks of HSMs differ a little, so that the order
+ * across them is as good as they are.
+ *
+ * What grows is only read where it is new. Whoever looks at it meanwhile has the columns as they were.
+ */
+export class EventColumns {
+  readonly kinds = new EventKinds();
+  readonly named = new NamedKeys();
+  length = 0;
+  columns = new Columns(0);
+  /** Counts how often events came between others: all that stood behind them has another place then. */
+  moves = 0;
+  /** How many events were left out that are in it already: logs may overlap. */
+  repeats = 0;
+  /** Of each log how many rows are in it, and when the last one of them was. */
+  private readonly taken: { readonly rows: number; readonly last: number }[] = [];
+
+  /** Whether logs still have what was taken of them: a file may be another one by now. */
+  isOf(logs: readonly ExploredLog[]): boolean {
+    return this.taken.every(({ rows, last }, log) => {
+      const table = logs[log]?.table;
+      return table !== undefined && table.length >= rows && Object.is(table.time(rows - 1), last);
+    });
+  }
+
+  /** The log and the row of the event at a place. */
+  eventAt(place: number): ShownEvent {
+    const { kinds, rows } = this.columns;
+    return { log: this.kinds.all[kinds[place] ?? 0]?.log ?? 0, row: rows[place] ?? 0 };
+  }
+
+  /** The place of the first event that is not before a time, Unix µs. */
+  placeAt(time: number): number {
+    const { times } = this.columns;
+    return lastNotAbove(this.length, (place) => times[place] ?? 0, time - 0.5) + 1;
+  }
+
+  /** The places of the events of some kinds, from a time up to another without that, Unix µs. */
+  *placesOf(
+    isWanted: (kind: EventKind) => boolean,
+    from = -Infinity,
+    to = Infinity,
+  ): Generator<number, undefined, undefined> {
+    const wanted = Uint8Array.from(this.kinds.all, (kind) => Number(isWanted(kind)));
+    if (!wanted.includes(1)) return;
+    const { kinds } = this.columns;
+    const end = this.placeAt(to);
+    let place = nextWanted(kinds, wanted, this.placeAt(from), end);
+    for (; place < end; place = nextWanted(kinds, wanted, place + 1, end)) yield place;
+  }
+
+  /** Takes the rows of logs that are not in it yet. */
+  *read(logs: readonly ExploredLog[]): Generator<undefined, void, undefined> {
+    for (const [log, explored] of logs.entries()) {
+      const { table } = explored;
+      const from = this.taken[log]?.rows ?? 0;
+      const to = table.length;
+      this.taken[log] = { rows: to, last: table.time(to - 1) };
+      if (from === to) continue;
+      const added = yield* this.readRows(explored, log, from, to);
+      const count = yield* this.dropKnown(logs, added);
+      if (count > 0) yield* this.merge(added, count);
+    }
+  }
+
+  private *readRows(
+    explored: ExploredLog,
+    log: number,
+    from: number,
+    to: number,
+  ): Generator<undefined, Columns, undefined> {
+    const added = new Columns(to - from);
+    const sorted: boolean[] = [];
+    let first = 0;
+    for (const { piece, rows } of explored.table.parts()) {
+      const part = { explored, log, piece, first };
+      const read = (row: number, end: number): void => {
+        sorted.push(this.readPart(part, row, end, added, row - from));
+      };
+      yield* inParts(Math.max(first, from), Math.min(first + rows, to), read, eventsOfStep);
+      first += rows;
+    }
+    return sorted.includes(false) ? inOrder(added) : added;
+  }
+
+  /**
+   * Writes the rows [from, to) of a log into columns, from the place `start` on.
+   *
+   * @returns whether they are in the order of time
+   */
+  private readPart(
+    { explored, log, piece, first }: LogPiece,
+    from: number,
+    to: number,
+    { times, rows, keys, kinds: kindOf }: Columns,
+    start: number,
+  ): boolean {
+    const { kinds } = this;
+    const { streamOf } = explored;
+    const { vocabulary, shapes, times: printed, extras, extrasAt } = piece;
+    let stream: string | undefined;
+    let source = kinds.source(log, vocabulary, stream);
+    let time = start === 0 ? -Infinity : (times[start - 1] ?? 0);
+    let isSorted = true;
+    for (let row = from, place = start; row < to; row++, place++) {
+      const at = row - first;
+      if (streamOf !== undefined) {
+        const own = streamOf(row);
+        if (own !== stream) source = kinds.source(log, vocabulary, (stream = own));
+      }
+      const shape = vocabulary.shape(shapes[at] ?? 0);
+      const own = printed[at] ?? NaN;
+      if (own < time) isSorted = false;
+      if (!Number.isNaN(own)) time = own;
+      times[place] = time;
+      rows[place] = row;
+      kindOf[place] = kinds.kindOf(source, piece, shape, at, log, explored, row);
+      if (!hasKeys(shape)) continue;
+      const handle = onlyKey(shape, extras, extrasAt[at] ?? 0);
+      keys[place] = handle === 0 ? this.keysOf(explored, row) : this.named.numberOf(handle);
+    }
+    return isSorted;
+  }
+
+  private keysOf({ table }: ExploredLog, row: number): number {
+    let first: ExactNumber = 0;
+    let others: ExactNumber[] | undefined;
+    table.visitKeys(row, (handle, isOther) => {
+      // `Key Handle` stands beside the two others in some logs, with a number of its own.
+      if (handle === 0 || handle === first) return;
+      if (first === 0) first = handle;
+      else if (isOther) this.named.hasUnlisted = true;
+      else (others ??= [first]).push(handle);
+    });
+    if (others !== undefined) return this.named.numberOfAll(others);
+    return first === 0 ? 0 : this.named.numberOf(first);
+  }
+
+  /**
+   * Takes out sorted events that are there already.
+   *
+   * @returns how many are left, at the beginning
+   */
+  private *dropKnown(
+    logs: readonly ExploredLog[],
+    added: Columns,
+  ): Generator<undefined, number, undefined> {
+    const { columns: old, length, kinds } = this;
+    const identity = (columns: Columns, place: number): string => {
+      const log = logs[kinds.all[columns.kinds[place] ?? 0]?.log ?? 0];
+      return log === undefined ? '' : eventIdentity(log.log, columns.rows[place] ?? 0);
+    };
+    let known = this.placeAt(added.times[0] ?? 0);
+    if (known === length && !hasEqualNeighbours(added.times)) return added.room;
+    let count = 0;
+    yield* inParts(0, added.room, (from, to) => {
+      for (let place = from; place < to; place++) {
+        const time = added.times[place] ?? 0;
+        while (known < length && (old.times[known] ?? 0) < time) known++;
+        let isKnown = false;
+        if (known < length && old.times[known] === time && Number.isFinite(time)) {
+          const own = identity(added, place);
+          for (let one = known; one < length && old.times[one] === time && !isKnown; one++) {
+            isKnown = identity(old, one) === own;
+          }
+        }
+        for (let one = count - 1; one >= 0 && added.times[one] === time && !isKnown; one--) {
+          isKnown = Number.isFinite(time) && identity(added, one) === identity(added, place);
+        }
+        if (isKnown) this.repeats++;
+        else if (count === place) count++;
+        else added.copyOne(added, place, count++);
+      }
+    });
+    return count;
+  }
+
+  /** Puts sorted events where they belong. */
+  private *merge(added: Columns, count: number): Generator<undefined, void, undefined> {
+    const { columns: old, length } = this;
+    if (length === 0) {
+      [this.columns, this.length] = [added, count];
+      return;
+    }
+    const earliest = added.times[0] ?? 0;
+    const same = lastNotAbove(length, (index) => old.times[index] ?? 0, earliest) + 1;
+    const isBehind = same === length;
+    // Where all of them are later, nothing that is there moves.
+    const hasRoom = isBehind && old.room >= length + count;
+    const room = Math.max(old.room, Math.ceil((length + count) * 1.25));
+    const merged = hasRoom ? old : new Columns(room);
+    if (!hasRoom) merged.copy(old, 0, 0, same);
+    if (isBehind) {
+      merged.copy(added, 0, same, count);
+    } else {
+      this.moves++;
+      let [one, other] = [same, 0];
+      /** Where the old events are, from `same` on: those of one action stay together. */
+      const places = new Uint32Array(length - same);
+      for (let to = same; to < length + count; to++) {
+        if (to % (eventsOfStep * 8) === 0) yield;
+        const isOld =
+          other >= count || (one < length && (old.times[one] ?? 0) <= (added.times[other] ?? 0));
+        if (isOld) {
+          const distance = old.behind[one] ?? 0;
+          const root = one - distance;
+          merged.copyOne(old, one, to);
+          places[one - same] = to;
+          const moved = to - (root < same ? root : (places[root - same] ?? to));
+          merged.behind[to] = distance === 0 || moved > 0xffff ? 0 : moved;
+          one++;
+        } else merged.copyOne(added, other++, to);
+      }
+    }
+    this.columns = merged;
+    this.length = length + count;
+  }
+}
+
+function hasKeys(shape: Shape): boolean {
+  return shape.privateKey >= 0 || shape.publicKey >= 0 || shape.key >= 0;
+}
+
+/** The handle of an event that names one secret or private key of 32 bits, as nearly all do; else 0. */
+function onlyKey(
+  { privateKey, publicKey, key, wideKeys }: Shape,
+  extras: Uint32Array,
+  at: number,
+): number {
+  if (wideKeys || key >= 0 || privateKey < 0 || (publicKey >= 0 && extras[at + publicKey] !== 0))
+    return 0;
+  return extras[at + privateKey] ?? 0;
+}
+
+function hasEqualNeighbours(times: Float64Array): boolean {
+  for (let place = 1; place < times.length; place++) {
+    if (times[place] === times[place - 1]) return true;
+  }
+  return false;
+}
+
+function nextWanted(kinds: Uint32Array, wanted: Uint8Array, from: number, end: number): number {
+  let place = from;
+  while (place < end && wanted[kinds[place] ?? 0] === 0) place++;
+  return place;
+}
+
+function inOrder(columns: Columns): Columns {
+  const { times, room } = columns;
+  const order = Uint32Array.from({ length: room }, (_, index) => index);
+  order.sort((one, other) => (times[one] ?? 0) - (times[other] ?? 0) || one - other);
+  const sorted = new Columns(room);
+  order.forEach((from, to) => sorted.copyOne(columns, from, to));
+  return sorted;
+}

@@ -1,0 +1,157 @@
+import { printedActor, type Actor } from '../audit/record/actors';
+import { commandOf, type Command } from '../audit/record/commands';
+import { hsmOf } from '../audit/record/startEvents';
+import type { Shape, ShapeFacts } from '../audit/scan/shape';
+import type { TablePiece } from '../audit/scan/tablePiece';
+import type { Vocabulary } from '../audit/scan/vocabulary';
+import { Combinations } from './combinations';
+import type { ExploredLog } from './exploredLog';
+import { KindSamples } from './kindSamples';
+
+/** All that events have in common which say the same of the same users on the same HSM: one object for all of them. */
+export interface EventKind {
+  /** The number of its log. */
+  readonly log: number;
+  readonly facts: ShapeFacts;
+  readonly command: Command;
+  readonly hsm: string;
+  /** As printed. Hostile text. */
+  readonly user: string | undefined;
+  readonly target: string | undefined;
+  /** Who sent the command, as far as it is known yet. Hostile text. */
+  readonly who: string | undefined;
+  readonly isInferred: boolean;
+  /** Whether its events say when they were. */
+  readonly isTimed: boolean;
+  /** The same for kinds that differ in nothing but their log and HSM. */
+  readonly alike: number;
+}
+
+/** Gives numbers to the kinds of events. */
+export class EventKinds {
+  readonly all: EventKind[] = [];
+  readonly samples = new KindSamples();
+  private readonly combinations = new Combinations();
+  private readonly kindOfCombination: number[] = [];
+  private readonly byText = new Map<string, number>();
+  private readonly alike = new Map<string, number>();
+  /** Of each kind those that differ in what the record says, by who sent the command. */
+  private readonly withWho: (Map<string | undefined, number[]> | undefined)[] = [];
+  private lastSource = 0;
+  private readonly sources = new Map<Vocabulary, Map<string, number>>();
+
+  /** A number for where events come from whose numbers of words mean the same; an even one. */
+  source(log: number, vocabulary: Vocabulary, stream: string | undefined): number {
+    const ofVocabulary = this.sources.get(vocabulary) ?? new Map<string, number>();
+    this.sources.set(vocabulary, ofVocabulary);
+    const key = `${log} ${stream ?? ''}`;
+    let source = ofVocabulary.get(key);
+    if (source === undefined) ofVocabulary.set(key, (source = this.lastSource += 2));
+    return source;
+  }
+
+  /**
+   * The kind of an event.
+   *
+   * @param at its row in the piece
+   * @param row its row in the log
+   */
+  kindOf(
+    source: number,
+    piece: TablePiece,
+    shape: Shape,
+    at: number,
+    log: number,
+    explored: ExploredLog,
+    row: number,
+  ): number {
+    const { extras } = piece;
+    const from = piece.extrasAt[at] ?? 0;
+    const isTimed = !Number.isNaN(piece.times[at] ?? NaN);
+    const combination = this.combinations.numberOf(
+      isTimed ? source : source + 1,
+      piece.shapes[at] ?? 0,
+      piece.reboots[at] ?? 0,
+      shape.user < 0 ? none : (extras[from + shape.user] ?? none),
+      shape.target < 0 ? none : (extras[from + shape.target] ?? none),
+      shape.userId < 0 ? none : (extras[from + shape.userId] ?? none),
+    );
+    const known = this.kindOfCombination[combination];
+    if (known !== undefined) return known;
+    const { length } = this.all;
+    const kind = this.add(log, explored, row, shape.facts, isTimed);
+    if (kind === length) this.samples.add(kind, piece, at, shape);
+    this.kindOfCombination[combination] = kind;
+    return kind;
+  }
+
+  private add(
+    log: number,
+    explored: ExploredLog,
+    row: number,
+    facts: ShapeFacts,
+    isTimed: boolean,
+  ): number {
+    const { table } = explored;
+    const who = printedActor(table, row);
+    const isInferred = false;
+    const [user, target] = [table.user(row), table.targetUser(row)];
+    const hsm = hsmOf(explored, row);
+    const command = facts.isCertificate ? 'other' : commandOf(facts);
+    return this.numberOf({ log, facts, command, hsm, user, target, who, isInferred, isTimed });
+  }
+
+  /** The kind of an event of which the record says who sent it, and on which HSM. */
+  explained(number: number, { name, sure }: Actor, hsm: string): number {
+    const kind = this.all[number];
+    if (kind === undefined) return number;
+    const isInferred = sure === 'inferred';
+    if (kind.who === name && kind.isInferred === isInferred && kind.hsm === hsm) return number;
+    const byName = (this.withWho[number] ??= new Map<string | undefined, number[]>());
+    const known = byName.get(name) ?? [];
+    for (const one of known) {
+      const other = this.all[one];
+      if (other?.isInferred === isInferred && other.hsm === hsm) return one;
+    }
+    const { length } = this.all;
+    const found = this.numberOf({ ...kind, who: name, isInferred, hsm });
+    if (found === length) this.samples.addLike(found, number);
+    byName.set(name, [...known, found]);
+    return found;
+  }
+
+  private numberOf(kind: Omit<EventKind, 'alike'>): number {
+    const { log, facts, hsm, user, target, who, isInferred, isTimed } = kind;
+    const {
+      isCertificate,
+      opcode,
+      opcodeCode,
+      commandType,
+      userType,
+      responseCode,
+      responseText,
+      ended,
+    } = facts;
+    const common = JSON.stringify([
+      isCertificate,
+      // What is not there differs from an empty one.
+      ...[opcode, commandType, userType, responseCode, responseText, user, target, who].map(
+        (one) => one ?? null,
+      ),
+      String(opcodeCode),
+      ended,
+    ]);
+    const own = JSON.stringify([log, isInferred, isTimed, hsm, facts.logType ?? null]);
+    const text = `${own} ${common}`;
+    const number = this.byText.get(text);
+    if (number !== undefined) return number;
+    let alike = this.alike.get(common);
+    if (alike === undefined) this.alike.set(common, (alike = this.alike.size));
+    this.all.push({ ...kind, alike });
+    this.byText.set(text, this.all.length - 1);
+    return this.all.length - 1;
+  }
+}
+
+/** In the place of a name that an event does not have. */
+const none = 0xffffffff;

@@ -1,0 +1,71 @@
+import * as l10n from '@vscode/l10n';
+import { printable } from '../audit/text/printable';
+import type { Clock } from './clock';
+import type { EventColumns } from './eventColumns';
+import { shortHsm } from './lineWords';
+import { stateOf, termOf } from '../audit/search/searchTerms';
+import type { Facet } from './shown';
+import { countsOf, type KindCounts } from './valueCounts';
+
+/** What events can be filtered by, in the order of the page. */
+export const facetFields = ['is', 'by', 'what', 'hsm', 'key'] as const;
+export type FacetField = (typeof facetFields)[number];
+
+/** So many values of a field are shown. */
+const mostValues = 5;
+
+const titles: Readonly<Record<FacetField, () => string>> = {
+  is: () => l10n.t('Outcome'),
+  by: () => l10n.t('Who'),
+  what: () => l10n.t('What'),
+  hsm: () => l10n.t('HSM'),
+  key: () => l10n.t('Key'),
+};
+
+/** The values of a field, those that the search asks for first, then the most frequent; undefined where there is none. */
+export function facetOf(
+  field: FacetField,
+  events: EventColumns,
+  counts: KindCounts,
+  search: string,
+  clock: Clock,
+): Facet | undefined {
+  const { values, all } = countsOf(events, counts, field);
+  if (all === 0) return undefined;
+  // Reading the search once for each of a thousand keys would take longer than the search.
+  const candidates = values.filter(
+    ([value], index) => field !== 'key' || index < mostValues || search.includes(value),
+  );
+  const stated = candidates.map(([value, count]) => {
+    const term = termOf(field, value);
+    return { value, count, term, state: stateOf(search, term) };
+  });
+  const chosen = stated.filter(({ state }) => state !== 'none');
+  const others = stated.filter(({ state }) => state === 'none');
+  if (field === 'is')
+    others.sort((one, other) => Number(other.value === 'failed') - Number(one.value === 'failed'));
+  return {
+    title: titles[field](),
+    values: [...chosen, ...others].slice(0, mostValues).map(({ value, count, term, state }) => ({
+      label: labelOf(field, value),
+      count: clock.count(count),
+      term,
+      state,
+      ...(field === 'is' && value === 'failed' && { isFailed: true }),
+    })),
+    more: Math.max(0, all - mostValues),
+  };
+}
+
+function labelOf(field: FacetField, value: string): string {
+  if (field === 'is') {
+    return value === 'ok'
+      ? l10n.t('Succeeded')
+      : value === 'failed'
+        ? l10n.t('Failed')
+        : l10n.t('Does not say');
+  }
+  if (field === 'hsm') return shortHsm(value);
+  const label = printable(value, 64);
+  return field === 'what' ? label.charAt(0).toUpperCase() + label.slice(1) : label;
+}

@@ -1,0 +1,83 @@
+import { lastNotAbove } from '../audit/record/numberList';
+
+/** Events that belong to a line before them. They end where a line or others begin. */
+export interface MovedEvents {
+  readonly line: number;
+  readonly from: number;
+}
+
+/** Events of a line that stand together. */
+interface Stretch extends MovedEvents {
+  readonly to: number;
+}
+
+/** The events of lines, those of each together. */
+export interface GatheredLines {
+  readonly shown: Uint32Array;
+  /** The first event of each line, as an index among those that are shown. */
+  readonly firsts: Uint32Array;
+  /** Of lines whose events stood apart, how far behind the first one the event is by which the line has its place. */
+  readonly anchors: ReadonlyMap<number, number>;
+}
+
+/**
+ * Puts the events of each line together, within `shown` itself.
+ *
+ * @param order whether a line has the place of its last events, or of its first ones
+ */
+export function gatheredLines(
+  shown: Uint32Array,
+  firsts: Uint32Array,
+  moved: readonly MovedEvents[],
+  order: 'newest' | 'oldest',
+): GatheredLines {
+  if (moved.length === 0) return { shown, firsts, anchors: new Map() };
+  const partsOf = new Map<number, Stretch[]>();
+  /** What leaves its place, in the order of time. */
+  const apart: Stretch[] = [];
+  const stretch = (line: number, from: number): Stretch => {
+    const nextLine = lastNotAbove(firsts.length, (one) => firsts[one] ?? 0, from) + 1;
+    const nextMoved = lastNotAbove(moved.length, (one) => moved[one]?.from ?? 0, from) + 1;
+    const to = Math.min(firsts[nextLine] ?? shown.length, moved[nextMoved]?.from ?? shown.length);
+    const part = { line, from, to };
+    apart.push(part);
+    return part;
+  };
+  for (const { line, from } of moved) {
+    const parts = partsOf.get(line) ?? [stretch(line, firsts[line] ?? 0)];
+    parts.push(stretch(line, from));
+    partsOf.set(line, parts);
+  }
+  apart.sort((one, other) => one.from - other.from);
+  const offset = apart[0]?.from ?? 0;
+  const before = shown.slice(offset, apart.at(-1)?.to);
+  const starts = new Uint32Array(firsts.length);
+  const anchors = new Map<number, number>();
+  let [lines, end, nextLine, nextEvent] = [0, 0, 0, 0];
+  const copy = (from: number, to: number): void => {
+    if (from !== end) shown.set(before.subarray(from - offset, to - offset), end);
+    end += to - from;
+  };
+  /** Takes over the lines before an event as they are. */
+  const keepUpTo = (event: number): void => {
+    for (; nextLine < firsts.length && (firsts[nextLine] ?? 0) < event; nextLine++) {
+      const first = firsts[nextLine] ?? 0;
+      if (first >= nextEvent) starts[lines++] = end + first - nextEvent;
+    }
+    copy(nextEvent, event);
+  };
+  for (const part of apart) {
+    keepUpTo(part.from);
+    nextEvent = part.to;
+    const parts = partsOf.get(part.line) ?? [];
+    if (parts.at(order === 'newest' ? -1 : 0) !== part) continue;
+    const start = end;
+    for (const one of parts) {
+      if (one === part) anchors.set(lines, end - start);
+      copy(one.from, one.to);
+    }
+    starts[lines++] = start;
+  }
+  keepUpTo(shown.length);
+  return { shown, firsts: starts.subarray(0, lines), anchors };
+}

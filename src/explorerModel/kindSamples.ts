@@ -1,0 +1,78 @@
+import type { Shape } from '../audit/scan/shape';
+import { TablePiece } from '../audit/scan/tablePiece';
+import type { Vocabulary } from '../audit/scan/vocabulary';
+import { EventTable } from '../audit/table/eventTable';
+
+/** So many events are in one piece; none has more than 16 extras. */
+const rowsOfPiece = 256;
+const mostExtras = 16;
+
+/** Some events that stand for their kinds. */
+export interface Samples {
+  readonly table: EventTable;
+  /** The kind of each row. */
+  readonly kinds: Uint32Array;
+}
+
+interface Part {
+  readonly piece: TablePiece;
+  readonly kinds: Uint32Array;
+  rows: number;
+  extras: number;
+}
+
+/** One event of each kind, as tables of their own: what all events of a kind have in common is asked of that one. */
+export class KindSamples {
+  private readonly parts: Part[] = [];
+  private readonly open = new Map<Vocabulary, Part>();
+  /** Of each kind where its event is. */
+  private readonly places: { readonly part: Part; readonly row: number }[] = [];
+
+  /** @param at the event's row in its piece */
+  add(kind: number, from: TablePiece, at: number, shape: Shape): void {
+    const { vocabulary } = from;
+    let part = this.open.get(vocabulary);
+    if (part === undefined || part.rows === rowsOfPiece) {
+      const form = {
+        rows: rowsOfPiece,
+        extras: rowsOfPiece * mostExtras,
+        start: 0,
+        line: 0,
+        wide: true,
+        isUnbroken: false,
+      };
+      const piece = new TablePiece(form, vocabulary);
+      part = { piece, kinds: new Uint32Array(rowsOfPiece), rows: 0, extras: 0 };
+      this.parts.push(part);
+      this.open.set(vocabulary, part);
+    }
+    const { piece } = part;
+    const row = part.rows++;
+    part.kinds[row] = kind;
+    piece.times[row] = from.times[at] ?? NaN;
+    piece.shapes[row] = from.shapes[at] ?? 0;
+    piece.reboots[row] = from.reboots[at] ?? 0;
+    piece.extrasAt[row] = part.extras;
+    const extras = from.extrasAt[at] ?? 0;
+    piece.extras.set(from.extras.subarray(extras, extras + shape.extras), part.extras);
+    part.extras += shape.extras;
+    this.places[kind] = { part, row };
+  }
+
+  /** Adds the event of a kind for another one, which differs in what no event prints. */
+  addLike(kind: number, known: number): void {
+    const place = this.places[known];
+    if (place === undefined) return;
+    const { piece } = place.part;
+    const shape = piece.vocabulary.shape(piece.shapes[place.row] ?? 0);
+    this.add(kind, piece, place.row, shape);
+  }
+
+  *all(): Iterable<Samples> {
+    for (const { piece, rows, kinds } of this.parts) {
+      const table = new EventTable();
+      table.add(piece, rows);
+      yield { table, kinds };
+    }
+  }
+}

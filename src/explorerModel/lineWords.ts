@@ -1,0 +1,160 @@
+import * as l10n from '@vscode/l10n';
+import { tableCell } from '../audit/decoded/decodedCell';
+import type { EventColumn } from '../audit/decoded/decodedColumns';
+import { Ended } from '../audit/event/ended';
+import { printable } from '../audit/text/printable';
+import type { Clock } from './clock';
+import type { EventFolds } from './eventFolds';
+import { idOf } from './eventIds';
+import type { EventKind } from './eventKinds';
+import type { ExploredLog } from './exploredLog';
+import type { LineEvents } from './lineEvents';
+import { whatHappened, whatHappenedIn } from './sentences';
+import type { EventLine, Line, Part, Words } from './shown';
+import { termOf } from '../audit/search/searchTerms';
+
+/** What lines are made from. */
+export interface LineContext {
+  readonly logs: readonly ExploredLog[];
+  readonly folds: EventFolds;
+  readonly clock: Clock;
+  readonly order: 'newest' | 'oldest';
+  /** The places of the events that most likely locked a user. */
+  readonly locked: ReadonlySet<number>;
+  readonly columns: readonly EventColumn[];
+  readonly missing: readonly { readonly from: number; readonly to: number }[];
+}
+
+/** A line that stands for all events of a fold. */
+export function foldLine(context: LineContext, fold: number, isOpen: boolean): EventLine {
+  const { folds, clock, order } = context;
+  const { named, columns } = folds.events;
+  const line = folds.summaryOf(fold);
+  const keys = columns.keys[line.face] ?? 0;
+  const what = whatHappenedIn(
+    line,
+    named.handles(keys),
+    named.lifeOf(keys, columns.times[line.face] ?? 0),
+    shortHsm,
+  );
+  const repeated =
+    line.actions === 1
+      ? undefined
+      : repetition(line, usualPause(folds, ...folds.eventsOf(fold)), order, clock);
+  const fold_ = line.count === 1 ? 'none' : isOpen ? 'open' : 'closed';
+  return { ...eventLine(context, line.face, line.kind, what, line.hsms, repeated), fold: fold_ };
+}
+
+/** The line of one event of a fold that is open. */
+export function innerLine(context: LineContext, event: number): EventLine {
+  const { folds } = context;
+  const { columns, kinds, named } = folds.events;
+  const place = folds.shown[event] ?? 0;
+  const kind = kinds.all[columns.kinds[place] ?? 0];
+  if (kind === undefined) throw new RangeError(`no event ${event}`);
+  const keys = columns.keys[place] ?? 0;
+  const what = whatHappened(
+    kind,
+    named.handles(keys),
+    named.lifeOf(keys, columns.times[place] ?? 0),
+  );
+  return { ...eventLine(context, place, kind, what, [kind.hsm], undefined), fold: 'inner' };
+}
+
+function eventLine(
+  { logs, folds, clock, locked, columns, missing }: LineContext,
+  place: number,
+  kind: EventKind,
+  happened: Words,
+  hsms: readonly string[],
+  repeated: EventLine['repeated'],
+): Omit<EventLine, 'fold'> {
+  const time = folds.events.columns.times[place] ?? NaN;
+  const who = whoWords(kind);
+  const what: Words = locked.has(place)
+    ? [...happened, { text: ` · ${l10n.t('the fifth in a row: locks the user')}`, look: 'failed' }]
+    : happened;
+  const words = [clock.time(time), textOf(who), textOf(what), repeated?.times, repeated?.words];
+  const event =
+    columns.length === 0
+      ? undefined
+      : logs[kind.log]?.log.eventAlone(folds.events.eventAt(place).row);
+  const cells = event && columns.map((column) => tableCell(event, column, { stream: kind.hsm }));
+  return {
+    kind: 'event',
+    id: idOf(logs, folds.events, place),
+    day: clock.day(time),
+    time: clock.time(time),
+    fullTime: clock.full(time),
+    who,
+    what,
+    ...(repeated && { repeated }),
+    hsms: hsms.map((name) => ({ name: shortHsm(name), title: printable(name) })),
+    ...(cells && { cells }),
+    isFailed: kind.facts.ended === Ended.failure,
+    ...(missing.some(({ from, to }) => from < time && time < to) && { isInGap: true }),
+    label: [...words, ...(cells ?? [])].filter((one) => one !== undefined && one !== '').join(', '),
+  };
+}
+
+/** Who sent the command, as far as that is known. */
+export function whoWords({ who, isInferred }: EventKind): readonly Part[] {
+  if (who === undefined) return [];
+  const part = { text: printable(who, 64), term: termOf('user', who) };
+  return [isInferred ? { ...part, look: 'inferred' } : part];
+}
+
+/** How often it happened, on however many HSMs each time. */
+function repetition(
+  { actions, from, to }: LineEvents,
+  pause: number,
+  order: 'newest' | 'oldest',
+  clock: Clock,
+): NonNullable<EventLine['repeated']> {
+  const other =
+    order === 'newest'
+      ? l10n.t('since {0}', clock.time(from))
+      : l10n.t('until {0}', clock.time(to));
+  const words =
+    pause >= 1 && actions > 2 ? l10n.t('{0}, every {1}', other, pauseWords(pause)) : other;
+  return { times: l10n.t('{0}×', clock.count(actions)), words };
+}
+
+/** The median time between the last actions of a line, in seconds. */
+function usualPause({ events, shown }: EventFolds, from: number, to: number): number {
+  const { behind, times } = events.columns;
+  const last = shown.subarray(Math.max(from, to - 64), to);
+  const starts = Array.from(
+    new Set(last.map((place) => place - (behind[place] ?? 0))),
+    (place) => times[place] ?? 0,
+  );
+  const pauses = Float64Array.from(
+    starts.slice(1),
+    (time, before) => time - (starts[before] ?? 0),
+  ).sort();
+  return (pauses[(pauses.length - 1) >> 1] ?? 0) / 1e6;
+}
+
+function pauseWords(seconds: number): string {
+  return seconds < 90
+    ? l10n.t('{0} s', Math.round(seconds))
+    : l10n.t('{0} min', Math.round(seconds / 60));
+}
+
+/** The beginning of an HSM's id, which tells it from the others: `a4tz`. */
+export function shortHsm(name: string): string {
+  return printable(/^hsm-(\w{4})\w+$/.exec(name)?.[1] ?? name, 32);
+}
+
+export function textOf(words: Words): string {
+  return words.map(({ text }) => text).join('');
+}
+
+/** A line of the table as text. */
+export function lineText(line: Line): string {
+  if (line.kind !== 'event') return line.words.map(({ text }) => text).join(' ');
+  const { time, who, what, repeated, hsms } = line;
+  const times = repeated === undefined ? '' : ` (${repeated.times} ${repeated.words})`;
+  const cells = [time, textOf(who), textOf(what) + times, hsms.map(({ title }) => title).join(' ')];
+  return [...cells, ...(line.cells ?? [])].join('\t');
+}

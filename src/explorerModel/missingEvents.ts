@@ -1,0 +1,90 @@
+import * as l10n from '@vscode/l10n';
+import type { ClusterRecord } from '../audit/record/clusterRecord';
+import type { Gap } from '../audit/record/hsms';
+import type { Clock } from './clock';
+import { shortHsm } from './lineWords';
+import type { Search } from '../audit/search/search';
+import type { SearchedTime } from '../audit/search/searchTimes';
+import { mayFindIn } from '../audit/search/termTests';
+import type { Action, GapLine } from './shown';
+
+/** Events that an HSM wrote between two others, and that are not there. */
+export interface MissingEvents extends Pick<Gap, 'hsm' | 'first' | 'last'> {
+  readonly count: number;
+  /** When the events beside them came, Unix µs. */
+  readonly from: number;
+  readonly to: number;
+}
+
+/**
+ * What is missing between the events of each HSM, in the order of time. What came before the first event of an HSM is not
+ * missing: the log begins there. Nor is what lies in a time that was not read.
+ */
+export function missingIn(
+  { gaps, hsms }: ClusterRecord,
+  unread: readonly SearchedTime[] = [],
+): readonly MissingEvents[] {
+  const began = new Map(hsms.map(({ name, first }) => [name, first]));
+  const missing = gaps.flatMap(({ hsm, first, last, from, to }): MissingEvents[] => {
+    // Of a start whose first events are missing, whatever came before may be the last one that is there.
+    const since = Number.isFinite(from) ? from : (began.get(hsm) ?? to);
+    return since < to && !unread.some((time) => time.from <= to && time.to > since)
+      ? [{ hsm, first, last, count: Number(last - first) + 1, from: since, to }]
+      : [];
+  });
+  return missing.sort((one, other) => one.from - other.from);
+}
+
+/** Those that are of the HSMs of a search and lie in its time, if only in part. */
+export function missingWithin(
+  missing: readonly MissingEvents[],
+  search: Search,
+): readonly MissingEvents[] {
+  const { from, to } = search.time;
+  return missing.filter((one) => one.to >= from && one.from < to && mayFindIn(search, one.hsm));
+}
+
+/** What fetches them again; its id is read by `fetchedAgain`. */
+export function fetchAgain(...gaps: readonly MissingEvents[]): Action {
+  const lines = gaps.map(
+    ({ hsm, from, to }) => `fetch ${Math.floor(from / 1000)} ${Math.ceil(to / 1000)} ${hsm}`,
+  );
+  return { id: lines.join('\n'), label: l10n.t('Fetch again') };
+}
+
+/** What the action of that id is to fetch, Unix ms; nothing for any other action. */
+export function fetchedAgain(id: string): readonly Pick<MissingEvents, 'hsm' | 'from' | 'to'>[] {
+  return Array.from(id.matchAll(/^fetch (\d+) (\d+) (.+)$/gm), ([, from, to, hsm = '']) => ({
+    hsm,
+    from: Number(from),
+    to: Number(to),
+  }));
+}
+
+/** The line where missing events begin, or where they end. */
+export function gapLine(
+  missing: MissingEvents,
+  isEnd: boolean,
+  clock: Clock,
+  canFetch: boolean,
+): GapLine {
+  const { hsm, count, first, last, from } = missing;
+  const name = shortHsm(hsm);
+  const numbers = [first, last].map((number) => `0x${number.toString(16)}`);
+  const text = !isEnd
+    ? l10n.t('After {0} events of {1} are missing', clock.time(from), name)
+    : count === 1
+      ? l10n.t('Here ends 1 missing event of {0}, number {1}', name, numbers[0] ?? '')
+      : l10n.t(
+          'Here end {0} missing events of {1}, numbers {2} to {3}',
+          clock.count(count),
+          name,
+          ...numbers,
+        );
+  return {
+    kind: 'gap',
+    id: `gap ${isEnd ? 'end' : 'start'} ${first} ${hsm}`,
+    words: [{ text }],
+    actions: isEnd && canFetch ? [fetchAgain(missing)] : [],
+  };
+}

@@ -1,0 +1,107 @@
+import { columnTitle, widest } from '../audit/decoded/decodedColumns';
+import { barsOf, chartSpan } from './chart';
+import { coverageOf } from './coverage';
+import { emptyWords } from './emptyWords';
+import type { Explored } from './explored';
+import { hsmLanes } from './lanes';
+import { lifeLanes } from './lifeLanes';
+import { missingWithin } from './missingEvents';
+import { allTimes } from '../audit/search/searchTimes';
+import type { KnownValue } from '../audit/search/suggestions';
+import type { Selection } from './selection';
+import type { Chart, Overview } from './shown';
+import { subjectOf } from './subjectFinding';
+import { timeChoices } from './timeChoices';
+import { whatMatters } from './whatMatters';
+
+/** A chart shows all that there is around a chosen time, up to so many times as long. */
+const mostTimesLonger = 50;
+
+/** What is said about the lines, without what depends on how they are laid out. */
+export type Said = Omit<Overview, 'version' | 'lines' | 'order'>;
+
+/** Says what stands around the lines, in steps. */
+export function* overviewOf(
+  explored: Explored,
+  selection: Selection,
+  values: () => readonly KnownValue[],
+): Generator<undefined, Said, undefined> {
+  const { clock } = explored;
+  const { search, facets } = selection;
+  return {
+    ...readingOf(explored, selection, values),
+    search: search.text,
+    faults: search.faults,
+    findings: yield* whatMatters(explored, selection),
+    chart: yield* chartOf(explored, selection),
+    facets,
+    clock: clock.name,
+    times: timeChoices(search, clock),
+  };
+}
+
+/** What changes as logs are read, also where no event comes. */
+export function readingOf(
+  { events, logs, record, isJudged, missing, state, clock }: Explored,
+  { search, folds }: Selection,
+  values: () => readonly KnownValue[],
+): Pick<Overview, 'coverage' | 'empty' | 'live' | 'columns'> {
+  const { times } = events.columns;
+  const all = events.length;
+  const shown = folds.shown.length;
+  const streams = events.kinds.all.flatMap(({ facts, hsm }) => (facts.isCertificate ? [] : hsm));
+  const covered = {
+    logs,
+    record,
+    isJudged,
+    missing: missingWithin(missing, search),
+    shown,
+    all,
+    first: Math.max(times[0] ?? NaN, search.time.from),
+    last: Math.min(times[all - 1] ?? NaN, search.time.to - 1),
+    hsms: [...new Set(streams)],
+    repeats: events.repeats,
+  };
+  return {
+    coverage: coverageOf(covered, state, clock),
+    empty: shown > 0 || state.isReading ? undefined : emptyWords(events, search, values()),
+    live: state.live,
+    columns: (state.columns ?? []).map((column) => ({
+      title: columnTitle(column),
+      width: widest[column],
+    })),
+  };
+}
+
+function* chartOf(
+  { events, counts, record, missing, state, clock }: Explored,
+  { search, foundEver, found, folds }: Selection,
+): Generator<undefined, Chart | undefined, undefined> {
+  const { time } = search;
+  const subject = subjectOf(search);
+  const whole = chartSpan(events, allTimes);
+  const own = chartSpan(events, time);
+  if (whole === undefined || own === undefined) return undefined;
+  // A range between two times is chosen in all that there is, unless nobody could see it there.
+  const isChosen =
+    found !== foundEver && own.to - own.from >= (whole.to - whole.from) / mostTimesLonger;
+  const span = isChosen ? whole : own;
+  return {
+    ...(yield* barsOf({ events, counts, clock }, isChosen ? foundEver : found, span)),
+    ...(isChosen && { chosen: [time.from / 1000, time.to / 1000] }),
+    unread: (state.unread ?? []).map(({ from, to }) => [
+      Math.max(from / 1000, span.from),
+      Math.min(to / 1000, span.to),
+    ]),
+    hidesBars:
+      record !== undefined &&
+      subject?.key !== undefined &&
+      events.named.livesOf(subject.key).length === 1,
+    lanes:
+      record === undefined
+        ? []
+        : subject === undefined
+          ? hsmLanes(record, missing, state.unread ?? [], span, clock)
+          : lifeLanes(record, subject, folds, span, clock),
+  };
+}

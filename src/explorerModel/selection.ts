@@ -1,0 +1,102 @@
+import { atOnce } from '../audit/slices';
+import { EventFolds } from './eventFolds';
+import type { Explored } from './explored';
+import { facetFields, facetOf } from './facets';
+import { fingerprintOf, foundEvents } from './foundEvents';
+import { isEmptySearch, type Search } from '../audit/search/search';
+import { allTimes } from '../audit/search/searchTimes';
+import type { Facet } from './shown';
+import { shownEvents } from './shownEvents';
+import { type KindCounts, countKinds } from './valueCounts';
+
+/** What a search finds, and all that is counted of it. */
+export interface Selection {
+  readonly search: Search;
+  readonly fingerprint: string;
+  readonly folds: EventFolds;
+  /** Of each event, by its place, whether it is found; the second one whatever its time. */
+  readonly found: Uint8Array;
+  readonly foundEver: Uint8Array;
+  readonly counts: KindCounts;
+  readonly facets: readonly Facet[];
+}
+
+/**
+ * Finds events, and counts them. Goes on in steps.
+ *
+ * @param alone the places of events that no line may hide among others
+ * @param earlier selections of the same events in the same order: most typed letters find what one of them has found
+ */
+export function* selectionOf(
+  search: Search,
+  { logs, events, clock, counts: all }: Explored,
+  order: 'newest' | 'oldest',
+  alone: ReadonlySet<number>,
+  earlier: readonly Selection[],
+): Generator<undefined, Selection, undefined> {
+  const fingerprint = fingerprintOf(search, events, all.kinds);
+  const same = earlier.find((one) => one.fingerprint === fingerprint);
+  const found = same?.found ?? (yield* foundEvents(search, logs, events));
+  const isTimed = search.time.from !== -Infinity && search.time.to !== Infinity;
+  const foundEver = isTimed
+    ? (same?.foundEver ?? (yield* foundEvents({ ...search, time: allTimes }, logs, events)))
+    : found;
+  const nextDay = (time: number): number => clock.nextDay(time);
+  const folds =
+    same?.folds ??
+    (yield* EventFolds.of(events, yield* shownEvents(events, found), order, nextDay, alone));
+  const counts =
+    same?.counts ?? (isEmptySearch(search) ? all : yield* countKinds(events, folds.shown));
+  const facets: (Facet | undefined)[] = [];
+  for (const field of facetFields) {
+    yield;
+    // Beside a value that is chosen stand the others, to choose them instead.
+    const terms = search.terms.filter(({ wanted }) => wanted.kind !== field);
+    let own = counts;
+    if (terms.length < search.terms.length) {
+      const others = { ...search, terms };
+      own = isEmptySearch(others)
+        ? all
+        : yield* countKinds(
+            events,
+            yield* shownEvents(events, yield* foundEvents(others, logs, events)),
+          );
+    }
+    facets.push(facetOf(field, events, own, search.text, clock));
+  }
+  return {
+    search,
+    fingerprint,
+    folds,
+    found,
+    foundEver,
+    counts,
+    facets: facets.filter((facet) => facet !== undefined),
+  };
+}
+
+/** The same selection in another order: some lines have another place then. */
+export function inOrder(
+  selection: Selection,
+  { events, clock }: Explored,
+  order: 'newest' | 'oldest',
+  alone: ReadonlySet<number>,
+): Selection {
+  const shown = atOnce(shownEvents(events, selection.found));
+  const nextDay = (time: number): number => clock.nextDay(time);
+  return { ...selection, folds: atOnce(EventFolds.of(events, shown, order, nextDay, alone)) };
+}
+
+/** What is shown before there is anything. */
+export function noSelection(search: Search, { events, counts }: Explored): Selection {
+  const found = new Uint8Array(0);
+  return {
+    search,
+    fingerprint: '',
+    folds: EventFolds.none(events),
+    found,
+    foundEver: found,
+    counts,
+    facets: [],
+  };
+}

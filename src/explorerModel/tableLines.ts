@@ -1,0 +1,152 @@
+import { lastNotAbove } from '../audit/record/numberList';
+import type { Clock } from './clock';
+import type { EventFolds } from './eventFolds';
+import type { MissingEvents } from './missingEvents';
+
+/** What a line of the table stands for. */
+export type LineOf =
+  | { readonly kind: 'day'; readonly time: number }
+  | { readonly kind: 'gap'; readonly missing: MissingEvents; readonly isEnd: boolean }
+  /** A fold, or the event alone. */
+  | { readonly kind: 'fold'; readonly fold: number }
+  /** One event of a fold that is open: the index of the event among those that are shown. */
+  | { readonly kind: 'inner'; readonly fold: number; readonly event: number };
+
+/** Where a gap begins or ends. */
+export interface GapEdge {
+  readonly missing: MissingEvents;
+  readonly isEnd: boolean;
+  /** Unix µs. */
+  readonly time: number;
+}
+
+/** Lines that follow each other. */
+interface Block {
+  readonly count: number;
+  readonly at: (index: number) => LineOf;
+}
+
+/** Which line of the table is what: folds in the order chosen, under headings for days, with gaps between. */
+export class TableLines {
+  private readonly blocks: Block[] = [];
+  /** The number of each block's first line. */
+  private readonly firsts: number[] = [];
+  length = 0;
+
+  /** @param open the folds that are open */
+  constructor(
+    private readonly folds: EventFolds,
+    private readonly order: 'newest' | 'oldest',
+    clock: Clock,
+    edges: readonly GapEdge[],
+    open: readonly number[],
+  ) {
+    const days = this.days(clock);
+    const dayOf = (time: number): number => (Number.isFinite(time) ? clock.dayStart(time) : time);
+    const gaps = edges
+      .toSorted((one, other) => one.time - other.time)
+      .map((edge) => ({ fold: this.firstFrom(edge.time), edge, day: dayOf(edge.time) }));
+    // A gap may lie on a day of which no event is shown.
+    for (const { fold, day } of gaps) {
+      if (!days.some(({ time }) => dayOf(time) === day))
+        days.push({ from: fold, to: fold, time: day });
+    }
+    days.sort((one, other) => one.time - other.time);
+    const cuts = [...gaps, ...open.map((fold) => ({ fold, edge: undefined, day: NaN }))].sort(
+      (one, other) => one.fold - other.fold,
+    );
+    if (order === 'newest') days.reverse();
+    for (const { from, to, time } of days) {
+      this.add(1, () => ({ kind: 'day', time }));
+      const parts: (() => void)[] = [];
+      let next = from;
+      for (const { fold, edge, day } of cuts) {
+        const isHere = edge === undefined ? fold >= from && fold < to : day === dayOf(time);
+        if (!isHere) continue;
+        const first = next;
+        if (fold > first) parts.push(() => this.addFolds(first, fold));
+        next = Math.max(next, fold);
+        if (edge !== undefined) {
+          const { missing, isEnd } = edge;
+          parts.push(() => this.add(1, () => ({ kind: 'gap', missing, isEnd })));
+        } else {
+          parts.push(() => this.addOpen(fold));
+          next = fold + 1;
+        }
+      }
+      const rest = next;
+      if (rest < to) parts.push(() => this.addFolds(rest, to));
+      for (const part of order === 'newest' ? parts.reverse() : parts) part();
+    }
+  }
+
+  /** The first fold that does not begin before a time. */
+  private firstFrom(time: number): number {
+    const { folds } = this;
+    return lastNotAbove(folds.length, (fold) => folds.timeOf(fold), time - 0.5) + 1;
+  }
+
+  private days(clock: Clock): { from: number; to: number; time: number }[] {
+    const { folds } = this;
+    const days: { from: number; to: number; time: number }[] = [];
+    for (let from = 0; from < folds.length;) {
+      const time = folds.timeOf(from);
+      const to = Number.isFinite(time)
+        ? this.firstFrom(clock.nextDay(time))
+        : lastNotAbove(folds.length, (fold) => folds.timeOf(fold), -Infinity) + 1;
+      days.push({ from, to: Math.max(to, from + 1), time });
+      from = Math.max(to, from + 1);
+    }
+    return days;
+  }
+
+  private add(count: number, at: Block['at']): void {
+    this.firsts.push(this.length);
+    this.blocks.push({ count, at });
+    this.length += count;
+  }
+
+  private addFolds(from: number, to: number): void {
+    const isNewest = this.order === 'newest';
+    this.add(to - from, (index) => ({
+      kind: 'fold',
+      fold: isNewest ? to - 1 - index : from + index,
+    }));
+  }
+
+  private addOpen(fold: number): void {
+    this.addFolds(fold, fold + 1);
+    const [from, to] = this.folds.eventsOf(fold);
+    const isNewest = this.order === 'newest';
+    this.add(to - from, (index) => ({
+      kind: 'inner',
+      fold,
+      event: isNewest ? to - 1 - index : from + index,
+    }));
+  }
+
+  at(line: number): LineOf | undefined {
+    if (line < 0 || line >= this.length) return undefined;
+    const block = lastNotAbove(this.firsts.length, (index) => this.firsts[index] ?? 0, line);
+    return this.blocks[block]?.at(line - (this.firsts[block] ?? 0));
+  }
+
+  /** The line that shows an event: its own where its fold is open. */
+  lineOf(event: number): number {
+    const fold = this.folds.foldOf(event);
+    let found = -1;
+    // Which block it is in is not sorted by event where the newest is first, and there are few blocks.
+    for (const [index, { count, at }] of this.blocks.entries()) {
+      const first = at(0);
+      const last = at(count - 1);
+      const start = this.firsts[index] ?? 0;
+      if (first.kind === 'fold' && last.kind === 'fold') {
+        const [low, high] = [Math.min(first.fold, last.fold), Math.max(first.fold, last.fold)];
+        if (fold >= low && fold <= high) found = start + Math.abs(fold - first.fold);
+      } else if (first.kind === 'inner' && first.fold === fold) {
+        return start + Math.abs(event - first.event);
+      }
+    }
+    return found;
+  }
+}

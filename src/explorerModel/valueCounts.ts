@@ -1,0 +1,151 @@
+import { categoryOf } from '../audit/event/category';
+import { Ended } from '../audit/event/ended';
+import type { EventColumns } from './eventColumns';
+import type { EventKind } from './eventKinds';
+import { inParts } from '../audit/inParts';
+import type { KnownValue } from '../audit/search/suggestions';
+
+/** The fields of the search whose values are counted. */
+export type CountedField = 'is' | 'by' | 'user' | 'what' | 'hsm' | 'opcode' | 'key';
+
+/** Of very many keys only the most frequent ones are told. */
+const mostKeys = 1000;
+
+/** How many events are of each kind, and name each key. */
+export interface KindCounts {
+  readonly kinds: Uint32Array;
+  readonly keys: Uint32Array;
+  /** The places of those that failed, ascending. */
+  readonly failures: Uint32Array;
+}
+
+/** Counts the events at some places, or else all, in steps. */
+export function* countKinds(
+  events: EventColumns,
+  places?: Uint32Array,
+): Generator<undefined, KindCounts, undefined> {
+  const kinds = new Uint32Array(events.kinds.all.length);
+  const keys = new Uint32Array(events.named.length);
+  const hasFailed = Uint8Array.from(events.kinds.all, ({ facts }) =>
+    Number(facts.ended === Ended.failure),
+  );
+  const failures: number[] = [];
+  const sums = { kinds, keys, failures, hasFailed };
+  yield* inParts(0, (places ?? events).length, (from, to) =>
+    addUp(sums, events.columns, places, from, to),
+  );
+  events.named.spread(keys);
+  return { kinds, keys, failures: new Uint32Array(failures).sort() };
+}
+
+interface Sums extends Omit<KindCounts, 'failures'> {
+  readonly failures: number[];
+  /** 1 for the kinds of failures. */
+  readonly hasFailed: Uint8Array;
+}
+
+function addUp(
+  { kinds, keys, failures, hasFailed }: Sums,
+  { kinds: kindOf, keys: keyOf }: EventColumns['columns'],
+  places: Uint32Array | undefined,
+  from: number,
+  to: number,
+): void {
+  for (let at = from; at < to; at++) {
+    const place = places === undefined ? at : (places[at] ?? 0);
+    const kind = kindOf[place] ?? 0;
+    const key = keyOf[place] ?? 0;
+    kinds[kind] = (kinds[kind] ?? 0) + 1;
+    keys[key] = (keys[key] ?? 0) + 1;
+    if (hasFailed[kind] === 1) failures.push(place);
+  }
+}
+
+const outcomes: Readonly<Record<number, string>> = {
+  [Ended.success]: 'ok',
+  [Ended.failure]: 'failed',
+  [Ended.unknown]: 'unknown',
+};
+
+function valuesIn(
+  { facts, who, user, target, hsm }: EventKind,
+  field: Exclude<CountedField, 'key'>,
+): Iterable<string | undefined> {
+  switch (field) {
+    case 'is':
+      return [outcomes[facts.ended]];
+    case 'by':
+      return [who];
+    case 'user':
+      return new Set([who, user, target]);
+    case 'what':
+      return [facts.opcode === undefined ? undefined : categoryOf(facts.opcode)];
+    case 'hsm':
+      return [hsm];
+    case 'opcode':
+      return [facts.opcode];
+  }
+}
+
+/** The values of a field, the most frequent first, and how many there are in all. */
+export interface CountedValues {
+  readonly values: readonly (readonly [value: string, count: number])[];
+  readonly all: number;
+}
+
+/** How many of the events that were counted have each value of a field. */
+export function countsOf(
+  { kinds, named }: EventColumns,
+  counts: KindCounts,
+  field: CountedField,
+): CountedValues {
+  if (field === 'key') {
+    const { numbers, all } = mostFrequent(counts.keys);
+    const values = numbers.map((number) => {
+      const [handle = 0] = named.handles(number);
+      return [String(handle), counts.keys[number] ?? 0] as const;
+    });
+    return { values, all };
+  }
+  const found = new Map<string, number>();
+  counts.kinds.forEach((count, number) => {
+    const kind = kinds.all[number];
+    if (count === 0 || kind === undefined) return;
+    for (const value of valuesIn(kind, field)) {
+      if (value !== undefined) found.set(value, (found.get(value) ?? 0) + count);
+    }
+  });
+  const values = [...found].sort(([, one], [, other]) => other - one);
+  return { values, all: values.length };
+}
+
+/** The numbers with the highest counts, and how many have any; 0 stands for no key. */
+function mostFrequent(counts: Uint32Array): { readonly numbers: number[]; readonly all: number } {
+  let all = 0;
+  let least = 1;
+  let numbers: number[] = [];
+  const sort = (): void => {
+    numbers.sort((one, other) => (counts[other] ?? 0) - (counts[one] ?? 0) || one - other);
+    numbers = numbers.slice(0, mostKeys);
+  };
+  for (let number = 1; number < counts.length; number++) {
+    const count = counts[number] ?? 0;
+    if (count > 0) all++;
+    if (count < least) continue;
+    numbers.push(number);
+    if (numbers.length < mostKeys * 4) continue;
+    sort();
+    least = (counts[numbers.at(-1) ?? 0] ?? 0) + 1;
+  }
+  sort();
+  return { numbers, all };
+}
+
+const suggested = ['user', 'by', 'what', 'is', 'key', 'hsm', 'opcode'] as const;
+
+/** The values that the search line offers. */
+export function knownValues(events: EventColumns, counts: KindCounts): readonly KnownValue[] {
+  return suggested.flatMap((field) =>
+    countsOf(events, counts, field).values.map(([value, count]) => ({ field, value, count })),
+  );
+}
