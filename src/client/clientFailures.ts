@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import type { Outcome } from '../audit/event/outcome';
 import { ClientDecoder, perMessage } from './clientDecoder';
 import type { ClientLine } from './clientLine';
 import { decodeClientLines } from './decodeClientLine';
@@ -141,6 +142,15 @@ export class ClientFailures {
 function setRecent<Key, Value>(map: Map<Key, Value>, key: Key, value: Value): void {
   map.set(key, value);
   if (map.size > most) map.delete(map.keys().next().value as Key);
+}
+
+/** `success` only where a line says so: a code of 0, or a connection that was made. */
+export function clientOutcome(line: ClientLine): Outcome {
+  const explanation = explanationOf(line);
+  const tells = explanation?.kind === 'message' ? explanation.fact.tells : undefined;
+  if (isFailure(line, tells)) return 'failure';
+  if (line.codes.some(isFailed)) return line.kind === 'node' ? 'failure' : 'unknown';
+  return tells === 'connected' || line.codes.length > 0 ? 'success' : 'unknown';
 }
 
 function isFailure(line: ClientLine, tells: string | undefined): boolean {

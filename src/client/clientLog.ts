@@ -2,23 +2,30 @@ import type { ClientFailure } from './clientFailures';
 import type { ClientLine } from './clientLine';
 import type { ClientMentions } from './clientMentions';
 
-/** An indexed client log: one row for each record or application line, in file order. Text is read on demand. */
-export interface ClientLog {
+/** Indexed lines: one row for each record or application line, in file order. Text is read on demand. */
+export interface ClientRows {
   readonly length: number;
-  /** Unix µs by row; NaN for a line without a time. */
-  readonly times: Float64Array;
   /**
-   * By row, an index into `samples`. Rows of one kind have the same level, HSM address, key, codes and explanation.
-   * Their messages may differ only if nothing explains them.
+   * By row, an index into `samples`. Rows of one kind have the same level, outcome and explanation. Unless the kind is
+   * mixed they also have the same HSM address, key and codes, and explained messages differ only in other numbers.
    */
   readonly kinds: Uint32Array;
-  /** The first line of each kind. */
+  /** A line of each kind: in a whole log the first, for a mixed kind without its address and key. */
   readonly samples: readonly ClientLine[];
-  readonly failures: readonly ClientFailure[];
-  readonly mentions: ClientMentions;
+  /** Whether only `line` tells a row's address, key and codes. This bounds the kinds of a log with a million keys. */
+  isMixed(kind: number): boolean;
+  /** @throws a HumanError if the file was replaced or cut since it was indexed, as does `text` */
   line(row: number): ClientLine;
   /** As printed, but without colours and passwords. */
   text(row: number): string;
   /** In the file, from 1. */
   lineNumber(row: number): number;
+}
+
+/** A whole client log. Failures and mentions count lines from 0. */
+export interface ClientLog extends ClientRows {
+  /** Unix µs by row; NaN for a line without a time. */
+  readonly times: Float64Array;
+  readonly failures: readonly ClientFailure[];
+  readonly mentions: ClientMentions;
 }

@@ -46,7 +46,8 @@ export function mayContinue(line: string): boolean {
   return decodeClientLines(line, 'message').at(-1)?.lines === 2;
 }
 
-function decodeRecord(text: string, next: string): ClientLine {
+/** Decodes one of the records that `recordsIn` finds. */
+export function decodeRecord(text: string, next: string): ClientLine {
   const plain = withoutSecrets(text);
   const mark = plain.indexOf(threadMark);
   if (mark >= 0) {

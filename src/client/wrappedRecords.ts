@@ -90,7 +90,12 @@ export function isIndentedExport(head: string): boolean {
 
 /** A line of such a document, ready for `recordsIn`; empty if it has only brackets, times or ids. */
 export function exportedLine(line: string, previous: string): string {
-  if (previous.trimEnd().endsWith('"@message",')) return line.replace('"value"', '"message"');
+  if (previous.trimEnd().endsWith('"@message",')) return exportedMessage(line);
   const isStructure = /^\s*(?:[[\]{},]+\s*$|"(?!@?message"|log")[^"]*":)/.test(line);
   return isStructure && !looksLikeClientLog(line) ? '' : line;
+}
+
+/** The same for a line that is known to hold a message. */
+export function exportedMessage(line: string): string {
+  return line.replace(/^(\s*)"value"/, '$1"message"');
 }

@@ -1,6 +1,7 @@
 import { namesIn } from '../../sources/files/namesIn';
 import type { ListedHsm } from '../../client/hsmAddress';
-import { clientBatches, isClientLog } from '../client/clientFile';
+import { isClientLog } from '../../sources/files/clientFile';
+import { clientBatches } from '../client/clientBatch';
 import type { Complaints } from '../complaints';
 import type { Io } from '../io';
 import { assertMemory } from '../memory';

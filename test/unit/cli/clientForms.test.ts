@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { gzipSync } from 'node:zlib';
-import { clientBatches } from '../../../src/cli/client/clientFile';
+import { clientBatches } from '../../../src/cli/client/clientBatch';
 import { looksLikeClientLog } from '../../../src/client/looksLikeClientLog';
 import { openLog } from '../../../src/sources/files/openLog';
 import { auditLogText } from '../../bench/fixtures/auditLog';

@@ -1,0 +1,72 @@
+import type { ClientLine } from './clientLine';
+import type { ClientRows } from './clientLog';
+import { RowTexts, textOf, type FileForm } from './rowTexts';
+
+/** The columns of a piece while it is read. */
+export class PieceColumns {
+  length = 0;
+  readonly kinds: Uint32Array;
+  /** In the bytes of the piece, without the line end. */
+  readonly starts: Uint32Array;
+  readonly lengths: Uint32Array;
+  /** In the file, from 1. */
+  readonly lineNumbers: Uint32Array;
+  /** Unix ms; NaN for none. */
+  readonly times: Float64Array;
+
+  /** @param from columns whose rows are copied */
+  constructor(room: number, from?: PieceColumns) {
+    this.kinds = new Uint32Array(room);
+    this.starts = new Uint32Array(room);
+    this.lengths = new Uint32Array(room);
+    this.lineNumbers = new Uint32Array(room);
+    this.times = new Float64Array(room);
+    if (from === undefined) return;
+    this.length = from.length;
+    for (const name of ['kinds', 'starts', 'lengths', 'lineNumbers', 'times'] as const) {
+      this[name].set(from[name].subarray(0, from.length));
+    }
+  }
+}
+
+/** Some whole lines of a client log, indexed. Its kinds are its own. */
+export class ClientPiece implements ClientRows {
+  readonly length: number;
+  readonly kinds: Uint32Array;
+  private readonly texts: RowTexts;
+
+  /** @param offset of the bytes in the file */
+  constructor(
+    readonly bytes: Uint8Array,
+    readonly offset: number,
+    readonly form: FileForm,
+    readonly columns: PieceColumns,
+    readonly samples: readonly ClientLine[],
+  ) {
+    this.length = columns.length;
+    this.kinds = columns.kinds;
+    this.texts = new RowTexts(columns, form, (start, end) => textOf(bytes, start, end));
+  }
+
+  isMixed(): boolean {
+    return false;
+  }
+
+  sample(row: number): ClientLine {
+    const sample = this.samples[this.kinds[row] ?? -1];
+    if (sample === undefined) throw new RangeError(`no line ${row} of ${this.length}`);
+    return sample;
+  }
+
+  line(row: number): ClientLine {
+    return this.sample(row);
+  }
+
+  text(row: number): string {
+    return this.texts.text(row);
+  }
+
+  lineNumber(row: number): number {
+    return this.columns.lineNumbers[row] ?? 0;
+  }
+}

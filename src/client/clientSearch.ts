@@ -1,0 +1,101 @@
+import { inParts } from '../audit/inParts';
+import { isHsm } from '../audit/search/saidValues';
+import type { Search, Wanted } from '../audit/search/search';
+import type { TypedValue } from '../audit/search/searchTokens';
+import { clientOutcome } from './clientFailures';
+import type { ClientLine } from './clientLine';
+import type { ClientRows } from './clientLog';
+import { explanationOf } from './describeClientLine';
+
+export { clientOutcome };
+
+type HsmAt = (address: string) => string | undefined;
+
+/** Whether all rows of a kind match or none, or else a test for each row. */
+type Answer = boolean | ((row: number) => boolean);
+
+/** A few milliseconds if the text of each is read. */
+const rowsOfStep = 1024;
+
+/**
+ * By row, 1 if it matches all terms. A field that client lines lack matches none.
+ *
+ * @param hsmAt the id of the HSM that has an address
+ */
+export function* matchingClientRows(
+  log: ClientRows,
+  terms: Search['terms'],
+  hsmAt?: HsmAt,
+): Generator<undefined, Uint8Array, undefined> {
+  const { length, kinds, samples } = log;
+  const found = new Uint8Array(length).fill(1);
+  const readsText = ({ kind }: Wanted): number => Number(kind === 'word' || kind === 'text');
+  for (const { wanted, isNot } of terms.toSorted(
+    (a, b) => readsText(a.wanted) - readsText(b.wanted),
+  )) {
+    const answers = samples.map(kindTest(wanted, log, hsmAt));
+    const test = (from: number, to: number): void => {
+      for (let row = from; row < to; row++) {
+        if (found[row] === 0) continue;
+        const answer = answers[kinds[row] ?? 0];
+        if ((typeof answer === 'function' ? answer(row) : answer) === isNot) found[row] = 0;
+      }
+    };
+    yield* inParts(0, length, test, rowsOfStep);
+  }
+  return found;
+}
+
+function kindTest(
+  wanted: Wanted,
+  log: ClientRows,
+  hsmAt: HsmAt | undefined,
+): (sample: ClientLine, kind: number) => Answer {
+  const byLine =
+    (test: (line: ClientLine) => boolean) =>
+    (sample: ClientLine, kind: number): Answer =>
+      log.isMixed(kind) ? (row) => test(log.line(row)) : test(sample);
+  switch (wanted.kind) {
+    case 'word': {
+      const word = wanted.word.toLowerCase();
+      const inText = (row: number): boolean => log.text(row).toLowerCase().includes(word);
+      return (sample) => says(explanationOf(sample)?.fact.name, word) || inText;
+    }
+    case 'text':
+      return () => (row) => log.text(row).includes(wanted.text);
+    case 'is':
+      return (sample) => wanted.outcomes.includes(clientOutcome(sample));
+    case 'what':
+      return () => wanted.values.some(({ text }) => text.toLowerCase() === 'client');
+    case 'key':
+      return byLine(({ key }) => key !== undefined && wanted.numbers.includes(BigInt(key)));
+    case 'hsm':
+      return byLine(({ hsm }) => hsm !== undefined && isNamed(hsm, hsmAt?.(hsm), wanted.values));
+    case 'response':
+      return byLine(({ codes }) =>
+        codes.some(
+          ({ set, code, name }) =>
+            set === 'hsm' &&
+            (wanted.numbers.some((number) => Number(number) === code) ||
+              wanted.values.some(({ text }) => says(name, text))),
+        ),
+      );
+    case 'user':
+    case 'by':
+    case 'opcode':
+    case 'session':
+    case 'connection':
+    case 'seq':
+    case 'start':
+      return () => false;
+  }
+}
+
+function says(text: string | undefined, word: string): boolean {
+  return text?.toLowerCase().includes(word.toLowerCase()) === true;
+}
+
+/** An address counts only as a whole: 10.0.1.1 is not 10.0.1.10. */
+function isNamed(address: string, id: string | undefined, values: readonly TypedValue[]): boolean {
+  return values.some((value) => value.text === address || (id !== undefined && isHsm(id, value)));
+}

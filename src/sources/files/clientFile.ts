@@ -1,0 +1,124 @@
+import { openSync, statSync } from 'node:fs';
+import { damageNotes } from '../../audit/containers/account/readingNotes';
+import { hostSlicing, inSlices } from '../../audit/slices';
+import { ClientIndex } from '../../client/clientIndex';
+import type { ClientLog } from '../../client/clientLog';
+import type { ClientPiece } from '../../client/clientPiece';
+import { ClientReader } from '../../client/clientReader';
+import { beginsClientLog, hasEvents, looksLikeClientLog } from '../../client/looksLikeClientLog';
+import { textOf } from '../../client/rowTexts';
+import { HumanError } from '../humanError';
+import { ReopenedBytes } from './fileBytes';
+import { FileText } from './fileText';
+import { openLog, type OpenedLog } from './openLog';
+
+/** So many bytes tell the form of a file. */
+const headBytes = 1 << 16;
+const pieceBytes = 1 << 16;
+
+/**
+ * Indexes a client log. The text of a UTF-8 file stays on the disk; that of a compressed or UTF-16 file is kept.
+ *
+ * @param options `progress` is told how many bytes of text have been read so far
+ * @returns undefined for a file that is no client log; `notes` say what could not be read
+ * @throws the error of the file system, or the reason of the signal
+ */
+export async function readClientLog(
+  path: string,
+  { signal, progress }: { signal: AbortSignal; progress?: (bytes: number) => void },
+): Promise<{ log: ClientLog; notes: readonly string[] } | undefined> {
+  // To look into a pipe would take its bytes from the next reader.
+  if (!statSync(path).isFile()) return undefined;
+  const open = (): Promise<OpenedLog> => openLog(path, { signal, isOtherLog: beginsClientLog });
+  const opened = await open();
+  try {
+    const isClient = await isClientLog(opened, { open });
+    signal.throwIfAborted();
+    if (!isClient) return undefined;
+    const file = new ReopenedBytes(openSync(path, 'r'), path);
+    file.close();
+    const index = new ClientIndex(opened.hasPlaces ? growingText(file) : undefined);
+    const notes: string[] = [];
+    try {
+      for await (const piece of clientPieces(opened)) {
+        index.add(piece);
+        progress?.(piece.offset + piece.bytes.length);
+        await hostSlicing.pause();
+        signal.throwIfAborted();
+      }
+    } catch (error) {
+      if (!(error instanceof HumanError)) throw error;
+      notes.push(error.message);
+    }
+    const log = await inSlices(index.finish(), hostSlicing, signal);
+    return { log, notes: [...notes, ...clientDamage(opened)] };
+  } finally {
+    await opened.close();
+  }
+}
+
+/** The text of a file, with the lines that were appended while it was indexed. */
+function growingText(file: ReopenedBytes): { slice(start: number, end: number): string } {
+  const text = new FileText(file, file.size);
+  return {
+    slice: (start, end) => (end <= file.size ? text.slice(start, end) : file.text(start, end).text),
+  };
+}
+
+/**
+ * Whether a file is a client log. Its first line may come after any amount of application output, so a file whose
+ * beginning does not tell is searched. A file with audit events before that line is an audit log.
+ *
+ * @param io undefined for a pipe, which cannot be read twice
+ */
+export async function isClientLog(
+  { head, path }: OpenedLog,
+  io: { open(path: string): Promise<OpenedLog> } | undefined,
+): Promise<boolean> {
+  let text = textOf(head, 0, headBytes);
+  if (beginsClientLog(text)) return true;
+  if (io === undefined || hasEvents(text)) return false;
+  const again = await io.open(path);
+  try {
+    for await (const chunk of again.text()) {
+      // The overlap finds a header that two chunks share.
+      text = text.slice(-256) + Buffer.from(chunk).toString('latin1');
+      if (hasEvents(text)) return false;
+      if (looksLikeClientLog(text)) return true;
+    }
+  } catch {
+    // Reading the file for its events reports the same error.
+  } finally {
+    await again.close();
+  }
+  return false;
+}
+
+/**
+ * The lines of a client log as they arrive. Memory does not grow with the file.
+ *
+ * @throws the error of the file system, after all lines that could be read
+ */
+export async function* clientPieces(
+  opened: OpenedLog,
+): AsyncGenerator<ClientPiece, void, undefined> {
+  const reader = new ClientReader(textOf(opened.head, 0, headBytes), opened.mark);
+  try {
+    for await (const chunk of opened.text()) {
+      for (let at = 0; at < chunk.length; at += pieceBytes) {
+        yield reader.read(chunk.subarray(at, at + pieceBytes));
+      }
+    }
+  } catch (error) {
+    yield reader.end();
+    throw error;
+  }
+  yield reader.end();
+}
+
+/** A sentence or two on each kind of damage, once the file is read. */
+export function clientDamage({ reading }: OpenedLog): readonly string[] {
+  // Tools print the responses of the HSM too, which look like the remains of audit events.
+  reading.damages.delete('lines');
+  return damageNotes(reading);
+}
