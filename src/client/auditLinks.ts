@@ -1,10 +1,11 @@
 import * as l10n from '@vscode/l10n';
+import { Ended } from '../audit/event/ended';
 import type { ClusterRecord } from '../audit/record/clusterRecord';
 import type { KeyLife } from '../audit/record/keys';
 import { placesAt, type Change } from '../audit/record/presence';
 import { logOf, placeOf, rowOf, type Place } from '../audit/record/recordLog';
 import { hsmOf } from '../audit/record/startEvents';
-import { Ended, type EventTable } from '../audit/table/eventTable';
+import type { EventTable } from '../audit/table/eventTable';
 import { duration } from '../audit/time/moments';
 import type { ClientMentions, Mention } from './clientMentions';
 import { clockOffset, loginToleranceMs, nearest, type ClockOffset } from './clockOffset';
@@ -24,6 +25,7 @@ export interface AuditLink {
 export class AuditLinks {
   private readonly refused: readonly { readonly time: number; readonly event: Place }[];
   private readonly refusedTimes: readonly number[];
+  private readonly offsets = new WeakMap<ClientMentions, ClockOffset | undefined>();
 
   /** @param hsms undefined if AWS was not asked: addresses are then not linked */
   constructor(
@@ -42,14 +44,28 @@ export class AuditLinks {
   }
 
   /** The links of one client log. Its times are corrected if its clock is off. */
-  of({ addresses, keys, failedLogins }: ClientMentions): readonly AuditLink[] {
-    const offset = clockOffset(
-      failedLogins.map(({ time }) => time),
-      this.refusedTimes,
-    );
-    const ahead = offset?.ms ?? 0;
-    const lives = this.record.keys.filter(({ handle }) => keys.has(String(handle)));
-    const links = [
+  of(mentions: ClientMentions): readonly AuditLink[] {
+    const offset = this.offsetOf(mentions);
+    const links = this.atOffset(mentions, offset?.ms ?? 0);
+    if (offset === undefined) return links;
+    const line = mentions.failedLogins[0]?.line ?? 1;
+    return [{ kind: 'clock', subject: undefined, sentence: clockSentence(offset), line }, ...links];
+  }
+
+  /** How far the clock of a client is off, if its failed logins tell. */
+  offsetOf(mentions: ClientMentions): ClockOffset | undefined {
+    if (!this.offsets.has(mentions)) {
+      const failed = mentions.failedLogins.map(({ time }) => time);
+      this.offsets.set(mentions, clockOffset(failed, this.refusedTimes));
+    }
+    return this.offsets.get(mentions);
+  }
+
+  /** @param ahead how far the client's clock is ahead, in ms */
+  atOffset({ addresses, keys, failedLogins }: ClientMentions, ahead: number): readonly AuditLink[] {
+    const lives =
+      keys.size === 0 ? [] : this.record.keys.filter(({ handle }) => keys.has(String(handle)));
+    return [
       ...[...addresses].flatMap(([address, { line }]) => this.hsmLink(address, line) ?? []),
       ...[...keys].map(([subject, { line, time = Infinity }]): AuditLink => {
         const sentence = this.keySentence(subject, lives, (time - ahead) * 1000);
@@ -57,9 +73,6 @@ export class AuditLinks {
       }),
       ...this.loginLinks(failedLogins, ahead),
     ];
-    if (offset === undefined) return links;
-    const line = failedLogins[0]?.line ?? 1;
-    return [{ kind: 'clock', subject: undefined, sentence: clockSentence(offset), line }, ...links];
   }
 
   private hsmLink(address: string, line: number): AuditLink | undefined {
@@ -136,14 +149,19 @@ export class AuditLinks {
       );
     }
     const row = rowOf(event);
-    return l10n.t(
-      'Failed logins that match refused logins of {0} by time: {1}. The first is at {2} on {3}: {4}.',
+    const facts = [
       log.table.user(row) ?? '?',
-      count,
       utc(log.table.time(row) / 1000),
       hsmOf(log, row),
       log.table.facts(row)?.responseText ?? '?',
-    );
+    ];
+    return count === 1
+      ? l10n.t('A refused login of {0} matches by time, at {1} on {2}: {3}.', ...facts)
+      : l10n.t(
+          'Failed logins that match refused logins of {0} by time: {4}. The first is at {1} on {2}: {3}.',
+          ...facts,
+          count,
+        );
   }
 }
 

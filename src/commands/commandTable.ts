@@ -37,6 +37,7 @@ import {
   orInExplorer,
   openTimeRange,
   searchAgain,
+  mergeLogs,
 } from './views/explore';
 import { exportEvents } from './export/exportEvents';
 import { exportResult } from './export/exportResult';
@@ -119,7 +120,7 @@ export const commands: Readonly<Record<string, CommandFactory>> = {
   goToTime,
   hideProblems,
   loadMore,
-  mergeLogs: explore,
+  mergeLogs,
   mergeOpenLogs,
   offerWaysOut,
   openAsText,

@@ -16,7 +16,7 @@ export interface ClusterAddress {
 /** What an explorer shows. The query of its address is the search that it opens with. */
 export type ExplorerAddress =
   | { readonly kind: 'logs'; readonly sources: readonly vscode.Uri[] }
-  | ({ readonly kind: 'cluster' } & ClusterAddress);
+  | ({ readonly kind: 'cluster'; readonly clients?: readonly vscode.Uri[] } & ClusterAddress);
 
 /** The address of a cluster: `cloudhsm:/Sample%20cluster/cluster-sampledemo2`. */
 export function clusterUri(connection: string, logGroup: string, search = ''): vscode.Uri {
@@ -43,9 +43,16 @@ export function logsUri(sources: readonly vscode.Uri[]): vscode.Uri {
 
 /** The one address of what is explored, without a search. */
 export function explorerUri(address: ExplorerAddress): vscode.Uri {
+  return address.kind === 'cluster' && address.clients === undefined
+    ? clusterUri(address.connection, address.logGroup)
+    : logsUri(exploredSources(address));
+}
+
+/** The files, folders, documents and the cluster that an address lists. */
+export function exploredSources(address: ExplorerAddress): readonly vscode.Uri[] {
   return address.kind === 'logs'
-    ? logsUri(address.sources)
-    : clusterUri(address.connection, address.logGroup);
+    ? address.sources
+    : [clusterUri(address.connection, address.logGroup), ...(address.clients ?? [])];
 }
 
 /** What an address is of; undefined for one that was not made here. */
@@ -53,7 +60,11 @@ export function explorerAddress(uri: vscode.Uri): ExplorerAddress | undefined {
   if (uri.scheme !== explorerScheme) return { kind: 'logs', sources: [uri] };
   if (uri.authority === logsAuthority) {
     const sources = parsedUris(uri.fragment.split(' '));
-    return sources && { kind: 'logs', sources };
+    if (sources === undefined) return undefined;
+    const cluster = sources.map(explorerAddress).find((address) => address?.kind === 'cluster');
+    return cluster === undefined
+      ? { kind: 'logs', sources }
+      : { ...cluster, clients: sources.filter(({ scheme }) => scheme !== explorerScheme) };
   }
   const [connection, ...rest] = segmentsOf(uri.path);
   const [first, ...others] = rest;

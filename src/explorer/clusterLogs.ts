@@ -230,7 +230,8 @@ export class ClusterLogs implements ReadableLogs {
   }
 
   private howSearched(search: Search): Searched {
-    if (search.terms.length === 0) return 'no terms';
+    // CloudWatch is only asked for audit events.
+    if (search.terms.length === 0 || this.logs.indexed.clients?.length) return 'no terms';
     if (this.capped.has(search.text)) return 'capped';
     return this.unsearched(search).length === 0 ? 'all' : 'not yet';
   }

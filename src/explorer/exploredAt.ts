@@ -8,11 +8,7 @@ import { searchAddress } from '../documents/asText/releasedAddresses';
 import { type MadeIn, restBeforeReading } from '../documents/asText/restBeforeReading';
 import type { SourceLog, SourceLogs } from '../documents/asText/sourceLogs';
 import { watchFile } from '../documents/asText/sourceWatch';
-import {
-  type ExplorerAddress,
-  type ClusterAddress,
-  clusterUri,
-} from '../documents/explorerAddress';
+import { type ExplorerAddress, clusterUri } from '../documents/explorerAddress';
 import { baseName } from '../documents/files/baseName';
 import { streamUri } from '../documents/streams/streamAddress';
 import type { FindSource, StreamDocuments } from '../documents/streams/streamDocuments';
@@ -24,6 +20,7 @@ import type { LogSource } from '../sources/logSource';
 import { searchedRange, allTime, type TimeRange } from '../sources/timeRange';
 import { ClusterLogs, type ClusterMemory } from './clusterLogs';
 import { unreadSentence } from './clusterNotes';
+import { ClusterWithClients } from './clusterWithClients';
 import { FileLogs, type LogInput } from './fileLogs';
 import { LogReading } from './logReading';
 import { type ReadLog, Wish } from './readableLogs';
@@ -57,9 +54,10 @@ export async function exploredAt(address: ExplorerAddress, host: ExploredHost): 
 }
 
 async function exploredCluster(
-  { connection, logGroup }: ClusterAddress,
-  { sourceOf, readRange, globalState, report }: ExploredHost,
+  { connection, logGroup, clients = [] }: Extract<ExplorerAddress, { kind: 'cluster' }>,
+  host: ExploredHost,
 ): Promise<Explored> {
+  const { sourceOf, readRange, globalState, report } = host;
   const sample =
     connection === sampleConnectionName ? await sourceOf(connection).health?.() : undefined;
   const now = (): number => (sample ?? systemClock).now();
@@ -69,8 +67,9 @@ async function exploredCluster(
   const remember = (memory: ClusterMemory): void =>
     void globalState.update(key, memory).then(undefined, report);
   let first: LogSource | undefined;
+  const listed = { logGroup, name: cluster, arn: undefined };
   const logs = new ClusterLogs({
-    cluster: { logGroup, name: cluster, arn: undefined },
+    cluster: listed,
     source: () => {
       // Events of two accounts must not mix.
       if ((first ??= sourceOf(connection)) === sourceOf(connection)) return first;
@@ -83,7 +82,17 @@ async function exploredCluster(
     clock: { ...systemClock, now },
     isActive: () => vscode.window.state.active,
   });
-  const reading = new LogReading(logs, report);
+  const lifetime = new AbortController();
+  const files = new FileLogs(() => clients.map((source) => inputOf(source, host)));
+  const listHsms = async (signal: AbortSignal) => {
+    const health = await sourceOf(connection).health?.();
+    return (await health?.facts(listed, signal))?.hsms;
+  };
+  const reading = new LogReading(
+    clients.length === 0 ? logs : new ClusterWithClients(logs, files, listHsms, lifetime.signal),
+    report,
+  );
+  const watch = reloadOnChange(clients, reading);
   return {
     reading,
     now,
@@ -110,7 +119,8 @@ async function exploredCluster(
     },
     dispose: () => {
       remember({ streams: remembered().streams ?? [] });
-      reading.dispose();
+      vscode.Disposable.from(watch, reading).dispose();
+      lifetime.abort();
     },
   };
 }
@@ -156,7 +166,7 @@ function reloadOnChange(sources: readonly vscode.Uri[], reading: LogReading): vs
     timer = undefined;
     const since = systemClock.now();
     const search = parseSearch('', clockOfNow(since * 1000));
-    reading.source.want(Wish.reload, search);
+    reading.source.want(Wish.reloadFiles, search);
     await reading.cover(search);
     made = [{ since, until: systemClock.now() }];
   };

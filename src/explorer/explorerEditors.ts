@@ -78,12 +78,12 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
         const { error, soFar } = reading;
         if (error !== undefined && soFar.logs.length === 0) throw error;
         const logs = soFar.logs.map((log) => sourceLog(log, search));
-        return error === undefined
-          ? logs
-          : logs.map((log) => ({
-              ...log,
-              missing: `${log.missing ?? ''} ${printable(error.message, 1024)}`.trim(),
-            }));
+        const notes = error === undefined ? [] : [printable(error.message, 1024)];
+        if (soFar.clients?.length)
+          notes.push(vscode.l10n.t('Client logs are left out. The explorer shows them.'));
+        if (notes.length === 0) return logs;
+        if (logs.length === 0) throw new HumanError(notes.join(' '));
+        return logs.map((log) => ({ ...log, missing: [log.missing, ...notes].join(' ').trim() }));
       },
       dispose: () => {
         closed.abort();

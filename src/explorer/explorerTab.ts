@@ -1,5 +1,7 @@
 import * as vscode from 'vscode';
 import { addedColumns } from '../audit/decoded/decodedColumns';
+import { inSlices, hostSlicing } from '../audit/slices';
+import type { ClientRow } from '../explorerModel/client/clientTimeline';
 import { searchedFor } from '../explorerModel/emptyWords';
 import { idOfRow } from '../explorerModel/eventIds';
 import type { ExplorerState } from '../explorerModel/explored';
@@ -29,6 +31,7 @@ const firstLines = 60;
 const restMs = 500;
 /** More lines than this belong in a file. */
 const mostCopied = 10_000;
+const mostAsText = 100_000;
 
 /** What a tab needs of the rest of the extension. */
 export interface TabHost {
@@ -151,6 +154,23 @@ export class ExplorerTab implements vscode.Disposable {
     return this.model.events(this.selectedLine);
   }
 
+  get hasClientLogs(): boolean {
+    return (this.work.taken?.clients ?? []).length > 0;
+  }
+
+  get selectedClientRow(): ClientRow | undefined {
+    return this.model.clientRow(this.selectedLine ?? -1);
+  }
+
+  /** The table as it is shown, as text. */
+  async tableText(): Promise<string> {
+    const left = this.model.overview.lines - mostAsText;
+    const text = await inSlices(this.model.text(mostAsText), hostSlicing);
+    return left > 0
+      ? `${vscode.l10n.t('The last {0} rows do not fit. Narrow the search in the explorer.', left)}\n${text}`
+      : text;
+  }
+
   request({ search, mayKeepSearch, event, live, wish, focus }: TabRequest): void {
     if (search !== undefined) this.mayRestore = false;
     const isKept = mayKeepSearch === true && this.lineOf(event) !== undefined;
@@ -250,6 +270,7 @@ export class ExplorerTab implements vscode.Disposable {
     if (id === 'copyText')
       this.copy(raw.map((parts) => parts.map(({ text }) => text).join('')).join('\n'));
     else if (id === 'openInLog') await commands.executeCommand('cloudhsm.goToRawEvent');
+    else if (id === 'addLogs') await commands.executeCommand('cloudhsm.mergeLogs');
     else if (id === 'remedy') await this.remedy?.run();
     else if (id === 'plainText') await commands.executeCommand('vscode.openWith', uri, 'default');
     else if (id === 'noLogs' && address.kind === 'cluster')
@@ -260,6 +281,12 @@ export class ExplorerTab implements vscode.Disposable {
 
   /** Shows every event on the key of the selected event, or else of its user. */
   private showLife(toOrigin: boolean): void {
+    const client = this.selectedClientRow;
+    const key = client?.log.line(client.row).key;
+    if (key !== undefined) {
+      this.request({ search: termOf('key', key) });
+      return;
+    }
     const { events, at } = this.events();
     const event = events.at(at);
     const subject = event && (events.subject(event, 'key') ?? events.subject(event, 'user'));

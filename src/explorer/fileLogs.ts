@@ -7,6 +7,9 @@ import { readingNotes } from '../audit/containers/account/readingNotes';
 import type { NamedLog } from '../audit/decoded/decodedView';
 import { unclearParts } from '../audit/decoded/unclearParts';
 import type { Search } from '../audit/search/search';
+import { clientLogOf } from '../client/clientIndex';
+import type { ClientLog } from '../client/clientLog';
+import type { NamedClientLog } from '../explorerModel/client/clientTimeline';
 import type { Note } from '../explorerModel/shown';
 import { sizeWords } from '../audit/figures/sizeWords';
 import { hostSlicing, inSlices } from '../audit/slices';
@@ -14,13 +17,21 @@ import { AuditLog } from '../audit/table/auditLog';
 import { JoinedTexts } from '../audit/table/joinedTexts';
 import { otherTextSteps } from '../audit/table/otherText';
 import { printable } from '../audit/text/printable';
+import { readClientLog } from '../sources/files/clientFile';
 import { openRawFile } from '../sources/files/indexedFile';
 import { logFiles } from '../sources/files/logFiles';
 import { namesIn } from '../sources/files/namesIn';
 import { openLog } from '../sources/files/openLog';
 import { unreadable } from '../sources/files/unreadable';
 import { HumanError } from '../sources/humanError';
-import { type ReadLog, type ReadableLogs, Wish, warning, type Tell } from './readableLogs';
+import {
+  type ReadLog,
+  type ReadableLogs,
+  Wish,
+  warning,
+  type Tell,
+  isClientText,
+} from './readableLogs';
 
 /** Events that were taken out of JSON or CSV are one log up to so many characters: no text can hold those of any file. */
 const mostCharacters = 32 << 20;
@@ -51,7 +62,7 @@ export class FileLogs implements ReadableLogs {
   }
 
   want(action: string): void {
-    if (action === Wish.reload) this.isStale = true;
+    if (action === Wish.reload || action === Wish.reloadFiles) this.isStale = true;
   }
 
   notes(): readonly Note[] {
@@ -65,14 +76,22 @@ export class FileLogs implements ReadableLogs {
     const edition = this.edition++;
     const inputs = this.inputs();
     const paths = inputs.filter((input) => typeof input === 'string');
-    const logs = await Promise.all(
+    const documents = await Promise.all(
       inputs.filter((input) => typeof input !== 'string').map((open) => open()),
     );
+    const logs = documents.flatMap((document) => (isClientText(document.log) ? [] : document));
+    const clients: NamedClientLog[] = [];
+    for (const { log, origin, fileName = '' } of documents.filter((one) => !logs.includes(one)))
+      clients.push({
+        log: await inSlices(clientLogOf(log.text), hostSlicing, signal),
+        name: fileName,
+        origin,
+      });
     const files: string[] = [];
     for (const given of paths)
       for await (const file of logFiles(given, undefined, paths)) files.push(file);
-    const isAlone = logs.length + files.length === 1;
-    const sentences = logs.flatMap((log) =>
+    const isAlone = documents.length + files.length === 1;
+    const sentences = documents.flatMap((log) =>
       [log.missing ?? [], log.notes ?? [], unclear(log)].flat(),
     );
     const sizes = await Promise.all(files.map(sizeOf));
@@ -91,9 +110,11 @@ export class FileLogs implements ReadableLogs {
         if (log !== undefined) logs.push({ ...named, ...log });
         const readTo = l10n.t('{0} of {1} read', sizeWords(before + bytes), sizeWords(whole));
         // On a reload the old rows stay until all new ones are there.
-        if (edition === 0) tell({ logs: [...logs], edition, readTo });
+        if (edition === 0) tell({ logs: [...logs], clients: [...clients], edition, readTo });
       };
-      const notes = await readFile(file, add, signal).catch((error: unknown) => {
+      const addClient = (log: ClientLog): void =>
+        void clients.push({ log, name: fileName, origin: named.origin });
+      const notes = await readFile(file, add, addClient, signal).catch((error: unknown) => {
         signal.throwIfAborted();
         const reason = unreadable(error, file);
         // One that cannot be read hides none of the others.
@@ -106,11 +127,15 @@ export class FileLogs implements ReadableLogs {
         signal,
       );
       sentences.push(...[...notes, ...other, ...own.flatMap(unclear)].map(about));
-      logs[first] = { ...(own[0] ?? { ...named, log: AuditLog.of('') }), notes: notes.map(about) };
+      if (clients.at(-1)?.origin !== named.origin)
+        logs[first] = {
+          ...(own[0] ?? { ...named, log: AuditLog.of('') }),
+          notes: notes.map(about),
+        };
       before += sizes[index] ?? 0;
     }
     this.sentences = sentences;
-    tell({ logs, edition, readTo: files.length === 0 ? '' : sizeWords(whole) });
+    tell({ logs, clients, edition, readTo: files.length === 0 ? '' : sizeWords(whole) });
   }
 }
 
@@ -135,7 +160,17 @@ function sizeOf(file: string): Promise<number> {
 }
 
 /** @returns what its container holds besides events, a sentence each */
-async function readFile(file: string, add: Add, signal: AbortSignal): Promise<readonly string[]> {
+async function readFile(
+  file: string,
+  add: Add,
+  addClient: (log: ClientLog) => void,
+  signal: AbortSignal,
+): Promise<readonly string[]> {
+  const client = await readClientLog(file, { signal, progress: (bytes) => add(undefined, bytes) });
+  if (client !== undefined) {
+    addClient(client.log);
+    return client.notes;
+  }
   const raw = openRawFile(file, { signal });
   if (raw !== undefined) {
     let isAdded = false;

@@ -137,10 +137,10 @@ export class ModelWork {
     const { due, input, model, taken } = this;
     due.update = false;
     const [read, state] = [input.logs(), input.state()];
-    if (read.logs !== taken?.logs) {
+    if (read.logs !== taken?.logs || !model.hasClients(read)) {
       // What is half taken cannot be given up.
       await inSlices(
-        model.take(read.logs.map(exploredLog), read.edition !== taken?.edition),
+        model.take(read.logs.map(exploredLog), read.edition !== taken?.edition, read),
         this.slicing.foreground,
       );
       if (read.logs.length > 0) this.takenAt = this.slicing.foreground.now();

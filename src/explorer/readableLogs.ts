@@ -1,6 +1,9 @@
 import type { NamedLog } from '../audit/decoded/decodedView';
 import type { Search } from '../audit/search/search';
 import type { SearchedTime } from '../audit/search/searchTimes';
+import type { AuditLog } from '../audit/table/auditLog';
+import { beginsClientLog } from '../client/looksLikeClientLog';
+import type { ClientInput } from '../explorerModel/client/clientSelection';
 import type { Note, Action } from '../explorerModel/shown';
 
 /** A log, and where it was read: a stream's name, or the address of a file or document. */
@@ -9,7 +12,7 @@ export interface ReadLog extends NamedLog {
 }
 
 /** Logs as far as they are read. */
-export interface ReadLogs {
+export interface ReadLogs extends ClientInput {
   readonly logs: readonly ReadLog[];
   /** While this stays the same, logs keep their places and their rows, and only more are added. */
   readonly edition: number;
@@ -47,6 +50,7 @@ export interface ReadableLogs {
 /** Ids of actions that both the page and commands ask for. */
 export const Wish = {
   reload: 'reload',
+  reloadFiles: 'reloadFiles',
   more: 'more',
   search: 'searchUnread',
   live: 'live',
@@ -58,4 +62,9 @@ export function warning(text: string, action?: Action): Note {
 
 export function remark(text: string, action?: Action): Note {
   return { ...warning(text, action), isWarning: false };
+}
+
+/** Whether a text that was read for audit events is a client log instead. */
+export function isClientText(log: AuditLog): boolean {
+  return beginsClientLog(log.content.slice(0, 1 << 20));
 }

@@ -3,7 +3,7 @@ import type { Note, Overview } from '../explorerModel/shown';
 import { printable } from '../audit/text/printable';
 import { explorerScheme } from '../documents/explorerScheme';
 import type { ExplorerDocument } from './explorerEditors';
-import { warning } from './readableLogs';
+import { warning, remark } from './readableLogs';
 
 /**
  * An overview with what only the reader of the logs knows. An error stands above the rows, or in their place.
@@ -19,8 +19,14 @@ export function readingOverview(
   const { error, isReading, source, soFar } = explored.reading;
   const remedy = { id: 'remedy', label: remedyLabel };
   const failure = error && warning(printable(error.message, 2048), remedy);
+  const hasEvents = soFar.logs.some(({ log }) => log.length > 0);
+  const hasClients = (soFar.clients ?? []).length > 0;
   const coverage = { ...overview.coverage, notes: [...overview.coverage.notes, ...notes] };
-  if (isReading || soFar.logs.some(({ log }) => log.length > 0)) {
+  if (hasClients && !hasEvents && !isReading && !source.canFetch) {
+    const add = { id: 'addLogs', label: l10n.t('Add the audit log…') };
+    coverage.notes.push(remark(l10n.t('Not linked to a cluster'), add));
+  }
+  if (isReading || hasEvents || hasClients) {
     return { ...overview, coverage: { ...coverage, notes: coverage.notes.concat(failure ?? []) } };
   }
   if (failure !== undefined)

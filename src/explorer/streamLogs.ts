@@ -1,12 +1,15 @@
 import * as l10n from '@vscode/l10n';
 import { inSlices, hostSlicing } from '../audit/slices';
 import { AuditLog } from '../audit/table/auditLog';
+import { clientLogOf } from '../client/clientIndex';
+import type { ClientLog } from '../client/clientLog';
 import { eventTexts } from '../documents/streams/fetchedLog';
+import type { NamedClientLog } from '../explorerModel/client/clientTimeline';
 import { compareEvents, inOrder } from '../sources/eventOrder';
 import { HumanError } from '../sources/humanError';
 import type { StoredEvent } from '../sources/logSource';
 import type { TimeRange } from '../sources/timeRange';
-import type { ReadLogs, ReadLog } from './readableLogs';
+import { type ReadLogs, type ReadLog, isClientText } from './readableLogs';
 
 /** A stream is one string, and the engine's strings end a little above this many characters. */
 const mostCharacters = 400_000_000;
@@ -19,10 +22,11 @@ interface Stream {
 /** The events that were fetched of a cluster, however they came: one log a stream, in order, each event once. */
 export class StreamLogs {
   private readonly streams = new Map<string, Stream>();
+  private readonly clients = new WeakMap<AuditLog, ClientLog>();
   private edition = 0;
   private indexing = Promise.resolve();
   /** As of the last `index`. */
-  indexed: Pick<ReadLogs, 'logs' | 'edition'> = { logs: [], edition: 0 };
+  indexed: Pick<ReadLogs, 'logs' | 'edition' | 'clients'> = { logs: [], edition: 0 };
 
   /**
    * @param events in order
@@ -87,8 +91,21 @@ export class StreamLogs {
         });
       }
       if (logs.some(({ log }, at) => log !== indexed.logs[at]?.log))
-        this.indexed = { logs, edition };
+        this.indexed = { logs, edition, clients: await this.clientLogs(logs) };
     }));
+  }
+
+  /** In the log group of a Lambda function or a container, every stream is a client log. */
+  private async clientLogs(logs: readonly ReadLog[]): Promise<readonly NamedClientLog[]> {
+    const eventless = logs.filter(({ log }) => log.length === 0);
+    if (!eventless.some(({ log }) => isClientText(log))) return [];
+    const clients = [];
+    for (const { log, origin: name } of eventless) {
+      const client = this.clients.get(log) ?? (await inSlices(clientLogOf(log.text), hostSlicing));
+      this.clients.set(log, client);
+      clients.push({ log: client, name });
+    }
+    return clients;
   }
 }
 

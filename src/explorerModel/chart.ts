@@ -1,9 +1,9 @@
 import * as l10n from '@vscode/l10n';
 import { lastNotAbove } from '../audit/record/numberList';
+import { countClientRows } from './client/clientSelection';
 import type { Clock } from './clock';
-import type { EventColumns } from './eventColumns';
 import { countMarked } from './eventMarks';
-import type { Explored } from './explored';
+import { type Explored, timeEnds } from './explored';
 import type { SearchedTime } from '../audit/search/searchTimes';
 import type { Chart } from './shown';
 
@@ -25,20 +25,21 @@ const mostTicks = 6;
 
 /** The time that a chart shows, Unix ms; undefined where no event has a time. */
 export function chartSpan(
-  { columns: { times }, length }: EventColumns,
+  explored: Explored,
   { from, to }: SearchedTime,
 ): { readonly from: number; readonly to: number } | undefined {
-  const first = times[lastNotAbove(length, (place) => times[place] ?? 0, -Infinity) + 1];
-  if (length === 0 || first === undefined) return undefined;
+  const [first, last] = timeEnds(explored) ?? [];
+  if (first === undefined || last === undefined) return undefined;
   const start = Math.floor(Math.max(first, from) / 1000);
-  const end = Math.ceil(Math.min(times[length - 1] ?? 0, to) / 1000) + 1;
+  const end = Math.ceil(Math.min(last, to) / 1000) + 1;
   return { from: start, to: Math.max(end, start + bars) };
 }
 
 /** The events that are found in a time, bar by bar. */
 export function* barsOf(
-  { events: all, counts, clock }: Pick<Explored, 'events' | 'counts' | 'clock'>,
+  { events: all, clients, counts, clock }: Explored,
   found: Uint8Array,
+  foundClientRows: Uint8Array,
   { from, to }: { readonly from: number; readonly to: number },
 ): Generator<
   undefined,
@@ -53,8 +54,14 @@ export function* barsOf(
   let next = placeAt(from);
   for (let bar = 0; bar < bars; bar++) {
     const end = placeAt(timeOf(bar + 1));
-    const count = countMarked(found, next, end);
-    const failures = countAmong(found, counts.failures, next, end);
+    const [rows, failedRows] = countClientRows(
+      clients.rows,
+      foundClientRows,
+      timeOf(bar) * 1000,
+      timeOf(bar + 1) * 1000,
+    );
+    const count = countMarked(found, next, end) + rows;
+    const failures = countAmong(found, counts.failures, next, end) + failedRows;
     next = end;
     if (bar % barsOfStep === 0) yield;
     events.push(count);

@@ -1,6 +1,8 @@
 import * as l10n from '@vscode/l10n';
 import type { ClusterRecord } from '../audit/record/clusterRecord';
 import { printable } from '../audit/text/printable';
+import { clockNotes } from './client/clientFindings';
+import type { ExploredClients } from './client/clientSelection';
 import type { Clock } from './clock';
 import { type ExploredLog, areOfSeveralClusters } from './exploredLog';
 import { fetchAgain, type MissingEvents } from './missingEvents';
@@ -35,6 +37,8 @@ export interface Covered {
   /** Undefined until the logs are understood. */
   readonly record: ClusterRecord | undefined;
   readonly isJudged: boolean;
+  readonly clients: ExploredClients;
+  readonly shownClientRows: number;
 }
 
 /** Says which events are shown, and which are not there to be shown. */
@@ -63,19 +67,31 @@ export function coverageOf(covered: Covered, reading: Reading, clock: Clock): Co
       true,
     );
   }
-  const count = clock.count(all);
+  notes.push(...clockNotes(covered.clients));
   return {
-    count:
-      shown === all
-        ? all === 1
-          ? l10n.t('1 event')
-          : l10n.t('{0} events', count)
-        : l10n.t('{0} of {1} events', clock.count(shown), count),
-    shown,
+    count: countWords(covered, clock),
+    shown: shown + covered.shownClientRows,
     notes,
     readTo: reading.readTo,
     isReading: reading.isReading,
   };
+}
+
+/** `79 of 96 events, 412 client lines` */
+function countWords(
+  { shown, all, clients: { rows }, shownClientRows }: Covered,
+  clock: Clock,
+): string {
+  const share = (part: number, whole: number): string =>
+    part === whole
+      ? clock.count(whole)
+      : l10n.t('{0} of {1}', clock.count(part), clock.count(whole));
+  const [events, lines] = [share(shown, all), share(shownClientRows, rows.length)];
+  const ofAudit = all === 1 ? l10n.t('{0} event', events) : l10n.t('{0} events', events);
+  if (rows.length === 0) return ofAudit;
+  const ofClients =
+    rows.length === 1 ? l10n.t('{0} client line', lines) : l10n.t('{0} client lines', lines);
+  return all === 0 ? ofClients : `${ofAudit}, ${ofClients}`;
 }
 
 /** `All 3 HSMs, 2 March – 17 April` */

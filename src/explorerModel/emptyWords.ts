@@ -1,17 +1,17 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../audit/text/printable';
-import type { EventColumns } from './eventColumns';
 import { type Search, withoutTime } from '../audit/search/search';
 import { correctionOf, type KnownValue } from '../audit/search/suggestions';
+import type { Explored } from './explored';
 import type { Action, Overview } from './shown';
 
 /** What is said where no event is shown: what was meant by a word that no event has, or what there is instead. */
 export function emptyWords(
-  events: EventColumns,
+  { events, clients: { rows } }: Explored,
   search: Search,
   values: readonly KnownValue[],
 ): Overview['empty'] {
-  if (events.length === 0) {
+  if (events.length + rows.length === 0) {
     return { words: [{ text: l10n.t('There is no audit event in it.') }], actions: [] };
   }
   const correction = correctionOf(search, values);
@@ -27,8 +27,8 @@ export function emptyWords(
     };
   }
   const { from, to } = search.time;
-  const before = events.placeAt(from);
-  const after = events.length - events.placeAt(to);
+  const before = events.placeAt(from) + rows.placeAt(from);
+  const after = events.length - events.placeAt(to) + rows.length - rows.placeAt(to);
   if (before + after === 0) return { words: [{ text: l10n.t('No event matches.') }], actions: [] };
   return {
     words: [{ text: l10n.t('No event of this time matches.') }],

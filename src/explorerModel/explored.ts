@@ -1,5 +1,7 @@
 import type { EventColumn } from '../audit/decoded/decodedColumns';
 import type { ClusterRecord } from '../audit/record/clusterRecord';
+import { lastNotAbove } from '../audit/record/numberList';
+import type { ExploredClients } from './client/clientSelection';
 import type { Clock } from './clock';
 import type { Reading } from './coverage';
 import type { EventColumns } from './eventColumns';
@@ -20,6 +22,7 @@ export interface ExplorerState extends Reading {
 export interface Explored {
   readonly logs: readonly ExploredLog[];
   readonly events: EventColumns;
+  readonly clients: ExploredClients;
   /** How many events there are of each kind. */
   readonly counts: KindCounts;
   /** Undefined until the logs are explained. */
@@ -30,4 +33,15 @@ export interface Explored {
   readonly isJudged: boolean;
   readonly state: ExplorerState;
   readonly clock: Clock;
+}
+
+/** The first and the last time of all events and client rows, Unix µs; undefined if none has a time. */
+export function timeEnds({ events, clients }: Explored): readonly [number, number] | undefined {
+  const ends = [events.columns.times.subarray(0, events.length), clients.rows.times]
+    .flatMap((times) => {
+      const untimed = lastNotAbove(times.length, (place) => times[place] ?? 0, -Infinity);
+      return [times[untimed + 1] ?? NaN, times.at(-1) ?? NaN];
+    })
+    .filter(Number.isFinite);
+  return ends.length === 0 ? undefined : [Math.min(...ends), Math.max(...ends)];
 }

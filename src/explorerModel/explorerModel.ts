@@ -1,12 +1,16 @@
 import { bundledRules } from '../audit/findings/bundledRules';
 import { findingsInSteps } from '../audit/findings/findings';
 import type { RuleSet } from '../audit/findings/rule';
+import { inParts } from '../audit/inParts';
 import { ClusterRecord } from '../audit/record/clusterRecord';
 import { atOnce } from '../audit/slices';
+import { AuditLinks } from '../client/auditLinks';
+import type { ClientInput } from './client/clientSelection';
+import { ClientTimeline, type ClientRow } from './client/clientTimeline';
 import { Clock, type ClockOptions } from './clock';
 import { EventActions } from './eventActions';
 import { EventColumns } from './eventColumns';
-import type { Explored, ExplorerState } from './explored';
+import { type Explored, type ExplorerState, timeEnds } from './explored';
 import { type ExploredLog, areOfSeveralClusters } from './exploredLog';
 import { ExplorerTable } from './explorerTable';
 import { fingerprintOf } from './foundEvents';
@@ -59,6 +63,7 @@ export class ExplorerModel {
       logs: [],
       events,
       counts: atOnce(countKinds(events)),
+      clients: { rows: atOnce(ClientTimeline.of([])), hsms: undefined, links: undefined },
       record: undefined,
       ...nothingFound,
       state: noReading,
@@ -97,7 +102,10 @@ export class ExplorerModel {
   *take(
     logs: readonly ExploredLog[],
     isRewritten = false,
+    { clients = [], hsms }: ClientInput = {},
   ): Generator<undefined, Overview, undefined> {
+    const before = this.explored.clients;
+    const clientRows = before.rows.isOf(clients) ? before.rows : yield* ClientTimeline.of(clients);
     const known = this.explored.events;
     // Reading a few events again is quicker than copying very many behind them.
     const rows = logs.reduce((sum, { table }) => sum + table.length, 0);
@@ -107,11 +115,21 @@ export class ExplorerModel {
     const { moves } = events;
     yield* events.read(logs);
     if (!isGrown || events.moves !== moves) this.actions = new EventActions(events);
-    this.explored = { ...this.explored, logs, events };
+    this.explored = {
+      ...this.explored,
+      logs,
+      events,
+      clients: { rows: clientRows, hsms, links: undefined },
+    };
     if (!isGrown) this.explored = { ...this.explored, record: undefined, ...nothingFound };
     if (events.moves === moves) return yield* this.anew({});
     const findings = this.explored.ruleFindings.map(({ finding }) => finding);
     return yield* this.anew({ ruleFindings: yield* seriousFindings(findings, this.explored) });
+  }
+
+  /** Whether these are the client logs that were taken last. */
+  hasClients({ clients, hsms }: ClientInput): boolean {
+    return this.explored.clients.rows.isOf(clients) && this.explored.clients.hsms === hsms;
   }
 
   /** Takes how far the logs are read. */
@@ -133,7 +151,14 @@ export class ExplorerModel {
     const record = yield* ClusterRecord.inSteps(logs, before);
     if (record.answers !== before?.answers) this.actions = new EventActions(events);
     yield* this.actions.explain(record);
-    return yield* this.anew({ record, missing: missingIn(record, this.explored.state.unread) });
+    const { rows, hsms } = this.explored.clients;
+    const canLink = rows.length > 0 && events.length > 0 && !areOfSeveralClusters(logs);
+    const clients = { rows, hsms, links: canLink ? new AuditLinks(record, hsms) : undefined };
+    return yield* this.anew({
+      record,
+      clients,
+      missing: missingIn(record, this.explored.state.unread),
+    });
   }
 
   /** Looks for what the rules find, once the logs are explained: on a large log that takes longer than all else. */
@@ -189,10 +214,9 @@ export class ExplorerModel {
 
   /** What typed times go from: now where events may still come, else the last one. */
   private get searchClock(): SearchClock {
-    const { events, clock, state } = this.explored;
+    const { clock, state } = this.explored;
     const now = clock.now() * 1000;
-    const { times } = events.columns;
-    const [first = now, last = now] = [times[0], times[events.length - 1]].filter(Number.isFinite);
+    const [first, last] = timeEnds(this.explored) ?? [now, now];
     return { now, near: state.live === 'unavailable' ? last : now, first, last };
   }
 
@@ -226,9 +250,23 @@ export class ExplorerModel {
     return lines.flatMap((line) => this.table.lines(line, 1).map(lineText)).join('\n');
   }
 
+  /** The first lines of the table as text, in steps. */
+  *text(most: number): Generator<undefined, string, undefined> {
+    const { table } = this;
+    const lines: string[] = [];
+    const add = (from: number, to: number): void =>
+      void lines.push(...table.lines(from, to - from).map(lineText));
+    yield* inParts(0, Math.min(most, table.length), add, 32);
+    return lines.join('\n');
+  }
+
   /** What is said of the event of a line; undefined where it has none. */
   details(line: number): Details | undefined {
     return this.table.details(line);
+  }
+
+  clientRow(line: number): ClientRow | undefined {
+    return this.table.clientRow(line);
   }
 
   /** The line of an event by its `id`; undefined where the search does not show it. */

@@ -1,23 +1,34 @@
 import { ShownEvents } from '../audit/decoded/shownEvents';
+import { clientLine, clientDetails } from './client/clientLines';
+import type { ClientRow } from './client/clientTimeline';
 import { eventDetails } from './eventDetails';
 import { placeWith } from './eventIds';
 import type { Explored } from './explored';
-import { foldLine, innerLine, type LineContext } from './lineWords';
+import { foldLine, innerLine, type LineContext, repetition } from './lineWords';
+import { type SideFold, MergedFolds, byLastEvent } from './mergedFolds';
 import { gapLine, missingWithin } from './missingEvents';
 import type { Selection } from './selection';
 import type { Details, Line, Overview } from './shown';
-import { TableLines, type GapEdge } from './tableLines';
+import { TableLines, type GapEdge, type LineOf } from './tableLines';
 
 /** More gaps than this are counted, and do not stand between the lines. */
 const mostGaps = 200;
+
+/** A fold, or one event of an open fold. */
+interface Row extends SideFold {
+  readonly inner: number | undefined;
+}
 
 /** The lines of the events that a search shows, in an order, with some of them open. */
 export class ExplorerTable {
   private readonly index: TableLines;
   private readonly context: LineContext;
+  private readonly merged: MergedFolds;
+  /** The places of their rows. */
+  private readonly openClientFolds = new Map<number, readonly number[]>();
 
   /**
-   * @param open the lines that are open, by the place of their first event
+   * @param open the open lines, by the keys that `openedBy` gives
    * @param locked the places of the events that most likely locked a user
    */
   constructor(
@@ -28,21 +39,31 @@ export class ExplorerTable {
     locked: ReadonlySet<number>,
   ) {
     const { logs, clock, state } = explored;
-    const { folds, search } = selection;
+    const { folds, clientFolds, search } = selection;
+    const isByLast = order === 'newest' && clientFolds.length > 0;
+    this.merged = new MergedFolds(isByLast ? byLastEvent(folds) : folds, clientFolds);
     const missing = missingWithin(explored.missing, search);
     this.context = { logs, folds, clock, order, locked, missing, columns: state.columns ?? [] };
     const edges: GapEdge[] =
-      missing.length > mostGaps || folds.length === 0
+      missing.length > mostGaps || this.merged.length === 0
         ? []
         : missing.flatMap((one) => [
             { missing: one, isEnd: false, time: one.from },
             { missing: one, isEnd: true, time: one.to },
           ]);
-    const opened = [...open].flatMap((place) => {
-      const event = folds.indexOf(place);
-      return event === undefined ? [] : folds.foldOf(event);
-    });
-    this.index = new TableLines(folds, order, clock, edges, opened);
+    const sizes = new Map<number, number>();
+    for (const key of open) {
+      const fold = key < 0 ? clientFolds.foldOf(~key) : undefined;
+      const event = key < 0 ? undefined : folds.indexOf(key);
+      if (fold !== undefined) {
+        this.openClientFolds.set(fold, clientFolds.placesOf(fold));
+        sizes.set(this.merged.positionOf({ side: 'client', fold }), clientFolds.at(fold).count);
+      } else if (event !== undefined) {
+        const [from, to] = folds.eventsOf(folds.foldOf(event));
+        sizes.set(this.merged.positionOf({ side: 'audit', fold: folds.foldOf(event) }), to - from);
+      }
+    }
+    this.index = new TableLines(this.merged, order, clock, edges, sizes);
   }
 
   get length(): number {
@@ -52,7 +73,7 @@ export class ExplorerTable {
   /** Lines from 0 on; fewer at the end. */
   lines(first: number, count: number): readonly Line[] {
     const lines: Line[] = [];
-    const { context, explored, index, open } = this;
+    const { explored, index } = this;
     const { clock, state } = explored;
     for (let line = first; line < Math.min(first + count, index.length); line++) {
       const at = index.at(line);
@@ -65,45 +86,107 @@ export class ExplorerTable {
           lines.push(gapLine(at.missing, at.isEnd, clock, state.canFetch));
           break;
         case 'fold':
-          lines.push(foldLine(context, at.fold, open.has(context.folds.firstPlace(at.fold))));
-          break;
         case 'inner':
-          lines.push(innerLine(context, at.event));
+          lines.push(this.eventLine(this.rowOf(at)));
       }
     }
     return lines;
   }
 
-  /** What a line is opened by; undefined where it cannot be. */
-  openedBy(line: number): number | undefined {
+  private rowOf(at: Extract<LineOf, { fold: number }>): Row {
+    return { ...this.merged.at(at.fold), inner: at.kind === 'inner' ? at.event : undefined };
+  }
+
+  private rowAt(line: number): Row | undefined {
     const at = this.index.at(line);
-    return at?.kind === 'fold' || at?.kind === 'inner'
-      ? this.context.folds.firstPlace(at.fold)
-      : undefined;
+    return at?.kind === 'fold' || at?.kind === 'inner' ? this.rowOf(at) : undefined;
+  }
+
+  private eventLine(row: Row): Line {
+    const { context, explored, order, selection } = this;
+    const { side, fold, inner } = row;
+    if (side === 'audit') {
+      return inner === undefined
+        ? foldLine(context, fold, this.open.has(context.folds.firstPlace(fold)))
+        : innerLine(context, context.folds.eventsOf(fold)[0] + inner);
+    }
+    const { count, end } = selection.clientFolds.at(fold);
+    const place = this.clientPlace(row);
+    if (inner !== undefined) return clientLine(explored, place, 'inner');
+    if (count === 1) return clientLine(explored, place, 'none');
+    const time = explored.clients.rows.times[end] ?? NaN;
+    const repeated = repetition({ actions: count, from: time, to: time }, 0, order, explored.clock);
+    return clientLine(
+      explored,
+      place,
+      this.openClientFolds.has(fold) ? 'open' : 'closed',
+      repeated,
+    );
+  }
+
+  private clientPlace({ fold, inner = -1 }: Row): number {
+    return this.openClientFolds.get(fold)?.[inner] ?? this.selection.clientFolds.at(fold).face;
+  }
+
+  /** The key that opens a line: the place of its first event, or the complement of that of its first client row. */
+  openedBy(line: number): number | undefined {
+    const row = this.rowAt(line);
+    if (row?.side !== 'client') return row && this.context.folds.firstPlace(row.fold);
+    const { face, end } = this.selection.clientFolds.at(row.fold);
+    return ~Math.min(face, end);
   }
 
   details(line: number): Details | undefined {
+    const row = this.rowAt(line);
+    if (row?.side === 'client') return clientDetails(this.explored, this.clientPlace(row));
     const event = this.eventOf(line);
     return event === undefined
       ? undefined
       : eventDetails(this.context, this.explored.record, event);
   }
 
-  /** The event that a line shows, by its number among those that are shown: of several the one that speaks for it. */
-  private eventOf(line: number): number | undefined {
-    const at = this.index.at(line);
-    if (at?.kind === 'inner') return at.event;
-    if (at?.kind !== 'fold') return undefined;
-    const { folds } = this.context;
-    return folds.indexOf(folds.summaryOf(at.fold).face);
+  /** Undefined for any line that is not from a client log. */
+  clientRow(line: number): ClientRow | undefined {
+    const row = this.rowAt(line);
+    return row?.side === 'client'
+      ? this.explored.clients.rows.at(this.clientPlace(row))
+      : undefined;
   }
 
-  /** The line of an event by its `id`; undefined where the search does not show it. */
+  /** The audit event that a line shows, by its number among those that are shown. */
+  private eventOf(line: number): number | undefined {
+    const row = this.rowAt(line);
+    if (row?.side !== 'audit') return undefined;
+    const { folds } = this.context;
+    return row.inner === undefined
+      ? folds.indexOf(folds.summaryOf(row.fold).face)
+      : folds.eventsOf(row.fold)[0] + row.inner;
+  }
+
+  /** The line of an event or a client row by its `id`; undefined if the search does not show it. */
   lineOf(id: string): number | undefined {
-    const { logs, events } = this.explored;
+    const { logs, events, clients } = this.explored;
+    const clientPlace = clients.rows.placeWith(id);
+    if (clientPlace !== undefined) return this.lineOfClientRow(clientPlace);
     const place = placeWith(id, logs, events);
     const event = place === undefined ? undefined : this.context.folds.indexOf(place);
-    return event === undefined ? undefined : this.index.lineOf(event);
+    return event === undefined ? undefined : this.lineOfEvent(event);
+  }
+
+  private lineOfEvent(event: number): number {
+    const { folds } = this.context;
+    const fold = folds.foldOf(event);
+    return this.index.lineOf(
+      this.merged.positionOf({ side: 'audit', fold }),
+      event - folds.eventsOf(fold)[0],
+    );
+  }
+
+  private lineOfClientRow(place: number): number | undefined {
+    const fold = this.selection.clientFolds.foldOf(place);
+    if (fold === undefined) return undefined;
+    const inner = this.openClientFolds.get(fold)?.indexOf(place) ?? 0;
+    return this.index.lineOf(this.merged.positionOf({ side: 'client', fold }), inner);
   }
 
   /** The events of all lines from top to bottom, and the number among them of one line's event; -1 for none. */
@@ -126,7 +209,7 @@ export class ExplorerTable {
         order,
         {
           by: (log, row) => record?.by(log, row).name,
-          lineOf: (entry) => (entry < 0 ? undefined : this.index.lineOf(turned(entry))),
+          lineOf: (entry) => (entry < 0 ? undefined : this.lineOfEvent(turned(entry))),
         },
       ),
       at: event === undefined ? -1 : turned(event),

@@ -1,11 +1,10 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../audit/text/printable';
 import type { Clock } from './clock';
-import type { EventColumns } from './eventColumns';
 import { shortHsm } from './lineWords';
 import { stateOf, termOf } from '../audit/search/searchTerms';
 import type { Facet } from './shown';
-import { countsOf, type KindCounts } from './valueCounts';
+import type { CountedValues } from './valueCounts';
 
 /** What events can be filtered by, in the order of the page. */
 export const facetFields = ['is', 'by', 'what', 'hsm', 'key'] as const;
@@ -25,12 +24,10 @@ const titles: Readonly<Record<FacetField, () => string>> = {
 /** The values of a field, those that the search asks for first, then the most frequent; undefined where there is none. */
 export function facetOf(
   field: FacetField,
-  events: EventColumns,
-  counts: KindCounts,
+  { values, all }: CountedValues,
   search: string,
   clock: Clock,
 ): Facet | undefined {
-  const { values, all } = countsOf(events, counts, field);
   if (all === 0) return undefined;
   // Reading the search once for each of a thousand keys would take longer than the search.
   const candidates = values.filter(
@@ -54,6 +51,19 @@ export function facetOf(
       ...(field === 'is' && value === 'failed' && { isFailed: true }),
     })),
     more: Math.max(0, all - mostValues),
+  };
+}
+
+/** Adds further counts to those of a field. */
+export function withValues(
+  counted: CountedValues,
+  more: ReadonlyMap<string, number>,
+): CountedValues {
+  const sums = new Map(counted.values);
+  for (const [value, count] of more) sums.set(value, (sums.get(value) ?? 0) + count);
+  return {
+    values: [...sums].sort(([, one], [, other]) => other - one),
+    all: counted.all + sums.size - counted.values.length,
   };
 }
 

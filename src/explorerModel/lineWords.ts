@@ -105,8 +105,8 @@ export function whoWords({ who, isInferred }: EventKind): readonly Part[] {
 }
 
 /** How often it happened, on however many HSMs each time. */
-function repetition(
-  { actions, from, to }: LineEvents,
+export function repetition(
+  { actions, from, to }: Pick<LineEvents, 'actions' | 'from' | 'to'>,
   pause: number,
   order: 'newest' | 'oldest',
   clock: Clock,

@@ -42,10 +42,12 @@ export function* overviewOf(
 
 /** What changes as logs are read, also where no event comes. */
 export function readingOf(
-  { events, logs, record, isJudged, missing, state, clock }: Explored,
-  { search, folds }: Selection,
+  explored: Explored,
+  { search, folds, clientRows }: Selection,
   values: () => readonly KnownValue[],
 ): Pick<Overview, 'coverage' | 'empty' | 'live' | 'columns'> {
+  const { events, clients, logs, record, isJudged, missing, state, clock } = explored;
+  const shownClientRows = clientRows.counts.reduce((sum, count) => sum + count, 0);
   const { times } = events.columns;
   const all = events.length;
   const shown = folds.shown.length;
@@ -61,10 +63,15 @@ export function readingOf(
     last: Math.min(times[all - 1] ?? NaN, search.time.to - 1),
     hsms: [...new Set(streams)],
     repeats: events.repeats,
+    clients,
+    shownClientRows,
   };
   return {
     coverage: coverageOf(covered, state, clock),
-    empty: shown > 0 || state.isReading ? undefined : emptyWords(events, search, values()),
+    empty:
+      shown + shownClientRows > 0 || state.isReading
+        ? undefined
+        : emptyWords(explored, search, values()),
     live: state.live,
     columns: (state.columns ?? []).map((column) => ({
       title: columnTitle(column),
@@ -74,20 +81,26 @@ export function readingOf(
 }
 
 function* chartOf(
-  { events, counts, record, missing, state, clock }: Explored,
-  { search, foundEver, found, folds }: Selection,
+  explored: Explored,
+  { search, foundEver, found, folds, clientRows }: Selection,
 ): Generator<undefined, Chart | undefined, undefined> {
+  const { events, record, missing, state, clock } = explored;
   const { time } = search;
   const subject = subjectOf(search);
-  const whole = chartSpan(events, allTimes);
-  const own = chartSpan(events, time);
+  const whole = chartSpan(explored, allTimes);
+  const own = chartSpan(explored, time);
   if (whole === undefined || own === undefined) return undefined;
   // A range between two times is chosen in all that there is, unless nobody could see it there.
   const isChosen =
     found !== foundEver && own.to - own.from >= (whole.to - whole.from) / mostTimesLonger;
   const span = isChosen ? whole : own;
   return {
-    ...(yield* barsOf({ events, counts, clock }, isChosen ? foundEver : found, span)),
+    ...(yield* barsOf(
+      explored,
+      isChosen ? foundEver : found,
+      isChosen ? clientRows.foundEver : clientRows.found,
+      span,
+    )),
     ...(isChosen && { chosen: [time.from / 1000, time.to / 1000] }),
     unread: (state.unread ?? []).map(({ from, to }) => [
       Math.max(from / 1000, span.from),

@@ -1,13 +1,15 @@
 import { atOnce } from '../audit/slices';
+import { ClientFolds } from './client/clientFolds';
+import { type FoundClientRows, findClientRows, clientValues } from './client/clientSelection';
 import { EventFolds } from './eventFolds';
 import type { Explored } from './explored';
-import { facetFields, facetOf } from './facets';
+import { facetFields, facetOf, withValues } from './facets';
 import { fingerprintOf, foundEvents } from './foundEvents';
 import { isEmptySearch, type Search } from '../audit/search/search';
 import { allTimes } from '../audit/search/searchTimes';
 import type { Facet } from './shown';
 import { shownEvents } from './shownEvents';
-import { type KindCounts, countKinds } from './valueCounts';
+import { type KindCounts, countKinds, countsOf } from './valueCounts';
 
 /** What a search finds, and all that is counted of it. */
 export interface Selection {
@@ -19,6 +21,8 @@ export interface Selection {
   readonly foundEver: Uint8Array;
   readonly counts: KindCounts;
   readonly facets: readonly Facet[];
+  readonly clientRows: FoundClientRows;
+  readonly clientFolds: ClientFolds;
 }
 
 /**
@@ -29,7 +33,7 @@ export interface Selection {
  */
 export function* selectionOf(
   search: Search,
-  { logs, events, clock, counts: all }: Explored,
+  { logs, events, clients, clock, counts: all }: Explored,
   order: 'newest' | 'oldest',
   alone: ReadonlySet<number>,
   earlier: readonly Selection[],
@@ -47,6 +51,7 @@ export function* selectionOf(
     (yield* EventFolds.of(events, yield* shownEvents(events, found), order, nextDay, alone));
   const counts =
     same?.counts ?? (isEmptySearch(search) ? all : yield* countKinds(events, folds.shown));
+  const clientRows = yield* findClientRows(clients, search);
   const facets: (Facet | undefined)[] = [];
   for (const field of facetFields) {
     yield;
@@ -62,7 +67,12 @@ export function* selectionOf(
             yield* shownEvents(events, yield* foundEvents(others, logs, events)),
           );
     }
-    facets.push(facetOf(field, events, own, search.text, clock));
+    const ownRows =
+      terms.length < search.terms.length
+        ? yield* findClientRows(clients, { ...search, terms })
+        : clientRows;
+    const values = withValues(countsOf(events, own, field), clientValues(clients, ownRows, field));
+    facets.push(facetOf(field, values, search.text, clock));
   }
   return {
     search,
@@ -72,23 +82,35 @@ export function* selectionOf(
     foundEver,
     counts,
     facets: facets.filter((facet) => facet !== undefined),
+    clientRows,
+    clientFolds: yield* ClientFolds.of(clients.rows, clientRows.found, order, clock),
   };
 }
 
 /** The same selection in another order: some lines have another place then. */
 export function inOrder(
   selection: Selection,
-  { events, clock }: Explored,
+  { events, clients, clock }: Explored,
   order: 'newest' | 'oldest',
   alone: ReadonlySet<number>,
 ): Selection {
   const shown = atOnce(shownEvents(events, selection.found));
   const nextDay = (time: number): number => clock.nextDay(time);
-  return { ...selection, folds: atOnce(EventFolds.of(events, shown, order, nextDay, alone)) };
+  const clientFolds = atOnce(
+    ClientFolds.of(clients.rows, selection.clientRows.found, order, clock),
+  );
+  return {
+    ...selection,
+    clientFolds,
+    folds: atOnce(EventFolds.of(events, shown, order, nextDay, alone)),
+  };
 }
 
 /** What is shown before there is anything. */
-export function noSelection(search: Search, { events, counts }: Explored): Selection {
+export function noSelection(
+  search: Search,
+  { events, clients, counts, clock }: Explored,
+): Selection {
   const found = new Uint8Array(0);
   return {
     search,
@@ -98,5 +120,7 @@ export function noSelection(search: Search, { events, counts }: Explored): Selec
     foundEver: found,
     counts,
     facets: [],
+    clientRows: atOnce(findClientRows(clients, search)),
+    clientFolds: atOnce(ClientFolds.of(clients.rows, found, 'newest', clock)),
   };
 }

@@ -1,6 +1,6 @@
 import { lastNotAbove } from '../audit/record/numberList';
 import type { Clock } from './clock';
-import type { EventFolds } from './eventFolds';
+import type { TimedFolds } from './mergedFolds';
 import type { MissingEvents } from './missingEvents';
 
 /** What a line of the table stands for. */
@@ -9,7 +9,7 @@ export type LineOf =
   | { readonly kind: 'gap'; readonly missing: MissingEvents; readonly isEnd: boolean }
   /** A fold, or the event alone. */
   | { readonly kind: 'fold'; readonly fold: number }
-  /** One event of a fold that is open: the index of the event among those that are shown. */
+  /** One event of an open fold, counted from its oldest. */
   | { readonly kind: 'inner'; readonly fold: number; readonly event: number };
 
 /** Where a gap begins or ends. */
@@ -33,13 +33,13 @@ export class TableLines {
   private readonly firsts: number[] = [];
   length = 0;
 
-  /** @param open the folds that are open */
+  /** @param open the open folds, each with its number of events */
   constructor(
-    private readonly folds: EventFolds,
+    private readonly folds: TimedFolds,
     private readonly order: 'newest' | 'oldest',
     clock: Clock,
     edges: readonly GapEdge[],
-    open: readonly number[],
+    private readonly open: ReadonlyMap<number, number>,
   ) {
     const days = this.days(clock);
     const dayOf = (time: number): number => (Number.isFinite(time) ? clock.dayStart(time) : time);
@@ -52,9 +52,10 @@ export class TableLines {
         days.push({ from: fold, to: fold, time: day });
     }
     days.sort((one, other) => one.time - other.time);
-    const cuts = [...gaps, ...open.map((fold) => ({ fold, edge: undefined, day: NaN }))].sort(
-      (one, other) => one.fold - other.fold,
-    );
+    const cuts = [
+      ...gaps,
+      ...Array.from(open.keys(), (fold) => ({ fold, edge: undefined, day: NaN })),
+    ].sort((one, other) => one.fold - other.fold);
     if (order === 'newest') days.reverse();
     for (const { from, to, time } of days) {
       this.add(1, () => ({ kind: 'day', time }));
@@ -116,12 +117,12 @@ export class TableLines {
 
   private addOpen(fold: number): void {
     this.addFolds(fold, fold + 1);
-    const [from, to] = this.folds.eventsOf(fold);
+    const count = this.open.get(fold) ?? 0;
     const isNewest = this.order === 'newest';
-    this.add(to - from, (index) => ({
+    this.add(count, (index) => ({
       kind: 'inner',
       fold,
-      event: isNewest ? to - 1 - index : from + index,
+      event: isNewest ? count - 1 - index : index,
     }));
   }
 
@@ -132,8 +133,7 @@ export class TableLines {
   }
 
   /** The line that shows an event: its own where its fold is open. */
-  lineOf(event: number): number {
-    const fold = this.folds.foldOf(event);
+  lineOf(fold: number, event: number): number {
     let found = -1;
     // Which block it is in is not sorted by event where the newest is first, and there are few blocks.
     for (const [index, { count, at }] of this.blocks.entries()) {

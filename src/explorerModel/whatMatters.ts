@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { clientFindings } from './client/clientFindings';
 import type { Explored } from './explored';
 import { areOfSeveralClusters } from './exploredLog';
 import { gapFinding } from './gapFinding';
@@ -17,9 +18,10 @@ const most = 3;
 
 /** What matters in the events that are shown, the most important first. */
 export function* whatMatters(
-  { logs, events, record, ruleFindings, missing: all, clock }: Explored,
-  { search, folds, found, counts }: Selection,
+  explored: Explored,
+  { search, folds, found, counts, clientRows }: Selection,
 ): Generator<undefined, readonly Finding[], undefined> {
+  const { logs, events, record, ruleFindings, missing: all, clock } = explored;
   const subject = subjectOf(search);
   const life =
     subject === undefined ||
@@ -37,9 +39,15 @@ export function* whatMatters(
   const [gap] = [...missing].sort((one, other) => other.count - one.count);
   const gaps = gap === undefined ? [] : [gapFinding(gap, events, clock)];
   const rank = { high: 0, medium: 1, low: 2 };
-  const others = [...failures, ...gaps, ...ofRules].sort(
-    (one, other) => rank[one.level] - rank[other.level],
-  );
+  // Neither kind of log may crowd out the other.
+  const ofClients = clientFindings(explored, clientRows, search.text);
+  const others = [
+    ...ofClients.slice(0, 1),
+    ...failures,
+    ...gaps,
+    ...ofRules,
+    ...ofClients.slice(1),
+  ].sort((one, other) => rank[one.level] - rank[other.level]);
   return [...(life === undefined ? [] : [life]), ...others].slice(0, most);
 }
 

@@ -35,6 +35,8 @@ export async function chosenEvents({
 }: Pick<Context, 'activeExplorer' | 'audit' | 'decoded' | 'logs'>): Promise<ChosenEvents> {
   const tab = activeExplorer();
   if (tab !== undefined) {
+    if (tab.hasClientLogs && tab.logs.every(({ log }) => log.length === 0))
+      throw new HumanError(onlyAuditEvents());
     const { events, at } = tab.events();
     const { address, explored } = tab.document;
     return {
@@ -104,4 +106,10 @@ export async function unbrokenEvents(
     event: undefined,
     selected: undefined,
   };
+}
+
+export function onlyAuditEvents(): string {
+  return vscode.l10n.t(
+    'This command is for audit events. To export client lines, use Open as Text or “cloudhsm-logs decode”.',
+  );
 }

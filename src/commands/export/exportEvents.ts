@@ -9,7 +9,7 @@ import {
 import { hostSlicing, inSlices } from '../../audit/slices';
 import { joinedBytes, writeWhole } from '../../documents/files/wholeFiles';
 import type { CommandFactory } from '../context';
-import { allChosenEvents } from './chosenEvents';
+import { allChosenEvents, onlyAuditEvents } from './chosenEvents';
 import { exportChoice } from './exportChoice';
 import { askForTarget, folderOf, offerToOpen } from './exportTarget';
 import { withCancellableProgress } from '../progress';
@@ -20,7 +20,8 @@ export const exportEvents: CommandFactory = (context) => async () => {
   const choice = await exportChoice(chosen, context.clock());
   if (choice === undefined) return;
   const { list } = choice;
-  if (!choice.isSelection && !(await acceptsPart(list))) return;
+  if (!choice.isSelection && !(await acceptsPart(list, context.activeExplorer()?.hasClientLogs)))
+    return;
   const format = await askForFormat();
   if (format === undefined) return;
   const target = await targetOf(chosen.address.sources, list, format);
@@ -45,10 +46,13 @@ export const exportEvents: CommandFactory = (context) => async () => {
 };
 
 /** Asks where events are known to be left out: the file itself cannot say that. */
-async function acceptsPart({ logs }: EventList): Promise<boolean> {
+async function acceptsPart({ logs }: EventList, hasClientLogs = false): Promise<boolean> {
   const missing = new Set(logs.flatMap((log) => log.missing ?? []));
+  if (hasClientLogs) missing.add(onlyAuditEvents());
   if (missing.size === 0) return true;
-  const accept = vscode.l10n.t('Export What Is Shown');
+  const accept = hasClientLogs
+    ? vscode.l10n.t('Export the Audit Events')
+    : vscode.l10n.t('Export What Is Shown');
   return (
     (await vscode.window.showWarningMessage(withoutLinks([...missing].join(' ')), accept)) ===
     accept

@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import type { AuditLog } from '../../audit/table/auditLog';
+import { printable } from '../../audit/text/printable';
 import { searchAddress } from '../../documents/asText/releasedAddresses';
 import { eventGone } from '../../documents/streams/eventGone';
 import {
@@ -21,6 +22,16 @@ export const goToRawEvent: CommandFactory = (context) => async () => {
   const editor = vscode.window.activeTextEditor;
   if (editor !== undefined && resultId(editor.document.uri) !== undefined) {
     await goToRowEvent(context, editor);
+    return;
+  }
+  const client = context.activeExplorer()?.selectedClientRow;
+  if (client !== undefined) {
+    const { origin, name, log, row } = client;
+    if (origin === undefined)
+      throw new HumanError(
+        vscode.l10n.t('Use Open Stream on {0} in the tree to read its text.', printable(name)),
+      );
+    await showAt(vscode.Uri.parse(origin), new vscode.Position(log.lineNumber(row) - 1, 0));
     return;
   }
   const { logs, event } = await chosenEvents(context);

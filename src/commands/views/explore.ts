@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { clientLineId } from '../../explorerModel/client/clientTimeline';
 import { idOfRow } from '../../explorerModel/eventIds';
 import { searchOfTime } from '../../audit/search/filterSearch';
 import { parseSearch } from '../../audit/search/parseSearch';
@@ -6,7 +7,7 @@ import { withoutTime } from '../../audit/search/search';
 import { withTerm } from '../../audit/search/searchTerms';
 import { clockOfNow } from '../../audit/search/searchTimes';
 import type { DecodedAddress } from '../../documents/asText/decodedAddress';
-import { isAudit } from '../../editor/languages';
+import { isAudit, clientLanguage } from '../../editor/languages';
 import type { TabRequest } from '../../explorer/explorerTab';
 import { Wish } from '../../explorer/readableLogs';
 import type { Node } from '../../sidebar/nodes';
@@ -42,10 +43,18 @@ async function showExplorer(
   if (first === undefined) return;
   const { uri, search } = await explorerTarget(mergedAddress(chosen));
   const cursor = await cursorEvent(context, first);
-  const event = cursor && idOfRow(cursor.of.table, cursor.row);
+  const event = cursor ? idOfRow(cursor.of.table, cursor.row) : cursorClientLine(first);
   const wanted = state(search, context);
   const mayKeepSearch = addressOf(first).search === '' && wanted.search === undefined;
   await (await context.explorers()).show(uri, { search, mayKeepSearch, event, ...wanted });
+}
+
+function cursorClientLine(chosen: Chosen): string | undefined {
+  const editor = vscode.window.activeTextEditor;
+  if (editor?.document.languageId !== clientLanguage || !isSame(chosen, editor.document.uri))
+    return undefined;
+  const { line } = editor.selection.active;
+  return line === 0 ? undefined : clientLineId(0, line + 1);
 }
 
 /** Opens the explorer, or the decoded text for someone who prefers that. */
@@ -86,7 +95,18 @@ export const explore: CommandFactory = (context) => async (one?: Chosen, selecte
   await showLogs(context, logs.length > 0 ? logs : await askForLogs(context));
 };
 
-/** The same without a question where the active tab shows a log. */
+/** Opens the active explorer's logs together with further ones, such as a client log with its cluster. */
+export const mergeLogs: CommandFactory = (context) => async (one?: Chosen, selected?: unknown) => {
+  const tab = context.activeExplorer();
+  if (tab === undefined || (one !== undefined && !isSame(one, tab.document.uri))) {
+    await vscode.commands.executeCommand('cloudhsm.explore', one, selected);
+    return;
+  }
+  const more = await askForLogs(context);
+  if (more.length > 0) await showExplorer(context, [tab.document.uri, ...more]);
+};
+
+/** Explores the log in the active tab, or asks for one. */
 export const exploreActive: CommandFactory = (context) => async (chosen?: Chosen) => {
   const one = chosen ?? activeText();
   await showLogs(context, one === undefined ? await askForLogs(context) : [one]);
@@ -95,7 +115,9 @@ export const exploreActive: CommandFactory = (context) => async (chosen?: Chosen
 /** Shows all logs that are open as text together. With fewer than two it asks for more. */
 export const mergeOpenLogs: CommandFactory = (context) => async () => {
   const audit = new Set(
-    vscode.workspace.textDocuments.filter(isAudit).map(({ uri }) => uri.toString()),
+    vscode.workspace.textDocuments
+      .filter((document) => isAudit(document) || document.languageId === clientLanguage)
+      .map(({ uri }) => uri.toString()),
   );
   const { sources } = mergedAddress(
     vscode.window.tabGroups.all

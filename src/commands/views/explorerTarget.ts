@@ -5,9 +5,15 @@ import { allOf } from '../../audit/search/search';
 import { termOf } from '../../audit/search/searchTerms';
 import { type DecodedAddress, decodedAddress } from '../../documents/asText/decodedAddress';
 import { rangeAddress, searchAddress } from '../../documents/asText/releasedAddresses';
-import { clusterUri, logsUri, explorerAddress } from '../../documents/explorerAddress';
+import {
+  clusterUri,
+  logsUri,
+  explorerAddress,
+  exploredSources,
+} from '../../documents/explorerAddress';
+import { explorerScheme } from '../../documents/explorerScheme';
 import { streamUri, streamAddress } from '../../documents/streams/streamAddress';
-import { auditLanguage, decodedLanguage } from '../../editor/languages';
+import { auditLanguage, decodedLanguage, clientLanguage } from '../../editor/languages';
 import { type ClusterNode, type StreamNode, connectionOf } from '../../sidebar/nodes';
 import { HumanError } from '../../sources/humanError';
 import { inUsecs, allTime } from '../../sources/timeRange';
@@ -45,7 +51,7 @@ export async function explorerTarget({ sources, search }: DecodedAddress): Promi
   const parts = sources.map(partOfWhole);
   const [first] = parts;
   if (first === undefined || parts.some(({ uri }) => uri.toString() !== first.uri.toString())) {
-    return { uri: logsUri(sources.flatMap(documentsOf)), search };
+    return { uri: logsUri(mergedSources(sources)), search };
   }
   const streams = parts.flatMap(({ stream }) => stream ?? []);
   return {
@@ -81,11 +87,14 @@ function partOfWhole(
   };
 }
 
-function documentsOf(source: vscode.Uri): readonly vscode.Uri[] {
-  const address = explorerAddress(source);
-  if (address?.kind === 'logs') return address.sources;
+function mergedSources(chosen: readonly vscode.Uri[]): readonly vscode.Uri[] {
+  const all = chosen.flatMap((uri) => explorerAddress(uri) ?? []).flatMap(exploredSources);
+  const sources = [...new Map(all.map((uri) => [uri.toString(), uri])).values()];
+  if (sources.filter(({ scheme }) => scheme === explorerScheme).length < 2) return sources;
   throw new HumanError(
-    vscode.l10n.t('A cluster is explored by itself. Choose one cluster, or streams and files.'),
+    vscode.l10n.t(
+      'Two clusters cannot be explored together. Choose one cluster, or streams and files.',
+    ),
   );
 }
 
@@ -107,7 +116,7 @@ export function activeText(): vscode.Uri | undefined {
   const document = vscode.window.activeTextEditor?.document;
   // A file that is too large for extensions has a tab, but no editor that they see.
   if (document === undefined) return activeFile();
-  const isLog = [auditLanguage, decodedLanguage].includes(document.languageId);
+  const isLog = [auditLanguage, decodedLanguage, clientLanguage].includes(document.languageId);
   // JSON or CSV that wraps events keeps its own language.
   return isLog || isWrappedLog(document.getText()) ? document.uri : undefined;
 }
@@ -120,7 +129,7 @@ export async function askForLogs(context: Context): Promise<readonly Chosen[]> {
   const title = vscode.l10n.t('Explore');
   const open = activeText();
   const filters = {
-    [vscode.l10n.t('Audit logs')]: logExtensions,
+    [vscode.l10n.t('Logs')]: logExtensions,
     [vscode.l10n.t('All files')]: ['*'],
   };
   const ways = [

@@ -10,6 +10,12 @@ import { activeText, addressOf } from './explorerTarget';
 /** Opens what the explorer shows, or the active log, as decoded text: one line an event. */
 export const openAsText: CommandFactory = (context) => async (chosen?: vscode.Uri) => {
   const tab = context.activeExplorer();
+  if (tab?.hasClientLogs === true) {
+    // The decoded view has the columns of audit events only.
+    const document = await vscode.workspace.openTextDocument({ content: await tab.tableText() });
+    await vscode.window.showTextDocument(document);
+    return;
+  }
   if (tab !== undefined) {
     const { events, at } = tab.events();
     const sources = [explorerUri(tab.document.address)];

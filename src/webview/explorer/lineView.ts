@@ -93,7 +93,7 @@ function eventCells(
     cell('mark', '', ...mark),
     cell('time', fullTime, time),
     cell('who', plain(who), ...worded(who, host, false)),
-    cell('what', plain(what), ...worded(what, host, false), ...times),
+    cell('what', plain(what), element('span', {}, ...worded(what, host, false)), ...times),
     cell(
       'hsms',
       hsms.map(({ title }) => title).join('\n'),

@@ -1,4 +1,7 @@
 import assert from 'node:assert/strict';
+import { AuditLog } from '../../../src/audit/table/auditLog';
+import { ClusterWithClients } from '../../../src/explorer/clusterWithClients';
+import { FileLogs } from '../../../src/explorer/fileLogs';
 import { exploredLog } from '../../../src/explorerModel/exploredLog';
 import { missingIn } from '../../../src/explorerModel/missingEvents';
 import { ClusterRecord } from '../../../src/audit/record/clusterRecord';
@@ -10,13 +13,14 @@ import {
   type ClusterMemory,
 } from '../../../src/explorer/clusterLogs';
 import { tailNotes } from '../../../src/explorer/clusterNotes';
-import { type ReadLogs, Wish } from '../../../src/explorer/readableLogs';
+import { type ReadLogs, Wish, type ReadableLogs } from '../../../src/explorer/readableLogs';
 import { RangeReader } from '../../../src/sources/fetch/rangeReader';
 import { HumanError } from '../../../src/sources/humanError';
 import type { ListPage, LogSource, LogStream, StoredEvent } from '../../../src/sources/logSource';
 import { systemClock } from '../../../src/sources/clock';
 import type { TailState } from '../../../src/sources/tail/tail';
 import { searchedRange, allTime, endOfTime } from '../../../src/sources/timeRange';
+import { clientRecord } from '../../fixtures/clientLines';
 import { textOf } from '../../fixtures/exploredCluster';
 import { searched } from '../../fixtures/filters';
 import { tellStory } from '../../fixtures/sample/story';
@@ -55,7 +59,7 @@ describe('the logs of a cluster in the explorer', function () {
   /** A tenth of the log. */
   const little = eventTexts(stored).length / 10;
   const storedText = ({ logs }: ReadLogs): string => logs[0]!.log.text;
-  const said = (logs: ClusterLogs, search = all): string =>
+  const said = (logs: ReadableLogs, search = all): string =>
     logs
       .notes(search)
       .map(({ words, action }) => `${textOf(words)} [${action?.label ?? ''}]`)
@@ -79,12 +83,35 @@ describe('the logs of a cluster in the explorer', function () {
     return logsOf(new OneHsm(stored));
   }
 
-  async function read(logs: ClusterLogs, search = all, told: ReadLogs[] = []): Promise<ReadLogs> {
+  async function read(logs: ReadableLogs, search = all, told: ReadLogs[] = []): Promise<ReadLogs> {
     assert.ok(logs.needs(search));
     await logs.read(search, (now) => told.push(now), signal);
     assert.ok(!logs.needs(search));
     return told.at(-1)!;
   }
+
+  it('are client logs in the log group of an application', async () => {
+    const events = ['START RequestId: 1', clientRecord()].map((message, at) => ({
+      ...stored[at]!,
+      message,
+    }));
+    const { clients = [] } = await read(logsOf(new OneHsm(events)));
+    assert.deepEqual(
+      clients.map(({ log }) => log.length),
+      [2],
+    );
+  });
+
+  it('are shown with client logs even if the HSMs cannot be listed', async () => {
+    const document = { log: AuditLog.of(clientRecord()), name: undefined, origin: 'untitled:1' };
+    const files = new FileLogs(() => [() => Promise.resolve(document)]);
+    const denied = () => Promise.reject(new HumanError('Access denied.'));
+    const both = new ClusterWithClients(logsOf(new OneHsm(stored)), files, denied, signal);
+    const soFar = await read(both);
+    assert.equal(storedText(soFar), eventTexts(stored));
+    assert.equal(soFar.clients?.[0]?.log.length, 1);
+    assert.equal(said(both), 'Addresses are not linked to HSMs. Access denied. []');
+  });
 
   it('are there with their newest events first, and at last as they are stored', async () => {
     const logs = logsOf(new OneHsm(stored));

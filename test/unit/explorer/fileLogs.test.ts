@@ -6,6 +6,7 @@ import { gzipSync } from 'node:zlib';
 import { exploredLog } from '../../../src/explorerModel/exploredLog';
 import { FileLogs } from '../../../src/explorer/fileLogs';
 import type { ReadLogs } from '../../../src/explorer/readableLogs';
+import { clientRecord } from '../../fixtures/clientLines';
 import { events, raw } from '../../fixtures/containers/readLog';
 import { recordForms } from '../../fixtures/containers/recordForms';
 import { textOf } from '../../fixtures/exploredCluster';
@@ -32,6 +33,17 @@ describe('files in the explorer', () => {
 
   const countOf = ({ logs }: ReadLogs): number =>
     logs.reduce((sum, { log }) => sum + log.length, 0);
+
+  it('may be client logs, beside audit logs', async () => {
+    write('audit.log', raw);
+    write('cloudhsm-pkcs11.log.2026-03-12', `starting\n${clientRecord()}\n`);
+    const { logs, clients = [], notes } = await read(folder);
+    assert.deepEqual(
+      [...logs, ...clients].map(({ log }) => log.length),
+      [events.length, 2],
+    );
+    assert.deepEqual(notes, []);
+  });
 
   it('are read in every form, compressed or not', async () => {
     const forms = recordForms.map(({ title, write: make }) => ({ title, content: make(events) }));

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { defaultColumns } from '../../../src/audit/decoded/decodedColumns';
 import { decodedSteps } from '../../../src/audit/decoded/decodedSteps';
+import { clientLogOf } from '../../../src/client/clientIndex';
 import { ExplorerModel } from '../../../src/explorerModel/explorerModel';
 import { queryWords } from '../../../src/audit/cloudwatchSearch/searchQuery';
 import { atOnce } from '../../../src/audit/slices';
@@ -15,6 +16,7 @@ import { resultCsv, resultNdjson } from '../../../src/sources/insights/resultExp
 import { resultText } from '../../../src/sources/insights/resultText';
 import { missingWords } from '../../../src/sources/search/missingWords';
 import { auditLog, auditText, loginOf } from '../../extension/auditTexts';
+import { clientRecord } from '../../fixtures/clientLines';
 import { searchedBy } from '../../fixtures/filters';
 import { pageOf, sessionAlarm, sessionsOf } from '../../fixtures/healthPages';
 import { isTextIn, stringsIn, type Surface } from '../../fixtures/hostileSurfaces';
@@ -52,7 +54,11 @@ const surfaces: Readonly<Record<string, Surface>> = {
         const log = AuditLog.of(text);
         return { log, table: log.table, name: index === 0 ? 'hsm-a' : (texts[index - 1] ?? '') };
       });
-      atOnce(model.take(logs));
+      const clients = texts.map((text) => ({
+        log: atOnce(clientLogOf(clientRecord({ message: text }))),
+        name: text,
+      }));
+      atOnce(model.take(logs, false, { clients }));
       atOnce(model.explain());
       atOnce(model.judge());
       const lines = model.lines(0, model.overview.lines);

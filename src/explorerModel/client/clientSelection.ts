@@ -1,0 +1,102 @@
+import { inParts } from '../../audit/inParts';
+import type { Search } from '../../audit/search/search';
+import type { AuditLinks } from '../../client/auditLinks';
+import { clientOutcome } from '../../client/clientFailures';
+import type { ClientLine } from '../../client/clientLine';
+import { matchingClientRows } from '../../client/clientSearch';
+import { type ListedHsm, hsmAt } from '../../client/hsmAddress';
+import type { FacetField } from '../facets';
+import type { NamedClientLog, ClientTimeline } from './clientTimeline';
+
+export interface ClientInput {
+  readonly clients?: readonly NamedClientLog[] | undefined;
+  /** The HSMs of the cluster with their addresses, if AWS was asked. */
+  readonly hsms?: readonly ListedHsm[] | undefined;
+}
+
+/** The client logs of an explorer, and what links them to the cluster. */
+export interface ExploredClients {
+  readonly rows: ClientTimeline;
+  readonly hsms: ClientInput['hsms'];
+  /** Undefined without audit events, and until they are replayed. */
+  readonly links: AuditLinks | undefined;
+}
+
+/** The client rows that a search finds. */
+export interface FoundClientRows {
+  /** 1 or 0 by place. */
+  readonly found: Uint8Array;
+  /** The same, ignoring the search's time. */
+  readonly foundEver: Uint8Array;
+  /** By kind: how many rows are found, and the place of the first. */
+  readonly counts: Uint32Array;
+  readonly firsts: Uint32Array;
+}
+
+export function* findClientRows(
+  { rows, hsms = [] }: ExploredClients,
+  { terms, time }: Pick<Search, 'terms' | 'time'>,
+): Generator<undefined, FoundClientRows, undefined> {
+  const byRow = new Uint8Array(rows.length);
+  for (const [index, { log }] of rows.logs.entries())
+    byRow.set(
+      yield* matchingClientRows(log, terms, (address) => hsmAt(address, hsms)?.id),
+      rows.starts[index],
+    );
+  const foundEver = new Uint8Array(rows.length);
+  const counts = new Uint32Array(rows.samples.length);
+  const firsts = new Uint32Array(rows.samples.length);
+  const [start, end] = [rows.placeAt(time.from), rows.placeAt(time.to)];
+  yield* inParts(0, rows.length, (from, to) => {
+    for (let place = from; place < to; place++) {
+      if (byRow[rows.rows[place] ?? 0] === 0) continue;
+      foundEver[place] = 1;
+      if (place < start || place >= end) continue;
+      const kind = rows.kinds[place] ?? 0;
+      if (counts[kind] === 0) firsts[kind] = place;
+      counts[kind] = (counts[kind] ?? 0) + 1;
+    }
+  });
+  return { found: foundEver.slice().fill(0, 0, start).fill(0, end), foundEver, counts, firsts };
+}
+
+const outcomes = { success: 'ok', failure: 'failed', unknown: 'unknown' } as const;
+
+/** How many of the rows have each value of a facet. */
+export function clientValues(
+  { rows, hsms = [] }: ExploredClients,
+  { counts }: FoundClientRows,
+  field: FacetField,
+): ReadonlyMap<string, number> {
+  const valueOf = {
+    is: (line: ClientLine) => outcomes[clientOutcome(line)],
+    by: () => undefined,
+    what: () => 'client',
+    hsm: ({ hsm }: ClientLine) => hsm && (hsmAt(hsm, hsms)?.id ?? hsm),
+    key: ({ key }: ClientLine) => key,
+  }[field];
+  const values = new Map<string, number>();
+  for (const [kind, line] of rows.samples.entries()) {
+    const count = counts[kind] ?? 0;
+    const value = count === 0 ? undefined : valueOf(line);
+    if (value !== undefined) values.set(value, (values.get(value) ?? 0) + count);
+  }
+  return values;
+}
+
+/** Counts the found rows between two times, Unix µs, and the failures among them. */
+export function countClientRows(
+  rows: ClientTimeline,
+  found: Uint8Array,
+  from: number,
+  to: number,
+): readonly [count: number, failed: number] {
+  const { isFailed, kinds } = rows;
+  let count = 0;
+  let failed = 0;
+  for (let place = rows.placeAt(from), end = rows.placeAt(to); place < end; place++) {
+    count += found[place] ?? 0;
+    failed += (found[place] ?? 0) & (isFailed[kinds[place] ?? 0] ?? 0);
+  }
+  return [count, failed];
+}

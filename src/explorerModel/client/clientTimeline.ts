@@ -1,0 +1,156 @@
+import { inParts } from '../../audit/inParts';
+import { lastNotAbove } from '../../audit/record/numberList';
+import { clientOutcome } from '../../client/clientFailures';
+import type { ClientLine } from '../../client/clientLine';
+import type { ClientLog } from '../../client/clientLog';
+
+export interface NamedClientLog {
+  readonly log: ClientLog;
+  /** Of its file or log stream. */
+  readonly name: string;
+  /** The address of the file or document that has its lines, if there is one. */
+  readonly origin?: string;
+}
+
+/** A row of one of the client logs. */
+export interface ClientRow extends NamedClientLog {
+  /** Which of the logs it is in. */
+  readonly index: number;
+  readonly row: number;
+}
+
+/** The rows of all client logs in order of time. A _place_ is a position in that order. */
+export class ClientTimeline {
+  readonly length: number;
+  /** Unix µs by place. A line without a time has that of its neighbour; in a log without any, -Infinity. */
+  readonly times: Float64Array;
+  /** By place, an index into `samples`. */
+  readonly kinds: Uint32Array;
+  /** By place, the row counted through all logs. */
+  readonly rows: Uint32Array;
+  readonly samples: readonly ClientLine[];
+  /** By kind; see `ClientLog.isMixed`. */
+  readonly isMixed: readonly boolean[];
+  /** By kind: 1 for a failure. */
+  readonly isFailed: Uint8Array;
+  /** Where each log starts in that count. */
+  readonly starts: readonly number[];
+
+  private constructor(readonly logs: readonly NamedClientLog[]) {
+    let length = 0;
+    this.starts = logs.map(({ log }) => (length += log.length) - log.length);
+    this.length = length;
+    this.times = new Float64Array(length);
+    this.kinds = new Uint32Array(length);
+    this.rows = new Uint32Array(length);
+    this.samples = logs.flatMap(({ log }) => log.samples);
+    this.isMixed = logs.flatMap(({ log }) => log.samples.map((_, kind) => log.isMixed(kind)));
+    this.isFailed = Uint8Array.from(this.samples, (line) =>
+      Number(clientOutcome(line) === 'failure'),
+    );
+  }
+
+  static *of(logs: readonly NamedClientLog[]): Generator<undefined, ClientTimeline, undefined> {
+    const merged = new ClientTimeline(logs);
+    const { length, rows, starts } = merged;
+    const times = new Float64Array(length);
+    const kinds = new Uint32Array(length);
+    let firstKind = 0;
+    for (const [index, { log }] of logs.entries()) {
+      const start = starts[index] ?? 0;
+      const firstTime = log.times.find(Number.isFinite) ?? -Infinity;
+      yield* inParts(0, log.length, (from, to) => {
+        for (let row = from, at = start + from; row < to; row++, at++) {
+          const time = log.times[row] ?? NaN;
+          times[at] = Number.isNaN(time) ? (row === 0 ? firstTime : (times[at - 1] ?? 0)) : time;
+          kinds[at] = firstKind + (log.kinds[row] ?? 0);
+          rows[at] = at;
+        }
+      });
+      firstKind += log.samples.length;
+    }
+    yield* sortByTime(rows, times);
+    yield* inParts(0, length, (from, to) => {
+      for (let place = from; place < to; place++) {
+        merged.times[place] = times[rows[place] ?? 0] ?? 0;
+        merged.kinds[place] = kinds[rows[place] ?? 0] ?? 0;
+      }
+    });
+    return merged;
+  }
+
+  isOf(logs: readonly NamedClientLog[] = []): boolean {
+    return (
+      logs.length === this.logs.length && logs.every(({ log }, at) => log === this.logs[at]?.log)
+    );
+  }
+
+  at(place: number): ClientRow {
+    const { logs, rows, starts } = this;
+    const row = rows[place] ?? -1;
+    const index = starts.findLastIndex((start) => start <= row);
+    const log = logs[index];
+    if (log === undefined) throw new RangeError(`no client line ${place}`);
+    return { ...log, index, row: row - (starts[index] ?? 0) };
+  }
+
+  /** The first place that is not before a time. */
+  placeAt(usecs: number): number {
+    if (usecs === -Infinity) return 0;
+    return lastNotAbove(this.length, (place) => this.times[place] ?? 0, usecs - 0.5) + 1;
+  }
+
+  idOf(place: number): string {
+    const { log, index, row } = this.at(place);
+    const line = log.lineNumber(row);
+    return clientLineId(index, line, row - firstRowFrom(log, line));
+  }
+
+  /** Undefined for the id of an audit event. */
+  placeWith(id: string): number | undefined {
+    const [index = -1, line = 0, record = 0] =
+      /^client (\d+) (\d+) (\d+)$/.exec(id)?.slice(1).map(Number) ?? [];
+    const log = this.logs[index]?.log;
+    if (log === undefined) return undefined;
+    const row = firstRowFrom(log, line) + record;
+    return row < log.length ? this.rows.indexOf((this.starts[index] ?? 0) + row) : undefined;
+  }
+}
+
+/**
+ * @param line in the file, from 1
+ * @param record among those that were merged into that line
+ */
+export function clientLineId(log: number, line: number, record = 0): string {
+  return `client ${log} ${line} ${record}`;
+}
+
+function firstRowFrom(log: ClientLog, line: number): number {
+  return lastNotAbove(log.length, (row) => log.lineNumber(row), line - 1) + 1;
+}
+
+/** A stable merge sort in steps. Logs are nearly in order, so it moves only the rows where two runs overlap. */
+function* sortByTime(
+  rows: Uint32Array,
+  times: Float64Array,
+): Generator<undefined, void, undefined> {
+  const aside = new Uint32Array(rows.length);
+  const timeOf = (row = 0): number => times[row] ?? 0;
+  const merge = (start: number, middle: number, end: number): void => {
+    let count = 0;
+    let at = middle;
+    while (at > start && timeOf(rows[at - 1]) > timeOf(rows[middle]))
+      aside[count++] = rows[--at] ?? 0;
+    for (let right = middle; count > 0; at++) {
+      const isRightFirst = right < end && timeOf(rows[right]) < timeOf(aside[count - 1]);
+      rows[at] = (isRightFirst ? rows[right++] : aside[--count]) ?? 0;
+    }
+  };
+  for (let width = 1; width < rows.length; width *= 2) {
+    const mergeRuns = (from: number, to: number): void => {
+      for (let start = from; start + width < to; start += 2 * width)
+        merge(start, start + width, Math.min(start + 2 * width, to));
+    };
+    yield* inParts(0, rows.length, mergeRuns, Math.max(2 * width, 1 << 17));
+  }
+}

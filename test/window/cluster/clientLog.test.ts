@@ -1,0 +1,52 @@
+import assert from 'node:assert/strict';
+import { connecting, clientRecord } from '../../fixtures/clientLines';
+import { ExplorerPage } from '../explorerPage';
+import { picture } from '../pictures';
+import { useWindow } from '../useWindow';
+
+/** What the sample's payments application logs while its logins fail. */
+function clientLog(): string {
+  const lines = ['payments: starting with HSM_PASSWORD=hunter22'];
+  for (let retry = 40; retry >= 0; retry--) {
+    const time = new Date(Date.parse('2026-04-17T18:39:56.1Z') - retry * 7000).toISOString();
+    const module = 'cloudhsm_pkcs11::session::C_Login';
+    lines.push(
+      connecting('10.0.2.31', { time, thread: 1 }),
+      clientRecord({ time, module, message: 'Incorrect authentication credentials' }),
+      clientRecord({ time, module, message: 'C_Login failed, returning 0x000000a0' }),
+    );
+  }
+  return lines.join('\n');
+}
+
+describe('a client log in the explorer', () => {
+  const window = useWindow(() => ({
+    files: { 'cloudhsm-pkcs11.log': clientLog() },
+    size: { width: 1280, height: 800 },
+  }));
+  const explorer = new ExplorerPage(window);
+
+  it('opens from its text, without its passwords', async () => {
+    await window().openFile('cloudhsm-pkcs11.log');
+    await window().page.getByRole('button', { name: 'Explore…' }).click();
+    await explorer.covered('124 client lines');
+    assert.match(await explorer.row('starting').innerText(), /HSM_PASSWORD=\*{4}/);
+    await picture(window(), 'client-alone');
+  });
+
+  it('is shown beside its cluster, with the HSM of an address and the user of a login', async () => {
+    await explorer.page.getByRole('button', { name: 'Add the audit log…' }).click();
+    await window().pick('A Cluster…');
+    await window().pick('cluster-sampledemo2');
+    await explorer.covered(/\d events, 124 client lines/);
+    await explorer.row(/is connecting.*c2pm/).waitFor();
+    await explorer.row('Incorrect authentication').locator('.time').click();
+    await explorer.page.getByText('A refused login of payments_app').waitFor();
+    await picture(window(), 'client-cluster');
+  });
+
+  it('leads back to its line', async () => {
+    await explorer.page.getByRole('button', { name: 'Open in the log' }).click();
+    await window().page.getByRole('button', { name: 'Ln 123, Col 1' }).waitFor();
+  });
+});
