@@ -24,6 +24,7 @@ import { ModelWork } from './modelWork';
 import { pageWords } from './pageWords';
 import { Wish } from './readableLogs';
 import { readingOverview } from './readingOverview';
+import { SearchHistory } from './searchHistory';
 
 /** So many lines are looked at for the one that is selected first. */
 const firstLines = 60;
@@ -35,6 +36,7 @@ const mostAsText = 100_000;
 
 /** What a tab needs of the rest of the extension. */
 export interface TabHost {
+  readonly globalState: vscode.Memento;
   readonly columns: ColumnSetting;
   readonly rules: {
     readonly current: () => Promise<RuleSet>;
@@ -69,6 +71,7 @@ export class ExplorerTab implements vscode.Disposable {
   private readonly reading: LogReading;
   private readonly live: LiveSwitch;
   private readonly subscriptions: vscode.Disposable;
+  private readonly history: SearchHistory;
   private text: string;
   /** Whether what the page kept in the window before is taken over: not after a command has set the search. */
   private mayRestore = true;
@@ -102,6 +105,7 @@ export class ExplorerTab implements vscode.Disposable {
       columns: addedColumns(host.columns.value),
     });
     this.reading = reading;
+    this.history = new SearchHistory(host.globalState);
     this.text = uri.scheme === explorerScheme ? uri.query : '';
     this.model = new ExplorerModel({ now, locale: vscode.env.language });
     this.work = new ModelWork(this.model, {
@@ -214,9 +218,19 @@ export class ExplorerTab implements vscode.Disposable {
         break;
       case 'suggest': {
         const { text, caret } = message;
-        this.send({ type: 'suggestions', text, ...model.suggest(text, caret) });
+        const { from, items } = model.suggest(text, caret);
+        const recent = this.history.suggestions(text);
+        this.send({
+          type: 'suggestions',
+          text,
+          from,
+          items: text === '' ? [...recent, ...items] : [...items, ...recent],
+        });
         break;
       }
+      case 'remember':
+        this.history.add(message.text).catch(this.host.report);
+        break;
       case 'lines': {
         const { version, first, count } = message;
         this.send({ type: 'lines', version, first, lines: model.lines(first, count) });

@@ -81,8 +81,8 @@ export class ExplorerModel {
   }
 
   private told(said: Said, version = this.current.version + 1): Overview {
-    const { length: lines, order } = this.table;
-    return { ...said, version, lines, order };
+    const { length: lines, marks, order } = this.table;
+    return { ...said, version, lines, marks, order };
   }
 
   private tableOf(

@@ -4,12 +4,14 @@ import type { ClientRow } from './client/clientTimeline';
 import { eventDetails } from './eventDetails';
 import { placeWith } from './eventIds';
 import type { Explored } from './explored';
+import { failureMarks } from './failureMarks';
+import { keyNotes } from './lifeLanes';
 import { foldLine, innerLine, type LineContext, repetition } from './lineWords';
 import { type SideFold, MergedFolds, byLastEvent } from './mergedFolds';
 import { gapLine, missingWithin } from './missingEvents';
 import type { Selection } from './selection';
 import type { Details, Line, Overview } from './shown';
-import { TableLines, type GapEdge, type LineOf } from './tableLines';
+import { TableLines, type LineOf, type InsertedLine } from './tableLines';
 
 /** More gaps than this are counted, and do not stand between the lines. */
 const mostGaps = 200;
@@ -44,13 +46,14 @@ export class ExplorerTable {
     this.merged = new MergedFolds(isByLast ? byLastEvent(folds) : folds, clientFolds);
     const missing = missingWithin(explored.missing, search);
     this.context = { logs, folds, clock, order, locked, missing, columns: state.columns ?? [] };
-    const edges: GapEdge[] =
+    const edges: InsertedLine[] =
       missing.length > mostGaps || this.merged.length === 0
         ? []
         : missing.flatMap((one) => [
-            { missing: one, isEnd: false, time: one.from },
-            { missing: one, isEnd: true, time: one.to },
+            { time: one.from, line: () => gapLine(one, false, clock, state.canFetch) },
+            { time: one.to, line: () => gapLine(one, true, clock, state.canFetch) },
           ]);
+    if (folds.length > 0) edges.push(...keyNotes(explored, search));
     const sizes = new Map<number, number>();
     for (const key of open) {
       const fold = key < 0 ? clientFolds.foldOf(~key) : undefined;
@@ -70,11 +73,15 @@ export class ExplorerTable {
     return this.index.length;
   }
 
+  get marks(): readonly number[] {
+    return failureMarks(this.explored, this.selection, this.length, (line) => this.rowAt(line));
+  }
+
   /** Lines from 0 on; fewer at the end. */
   lines(first: number, count: number): readonly Line[] {
     const lines: Line[] = [];
     const { explored, index } = this;
-    const { clock, state } = explored;
+    const { clock } = explored;
     for (let line = first; line < Math.min(first + count, index.length); line++) {
       const at = index.at(line);
       if (at === undefined) continue;
@@ -82,8 +89,8 @@ export class ExplorerTable {
         case 'day':
           lines.push({ kind: 'day', words: clock.heading(at.time) });
           break;
-        case 'gap':
-          lines.push(gapLine(at.missing, at.isEnd, clock, state.canFetch));
+        case 'inserted':
+          lines.push(at.line());
           break;
         case 'fold':
         case 'inner':

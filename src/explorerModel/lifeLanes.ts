@@ -5,14 +5,18 @@ import type { Command } from '../audit/record/commands';
 import type { Hsm } from '../audit/record/hsms';
 import { isOn, type Life } from '../audit/record/presence';
 import { categoryOf } from '../audit/event/category';
+import type { Search } from '../audit/search/search';
 import { printable } from '../audit/text/printable';
 import type { Clock } from './clock';
 import type { EventFolds } from './eventFolds';
 import type { EventKind } from './eventKinds';
+import type { Explored } from './explored';
+import { areOfSeveralClusters } from './exploredLog';
 import { shortHsm, textOf } from './lineWords';
 import { whatHappened } from './sentences';
 import type { Chart } from './shown';
-import { type Subject, isExport } from './subjectFinding';
+import { type Subject, isExport, subjectOf } from './subjectFinding';
+import type { InsertedLine } from './tableLines';
 
 type Lane = Chart['lanes'][number];
 
@@ -95,6 +99,40 @@ export function lifeLanes(
       ...(hasEnded && { after: l10n.t('HSM ended') }),
     };
   });
+}
+
+/** For the life of one key, what happened to it without an event of its own. */
+export function keyNotes(
+  { record, events, logs, clock }: Explored,
+  search: Search,
+): readonly InsertedLine[] {
+  const key = subjectOf(search)?.key;
+  const [life, ...others] = key === undefined ? [] : events.named.livesOf(key);
+  if (record === undefined || life === undefined || others.length > 0 || areOfSeveralClusters(logs))
+    return [];
+  const note = (ms: number, text: string): InsertedLine => ({
+    time: ms * 1000,
+    line: () => ({ kind: 'note', time: clock.time(ms * 1000), words: [{ text }] }),
+  });
+  const span = { from: search.time.from / 1000, to: search.time.to / 1000 };
+  return record.hsms.flatMap((hsm) =>
+    spansOf(life, hsm, span).flatMap(([from, to]) => [
+      ...(hsm.fillings.some(({ at }) => at / 1000 === from)
+        ? [
+            note(
+              from,
+              l10n.t(
+                '{0} was restored from a backup, most likely with the key',
+                shortHsm(hsm.name),
+              ),
+            ),
+          ]
+        : []),
+      ...((hsm.ended ?? NaN) / 1000 === to
+        ? [note(to, l10n.t('{0} ended, and its copy with it', shortHsm(hsm.name)))]
+        : []),
+    ]),
+  );
 }
 
 function markedPlaces(

@@ -9,6 +9,7 @@ import { idOf } from './eventIds';
 import type { EventKind } from './eventKinds';
 import type { ExploredLog } from './exploredLog';
 import type { LineEvents } from './lineEvents';
+import type { MissingEvents } from './missingEvents';
 import { whatHappened, whatHappenedIn } from './sentences';
 import type { EventLine, Line, Part, Words } from './shown';
 import { termOf } from '../audit/search/searchTerms';
@@ -22,7 +23,7 @@ export interface LineContext {
   /** The places of the events that most likely locked a user. */
   readonly locked: ReadonlySet<number>;
   readonly columns: readonly EventColumn[];
-  readonly missing: readonly { readonly from: number; readonly to: number }[];
+  readonly missing: readonly MissingEvents[];
 }
 
 /** A line that stands for all events of a fold. */
@@ -80,6 +81,12 @@ function eventLine(
       ? undefined
       : logs[kind.log]?.log.eventAlone(folds.events.eventAt(place).row);
   const cells = event && columns.map((column) => tableCell(event, column, { stream: kind.hsm }));
+  const gaps = missing
+    .filter(({ from, to }) => from < time && time < to)
+    .map(({ hsm }) => ({
+      name: shortHsm(hsm),
+      title: l10n.t('Events of {0} are missing here', printable(hsm)),
+    }));
   return {
     kind: 'event',
     id: idOf(logs, folds.events, place),
@@ -92,7 +99,7 @@ function eventLine(
     hsms: hsms.map((name) => ({ name: shortHsm(name), title: printable(name) })),
     ...(cells && { cells }),
     isFailed: kind.facts.ended === Ended.failure,
-    ...(missing.some(({ from, to }) => from < time && time < to) && { isInGap: true }),
+    ...(gaps.length > 0 && { missing: gaps }),
     label: [...words, ...(cells ?? [])].filter((one) => one !== undefined && one !== '').join(', '),
   };
 }

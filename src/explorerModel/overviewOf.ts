@@ -18,7 +18,7 @@ import { whatMatters } from './whatMatters';
 const mostTimesLonger = 50;
 
 /** What is said about the lines, without what depends on how they are laid out. */
-export type Said = Omit<Overview, 'version' | 'lines' | 'order'>;
+export type Said = Omit<Overview, 'version' | 'lines' | 'marks' | 'order'>;
 
 /** Says what stands around the lines, in steps. */
 export function* overviewOf(

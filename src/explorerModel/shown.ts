@@ -127,6 +127,8 @@ export interface Overview {
   readonly facets: readonly Facet[];
   /** How many lines the table has. */
   readonly lines: number;
+  /** Where among them failures are, from 0 to 1. */
+  readonly marks: readonly number[];
   /** `UTC`, or the person's time zone: the head of the first column. */
   readonly clock: string;
   /** The columns that the settings add, with their widths in characters. */
@@ -167,8 +169,8 @@ export interface EventLine {
   /** One for each of the overview's `columns`. */
   readonly cells?: readonly string[];
   readonly isFailed: boolean;
-  /** Whether events of another HSM are missing at its time. */
-  readonly isInGap?: boolean;
+  /** The HSMs whose events are missing at its time. */
+  readonly missing?: EventLine['hsms'];
   /** Whether it stands for several events; of those that it stands for, `inner`. */
   readonly fold: 'none' | 'closed' | 'open' | 'inner';
   /** What a screen reader hears. */
@@ -183,7 +185,14 @@ export interface GapLine {
   readonly actions: readonly Action[];
 }
 
-export type Line = DayLine | EventLine | GapLine;
+/** Something that is inferred to have happened between the events. */
+export interface NoteLine {
+  readonly kind: 'note';
+  readonly time: string;
+  readonly words: Words;
+}
+
+export type Line = DayLine | EventLine | GapLine | NoteLine;
 
 /** How a part of the raw text is coloured. */
 export type RawLook = 'label' | 'number' | 'constant' | 'string' | 'failed' | 'plain';

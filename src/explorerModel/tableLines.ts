@@ -1,23 +1,22 @@
 import { lastNotAbove } from '../audit/record/numberList';
 import type { Clock } from './clock';
 import type { TimedFolds } from './mergedFolds';
-import type { MissingEvents } from './missingEvents';
+import type { Line } from './shown';
 
 /** What a line of the table stands for. */
 export type LineOf =
   | { readonly kind: 'day'; readonly time: number }
-  | { readonly kind: 'gap'; readonly missing: MissingEvents; readonly isEnd: boolean }
+  | ({ readonly kind: 'inserted' } & InsertedLine)
   /** A fold, or the event alone. */
   | { readonly kind: 'fold'; readonly fold: number }
   /** One event of an open fold, counted from its oldest. */
   | { readonly kind: 'inner'; readonly fold: number; readonly event: number };
 
-/** Where a gap begins or ends. */
-export interface GapEdge {
-  readonly missing: MissingEvents;
-  readonly isEnd: boolean;
+/** A line between the events, such as the start of a gap. */
+export interface InsertedLine {
   /** Unix µs. */
   readonly time: number;
+  readonly line: () => Line;
 }
 
 /** Lines that follow each other. */
@@ -38,7 +37,7 @@ export class TableLines {
     private readonly folds: TimedFolds,
     private readonly order: 'newest' | 'oldest',
     clock: Clock,
-    edges: readonly GapEdge[],
+    edges: readonly InsertedLine[],
     private readonly open: ReadonlyMap<number, number>,
   ) {
     const days = this.days(clock);
@@ -68,8 +67,7 @@ export class TableLines {
         if (fold > first) parts.push(() => this.addFolds(first, fold));
         next = Math.max(next, fold);
         if (edge !== undefined) {
-          const { missing, isEnd } = edge;
-          parts.push(() => this.add(1, () => ({ kind: 'gap', missing, isEnd })));
+          parts.push(() => this.add(1, () => ({ kind: 'inserted', ...edge })));
         } else {
           parts.push(() => this.addOpen(fold));
           next = fold + 1;

@@ -130,4 +130,6 @@ export interface Suggestion {
   readonly detail: string;
   /** What replaces the text from `from` on to the caret. */
   readonly insert: string;
+  /** Whether it replaces the whole search instead. */
+  readonly replacesAll?: boolean;
 }

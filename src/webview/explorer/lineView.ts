@@ -32,6 +32,14 @@ export function lineView(
       row.className = 'row day';
       row.append(element('span', { role: 'rowheader' }, ...worded(line.words, host, false)));
       break;
+    case 'note':
+      row.className = 'row note';
+      row.append(
+        ...['', line.time, '', plain(line.words)].map((text) =>
+          element('span', { role: 'gridcell', title: text }, text),
+        ),
+      );
+      break;
     case 'gap':
       row.className = 'row gap';
       row.append(
@@ -50,7 +58,7 @@ export function lineView(
       break;
     case 'event':
       row.className = `row event${line.isFailed ? ' isFailed' : ''} ${line.fold}`;
-      row.classList.toggle('isInGap', line.isInGap === true);
+      row.classList.toggle('isInGap', line.missing !== undefined);
       row.setAttribute('aria-label', line.label);
       if (line.fold === 'open' || line.fold === 'closed') {
         row.setAttribute('aria-expanded', String(line.fold === 'open'));
@@ -75,7 +83,7 @@ export function addedCell(role: string, text: string, width: number): HTMLElemen
 }
 
 function eventCells(
-  { fold, isFailed, time, fullTime, who, what, repeated, hsms }: EventLine,
+  { fold, isFailed, time, fullTime, who, what, repeated, hsms, missing = [] }: EventLine,
   host: WordHost,
 ): readonly HTMLElement[] {
   const cell = (name: string, title: string, ...children: readonly (Node | string)[]) =>
@@ -96,8 +104,9 @@ function eventCells(
     cell('what', plain(what), element('span', {}, ...worded(what, host, false)), ...times),
     cell(
       'hsms',
-      hsms.map(({ title }) => title).join('\n'),
+      [...hsms, ...missing].map(({ title }) => title).join('\n'),
       ...hsms.map(({ name }) => element('i', {}, name)),
+      ...missing.map(({ name }) => element('s', {}, name)),
     ),
   ];
 }

@@ -78,6 +78,8 @@ export interface PageState {
 export type FromPage =
   | { readonly type: 'ready'; readonly state: PageState | undefined }
   | { readonly type: 'search'; readonly text: string }
+  /** Adds a search to the history. */
+  | { readonly type: 'remember'; readonly text: string }
   | { readonly type: 'suggest'; readonly text: string; readonly caret: number }
   /** Adds a term, takes it back where it is there, or shows all others (`not`). */
   | { readonly type: 'term'; readonly term: string; readonly not: boolean }

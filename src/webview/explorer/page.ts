@@ -66,6 +66,7 @@ class Page {
       words,
       search: (text) => send({ type: 'search', text }),
       suggest: (text, caret) => send({ type: 'suggest', text, caret }),
+      remember: (text) => send({ type: 'remember', text }),
       leave: () => this.table.focus(),
     });
     const beginTerm = (text: string): void => this.search.begin(text);

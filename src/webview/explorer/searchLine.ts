@@ -8,6 +8,8 @@ export interface SearchHost {
   readonly words: PageWords;
   search(text: string): void;
   suggest(text: string, caret: number): void;
+  /** The search is typed to its end. */
+  remember(text: string): void;
   /** Goes to the table. */
   leave(): void;
 }
@@ -63,7 +65,10 @@ export class SearchLine {
     input.addEventListener('scroll', () => this.paint());
     input.addEventListener('keydown', (event) => this.key(event));
     input.addEventListener('focus', () => this.ask());
-    input.addEventListener('blur', () => this.close());
+    input.addEventListener('blur', () => {
+      this.close();
+      host.remember(input.value);
+    });
     list.addEventListener('mousedown', (event) => event.preventDefault());
     this.paint();
   }
@@ -146,7 +151,8 @@ export class SearchLine {
   private take(index: number): void {
     const item = this.items[index];
     if (item === undefined) return;
-    const { value, selectionStart } = this.input;
+    const { selectionStart } = this.input;
+    const value = item.replacesAll === true ? '' : this.input.value;
     const before = value.slice(0, this.from) + item.insert;
     this.write(before + value.slice(selectionStart ?? value.length));
     this.input.setSelectionRange(before.length, before.length);

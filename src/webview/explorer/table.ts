@@ -30,6 +30,7 @@ export interface TableHost extends WordHost {
 export interface TableContent {
   readonly version: number;
   readonly lines: number;
+  readonly marks: Overview['marks'];
   readonly clock: string;
   readonly columns: Overview['columns'];
   readonly order: 'newest' | 'oldest';
@@ -44,6 +45,7 @@ export class Table {
   private readonly rows = element('div', { class: 'rows', role: 'rowgroup' });
   private readonly day = element('div', { class: 'row day onTop', 'aria-hidden': 'true' });
   private readonly bar = element('div', { class: 'scrollbar', 'aria-hidden': 'true' });
+  private readonly marks = element('div', { class: 'failureMarks', 'aria-hidden': 'true' });
   private readonly track = element('div');
   private readonly timeHead = element('button', { type: 'button', tabindex: '-1' });
   private readonly hsmHead = element('span', { role: 'columnheader', class: 'hsms' });
@@ -88,7 +90,7 @@ export class Table {
       this.rows,
     );
     this.grid.setAttribute('aria-label', words.events);
-    this.root = element('div', { class: 'table' }, this.grid, this.day, this.bar);
+    this.root = element('div', { class: 'table' }, this.grid, this.day, this.bar, this.marks);
     this.timeHead.addEventListener('click', () => {
       const order = this.content?.order === 'newest' ? 'oldest' : 'newest';
       host.send({ type: 'order', order });
@@ -126,6 +128,13 @@ export class Table {
       ...content.columns.map(({ title, width }) => addedCell('columnheader', title, width)),
     );
     if (!isOther) return;
+    this.marks.replaceChildren(
+      ...content.marks.map((place) => {
+        const mark = element('i');
+        mark.style.top = `${place * 100}%`;
+        return mark;
+      }),
+    );
     this.store.begin(version, lines);
     this.isStale = lines > 0;
     this.active = selected;
@@ -175,6 +184,7 @@ export class Table {
     const { first, end } = scroller.shown;
     store.want(first, end);
     this.paintBar();
+    this.marks.hidden = (this.content?.lines ?? 0) <= scroller.page;
     if (this.isStale) return;
     const lines: ScreenLine[] = [];
     for (let line = first; line < end; line++) {

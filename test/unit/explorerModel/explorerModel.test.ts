@@ -9,7 +9,7 @@ import { clockOfNow } from '../../../src/audit/search/searchTimes';
 import { atOnce } from '../../../src/audit/slices';
 import { AuditLog } from '../../../src/audit/table/auditLog';
 import { seededRandom } from '../../fixtures/sample/random';
-import { clusterStory, recordLogs, smallCluster } from '../../fixtures/cluster/clusterStory';
+import { clusterStory, recordLogs, smallCluster, work } from '../../fixtures/cluster/clusterStory';
 import {
   emptyExplorer,
   eventLinesOf,
@@ -36,6 +36,20 @@ const searches = [
 ];
 
 describe('the explorer', () => {
+  it('marks the parts of the table that have a failure', () => {
+    const long = clusterStory(3);
+    work(long, 2500);
+    for (const model of [exploredCluster(clusterStory(3)), exploredCluster(long)]) {
+      const { lines, marks } = model.overview;
+      const size = Math.ceil(lines / 100);
+      const failed = linesOf(model).flatMap((line, at) =>
+        line.kind === 'event' && line.isFailed ? (at - (at % size)) / lines : [],
+      );
+      assert.notEqual(marks.length, 0);
+      assert.deepEqual(marks, [...new Set(failed)]);
+    }
+  });
+
   it('shows each event that a search finds once, in either order', () => {
     const cluster = clusterStory(3);
     const logs = recordLogs(cluster.events);

@@ -45,6 +45,12 @@ describe('the explorer of a cluster', () => {
     assert.equal((await window().tabs()).length, 1);
   });
 
+  it('offers a recent search', async () => {
+    await explorer.search.fill('r:adm');
+    await explorer.page.getByRole('option', { name: /user:admin.*recent search/ }).click();
+    assert.equal(await explorer.search.inputValue(), 'user:admin');
+  });
+
   it('shows the life of a key after a click on its number', async () => {
     await explorer.search.fill('');
     await explorer.page
@@ -53,6 +59,7 @@ describe('the explorer of a cluster', () => {
       .click();
     await explorer.row('Made key').waitFor();
     assert.match(await explorer.search.inputValue(), /^key:262152$/);
+    await explorer.row('c2pm was restored from a backup').waitFor();
     await picture(window(), 'explorer-key');
   });
 
