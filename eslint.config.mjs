@@ -3,7 +3,8 @@ import eslint from '@eslint/js';
 import tseslint from 'typescript-eslint';
 
 /**
- * The layers of src/, each with the layers that it may import. Imports go down only; ARCHITECTURE.md says why.
+ * The layers of src/, each with the layers that it may import. Imports go down only.
+ * `vscode` and `node` say whether a layer needs them at run time, itself or through its imports.
  * @type {Record<string, { readonly imports: readonly string[]; readonly vscode: boolean; readonly node: boolean }>}
  */
 export const layers = {
@@ -13,7 +14,7 @@ export const layers = {
   sources: { imports: ['audit', 'client'], vscode: false, node: true },
   alarms: { imports: ['audit'], vscode: false, node: false },
   editor: { imports: ['audit', 'client'], vscode: true, node: false },
-  documents: { imports: ['audit', 'client', 'sources'], vscode: true, node: false },
+  documents: { imports: ['audit', 'sources'], vscode: true, node: true },
   webview: { imports: ['audit', 'explorerModel'], vscode: false, node: false },
   health: { imports: ['audit', 'sources', 'webview'], vscode: true, node: true },
   explorer: {
@@ -21,12 +22,11 @@ export const layers = {
     vscode: true,
     node: true,
   },
-  sidebar: { imports: ['audit', 'sources'], vscode: true, node: false },
-  queries: { imports: ['audit', 'sources', 'editor', 'documents'], vscode: true, node: false },
+  sidebar: { imports: ['audit', 'sources'], vscode: true, node: true },
+  queries: { imports: ['audit', 'sources', 'editor', 'documents'], vscode: true, node: true },
   commands: {
     imports: [
       'audit',
-      'client',
       'explorerModel',
       'sources',
       'alarms',
@@ -38,7 +38,7 @@ export const layers = {
       'explorer',
     ],
     vscode: true,
-    node: false,
+    node: true,
   },
   cli: { imports: ['audit', 'client', 'sources'], vscode: false, node: true },
 };

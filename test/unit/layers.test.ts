@@ -44,6 +44,15 @@ describe('the layer rule', () => {
     assert.deepEqual(folders.map(({ name }) => name).sort(), Object.keys(config.layers).sort());
   });
 
+  it('says that a layer needs Node or VS Code if one of its imports does', () => {
+    for (const [name, layer] of Object.entries(config.layers)) {
+      for (const other of layer.imports) {
+        const { node, vscode } = config.layers[other]!;
+        assert.ok((layer.node || !node) && (layer.vscode || !vscode), `${name} → ${other}`);
+      }
+    }
+  });
+
   it('lets a layer import what it may and refuses every other', async () => {
     for (const [layer, { imports }] of Object.entries(config.layers)) {
       for (const other of Object.keys(config.layers)) {
