@@ -13,9 +13,9 @@ const { ThirdPartyNotices } = require('./scripts/thirdPartyNotices.cjs');
 const acceptedLicences = ['0BSD', 'Apache-2.0', 'BSD-2-Clause', 'BSD-3-Clause', 'ISC', 'MIT'];
 
 /** What is written in AssemblyScript, as the modules that scripts/assembly.mjs makes of it. */
-const assembled = ['scan', 'print'].map((name) => ({
-  request: new RegExp(`/${name}Module$`),
-  file: path.join(__dirname, `out/src/audit/${name}/${name}Module.js`),
+const assembled = ['audit/scan', 'audit/print', 'client'].map((folder) => ({
+  request: new RegExp(`/${path.basename(folder)}Module$`),
+  file: path.join(__dirname, `out/src/${folder}/${path.basename(folder)}Module.js`),
 }));
 execFileSync(process.execPath, ['scripts/assembly.mjs'], { cwd: __dirname, stdio: 'inherit' });
 

@@ -18,18 +18,19 @@ import { fileURLToPath } from 'node:url';
 const root = path.resolve(fileURLToPath(import.meta.url), '../..');
 const sources = path.join(root, 'assembly');
 
-/** Each program, the folder of src/audit/ whose types know it, and how many pages of memory it lays out itself. */
+/** Each program, the folder of src/ whose types know it, and how many pages of memory it lays out itself. */
 const programs = [
-  { name: 'scan', pages: 64 },
-  { name: 'print', pages: 140 },
+  { name: 'scan', folder: 'audit/scan', pages: 64 },
+  { name: 'print', folder: 'audit/print', pages: 140 },
+  { name: 'client', folder: 'client', pages: 91 },
 ];
 
 const compiler = readFileSync(path.join(root, 'node_modules/assemblyscript/package.json'), 'utf8');
 const texts = readdirSync(sources).map((file) => readFileSync(path.join(sources, file), 'utf8'));
 
-for (const { name, pages } of programs) {
+for (const { name, folder, pages } of programs) {
   /** Stands where the compiler puts the JavaScript of src/; its types are in the .d.ts beside it. */
-  const target = path.join(root, `out/src/audit/${name}/${name}Module.js`);
+  const target = path.join(root, `out/src/${folder}/${name}Module.js`);
   const options = [
     '--runtime stub --enable simd -O3 --noAssert --use abort=',
     `--initialMemory ${pages} --maximumMemory ${pages} --memoryBase 7168`,

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import type { Outcome } from '../audit/event/outcome';
-import { ClientDecoder, perMessage } from './clientDecoder';
-import type { ClientLine } from './clientLine';
+import { perSample, processOf, threadKey, type ClientLine } from './clientLine';
+import type { ClientPiece } from './clientPiece';
 import { decodeClientLines } from './decodeClientLine';
 import { explanationOf, isFailed, isFailedRecord } from './describeClientLine';
 
@@ -25,21 +25,49 @@ export interface ClientFailure {
 /** Bounds the memory: the number of distinct unknown failures, and of threads that are followed at once. */
 const most = 900;
 
-type Counted = { -readonly [Key in keyof ClientFailure]: ClientFailure[Key] };
+/** A line that is decoded only if it is kept: most are only counted. */
+class SeenLine {
+  /** @param sample a line that means the same */
+  constructor(
+    readonly sample: ClientLine,
+    readonly at: number,
+    readonly time: number | undefined,
+    readonly thread: number,
+    private line: ClientLine | (() => ClientLine) = sample,
+  ) {}
+
+  decode(): PlacedLine {
+    if (typeof this.line === 'function') this.line = this.line();
+    return { line: this.line, at: this.at };
+  }
+}
+
+interface Counted {
+  readonly first: SeenLine;
+  last: SeenLine;
+  count: number;
+  result: SeenLine | undefined;
+  connected: SeenLine | undefined;
+}
+
+interface FailedLine {
+  readonly sample: ClientLine;
+  readonly time: number | undefined;
+  readonly failure: Counted;
+}
 
 /**
  * Gathers what went wrong in a log, line by line. The error line above `… failed, returning …`, of the same process
  * and thread, is its cause: both are one failure.
  */
 export class ClientFailures {
-  private readonly decoder = new ClientDecoder();
   private readonly found = new Map<string, Counted>();
   /** The last line of each thread, where it was a failure. */
-  private readonly above = new Map<number, PlacedLine & { readonly failure: Counted }>();
-  /** The last try of each process to connect to an HSM, until it is connected. */
-  private readonly tries = new Map<string, PlacedLine & { readonly isFirst: boolean }>();
-  /** What each thread tries to connect to. */
-  private readonly tried = new Map<number, ClientLine>();
+  private readonly above = new Map<number, FailedLine>();
+  /** By HSM and process, until it is connected: the first try to connect, unless that is counted already. */
+  private readonly tries = new Map<string, SeenLine | 'counted'>();
+  /** The HSM that each thread tries to connect to. */
+  private readonly tried = new Map<number, string | undefined>();
 
   /**
    * @param text a line
@@ -49,94 +77,130 @@ export class ClientFailures {
    */
   add(text: string, next: string, at: number): number {
     let lines = 1;
-    for (const line of this.decoder.decode(text, next)) {
+    for (const line of decodeClientLines(text, next)) {
       lines = line.lines;
-      this.addDecoded({ line, at });
+      this.addSeen(
+        new SeenLine(line, at, line.time, threadKey(line.process, line.thread)),
+        roleOf(line),
+      );
     }
     return lines;
   }
 
+  /** @param wanted by row, 0 for a line that does not count */
+  addPiece(piece: ClientPiece, wanted?: Uint8Array): void {
+    const { kinds, threads } = piece.columns;
+    const roles = piece.samples.map(roleOf);
+    for (let row = 0; row < piece.length; row++) {
+      const role = roles[kinds[row] ?? 0];
+      if (role !== undefined && wanted?.[row] !== 0) this.addSeen(seenIn(piece, row), role);
+      else if (this.above.size > 0) this.above.delete(threads[row] ?? 0);
+    }
+    // A line that is not decoded would keep its piece in memory.
+    for (const failure of this.found.values()) decoded(failure);
+    for (const first of this.tries.values()) if (first !== 'counted') first.decode();
+  }
+
   /** In the order of their first lines. */
   get all(): readonly ClientFailure[] {
-    return [...this.found.values()].sort((one, other) => one.first.at - other.first.at);
+    return Array.from(this.found.values(), decoded).sort(
+      (one, other) => one.first.at - other.first.at,
+    );
   }
 
-  addDecoded(placed: PlacedLine): void {
-    const { line } = placed;
-    const thread = (line.thread ?? -1) * 2 ** 22 + (line.process ?? 0); // Linux has 2^22 process ids;
+  private addSeen(seen: SeenLine, role: Role): void {
+    const { sample, thread, time } = seen;
     const above = this.above.get(thread);
     if (above !== undefined) this.above.delete(thread);
-    const explanation = explanationOf(line);
-    const tells = explanation?.kind === 'message' ? explanation.fact.tells : undefined;
-    if (tells === 'connecting') {
-      this.connecting(placed);
-      setRecent(this.tried, thread, line);
-    } else if (tells === 'connected') {
-      this.connected(line.hsm === undefined ? this.tried.get(thread) : line, placed);
-    } else if (isFailure(line, tells)) {
-      const failure = this.failure(placed, above);
-      if (line.thread !== undefined)
-        setRecent(this.above, thread, { line, at: placed.at, failure });
+    if (role === 'connecting') {
+      this.connecting(seen);
+      setRecent(this.tried, thread, sample.hsm);
+    } else if (role === 'connected') {
+      this.connected(sample.hsm ?? this.tried.get(thread), seen);
+    } else if (role === 'failure') {
+      const failure = this.failure(seen, above);
+      if (sample.thread !== undefined) setRecent(this.above, thread, { sample, time, failure });
     }
   }
 
-  private failure(
-    placed: PlacedLine,
-    above: (PlacedLine & { readonly failure: Counted }) | undefined,
-  ): Counted {
-    const { line } = placed;
-    if (above !== undefined && isReturn(line) && !isReturn(above.line)) {
-      above.failure.result ??= placed;
+  private failure(seen: SeenLine, above: FailedLine | undefined): Counted {
+    const { sample } = seen;
+    if (above !== undefined && isReturn(sample) && !isReturn(above.sample)) {
+      above.failure.result ??= seen;
       return above.failure;
     }
-    const key = failureKey(line);
+    const key = failureKey(sample);
     const known = this.found.get(key);
     // An error is said twice where it passes from one part of the client to another.
-    const isSaid = above?.line.time === line.time && above?.line.module !== line.module;
+    const isSaid = above?.time === seen.time && above?.sample.module !== sample.module;
     if (known !== undefined && above?.failure === known && isSaid) return known;
-    if (known !== undefined || this.found.size < most || explanationOf(line) !== undefined) {
-      return this.count(key, placed);
+    if (known !== undefined || this.found.size < most || explanationOf(sample) !== undefined) {
+      return this.count(key, seen);
     }
-    const { kind, level, time, printedTime } = line;
+    const { kind, level, time, printedTime } = seen.decode().line;
     const message = l10n.t('Other failures, too many to list');
     const other = { kind, level, time, printedTime, message, codes: [], lines: 1 };
-    return this.count('other', { line: other, at: placed.at });
+    return this.count('other', new SeenLine(other, seen.at, time, seen.thread));
   }
 
-  private count(key: string, placed: PlacedLine): Counted {
+  private count(key: string, seen: SeenLine): Counted {
     const known = this.found.get(key);
     if (known !== undefined) {
       known.count++;
-      known.last = placed;
+      known.last = seen;
       return known;
     }
-    const times = { first: placed, last: placed, count: 1 };
-    const made = { ...times, result: undefined, connected: undefined };
+    const made = { first: seen, last: seen, count: 1, result: undefined, connected: undefined };
     this.found.set(key, made);
     return made;
   }
 
   /** A single try is how a client starts: it counts when the next one follows. */
-  private connecting(placed: PlacedLine): void {
-    const { hsm, process } = placed.line;
-    const before = this.tries.get(`${process} ${hsm}`);
-    if (before !== undefined) {
-      if (before.isFirst) this.count(`connecting ${hsm}`, before);
-      this.count(`connecting ${hsm}`, placed).connected = undefined;
-    }
-    setRecent(this.tries, `${process} ${hsm}`, {
-      line: placed.line,
-      at: placed.at,
-      isFirst: before === undefined,
-    });
+  private connecting(seen: SeenLine): void {
+    const attempt = `${processOf(seen.thread)} ${seen.sample.hsm}`;
+    const before = this.tries.get(attempt);
+    if (before !== 'counted')
+      setRecent(this.tries, attempt, before === undefined ? seen : 'counted');
+    if (before === undefined) return;
+    const key = connectingKey(seen.sample);
+    if (before !== 'counted') this.count(key, before);
+    this.count(key, seen).connected = undefined;
   }
 
-  private connected(to: ClientLine | undefined, placed: PlacedLine): void {
-    if (to === undefined || !this.tries.delete(`${to.process} ${to.hsm}`)) return;
-    const failure = this.found.get(`connecting ${to.hsm}`);
-    if (failure !== undefined) failure.connected ??= placed;
+  private connected(hsm: string | undefined, seen: SeenLine): void {
+    if (!this.tries.delete(`${processOf(seen.thread)} ${hsm}`)) return;
+    const failure = this.found.get(`connecting ${hsm}`);
+    if (failure !== undefined) failure.connected ??= seen;
   }
 }
+
+function seenIn(piece: ClientPiece, row: number): SeenLine {
+  const thread = piece.columns.threads[row] ?? 0;
+  return new SeenLine(piece.sample(row), piece.lineNumber(row) - 1, piece.time(row), thread, () =>
+    piece.line(row),
+  );
+}
+
+function decoded({ first, last, count, result, connected }: Counted): ClientFailure {
+  return {
+    first: first.decode(),
+    last: last.decode(),
+    count,
+    result: result?.decode(),
+    connected: connected?.decode(),
+  };
+}
+
+type Role = 'connecting' | 'connected' | 'failure' | undefined;
+
+const roleOf = perSample((line): Role => {
+  const explanation = explanationOf(line);
+  const tells = explanation?.kind === 'message' ? explanation.fact.tells : undefined;
+  if (tells === 'connecting' || tells === 'connected') return tells;
+  return isFailure(line, tells) ? 'failure' : undefined;
+});
+
+const connectingKey = perSample(({ hsm }) => `connecting ${hsm}`);
 
 /** Sets a value, and forgets the oldest one of a full map. */
 function setRecent<Key, Value>(map: Map<Key, Value>, key: Key, value: Value): void {
@@ -146,11 +210,10 @@ function setRecent<Key, Value>(map: Map<Key, Value>, key: Key, value: Value): vo
 
 /** `success` only where a line says so: a code of 0, or a connection that was made. */
 export function clientOutcome(line: ClientLine): Outcome {
-  const explanation = explanationOf(line);
-  const tells = explanation?.kind === 'message' ? explanation.fact.tells : undefined;
-  if (isFailure(line, tells)) return 'failure';
+  const role = roleOf(line);
+  if (role === 'failure') return role;
   if (line.codes.some(isFailed)) return line.kind === 'node' ? 'failure' : 'unknown';
-  return tells === 'connected' || line.codes.length > 0 ? 'success' : 'unknown';
+  return role === 'connected' || line.codes.length > 0 ? 'success' : 'unknown';
 }
 
 function isFailure(line: ClientLine, tells: string | undefined): boolean {
@@ -185,7 +248,7 @@ export function causeOf(line: ClientLine, above: Iterable<string>): ClientLine |
 }
 
 /** The same for failures that are the same: numbers and names in a message may differ. */
-const failureKey = perMessage((line): string => {
+const failureKey = perSample((line): string => {
   const explanation = explanationOf(line);
   if (explanation?.kind === 'message') return `${explanation.fact.name} ${line.hsm}`;
   if (explanation !== undefined) return `${explanation.fact.name} ${line.function}`;

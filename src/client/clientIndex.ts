@@ -26,7 +26,7 @@ export function* clientLogOf(text: string): Generator<undefined, ClientLog, unde
 }
 
 /** What is kept of a piece. */
-interface Part {
+interface Part extends Pick<ClientPiece, 'kinds' | 'patterns'> {
   readonly firstRow: number;
   readonly lineNumbers: Uint32Array;
   readonly texts: () => RowTexts;
@@ -47,16 +47,17 @@ export class ClientIndex {
   add(piece: ClientPiece): void {
     if (piece.length === 0) return;
     const { times, lineNumbers } = piece.columns;
-    const kinds = new Uint32Array(piece.length);
-    for (let row = 0; row < piece.length; row++) {
-      const line = piece.line(row);
-      const at = piece.lineNumber(row) - 1;
-      this.failures.addDecoded({ line, at });
-      this.mentions.add(line, at);
-      kinds[row] = this.kinds.of(line);
-    }
-    this.columns.push({ times, kinds });
-    this.parts.push({ firstRow: this.length, lineNumbers, texts: textsOf(piece, this.file) });
+    const { kinds, patterns } = piece;
+    this.failures.addPiece(piece);
+    this.mentions.addPiece(piece);
+    this.columns.push({ times, kinds: this.kinds.of(piece) });
+    this.parts.push({
+      firstRow: this.length,
+      lineNumbers,
+      kinds,
+      patterns,
+      texts: textsOf(piece, this.file),
+    });
     this.length += piece.length;
   }
 
@@ -81,6 +82,7 @@ export class ClientIndex {
       failures: this.failures.all,
       mentions: this.mentions,
       isMixed: (kind) => mixed.has(kind),
+      pattern: (row) => cursor.read(row, (at, _, part) => part.patterns[part.kinds[at] ?? 0]),
       line: (row) => cursor.read(row, (at, texts) => texts.line(at)),
       text: (row) => cursor.read(row, (at, texts) => texts.text(at)),
       lineNumber: (row) => cursor.read(row, (at, _, part) => part.lineNumbers[at] ?? 0),

@@ -2,7 +2,6 @@ import * as l10n from '@vscode/l10n';
 import type { EventSource } from '../audit/export/exportedEvent';
 import { jsonString, JsonMembers } from '../audit/export/jsonText';
 import { sourceJson } from '../audit/export/ndjson';
-import { perMessage } from './clientDecoder';
 import type { ClientCode, ClientLine } from './clientLine';
 import { explanationOf } from './describeClientLine';
 
@@ -18,7 +17,7 @@ const clientJsonVersion = 1;
 export function clientJson(line: ClientLine, source?: EventSource): string {
   const time = line.time === undefined ? '' : `"time":"${utcTime(line.time, line.printedTime)}",`;
   const place = source === undefined ? '' : `,"source":${sourceJson(source)}`;
-  return `{"v":${clientJsonVersion},"kind":"client",${time}${headerMembers(line)}${allMembers(line)}${place}}`;
+  return `{"v":${clientJsonVersion},"kind":"client",${time}${headerMembers(line)}${messageMembers(line, line.key)}${place}}`;
 }
 
 /** ISO 8601 in UTC with milliseconds. Most lines print just that. */
@@ -34,8 +33,6 @@ export function headerMembers({ level, process, thread }: ClientLine): string {
     (thread === undefined ? '' : `"thread":${thread},`)
   );
 }
-
-const allMembers = perMessage((line) => messageMembers(line, line.key));
 
 /** The members from `module` to `remedy`, without braces. */
 export function messageMembers(line: ClientLine, key: string | undefined): string {

@@ -1,6 +1,6 @@
-import { perMessage } from './clientDecoder';
 import { clientOutcome } from './clientFailures';
-import type { ClientLine } from './clientLine';
+import { perSample, type ClientLine } from './clientLine';
+import type { ClientPiece } from './clientPiece';
 import { explanationOf } from './describeClientLine';
 
 /** Beyond these numbers, in all and of one level, outcome and explanation, new lines share a mixed kind. */
@@ -18,29 +18,49 @@ export class ClientKinds {
   readonly mixed = new Set<number>();
   private readonly groups = new Map<string, Group>();
 
-  of(line: ClientLine): number {
-    const name = explanationOf(line)?.fact.name;
-    const groupKey = `${line.kind} ${line.level} ${clientOutcome(line)} ${name}`;
-    const group = this.groups.get(groupKey) ?? { kinds: new Map<string, number>() };
-    this.groups.set(groupKey, group);
-    const key = kindKey(line);
+  /** The kind of each row of a piece. */
+  of(piece: ClientPiece): Uint32Array {
+    const kinds = new Uint32Array(piece.length);
+    const known = new Int32Array(piece.samples.length).fill(-1);
+    for (let row = 0; row < piece.length; row++) {
+      const own = piece.kinds[row] ?? 0;
+      let kind = known[own] ?? -1;
+      if (kind < 0) {
+        kind = this.ofRow(piece, row);
+        if (!piece.isMixed(own)) known[own] = kind;
+      }
+      kinds[row] = kind;
+    }
+    return kinds;
+  }
+
+  private ofRow(piece: ClientPiece, row: number): number {
+    const keys = keysOf(piece.sample(row));
+    let group = this.groups.get(keys.group);
+    if (group === undefined) this.groups.set(keys.group, (group = { kinds: new Map() }));
+    const key = `${piece.key(row)}${keys.kind}`;
     const known = group.kinds.get(key);
     if (known !== undefined) return known;
     if (group.kinds.size < mostOfGroup && this.samples.length < mostKinds) {
       group.kinds.set(key, this.samples.length);
-      return this.add(line);
+      return this.add(piece.line(row));
     }
-    group.mixed ??= this.add({ ...line, hsm: undefined, key: undefined });
+    group.mixed ??= this.add({ ...piece.line(row), hsm: undefined, key: undefined });
     this.mixed.add(group.mixed);
     return group.mixed;
   }
 
   private add(line: ClientLine): number {
     // A copy: its strings may be slices of a very long line.
-    return this.samples.push(structuredClone({ ...line, repeats: undefined })) - 1;
+    return this.samples.push(structuredClone({ ...line, isSample: true })) - 1;
   }
 }
 
-const kindKey = perMessage((line) =>
-  JSON.stringify([line.hsm, line.key, line.codes, explanationOf(line) && line.message]),
-);
+const keysOf = perSample((line) => {
+  const name = explanationOf(line)?.fact.name;
+  const words = name === undefined ? '' : line.message.replace(/\b\d+\b/g, '#');
+  return {
+    group: `${line.kind} ${line.level} ${clientOutcome(line)} ${name}`,
+    kind: JSON.stringify([line.hsm, line.codes, words]),
+  };
+});

@@ -66,8 +66,35 @@ export interface ClientLine {
   readonly command?: string | undefined;
   readonly arguments?: readonly string[];
   readonly journal?: JournalPrefix | undefined;
-  /** An earlier line that differs only in time, level, process and thread. */
-  readonly repeats?: ClientLine | undefined;
+  /** Whether it stands for all lines of a pattern or a kind. */
+  readonly isSample?: boolean;
   /** How many lines of the text it takes: the daemon may print its message on the next one. */
   readonly lines: number;
+}
+
+/** Linux has so many process ids. */
+const processIds = 2 ** 22;
+
+/** One number for a thread of a process. */
+export function threadKey(process = 0, thread = -1): number {
+  return (thread + 1) * processIds + process;
+}
+
+export function processOf(threadKey: number): number {
+  return threadKey % processIds;
+}
+
+/** Caches a function for the samples of patterns, and for the line that was asked about last. */
+export function perSample<Value>(
+  compute: (line: ClientLine) => Value,
+): (line: ClientLine) => Value {
+  const cache = new WeakMap<ClientLine, { readonly value: Value }>();
+  let last: { readonly line: ClientLine; readonly value: Value } | undefined;
+  return (line) => {
+    if (last?.line === line) return last.value;
+    if (line.isSample !== true) return (last = { line, value: compute(line) }).value;
+    let known = cache.get(line);
+    if (known === undefined) cache.set(line, (known = { value: compute(line) }));
+    return known.value;
+  };
 }

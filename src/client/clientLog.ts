@@ -1,6 +1,7 @@
 import type { ClientFailure } from './clientFailures';
 import type { ClientLine } from './clientLine';
 import type { ClientMentions } from './clientMentions';
+import type { LinePattern } from './linePattern';
 
 /** Indexed lines: one row for each record or application line, in file order. Text is read on demand. */
 export interface ClientRows {
@@ -13,7 +14,9 @@ export interface ClientRows {
   /** A line of each kind: in a whole log the first, for a mixed kind without its address and key. */
   readonly samples: readonly ClientLine[];
   /** Whether only `line` tells a row's address, key and codes. This bounds the kinds of a log with a million keys. */
-  isMixed(kind: number): boolean;
+  isMixed(kind: number, member?: 'hsm' | 'key' | 'codes'): boolean;
+  /** What a row has in common with others, if that is known without reading it. */
+  pattern(row: number): LinePattern | undefined;
   /** @throws a HumanError if the file was replaced or cut since it was indexed, as does `text` */
   line(row: number): ClientLine;
   /** As printed, but without colours and passwords. */

@@ -1,9 +1,10 @@
-import { perMessage } from './clientDecoder';
-import type { ClientLine } from './clientLine';
+import { perSample, type ClientLine } from './clientLine';
+import type { ClientPiece } from './clientPiece';
 import { isFailedRecord } from './describeClientLine';
 
 /** Where and when a client log mentions something. */
 export interface Mention {
+  /** From 0. */
   readonly line: number;
   /** Unix ms on the client's clock. */
   readonly time: number | undefined;
@@ -25,8 +26,22 @@ export class ClientMentions {
   readonly keys = new Map<string, Mention>();
   private readonly logins: (Mention & { readonly time: number })[] = [];
 
-  add(decoded: ClientLine, line: number): void {
-    const { hsm, key, time } = decoded;
+  /** @param wanted by row, 0 for a line that does not count */
+  addPiece(piece: ClientPiece, wanted?: Uint8Array): void {
+    const matters = piece.samples.map(
+      (sample) =>
+        (sample.hsm !== undefined && !this.addresses.has(sample.hsm)) ||
+        (isFailedRecord(sample) && (sample.key !== undefined || isFailedLogin(sample))),
+    );
+    for (let row = 0; row < piece.length; row++) {
+      if (matters[piece.kinds[row] ?? 0] !== true || wanted?.[row] === 0) continue;
+      this.add(piece.sample(row), piece.lineNumber(row) - 1, piece.time(row), piece.key(row));
+    }
+  }
+
+  /** @param decoded the line, or one that differs from it in time and key */
+  add(decoded: ClientLine, line: number, time = decoded.time, key = decoded.key): void {
+    const { hsm } = decoded;
     if (hsm !== undefined && !this.addresses.has(hsm) && this.addresses.size < most) {
       this.addresses.set(hsm, { line, time });
     }
@@ -48,7 +63,7 @@ export class ClientMentions {
 const refusals: readonly (number | undefined)[] = [157, 163, 206];
 
 /** A login that an HSM refused. One that failed in the library, such as a second one, leaves no audit event. */
-const isFailedLogin = perMessage(
+const isFailedLogin = perSample(
   ({ message, codes }) =>
     /Incorrect authentication credentials|AccountLockedException/.test(message) ||
     codes.some(({ set, code, name }) =>

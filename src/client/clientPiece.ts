@@ -1,8 +1,9 @@
 import type { ClientLine } from './clientLine';
 import type { ClientRows } from './clientLog';
+import type { LinePattern } from './linePattern';
 import { RowTexts, textOf, type FileForm } from './rowTexts';
 
-/** The columns of a piece while it is read. */
+/** The columns of a piece, by row. */
 export class PieceColumns {
   length = 0;
   readonly kinds: Uint32Array;
@@ -13,6 +14,8 @@ export class PieceColumns {
   readonly lineNumbers: Uint32Array;
   /** Unix ms; NaN for none. */
   readonly times: Float64Array;
+  /** See `threadKey`. */
+  readonly threads: Float64Array;
 
   /** @param from columns whose rows are copied */
   constructor(room: number, from?: PieceColumns) {
@@ -21,15 +24,16 @@ export class PieceColumns {
     this.lengths = new Uint32Array(room);
     this.lineNumbers = new Uint32Array(room);
     this.times = new Float64Array(room);
+    this.threads = new Float64Array(room);
     if (from === undefined) return;
     this.length = from.length;
-    for (const name of ['kinds', 'starts', 'lengths', 'lineNumbers', 'times'] as const) {
+    for (const name of ['kinds', 'starts', 'lengths', 'lineNumbers', 'times', 'threads'] as const) {
       this[name].set(from[name].subarray(0, from.length));
     }
   }
 }
 
-/** Some whole lines of a client log, indexed. Its kinds are its own. */
+/** Some whole lines of a client log, indexed. Its kinds are its own: one for each pattern, and one for each line without. */
 export class ClientPiece implements ClientRows {
   readonly length: number;
   readonly kinds: Uint32Array;
@@ -42,14 +46,33 @@ export class ClientPiece implements ClientRows {
     readonly form: FileForm,
     readonly columns: PieceColumns,
     readonly samples: readonly ClientLine[],
+    readonly patterns: readonly (LinePattern | undefined)[],
   ) {
     this.length = columns.length;
     this.kinds = columns.kinds;
     this.texts = new RowTexts(columns, form, (start, end) => textOf(bytes, start, end));
   }
 
-  isMixed(): boolean {
-    return false;
+  isMixed(kind: number, member = 'key'): boolean {
+    return member === 'key' && this.patterns[kind]?.key !== undefined;
+  }
+
+  pattern(row: number): LinePattern | undefined {
+    return this.patterns[this.kinds[row] ?? 0];
+  }
+
+  /** The same as `line(row).key`, without decoding the line. */
+  key(row: number): string | undefined {
+    const span = this.pattern(row)?.key;
+    if (span === undefined) return this.sample(row).key;
+    const start = (this.columns.starts[row] ?? 0) + span.at;
+    return textOf(this.bytes, start, start + span.length);
+  }
+
+  /** The same as `line(row).time`. */
+  time(row: number): number | undefined {
+    const time = this.columns.times[row];
+    return Number.isNaN(time) ? undefined : time;
   }
 
   sample(row: number): ClientLine {
@@ -59,7 +82,7 @@ export class ClientPiece implements ClientRows {
   }
 
   line(row: number): ClientLine {
-    return this.sample(row);
+    return this.pattern(row) === undefined ? this.sample(row) : this.texts.line(row);
   }
 
   text(row: number): string {

@@ -1,17 +1,24 @@
 import { joined } from '../audit/containers/records/byteText';
-import { ClientDecoder } from './clientDecoder';
-import type { ClientLine } from './clientLine';
+import { threadKey, type ClientLine } from './clientLine';
 import { ClientPiece, PieceColumns } from './clientPiece';
-import { mayContinue } from './decodeClientLine';
+import { decodeClientLines, mayContinue } from './decodeClientLine';
+import { LineMatcher } from './lineMatcher';
+import { linePattern, type LinePattern } from './linePattern';
 import { textOf, type FileForm } from './rowTexts';
-import { exportedLine, isIndentedExport } from './wrappedRecords';
+import { dependsOnNeighbour, exportedLine, isIndentedExport } from './wrappedRecords';
 
 /** A longer line, such as a whole JSON document, is read in parts. A CloudWatch event has at most 1 MB. */
 const longestLine = 1 << 21;
 
-/** Indexes the UTF-8 bytes of a client log as they arrive. Memory does not grow with the log. */
+/** A shorter log is decoded sooner than a matcher is set up. */
+const fewBytes = 1 << 14;
+
+/**
+ * Indexes the UTF-8 bytes of a client log as they arrive. Memory does not grow with the log. A line is decoded unless it
+ * matches a pattern that was learned from earlier ones.
+ */
 export class ClientReader {
-  private readonly decoder = new ClientDecoder();
+  private matcher: LineMatcher | undefined;
   private readonly form: FileForm;
   private readonly lineEnd: number;
   private pending: Uint8Array = new Uint8Array(0);
@@ -19,6 +26,7 @@ export class ClientReader {
   private lineNumber = 1;
   private columns = new PieceColumns(16);
   private samples: ClientLine[] = [];
+  private patterns: (LinePattern | undefined)[] = [];
 
   /**
    * @param head the beginning of the log
@@ -35,7 +43,9 @@ export class ClientReader {
 
   /** The lines that are complete with these bytes. */
   read(chunk: Uint8Array): ClientPiece {
-    const bytes = (this.pending = joined(this.pending, chunk));
+    // Not a Buffer, whose views are slower to make.
+    const plain = new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.length);
+    const bytes = (this.pending = joined(this.pending, plain));
     const end = bytes.lastIndexOf(this.lineEnd) + 1;
     if (bytes.length - end <= longestLine) return this.take(end, true);
     return this.take(lastRecordStart(bytes), false);
@@ -48,9 +58,18 @@ export class ClientReader {
   /** @param mayWait whether a last line that continues on the next one is left for the next piece */
   private take(length: number, mayWait: boolean): ClientPiece {
     const bytes = this.pending.subarray(0, length);
+    if (this.offset + length > fewBytes) this.matcher ??= new LineMatcher(this.lineEnd);
+    const matcher =
+      bytes.at(-1) === this.lineEnd && this.matcher?.load(bytes) === true
+        ? this.matcher
+        : undefined;
     let start = 0;
     while (start < length) {
-      const next = this.decodeLine(bytes, start, this.endOfLine(bytes, start), mayWait);
+      if (matcher !== undefined) start = this.matchLines(matcher, start, length);
+      if (start === length) break;
+      const end = matcher?.end ?? this.endOfLine(bytes, start);
+      if (matcher?.isWorthLearning === true) this.learn(matcher, bytes.subarray(start, end));
+      const next = this.decodeLine(bytes, start, end, mayWait);
       if (next === start) break;
       start = next;
     }
@@ -61,28 +80,67 @@ export class ClientReader {
       this.form,
       columns,
       this.samples,
+      this.patterns,
     );
     this.offset += start;
     this.pending = this.pending.subarray(start);
     this.columns.length = 0;
     this.samples = [];
+    this.patterns = [];
     return piece;
+  }
+
+  /** @returns where the first line without a pattern begins */
+  private matchLines(matcher: LineMatcher, from: number, to: number): number {
+    let start = from;
+    while (start < to) {
+      const known = matcher.match(start);
+      if (known === undefined) break;
+      const { pattern } = known;
+      const { end } = matcher;
+      if (pattern.sample !== undefined) {
+        if (this.patterns[known.kind] !== pattern)
+          known.kind = this.addKind(pattern.sample, pattern);
+        this.addRow(known.kind, start, end, matcher.time, matcher.thread);
+      }
+      this.lineNumber++;
+      start = end + 1;
+    }
+    if (start > from) this.previous = '';
+    return start;
+  }
+
+  private learn(matcher: LineMatcher, line: Uint8Array): void {
+    const text = textOf(line);
+    if (this.form.isExport && dependsOnNeighbour(text)) return;
+    const pattern = linePattern(line, this.contentOf(text).trim() !== '');
+    if (pattern !== undefined) matcher.add(pattern);
+  }
+
+  private contentOf(line: string): string {
+    return this.form.isExport ? exportedLine(line, this.previous) : line;
   }
 
   /** @returns where the next line begins; `start` if this one has to wait */
   private decodeLine(bytes: Uint8Array, start: number, lineEnd: number, mayWait: boolean): number {
     const text = textOf(bytes, start, lineEnd);
-    const content = this.form.isExport ? exportedLine(text, this.previous) : text;
-    let lines = content.trim() === '' ? [] : this.decoder.decode(content, '');
+    const content = this.contentOf(text);
+    let lines = content.trim() === '' ? [] : decodeClientLines(content);
     let end = lineEnd;
     if (lines.at(-1)?.message === '' && mayContinue(content)) {
       if (mayWait && end + 1 === bytes.length) return start;
       const nextEnd = this.endOfLine(bytes, end + 1);
-      lines = this.decoder.decode(content, textOf(bytes, end + 1, nextEnd));
+      lines = decodeClientLines(content, textOf(bytes, end + 1, nextEnd));
       if (lines.at(-1)?.lines === 2) end = nextEnd;
     }
     for (const line of lines)
-      this.addRow(this.samples.push(line) - 1, start, end, line.time ?? NaN);
+      this.addRow(
+        this.addKind(line),
+        start,
+        end,
+        line.time ?? NaN,
+        threadKey(line.process, line.thread),
+      );
     this.previous = text;
     this.lineNumber += Number(end > lineEnd) + Number(end < bytes.length);
     return Math.min(end + 1, bytes.length);
@@ -93,7 +151,12 @@ export class ClientReader {
     return end < 0 ? bytes.length : end;
   }
 
-  private addRow(kind: number, start: number, end: number, time: number): void {
+  private addKind(sample: ClientLine, pattern?: LinePattern): number {
+    this.patterns.push(pattern);
+    return this.samples.push(sample) - 1;
+  }
+
+  private addRow(kind: number, start: number, end: number, time: number, thread: number): void {
     const row = this.columns.length;
     if (row === this.columns.kinds.length) this.columns = new PieceColumns(2 * row, this.columns);
     const { columns } = this;
@@ -102,6 +165,7 @@ export class ClientReader {
     columns.lengths[row] = end - start;
     columns.lineNumbers[row] = this.lineNumber;
     columns.times[row] = time;
+    columns.threads[row] = thread;
     columns.length++;
   }
 }

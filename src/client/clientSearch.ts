@@ -6,6 +6,7 @@ import { clientOutcome } from './clientFailures';
 import type { ClientLine } from './clientLine';
 import type { ClientRows } from './clientLog';
 import { explanationOf } from './describeClientLine';
+import { anyDigit, type LinePattern } from './linePattern';
 
 export { clientOutcome };
 
@@ -52,27 +53,32 @@ function kindTest(
   hsmAt: HsmAt | undefined,
 ): (sample: ClientLine, kind: number) => Answer {
   const byLine =
-    (test: (line: ClientLine) => boolean) =>
+    (member: 'hsm' | 'key' | 'codes', test: (line: ClientLine) => boolean) =>
     (sample: ClientLine, kind: number): Answer =>
-      log.isMixed(kind) ? (row) => test(log.line(row)) : test(sample);
+      log.isMixed(kind, member) ? (row) => test(log.line(row)) : test(sample);
   switch (wanted.kind) {
     case 'word': {
       const word = wanted.word.toLowerCase();
-      const inText = (row: number): boolean => log.text(row).toLowerCase().includes(word);
+      const inText = textTest(log, word, (text) => text.toLowerCase());
       return (sample) => says(explanationOf(sample)?.fact.name, word) || inText;
     }
-    case 'text':
-      return () => (row) => log.text(row).includes(wanted.text);
+    case 'text': {
+      const inText = textTest(log, wanted.text, (text) => text);
+      return () => inText;
+    }
     case 'is':
       return (sample) => wanted.outcomes.includes(clientOutcome(sample));
     case 'what':
       return () => wanted.values.some(({ text }) => text.toLowerCase() === 'client');
     case 'key':
-      return byLine(({ key }) => key !== undefined && wanted.numbers.includes(BigInt(key)));
+      return byLine('key', ({ key }) => key !== undefined && wanted.numbers.includes(BigInt(key)));
     case 'hsm':
-      return byLine(({ hsm }) => hsm !== undefined && isNamed(hsm, hsmAt?.(hsm), wanted.values));
+      return byLine(
+        'hsm',
+        ({ hsm }) => hsm !== undefined && isNamed(hsm, hsmAt?.(hsm), wanted.values),
+      );
     case 'response':
-      return byLine(({ codes }) =>
+      return byLine('codes', ({ codes }) =>
         codes.some(
           ({ set, code, name }) =>
             set === 'hsm' &&
@@ -89,6 +95,25 @@ function kindTest(
     case 'start':
       return () => false;
   }
+}
+
+/** Reads the text of a row only if its pattern leaves the answer open. */
+function textTest(log: ClientRows, wanted: string, fold: (text: string) => string): Answer {
+  const escaped = wanted.slice(0, 256).replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
+  const possible = new RegExp(escaped.replace(/[\da-f]/g, `[$&${anyDigit}]`));
+  const answers = new Map<LinePattern, boolean | 'open'>();
+  const answerOf = (pattern: LinePattern): boolean | 'open' => {
+    const text = fold(pattern.text);
+    const answer =
+      !wanted.includes(anyDigit) && (text.includes(wanted) || (possible.test(text) && 'open'));
+    answers.set(pattern, answer);
+    return answer;
+  };
+  return (row) => {
+    const pattern = log.pattern(row);
+    const answer = pattern === undefined ? 'open' : (answers.get(pattern) ?? answerOf(pattern));
+    return answer === 'open' ? fold(log.text(row)).includes(wanted) : answer;
+  };
 }
 
 function says(text: string | undefined, word: string): boolean {

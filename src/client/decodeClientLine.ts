@@ -96,7 +96,6 @@ function sdk5Record(line: string, mark: number): ClientLine | undefined {
     component: version?.[1],
     sdkVersion: version?.[2],
     codes: codesIn(message),
-    repeats: undefined,
     lines: 1,
   };
 }

@@ -2,8 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { adviceFacts, factSentences, type Description } from '../audit/describe/description';
 import { responseByCode, responseByText } from '../audit/reference/responses';
 import { printable } from '../audit/text/printable';
-import { perMessage } from './clientDecoder';
-import type { ClientCode, ClientLine } from './clientLine';
+import { perSample, type ClientCode, type ClientLine } from './clientLine';
 import type { ClientFact, ClientMessage } from './reference/clientMessage';
 import { messageIn } from './reference/messages';
 import { pkcs11ByCode, pkcs11ByName } from './reference/pkcs11Codes';
@@ -14,7 +13,7 @@ export type Explanation =
   | { readonly kind: 'code'; readonly fact: ClientFact; readonly code: ClientCode };
 
 /** The row of the reference tables that says most about a line; undefined where none does. */
-export const explanationOf = perMessage((line): Explanation | undefined => {
+export const explanationOf = perSample((line): Explanation | undefined => {
   const { function: name, message: text } = line;
   const message = messageIn(name === undefined ? text : `${name}: ${text}`);
   const found = message && ({ kind: 'message', fact: message } as const);

@@ -99,3 +99,8 @@ export function exportedLine(line: string, previous: string): string {
 export function exportedMessage(line: string): string {
   return line.replace(/^(\s*)"value"/, '$1"message"');
 }
+
+/** Logs Insights prints the name of a field on one line and its value on the next. */
+export function dependsOnNeighbour(line: string): boolean {
+  return line.includes('"@message",') || (line.includes('"value"') && !looksLikeClientLog(line));
+}

@@ -88,6 +88,19 @@ export class EventWriter {
     this.put(text);
   }
 
+  /** Writes a copy of bytes. */
+  addBytes(bytes: Uint8Array): void {
+    this.settle();
+    const { output } = this.memory;
+    if (this.at + bytes.length > output.length) {
+      this.before.push(output.slice(0, this.at), bytes.slice());
+      this.at = 0;
+      return;
+    }
+    output.set(bytes, this.at);
+    this.at += bytes.length;
+  }
+
   /** Whether what is written should be taken. */
   get isFull(): boolean {
     return 2 * this.at > this.memory.output.length || this.before.length > 0;

@@ -1,6 +1,9 @@
-import type { EventOrigin } from '../../audit/export/exportedEvent';
+import type { EventOrigin, EventSource } from '../../audit/export/exportedEvent';
 import { AuditLog } from '../../audit/table/auditLog';
+import type { Search } from '../../audit/search/search';
+import { atOnce } from '../../audit/slices';
 import type { ClientPiece } from '../../client/clientPiece';
+import { matchingClientRows } from '../../client/clientSearch';
 import { clientDamage, clientPieces } from '../../sources/files/clientFile';
 import type { OpenedLog } from '../../sources/files/openLog';
 import type { FileBatch, PlacedClientLine } from '../input/eventBatch';
@@ -13,28 +16,33 @@ const jitterMs = 5000;
 export async function* clientBatches(
   opened: OpenedLog,
 ): AsyncGenerator<ClientBatch, void, undefined> {
-  const clock = new MergeClock();
+  let before = NaN;
   for await (const piece of clientPieces(opened)) {
-    yield new ClientBatch(piece, opened, clock.timesOf(piece.columns.times));
+    yield new ClientBatch(piece, opened, before);
+    before = mergeTimes(piece, before);
   }
   const notes = clientDamage(opened);
   if (notes.length > 0) throw new DamagedFile(notes);
 }
 
-/** A line that is slightly late keeps its place: to sort the file, a merge would hold all of it in memory. */
-class MergeClock {
-  private latest = -Infinity;
-
-  /** From Unix ms to µs. */
-  timesOf(printed: Float64Array): Float64Array {
-    const times = new Float64Array(printed.length);
-    for (let row = 0; row < printed.length; row++) {
-      const ms = printed[row] ?? NaN;
-      if (ms > this.latest || ms < this.latest - jitterMs) this.latest = ms;
-      times[row] = Number.isNaN(ms) ? NaN : this.latest * 1000;
-    }
-    return times;
+/**
+ * A line that is slightly late keeps its place: to sort the file, a merge would hold all of it in memory.
+ *
+ * @param before the result for the previous piece
+ * @param into gets the time of each row in Unix µs, for a row without one that of the row before
+ */
+function mergeTimes(
+  { columns: { times } }: ClientPiece,
+  before: number,
+  into?: Float64Array,
+): number {
+  let latest = before;
+  for (let row = 0; row < times.length; row++) {
+    const ms = times[row] ?? NaN;
+    if (ms > latest || ms < latest - jitterMs || Number.isNaN(latest)) latest = ms;
+    if (into !== undefined) into[row] = latest * 1000;
   }
+  return latest;
 }
 
 /** No event of an audit log is in it. */
@@ -49,35 +57,71 @@ export class ClientBatch implements FileBatch {
   readonly bytesBetween = 0;
   readonly placesBetween = 0;
   readonly skipped = 0;
+  readonly whole: FileBatch;
+  private readonly rows: Uint32Array | undefined;
+  private times: Float64Array | undefined;
 
-  /** @param times by which the lines are merged with other logs, in Unix µs */
+  /**
+   * @param before Unix ms that the lines before the piece have reached
+   * @param wanted by row of the piece, 0 for a line that is left out
+   */
   constructor(
     readonly piece: ClientPiece,
-    readonly file: Pick<OpenedLog, 'path' | 'hasPlaces'>,
-    private readonly times: Float64Array,
-  ) {}
+    private readonly file: Pick<OpenedLog, 'path' | 'hasPlaces'>,
+    private readonly before: number,
+    readonly wanted?: Uint8Array,
+  ) {
+    this.whole = wanted === undefined ? this : new ClientBatch(piece, file, before);
+    this.rows = wanted && rowsOf(wanted);
+  }
 
   get length(): number {
-    return this.piece.length;
+    return (this.rows ?? this.piece).length;
   }
 
   get bytes(): number {
     return this.piece.bytes.length;
   }
 
-  readonly client = (row: number): PlacedClientLine => {
-    const { piece, file } = this;
-    const place = file.hasPlaces && {
-      offset: piece.offset + (piece.columns.starts[row] ?? 0),
-      length: piece.columns.lengths[row] ?? 0,
-    };
-    return {
-      line: piece.line(row),
-      source: { file: file.path, line: piece.lineNumber(row), ...place },
-    };
+  /** The lines that a search finds. A line without a time, such as one of a stack trace, has that of the line before. */
+  select({ terms, time: { from, to } }: Pick<Search, 'terms' | 'time'>): ClientBatch {
+    const { piece } = this;
+    const wanted = atOnce(matchingClientRows(piece, terms));
+    if (from !== -Infinity || to !== Infinity) {
+      for (let row = 0; row < piece.length; row++) {
+        const ms = piece.time(row);
+        const time = ms === undefined ? this.mergeTime(row) : ms * 1000;
+        if (Number.isNaN(time) ? from !== -Infinity : time < from || time >= to) wanted[row] = 0;
+      }
+    }
+    return new ClientBatch(piece, this.file, this.before, wanted);
+  }
+
+  rowInPiece(row: number): number {
+    return this.rows?.[row] ?? row;
+  }
+
+  readonly client = (at: number): PlacedClientLine => {
+    const { piece } = this;
+    const row = this.rowInPiece(at);
+    const offset = piece.offset + (piece.columns.starts[row] ?? 0);
+    const source = this.source(piece.lineNumber(row), offset, piece.columns.lengths[row] ?? 0);
+    return { line: piece.line(row), source };
   };
 
+  source(line: number, offset: number, length: number): EventSource {
+    const { path: file, hasPlaces } = this.file;
+    return hasPlaces ? { file, line, offset, length } : { file, line };
+  }
+
   time(row: number): number {
+    return this.mergeTime(this.rowInPiece(row));
+  }
+
+  private mergeTime(row: number): number {
+    if (this.times === undefined) {
+      mergeTimes(this.piece, this.before, (this.times = new Float64Array(this.piece.length)));
+    }
     return this.times[row] ?? NaN;
   }
 
@@ -100,4 +144,11 @@ export class ClientBatch implements FileBatch {
   eventText(): string {
     return '';
   }
+}
+
+function rowsOf(wanted: Uint8Array): Uint32Array {
+  const rows = new Uint32Array(wanted.length);
+  let count = 0;
+  for (let row = 0; row < wanted.length; row++) if (wanted[row] === 1) rows[count++] = row;
+  return rows.subarray(0, count);
 }

@@ -4,6 +4,7 @@ import { ClientMentions } from '../../client/clientMentions';
 import { clockOffset } from '../../client/clockOffset';
 import type { Complaints } from '../complaints';
 import type { FileBatch } from '../input/eventBatch';
+import { ClientBatch } from './clientBatch';
 
 /** Warns when a merge by time misleads because the clock of a client is off. */
 export class ClientClocks {
@@ -11,17 +12,15 @@ export class ClientClocks {
   /** Unix ms. */
   private readonly refused: number[] = [];
 
-  add(file: string, { client, length, log: { table } }: FileBatch): void {
-    if (client === undefined) {
+  add(file: string, batch: FileBatch): void {
+    if (!(batch instanceof ClientBatch)) {
+      const { table } = batch.log;
       for (const row of refusedRows(table)) this.refused.push(table.time(row) / 1000);
       return;
     }
     const mentions = this.clients.get(file) ?? new ClientMentions();
     this.clients.set(file, mentions);
-    for (let row = 0; row < length; row++) {
-      const { line, source } = client(row);
-      mentions.add(line, source.line ?? row);
-    }
+    mentions.addPiece(batch.piece);
   }
 
   warn(complaints: Pick<Complaints, 'say'>): void {

@@ -15,12 +15,11 @@ import type { FileBatch } from '../input/eventBatch';
 import type { LogFile } from '../input/logFile';
 import type { Io } from '../io';
 import { momentWords } from '../record/momentOption';
+import { ClientBatch } from './clientBatch';
 
 class ClientLog {
   readonly failures = new ClientFailures();
   readonly mentions = new ClientMentions();
-  /** Unix µs of the last line that had a time. */
-  time = -Infinity;
 }
 
 /** What failed in logs of the client, each failure once, and what the audit log adds. */
@@ -37,23 +36,17 @@ export class ClientReport {
   }
 
   /** @param until Unix µs of the last line that counts */
-  add(
-    file: string,
-    { client, length }: Pick<FileBatch, 'client' | 'length'>,
-    until = Infinity,
-  ): void {
-    if (client === undefined) return;
+  add(file: string, batch: FileBatch, until = Infinity): void {
+    if (!(batch instanceof ClientBatch)) return;
     const log = this.files.get(file) ?? new ClientLog();
     this.files.set(file, log);
-    for (let row = 0; row < length; row++) {
-      const { line, source } = client(row);
-      if (line.time !== undefined) log.time = line.time * 1000;
-      if (log.time > until) continue;
-      const at = source.line ?? row;
-      log.failures.addDecoded({ line, at });
-      log.mentions.add(line, at);
-      this.lines++;
-    }
+    const { piece, wanted, length } =
+      until === Infinity
+        ? batch
+        : batch.select({ terms: [], time: { from: -Infinity, to: until + 1 } });
+    log.failures.addPiece(piece, wanted);
+    log.mentions.addPiece(piece, wanted);
+    this.lines += length;
   }
 
   addAuditLog(file: LogFile): void {
@@ -75,7 +68,9 @@ export class ClientReport {
         line: { title: l10n.t('Line') },
       },
       rows: [...this.files].flatMap(([file, { mentions }]) =>
-        links.of(mentions).map(({ sentence, ...link }) => ({ ...link, what: sentence, file })),
+        links
+          .of(mentions)
+          .map(({ sentence, ...link }) => ({ ...link, line: link.line + 1, what: sentence, file })),
       ),
     };
   }
@@ -126,7 +121,7 @@ export class ClientReport {
           key: first.line.key ?? null,
           remedy: fact?.whatToDo === undefined ? null : l10n.t(fact.whatToDo),
           file,
-          line: first.at,
+          line: first.at + 1,
         };
       }),
     ).flat();

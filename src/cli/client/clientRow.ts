@@ -2,9 +2,8 @@ import * as l10n from '@vscode/l10n';
 import { cell, none } from '../../audit/decoded/decodedCell';
 import type { EventColumn } from '../../audit/decoded/decodedColumns';
 import { csvCell, csvColumns } from '../../audit/export/csv';
-import { perMessage } from '../../client/clientDecoder';
 import { headerMembers, messageMembers, utcTime } from '../../client/clientJson';
-import type { ClientLine } from '../../client/clientLine';
+import { perSample, type ClientLine } from '../../client/clientLine';
 import { explanationOf } from '../../client/describeClientLine';
 import type { PlacedClientLine } from '../input/eventBatch';
 
@@ -15,7 +14,7 @@ export function clientCell(line: ClientLine, column: EventColumn): string {
   return messageCells(line)[column] ?? none;
 }
 
-const messageCells = perMessage((line): Partial<Record<EventColumn, string>> => {
+const messageCells = perSample((line): Partial<Record<EventColumn, string>> => {
   // `cloudhsm_pkcs11::session::C_OpenSession` is the function at its end.
   const part = line.function ?? line.module?.split('::').at(-1);
   const meaning = explanationOf(line)?.fact.meaning;
@@ -45,13 +44,12 @@ export function isClientError({ level = '' }: ClientLine): boolean {
 /** The line in the columns of events. What has none is in `other`. */
 export function clientCsv({ line, source }: PlacedClientLine): string {
   const { file, line: number = '', offset = '', length = '' } = source;
-  const other = `"{${headerMembers(line).replaceAll('"', '""')}${otherEnd(line)}`;
+  // With the closing quote of the cell.
+  const rest = csvCell(`${messageMembers(line, undefined)}}`).slice(1);
+  const other = `"{${headerMembers(line).replaceAll('"', '""')}${rest}`;
   const place = `${csvCell(file)},${number},${offset},${length}`;
   return `client,${timeOf(line) ?? ''}${beforeKey}${line.key ?? ''},,${other},${place}${afterPlace}\r\n`;
 }
 
 const beforeKey = ','.repeat(csvColumns.indexOf('key') - csvColumns.indexOf('time'));
 const afterPlace = ','.repeat(csvColumns.length - 1 - csvColumns.indexOf('length'));
-
-/** The rest of the cell `other`, with its closing quote. */
-const otherEnd = perMessage((line) => csvCell(`${messageMembers(line, undefined)}}`).slice(1));

@@ -10,6 +10,8 @@ export interface Format {
   cells(batch: EventBatch, row: number): readonly PrintedCell[];
   /** A line of a log of the client, with its line end. */
   client(line: PlacedClientLine): string;
+  /** Whether times are on this machine's clock. */
+  readonly isLocal?: boolean;
   /** Whether events have to say who sent their command. */
   readonly needsWho: boolean;
   /** What is printed of that; undefined where it is not a piece of its own. */

@@ -1,4 +1,6 @@
 import { EventWriter, printedText } from '../../audit/print/eventWriter';
+import { ClientBatch } from '../client/clientBatch';
+import { ClientWriter } from '../client/clientWriter';
 import type { EventBatch } from '../input/eventBatch';
 import type { Io } from '../io';
 import type { Format } from './format';
@@ -7,6 +9,7 @@ import { OneEvent } from './oneEvent';
 /** Writes events in a format, wherever they come from, and waits where the reader is slow. */
 export class FormattedOutput {
   private readonly writer: EventWriter;
+  private clientWriter: ClientWriter | undefined;
   private hasHead = false;
 
   constructor(
@@ -45,7 +48,11 @@ export class FormattedOutput {
     reached?: (row: number) => void,
   ): Promise<void> {
     const between = hasBetween ? this.format.between : undefined;
-    for (const row of written(this.writer, this.format, batch, between, from, to)) {
+    const steps =
+      batch instanceof ClientBatch
+        ? (this.clientWriter ??= new ClientWriter(this.format, this.writer)).write(batch, from, to)
+        : written(this.writer, this.format, batch, between, from, to);
+    for (const row of steps) {
       await this.flush();
       reached?.(row);
     }

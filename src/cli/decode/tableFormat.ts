@@ -14,7 +14,6 @@ import type { PrintedCell, PrintWho } from '../../audit/print/textTemplate';
 import { printable } from '../../audit/text/printable';
 import { withoutSecrets } from '../../audit/text/secrets';
 import { cutToWidth, padToWidth, textWidth } from '../../audit/text/textWidth';
-import { perMessage } from '../../client/clientDecoder';
 import { styled } from '../colours';
 import { clientCell, isClientError } from '../client/clientRow';
 import type { EventBatch, PlacedClientLine } from '../input/eventBatch';
@@ -147,14 +146,18 @@ export class TableFormat implements Format {
   }
 
   /** What follows time and outcome. On a terminal that is the message: its own column would be cut off. */
-  private readonly clientRest = perMessage((line) => {
+  private clientRest(line: PlacedClientLine['line']): string {
     if (this.room < Infinity) return l10n.t('client: {0}', clientCell(line, 'meaning'));
     return this.columns
       .map((column, index) => padToWidth(clientCell(line, column), this.widths[index] ?? 0))
       .slice(2)
       .join(gap)
       .trimEnd();
-  });
+  }
+
+  get isLocal(): boolean {
+    return this.choice.isLocal === true;
+  }
 
   get needsWho(): boolean {
     return this.columns.includes('by');

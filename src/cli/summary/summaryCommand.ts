@@ -71,6 +71,6 @@ export const summary: Command = {
     complaints.tellDoubts();
     const code = complaints.end(true);
     if (words.values['exit-code'] !== true) return code;
-    return matchCode(counted.events > 0, code < exitCodes.failed);
+    return matchCode(where?.hasFound ?? complaints.events > 0, code < exitCodes.failed);
   },
 };

@@ -10,6 +10,7 @@ import { printable } from '../../audit/text/printable';
 import { isoTime } from '../../audit/time/moments';
 import { rangeWords } from '../../sources/fetch/unreadWords';
 import { allTime } from '../../sources/timeRange';
+import { ClientBatch } from '../client/clientBatch';
 import { type CommandWords, stringValue } from '../command';
 import type { FileBatch } from '../input/eventBatch';
 import type { LogFile } from '../input/logFile';
@@ -19,12 +20,13 @@ import { WhoBatch } from '../record/whoBatch';
 import { asksForNames, NamesAsked } from './namesAsked';
 import { SelectedBatch } from './selectedBatch';
 
-/** The events of files that `--where` selects. */
+/** The events and client lines that `--where` selects. */
 export class SearchedFiles {
   /** The files as if they had no other events. */
   readonly files: readonly LogFile[];
-  /** Whether any event was found. */
+  /** Whether any event or client line was found. */
   hasFound = false;
+  private clientLines = 0;
   private readonly nothing: NothingFound;
 
   private constructor(
@@ -79,8 +81,12 @@ export class SearchedFiles {
 
   private select(read: FileBatch): FileBatch {
     const batch = read instanceof WhoBatch && !this.showsWho ? read.batch : read;
-    // Lines of a client are no events.
-    if (batch.client !== undefined) return new SelectedBatch(batch, new Uint32Array(0));
+    if (batch instanceof ClientBatch) {
+      const selected = batch.select(this.search);
+      this.clientLines += batch.length;
+      this.hasFound ||= selected.length > 0;
+      return selected;
+    }
     const log = searchedLog(read, this.names.areIn(read.log.table));
     const rows = matchingRows(this.search, log);
     if (rows.length > 0) this.hasFound = true;
@@ -91,8 +97,11 @@ export class SearchedFiles {
   /** Says so where nothing was found in files that have events, and what is near. */
   end(): void {
     const { nothing, hasFound, io } = this;
-    if (hasFound || nothing.events === 0) return;
-    io.complain(`cloudhsm-logs: ${nothingWords(nothing)}\n`);
+    if (hasFound) return;
+    if (nothing.events > 0) io.complain(`cloudhsm-logs: ${nothingWords(nothing)}\n`);
+    if (this.clientLines === 0) return;
+    const count = this.clientLines.toLocaleString('en-US');
+    io.complain(`cloudhsm-logs: ${l10n.t('No client line matches. {0} were looked at.', count)}\n`);
   }
 }
 
@@ -156,7 +165,13 @@ async function readBefore(
   let [earliest, latest] = [Infinity, -Infinity];
   for (const file of files.filter(({ isOnce }) => !isOnce)) {
     try {
-      for await (const { log } of file.batches()) {
+      for await (const batch of file.batches()) {
+        for (let row = 0; batch.client !== undefined && row < batch.length; row++) {
+          const time = batch.time(row);
+          if (time < earliest) earliest = time;
+          if (time > latest) latest = time;
+        }
+        const { log } = batch;
         names.areIn(log.table);
         for (const { piece, rows } of log.table.parts()) {
           const { first, last } = tallyOf(piece, rows);

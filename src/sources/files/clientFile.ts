@@ -14,7 +14,8 @@ import { openLog, type OpenedLog } from './openLog';
 
 /** So many bytes tell the form of a file. */
 const headBytes = 1 << 16;
-const pieceBytes = 1 << 16;
+/** About 10 ms if no line is like another. */
+const pieceBytes = 1 << 18;
 
 /**
  * Indexes a client log. The text of a UTF-8 file stays on the disk; that of a compressed or UTF-16 file is kept.
@@ -105,8 +106,12 @@ export async function* clientPieces(
   const reader = new ClientReader(textOf(opened.head, 0, headBytes), opened.mark);
   try {
     for await (const chunk of opened.text()) {
-      for (let at = 0; at < chunk.length; at += pieceBytes) {
-        yield reader.read(chunk.subarray(at, at + pieceBytes));
+      for (let at = 0, end; at < chunk.length; at = end) {
+        // The reader copies bytes that begin within a line.
+        const most = chunk.subarray(at, at + pieceBytes);
+        end =
+          at + (most.length < pieceBytes ? most.length : most.lastIndexOf(0x0a) + 1 || most.length);
+        yield reader.read(chunk.subarray(at, end));
       }
     }
   } catch (error) {

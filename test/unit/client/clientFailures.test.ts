@@ -155,3 +155,17 @@ describe('the failures of a client log', () => {
     );
   });
 });
+
+describe('a long client log', () => {
+  it('has every failure counted when there are too many kinds to list', () => {
+    const failures = new ClientFailures();
+    for (let at = 0; at < 2000; at++) {
+      failures.add(clientRecord({ module: `part${at}`, thread: at, message: 'Unknown' }), '', at);
+    }
+    assert.ok(failures.all.length < 1000);
+    assert.equal(
+      failures.all.reduce((sum, { count }) => sum + count, 0),
+      2000,
+    );
+  });
+});

@@ -1,0 +1,100 @@
+import type { EventWriter } from '../../audit/print/eventWriter';
+import { ClientMemory } from '../../client/clientMemory';
+import { longestPattern, type LinePattern } from '../../client/linePattern';
+import { lineTemplate, longestPrinted } from '../../client/lineTemplate';
+import type { Format } from '../decode/format';
+import type { ClientBatch } from './clientBatch';
+
+const none = -1;
+const encoder = new TextEncoder();
+
+/** Prints client lines: those with a pattern by a template of the formatter's own output, the others by the formatter. */
+export class ClientWriter {
+  private readonly memory = new ClientMemory();
+  /** Their places in the memory. A pattern belongs to one file, whose name is in the template. */
+  private templates = new WeakMap<LinePattern, number>();
+  private minute = { number: NaN, bytes: new Uint8Array(0) };
+  /** How much is in the memory's output. */
+  private at = 0;
+
+  constructor(
+    private readonly format: Pick<Format, 'client' | 'isLocal'>,
+    private readonly writer: Pick<EventWriter, 'add' | 'addBytes' | 'isFull'>,
+  ) {}
+
+  /** Writes the rows [from, to), and stops with the next one whenever there is much to take. */
+  *write(batch: ClientBatch, from: number, to: number): Generator<number, void, undefined> {
+    for (let row = from; row < to;) {
+      row = this.writeSome(batch, row, to);
+      this.flush();
+      if (this.writer.isFull) yield row;
+    }
+  }
+
+  /** @returns the first row for which there was no room */
+  private writeSome(batch: ClientBatch, from: number, to: number): number {
+    const { source, output, exports } = this.memory;
+    const { print } = exports;
+    const { bytes, offset, patterns, columns } = batch.piece;
+    const { kinds, starts, lineNumbers, times } = columns;
+    const first = starts[batch.rowInPiece(from)] ?? 0;
+    const last = Math.min(starts[batch.rowInPiece(to - 1)] ?? 0, first + longestPrinted);
+    source.set(bytes.subarray(first, last + longestPattern));
+    for (let next = from; next < to; next++) {
+      const row = batch.rowInPiece(next);
+      const start = starts[row] ?? 0;
+      if (start > last || this.at + longestPrinted > output.length) return next;
+      const pattern = patterns[kinds[row] ?? 0];
+      const template =
+        pattern === undefined ? none : (this.templates.get(pattern) ?? this.learn(pattern, batch));
+      if (template === none) {
+        this.add(this.format.client(batch.client(next)));
+        continue;
+      }
+      if (pattern?.time !== undefined && pattern.zoneMs !== 0) {
+        source.set(this.utcMinute(times[row] ?? 0), start - first + pattern.time.at);
+      }
+      this.at = print(template, start - first, lineNumbers[row] ?? 0, offset + start, this.at);
+    }
+    return to;
+  }
+
+  private learn(pattern: LinePattern, batch: ClientBatch): number {
+    const parts =
+      this.format.isLocal === true
+        ? undefined
+        : lineTemplate(pattern, (line, lineNumber, offset) =>
+            this.format.client({
+              line,
+              source: batch.source(lineNumber, offset, pattern.bytes.length),
+            }),
+          );
+    const template = parts === undefined ? none : this.memory.store(parts);
+    if (template === 0) this.templates = new WeakMap();
+    this.templates.set(pattern, template);
+    return template;
+  }
+
+  private utcMinute(ms: number): Uint8Array {
+    const number = Math.floor(ms / 60_000);
+    if (number !== this.minute.number) {
+      this.minute = { number, bytes: encoder.encode(new Date(ms).toISOString().slice(0, 16)) };
+    }
+    return this.minute.bytes;
+  }
+
+  private add(text: string): void {
+    // No character takes more than three bytes.
+    if (3 * text.length <= longestPrinted) {
+      this.at += encoder.encodeInto(text, this.memory.output.subarray(this.at)).written;
+    } else {
+      this.flush();
+      this.writer.add(text);
+    }
+  }
+
+  private flush(): void {
+    this.writer.addBytes(this.memory.output.subarray(0, this.at));
+    this.at = 0;
+  }
+}

@@ -1,0 +1,2 @@
+/** `assembly/client.ts` as WebAssembly, in base64. Written by scripts/assembly.mjs. */
+export const clientModule: string;

@@ -1,0 +1,124 @@
+import assert from 'node:assert/strict';
+import { parseSearch } from '../../../src/audit/search/parseSearch';
+import { clockOfNow } from '../../../src/audit/search/searchTimes';
+import { atOnce } from '../../../src/audit/slices';
+import { ClientBatch } from '../../../src/cli/client/clientBatch';
+import { FormattedOutput } from '../../../src/cli/decode/formattedOutput';
+import { csvFormat, ndjsonFormat } from '../../../src/cli/decode/rowFormats';
+import { TableFormat } from '../../../src/cli/decode/tableFormat';
+import { ClientFailures, clientOutcome } from '../../../src/client/clientFailures';
+import { clientLogOf } from '../../../src/client/clientIndex';
+import type { ClientLine } from '../../../src/client/clientLine';
+import { ClientReader } from '../../../src/client/clientReader';
+import { matchingClientRows } from '../../../src/client/clientSearch';
+import { decodeClientLines } from '../../../src/client/decodeClientLine';
+import { explanationOf } from '../../../src/client/describeClientLine';
+import {
+  clientLogLines,
+  clientRecord,
+  connected,
+  connecting,
+  containerLines,
+} from '../../fixtures/clientLines';
+import { seededRandom } from '../../fixtures/sample/random';
+
+/** Lines in which one digit can change the meaning, in several wrappers. */
+const delicate = [
+  clientRecord(),
+  clientRecord({
+    time: '2026-02-28T23:59:59.123456-03:30',
+    message: 'größe 12: Response Code: 163',
+  }),
+  clientRecord({ message: 'ReadOnly cannot be created by Hsm2 provider' }),
+  clientRecord({ message: 'Key 262151 does not meet the availability requirements' }),
+  clientRecord({ message: 'Key 1234567a in 0x1f' }),
+  clientRecord({ message: 'HSM IP: "1", Port: 2 HSM IP: "2", Port: 2' }),
+  `\u001b[31m${connecting('10.0.1.10')}\u001b[0m\r`,
+  JSON.stringify({ time: '2026-03-12T03:12:07.140Z', log: `${connected('10.0.1.10')}\n` }),
+  'Mar 12 03:12:07 host client[812]: 2026-03-12T03:12:07Z liquidSecurity ERR: f: Key 12 on node:1',
+  'Cfm3LoginHSM returned: 0x00 : HSM Return: SUCCESS',
+  'HSM_PASSWORD=12345678',
+];
+
+function someLines(): string[] {
+  const random = seededRandom(1);
+  const logs = [clientLogLines(1), containerLines(1)];
+  return Array.from({ length: 6000 }, () => {
+    if (random.integer(0, 1) === 0) {
+      return random
+        .pick(delicate)
+        .replace(/\d/g, (digit) =>
+          random.integer(0, 15) === 0 ? String(random.integer(0, 9)) : digit,
+        );
+    }
+    const line = random.pick(logs).next().value;
+    const cut = random.integer(1, line.length - 1);
+    return random.integer(0, 9) > 0
+      ? line
+      : random.pick([line.slice(cut), line.slice(0, cut) + line]);
+  });
+}
+
+describe('client lines that are recognised by a pattern', () => {
+  const lines = someLines();
+  const text = `${lines.join('\n')}\n`;
+
+  it('mean what each means alone', () => {
+    const log = atOnce(clientLogOf(text));
+    assert.ok(log.kinds.filter((_, row) => log.pattern(row) !== undefined).length > 2500);
+    const facts = (line: ClientLine) => [
+      line.level,
+      line.hsm,
+      line.key,
+      line.codes,
+      clientOutcome(line),
+      explanationOf(line)?.fact.name,
+    ];
+    lines
+      .flatMap((line) => decodeClientLines(line))
+      .forEach((line, row) => {
+        assert.equal(log.times[row], (line.time ?? NaN) * 1000, log.text(row));
+        assert.deepEqual(facts(log.samples[log.kinds[row]!]!), facts(line));
+      });
+    const failures = new ClientFailures();
+    lines.forEach((line, at) => failures.add(line, '', at));
+    assert.deepEqual(log.failures, failures.all);
+  });
+
+  it('are found by their own text', () => {
+    const log = atOnce(clientLogOf(text));
+    const texts = Array.from(log.kinds, (_, row) => log.text(row));
+    for (const wanted of ['262151', 'ThreadId(3)', 'ab', 'invoked', '12345678']) {
+      const { terms } = parseSearch(`"${wanted}"`, clockOfNow(0));
+      assert.deepEqual(
+        atOnce(matchingClientRows(log, terms)),
+        Uint8Array.from(texts, (one) => Number(one.includes(wanted))),
+      );
+    }
+  });
+
+  for (const [name, format] of Object.entries({
+    'JSON lines': ndjsonFormat,
+    CSV: csvFormat,
+    'a table': new TableFormat({}),
+    'a narrow table in colour': new TableFormat({ width: 70, hasColours: true }),
+    'a table in local time': new TableFormat({}, { isLocal: true }),
+  })) {
+    it(`are printed in ${name} as each is alone`, async () => {
+      const piece = new ClientReader(text, 9_999_700_000).read(Buffer.from(text));
+      const batch = new ClientBatch(piece, { path: 'größe 1.log', hasPlaces: true }, NaN);
+      let written = '';
+      const write = (part: string | Uint8Array) => {
+        written += Buffer.from(part).toString();
+        return Promise.resolve();
+      };
+      const output = new FormattedOutput(format, { write });
+      format.head(batch, 0, batch.length);
+      await output.write(batch, 0, batch.length, false);
+      await output.flush();
+      const printed = written.split(/(?<=\n)/);
+      assert.equal(printed.length, batch.length);
+      printed.forEach((line, row) => assert.equal(line, format.client(batch.client(row))));
+    });
+  }
+});
