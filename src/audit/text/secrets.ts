@@ -5,7 +5,7 @@ const hidden = '****';
 const value = String.raw`(?!\*{4,}(?!\S))(?:\\+"(?:(?!\\").)*(?:\\")?|(?:"(?:[^"\\]|\\.)*"?|'[^']*'?)(?:"(?:[^"\\]|\\.)*"?|'[^']*'?|[^\s,;)}\]])*|\S+)`;
 
 /** Without one of these in it a line holds no secret that could be recognised. */
-const clue = /pass|pswd|pin|-p\s|loginHSM|createUser/i;
+const clue = /pass|pswd|pin|-p[\s"'\\]|loginHSM|createUser/i;
 
 /** @param before what a secret stands behind */
 function secretBehind(before: string, flags: string): RegExp {
@@ -35,7 +35,9 @@ const secrets = [
     'gi',
   ),
   // -p …, which is no port: a password has seven characters or more
-  secretBehind(String.raw`\s-p(?<!mkdir -p)\s+(?!\d{1,5}(?::\d{1,5})?(?!\S))`, 'g'),
+  secretBehind(String.raw`(?:^|\s)-p(?<!mkdir -p)\s+(?!\d{1,5}(?::\d{1,5})?(?!\S))`, 'g'),
+  // ["-p", …], as a container's command has it
+  secretBehind(String.raw`["']-p\\?["'],\s*(?=\\?["'](?!\d{1,5}(?::\d{1,5})?\\?["']))`, 'g'),
 ];
 
 const loginOption = secretBehind(String.raw`\s-p\s*`, 'g');

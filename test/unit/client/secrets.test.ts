@@ -34,6 +34,8 @@ const lines = [
   `ENV HSM_PASSWORD ${secret}`,
   `System.setProperty("HSM_PASSWORD", "${secret}");`,
   `["login", "--password", "${secret}"]`,
+  `-p ${secret}`,
+  `["pkcs11-tool", "-p", "bob:${secret}"]`,
   `keytool -list -storepass ${secret}`,
   `{ password => '${secret}' }`,
   `CLOUDHSM_PIN is bob:${secret}`,
