@@ -35,15 +35,11 @@ export class ClientReport {
     return this.files.size === 0;
   }
 
-  /** @param until Unix µs of the last line that counts */
-  add(file: string, batch: FileBatch, until = Infinity): void {
+  add(file: string, batch: FileBatch): void {
     if (!(batch instanceof ClientBatch)) return;
     const log = this.files.get(file) ?? new ClientLog();
     this.files.set(file, log);
-    const { piece, wanted, length } =
-      until === Infinity
-        ? batch
-        : batch.select({ terms: [], time: { from: -Infinity, to: until + 1 } });
+    const { piece, wanted, length } = batch;
     log.failures.addPiece(piece, wanted);
     log.mentions.addPiece(piece, wanted);
     this.lines += length;

@@ -27,7 +27,7 @@ export const recordOptions: Readonly<Record<string, Option>> = {
 /** Who wants to know what is read. */
 interface OnRead {
   /** Takes the lines of logs of the client; left out: to the command these are files without events. */
-  readonly onClient?: (file: string, batch: FileBatch) => void;
+  readonly onClient?: (file: LogFile, batch: FileBatch) => void;
   /** Takes the events that are the next log of the record. */
   readonly onLog?: (file: LogFile, batch: FileBatch) => void;
 }
@@ -53,7 +53,7 @@ export async function readRecord(
       for await (const batch of file.batches()) {
         complaints.read(file.name, batch);
         progress(batch);
-        if (batch.client !== undefined) onClient?.(file.name, batch);
+        if (batch.client !== undefined) onClient?.(file, batch);
         if (batch.length === 0 || batch.client !== undefined) continue;
         const { cluster } = batch.origin(0);
         if (cluster !== undefined) clusters.add(cluster);

@@ -6,7 +6,8 @@ import { stateTables } from '../../audit/report/stateTables';
 import { stateHead } from '../../audit/report/stateText';
 import { parseMoment, type LogTimes } from '../../audit/time/typedMoment';
 import { stringValue, type Command } from '../command';
-import { ClientReport } from '../client/clientReport';
+import type { ClientReport } from '../client/clientReport';
+import { ClientsAt } from '../client/clientsAt';
 import { Complaints } from '../complaints';
 import { exitCodes } from '../exitCodes';
 import { filesMistake } from '../fileWords';
@@ -52,18 +53,16 @@ export const state: Command = {
   async run(words, io) {
     const complaints = new Complaints(io);
     const now = Date.now();
-    const asked = stringValue(words, 'at');
-    const until = asked === undefined ? undefined : parseMoment(asked, now);
-    const client = new ClientReport();
+    const clients = new ClientsAt(words, now);
     const record = await readRecord(words, io, complaints, {
-      onClient: (file, batch) => client.add(file, batch, until),
-      onLog: (file) => client.addAuditLog(file),
+      onClient: (file, batch) => clients.add(file, batch),
+      onLog: (file) => clients.addAuditLog(file),
     });
     if (record === undefined) return exitCodes.failed;
     const log = Number.isFinite(record.last) ? record : undefined;
     const moment = (name: string): number | undefined => {
       const text = stringValue(words, name);
-      return text === undefined ? undefined : parseMoment(text, now, log);
+      return text === undefined ? undefined : parseMoment(text, now, log ?? clients.times);
     };
     const at = moment('at') ?? log?.last ?? now * 1000;
     const other = moment('compare');
@@ -79,6 +78,7 @@ export const state: Command = {
     }
     const where = FoundInRecord.of(words, record, io);
     if (other === undefined) {
+      const client = await clients.end(log ?? clients.times, complaints);
       if (log !== undefined) await client.link(record, complaints);
       const found = stateAt(record, at);
       await io.write(stateText(found, log, client, format, io, isLocal, where));
@@ -100,7 +100,7 @@ function stateText(
   isLocal: boolean,
   where: FoundInRecord | undefined,
 ): string {
-  const ofClient = client.isEmpty || where !== undefined ? [] : client.tables;
+  const ofClient = client.isEmpty ? [] : client.tables;
   const all = stateTables(found);
   const tables = [...(where?.in(all) ?? all), ...ofClient];
   if (format === 'csv') return tablesCsv(tables);

@@ -23,7 +23,10 @@ export function* summaryText(
 ): Iterable<string> {
   const { events, failures, certificates, withoutTime, withoutResult } = summary;
   // “Failures 0” would be wrong above the failures of a client.
-  if (events === 0 && !summary.client.isEmpty) return summary.client.text(io, isLocal);
+  if (events === 0 && !summary.client.isEmpty) {
+    yield summary.client.text(io, isLocal);
+    return;
+  }
   const failed = l10n.t('Failures  {0}', number(failures));
   yield* table(
     l10n.t('Files'),

@@ -40,6 +40,60 @@ describe('logs of the client', () => {
     assert.equal(`${printed[1]}\n`, alone.output);
   });
 
+  it('have their failures listed by summary without an audit log', async () => {
+    const { output } = await runCommand(['summary', 'client.log'], files);
+    assert.match(output, /10\.0\.1\.10: connecting since 03:12, 2 attempts\n +client\.log:1,/);
+  });
+
+  for (const [search, expected] of Object.entries({
+    'is:failed': ['client 4'],
+    'hsm:10.0.1.10,aaaa': ['client 1', 'audit 1', 'client 2'],
+    'what:client -connecting': ['client 3', 'client 4'],
+    'user:payments_app': ['audit 1'],
+    '-connecting': ['audit 1', 'client 3', 'client 4'],
+    'since:03:12:09 until:03:12:10': ['client 2', 'client 3'],
+  })) {
+    it(`are selected by --where ${search}`, async () => {
+      const { output } = await runCommand(
+        ['decode', '--format=ndjson', `--where=${search}`, ...names],
+        files,
+      );
+      const found = Array.from(
+        output.matchAll(/"kind":"(\w+)".*"line":(\d+)/g),
+        ([, kind, line]) => `${kind} ${line}`,
+      );
+      assert.deepEqual(found, expected);
+    });
+  }
+
+  it('count for --exit-code', async () => {
+    for (const command of ['summary', 'decode']) {
+      const run = (search: string) =>
+        runCommand([command, '--exit-code', '--where', search, 'client.log'], files);
+      assert.equal((await run('is:failed')).code, 0);
+      const { code, complaints } = await run('key:1');
+      assert.deepEqual(
+        [code, complaints],
+        [1, 'cloudhsm-logs: No client line matches. 4 were looked at.\n'],
+      );
+    }
+  });
+
+  for (const words of [
+    'summary --where hsm:10.0.1.10 client.log',
+    'summary --where until:03:12:10 client.log',
+    'state --where hsm:10.0.1.10 client.log',
+    'state --at 03:12:09 client.log',
+    'state --at 03:12:09 -',
+    'state --at 03:12:09 client.log hsm-aaaaaaaaaaa.log',
+  ]) {
+    it(`have only some failures listed by ${words}`, async () => {
+      const { output } = await runCommand(words.split(' '), { ...files, '-': files['client.log'] });
+      assert.match(output, /2 attempts/);
+      assert.doesNotMatch(output, /C_OpenSession/);
+    });
+  }
+
   it('say where each line stands, however it comes', async () => {
     const text = files['client.log'];
     for (const chunkBytes of [7, 1 << 16]) {

@@ -1,0 +1,97 @@
+import { parseSearch } from '../../audit/search/parseSearch';
+import type { Search } from '../../audit/search/search';
+import { clockOfNow } from '../../audit/search/searchTimes';
+import { parseMoment, type LogTimes } from '../../audit/time/typedMoment';
+import { stringValue, type CommandWords } from '../command';
+import type { Complaints } from '../complaints';
+import type { FileBatch } from '../input/eventBatch';
+import type { LogFile } from '../input/logFile';
+import { ClientBatch } from './clientBatch';
+import { ClientReport } from './clientReport';
+
+type Selection = Pick<Search, 'terms' | 'time'>;
+
+/**
+ * The client lines that `state` reports: those up to `--at` that match `--where`. A time such as 03:12 is one of the logs,
+ * so for it the lines are read again once their times are known.
+ */
+export class ClientsAt {
+  private readonly report = new ClientReport();
+  /** Undefined if it depends on the times of the logs. */
+  private readonly known: Selection | undefined;
+  /** The files to read again, how many lines they had, and the batches of a pipe. */
+  private readonly later = new Map<LogFile, { lines: number; readonly kept: FileBatch[] }>();
+  private first = Infinity;
+  private last = -Infinity;
+
+  /** @param now Unix ms */
+  constructor(
+    private readonly words: CommandWords,
+    private readonly now: number,
+  ) {
+    const one = this.selection(undefined);
+    const longAgo = Date.UTC(2001, 0) * 1000;
+    const { from, to } = this.selection({ first: longAgo, last: longAgo }).time;
+    this.known = one.time.from === from && one.time.to === to ? one : undefined;
+  }
+
+  /** Of the client logs, if the options depend on them. */
+  get times(): LogTimes | undefined {
+    return this.first <= this.last ? { first: this.first, last: this.last } : undefined;
+  }
+
+  add(file: LogFile, batch: FileBatch): void {
+    if (this.known !== undefined) {
+      this.count(file, batch, this.known);
+      return;
+    }
+    const read = this.later.get(file) ?? { lines: 0, kept: [] };
+    this.later.set(file, read);
+    read.lines += batch.length;
+    if (file.isOnce) read.kept.push(batch);
+    for (let row = 0; row < batch.length; row++) {
+      const time = batch.time(row);
+      if (time < this.first) this.first = time;
+      if (time > this.last) this.last = time;
+    }
+  }
+
+  addAuditLog(file: LogFile): void {
+    this.report.addAuditLog(file);
+  }
+
+  async end(
+    log: LogTimes | undefined,
+    complaints: Pick<Complaints, 'failed'>,
+  ): Promise<ClientReport> {
+    const selection = this.selection(log);
+    for (const [file, read] of this.later) {
+      try {
+        for await (const batch of file.isOnce ? read.kept : file.batches()) {
+          this.count(file, batch, selection);
+          read.lines -= batch.length;
+        }
+      } catch (error) {
+        // An error after the last line was reported the first time.
+        if (read.lines > 0) complaints.failed(file.name, error);
+      }
+    }
+    return this.report;
+  }
+
+  private count({ name }: LogFile, batch: FileBatch, selection: Selection): void {
+    if (batch instanceof ClientBatch) this.report.add(name, batch.select(selection));
+  }
+
+  private selection(log: LogTimes | undefined): Selection {
+    const at = stringValue(this.words, 'at');
+    const until = (at === undefined ? undefined : parseMoment(at, this.now, log)) ?? Infinity;
+    const now = this.now * 1000;
+    const clock =
+      log === undefined
+        ? clockOfNow(now)
+        : { now, near: log.last, first: log.first, last: log.last };
+    const { terms, time } = parseSearch(stringValue(this.words, 'where') ?? '', clock);
+    return { terms, time: { ...time, to: Math.min(time.to, until + 1) } };
+  }
+}
