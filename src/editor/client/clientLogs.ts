@@ -1,6 +1,7 @@
 import type * as vscode from 'vscode';
 import { hostSlicing, inSlices } from '../../audit/slices';
 import { ClientFailures, type ClientFailure } from '../../client/clientFailures';
+import { ClientReader } from '../../client/clientReader';
 import { withoutColours } from '../../client/looksLikeClientLog';
 import { withoutSecrets } from '../../audit/text/secrets';
 
@@ -16,8 +17,8 @@ interface Reading {
   readonly log: Promise<ClientLog | undefined>;
 }
 
-/** So many lines are read between two looks at the clock: some tenths of a millisecond. */
-const linesOfStep = 128;
+/** So many lines are read between two looks at the clock: a millisecond or two. */
+const linesOfStep = 512;
 
 /** Reads open logs of the client, each version once for all that ask, in slices, so that no key waits. */
 export class ClientLogs {
@@ -40,18 +41,20 @@ function* readingSteps(
   const { version } = document;
   const failures = new ClientFailures();
   const secrets: number[] = [];
-  let next = 0;
-  let line = document.lineAt(0).text;
-  for (let at = 0; at < document.lineCount; at++) {
-    if (at % linesOfStep === 0) {
-      yield;
-      if (document.version !== version || document.isClosed) return undefined;
+  const encoder = new TextEncoder();
+  let reader: ClientReader | undefined;
+  for (let from = 0; from < document.lineCount; from += linesOfStep) {
+    yield;
+    if (document.version !== version || document.isClosed) return undefined;
+    let text = '';
+    for (let at = from; at < Math.min(from + linesOfStep, document.lineCount); at++) {
+      const plain = withoutColours(document.lineAt(at).text);
+      if (withoutSecrets(plain) !== plain) secrets.push(at);
+      text += `${plain}\n`;
     }
-    const following = at + 1 < document.lineCount ? document.lineAt(at + 1).text : '';
-    if (at === next) next += failures.add(line, following, at);
-    const plain = withoutColours(line);
-    if (withoutSecrets(plain) !== plain) secrets.push(at);
-    line = following;
+    reader ??= new ClientReader(text);
+    failures.addPiece(reader.read(encoder.encode(text)));
   }
+  if (reader !== undefined) failures.addPiece(reader.end());
   return { failures: failures.all, secrets };
 }
