@@ -71,7 +71,9 @@ function linesOf(message: WrappedRecord): readonly WrappedRecord[] {
 function mergedRecords(line: string): readonly WrappedRecord[] {
   const records: WrappedRecord[] = [];
   let start = 0;
-  header.lastIndex = 1;
+  // The search for a header is slow, and most lines of an application have none.
+  header.lastIndex =
+    line.includes('ThreadId(') || line.includes('liquidSecurity') ? 1 : line.length;
   for (let found = header.exec(line); found !== null; found = header.exec(line)) {
     const text = line.slice(start, found.index);
     // Other text before the first header is a prefix, such as the journal's.

@@ -9,33 +9,36 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
-import { clientLogLines } from '../fixtures/clientLines';
+import { clientLogLines, containerLines } from '../fixtures/clientLines';
 import { amount, mediansInTurn } from './measure';
 import { countWords, printReport, runBench, timeWords, type Figure } from './report';
 import { runProcess } from './wholeProcess';
 
 const size = amount(1_000_000_000, 100_000);
+/** The file is a tenth of that size ten times: too few for a unique line to be learned. */
+const copies = 10;
 const rounds = 1;
 const commands = ['summary', 'decode --format ndjson', 'decode --format csv', 'decode'];
 
 /** @returns the number of lines */
-function writeLog(file: string): number {
-  const log = clientLogLines(1);
+function writeLog(file: string, log: Iterator<string, never>): number {
   let lines = 0;
-  for (let bytes = 0; bytes < size; lines += 1000) {
-    const text = Array.from({ length: 1000 }, () => `${log.next().value}\n`).join('');
+  for (let bytes = 0; bytes < size / copies; lines += 100) {
+    const text = Array.from({ length: 100 }, () => `${log.next().value}\n`).join('');
     appendFileSync(file, text);
     bytes += text.length;
   }
-  return lines;
+  const part = readFileSync(file);
+  for (let copy = 1; copy < copies; copy++) appendFileSync(file, part);
+  return lines * copies;
 }
 
-function clientBench(): void {
+function clientBench(title: string, generated: Iterator<string, never>): void {
   const cli = path.join(process.argv[2] ?? 'dist', 'cli.js');
   const folder = mkdtempSync(path.join(tmpdir(), 'cloudhsm-bench-'));
   try {
     const log = path.join(folder, 'client.log');
-    const lines = writeLog(log);
+    const lines = writeLog(log, generated);
     const bytes = statSync(log).size;
     const peak = path.join(folder, 'peak');
     writeFileSync(
@@ -59,7 +62,7 @@ function clientBench(): void {
       rounds,
     );
     printReport(
-      'Client logs',
+      title,
       [
         `${countWords(bytes)} bytes, ${countWords(lines)} lines; output to /dev/null, one run each.`,
       ],
@@ -83,4 +86,7 @@ function clientBench(): void {
   }
 }
 
-runBench(clientBench);
+runBench(() => {
+  clientBench('A debug log of the client', clientLogLines(1));
+  clientBench('The output of a container', containerLines(1));
+});

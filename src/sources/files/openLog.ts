@@ -198,9 +198,11 @@ async function recognise(
   let head: Uint8Array = new Uint8Array(0);
   for (let goesOn = true; ;) {
     const { text } = new ByteText(head.subarray(0, headLength));
-    const container = recognised(text, goesOn);
+    const isOther = isOtherLog?.(text) === true;
+    // To try every container takes longer than to read a short file.
+    const container = isOther && head.length < headLength ? undefined : recognised(text, goesOn);
     if (container !== undefined) return { head, container, isKnown: true };
-    if (!goesOn || isOtherLog?.(text) === true) {
+    if (!goesOn || isOther) {
       return { head, container: unrecognised(text), isKnown: false };
     }
     const next = await chunks.next();

@@ -7,6 +7,7 @@ import { Has, type ShapeFacts } from '../../audit/scan/shape';
 import type { EventTable } from '../../audit/table/eventTable';
 import { indexBytes } from '../../audit/table/indexLog';
 import { tallyOf } from '../../audit/table/pieceTally';
+import { beginsClientLog } from '../../client/looksLikeClientLog';
 import { textEncoding } from './textEncoding';
 
 /**
@@ -20,7 +21,12 @@ export function isRawLog(head: Uint8Array, table?: EventTable): boolean {
   const text = head.subarray(mark);
   if (name === 'utf-8' && isFlawless(table ?? wholeEvents(text, head.length < headLength)))
     return true;
-  return recognised(new ByteText(text).text)?.name === 'raw' && hasBareReturns(head, true) !== true;
+  const begin = new ByteText(text).text;
+  return (
+    !beginsClientLog(begin) &&
+    recognised(begin)?.name === 'raw' &&
+    hasBareReturns(head, true) !== true
+  );
 }
 
 /** The events of a file's beginning, without a last one that may go on. */

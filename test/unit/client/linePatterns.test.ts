@@ -85,6 +85,26 @@ describe('client lines that are recognised by a pattern', () => {
     assert.deepEqual(log.failures, failures.all);
   });
 
+  it('are still right when there are more patterns than memory', () => {
+    const long = Array.from({ length: 800 * 18 }, (_, row) => {
+      const length = 1150 + Math.floor(row / 18);
+      return clientRecord({
+        level: length % 7 === 0 ? 'INFO' : 'DEBUG',
+        message: '.'.repeat(length),
+      });
+    });
+    const all = [
+      ...long,
+      ...long.map((line) => line.replace('...', '___')).slice(-4000),
+      ...long.slice(0, 100),
+    ];
+    const log = atOnce(clientLogOf(all.join('\n')));
+    assert.notEqual(log.pattern(17), undefined);
+    assert.equal(log.pattern(all.length - 100), undefined);
+    assert.notEqual(log.pattern(all.length - 83), undefined);
+    assert.ok(all.every((line, row) => line.includes(log.samples[log.kinds[row]!]!.level!)));
+  });
+
   it('are found by their own text', () => {
     const log = atOnce(clientLogOf(text));
     const texts = Array.from(log.kinds, (_, row) => log.text(row));
