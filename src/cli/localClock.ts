@@ -19,11 +19,12 @@ export function localMistake(words: CommandWords): string | undefined {
  * years of the calendar.
  *
  * @param digits of the second's fraction
+ * @param ahead minutes ahead of UTC, if not those that the clock had at that time
  */
-export function localClock(usecs: number, digits = 6): string | undefined {
+export function localClock(usecs: number, digits = 6, ahead?: number): string | undefined {
   const micros = ((usecs % 1e6) + 1e6) % 1e6;
   const date = new Date((usecs - micros) / 1000);
-  const offset = -date.getTimezoneOffset();
+  const offset = ahead ?? -date.getTimezoneOffset();
   const shifted = new Date(date.getTime() + offset * 60_000);
   if (Number.isNaN(shifted.getTime())) return undefined;
   const two = (number: number): string => String(Math.floor(number)).padStart(2, '0');

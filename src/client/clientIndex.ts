@@ -84,7 +84,8 @@ export class ClientIndex {
       isMixed: (kind) => mixed.has(kind),
       pattern: (row) => cursor.read(row, (at, _, part) => part.patterns[part.kinds[at] ?? 0]),
       line: (row) => cursor.read(row, (at, texts) => texts.line(at)),
-      text: (row) => cursor.read(row, (at, texts) => texts.text(at)),
+      text: (row) =>
+        cursor.read(row, (at, texts, part) => texts.text(at, part.patterns[part.kinds[at] ?? 0])),
       lineNumber: (row) => cursor.read(row, (at, _, part) => part.lineNumbers[at] ?? 0),
     };
   }

@@ -14,7 +14,7 @@ export interface ClientRows {
   /** A line of each kind: in a whole log the first, for a mixed kind without its address and key. */
   readonly samples: readonly ClientLine[];
   /** Whether only `line` tells a row's address, key and codes. This bounds the kinds of a log with a million keys. */
-  isMixed(kind: number, member?: 'hsm' | 'key' | 'codes'): boolean;
+  isMixed(kind: number): boolean;
   /** What a row has in common with others, if that is known without reading it. */
   pattern(row: number): LinePattern | undefined;
   /** @throws a HumanError if the file was replaced or cut since it was indexed, as does `text` */

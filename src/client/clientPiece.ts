@@ -53,8 +53,8 @@ export class ClientPiece implements ClientRows {
     this.texts = new RowTexts(columns, form, (start, end) => textOf(bytes, start, end));
   }
 
-  isMixed(kind: number, member = 'key'): boolean {
-    return member === 'key' && this.patterns[kind]?.key !== undefined;
+  isMixed(kind: number): boolean {
+    return this.patterns[kind]?.key !== undefined;
   }
 
   pattern(row: number): LinePattern | undefined {
@@ -86,7 +86,7 @@ export class ClientPiece implements ClientRows {
   }
 
   text(row: number): string {
-    return this.texts.text(row);
+    return this.texts.text(row, this.pattern(row));
   }
 
   lineNumber(row: number): number {

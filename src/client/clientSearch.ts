@@ -52,10 +52,13 @@ function kindTest(
   log: ClientRows,
   hsmAt: HsmAt | undefined,
 ): (sample: ClientLine, kind: number) => Answer {
+  // The lines of a pattern have the same address and codes.
+  const lineOf = (row: number): ClientLine =>
+    (wanted.kind === 'key' ? undefined : log.pattern(row)?.sample) ?? log.line(row);
   const byLine =
-    (member: 'hsm' | 'key' | 'codes', test: (line: ClientLine) => boolean) =>
+    (test: (line: ClientLine) => boolean) =>
     (sample: ClientLine, kind: number): Answer =>
-      log.isMixed(kind, member) ? (row) => test(log.line(row)) : test(sample);
+      log.isMixed(kind) ? (row) => test(lineOf(row)) : test(sample);
   switch (wanted.kind) {
     case 'word': {
       const word = wanted.word.toLowerCase();
@@ -71,14 +74,11 @@ function kindTest(
     case 'what':
       return () => wanted.values.some(({ text }) => text.toLowerCase() === 'client');
     case 'key':
-      return byLine('key', ({ key }) => key !== undefined && wanted.numbers.includes(BigInt(key)));
+      return byLine(({ key }) => key !== undefined && wanted.numbers.includes(BigInt(key)));
     case 'hsm':
-      return byLine(
-        'hsm',
-        ({ hsm }) => hsm !== undefined && isNamed(hsm, hsmAt?.(hsm), wanted.values),
-      );
+      return byLine(({ hsm }) => hsm !== undefined && isNamed(hsm, hsmAt?.(hsm), wanted.values));
     case 'response':
-      return byLine('codes', ({ codes }) =>
+      return byLine(({ codes }) =>
         codes.some(
           ({ set, code, name }) =>
             set === 'hsm' &&

@@ -73,7 +73,8 @@ export class LineMatcher {
   private readMinute(at: number): void {
     const text = textOf(this.memory.source, at, at + 16);
     const date = new Date(`${text}Z`);
-    this.minute = date.getUTCDate() === Number(text.slice(8, 10)) ? date.getTime() : NaN;
+    const isUsual = text.startsWith('20') && date.getUTCDate() === Number(text.slice(8, 10));
+    this.minute = isUsual ? date.getTime() : NaN;
   }
 }
 

@@ -27,6 +27,8 @@ export interface LinePattern {
   readonly varying: readonly Varying[];
   /** The text of its rows, with `anyDigit` for what varies. */
   readonly text: string;
+  /** Whether that is all of the line: it has no wrapper and no colours. */
+  readonly isBare: boolean;
   /** Without its zone, which is `zoneMs` ahead of UTC. */
   readonly time: Span | undefined;
   readonly zoneMs: number;
@@ -43,7 +45,7 @@ export const longestPattern = 2048;
  * a trial would not find: escapes, addresses (two may be the same), and the digit of a name such as Hsm1.
  */
 const numbers =
-  /\\u[\da-fA-F]{4}|IP: [\\"]+[^"]+|HSM \S+:|(?<=[A-Za-z])(?<!\b0x)\d(?!\d)|\d+x|(\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\b|\b(?!\d+\b)[\da-f]{8,}\b|(?<=\b0x)[\da-f]+\b)|(\d+)/g;
+  /\\u[\da-fA-F]{4}|IP: [\\"]+[^"]+|HSM \S+:(?=\d)|(?<=[A-Za-z])(?<!\b0x)\d(?!\d)|\d+x|(\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\b|\b(?!\d+\b)[\da-f]{8,}\b|(?<=\b0x)[\da-f]+\b)|(\d+)/g;
 
 /** In `2026-03-12T03:12:07`. */
 const tensOfTime: readonly number[] = [5, 8, 11, 14, 17];
@@ -80,6 +82,7 @@ export function linePattern(line: Uint8Array, isRow: boolean): LinePattern | und
     text: record.text.replace(/[\da-f]/g, (digit, at: number) =>
       changed[at] === digit ? digit : anyDigit,
     ),
+    isBare: record.text === whole,
     time,
     zoneMs: sample.time === undefined ? 0 : asUtc - sample.time,
     process,
@@ -119,6 +122,8 @@ function varyingNumbers(
     if (digits.length === 0) continue;
     const inTime = index - (time?.at ?? Infinity);
     if (inTime >= 0 && inTime < (time?.length ?? 0)) {
+      // The century stays: in others, microseconds are not exact in a number.
+      if (inTime === 0) digits.splice(0, 2);
       if (tensOfTime.includes(inTime)) digits[0] = { at: index, is: 'tens' };
     } else {
       const trial = decodeClientLine(textOf(withOtherDigits(bytes, digits)));

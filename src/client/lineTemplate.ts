@@ -26,15 +26,17 @@ const encoder = new TextEncoder();
  * changes those whose number has bit n set. The trials in which a byte of the output changes then spell the number of
  * the byte that it is a copy of.
  *
- * @returns the template for assembly/client.ts, which expects the line's time in UTC; undefined if the output is no copy
+ * @param zoneMs how far the printed times are ahead of UTC: the template expects a line's time in that zone
+ * @returns the template for assembly/client.ts; undefined if the output is no copy
  */
 export function lineTemplate(
   pattern: LinePattern,
+  zoneMs: number,
   print: (line: ClientLine, lineNumber: number, offset: number) => string,
 ): readonly (Uint8Array | Int32Array)[] | undefined {
   const printed = (bytes: Uint8Array): Uint8Array => {
     const line = decodeClientLine(textOf(bytes));
-    const time = line.time === undefined ? undefined : line.time + pattern.zoneMs;
+    const time = line.time === undefined ? undefined : line.time + pattern.zoneMs - zoneMs;
     return encoder.encode(print({ ...line, time }, marks.line, marks.offset));
   };
   const input = trial(pattern, 0);

@@ -24,5 +24,6 @@ export function hasEvents(text: string): boolean {
 
 /** Whether a text begins as a client log, and not as an audit log. */
 export function beginsClientLog(head: string): boolean {
-  return looksLikeClientLog(head) && !hasEvents(head) && !looksLikeAuditLog(head);
+  if (!looksLikeClientLog(head) || hasEvents(head)) return false;
+  return !/op.?code/i.test(head) || !looksLikeAuditLog(head);
 }

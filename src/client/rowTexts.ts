@@ -40,9 +40,15 @@ export class RowTexts {
   }
 
   /** As printed, but without wrapper, colours and passwords. */
-  text(row: number): string {
+  text(row: number, pattern?: { readonly isBare: boolean }): string {
+    if (pattern?.isBare === true) return withoutSecrets(this.wholeLine(row));
     const text = withoutSecrets(this.record(row));
     return this.continuation(row) === '' ? text : `${text.trimEnd()} ${this.line(row).message}`;
+  }
+
+  private wholeLine(row: number): string {
+    const start = this.places.starts[row] ?? 0;
+    return this.read(start, start + (this.places.lengths[row] ?? 0));
   }
 
   private continuation(row: number): string {
@@ -51,10 +57,9 @@ export class RowTexts {
 
   private record(row: number): string {
     if (row < this.first || row >= this.first + this.records.length) {
-      const { starts, lengths } = this.places;
+      const { starts } = this.places;
       const start = starts[row] ?? 0;
-      const text = this.read(start, start + (lengths[row] ?? 0));
-      const [line = '', next = ''] = text.split(this.form.lineEnd);
+      const [line = '', next = ''] = this.wholeLine(row).split(this.form.lineEnd);
       this.first = row;
       while (this.first > 0 && starts[this.first - 1] === start) this.first--;
       this.records = recordsIn(this.form.isExport ? exportedMessage(line) : line);

@@ -14,6 +14,8 @@ export class ClientWriter {
   /** Their places in the memory. A pattern belongs to one file, whose name is in the template. */
   private templates = new WeakMap<LinePattern, number>();
   private minute = { number: NaN, bytes: new Uint8Array(0) };
+  /** How many minutes the times of the templates are ahead of UTC. */
+  private ahead = 0;
   /** How much is in the memory's output. */
   private at = 0;
 
@@ -34,6 +36,7 @@ export class ClientWriter {
   /** @returns the first row for which there was no room */
   private writeSome(batch: ClientBatch, from: number, to: number): number {
     const { source, output, exports } = this.memory;
+    const { isLocal = false } = this.format;
     const { print } = exports;
     const { bytes, offset, patterns, columns } = batch.piece;
     const { kinds, starts, lineNumbers, times } = columns;
@@ -45,14 +48,14 @@ export class ClientWriter {
       const start = starts[row] ?? 0;
       if (start > last || this.at + longestPrinted > output.length) return next;
       const pattern = patterns[kinds[row] ?? 0];
+      if (pattern?.time !== undefined && (isLocal || pattern.zoneMs !== 0)) {
+        source.set(this.shownMinute(times[row] ?? 0), start - first + pattern.time.at);
+      }
       const template =
         pattern === undefined ? none : (this.templates.get(pattern) ?? this.learn(pattern, batch));
       if (template === none) {
         this.add(this.format.client(batch.client(next)));
         continue;
-      }
-      if (pattern?.time !== undefined && pattern.zoneMs !== 0) {
-        source.set(this.utcMinute(times[row] ?? 0), start - first + pattern.time.at);
       }
       this.at = print(template, start - first, lineNumbers[row] ?? 0, offset + start, this.at);
     }
@@ -60,25 +63,29 @@ export class ClientWriter {
   }
 
   private learn(pattern: LinePattern, batch: ClientBatch): number {
-    const parts =
-      this.format.isLocal === true
-        ? undefined
-        : lineTemplate(pattern, (line, lineNumber, offset) =>
-            this.format.client({
-              line,
-              source: batch.source(lineNumber, offset, pattern.bytes.length),
-            }),
-          );
+    const parts = lineTemplate(pattern, this.ahead * 60_000, (line, lineNumber, offset) =>
+      this.format.client(
+        { line, source: batch.source(lineNumber, offset, pattern.bytes.length) },
+        this.ahead,
+      ),
+    );
     const template = parts === undefined ? none : this.memory.store(parts);
     if (template === 0) this.templates = new WeakMap();
     this.templates.set(pattern, template);
     return template;
   }
 
-  private utcMinute(ms: number): Uint8Array {
+  /** `2026-03-12T03:12` in the zone of the output. Templates are learned again when summer time begins or ends. */
+  private shownMinute(ms: number): Uint8Array {
     const number = Math.floor(ms / 60_000);
     if (number !== this.minute.number) {
-      this.minute = { number, bytes: encoder.encode(new Date(ms).toISOString().slice(0, 16)) };
+      const ahead = this.format.isLocal === true ? -new Date(ms).getTimezoneOffset() : 0;
+      if (ahead !== this.ahead) this.templates = new WeakMap();
+      this.ahead = ahead;
+      this.minute = {
+        number,
+        bytes: encoder.encode(new Date(ms + ahead * 60_000).toISOString().slice(0, 16)),
+      };
     }
     return this.minute.bytes;
   }

@@ -8,8 +8,8 @@ export interface Format {
   head(batch: EventBatch, from: number, to: number): string;
   /** An event, with its line end. */
   cells(batch: EventBatch, row: number): readonly PrintedCell[];
-  /** A line of a log of the client, with its line end. */
-  client(line: PlacedClientLine): string;
+  /** A line of a log of the client, with its line end. For `ahead`, see `localClock`. */
+  client(line: PlacedClientLine, ahead?: number): string;
   /** Whether times are on this machine's clock. */
   readonly isLocal?: boolean;
   /** Whether events have to say who sent their command. */

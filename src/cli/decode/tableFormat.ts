@@ -127,11 +127,11 @@ export class TableFormat implements Format {
     return [{ text: `${isFailure ? styled(this.io, 'red', line) : line}\n`, width: 0 }];
   }
 
-  client({ line }: PlacedClientLine): string {
+  client({ line }: PlacedClientLine, ahead?: number): string {
     const cellOf = (column: EventColumn): string => {
       const shown = clientCell(line, column);
       return column === 'time' && line.time !== undefined
-        ? this.clock(shown, line.time * 1000)
+        ? this.clock(shown, line.time * 1000, ahead)
         : shown;
     };
     // The usual columns begin with these two.
@@ -217,8 +217,8 @@ export class TableFormat implements Format {
   }
 
   /** A time in UTC as it is shown. */
-  private clock(utc: string, usecs: number): string {
-    const time = this.choice.isLocal === true ? (localClock(usecs) ?? none) : utc;
+  private clock(utc: string, usecs: number, ahead?: number): string {
+    const time = this.choice.isLocal === true ? (localClock(usecs, 6, ahead) ?? none) : utc;
     return this.isNarrow ? time.replace(/\.\d+/, '') : time;
   }
 

@@ -63,6 +63,13 @@ describe('client lines that are recognised by a pattern', () => {
   const lines = someLines();
   const text = `${lines.join('\n')}\n`;
 
+  const zone = process.env.TZ;
+  before(() => (process.env.TZ = 'America/St_Johns'));
+  after(() => {
+    if (zone === undefined) delete process.env.TZ;
+    else process.env.TZ = zone;
+  });
+
   it('mean what each means alone', () => {
     const log = atOnce(clientLogOf(text));
     assert.ok(log.kinds.filter((_, row) => log.pattern(row) !== undefined).length > 2500);
