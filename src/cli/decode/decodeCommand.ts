@@ -127,7 +127,10 @@ async function readBefore(
   reading: (batch: { readonly bytes: number }) => void,
 ): Promise<void> {
   try {
-    for await (const batch of file.batches()) reading(batch);
+    for await (const batch of file.batches()) {
+      if (batch.client !== undefined) return;
+      reading(batch);
+    }
   } catch {
     // Whoever reads it again says what is wrong.
   }

@@ -79,9 +79,13 @@ function logFile(
           hasClients && (await isClientLog(opened, isOnce ? undefined : io))
             ? clientBatches(opened)
             : openedBatches(opened, { stream, cluster }, isOnce);
-        for await (const batch of batches) {
-          assertMemory();
-          yield batch;
+        try {
+          for await (const batch of batches) {
+            assertMemory();
+            yield batch;
+          }
+        } finally {
+          if (!isOnce) await opened.close();
         }
         return;
       }

@@ -66,7 +66,8 @@ export class SearchedFiles {
     const asksWho = showsWho || asksForNames(search);
     const files = asksWho ? whoFiles(named) : named;
     // Later events tell who sent earlier ones, and the last one is what times go back from.
-    const clock = asksWho || isRelative ? await readBefore(files, now, names) : clockOfNow(now);
+    const clock =
+      asksWho || isRelative ? await readBefore(files, now, names, isRelative) : clockOfNow(now);
     if (isRelative) {
       search = parseSearch(text, clock);
       io.complain(`cloudhsm-logs: ${l10n.t('Time: {0}.', timeWords(search))}\n`);
@@ -161,11 +162,13 @@ async function readBefore(
   files: readonly LogFile[],
   now: number,
   names: NamesAsked,
+  needsTimes: boolean,
 ): Promise<SearchClock> {
   let [earliest, latest] = [Infinity, -Infinity];
   for (const file of files.filter(({ isOnce }) => !isOnce)) {
     try {
       for await (const batch of file.batches()) {
+        if (batch.client !== undefined && !needsTimes) break;
         for (let row = 0; batch.client !== undefined && row < batch.length; row++) {
           const time = batch.time(row);
           if (time < earliest) earliest = time;

@@ -1,10 +1,11 @@
+import { readFileSync, statSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import * as l10n from '@vscode/l10n';
 import { HumanError } from '../humanError';
 
 /** Large enough to be read at the disk's speed, small enough to be nothing. */
 const chunkBytes = 1 << 20;
-/** Enough for a small file: thousands of them are read together. */
+/** A smaller file is read at once: thousands of them are read together. */
 const smallBytes = 1 << 16;
 
 /**
@@ -17,10 +18,17 @@ export async function* byteChunks(
   signal?: AbortSignal,
   start?: number,
 ): AsyncGenerator<Uint8Array, void, undefined> {
+  const known = statSync(path);
+  if (known.isFile() && known.size > 0 && known.size < smallBytes && start === undefined) {
+    // To wait for the file system's threads takes ten times as long as the reading.
+    signal?.throwIfAborted();
+    yield readFileSync(path);
+    return;
+  }
   const file = await open(path);
   const { size } = await file.stat(); // 0 for a pipe
   const stream = file.createReadStream({
-    highWaterMark: size > 0 && size < smallBytes ? smallBytes : chunkBytes,
+    highWaterMark: chunkBytes,
     ...(signal && { signal }),
     ...(start !== undefined && { start }), // a pipe has no places
   });
