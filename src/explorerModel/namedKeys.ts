@@ -1,5 +1,5 @@
+import type { KeyLives } from '../audit/record/keyLives';
 import type { KeyLife } from '../audit/record/keys';
-import { lastNotAbove } from '../audit/record/numberList';
 import type { ExactNumber } from '../audit/text/exactNumber';
 import { inParts } from '../audit/inParts';
 
@@ -13,8 +13,7 @@ export class NamedKeys {
   private readonly several = new Map<number, readonly ExactNumber[]>();
   private readonly ofOne = new Map<ExactNumber, number>();
   private readonly ofSeveral = new Map<string, number>();
-  /** What the record knows of the keys that had the handle of a number, the oldest first. */
-  private lives: (KeyLife[] | undefined)[] = [];
+  private lives: KeyLives | undefined;
   /** 1 for the numbers of handles that only session keys are known to have had. */
   ofSessions = new Uint8Array(0);
   /** Whether an event has a handle that its number does not stand for. */
@@ -79,36 +78,33 @@ export class NamedKeys {
   }
 
   /** Takes what the record knows of keys, in steps. */
-  *learn(keys: readonly KeyLife[]): Generator<undefined, void, undefined> {
-    const lives = new Array<KeyLife[] | undefined>(this.length);
+  *learn(keys: KeyLives): Generator<undefined, void, undefined> {
     const ofSessions = new Uint8Array(this.length);
     const ofTokens = new Uint8Array(this.length);
     const add = (from: number, to: number): void => {
-      for (const life of keys.slice(from, to)) {
+      for (let index = from; index < to; index++) {
+        const life = keys.at(index);
         const number = this.ofOne.get(life.handle);
         if (number === undefined) continue;
-        const known = lives[number];
-        if (known === undefined) lives[number] = [life];
-        else known.push(life);
         const { kind } = life;
         if (kind === 'token') ofTokens[number] = 1;
         ofSessions[number] = Number(kind === 'session' && ofTokens[number] === 0);
       }
     };
     yield* inParts(0, keys.length, add, keysOfStep);
-    this.lives = lives;
+    this.lives = keys;
     this.ofSessions = ofSessions;
   }
 
   /** The keys that had a handle, the oldest first. */
   livesOf(handle: ExactNumber): readonly KeyLife[] {
-    return this.lives[this.ofOne.get(handle) ?? 0] ?? [];
+    return [...(this.lives?.withHandle(handle) ?? [])];
   }
 
   /** The key that had the handle of a number at a time, Unix µs: an HSM uses handles again. */
   lifeOf(number: number, time: number): KeyLife | undefined {
-    const lives = this.lives[number] ?? [];
-    const began = (index: number): number => lives[index]?.marks[0]?.time ?? -Infinity;
-    return lives[Math.max(0, lastNotAbove(lives.length, began, time))];
+    const [handle, second] = this.handles(number);
+    if (handle === undefined || second !== undefined) return undefined;
+    return this.lives?.withHandleAt(handle, time);
   }
 }

@@ -14,6 +14,13 @@ export function connectionOf(session: ExactNumber): ExactNumber {
     : exactOf(session >> sessionBits);
 }
 
+/** Which session of its connection a session handle is. */
+export function sessionInConnection(session: ExactNumber): number {
+  return typeof session === 'number'
+    ? session & (sessionsOfConnection - 1)
+    : Number(session % BigInt(sessionsOfConnection));
+}
+
 const partitionBits = 24;
 
 /** The top byte of a session handle, which is the same for all of an HSM; 0 says nothing. Inferred as well. */

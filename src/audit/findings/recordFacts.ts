@@ -2,7 +2,6 @@ import type { ClusterRecord } from '../record/clusterRecord';
 import { keysOf } from '../record/commands';
 import type { Gap, Hsm } from '../record/hsms';
 import type { KeyLife } from '../record/keys';
-import { lastNotAbove } from '../record/numberList';
 import { logOf, rowOf, type Place } from '../record/recordLog';
 import { hsmOf } from '../record/startEvents';
 import type { UserLife } from '../record/users';
@@ -32,7 +31,6 @@ export class RecordFacts {
   private wholeFrom: number | undefined;
   private officers: readonly UserLife[] | undefined;
   private lastLogins: Map<string, LastLogin> | undefined;
-  private lives: Map<ExactNumber, KeyLife[]> | undefined;
 
   private constructor(
     readonly record: ClusterRecord,
@@ -197,25 +195,6 @@ export class RecordFacts {
     return first <= time ? time - first : undefined;
   }
 
-  /** The key that has a handle at a time. */
-  keyAt(handle: ExactNumber, time: number): KeyLife | undefined {
-    if (this.lives === undefined) {
-      this.lives = new Map();
-      for (const life of this.record.keys) {
-        const all = this.lives.get(life.handle);
-        if (all === undefined) this.lives.set(life.handle, [life]);
-        else all.push(life);
-      }
-    }
-    const all = this.lives.get(handle) ?? [];
-    return all[
-      Math.max(
-        0,
-        lastNotAbove(all.length, (index) => sinceOf(all[index]), time),
-      )
-    ];
-  }
-
   /** How long a key has been there at a time, in µs; at least so long where it is older than the log. */
   ageOf(key: KeyLife, time: number): number {
     return time - ((key.made ?? key.appeared)?.time ?? this.record.first);
@@ -255,7 +234,8 @@ export class RecordFacts {
       if (this.record.tableOf(event).opcode(rowOf(event)) !== copyOut) return false;
       const [handle] = this.keysOf(event);
       const time = this.timeOf(event);
-      const made = handle === undefined ? undefined : this.keyAt(handle, time)?.made;
+      const made =
+        handle === undefined ? undefined : this.record.keys.withHandleAt(handle, time)?.made;
       return made !== undefined && time - made.time < settled;
     });
   }
@@ -264,9 +244,4 @@ export class RecordFacts {
   keysOf(event: Place): readonly ExactNumber[] {
     return keysOf(this.record.tableOf(event), rowOf(event));
   }
-}
-
-/** From when on a key is known. */
-function sinceOf(life: KeyLife | undefined): number {
-  return life?.made?.time ?? life?.marks[0]?.time ?? -Infinity;
 }

@@ -2,7 +2,8 @@ import { Ended } from '../event/ended';
 import { connectionOf } from '../event/sessionHandle';
 import { opcodeByName } from '../reference/opcodes';
 import type { EventTable } from '../table/eventTable';
-import type { LoginStart, Stay } from './logins';
+import type { LoginStart } from './connections';
+import { none, unlessNaN } from './numberList';
 import type { Place } from './recordLog';
 import type { UserIds } from './userIds';
 
@@ -28,7 +29,10 @@ const noId = /^(?:\?*|-+|unknown|none|null)$/i;
 /** The id of the user who acted; undefined where the event prints none. */
 export function printedId(table: EventTable, row: number): string | undefined {
   const id = table.userId(row);
-  return id === undefined || noId.test(id) ? undefined : id;
+  if (id === undefined) return undefined;
+  const first = id.charCodeAt(0);
+  const isNumber = first >= 0x30 && first <= 0x39;
+  return isNumber || !noId.test(id) ? id : undefined;
 }
 
 /** The name that an event prints of the one who acted; undefined where it names nobody, or another one. */
@@ -38,36 +42,49 @@ export function printedActor(table: EventTable, row: number): string | undefined
   return opcodeByName(table.opcode(row) ?? '')?.users === 'actor' ? user : undefined;
 }
 
-/** Says who sent the command of an event. */
+/** The sender that an event prints, by name or by an id whose name is known. */
+function recordedActor(
+  table: EventTable,
+  row: number,
+  start: LoginStart | undefined,
+  userIds: UserIds,
+): string | undefined {
+  const printed = printedActor(table, row);
+  if (printed !== undefined || start === undefined) return printed;
+  const id = printedId(table, row);
+  return id === undefined ? undefined : userIds.nameOf(start.hsm, id, table.time(row));
+}
+
+/**
+ * Says who sent the command of an event.
+ *
+ * @param needsLogin false saves looking for the login of a sender that the event prints
+ */
 export function actorOf(
   table: EventTable,
   row: number,
   start: LoginStart | undefined,
   userIds: UserIds,
+  needsLogin: boolean,
 ): Actor {
-  const stay = start === undefined ? undefined : stayOf(table, row, start);
-  const printed = printedActor(table, row);
-  const id = printed === undefined ? printedId(table, row) : undefined;
-  const name =
-    printed ??
-    (id === undefined || start === undefined
-      ? undefined
-      : userIds.nameOf(start.hsm, id, table.time(row)));
-  if (name !== undefined) {
-    const login = stay?.login.user === name ? stay.event : undefined;
-    return { name, sure: 'recorded', login };
-  }
+  const name = recordedActor(table, row, start, userIds);
+  if (name !== undefined && !needsLogin) return { name, sure: 'recorded', login: undefined };
+  const stay = start === undefined ? none : stayOf(table, row, start);
+  const stays = stay === none ? undefined : start?.stays;
+  const user = stays?.user(stay);
+  const login = stays && unlessNaN(stays.event.at(stay));
+  if (name !== undefined)
+    return { name, sure: 'recorded', login: user === name ? login : undefined };
   // Of commands on the quorum no source says whom the event names. It is the one who is logged in, as far as is known.
   const named = table.user(row);
   const likely = named !== undefined && isUnstated(table, row) ? named : undefined;
   const isKnown =
-    stay !== undefined && start?.isDoubtful(stay, Number(table.exactSequence(row))) === false;
+    user !== undefined && start?.isDoubtful(stay, Number(table.exactSequence(row))) === false;
   if (isKnown) {
-    const { user } = stay.login;
-    return { name: user, sure: user === likely ? 'recorded' : 'inferred', login: stay.event };
+    return { name: user, sure: user === likely ? 'recorded' : 'inferred', login };
   }
   if (likely !== undefined) return { name: likely, sure: 'inferred', login: undefined };
-  const why = start === undefined ? 'several-hsms' : stay === undefined ? 'no-login' : 'gap';
+  const why = start === undefined ? 'several-hsms' : stay === none ? 'no-login' : 'gap';
   return { name: undefined, sure: 'unknown', why };
 }
 
@@ -75,11 +92,11 @@ function isUnstated(table: EventTable, row: number): boolean {
   return opcodeByName(table.opcode(row) ?? '')?.users === 'unstated';
 }
 
-/** The login on whose connection an event came, in the same start of its HSM. */
-export function stayOf(table: EventTable, row: number, start: LoginStart): Stay | undefined {
+/** The stay on whose connection an event came, in the same start of its HSM; or `none`. */
+export function stayOf(table: EventTable, row: number, start: LoginStart): number {
   const session = table.exactSession(row);
   const sequence = Number(table.exactSequence(row));
-  if (session === undefined || Number.isNaN(sequence)) return undefined;
+  if (session === undefined || Number.isNaN(sequence)) return none;
   const isFailedLogin = table.ended(row) !== Ended.success && table.opcode(row) === 'CN_LOGIN';
-  return isFailedLogin ? undefined : start.stayAt(connectionOf(session), sequence, table.time(row));
+  return isFailedLogin ? none : start.stayAt(connectionOf(session), sequence, table.time(row));
 }

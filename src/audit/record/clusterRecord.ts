@@ -1,11 +1,14 @@
 import { actorOf, stayOf, type Actor } from './actors';
 import type { Gap, Hsm } from './hsms';
-import type { KeyLife } from './keys';
-import type { ConnectionSession, Login, Stay } from './logins';
+import type { ConnectionSession } from './connections';
+import { KeyLives } from './keyLives';
+import { lastEventTime } from './lastEvent';
+import type { Login, LoginColumns, Stay } from './loginColumns';
+import { none } from './numberList';
 import type { Change } from './presence';
 import { logOf, placeOf, rowOf, type Place, type RecordLog } from './recordLog';
-import { Replay } from './replay';
-import { hsmOf } from './startEvents';
+import { Replay, type ReplayScope } from './replay';
+import { RowViews } from './rowViews';
 import type { RecordTables } from './tables';
 import type { UserLife } from './users';
 import { connectionOf } from '../event/sessionHandle';
@@ -15,25 +18,30 @@ import type { Token } from './approvals';
 
 /**
  * What was, from what happened: the events of all HSMs of a cluster, read once in the order of time. It says who sent a
- * command, and which users, keys, logins and HSMs there were at any time. What it keeps grows with these, not with the
- * events.
+ * command, and which users, keys, logins and HSMs there were at any time. Logins and keys are kept in columns, as a
+ * log may have millions.
  */
 export class ClusterRecord {
   private readonly tables: RecordTables;
   /** The same for a log that has grown, unless what is newer changes answers on who sent earlier commands. */
   readonly answers: object;
+  readonly logins: RowViews<Login>;
+  readonly keys: KeyLives;
 
   /**
-   * Reads all events at once: a second for a million.
+   * Reads all events at once.
    *
    * @param logs all logs of the cluster that there are, in any order; they may overlap
    */
   constructor(
     logs: readonly RecordLog[],
-    private readonly replay = atOnce(replayOf(logs)),
+    private readonly replay = atOnce(replayOf(logs, 'all')),
   ) {
     this.tables = replay.tables;
     this.answers = replay.answers;
+    const { logins, keys } = replay.tables;
+    this.logins = new RowViews(logins.all.length, (login) => logins.all.view(login));
+    this.keys = new KeyLives(keys.all);
   }
 
   /** The logs, with names for HSMs that can be told apart. */
@@ -49,8 +57,9 @@ export class ClusterRecord {
   static *inSteps(
     logs: readonly RecordLog[],
     before?: ClusterRecord,
+    scope: ReplayScope = 'all',
   ): Generator<undefined, ClusterRecord, undefined> {
-    return new ClusterRecord(logs, yield* replayOf(logs, before?.replay));
+    return new ClusterRecord(logs, yield* replayOf(logs, scope, before?.replay));
   }
 
   /** Whether a log holds events of several HSMs and does not say which wrote which: then few names are known. */
@@ -70,35 +79,39 @@ export class ClusterRecord {
 
   /** When the last event of an HSM came that was not later than a time; null where none was. */
   lastEventOf(hsm: Hsm, time: number): number | null {
-    let last = -Infinity;
-    for (const log of this.logs) {
-      const { table } = log;
-      // From the end, so that few events are later than the best one so far.
-      for (let row = table.length - 1; row >= 0; row--) {
-        const own = table.time(row);
-        if (own > last && own <= time && hsmOf(log, row) === hsm.name) last = own;
-      }
-    }
+    const last = lastEventTime(this.logs, hsm.name, time);
     return Number.isFinite(last) ? last : null;
   }
 
-  /** Who sent the command of an event. */
-  by(log: number, row: number): Actor {
-    return this.actor(placeOf(log, row));
+  /**
+   * Who sent the command of an event.
+   *
+   * @param needsLogin false is faster, for callers that do not read `login`
+   */
+  by(log: number, row: number, needsLogin = true): Actor {
+    const { userIds, witnesses } = this.tables;
+    const own = actorOf(
+      this.tableOfLog(log),
+      row,
+      this.replay.startOf(log, row),
+      userIds,
+      needsLogin,
+    );
+    if (own.name !== undefined || witnesses.size === 0) return own;
+    const witness = witnesses.get(placeOf(log, row));
+    const name = witness === undefined ? undefined : this.nameOnHsm(witness);
+    return name === undefined ? own : { name, sure: 'inferred', login: undefined };
   }
 
   actor(event: Place): Actor {
-    const own = this.actorOnHsm(event);
-    const witness = own.name === undefined ? this.tables.witnesses.get(event) : undefined;
-    const name = witness === undefined ? undefined : this.actorOnHsm(witness).name;
-    return name === undefined ? own : { name, sure: 'inferred', login: undefined };
+    return this.by(logOf(event), rowOf(event));
   }
 
   /** The events that the name of a command's sender rests on: a login, a logout, or the command on another HSM. */
   actorEvidence(event: Place): readonly Place[] {
     const onHsm = (command: Place): readonly Place[] => {
       const stay = this.stayOf(command);
-      if (stay === undefined || stay.login.user !== this.actorOnHsm(command).name) return [];
+      if (stay === undefined || stay.login.user !== this.nameOnHsm(command)) return [];
       return [stay.event ?? stay.login.event, stay.logout].filter((one) => one !== undefined);
     };
     const own = onHsm(event);
@@ -108,21 +121,23 @@ export class ClusterRecord {
 
   /** The login on whose connection an event came. */
   stayOf(event: Place): Stay | undefined {
-    const start = this.replay.startOf(event);
-    return start && stayOf(this.tableOf(event), rowOf(event), start);
+    const start = this.replay.startOf(logOf(event), rowOf(event));
+    if (start === undefined) return undefined;
+    const stay = stayOf(this.tableOf(event), rowOf(event), start);
+    return stay === none ? undefined : start.stays.view(stay);
   }
 
-  private actorOnHsm(event: Place): Actor {
-    const table = this.tableOf(event);
-    return actorOf(table, rowOf(event), this.replay.startOf(event), this.tables.userIds);
+  /** The sender of a command, by the log of its own HSM alone. */
+  private nameOnHsm(event: Place): string | undefined {
+    const start = this.replay.startOf(logOf(event), rowOf(event));
+    return actorOf(this.tableOf(event), rowOf(event), start, this.tables.userIds, false).name;
   }
 
   /** The session that an event belongs to; undefined where it has none, or where several HSMs cannot be told apart. */
   sessionOf(log: number, row: number): ConnectionSession | undefined {
-    const place = placeOf(log, row);
-    const table = this.tableOf(place);
+    const table = this.tableOfLog(log);
     const session = table.exactSession(row);
-    const start = session === undefined ? undefined : this.replay.startOf(place);
+    const start = session === undefined ? undefined : this.replay.startOf(log, row);
     if (session === undefined || start === undefined) return undefined;
     const sequence = Number(table.exactSequence(row));
     return start.sessionAt(connectionOf(session), sequence, table.time(row));
@@ -130,8 +145,12 @@ export class ClusterRecord {
 
   /** The table that has an event. */
   tableOf(event: Place): EventTable {
-    const log = this.logs[logOf(event)];
-    if (log === undefined) throw new RangeError(`no log ${logOf(event)}`);
+    return this.tableOfLog(logOf(event));
+  }
+
+  private tableOfLog(number: number): EventTable {
+    const log = this.logs[number];
+    if (log === undefined) throw new RangeError(`no log ${number}`);
     return log.table;
   }
 
@@ -145,16 +164,13 @@ export class ClusterRecord {
     this.tables.copies.visit(visit);
   }
 
-  get logins(): readonly Login[] {
-    return this.tables.logins.all;
+  /** The logins that are open at a time, and when each user last logged in up to it. Unix µs. */
+  loginsAt(time: number): ReturnType<LoginColumns['at']> {
+    return this.tables.logins.all.at(time);
   }
 
   get users(): readonly UserLife[] {
     return this.tables.users.all;
-  }
-
-  get keys(): readonly KeyLife[] {
-    return this.tables.keys.all;
   }
 
   /** In the order in which they came. */
@@ -195,10 +211,11 @@ export class ClusterRecord {
 
 function* replayOf(
   logs: readonly RecordLog[],
+  scope: ReplayScope,
   before?: Replay,
 ): Generator<undefined, Replay, undefined> {
   if (before !== undefined && (yield* before.readOn(logs))) return before;
-  const replay = new Replay();
+  const replay = new Replay(scope);
   yield* replay.readOn(logs);
   return replay;
 }

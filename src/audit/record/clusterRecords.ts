@@ -38,7 +38,10 @@ export class ClusterRecords {
     for (const numbers of byCluster(logs)) {
       const same = before?.parts.find((part) => part.logs.join() === numbers.join());
       const own = numbers.flatMap((number) => logs[number] ?? []);
-      parts.push({ record: yield* ClusterRecord.inSteps(own, same?.record), logs: numbers });
+      parts.push({
+        record: yield* ClusterRecord.inSteps(own, same?.record, 'senders'),
+        logs: numbers,
+      });
     }
     return new ClusterRecords(parts);
   }
@@ -51,10 +54,10 @@ export class ClusterRecords {
     );
   }
 
-  /** Who sent the command of an event. */
-  by(log: number, row: number): Actor {
+  /** As `ClusterRecord.by`. */
+  by(log: number, row: number, needsLogin = true): Actor {
     const { part, log: own } = this.placeOf(log);
-    const actor = part.record.by(own, row);
+    const actor = part.record.by(own, row, needsLogin);
     if (this.parts.length === 1 || actor.name === undefined || actor.login === undefined) {
       return actor;
     }

@@ -88,19 +88,17 @@ export function stateAt(record: ClusterRecord, at: number): ClusterState {
   if (!(record.first <= at)) {
     return { at, users: [], keys: [], logins: [], hsms: [], quorum: [], gaps: [] };
   }
-  const lastLogins = new Map<string, number>();
-  const logins: LoginState[] = [];
-  for (const { user, userType, since, known, until = Infinity, hsm } of record.logins) {
-    if (known > at) continue;
-    if (since !== undefined) lastLogins.set(user, since);
-    if (until <= at) continue;
-    logins.push({ user, role: roleOf(userType), since: since ?? null, hsm });
-  }
+  const { open, last: lastLogins } = record.loginsAt(at);
   return {
     at,
     users: record.users.flatMap((user) => userState(record, user, at, lastLogins)),
-    keys: record.keys.flatMap((key) => keyState(record, key, at)),
-    logins,
+    keys: record.keys.candidatesAt(at).flatMap((key) => keyState(record, key, at)),
+    logins: open.map(({ user, userType, since = null, hsm }) => ({
+      user,
+      role: roleOf(userType),
+      since,
+      hsm,
+    })),
     hsms: record.hsms.filter(({ first }) => first <= at).map((hsm) => hsmState(record, hsm, at)),
     quorum: record.quorums
       .filter(({ time }) => time <= at)
@@ -150,8 +148,8 @@ function keyState(record: ClusterRecord, key: KeyLife, at: number): readonly Key
   if (on === undefined) return [];
   const { handle, kind = null, origin = null } = key;
   const { made, madeBy, sure } = makingOf(record, key.made);
-  const where = { on: namesOf(on), event: (key.made ?? key.appeared)?.event };
-  return [{ handle: String(handle), kind, origin, made, madeBy, sure, ...where }];
+  const event = (key.made ?? key.appeared)?.event;
+  return [{ handle: String(handle), kind, origin, made, madeBy, sure, on: namesOf(on), event }];
 }
 
 function namesOf(hsms: readonly Hsm[]): readonly string[] {

@@ -1,9 +1,7 @@
 import { Ended } from '../event/ended';
-import { connectionOf } from '../event/sessionHandle';
 import type { ExactNumber } from '../text/exactNumber';
-import { actorOf, printedId } from './actors';
-import { keysOf, type Command } from './commands';
-import type { Connection } from './logins';
+import { keysOf } from './commands';
+import { KeyIs } from './keyColumns';
 import type { Change } from './presence';
 import type { ReadEvent, RecordTables } from './tables';
 
@@ -17,39 +15,17 @@ const madeTypes: Readonly<Record<string, string>> = {
   CN_CREATE_APPLIANCE_USER: 'CN_APPLIANCE_USER',
 };
 
-const origins = {
-  'generate-key': 'generated',
-  'import-key': 'imported',
-  'derive-key': 'derived',
-} as const;
-
-/** Commands that a client sends to every HSM. */
-const sentToAll: ReadonlySet<Command> = new Set([
-  'login',
-  'create-user',
-  'delete-user',
-  'change-password',
-  'set-quorum',
-  'get-token',
-  'approve-token',
-  'delete-token',
-  'destroy-key',
-  'tombstone-key',
-  'change-key',
-]);
-
-/** What the commands of clients say of logins, users, the quorum and keys. */
+/** What the commands of clients say of users, the quorum and keys. */
 export class CommandEvents {
   constructor(private readonly tables: RecordTables) {}
 
-  read(event: ReadEvent): void {
-    const { command, ended, namesId } = event.facts;
+  /** @param isCopy whether another HSM has recorded the same command before */
+  read(event: ReadEvent, isCopy: boolean): void {
+    const { command, ended } = event.facts;
     if (ended !== Ended.success) {
       if (command === 'login') this.refused(event);
-      if (ended === Ended.failure && sentToAll.has(command)) this.foldFailure(event);
       return;
     }
-    if (namesId) this.learnId(event);
     switch (command) {
       case 'login':
       case 'logout':
@@ -61,13 +37,13 @@ export class CommandEvents {
       case 'create-user':
       case 'delete-user':
       case 'change-password':
-        this.onUser(event);
+        this.onUser(event, isCopy);
         return;
       case 'set-quorum':
       case 'get-token':
       case 'approve-token':
       case 'delete-token':
-        this.onQuorum(event);
+        this.onQuorum(event, isCopy);
         return;
       case 'generate-key':
       case 'import-key':
@@ -78,7 +54,7 @@ export class CommandEvents {
       case 'tombstone-key':
       case 'change-key':
       case 'use-key':
-        this.onKeys(event);
+        for (const handle of keysOf(event.table, event.row)) this.onKey(event, handle, isCopy);
         return;
       default:
         return;
@@ -96,79 +72,29 @@ export class CommandEvents {
     else if (unknownUser.has(code)) this.tables.users.missing(user, type, start.life, time);
   }
 
-  /** A command that several HSMs refuse for the same reason is one attempt. */
-  private foldFailure(event: ReadEvent): void {
-    const { table, row } = event;
-    const subject = keysOf(table, row)[0] ?? table.targetUser(row) ?? table.user(row);
-    this.isCopy(event, subject, `${table.opcode(row)} ${table.responseCode(row)}`);
-  }
-
-  private learnId({ table, row, start, time }: ReadEvent): void {
-    const id = printedId(table, row);
-    const name = table.user(row);
-    if (id !== undefined && name !== undefined) {
-      this.tables.userIds.learn(start.hsm, id, name, time);
-    }
-  }
-
-  /** The connection that an event came on; undefined where the HSM is not known. */
-  private connection({ table, row, start }: ReadEvent): Connection | undefined {
-    const session = table.exactSession(row);
-    return session === undefined || !start.isOneHsm
-      ? undefined
-      : start.connection(connectionOf(session));
-  }
-
   private onConnection(event: ReadEvent): void {
-    const { table, row, start, time, place, command } = event;
-    const { logins, keys, approvals, copies, users } = this.tables;
-    const connection = this.connection(event);
-    const user = table.user(row);
-    const type = event.facts.userType;
-    const change = { time, event: place };
-    if (command === 'login' && user !== undefined) users.seen(user, type, start.life, change);
+    const { table, row, start, command, facts } = event;
+    const { keys, approvals, users } = this.tables;
+    const user = command === 'login' ? table.user(row) : undefined;
+    if (user !== undefined)
+      users.seen(user, facts.userType, start.life, { time: event.time, event: event.place });
+    const connection = this.tables.connectionOf(event);
     if (connection === undefined) return;
     if (command === 'close-session') {
-      keys.disconnect(connection, change, table.exactSession(row));
+      keys.disconnect(connection, event, table.exactSession(row));
       return;
     }
-    keys.disconnect(connection, change);
+    keys.disconnect(connection, event);
     approvals.drop(connection);
-    if (command === 'connect') logins.connect(start, connection, change);
-    else if (command !== 'login') {
-      logins.end(start, connection, user, type, change, command === 'logout');
-    } else if (user !== undefined) {
-      const original = logins.login(start, connection, user, type, change);
-      if (original?.event !== undefined) copies.add(place, original.event);
-    }
   }
 
-  /** Whether another HSM has recorded the same command before. */
-  private isCopy(
-    event: ReadEvent,
-    subject: string | ExactNumber | undefined,
-    command = event.facts.opcode,
-  ): boolean {
-    const { table, row, start, place } = event;
-    const { copies, userIds, witnesses } = this.tables;
-    const { name } = actorOf(table, row, start.isOneHsm ? start : undefined, userIds);
-    const original = copies.fold(command, subject, event, name);
-    if (original === undefined) return false;
-    if (subject !== undefined && name !== original.by) {
-      if (name === undefined) witnesses.set(place, original.event);
-      else witnesses.set(original.event, place);
-    }
-    return true;
-  }
-
-  private onUser(event: ReadEvent): void {
+  private onUser(event: ReadEvent, isCopy: boolean): void {
     const { table, row, start, time, place, command } = event;
     const { users } = this.tables;
     const target = table.targetUser(row);
     const name = target ?? table.user(row);
     if (name === undefined) return;
     const change: Change = { time, event: place };
-    const isCopy = this.isCopy(event, name);
     if (!isCopy) this.useToken(event, change);
     // Where a target is printed, the type is that of the one who acted.
     const isOwn = target === undefined || target === table.user(row);
@@ -184,16 +110,15 @@ export class CommandEvents {
   }
 
   private useToken(event: ReadEvent, change: Change): void {
-    const connection = this.connection(event);
+    const connection = this.tables.connectionOf(event);
     if (connection !== undefined) this.tables.approvals.use(connection, change);
   }
 
-  private onQuorum(event: ReadEvent): void {
-    const { table, row, time, place, command } = event;
+  private onQuorum(event: ReadEvent, isCopy: boolean): void {
+    const { time, place, command } = event;
     const { approvals, quorums } = this.tables;
     const change: Change = { time, event: place };
-    const connection = this.connection(event);
-    const isCopy = this.isCopy(event, table.user(row));
+    const connection = this.tables.connectionOf(event);
     if (command === 'set-quorum') {
       if (isCopy) return;
       this.useToken(event, change);
@@ -206,46 +131,36 @@ export class CommandEvents {
     }
   }
 
-  private onKeys(event: ReadEvent): void {
-    const { table, row } = event;
-    const handles = keysOf(table, row);
-    for (const handle of handles) this.onKey(event, handle);
-    // Older firmware does not print which key was shared.
-    if (handles.length === 0 && event.command === 'change-key') this.isCopy(event, undefined);
-  }
-
-  private onKey(event: ReadEvent, handle: ExactNumber): void {
-    const { table, row, start, time, place, command } = event;
-    const { life } = start;
-    const { keys, copies } = this.tables;
-    const change = { time, event: place };
+  private onKey(event: ReadEvent, handle: ExactNumber, isCopy: boolean): void {
+    const { command } = event;
+    const { life } = event.start;
+    const { keys } = this.tables;
     switch (command) {
       case 'generate-key':
+        this.makeKey(event, handle, KeyIs.generated);
+        return;
       case 'import-key':
-      case 'derive-key': {
-        const session = table.exactSession(row) ?? 0;
-        keys.make(handle, origins[command], life, change, this.connection(event), session);
+        this.makeKey(event, handle, KeyIs.imported);
         return;
-      }
+      case 'derive-key':
+        this.makeKey(event, handle, KeyIs.derived);
+        return;
       case 'extract-key':
-        copies.keyOut(handle, event);
-        keys.copied(handle, life, change, false);
-        return;
       case 'insert-key':
-        copies.keyIn(handle, event);
-        keys.copied(handle, life, change, true);
+        keys.copied(handle, life, event, command === 'insert-key');
         return;
       case 'destroy-key':
       case 'tombstone-key':
-        if (this.isCopy(event, handle)) return;
-        keys.delete(handle, life, change, command === 'tombstone-key');
-        return;
-      case 'change-key':
-        this.isCopy(event, handle);
-        keys.seen(handle, life, change);
+        if (!isCopy) keys.delete(handle, life, event, command === 'tombstone-key');
         return;
       default:
-        keys.seen(handle, life, change);
+        keys.seen(handle, life, event);
     }
+  }
+
+  private makeKey(event: ReadEvent, handle: ExactNumber, origin: number): void {
+    const connection = this.tables.connectionOf(event);
+    const session = event.table.exactSession(event.row) ?? 0;
+    this.tables.keys.make(handle, origin, event.start.life, event, connection, session);
   }
 }

@@ -1,6 +1,6 @@
 import type { ExactNumber } from '../text/exactNumber';
-import type { Place } from './recordLog';
-import { lastNotAbove, NumberList } from './numberList';
+import { logOf, rowOf, type Place } from './recordLog';
+import { IntegerList, none, NumberList } from './numberList';
 
 /** A command whose copies may still come. */
 interface Action {
@@ -33,8 +33,6 @@ type Subject = string | ExactNumber | undefined;
 const longestDelay = 1_000_000;
 /** And so much later a key that has left one HSM enters another. */
 const longestWay = 5_000_000;
-/** So many copies are found without an order. */
-const fewCopies = 4096;
 /** No more commands of this kind are remembered than twice as many, unless they come that fast. */
 const mostRemembered = 1000;
 
@@ -83,14 +81,13 @@ class Recent {
 export class Copies {
   private readonly copies = new NumberList();
   private readonly originals = new NumberList();
-  /** The first copies in the order of their places. */
-  private order: Uint32Array = new Uint32Array(0);
-  /** Those behind them, as far as somebody has asked. */
-  private readonly late = new Map<Place, Place>();
+  /** For each row of each log, its index among the copies. */
+  private readonly indexes: (IntegerList | undefined)[] = [];
   private readonly commands = new Map<string, Recent>();
   private readonly ways = new Recent(longestWay);
 
   add(copy: Place, original: Place): void {
+    (this.indexes[logOf(copy)] ??= new IntegerList()).set(rowOf(copy), this.copies.length);
     this.copies.add(copy);
     this.originals.add(original);
   }
@@ -140,31 +137,13 @@ export class Copies {
 
   /** The event of which another one is a copy; undefined where it is none. */
   originalOf(event: Place): Place | undefined {
-    const { copies, originals, late } = this;
-    const { length } = copies;
-    // Of a log that grows with each question not all are sorted again.
-    if (length - this.order.length > Math.max(fewCopies, this.order.length)) {
-      this.order = this.sorted();
-      late.clear();
-    }
-    for (let at = this.order.length + late.size; at < length; at++) {
-      late.set(copies.at(at), originals.at(at));
-    }
-    const { order } = this;
-    const copyAt = (index: number): number => copies.at(order[index] ?? 0);
-    const at = lastNotAbove(order.length, copyAt, event);
-    return at >= 0 && copyAt(at) === event ? originals.at(order[at] ?? 0) : late.get(event);
+    const index = this.indexes[logOf(event)]?.at(rowOf(event)) ?? none;
+    return index === none ? undefined : this.originals.at(index);
   }
 
   /** Calls `visit` with each copy and its original. */
   visit(visit: (copy: Place, original: Place) => void): void {
     const originals = this.originals.values();
     this.copies.values().forEach((copy, index) => visit(copy, originals[index] ?? 0));
-  }
-
-  private sorted(): Uint32Array {
-    const copies = this.copies.values();
-    const order = Uint32Array.from(copies, (_, index) => index);
-    return order.sort((one, other) => (copies[one] ?? 0) - (copies[other] ?? 0));
   }
 }

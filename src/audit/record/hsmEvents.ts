@@ -52,7 +52,7 @@ export class HsmEvents {
       this.tables.users.isFromStart = true;
       this.tables.keys.isFromStart = true;
     }
-    this.tables.hsms.push(life);
+    life.index = this.tables.hsms.push(life) - 1;
   }
 
   private fill({ start, time }: ReadEvent): void {
@@ -82,7 +82,7 @@ export class HsmEvents {
           from,
           to: time,
         });
-        start.addGap(sequence, from, time, this.mayHideLogin(start.life, from));
+        start.addGap(sequence, from, time, this.mayHideLogin(start, from));
         start.life.gapEnd = time;
         this.tables.keys.addGap(start.life, from);
       }
@@ -91,12 +91,15 @@ export class HsmEvents {
   }
 
   /** Whether somebody may have logged in on an HSM since a time without a trace: every HSM records a login. */
-  private mayHideLogin(life: HsmLife, since: number): boolean {
+  private mayHideLogin(start: ReplayStart, since: number): boolean {
     const hasWitness = this.tables.hsms.some(
       (other) =>
-        other !== life && other.ended === undefined && other.first <= since && other.gapEnd < since,
+        other !== start.life &&
+        other.ended === undefined &&
+        other.first <= since &&
+        other.gapEnd < since,
     );
-    return !hasWitness || this.tables.logins.isMissingOn(life.name, since);
+    return !hasWitness || this.tables.logins.isMissingOn(start, since);
   }
 
   /** What an event says of its HSM. */
@@ -132,10 +135,10 @@ export class HsmEvents {
   }
 
   /** All connections of a start end. */
-  private stop(start: ReplayStart, { time, place }: ReadEvent): void {
-    this.tables.logins.stop(start, time);
+  private stop(start: ReplayStart, event: ReadEvent): void {
+    this.tables.logins.stop(start, event);
     for (const connection of start.connections.values()) {
-      this.tables.keys.disconnect(connection, { time, event: place });
+      this.tables.keys.disconnect(connection, event);
     }
   }
 }

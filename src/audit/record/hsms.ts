@@ -37,6 +37,8 @@ export interface Backup {
 
 /** An HSM while its events are read. */
 export class HsmLife implements Hsm {
+  /** Among the HSMs of the cluster, from its first event on. */
+  index = -1;
   first = NaN;
   last = NaN;
   readonly restarts: number[] = [];

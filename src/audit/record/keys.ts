@@ -1,6 +1,11 @@
+import { sessionInConnection } from '../event/sessionHandle';
 import type { ExactNumber } from '../text/exactNumber';
+import type { Connection } from './connections';
 import type { Hsm, HsmLife } from './hsms';
-import type { Change, Life, Mark } from './presence';
+import { KeyColumns, KeyIs } from './keyColumns';
+import { IntegerList, none } from './numberList';
+import type { Life } from './presence';
+import type { TimedEvent } from './recordLog';
 
 /** How a key came into the cluster. */
 export type KeyOrigin = 'generated' | 'imported' | 'derived';
@@ -15,188 +20,119 @@ export interface KeyLife extends Life {
   readonly wentUnseen: boolean;
 }
 
-interface ChainedMark extends Mark {
-  readonly before: ChainedMark | undefined;
-}
-
-class Key implements KeyLife {
-  told: 'token' | 'session' | undefined;
-  ending: Change | undefined;
-  appeared: Change | undefined;
-  wentUnseen = false;
-  /** The one that made it. */
-  session: ExactNumber = 0;
-  /** The other HSMs that have it, the latest first. A chain takes less memory than an array. */
-  private more: ChainedMark | undefined;
-
-  /** @param first the HSM that has it first, and since when */
-  constructor(
-    private readonly keys: Keys,
-    readonly handle: ExactNumber,
-    public made: Change | undefined,
-    public origin: KeyOrigin | undefined,
-    private readonly first: Hsm,
-    readonly since: number,
-  ) {}
-
-  get ended(): Change | undefined {
-    return this.wentUnseen && !this.keys.hasCopies ? undefined : this.ending;
-  }
-
-  get kind(): 'token' | 'session' | undefined {
-    return this.told ?? (this.ended !== undefined && this.wentUnseen ? 'session' : undefined);
-  }
-
-  get isKept(): boolean {
-    return this.kind !== 'session';
-  }
-
-  // There are many keys, and most are on one HSM only.
-  get marks(): readonly Mark[] {
-    const marks: Mark[] = [];
-    for (let mark = this.more; mark !== undefined; mark = mark.before) marks.push(mark);
-    marks.push({ hsm: this.first, time: this.since, isThere: true });
-    return marks.reverse();
-  }
-
-  get keptOn(): readonly Hsm[] {
-    return none;
-  }
-
-  /** Gives a key its making after its copy was read. */
-  wasMade(hsm: HsmLife, change: Change): void {
-    this.made = change;
-    this.appeared = undefined;
-    this.isOn(hsm, change.time);
-  }
-
-  isOn(hsm: HsmLife, time: number): void {
-    if (hsm === this.first) return;
-    for (let mark = this.more; mark !== undefined; mark = mark.before) {
-      if (mark.hsm === hsm) return;
-    }
-    this.more = { hsm, time, isThere: true, before: this.more };
-  }
-}
-
-const none: readonly Hsm[] = [];
-
 /** By how much the clocks of two HSMs may differ, in µs. */
 const clockSkew = 1_000_000;
 
 /** All keys of a cluster, as its events tell them one behind the other. */
 export class Keys {
-  readonly all: KeyLife[] = [];
-  private readonly latest = new Map<ExactNumber, Key>();
-  /** The key that was added last, and the highest handle: they answer most questions without the large map. */
-  private newest: Key | undefined;
-  private highest: ExactNumber = 0;
-  /** The keys of each connection that may be session keys. */
-  private readonly loose = new Map<object, Key[]>();
-  /**
-   * Whether the log shows that keys are copied from HSM to HSM: only then one that is not copied is a session key, and
-   * goes with its connection.
-   */
-  hasCopies = false;
+  readonly all: KeyColumns;
   /** Whether the log begins with the cluster, so that no key is older. */
   isFromStart = false;
+  /** By the number of a handle, the last key that had it. */
+  private readonly latest = new IntegerList();
+  /** The keys that may be session keys: the last one of each connection, and of each key the one before it. */
+  private readonly lastLoose = new IntegerList();
+  private readonly looseBefore = new IntegerList();
+  /** The session that made each of them, within its connection. */
+  private readonly sessions = new IntegerList();
   /** Keys that were first seen as they entered an HSM, in the order of time. */
-  private readonly arrived: Key[] = [];
+  private readonly arrived: number[] = [];
 
-  private find(handle: ExactNumber): Key | undefined {
-    if (handle > this.highest) return undefined;
-    return this.newest?.handle === handle ? this.newest : this.latest.get(handle);
+  constructor(hsms: readonly Hsm[]) {
+    this.all = new KeyColumns(hsms);
   }
 
-  private add(
-    handle: ExactNumber,
-    made: Change | undefined,
-    origin: KeyOrigin | undefined,
-    hsm: HsmLife,
-    time: number,
-  ): Key {
-    const key = new Key(this, handle, made, origin, hsm, time);
-    this.all.push(key);
-    this.latest.set(handle, key);
-    this.newest = key;
-    if (handle > this.highest) this.highest = handle;
+  private add(number: number, bits: number, hsm: HsmLife, event: TimedEvent): number {
+    const key = this.all.add(number, bits, hsm, event);
+    this.latest.set(number, key);
     return key;
   }
 
-  /** @param connection the one that made it, any object that stands for it */
+  /** @param origin a bit of `KeyIs` */
   make(
     handle: ExactNumber,
-    origin: KeyOrigin,
+    origin: number,
     hsm: HsmLife,
-    change: Change,
-    connection: object | undefined,
+    event: TimedEvent,
+    connection: Connection | undefined,
     session: ExactNumber,
   ): void {
-    const known = this.find(handle);
-    if (known !== undefined && known.ending === undefined) {
-      if (known.appeared !== undefined && change.time - known.appeared.time < clockSkew) {
-        known.origin = origin;
-        known.wasMade(hsm, change);
+    const { all } = this;
+    const number = all.handles.numberOf(handle);
+    const known = this.latest.at(number);
+    if (known !== none && !all.is(known, KeyIs.ended)) {
+      if (all.is(known, KeyIs.appeared) && event.time - all.beginTime.at(known) < clockSkew) {
+        all.begin.set(known, event.place);
+        all.beginTime.set(known, event.time);
+        this.wasMade(known, hsm, origin);
         return;
       }
       // What a key is derived from may be what the event names.
-      if (origin === 'derived') {
-        known.isOn(hsm, change.time);
+      if (origin === KeyIs.derived) {
+        all.addMark(known, hsm, event.time);
         return;
       }
-      known.ending = change; // it went unseen, and another one got its handle
+      all.setEnd(known, event); // it went unseen, and another one got its handle
     }
-    const key = this.add(handle, change, origin, hsm, change.time);
+    const key = this.add(number, KeyIs.made | origin, hsm, event);
     if (connection === undefined) return;
-    key.session = session;
-    const loose = this.loose.get(connection);
-    if (loose === undefined) this.loose.set(connection, [key]);
-    else loose.push(key);
+    this.sessions.set(key, sessionInConnection(session));
+    this.addLoose(connection, key);
+  }
+
+  private addLoose({ index }: Connection, key: number): void {
+    this.looseBefore.set(key, this.lastLoose.at(index));
+    this.lastLoose.set(index, key);
+  }
+
+  /** Gives a key its making after its copy was read. */
+  private wasMade(key: number, hsm: HsmLife, bits: number): void {
+    this.all.setBits(key, KeyIs.made | bits, KeyIs.appeared);
+    this.all.addMark(key, hsm, this.all.beginTime.at(key));
   }
 
   /** An event shows that the HSM has a key. */
-  seen(handle: ExactNumber, hsm: HsmLife, change: Change, isEntering = false): Key {
-    let key = this.find(handle);
-    if (key?.wentUnseen === true) {
-      // It did not go with its connection after all.
-      key.wentUnseen = false;
-      key.ending = undefined;
-      key.told = 'token';
-    }
-    if (key?.ending !== undefined) key = undefined;
-    if (key === undefined) {
-      key = this.add(handle, undefined, undefined, hsm, change.time);
-      if (isEntering || this.isFromStart) key.appeared = change;
+  seen(handle: ExactNumber, hsm: HsmLife, event: TimedEvent, isEntering = false): number {
+    const { all } = this;
+    const number = all.handles.numberOf(handle);
+    const known = this.latest.at(number);
+    if (known === none || this.isDeleted(known)) {
+      const key = this.add(number, isEntering || this.isFromStart ? KeyIs.appeared : 0, hsm, event);
       if (isEntering) this.arrived.push(key);
+      return key;
     }
-    key.isOn(hsm, change.time);
-    return key;
+    // It did not go with its connection after all.
+    if (all.is(known, KeyIs.goneUnseen))
+      all.setBits(known, KeyIs.token, KeyIs.goneUnseen | KeyIs.ended);
+    all.addMark(known, hsm, event.time);
+    return known;
+  }
+
+  private isDeleted(key: number): boolean {
+    return this.all.is(key, KeyIs.ended) && !this.all.is(key, KeyIs.goneUnseen);
   }
 
   /** A copy of it leaves an HSM or enters one: only token keys are copied. */
-  copied(handle: ExactNumber, hsm: HsmLife, change: Change, isEntering: boolean): void {
-    this.seen(handle, hsm, change, isEntering).told = 'token';
-    this.hasCopies = true;
+  copied(handle: ExactNumber, hsm: HsmLife, event: TimedEvent, isEntering: boolean): void {
+    this.all.setBits(this.seen(handle, hsm, event, isEntering), KeyIs.token);
+    this.all.hasCopies = true;
   }
 
   /** The log of an HSM lacks events since a time: new keys that reached the others meanwhile were made on it. */
   addGap(hsm: HsmLife, from: number): void {
     if (!this.isFromStart || !Number.isFinite(from)) return;
-    const before = this.arrived.findLastIndex(({ since }) => since <= from);
+    const before = this.arrived.findLastIndex((key) => this.all.since.at(key) <= from);
     for (const key of this.arrived.splice(before + 1)) {
-      if (key.appeared !== undefined) key.wasMade(hsm, { ...key.appeared, isCopy: true });
+      if (this.all.is(key, KeyIs.appeared)) this.wasMade(key, hsm, KeyIs.madeInGap);
     }
   }
 
   /** @param isToken whether the command is the one for token keys */
-  delete(handle: ExactNumber, hsm: HsmLife, change: Change, isToken: boolean): void {
-    const known = this.find(handle);
+  delete(handle: ExactNumber, hsm: HsmLife, event: TimedEvent, isToken: boolean): void {
+    const known = this.latest.at(this.all.handles.numberOf(handle));
     // Another HSM does the same later.
-    if (known?.ending !== undefined && !known.wentUnseen) return;
-    const key = this.seen(handle, hsm, change);
-    key.ending = change;
-    if (isToken) key.told = 'token';
-    else key.told ??= 'session';
+    if (known !== none && this.isDeleted(known)) return;
+    this.all.setEnd(this.seen(handle, hsm, event), event, isToken ? KeyIs.token : KeyIs.destroyed);
   }
 
   /**
@@ -204,15 +140,17 @@ export class Keys {
    *
    * @param session where only that session of it ends
    */
-  disconnect(connection: object, change: Change, session?: ExactNumber): void {
-    const made = this.loose.get(connection);
-    if (made === undefined) return;
-    if (session === undefined) this.loose.delete(connection);
-    for (const key of made) {
-      if (key.told !== undefined || key.ending !== undefined) continue;
-      if (session !== undefined && key.session !== session) continue;
-      key.ending = change;
-      key.wentUnseen = true;
+  disconnect(connection: Connection, event: TimedEvent, session?: ExactNumber): void {
+    let next = this.lastLoose.at(connection.index);
+    this.lastLoose.set(connection.index, none);
+    while (next !== none) {
+      const key = next;
+      next = this.looseBefore.at(key);
+      if (this.all.is(key, KeyIs.token | KeyIs.ended)) continue;
+      const isGone =
+        session === undefined || this.sessions.at(key) === sessionInConnection(session);
+      if (isGone) this.all.setEnd(key, event, KeyIs.goneUnseen);
+      else this.addLoose(connection, key);
     }
   }
 }

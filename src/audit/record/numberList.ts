@@ -1,6 +1,12 @@
+/** The index of no row. */
+export const none = -1;
+
+/** Lists grow by this factor, so that little is copied. The system provides memory only once it is written to. */
+const growth = 4;
+
 /** Numbers that grow by one at a time, 8 bytes each. */
 export class NumberList {
-  private room = new Float64Array(16);
+  private room = new Float64Array(8);
   private count = 0;
 
   get length(): number {
@@ -8,12 +14,19 @@ export class NumberList {
   }
 
   add(value: number): void {
-    if (this.count === this.room.length) {
-      const wider = new Float64Array(2 * this.count);
-      wider.set(this.room);
-      this.room = wider;
-    }
+    if (this.count === this.room.length) this.grow();
     this.room[this.count++] = value;
+  }
+
+  private grow(): void {
+    const wider = new Float64Array(growth * this.count);
+    wider.set(this.room);
+    this.room = wider;
+  }
+
+  /** Replaces a number that was added. */
+  set(index: number, value: number): void {
+    this.room[index] = value;
   }
 
   at(index: number): number {
@@ -24,6 +37,76 @@ export class NumberList {
   values(): Float64Array {
     return this.room.subarray(0, this.count);
   }
+}
+
+/** Integers of 32 bits: mostly indexes of rows. Those that were never set are `none`. */
+export class IntegerList {
+  /** Stored inverted, so that new memory reads as `none`. */
+  private room = new Int32Array(16);
+  private count = 0;
+
+  get length(): number {
+    return this.count;
+  }
+
+  add(value: number): void {
+    this.set(this.count, value);
+  }
+
+  /** @param index may be past the end */
+  set(index: number, value: number): void {
+    if (index >= this.room.length) this.grow(index);
+    if (index >= this.count) this.count = index + 1;
+    this.room[index] = ~value;
+  }
+
+  private grow(index: number): void {
+    const wider = new Int32Array(growth * index);
+    wider.set(this.room);
+    this.room = wider;
+  }
+
+  at(index: number): number {
+    return ~(this.room[index] ?? 0);
+  }
+}
+
+/** Values that each hold from a time or a sequence number on. A look-up next to the last one needs no search. */
+export class Timeline<Value> {
+  private readonly beginnings: number[] = [];
+  readonly values: Value[] = [];
+  private latest = -Infinity;
+  private found = 0;
+
+  /** A value that begins before the last one is taken to begin with it. */
+  add(beginning: number, value: Value): void {
+    if (beginning > this.latest) this.latest = beginning;
+    this.beginnings.push(this.latest);
+    this.values.push(value);
+  }
+
+  /** The index of the value that holds at a point; `none` before the first. */
+  indexAt(point: number): number {
+    const { beginnings, found } = this;
+    if (point >= this.latest) return beginnings.length - 1;
+    if ((beginnings[found] ?? Infinity) <= point) {
+      if (point < (beginnings[found + 1] ?? Infinity)) return found;
+      if (point < (beginnings[found + 2] ?? Infinity)) return ++this.found;
+    }
+    return this.search(point);
+  }
+
+  private search(point: number): number {
+    const { beginnings } = this;
+    const index = lastNotAbove(beginnings.length, (at) => beginnings[at] ?? 0, point);
+    this.found = Math.max(0, index);
+    return index;
+  }
+}
+
+/** For a column that stores a missing value as NaN. */
+export function unlessNaN(value: number): number | undefined {
+  return Number.isNaN(value) ? undefined : value;
 }
 
 /** The last index of ascending numbers whose value is not above one; -1 where all are. */

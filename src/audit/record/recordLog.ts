@@ -12,6 +12,12 @@ export interface RecordLog {
 /** An event as one number: its log in the high 21 bits, its row in the low 32. */
 export type Place = number;
 
+/** An event and its time, Unix µs. */
+export interface TimedEvent {
+  readonly place: Place;
+  readonly time: number;
+}
+
 const rowRoom = 2 ** 32;
 
 export function placeOf(log: number, row: number): Place {

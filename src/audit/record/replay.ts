@@ -4,7 +4,8 @@ import { commandFacts, type CommandFacts } from './commands';
 import { visitInOrder } from './eventMerge';
 import { HsmEvents } from './hsmEvents';
 import { HsmLife } from './hsms';
-import { logOf, rowOf, type Place, type RecordLog } from './recordLog';
+import { logOf, rowOf, type RecordLog } from './recordLog';
+import { SenderEvents } from './senderEvents';
 import { hsmOf, startEvents, startId, type StartEvents } from './startEvents';
 import { RecordTables, ReplayStart, type ReadEvent } from './tables';
 import { UnnamedHsms } from './unnamedHsms';
@@ -25,6 +26,9 @@ function rowWords({ table }: RecordLog, row: number): string {
   return [...words, table.opcode(row), table.ended(row)].join(' ');
 }
 
+/** What a replay finds out. For `senders` it leaves out users, keys and the quorum, which take most of its time. */
+export type ReplayScope = 'all' | 'senders';
+
 /** Reads the events of logs in the order of time into the tables of the record, and later those that came behind. */
 export class Replay {
   readonly tables = new RecordTables();
@@ -41,11 +45,16 @@ export class Replay {
   private readonly lives = new Map<string, HsmLife>();
   private readonly commands = new Map<ShapeFacts | undefined, CommandFacts>();
   private readonly hsmEvents = new HsmEvents(this.tables);
-  private readonly commandEvents = new CommandEvents(this.tables);
+  private readonly senderEvents = new SenderEvents(this.tables);
+  private readonly commandEvents: CommandEvents | undefined;
   /** Of each log. */
   private lastStarts: (LastStart | undefined)[] = [];
   /** The time of the last event, Unix µs. */
   private time = -Infinity;
+
+  constructor(scope: ReplayScope) {
+    this.commandEvents = scope === 'all' ? new CommandEvents(this.tables) : undefined;
+  }
 
   /**
    * Reads what is new in logs, in steps of about a millisecond.
@@ -94,7 +103,8 @@ export class Replay {
     const first = places[0] ?? 0;
     const time = this.logs[logOf(first)]?.table.time(rowOf(first)) ?? NaN;
     if (time < this.time - mostLate) return false;
-    if (start === undefined) return true;
+    // No copies are looked for while there is one HSM.
+    if (start === undefined) return this.lives.size !== 1 || this.lives.has(hsm);
     // Of events that cannot be told apart nothing follows that newer ones could change.
     if (!start.isOneHsm) return true;
     const next = sequences[0] ?? -1;
@@ -102,8 +112,9 @@ export class Replay {
   }
 
   private *visit(events: readonly StartEvents[]): Generator<undefined, void, undefined> {
-    const { logs, hsmEvents, commandEvents, commands } = this;
+    const { logs, hsmEvents, senderEvents, commandEvents, commands } = this;
     const starts = events.map((one) => this.startFor(one));
+    const hasCopies = this.lives.size > 1;
     const [first] = starts;
     const [log] = logs;
     if (first === undefined || log === undefined) return;
@@ -129,10 +140,10 @@ export class Replay {
       if (facts === undefined) commands.set(shape, (facts = commandFacts(shape)));
       event.facts = facts;
       event.command = facts.command;
-      const sequence = events[number]?.sequences[index] ?? 0;
-      // As a small integer it takes no memory of its own in each login.
-      hsmEvents.next(event, (sequence | 0) === sequence ? sequence | 0 : sequence);
-      commandEvents.read(event);
+      hsmEvents.next(event, events[number]?.sequences[index] ?? 0);
+      senderEvents.read(event);
+      const isCopy = hasCopies && senderEvents.fold(event);
+      commandEvents?.read(event, isCopy);
       hsmEvents.read(event);
     });
     this.time = Math.max(this.time, event.time);
@@ -144,7 +155,7 @@ export class Replay {
     if (start === undefined) {
       const life = this.lives.get(hsm) ?? new HsmLife(hsm);
       this.lives.set(hsm, life);
-      start = new ReplayStart(life, rebootCounter, isOneHsm);
+      start = new ReplayStart(life, rebootCounter, isOneHsm, this.tables.logins.stays);
       this.starts.set(id, start);
     }
     return start;
@@ -155,11 +166,9 @@ export class Replay {
   }
 
   /** The start of its HSM that an event is of; undefined where the log mixes several HSMs. */
-  startOf(place: Place): ReplayStart | undefined {
-    const number = logOf(place);
+  startOf(number: number, row: number): ReplayStart | undefined {
     const log = this.logs[number];
     if (log === undefined) return undefined;
-    const row = rowOf(place);
     const stream = log.streamOf?.(row);
     const key = log.table.startKey(row);
     // Events beside each other are mostly of the same start.

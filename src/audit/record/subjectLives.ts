@@ -1,7 +1,7 @@
 import type { Sure } from './actors';
 import type { ClusterRecord } from './clusterRecord';
 import { makingOf, roleOf } from './clusterState';
-import type { KeyOrigin } from './keys';
+import type { KeyLife, KeyOrigin } from './keys';
 import { placesAt, type Life } from './presence';
 import type { LifeSubject } from './subjectLife';
 
@@ -25,11 +25,11 @@ export interface SubjectLife {
   readonly sure: Sure;
 }
 
-/** @param keys where to look for a key, if not among all */
+/** @param keys those with the handle that are asked for; left out: all of them */
 export function livesOf(
   record: ClusterRecord,
   subject: LifeSubject,
-  keys = record.keys,
+  keys?: Iterable<KeyLife>,
 ): readonly SubjectLife[] {
   if (subject.user !== undefined) {
     return record.users
@@ -41,15 +41,13 @@ export function livesOf(
         ...fateOf(record, user, user.isFirst),
       }));
   }
-  return keys
-    .filter(({ handle }) => handle === subject.key)
-    .map((key) => ({
-      role: null,
-      kind: key.kind ?? null,
-      origin: key.origin ?? null,
-      ...fateOf(record, key, false),
-      ...(key.wentUnseen && { deletedBy: null }),
-    }));
+  return Array.from(keys ?? record.keys.withHandle(subject.key), (key) => ({
+    role: null,
+    kind: key.kind ?? null,
+    origin: key.origin ?? null,
+    ...fateOf(record, key, false),
+    ...(key.wentUnseen && { deletedBy: null }),
+  }));
 }
 
 function fateOf(

@@ -1,10 +1,13 @@
+import { connectionOf } from '../event/sessionHandle';
 import type { EventTable } from '../table/eventTable';
 import { Approvals } from './approvals';
 import type { Command, CommandFacts } from './commands';
+import { LoginStart, type Connection } from './connections';
 import { Copies } from './copies';
 import type { HsmLife, Gap } from './hsms';
 import { Keys } from './keys';
-import { LoginStart, Logins } from './logins';
+import type { StayColumns } from './loginColumns';
+import { Logins } from './logins';
 import type { Change } from './presence';
 import type { Place } from './recordLog';
 import { UserIds } from './userIds';
@@ -12,18 +15,26 @@ import { Users } from './users';
 
 /** What the events of a cluster have told so far. */
 export class RecordTables {
+  readonly hsms: HsmLife[] = [];
   readonly users = new Users();
-  readonly keys = new Keys();
-  readonly logins = new Logins((connection, change) => this.keys.disconnect(connection, change));
+  readonly keys = new Keys(this.hsms);
+  readonly logins = new Logins((connection, end) => this.keys.disconnect(connection, end));
   readonly approvals = new Approvals();
   readonly copies = new Copies();
   /** For a command whose sender a gap hides: the same command on another HSM, where the sender is known. */
   readonly witnesses = new Map<Place, Place>();
   readonly userIds = new UserIds();
-  readonly hsms: HsmLife[] = [];
   readonly gaps: Gap[] = [];
   /** The commands that set how many approvals are needed. */
   readonly quorums: Change[] = [];
+
+  /** The connection that an event came on; undefined where the HSM is not known. */
+  connectionOf({ table, row, start }: ReadEvent): Connection | undefined {
+    const session = table.exactSession(row);
+    return session === undefined || !start.isOneHsm
+      ? undefined
+      : this.logins.connection(start, connectionOf(session));
+  }
 }
 
 /** One start of an HSM while its events are read. */
@@ -42,8 +53,9 @@ export class ReplayStart extends LoginStart {
     readonly rebootCounter: bigint | undefined,
     /** As `StartEvents` says it. */
     readonly isOneHsm: boolean,
+    stays: StayColumns,
   ) {
-    super(life.name);
+    super(life.name, stays);
   }
 }
 

@@ -1,14 +1,8 @@
-import { lastNotAbove } from './numberList';
-
-interface Named {
-  /** Unix µs. */
-  readonly since: number;
-  readonly name: string;
-}
+import { Timeline } from './numberList';
 
 /** Whose the numbers are that newer firmware prints as `User id`: events that print both tell it. */
 export class UserIds {
-  private readonly hsms = new Map<string, Map<string, Named[]>>();
+  private readonly hsms = new Map<string, Map<string, Timeline<string>>>();
   /** Of the whole cluster; undefined for a number that HSMs have given to different users. */
   private readonly everywhere = new Map<string, string | undefined>();
   /** How often a number got a name: events before that have it too. */
@@ -16,11 +10,11 @@ export class UserIds {
 
   learn(hsm: string, id: string, name: string, time: number): void {
     let ids = this.hsms.get(hsm);
-    if (ids === undefined) this.hsms.set(hsm, (ids = new Map<string, Named[]>()));
-    const names = ids.get(id);
-    if (names === undefined) ids.set(id, [{ since: time, name }]);
-    else if (names[names.length - 1]?.name !== name) names.push({ since: time, name });
-    else return;
+    if (ids === undefined) this.hsms.set(hsm, (ids = new Map<string, Timeline<string>>()));
+    let names = ids.get(id);
+    if (names === undefined) ids.set(id, (names = new Timeline()));
+    else if (names.values[names.values.length - 1] === name) return;
+    names.add(time, name);
     this.learned++;
     const known = this.everywhere.has(id) ? this.everywhere.get(id) : name;
     this.everywhere.set(id, known === name ? name : undefined);
@@ -30,7 +24,6 @@ export class UserIds {
   nameOf(hsm: string, id: string, time: number): string | undefined {
     const names = this.hsms.get(hsm)?.get(id);
     if (names === undefined) return this.everywhere.get(id);
-    const at = lastNotAbove(names.length, (index) => names[index]?.since ?? 0, time);
-    return names[Math.max(0, at)]?.name;
+    return names.values[Math.max(0, names.indexAt(time))];
   }
 }

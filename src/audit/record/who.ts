@@ -29,11 +29,14 @@ export const nobody: Who = {
   copyOf: undefined,
 };
 
-/** Asks a record who sent each of very many commands. What is the same for several events is one object. */
+/** No more answers are remembered. */
+const mostRemembered = 4096;
+
+/** Asks a record who sent each of very many commands. Events near each other share the object of the same answer. */
 export class WhoActed {
-  /** By name and login. */
-  private readonly recorded = new Map<string, Map<Place | undefined, Who>>();
-  private readonly inferred = new Map<string, Map<Place | undefined, Who>>();
+  /** By login, or by name where there is none. */
+  private readonly recorded = new Map<Place | string, Who>();
+  private readonly inferred = new Map<Place | string, Who>();
 
   /**
    * @param logs those that the records are of
@@ -52,14 +55,19 @@ export class WhoActed {
     return copyOf === undefined ? who : { ...who, copyOf: this.nameOf(copyOf) };
   }
 
+  /** The same without `login` and `copyOf`, which is much faster. */
+  withoutEvidence(log: number, row: number): Who {
+    const { name, sure } = this.records.by(log, row, false);
+    return name === undefined ? nobody : this.who(name, sure, undefined);
+  }
+
   private who(name: string, sure: Sure, login: Place | undefined): Who {
     const known = sure === 'inferred' ? this.inferred : this.recorded;
-    let logins = known.get(name);
-    if (logins === undefined) known.set(name, (logins = new Map<Place | undefined, Who>()));
-    let who = logins.get(login);
+    let who = known.get(login ?? name);
     if (who === undefined) {
+      if (known.size === mostRemembered) known.clear();
       const event = login === undefined ? undefined : this.nameOf(login);
-      logins.set(login, (who = { name, sure, login: event, copyOf: undefined }));
+      known.set(login ?? name, (who = { name, sure, login: event, copyOf: undefined }));
     }
     return who;
   }

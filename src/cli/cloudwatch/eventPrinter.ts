@@ -33,7 +33,7 @@ export class EventPrinter {
   private readonly format: Format | undefined;
   private readonly output: FormattedOutput | undefined;
   /** Who sent each command, by the events that came before. */
-  private readonly who = new WhoLogs(['-']);
+  private readonly who: WhoLogs;
   /** How many events have come. */
   count = 0;
   /** How many fetched events were no audit events and had no place in the output. */
@@ -48,6 +48,7 @@ export class EventPrinter {
     const isTable = io.isTerminal || [columns, local, utc].some((one) => one !== undefined);
     const format = stringValue(words, 'format') ?? (isTable ? 'table' : 'raw');
     this.format = format === 'raw' ? undefined : eventFormat(format, words, io);
+    this.who = new WhoLogs(['-'], this.format?.needsEvidence === true);
     this.output = this.format && new FormattedOutput(this.format, io);
   }
 

@@ -52,7 +52,8 @@ export const decode: Command = {
     const named = await namedLogs(words.words, io, stringValue(words, 'stream'), complaints, true);
     const format = eventFormat(stringValue(words, 'format'), words, io, named.length > 1);
     const where = await SearchedFiles.of(words, named, io, format.needsWho);
-    const files = where?.files ?? (format.needsWho ? whoFiles(named) : named);
+    const files =
+      where?.files ?? (format.needsWho ? whoFiles(named, format.needsEvidence === true) : named);
     for (const { name } of files) complaints.begin(name);
     try {
       await print(files, format, eventLimit(words), complaints, io, where !== undefined);

@@ -14,6 +14,8 @@ export interface Format {
   readonly isLocal?: boolean;
   /** Whether events have to say who sent their command. */
   readonly needsWho: boolean;
+  /** Whether it prints the login and the original of an event too, beside the name. */
+  readonly needsEvidence?: true;
   /** What is printed of that; undefined where it is not a piece of its own. */
   readonly printWho?: PrintWho | undefined;
   /** What it shows itself of events that are not as an HSM prints them. */

@@ -35,6 +35,7 @@ export const csvFormat: Format = {
 export const ndjsonWhoFormat: Format = {
   ...ndjsonFormat,
   needsWho: true,
+  needsEvidence: true,
   printWho: whoMembers,
 };
 
@@ -43,5 +44,6 @@ export const csvWhoFormat: Format = {
   head: () => csvHeader(true),
   client: (line) => `${clientCsv(line).slice(0, -2)}${','.repeat(whoColumns.length)}\r\n`,
   needsWho: true,
+  needsEvidence: true,
   printWho: whoCells,
 };

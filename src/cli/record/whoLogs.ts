@@ -9,8 +9,14 @@ export class WhoLogs {
   private who: WhoActed | undefined;
   private records: ClusterRecords | undefined;
 
-  /** @param names of the logs, for events that do not say their stream */
-  constructor(names: readonly string[]) {
+  /**
+   * @param names of the logs, for events that do not say their stream
+   * @param needsEvidence whether answers have `login` and `copyOf`
+   */
+  constructor(
+    names: readonly string[],
+    private readonly needsEvidence: boolean,
+  ) {
     this.logs = names.map((name) => new RecordedLog(name));
   }
 
@@ -27,7 +33,9 @@ export class WhoLogs {
 
   of(log: number, row: number): Who {
     // A file that has grown since has events of which nothing is known.
-    return row < this.lengthOf(log) ? (this.who ??= this.ask()).of(log, row) : nobody;
+    if (row >= this.lengthOf(log)) return nobody;
+    const who = (this.who ??= this.ask());
+    return this.needsEvidence ? who.of(log, row) : who.withoutEvidence(log, row);
   }
 
   private ask(): WhoActed {

@@ -64,7 +64,7 @@ export class SearchedFiles {
     const isRelative = goesByClock(text, search, now);
     const names = new NamesAsked(search);
     const asksWho = showsWho || asksForNames(search);
-    const files = asksWho ? whoFiles(named) : named;
+    const files = asksWho ? whoFiles(named, showsWho) : named;
     // Later events tell who sent earlier ones, and the last one is what times go back from.
     const clock =
       asksWho || isRelative ? await readBefore(files, now, names, isRelative) : clockOfNow(now);

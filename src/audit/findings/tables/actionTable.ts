@@ -69,7 +69,9 @@ class ActionRow implements FactRow<Columns> {
 
   private get key(): KeyLife | undefined {
     const [handle] = this.facts.keysOf(this.event);
-    return handle === undefined ? undefined : this.facts.keyAt(handle, this.time);
+    return handle === undefined
+      ? undefined
+      : this.facts.record.keys.withHandleAt(handle, this.time);
   }
 
   /** Only a password is changed on one's own account. */
@@ -135,8 +137,10 @@ class ActionRow implements FactRow<Columns> {
         return facts.keysOf(event)[0]?.toString();
       case 'keyKind':
         return this.key?.kind;
-      case 'keyAge':
-        return this.key && facts.ageOf(this.key, time);
+      case 'keyAge': {
+        const { key } = this;
+        return key && facts.ageOf(key, time);
+      }
       case 'takenIn':
         return facts.isTakenIn(event);
       case 'failuresBeforeLogin':

@@ -116,7 +116,7 @@ describe('the record of a cluster', () => {
       const users = record.users.map((user) =>
         Object.assign(Object.create(user) as typeof user, { id: user.name }),
       );
-      const keys = record.keys.map((key) =>
+      const keys = Array.from(record.keys, (key) =>
         Object.assign(Object.create(key) as typeof key, { id: key.handle }),
       );
       for (const { time, ...state } of cluster.states) {

@@ -1,0 +1,23 @@
+/** A table that is stored in columns, read like an array. Each row's object is made when it is read, and not kept. */
+export class RowViews<Row> implements Iterable<Row> {
+  constructor(
+    readonly length: number,
+    readonly at: (index: number) => Row,
+  ) {}
+
+  *[Symbol.iterator](): Iterator<Row> {
+    for (let index = 0; index < this.length; index++) yield this.at(index);
+  }
+
+  filter(test: (row: Row) => boolean): Row[] {
+    return this.flatMap((row) => (test(row) ? [row] : []));
+  }
+
+  flatMap<Result>(resultsOf: (row: Row) => readonly Result[]): Result[] {
+    const all: Result[] = [];
+    for (let index = 0; index < this.length; index++) {
+      for (const result of resultsOf(this.at(index))) all.push(result);
+    }
+    return all;
+  }
+}

@@ -1,0 +1,128 @@
+import { Ended } from '../event/ended';
+import type { ExactNumber } from '../text/exactNumber';
+import { actorOf, printedId } from './actors';
+import { keysOf, type Command } from './commands';
+import type { ReadEvent, RecordTables } from './tables';
+
+/** Commands that a client sends to every HSM. */
+const sentToAll: ReadonlySet<Command> = new Set([
+  'login',
+  'create-user',
+  'delete-user',
+  'change-password',
+  'set-quorum',
+  'get-token',
+  'approve-token',
+  'delete-token',
+  'destroy-key',
+  'tombstone-key',
+  'change-key',
+]);
+
+/** What events say of who sent which command: user ids, logins, and the copies of a command on other HSMs. */
+export class SenderEvents {
+  constructor(private readonly tables: RecordTables) {}
+
+  read(event: ReadEvent): void {
+    const { command, ended, namesId } = event.facts;
+    if (ended !== Ended.success) return;
+    if (namesId) this.learnId(event);
+    if (
+      command === 'login' ||
+      command === 'logout' ||
+      command === 'finalize' ||
+      command === 'connect'
+    )
+      this.onConnection(event);
+  }
+
+  private learnId({ table, row, start, time }: ReadEvent): void {
+    const id = printedId(table, row);
+    const name = table.user(row);
+    if (id !== undefined && name !== undefined) {
+      this.tables.userIds.learn(start.hsm, id, name, time);
+    }
+  }
+
+  private onConnection(event: ReadEvent): void {
+    const { table, row, command } = event;
+    const { logins, copies } = this.tables;
+    const connection = this.tables.connectionOf(event);
+    if (connection === undefined) return;
+    const user = table.user(row);
+    const type = event.facts.userType;
+    if (command === 'connect') logins.connect(connection, event);
+    else if (command !== 'login') logins.end(connection, user, type, event, command === 'logout');
+    else if (user !== undefined) {
+      const original = logins.login(connection, user, type, event);
+      if (original !== undefined) copies.add(event.place, original);
+    }
+  }
+
+  /**
+   * Pairs an event with that of another HSM. Successful logins are paired by `read`.
+   *
+   * @returns whether it repeats a successful command that was sent to every HSM
+   */
+  fold(event: ReadEvent): boolean {
+    const { table, row } = event;
+    const { command, ended } = event.facts;
+    if (ended !== Ended.success) {
+      if (ended === Ended.failure && sentToAll.has(command)) this.foldFailure(event);
+      return false;
+    }
+    switch (command) {
+      case 'create-user':
+      case 'delete-user':
+      case 'change-password': {
+        const name = table.targetUser(row) ?? table.user(row);
+        return name !== undefined && this.isCopy(event, name);
+      }
+      case 'set-quorum':
+      case 'get-token':
+      case 'approve-token':
+      case 'delete-token':
+        return this.isCopy(event, table.user(row));
+      case 'destroy-key':
+      case 'tombstone-key':
+      case 'change-key': {
+        const handle = keysOf(table, row)[0];
+        // Older firmware does not print which key was shared.
+        return (handle !== undefined || command === 'change-key') && this.isCopy(event, handle);
+      }
+      case 'extract-key':
+        for (const handle of keysOf(table, row)) this.tables.copies.keyOut(handle, event);
+        return false;
+      case 'insert-key':
+        for (const handle of keysOf(table, row)) this.tables.copies.keyIn(handle, event);
+        return false;
+      default:
+        return false;
+    }
+  }
+
+  /** A command that several HSMs refuse for the same reason is one attempt. */
+  private foldFailure(event: ReadEvent): void {
+    const { table, row } = event;
+    const subject = keysOf(table, row)[0] ?? table.targetUser(row) ?? table.user(row);
+    this.isCopy(event, subject, `${table.opcode(row)} ${table.responseCode(row)}`);
+  }
+
+  /** Whether another HSM has recorded the same command before. */
+  private isCopy(
+    event: ReadEvent,
+    subject: string | ExactNumber | undefined,
+    command = event.facts.opcode,
+  ): boolean {
+    const { table, row, start, place } = event;
+    const { copies, userIds, witnesses } = this.tables;
+    const { name } = actorOf(table, row, start.isOneHsm ? start : undefined, userIds, false);
+    const original = copies.fold(command, subject, event, name);
+    if (original === undefined) return false;
+    if (subject !== undefined && name !== original.by) {
+      if (name === undefined) witnesses.set(place, original.event);
+      else witnesses.set(original.event, place);
+    }
+    return true;
+  }
+}
