@@ -5,13 +5,13 @@ import { exactOf, type ExactNumber } from '../text/exactNumber';
  * one connection. Inferred from published events, not documented.
  */
 export const sessionBits = 14n;
-const sessionsOfConnection = 2 ** Number(sessionBits);
+const sessionShift = Number(sessionBits);
+const sessionsOfConnection = 1 << sessionShift;
 
 /** The client connection of a session handle. */
 export function connectionOf(session: ExactNumber): ExactNumber {
-  return typeof session === 'number'
-    ? Math.floor(session / sessionsOfConnection)
-    : exactOf(session >> sessionBits);
+  if (typeof session !== 'number') return exactOf(session >> sessionBits);
+  return session < 2 ** 32 ? session >>> sessionShift : Math.floor(session / sessionsOfConnection);
 }
 
 /** Which session of its connection a session handle is. */
@@ -25,5 +25,5 @@ const partitionBits = 24;
 
 /** The top byte of a session handle, which is the same for all of an HSM; 0 says nothing. Inferred as well. */
 export function partitionOf(session: ExactNumber): number {
-  return Number(session) >= 2 ** 32 ? 0 : Math.floor(Number(session) / 2 ** partitionBits);
+  return typeof session === 'number' && session < 2 ** 32 ? session >>> partitionBits : 0;
 }

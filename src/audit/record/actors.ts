@@ -1,8 +1,9 @@
 import { Ended } from '../event/ended';
 import { connectionOf } from '../event/sessionHandle';
-import { opcodeByName } from '../reference/opcodes';
 import type { EventTable } from '../table/eventTable';
+import { namesSender } from './commands';
 import type { LoginStart } from './connections';
+import type { EventReader } from './eventReader';
 import { none, unlessNaN } from './numberList';
 import type { Place } from './recordLog';
 import type { UserIds } from './userIds';
@@ -27,8 +28,7 @@ export type Actor =
 const noId = /^(?:\?*|-+|unknown|none|null)$/i;
 
 /** The id of the user who acted; undefined where the event prints none. */
-export function printedId(table: EventTable, row: number): string | undefined {
-  const id = table.userId(row);
+export function printedId({ userId: id }: EventReader): string | undefined {
   if (id === undefined) return undefined;
   const first = id.charCodeAt(0);
   const isNumber = first >= 0x30 && first <= 0x39;
@@ -38,21 +38,20 @@ export function printedId(table: EventTable, row: number): string | undefined {
 /** The name that an event prints of the one who acted; undefined where it names nobody, or another one. */
 export function printedActor(table: EventTable, row: number): string | undefined {
   const user = table.user(row);
-  if (user === undefined || table.targetUser(row) !== undefined) return user;
-  return opcodeByName(table.opcode(row) ?? '')?.users === 'actor' ? user : undefined;
+  const facts = user === undefined ? undefined : table.facts(row);
+  return facts !== undefined && namesSender(facts) ? user : undefined;
 }
 
 /** The sender that an event prints, by name or by an id whose name is known. */
 function recordedActor(
-  table: EventTable,
-  row: number,
+  event: EventReader,
   start: LoginStart | undefined,
   userIds: UserIds,
 ): string | undefined {
-  const printed = printedActor(table, row);
+  const printed = event.facts.namesSender ? event.user : undefined;
   if (printed !== undefined || start === undefined) return printed;
-  const id = printedId(table, row);
-  return id === undefined ? undefined : userIds.nameOf(start.hsm, id, table.time(row));
+  const id = printedId(event);
+  return id === undefined ? undefined : userIds.nameOf(start.hsmNumber, id, event.time);
 }
 
 /**
@@ -61,25 +60,22 @@ function recordedActor(
  * @param needsLogin false saves looking for the login of a sender that the event prints
  */
 export function actorOf(
-  table: EventTable,
-  row: number,
+  event: EventReader,
   start: LoginStart | undefined,
   userIds: UserIds,
   needsLogin: boolean,
 ): Actor {
-  const name = recordedActor(table, row, start, userIds);
+  const name = recordedActor(event, start, userIds);
   if (name !== undefined && !needsLogin) return { name, sure: 'recorded', login: undefined };
-  const stay = start === undefined ? none : stayOf(table, row, start);
+  const stay = start === undefined ? none : stayOf(event, start);
   const stays = stay === none ? undefined : start?.stays;
   const user = stays?.user(stay);
   const login = stays && unlessNaN(stays.event.at(stay));
   if (name !== undefined)
     return { name, sure: 'recorded', login: user === name ? login : undefined };
   // Of commands on the quorum no source says whom the event names. It is the one who is logged in, as far as is known.
-  const named = table.user(row);
-  const likely = named !== undefined && isUnstated(table, row) ? named : undefined;
-  const isKnown =
-    user !== undefined && start?.isDoubtful(stay, Number(table.exactSequence(row))) === false;
+  const likely = event.facts.isUserUnstated ? event.user : undefined;
+  const isKnown = user !== undefined && start?.isDoubtful(stay, event.sequence) === false;
   if (isKnown) {
     return { name: user, sure: user === likely ? 'recorded' : 'inferred', login };
   }
@@ -88,15 +84,10 @@ export function actorOf(
   return { name: undefined, sure: 'unknown', why };
 }
 
-function isUnstated(table: EventTable, row: number): boolean {
-  return opcodeByName(table.opcode(row) ?? '')?.users === 'unstated';
-}
-
 /** The stay on whose connection an event came, in the same start of its HSM; or `none`. */
-export function stayOf(table: EventTable, row: number, start: LoginStart): number {
-  const session = table.exactSession(row);
-  const sequence = Number(table.exactSequence(row));
+export function stayOf(event: EventReader, start: LoginStart): number {
+  const { session, sequence, facts } = event;
   if (session === undefined || Number.isNaN(sequence)) return none;
-  const isFailedLogin = table.ended(row) !== Ended.success && table.opcode(row) === 'CN_LOGIN';
-  return isFailedLogin ? none : start.stayAt(connectionOf(session), sequence, table.time(row));
+  const isFailedLogin = facts.ended !== Ended.success && facts.opcode === 'CN_LOGIN';
+  return isFailedLogin ? none : start.stayAt(connectionOf(session), sequence, event.time);
 }

@@ -1,20 +1,47 @@
 import { actorOf, stayOf, type Actor } from './actors';
 import type { Gap, Hsm } from './hsms';
-import type { ConnectionSession } from './connections';
+import type { ConnectionSession, LoginStart } from './connections';
+import { EventReader } from './eventReader';
 import { KeyLives } from './keyLives';
 import { lastEventTime } from './lastEvent';
-import type { Login, LoginColumns, Stay } from './loginColumns';
+import type { Stay } from './loginColumns';
+import { LoginList } from './loginList';
 import { none } from './numberList';
 import type { Change } from './presence';
 import { logOf, placeOf, rowOf, type Place, type RecordLog } from './recordLog';
 import { Replay, type ReplayScope } from './replay';
-import { RowViews } from './rowViews';
 import type { RecordTables } from './tables';
 import type { UserLife } from './users';
 import { connectionOf } from '../event/sessionHandle';
 import { atOnce } from '../slices';
 import type { EventTable } from '../table/eventTable';
 import type { Token } from './approvals';
+
+/** The event of a log that was last asked about. The next one is mostly near it, and of the same start. */
+class AskedEvent {
+  readonly fields = new EventReader();
+  /** Undefined where the log mixes several HSMs. */
+  start: LoginStart | undefined;
+  private startKey: string | undefined;
+  private stream: string | undefined;
+
+  constructor(
+    private readonly log: RecordLog,
+    private readonly replay: Replay,
+  ) {}
+
+  moveTo(row: number): this {
+    const { log, fields } = this;
+    fields.moveTo(log.table, row);
+    const { startKey } = fields;
+    const stream = log.streamOf?.(row);
+    if (startKey !== this.startKey || stream !== this.stream)
+      this.start = this.replay.startOf(log, row);
+    this.startKey = startKey;
+    this.stream = stream;
+    return this;
+  }
+}
 
 /**
  * What was, from what happened: the events of all HSMs of a cluster, read once in the order of time. It says who sent a
@@ -23,9 +50,11 @@ import type { Token } from './approvals';
  */
 export class ClusterRecord {
   private readonly tables: RecordTables;
+  /** Of each log. */
+  private readonly asked: (AskedEvent | undefined)[] = [];
   /** The same for a log that has grown, unless what is newer changes answers on who sent earlier commands. */
   readonly answers: object;
-  readonly logins: RowViews<Login>;
+  readonly logins: LoginList;
   readonly keys: KeyLives;
 
   /**
@@ -40,7 +69,7 @@ export class ClusterRecord {
     this.tables = replay.tables;
     this.answers = replay.answers;
     const { logins, keys } = replay.tables;
-    this.logins = new RowViews(logins.all.length, (login) => logins.all.view(login));
+    this.logins = new LoginList(logins.all);
     this.keys = new KeyLives(keys.all);
   }
 
@@ -90,13 +119,8 @@ export class ClusterRecord {
    */
   by(log: number, row: number, needsLogin = true): Actor {
     const { userIds, witnesses } = this.tables;
-    const own = actorOf(
-      this.tableOfLog(log),
-      row,
-      this.replay.startOf(log, row),
-      userIds,
-      needsLogin,
-    );
+    const { fields, start } = this.eventAt(log, row);
+    const own = actorOf(fields, start, userIds, needsLogin);
     if (own.name !== undefined || witnesses.size === 0) return own;
     const witness = witnesses.get(placeOf(log, row));
     const name = witness === undefined ? undefined : this.nameOnHsm(witness);
@@ -121,37 +145,41 @@ export class ClusterRecord {
 
   /** The login on whose connection an event came. */
   stayOf(event: Place): Stay | undefined {
-    const start = this.replay.startOf(logOf(event), rowOf(event));
+    const { fields, start } = this.eventAt(logOf(event), rowOf(event));
     if (start === undefined) return undefined;
-    const stay = stayOf(this.tableOf(event), rowOf(event), start);
+    const stay = stayOf(fields, start);
     return stay === none ? undefined : start.stays.view(stay);
   }
 
   /** The sender of a command, by the log of its own HSM alone. */
   private nameOnHsm(event: Place): string | undefined {
-    const start = this.replay.startOf(logOf(event), rowOf(event));
-    return actorOf(this.tableOf(event), rowOf(event), start, this.tables.userIds, false).name;
+    const { fields, start } = this.eventAt(logOf(event), rowOf(event));
+    return actorOf(fields, start, this.tables.userIds, false).name;
   }
 
   /** The session that an event belongs to; undefined where it has none, or where several HSMs cannot be told apart. */
   sessionOf(log: number, row: number): ConnectionSession | undefined {
-    const table = this.tableOfLog(log);
-    const session = table.exactSession(row);
-    const start = session === undefined ? undefined : this.replay.startOf(log, row);
-    if (session === undefined || start === undefined) return undefined;
-    const sequence = Number(table.exactSequence(row));
-    return start.sessionAt(connectionOf(session), sequence, table.time(row));
+    const { fields, start } = this.eventAt(log, row);
+    const { session, sequence, time } = fields;
+    return session === undefined
+      ? undefined
+      : start?.sessionAt(connectionOf(session), sequence, time);
+  }
+
+  /** Valid until the next call. */
+  private eventAt(log: number, row: number): AskedEvent {
+    return (this.asked[log] ??= new AskedEvent(this.logAt(log), this.replay)).moveTo(row);
   }
 
   /** The table that has an event. */
   tableOf(event: Place): EventTable {
-    return this.tableOfLog(logOf(event));
+    return this.logAt(logOf(event)).table;
   }
 
-  private tableOfLog(number: number): EventTable {
+  private logAt(number: number): RecordLog {
     const log = this.logs[number];
     if (log === undefined) throw new RangeError(`no log ${number}`);
-    return log.table;
+    return log;
   }
 
   /** The event of another HSM of which an event is a copy: the same command, recorded first there. */
@@ -162,11 +190,6 @@ export class ClusterRecord {
   /** Calls `visit` with each event that is a copy, and the one of which it is. */
   visitCopies(visit: (copy: Place, original: Place) => void): void {
     this.tables.copies.visit(visit);
-  }
-
-  /** The logins that are open at a time, and when each user last logged in up to it. Unix µs. */
-  loginsAt(time: number): ReturnType<LoginColumns['at']> {
-    return this.tables.logins.all.at(time);
   }
 
   get users(): readonly UserLife[] {

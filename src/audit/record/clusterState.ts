@@ -4,7 +4,7 @@ import type { ClusterRecord } from './clusterRecord';
 import type { Gap, Hsm } from './hsms';
 import type { KeyLife } from './keys';
 import { placesAt, type Change } from './presence';
-import type { Place } from './recordLog';
+import { logOf, rowOf, type Place } from './recordLog';
 import type { UserLife } from './users';
 
 /*
@@ -88,7 +88,7 @@ export function stateAt(record: ClusterRecord, at: number): ClusterState {
   if (!(record.first <= at)) {
     return { at, users: [], keys: [], logins: [], hsms: [], quorum: [], gaps: [] };
   }
-  const { open, last: lastLogins } = record.loginsAt(at);
+  const { open, last: lastLogins } = record.logins.stateAt(at);
   return {
     at,
     users: record.users.flatMap((user) => userState(record, user, at, lastLogins)),
@@ -164,7 +164,7 @@ export function makingOf(
 ): { readonly made: number | null; readonly madeBy: string | null; readonly sure: Sure } {
   if (made === undefined) return { made: null, madeBy: null, sure: 'unknown' };
   if (isFirst) return { made: made.time, madeBy: null, sure: 'inferred' };
-  const by = record.actor(made.event);
+  const by = record.by(logOf(made.event), rowOf(made.event), false);
   const sure = made.isCopy === true || by.sure === 'inferred' ? 'inferred' : 'recorded';
   return { made: made.time, madeBy: by.name ?? null, sure };
 }

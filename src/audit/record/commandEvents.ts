@@ -1,6 +1,5 @@
 import { Ended } from '../event/ended';
 import type { ExactNumber } from '../text/exactNumber';
-import { keysOf } from './commands';
 import { KeyIs } from './keyColumns';
 import type { Change } from './presence';
 import type { ReadEvent, RecordTables } from './tables';
@@ -21,7 +20,7 @@ export class CommandEvents {
 
   /** @param isCopy whether another HSM has recorded the same command before */
   read(event: ReadEvent, isCopy: boolean): void {
-    const { command, ended } = event.facts;
+    const { command, ended } = event.fields.facts;
     if (ended !== Ended.success) {
       if (command === 'login') this.refused(event);
       return;
@@ -54,7 +53,7 @@ export class CommandEvents {
       case 'tombstone-key':
       case 'change-key':
       case 'use-key':
-        for (const handle of keysOf(event.table, event.row)) this.onKey(event, handle, isCopy);
+        for (const handle of event.fields.keys) this.onKey(event, handle, isCopy);
         return;
       default:
         return;
@@ -62,26 +61,28 @@ export class CommandEvents {
   }
 
   /** A refused login shows whether the HSM has the user. */
-  private refused({ table, row, start, time, place }: ReadEvent): void {
-    const user = table.user(row);
+  private refused({ fields, start, time, place }: ReadEvent): void {
+    const user = fields.user;
     if (user === undefined) return;
-    const code = table.responseCode(row);
-    const type = table.userType(row);
+    const code = fields.facts.responseCode;
+    const type = fields.facts.userType;
     if (code === wrongPassword)
       this.tables.users.seen(user, type, start.life, { time, event: place });
     else if (unknownUser.has(code)) this.tables.users.missing(user, type, start.life, time);
   }
 
   private onConnection(event: ReadEvent): void {
-    const { table, row, start, command, facts } = event;
+    const { fields, start } = event;
+    const { facts } = event.fields;
+    const { command } = facts;
     const { keys, approvals, users } = this.tables;
-    const user = command === 'login' ? table.user(row) : undefined;
+    const user = command === 'login' ? fields.user : undefined;
     if (user !== undefined)
       users.seen(user, facts.userType, start.life, { time: event.time, event: event.place });
     const connection = this.tables.connectionOf(event);
     if (connection === undefined) return;
     if (command === 'close-session') {
-      keys.disconnect(connection, event, table.exactSession(row));
+      keys.disconnect(connection, event, fields.session);
       return;
     }
     keys.disconnect(connection, event);
@@ -89,18 +90,19 @@ export class CommandEvents {
   }
 
   private onUser(event: ReadEvent, isCopy: boolean): void {
-    const { table, row, start, time, place, command } = event;
+    const { fields, start, time, place } = event;
+    const { command } = event.fields.facts;
     const { users } = this.tables;
-    const target = table.targetUser(row);
-    const name = target ?? table.user(row);
+    const target = fields.targetUser;
+    const name = target ?? fields.user;
     if (name === undefined) return;
     const change: Change = { time, event: place };
     if (!isCopy) this.useToken(event, change);
     // Where a target is printed, the type is that of the one who acted.
-    const isOwn = target === undefined || target === table.user(row);
-    const printed = isOwn ? event.facts.userType : undefined;
+    const isOwn = target === undefined || target === fields.user;
+    const printed = isOwn ? event.fields.facts.userType : undefined;
     if (command === 'create-user') {
-      const type = madeTypes[event.facts.opcode] ?? printed;
+      const type = madeTypes[event.fields.facts.opcode] ?? printed;
       users.create(name, type, start.life, change, isCopy);
     } else if (command === 'delete-user') {
       users.delete(name, printed, start.life, change);
@@ -115,7 +117,8 @@ export class CommandEvents {
   }
 
   private onQuorum(event: ReadEvent, isCopy: boolean): void {
-    const { time, place, command } = event;
+    const { time, place } = event;
+    const { command } = event.fields.facts;
     const { approvals, quorums } = this.tables;
     const change: Change = { time, event: place };
     const connection = this.tables.connectionOf(event);
@@ -132,7 +135,7 @@ export class CommandEvents {
   }
 
   private onKey(event: ReadEvent, handle: ExactNumber, isCopy: boolean): void {
-    const { command } = event;
+    const { command } = event.fields.facts;
     const { life } = event.start;
     const { keys } = this.tables;
     switch (command) {
@@ -160,7 +163,7 @@ export class CommandEvents {
 
   private makeKey(event: ReadEvent, handle: ExactNumber, origin: number): void {
     const connection = this.tables.connectionOf(event);
-    const session = event.table.exactSession(event.row) ?? 0;
+    const session = event.fields.session ?? 0;
     this.tables.keys.make(handle, origin, event.start.life, event, connection, session);
   }
 }

@@ -1,7 +1,6 @@
-import { Ended } from '../event/ended';
 import { opcodeByName } from '../reference/opcodes';
 import { userTypeByName } from '../reference/userTypes';
-import { Has, type ShapeFacts } from '../scan/shape';
+import { Has, type Shape, type ShapeFacts } from '../scan/shape';
 import type { EventTable } from '../table/eventTable';
 import type { ExactNumber } from '../text/exactNumber';
 
@@ -80,7 +79,8 @@ const variant = /(?:_V)?\d+$/;
 
 /** An opcode under the name that AWS documents: `CN_WRAP_KEY`, also for `CN_WRAP_KEY2`. */
 export function documentedName(opcode: string): string {
-  return opcode.replace(variant, '');
+  const endsInLetter = opcode.charCodeAt(opcode.length - 1) > 0x39;
+  return endsInLetter ? opcode : opcode.replace(variant, '');
 }
 
 /** What the command of an event is; the same for all events that share their facts. */
@@ -90,36 +90,64 @@ export function commandOf({ opcode = '' }: Pick<ShapeFacts, 'opcode'>): Command 
 
 /** What the replay needs of the facts that many events share, worked out once for all of them. */
 export interface CommandFacts {
+  readonly shape: Shape;
+  /** Bits of `Has`. */
+  readonly has: number;
+  readonly isCertificate: boolean;
   readonly command: Command;
   readonly opcode: string;
   /** A value of `Ended`. */
   readonly ended: number;
+  readonly responseCode: number | undefined;
   readonly userType: string | undefined;
+  /** Whether `User Name` is the sender, and whether no source says whose it is. */
+  readonly namesSender: boolean;
+  readonly isUserUnstated: boolean;
   /** Whether such events print both the id and the name of the sender. */
   readonly namesId: boolean;
 }
 
-export function commandFacts(facts: ShapeFacts | undefined): CommandFacts {
-  const { opcode = '', ended = Ended.unknown, userType, has = 0 } = facts ?? {};
+/** Whether `User Name` is the sender of such events, and not whom they are about. */
+export function namesSender({ opcode = '', has }: ShapeFacts): boolean {
+  return (has & Has.target) !== 0 || opcodeByName(opcode)?.users === 'actor';
+}
+
+export function commandFacts(shape: Shape): CommandFacts {
+  const { opcode = '', ended, responseCode, userType, has, isCertificate } = shape.facts;
   const known = opcodeByName(opcode);
-  const namesSender = (has & Has.target) !== 0 || known?.users === 'actor';
-  const namesId = namesSender && (has & Has.userId) !== 0;
   // The names of the reference are one string for all logs, and so are compared at once.
   return {
+    shape,
+    has,
+    isCertificate,
     command: commandOf({ opcode }),
     opcode: known?.name ?? opcode,
     ended,
+    responseCode,
     userType: userTypeByName(userType ?? '')?.name ?? userType,
-    namesId,
+    namesSender: namesSender(shape.facts),
+    isUserUnstated: known?.users === 'unstated',
+    namesId: namesSender(shape.facts) && (has & Has.userId) !== 0,
   };
 }
 
 /** The keys that a command was run on. */
 export function keysOf(table: EventTable, row: number): readonly ExactNumber[] {
-  const secret = table.exactHandle(row, 'privateKey');
-  const publicKey = table.exactHandle(row, 'publicKey');
+  return keysAmong(
+    table.exactHandle(row, 'privateKey'),
+    table.exactHandle(row, 'publicKey'),
+    table.exactHandle(row, 'key'),
+  );
+}
+
+/** The same of the handles that an event prints, 0 for each that it lacks. */
+export function keysAmong(
+  secret: ExactNumber,
+  publicKey: ExactNumber,
+  other: ExactNumber,
+): readonly ExactNumber[] {
   if (secret !== 0 && publicKey !== 0) return [secret, publicKey];
   // `Key Handle` stands beside the two others in some logs, with a number of its own.
-  const handle = secret || publicKey || table.exactHandle(row, 'key');
+  const handle = secret || publicKey || other;
   return handle === 0 ? [] : [handle];
 }

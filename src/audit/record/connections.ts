@@ -91,6 +91,8 @@ export class LoginStart {
 
   /** The session on a connection that an event belongs to: a login, or what is before, between or behind them. */
   sessionAt(connection: ExactNumber, sequence: number, time: number): ConnectionSession {
+    // An event without a sequence number cannot be placed among the logins.
+    if (Number.isNaN(sequence)) return { start: this, connection, number: -2, isOver: false };
     const known = this.connections.get(connection)?.stays;
     const at = known?.indexAt(sequence) ?? none;
     const stay = this.stayAt(connection, sequence, time);

@@ -1,83 +1,112 @@
-import { logOf, rowOf, type RecordLog } from './recordLog';
-import type { StartEvents } from './startEvents';
-
-/** Called with each event: the number of its start, its index there, and its time, NaN where it has none. */
-export type VisitEvent = (start: number, index: number, time: number) => void;
+import { EventReader } from './eventReader';
+import { placeOf, type RecordLog } from './recordLog';
+import type { RowRuns } from './rowRuns';
+import { sequenceAfter } from './startEvents';
+import type { ReadEvent, ReplayStart } from './tables';
 
 /** So many events are visited between two steps: about a millisecond. */
-const eventsOfStep = 1024;
+const eventsOfStep = 2048;
 
-/** Where the merge stands in one start. */
-class Cursor {
-  index = 0;
-  /** The printed time of the next event and of the one behind it, Unix µs; NaN where they have none. */
-  own = NaN;
-  private following = NaN;
-  /** When the next event is taken for having come. */
+/** Where the merge stands in one start: at its next event. */
+class Cursor implements ReadEvent {
+  readonly fields = new EventReader();
+  place = NaN;
   time = NaN;
+  sequence = -1;
+  /** When the event is taken for having come. */
+  due = -Infinity;
+  isDone = false;
+  private run = -1;
+  /** The row after the last one of the run. */
+  private end = 0;
 
   constructor(
-    readonly number: number,
-    private readonly events: StartEvents,
+    readonly start: ReplayStart,
+    private readonly rows: RowRuns,
     private readonly logs: readonly RecordLog[],
   ) {
-    this.own = this.timeOf(0);
-    this.following = this.timeOf(1);
-    this.time = this.comes(-Infinity);
-  }
-
-  get isDone(): boolean {
-    return this.index >= this.events.places.length;
-  }
-
-  private timeOf(index: number): number {
-    const { places } = this.events;
-    if (index >= places.length) return NaN;
-    const place = places[index] ?? 0;
-    return this.logs[logOf(place)]?.table.time(rowOf(place)) ?? NaN;
-  }
-
-  /** A clock that was wrong once must not hold up all that follows. */
-  private comes(before: number): number {
-    const { own, following } = this;
-    if (Number.isNaN(own)) return before;
-    return following < own ? following : own;
+    this.next();
+    this.lookAhead();
   }
 
   next(): void {
-    this.index++;
-    this.own = this.following;
-    this.following = this.timeOf(this.index + 1);
-    this.time = this.comes(this.time);
+    const { fields } = this;
+    if (fields.row + 1 < this.end) {
+      fields.moveTo(fields.table, fields.row + 1);
+      this.place++;
+    } else {
+      this.nextRun();
+    }
+    this.sequence = sequenceAfter(this.sequence, fields.sequence);
+    this.time = fields.time;
+    if (!Number.isNaN(this.time)) this.due = this.time;
   }
+
+  private nextRun(): void {
+    const { logs, firsts, ends } = this.rows;
+    const run = ++this.run;
+    const table = this.logs[logs.at(run)]?.table;
+    this.isDone = table === undefined;
+    if (table === undefined) return;
+    this.fields.moveTo(table, firsts.at(run));
+    this.place = placeOf(logs.at(run), firsts.at(run));
+    this.end = ends.at(run);
+  }
+
+  /** A clock that was wrong once must not hold up all that follows. */
+  lookAhead(): void {
+    const { fields, rows, run } = this;
+    const following =
+      fields.row + 1 < this.end
+        ? fields.table.time(fields.row + 1)
+        : (this.logs[rows.logs.at(run + 1)]?.table.time(rows.firsts.at(run + 1)) ?? NaN);
+    if (following < this.time) this.due = following;
+  }
+}
+
+/** Who takes the events of a merge. */
+export interface EventVisitor {
+  visit(event: ReadEvent): void;
 }
 
 /**
  * Visits the events of all starts in the order of time, those of one start in the order in which it wrote them. The
  * clocks of HSMs differ a little, so that the order across them is as good as they are. Goes on in steps.
+ *
+ * @param before the time of the event before the first, Unix µs
+ * @returns that of the last one
  */
 export function* visitInOrder(
-  starts: readonly StartEvents[],
+  starts: readonly { readonly start: ReplayStart; readonly rows: RowRuns }[],
   logs: readonly RecordLog[],
-  visit: VisitEvent,
-): Generator<undefined, void, undefined> {
-  const heap = starts.map((events, number) => new Cursor(number, events, logs));
-  heap.sort((one, other) => one.time - other.time || one.number - other.number);
+  before: number,
+  visitor: EventVisitor,
+): Generator<undefined, number, undefined> {
+  const heap = starts.map(({ start, rows }) => new Cursor(start, rows, logs));
+  heap.sort((one, other) => one.due - other.due);
+  let time = before;
   while (heap.length > 0) {
-    visitSome(heap, visit);
+    time = visitSome(heap, time, visitor);
     yield;
   }
+  return time;
 }
 
 /** One step. A function of its own, as loops in generators run much slower. */
-function visitSome(heap: Cursor[], visit: VisitEvent): void {
+function visitSome(heap: Cursor[], before: number, visitor: EventVisitor): number {
+  let time = before;
   for (let visited = 0; visited < eventsOfStep; visited++) {
     const cursor = heap[0];
-    if (cursor === undefined) return;
-    visit(cursor.number, cursor.index, cursor.own);
+    if (cursor === undefined) break;
+    if (Number.isNaN(cursor.time)) cursor.time = time;
+    time = cursor.time;
+    visitor.visit(cursor);
     cursor.next();
+    if (heap.length === 1 && !cursor.isDone) continue;
+    cursor.lookAhead();
     settle(heap);
   }
+  return time;
 }
 
 /** Puts the first one where it belongs after it went on. */
@@ -92,11 +121,11 @@ function settle(heap: Cursor[]): void {
     const right = left + 1 < heap.length ? heap[left + 1] : undefined;
     let child = heap[left];
     let place = left;
-    if (child !== undefined && right !== undefined && right.time < child.time) {
+    if (child !== undefined && right !== undefined && right.due < child.due) {
       child = right;
       place = left + 1;
     }
-    if (child === undefined || child.time >= moved.time) break;
+    if (child === undefined || child.due >= moved.due) break;
     heap[at] = child;
     at = place;
   }

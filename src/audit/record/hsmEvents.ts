@@ -10,12 +10,12 @@ export class HsmEvents {
   constructor(private readonly tables: RecordTables) {}
 
   /** Each event, before what it says itself. */
-  next(event: ReadEvent, sequence: number): void {
-    const { start, time } = event;
+  next(event: ReadEvent): void {
+    const { start, time, sequence } = event;
     const { life } = start;
     const isFirst = Number.isNaN(life.first);
     if (!start.isCurrent) this.begin(event, sequence, isFirst);
-    if (life.ended !== undefined && event.command !== 'end') life.ended = undefined;
+    if (life.ended !== undefined && event.fields.facts.command !== 'end') life.ended = undefined;
     if (start.isOneHsm) {
       if (sequence !== start.sequence + 1) this.number(event, sequence);
       start.sequence = sequence;
@@ -27,7 +27,8 @@ export class HsmEvents {
   }
 
   private begin(event: ReadEvent, sequence: number, isFirst: boolean): void {
-    const { start, time, command } = event;
+    const { start, time } = event;
+    const { command } = event.fields.facts;
     const { life } = start;
     const before = this.current.get(life);
     if (before !== undefined) {
@@ -61,8 +62,8 @@ export class HsmEvents {
 
   /** Finds what is missing before an event. */
   private number(event: ReadEvent, sequence: number): void {
-    const { start, time, table, row, place } = event;
-    const own = table.exactSequence(row);
+    const { fields, start, time, place } = event;
+    const own = fields.table.exactSequence(fields.row);
     if (own === undefined) {
       start.unnumbered++;
     } else {
@@ -104,7 +105,9 @@ export class HsmEvents {
 
   /** What an event says of its HSM. */
   read(event: ReadEvent): void {
-    const { command, facts, start, time } = event;
+    const { start, time } = event;
+    const { facts } = event.fields;
+    const { command } = facts;
     if (facts.ended === Ended.failure) return;
     const { life } = start;
     switch (command) {

@@ -85,25 +85,6 @@ export class LoginColumns {
       until: this.isOpen(login) ? undefined : this.until.at(login),
     };
   }
-
-  /** The logins that are open at a time, and when each user last logged in up to it. Unix µs. */
-  at(time: number): {
-    readonly open: readonly Login[];
-    readonly last: ReadonlyMap<string, number>;
-  } {
-    const open: Login[] = [];
-    const lastOfAccount = new Int32Array(this.accounts.length).fill(none);
-    for (let login = 0; login < this.length; login++) {
-      if (this.known.at(login) > time) continue;
-      if (!Number.isNaN(this.event.at(login))) lastOfAccount[this.account.at(login)] = login;
-      if (this.until.at(login) > time) open.push(this.view(login));
-    }
-    const last = new Map<string, number>();
-    for (const login of lastOfAccount.sort()) {
-      if (login !== none) last.set(this.user(login), this.known.at(login));
-    }
-    return { open, last };
-  }
 }
 
 /** The members of `Stay` as columns, with NaN for undefined. A stay is its index. */

@@ -73,16 +73,22 @@ export class IntegerList {
 
 /** Values that each hold from a time or a sequence number on. A look-up next to the last one needs no search. */
 export class Timeline<Value> {
-  private readonly beginnings: number[] = [];
-  readonly values: Value[] = [];
+  private beginnings: number[] = [];
+  values: Value[] = [];
   private latest = -Infinity;
   private found = 0;
 
   /** A value that begins before the last one is taken to begin with it. */
   add(beginning: number, value: Value): void {
     if (beginning > this.latest) this.latest = beginning;
-    this.beginnings.push(this.latest);
-    this.values.push(value);
+    if (this.values.length > 0) {
+      this.beginnings.push(this.latest);
+      this.values.push(value);
+      return;
+    }
+    // Many have one value only, and a push would reserve room for 17.
+    this.beginnings = [this.latest];
+    this.values = [value];
   }
 
   /** The index of the value that holds at a point; `none` before the first. */

@@ -1,21 +1,12 @@
-import type { ShapeFacts } from '../scan/shape';
 import { CommandEvents } from './commandEvents';
-import { commandFacts, type CommandFacts } from './commands';
-import { visitInOrder } from './eventMerge';
+import { visitInOrder, type EventVisitor } from './eventMerge';
 import { HsmEvents } from './hsmEvents';
 import { HsmLife } from './hsms';
-import { logOf, rowOf, type RecordLog } from './recordLog';
+import type { RecordLog } from './recordLog';
 import { SenderEvents } from './senderEvents';
 import { hsmOf, startEvents, startId, type StartEvents } from './startEvents';
 import { RecordTables, ReplayStart, type ReadEvent } from './tables';
 import { UnnamedHsms } from './unnamedHsms';
-
-/** The start of an HSM that a log was asked for last. */
-interface LastStart {
-  readonly key: string;
-  readonly stream: string | undefined;
-  readonly start: ReplayStart | undefined;
-}
 
 /** By how much events of one HSM may come later than those of others that are read already, in µs. */
 const mostLate = 60_000_000;
@@ -30,7 +21,7 @@ function rowWords({ table }: RecordLog, row: number): string {
 export type ReplayScope = 'all' | 'senders';
 
 /** Reads the events of logs in the order of time into the tables of the record, and later those that came behind. */
-export class Replay {
+export class Replay implements EventVisitor {
   readonly tables = new RecordTables();
   /** Another one as soon as what was read changes answers on who sent earlier commands. */
   answers = {};
@@ -43,12 +34,9 @@ export class Replay {
   private readonly unnamed: UnnamedHsms[] = [];
   private readonly starts = new Map<string, ReplayStart>();
   private readonly lives = new Map<string, HsmLife>();
-  private readonly commands = new Map<ShapeFacts | undefined, CommandFacts>();
   private readonly hsmEvents = new HsmEvents(this.tables);
   private readonly senderEvents = new SenderEvents(this.tables);
   private readonly commandEvents: CommandEvents | undefined;
-  /** Of each log. */
-  private lastStarts: (LastStart | undefined)[] = [];
   /** The time of the last event, Unix µs. */
   private time = -Infinity;
 
@@ -64,21 +52,21 @@ export class Replay {
   *readOn(given: readonly RecordLog[]): Generator<undefined, boolean, undefined> {
     if (this.isReading || !this.isGrown(given)) return false;
     this.isReading = true; // one that is given up has read half of it
-    const logs = given.map((log, number) => {
-      const unnamed = (this.unnamed[number] ??= new UnnamedHsms());
-      return unnamed.named(log);
-    });
+    const logs: RecordLog[] = [];
+    for (const [number, log] of given.entries()) {
+      logs.push(yield* (this.unnamed[number] ??= new UnnamedHsms()).named(log));
+    }
     // Only now it shows that a log is of several HSMs.
     const areNamed = (one: RecordLog | undefined): boolean => one?.streamOf !== undefined;
     if (this.logs.some((log, index) => areNamed(log) !== areNamed(logs[index]))) return false;
     this.logs = logs;
-    this.lastStarts = [];
     const from = logs.map((_, log) => this.read[log]?.rows ?? 0);
     const events = yield* startEvents(logs, from);
     if (this.read.length > 0 && !events.every((one) => this.follows(one))) return false;
     const { userIds, logins, witnesses } = this.tables;
     const late = userIds.learned + logins.foundLate + witnesses.size;
-    yield* this.visit(events);
+    const starts = events.map((one) => ({ start: this.startFor(one), rows: one.rows }));
+    this.time = Math.max(this.time, yield* visitInOrder(starts, logs, this.time, this));
     if (userIds.learned + logins.foundLate + witnesses.size > late) this.answers = {};
     this.read = logs.map((log) => {
       const rows = log.table.length;
@@ -98,55 +86,25 @@ export class Replay {
 
   /** Whether new events of a start come behind those that are read. */
   private follows(events: StartEvents): boolean {
-    const { hsm, rebootCounter, sequences, places, isNamed, isOneHsm } = events;
+    const { hsm, rebootCounter, rows, isNamed, isOneHsm } = events;
     const start = this.starts.get(startId(hsm, rebootCounter));
-    const first = places[0] ?? 0;
-    const time = this.logs[logOf(first)]?.table.time(rowOf(first)) ?? NaN;
+    const table = this.logs[rows.logs.at(0)]?.table;
+    const time = table?.time(rows.firsts.at(0)) ?? NaN;
     if (time < this.time - mostLate) return false;
     // No copies are looked for while there is one HSM.
     if (start === undefined) return this.lives.size !== 1 || this.lives.has(hsm);
     // Of events that cannot be told apart nothing follows that newer ones could change.
     if (!start.isOneHsm) return true;
-    const next = sequences[0] ?? -1;
+    const next = Number(table?.exactSequence(rows.firsts.at(0)));
     return isOneHsm && (isNamed ? next > start.sequence : next === start.sequence + 1);
   }
 
-  private *visit(events: readonly StartEvents[]): Generator<undefined, void, undefined> {
-    const { logs, hsmEvents, senderEvents, commandEvents, commands } = this;
-    const starts = events.map((one) => this.startFor(one));
-    const hasCopies = this.lives.size > 1;
-    const [first] = starts;
-    const [log] = logs;
-    if (first === undefined || log === undefined) return;
-    const event: ReadEvent = {
-      place: 0,
-      table: log.table,
-      row: 0,
-      time: this.time,
-      start: first,
-      command: 'other',
-      facts: commandFacts(undefined),
-    };
-    yield* visitInOrder(events, logs, (number, index, time) => {
-      const place = events[number]?.places[index] ?? 0;
-      const { table } = logs[logOf(place)] ?? log;
-      event.place = place;
-      event.table = table;
-      event.row = rowOf(place);
-      event.start = starts[number] ?? first;
-      if (!Number.isNaN(time)) event.time = time;
-      const shape = table.facts(event.row);
-      let facts = commands.get(shape);
-      if (facts === undefined) commands.set(shape, (facts = commandFacts(shape)));
-      event.facts = facts;
-      event.command = facts.command;
-      hsmEvents.next(event, events[number]?.sequences[index] ?? 0);
-      senderEvents.read(event);
-      const isCopy = hasCopies && senderEvents.fold(event);
-      commandEvents?.read(event, isCopy);
-      hsmEvents.read(event);
-    });
-    this.time = Math.max(this.time, event.time);
+  visit(event: ReadEvent): void {
+    this.hsmEvents.next(event);
+    this.senderEvents.read(event);
+    const isCopy = this.lives.size > 1 && this.senderEvents.fold(event);
+    this.commandEvents?.read(event, isCopy);
+    this.hsmEvents.read(event);
   }
 
   private startFor({ hsm, rebootCounter, isOneHsm }: StartEvents): ReplayStart {
@@ -166,17 +124,8 @@ export class Replay {
   }
 
   /** The start of its HSM that an event is of; undefined where the log mixes several HSMs. */
-  startOf(number: number, row: number): ReplayStart | undefined {
-    const log = this.logs[number];
-    if (log === undefined) return undefined;
-    const stream = log.streamOf?.(row);
-    const key = log.table.startKey(row);
-    // Events beside each other are mostly of the same start.
-    const last = this.lastStarts[number];
-    if (last?.key === key && last.stream === stream) return last.start;
-    const found = this.starts.get(startId(hsmOf(log, row), log.table.rebootCounter(row)));
-    const start = found?.isOneHsm === true ? found : undefined;
-    this.lastStarts[number] = { key, stream, start };
-    return start;
+  startOf(log: RecordLog, row: number): ReplayStart | undefined {
+    const start = this.starts.get(startId(hsmOf(log, row), log.table.rebootCounter(row)));
+    return start?.isOneHsm === true ? start : undefined;
   }
 }

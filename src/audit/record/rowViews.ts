@@ -5,8 +5,15 @@ export class RowViews<Row> implements Iterable<Row> {
     readonly at: (index: number) => Row,
   ) {}
 
-  *[Symbol.iterator](): Iterator<Row> {
-    for (let index = 0; index < this.length; index++) yield this.at(index);
+  // Several times faster than a generator.
+  [Symbol.iterator](): Iterator<Row, undefined> {
+    let index = 0;
+    return {
+      next: () =>
+        index < this.length
+          ? { done: false, value: this.at(index++) }
+          : { done: true, value: undefined },
+    };
   }
 
   filter(test: (row: Row) => boolean): Row[] {

@@ -1,7 +1,7 @@
 import { Ended } from '../event/ended';
 import type { ExactNumber } from '../text/exactNumber';
 import { actorOf, printedId } from './actors';
-import { keysOf, type Command } from './commands';
+import type { Command } from './commands';
 import type { ReadEvent, RecordTables } from './tables';
 
 /** Commands that a client sends to every HSM. */
@@ -24,7 +24,7 @@ export class SenderEvents {
   constructor(private readonly tables: RecordTables) {}
 
   read(event: ReadEvent): void {
-    const { command, ended, namesId } = event.facts;
+    const { command, ended, namesId } = event.fields.facts;
     if (ended !== Ended.success) return;
     if (namesId) this.learnId(event);
     if (
@@ -36,21 +36,22 @@ export class SenderEvents {
       this.onConnection(event);
   }
 
-  private learnId({ table, row, start, time }: ReadEvent): void {
-    const id = printedId(table, row);
-    const name = table.user(row);
+  private learnId({ fields, start, time }: ReadEvent): void {
+    const id = printedId(fields);
+    const name = fields.user;
     if (id !== undefined && name !== undefined) {
-      this.tables.userIds.learn(start.hsm, id, name, time);
+      this.tables.userIds.learn(start.hsmNumber, id, name, time);
     }
   }
 
   private onConnection(event: ReadEvent): void {
-    const { table, row, command } = event;
+    const { fields } = event;
+    const { command } = event.fields.facts;
     const { logins, copies } = this.tables;
     const connection = this.tables.connectionOf(event);
     if (connection === undefined) return;
-    const user = table.user(row);
-    const type = event.facts.userType;
+    const user = fields.user;
+    const type = event.fields.facts.userType;
     if (command === 'connect') logins.connect(connection, event);
     else if (command !== 'login') logins.end(connection, user, type, event, command === 'logout');
     else if (user !== undefined) {
@@ -65,8 +66,8 @@ export class SenderEvents {
    * @returns whether it repeats a successful command that was sent to every HSM
    */
   fold(event: ReadEvent): boolean {
-    const { table, row } = event;
-    const { command, ended } = event.facts;
+    const { fields } = event;
+    const { command, ended } = event.fields.facts;
     if (ended !== Ended.success) {
       if (ended === Ended.failure && sentToAll.has(command)) this.foldFailure(event);
       return false;
@@ -75,26 +76,26 @@ export class SenderEvents {
       case 'create-user':
       case 'delete-user':
       case 'change-password': {
-        const name = table.targetUser(row) ?? table.user(row);
+        const name = fields.targetUser ?? fields.user;
         return name !== undefined && this.isCopy(event, name);
       }
       case 'set-quorum':
       case 'get-token':
       case 'approve-token':
       case 'delete-token':
-        return this.isCopy(event, table.user(row));
+        return this.isCopy(event, fields.user);
       case 'destroy-key':
       case 'tombstone-key':
       case 'change-key': {
-        const handle = keysOf(table, row)[0];
+        const handle = fields.keys[0];
         // Older firmware does not print which key was shared.
         return (handle !== undefined || command === 'change-key') && this.isCopy(event, handle);
       }
       case 'extract-key':
-        for (const handle of keysOf(table, row)) this.tables.copies.keyOut(handle, event);
+        for (const handle of fields.keys) this.tables.copies.keyOut(handle, event);
         return false;
       case 'insert-key':
-        for (const handle of keysOf(table, row)) this.tables.copies.keyIn(handle, event);
+        for (const handle of fields.keys) this.tables.copies.keyIn(handle, event);
         return false;
       default:
         return false;
@@ -103,20 +104,20 @@ export class SenderEvents {
 
   /** A command that several HSMs refuse for the same reason is one attempt. */
   private foldFailure(event: ReadEvent): void {
-    const { table, row } = event;
-    const subject = keysOf(table, row)[0] ?? table.targetUser(row) ?? table.user(row);
-    this.isCopy(event, subject, `${table.opcode(row)} ${table.responseCode(row)}`);
+    const { fields } = event;
+    const subject = fields.keys[0] ?? fields.targetUser ?? fields.user;
+    this.isCopy(event, subject, `${fields.facts.opcode} ${fields.facts.responseCode}`);
   }
 
   /** Whether another HSM has recorded the same command before. */
   private isCopy(
     event: ReadEvent,
     subject: string | ExactNumber | undefined,
-    command = event.facts.opcode,
+    command = event.fields.facts.opcode,
   ): boolean {
-    const { table, row, start, place } = event;
+    const { fields, start, place } = event;
     const { copies, userIds, witnesses } = this.tables;
-    const { name } = actorOf(table, row, start.isOneHsm ? start : undefined, userIds, false);
+    const { name } = actorOf(fields, start.isOneHsm ? start : undefined, userIds, false);
     const original = copies.fold(command, subject, event, name);
     if (original === undefined) return false;
     if (subject !== undefined && name !== original.by) {

@@ -1,8 +1,9 @@
 import { hsmIdIn } from '../event/hsmId';
-import { areAsNamed, areOfOneHsm, fewestInRow } from '../subjects/hsmStarts';
-import { Kind, type EventTable } from '../table/eventTable';
-import { NumberList } from './numberList';
-import { logOf, placeOf, rowOf, type Place, type RecordLog } from './recordLog';
+import { areAsNamed, areOfOneHsmInSteps, fewestInRow } from '../subjects/hsmStarts';
+import type { EventTable } from '../table/eventTable';
+import { EventReader } from './eventReader';
+import { logOf, rowOf, type RecordLog } from './recordLog';
+import { RowRuns } from './rowRuns';
 
 /** The events of one start of an HSM, in the order in which it wrote them. */
 export interface StartEvents {
@@ -15,20 +16,22 @@ export interface StartEvents {
   readonly isOneHsm: boolean;
   /** Whether the events say their stream themselves. */
   readonly isNamed: boolean;
-  readonly places: Float64Array;
-  /** Of each event its sequence number, rounded above 2^53; one without a number is a little above the one before it. */
-  readonly sequences: Float64Array;
+  readonly rows: RowRuns;
 }
 
 /** By how much the place of an event without a number is above that of the one before it. */
 const noNumber = 2 ** -20;
 
+/** Where an event stands in its start: at its sequence number, or for NaN a little above the event before. */
+export function sequenceAfter(before: number, own: number): number {
+  return Number.isNaN(own) ? before + noNumber : own;
+}
+
 /** So many rows are sorted between two steps. */
 const rowsOfStep = 8192;
 
 class Start {
-  readonly places = new NumberList();
-  readonly sequences = new NumberList();
+  readonly rows = new RowRuns();
   isAscending = true;
   /** Whether each event has the number after that of the one before. */
   isWhole = true;
@@ -40,12 +43,10 @@ class Start {
     readonly isNamed: boolean,
   ) {}
 
-  add(place: Place, sequence: number): void {
+  addSequence(sequence: number): void {
     if (sequence <= this.last) this.isAscending = false;
-    if (sequence !== this.last + 1 && this.places.length > 0) this.isWhole = false;
-    this.last = Number.isNaN(sequence) ? this.last + noNumber : sequence;
-    this.places.add(place);
-    this.sequences.add(this.last);
+    if (sequence !== this.last + 1 && this.last !== -1) this.isWhole = false;
+    this.last = sequenceAfter(this.last, sequence);
   }
 }
 
@@ -76,62 +77,81 @@ export function* startEvents(
       yield;
     }
   }
-  return [...starts.values()].map((start) => inOrder(start, logs));
+  const all: StartEvents[] = [];
+  for (const start of starts.values()) all.push(yield* inOrder(start, logs));
+  return all;
 }
 
 /** One step. */
 function addRows(
   log: number,
-  { table, name, streamOf }: RecordLog,
+  recordLog: RecordLog,
   from: number,
   starts: Map<string, Start>,
 ): void {
-  let start: Start | undefined;
-  let lastKey: string | undefined;
-  let lastStream: string | undefined;
+  const { table, streamOf } = recordLog;
+  const event = new EventReader();
   const to = Math.min(table.length, from + rowsOfStep);
-  for (let row = from; row < to; row++) {
-    if (table.kind(row) === Kind.certificate) continue;
-    const key = table.startKey(row);
-    const stream = streamOf?.(row);
-    if (start === undefined || key !== lastKey || stream !== lastStream) {
-      lastKey = key;
-      lastStream = stream;
-      const named = stream ?? table.stream(row);
-      const hsm = named ?? name;
-      const rebootCounter = table.rebootCounter(row);
-      const id = startId(hsm, rebootCounter);
-      start = starts.get(id);
-      if (start === undefined) {
-        // An event that was cut before its opcode may have lost digits, and proves no restart.
-        if (row > 0 && table.opcode(row) === undefined) continue;
-        start = new Start(hsm, rebootCounter, named !== undefined);
-        starts.set(id, start);
-      }
+  for (let row = from; row < to;) {
+    const first = row++;
+    event.moveTo(table, first);
+    const start = event.facts.isCertificate ? undefined : startOf(recordLog, first, starts);
+    if (start === undefined) continue;
+    const { startKey } = event;
+    const stream = streamOf?.(first);
+    start.addSequence(event.sequence);
+    for (; row < to; row++) {
+      event.moveTo(table, row);
+      if (event.facts.isCertificate || event.startKey !== startKey || streamOf?.(row) !== stream)
+        break;
+      start.addSequence(event.sequence);
     }
-    start.add(placeOf(log, row), Number(table.exactSequence(row)));
+    start.rows.add(log, first, row);
   }
 }
 
-function inOrder(start: Start, logs: readonly RecordLog[]): StartEvents {
-  const { hsm, rebootCounter, isNamed } = start;
-  const places = start.places.values();
-  const sequences = start.sequences.values();
-  if (start.isAscending) {
-    const isOneHsm = isOfOneHsm(start, places, logs);
-    return { hsm, rebootCounter, places, sequences, isOneHsm, isNamed };
+function startOf(
+  { table, name, streamOf }: RecordLog,
+  row: number,
+  starts: Map<string, Start>,
+): Start | undefined {
+  const named = streamOf?.(row) ?? table.stream(row);
+  const rebootCounter = table.rebootCounter(row);
+  const id = startId(named ?? name, rebootCounter);
+  let start = starts.get(id);
+  // An event that was cut before its opcode may have lost digits, and proves no restart.
+  if (start === undefined && (row === 0 || table.opcode(row) !== undefined)) {
+    starts.set(id, (start = new Start(named ?? name, rebootCounter, named !== undefined)));
   }
+  return start;
+}
+
+function* inOrder(
+  start: Start,
+  logs: readonly RecordLog[],
+): Generator<undefined, StartEvents, undefined> {
+  const { hsm, rebootCounter, isNamed, rows } = start;
+  if (start.isAscending) {
+    return { hsm, rebootCounter, rows, isOneHsm: yield* isOfOneHsm(start, rows, logs), isNamed };
+  }
+  const places = rows.places();
+  let last = -1;
+  const sequences = places.map((place) => {
+    const own = logs[logOf(place)]?.table.exactSequence(rowOf(place));
+    return (last = sequenceAfter(last, Number(own)));
+  });
+  const rowsOf = (indexes: Uint32Array): RowRuns =>
+    RowRuns.of(new Float64Array(indexes).map((index) => places[index] ?? 0));
   const tableOf = (index: number): EventTable | undefined => logs[logOf(places[index] ?? 0)]?.table;
   const time = (index: number): number => tableOf(index)?.time(rowOf(places[index] ?? 0)) ?? NaN;
   const opcode = (index: number): string | undefined =>
     tableOf(index)?.opcode(rowOf(places[index] ?? 0));
-  const order = Uint32Array.from(places, (_, index) => index);
+  const order = new Uint32Array(places.length).map((_, index) => index);
   order.sort(
     (one, other) =>
       (sequences[one] ?? 0) - (sequences[other] ?? 0) || time(one) - time(other) || one - other,
   );
-  const all = Float64Array.from(order, (index) => places[index] ?? 0);
-  const isOneHsm = isOfOneHsm(start, all, logs);
+  const isOneHsm = yield* isOfOneHsm(start, rowsOf(order), logs);
   if (!isOneHsm) order.sort((one, other) => time(one) - time(other) || one - other);
   // The same number at the same time is the same event, of logs that overlap or of one that holds it twice.
   const kept = order.filter((index, at) => {
@@ -143,32 +163,23 @@ function inOrder(start: Start, logs: readonly RecordLog[]): StartEvents {
       opcode(index) !== opcode(before)
     );
   });
-  return {
-    hsm,
-    rebootCounter,
-    isOneHsm,
-    isNamed,
-    places: Float64Array.from(kept, (index) => places[index] ?? 0),
-    sequences: Float64Array.from(kept, (index) => sequences[index] ?? 0),
-  };
+  return { hsm, rebootCounter, isOneHsm, isNamed, rows: rowsOf(kept) };
 }
 
 /**
  * Whether one HSM wrote the events of a start: surely where they say their stream. A log that is named for an HSM is
  * taken for its log as long as nothing speaks against it.
  */
-function isOfOneHsm(start: Start, places: Float64Array, logs: readonly RecordLog[]): boolean {
-  if (start.isNamed || (start.isWhole && places.length >= fewestInRow)) return true;
-  const areOne = hsmIdIn(start.hsm) === start.hsm ? areAsNamed : areOfOneHsm;
-  let from = 0;
-  while (from < places.length) {
-    const log = logOf(places[from] ?? 0);
-    let to = from + 1;
-    while (to < places.length && logOf(places[to] ?? 0) === log) to++;
+function* isOfOneHsm(
+  start: Start,
+  all: RowRuns,
+  logs: readonly RecordLog[],
+): Generator<undefined, boolean, undefined> {
+  if (start.isNamed || (start.isWhole && all.length >= fewestInRow)) return true;
+  const areOne = hsmIdIn(start.hsm) === start.hsm ? areAsNamed : areOfOneHsmInSteps;
+  for (const { log, rows } of all.byLog()) {
     const table = logs[log]?.table;
-    const rows = new Uint32Array(places.subarray(from, to).map(rowOf));
-    if (table !== undefined && !areOne(table, rows)) return false;
-    from = to;
+    if (table !== undefined && !(yield* areOne(table, rows))) return false;
   }
   return true;
 }

@@ -1,9 +1,8 @@
 import { connectionOf } from '../event/sessionHandle';
-import type { EventTable } from '../table/eventTable';
 import { Approvals } from './approvals';
-import type { Command, CommandFacts } from './commands';
 import { LoginStart, type Connection } from './connections';
 import { Copies } from './copies';
+import type { EventReader } from './eventReader';
 import type { HsmLife, Gap } from './hsms';
 import { Keys } from './keys';
 import type { StayColumns } from './loginColumns';
@@ -29,8 +28,8 @@ export class RecordTables {
   readonly quorums: Change[] = [];
 
   /** The connection that an event came on; undefined where the HSM is not known. */
-  connectionOf({ table, row, start }: ReadEvent): Connection | undefined {
-    const session = table.exactSession(row);
+  connectionOf({ fields, start }: ReadEvent): Connection | undefined {
+    const session = fields.session;
     return session === undefined || !start.isOneHsm
       ? undefined
       : this.logins.connection(start, connectionOf(session));
@@ -59,14 +58,13 @@ export class ReplayStart extends LoginStart {
   }
 }
 
-/** The event that is being read: one object for all of them. */
+/** The event that is being replayed. The object is reused for the next one. */
 export interface ReadEvent {
-  place: Place;
-  table: EventTable;
-  row: number;
+  readonly place: Place;
   /** Unix µs; that of the event before where it has none. */
-  time: number;
-  start: ReplayStart;
-  command: Command;
-  facts: CommandFacts;
+  readonly time: number;
+  /** Rounded above 2^53; where it has none, a little above that of the event before. */
+  readonly sequence: number;
+  readonly start: ReplayStart;
+  readonly fields: EventReader;
 }

@@ -1,7 +1,11 @@
 import { partitionOf } from '../event/sessionHandle';
 import { areOfOneHsm } from '../subjects/hsmStarts';
 import { Kind, type EventTable } from '../table/eventTable';
+import { EventReader } from './eventReader';
 import type { RecordLog } from './recordLog';
+
+/** So many rows are read between two steps. */
+const rowsOfStep = 65_536;
 
 /** The events of one start of one HSM, as far as the first byte of their session handles tells it. */
 interface Part {
@@ -27,14 +31,18 @@ export class UnnamedHsms {
   private looked = { rows: 0, bytes: 0, areHsms: false };
 
   /**
-   * Looks at what is new in a log.
+   * Looks at what is new in a log, in steps.
    *
    * @returns the log with names for its HSMs; as it is where they are named, where there is one, or where that fails
    */
-  named(log: RecordLog): RecordLog {
+  *named(log: RecordLog): Generator<undefined, RecordLog, undefined> {
     const { table, name, streamOf } = log;
     if (streamOf !== undefined || table.length === 0 || table.stream(0) !== undefined) return log;
-    const hasUnknown = this.read(table);
+    let hasUnknown = false;
+    while (this.rows < table.length) {
+      if (this.read(table)) hasUnknown = true;
+      yield;
+    }
     // An HSM may have another byte after a restart, but not the first one again.
     if (this.seen.size < 2 || this.switches < this.seen.size) return log;
     const { rows, bytes } = this.looked;
@@ -47,7 +55,7 @@ export class UnnamedHsms {
     return { table, name, streamOf: (row) => names[this.partitions[row] ?? 0] };
   }
 
-  /** @returns whether one of the rows has no byte */
+  /** One step. @returns whether one of the rows has no byte */
   private read(table: EventTable): boolean {
     if (table.length > this.partitions.length) {
       const wider = new Uint8Array(Math.max(table.length, 2 * this.partitions.length));
@@ -55,8 +63,10 @@ export class UnnamedHsms {
       this.partitions = wider;
     }
     let hasUnknown = false;
-    for (; this.rows < table.length; this.rows++) {
-      const own = partitionOf(table.exactSession(this.rows) ?? 0);
+    const event = new EventReader();
+    for (const to = Math.min(table.length, this.rows + rowsOfStep); this.rows < to; this.rows++) {
+      event.moveTo(table, this.rows);
+      const own = partitionOf(event.session ?? 0);
       this.partitions[this.rows] = own;
       if (own === 0) hasUnknown = true;
       if (own === 0 || own === this.known) continue;

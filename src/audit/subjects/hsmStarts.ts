@@ -1,4 +1,6 @@
 import { connectionOf, partitionOf } from '../event/sessionHandle';
+import { EventReader } from '../record/eventReader';
+import { atOnce } from '../slices';
 import { Ended, type EventTable } from '../table/eventTable';
 import type { StartOrder } from '../table/startOrder';
 import type { ExactNumber } from '../text/exactNumber';
@@ -68,10 +70,18 @@ export const fewestInRow = 20;
  * @param rows of one start, by sequence number
  */
 export function areOfOneHsm(table: EventTable, rows: Uint32Array): boolean {
-  if (!areNumberedByOne(table, rows)) return false;
-  const isWhole = areWithoutGap(table, rows);
+  return atOnce(areOfOneHsmInSteps(table, rows));
+}
+
+export function* areOfOneHsmInSteps(
+  table: EventTable,
+  rows: Uint32Array,
+): Generator<undefined, boolean, undefined> {
+  const numbering = new Numbering();
+  if (!(yield* allFit(table, rows, numbering))) return false;
+  const { isWhole, isOnePartition } = numbering;
   if (isWhole && rows.length >= fewestInRow) return true;
-  return (isWhole || areOfOnePartition(table, rows)) && takeTurns(table, rows, isWhole);
+  return (isWhole || isOnePartition) && (yield* allFit(table, rows, new Turns(isWhole)));
 }
 
 /**
@@ -79,66 +89,93 @@ export function areOfOneHsm(table: EventTable, rows: Uint32Array): boolean {
  *
  * @param rows of one start, by sequence number
  */
-export function areAsNamed(table: EventTable, rows: Uint32Array): boolean {
-  return areNumberedByOne(table, rows) && areOfOnePartition(table, rows);
+export function* areAsNamed(
+  table: EventTable,
+  rows: Uint32Array,
+): Generator<undefined, boolean, undefined> {
+  const numbering = new Numbering();
+  return (yield* allFit(table, rows, numbering)) && numbering.isOnePartition;
+}
+
+/** Tests each event against those before it. */
+interface RowTest {
+  fits(event: EventReader): boolean;
+}
+
+/** So many rows are tested between two steps. */
+const rowsOfStep = 16_384;
+
+function* allFit(
+  table: EventTable,
+  rows: Uint32Array,
+  test: RowTest,
+): Generator<undefined, boolean, undefined> {
+  const event = new EventReader();
+  const fit = (from: number, to: number): boolean => {
+    for (let at = from; at < to; at++) {
+      event.moveTo(table, rows[at] ?? 0);
+      if (!test.fits(event)) return false;
+    }
+    return true;
+  };
+  for (let from = 0; from < rows.length; from += rowsOfStep) {
+    if (!fit(from, Math.min(rows.length, from + rowsOfStep))) return false;
+    yield;
+  }
+  return true;
 }
 
 /** Whether each number is of one event, and no time before that of a lower one. */
-function areNumberedByOne(table: EventTable, rows: Uint32Array): boolean {
-  let number: ExactNumber | undefined;
-  let latest = -Infinity;
-  for (const row of rows) {
-    const sequence = table.exactSequence(row);
-    const time = table.time(row);
-    if (Number.isNaN(time)) continue;
-    if (time < latest - mostBack || (sequence === number && time !== latest)) return false;
-    number = sequence;
-    latest = time;
-  }
-  return true;
-}
+class Numbering implements RowTest {
+  /** Whether no number is left out between the first and the last. */
+  isWhole = true;
+  /** Whether all session handles are of one partition. */
+  isOnePartition = true;
+  private next = Infinity;
+  private partition = 0;
+  /** Of the last event that has a time. */
+  private number: ExactNumber | undefined;
+  private latest = -Infinity;
 
-/** Whether all session handles are of one partition. */
-function areOfOnePartition(table: EventTable, rows: Uint32Array): boolean {
-  let known = 0;
-  for (const row of rows) {
-    const own = partitionOf(table.exactSession(row) ?? 0);
-    if (own === 0 || own === known) continue;
-    if (known !== 0) return false;
-    known = own;
+  fits({ table, row, sequence, session = 0, time }: EventReader): boolean {
+    if (sequence > this.next) this.isWhole = false;
+    this.next = sequence + 1;
+    const partition = partitionOf(session);
+    if (this.partition === 0) this.partition = partition;
+    else if (partition !== 0 && partition !== this.partition) this.isOnePartition = false;
+    if (Number.isNaN(time)) return true;
+    const { number, latest } = this;
+    this.number = sequence <= Number.MAX_SAFE_INTEGER ? sequence : table.exactSequence(row);
+    this.latest = time;
+    return time >= latest - mostBack && (this.number !== number || time === latest);
   }
-  return true;
-}
-
-/** Whether no number is left out between the first and the last. */
-function areWithoutGap(table: EventTable, rows: Uint32Array): boolean {
-  let next = Infinity;
-  for (const row of rows) {
-    const sequence = Number(table.exactSequence(row));
-    if (sequence > next) return false;
-    next = sequence + 1;
-  }
-  return true;
 }
 
 /**
  * Whether users take turns on each connection: nobody leaves but the last one who came. Of a log that lacks numbers
  * nobody may come either while another one is there: one of the two may be on another HSM.
  */
-function takeTurns(table: EventTable, rows: Uint32Array, isWhole: boolean): boolean {
-  const users = new Map<ExactNumber, { readonly last: string; readonly isThere: boolean }>();
-  for (const row of rows) {
-    const opcode = table.opcode(row);
-    const isEnd = ends.includes(opcode ?? '');
-    if (!isEnd && opcode !== login && opcode !== beginning) continue;
-    const [session, user] = [table.exactSession(row), table.user(row)];
-    if (session === undefined || table.ended(row) !== Ended.success) continue;
+class Turns implements RowTest {
+  private readonly users = new Map<
+    ExactNumber,
+    { readonly last: string; readonly isThere: boolean }
+  >();
+
+  constructor(private readonly isWhole: boolean) {}
+
+  fits(event: EventReader): boolean {
+    const { users, isWhole } = this;
+    const { opcode, ended } = event.facts;
+    const isEnd = ends.includes(opcode);
+    if (!isEnd && opcode !== login && opcode !== beginning) return true;
+    const { session, user } = event;
+    if (session === undefined || ended !== Ended.success) return true;
     const connection = connectionOf(session);
     const before = users.get(connection);
     const isOther = user !== undefined && before !== undefined && user !== before.last;
     if (opcode === beginning) users.delete(connection);
     else if (isOther && (isEnd || (!isWhole && before.isThere))) return false;
     else if (user !== undefined) users.set(connection, { last: user, isThere: !isEnd });
+    return true;
   }
-  return true;
 }

@@ -37,6 +37,11 @@ export class EventTable {
     }
   }
 
+  /** The piece that holds a row, and the rows [first, end) that it has; no piece where there is no such row. */
+  partAt(row: number): { piece: TablePiece | undefined; first: number; end: number } {
+    return { piece: this.pieceOf(row), first: this.first, end: this.last };
+  }
+
   /** How many events there are. */
   get length(): number {
     return this.firsts[this.firsts.length - 1] ?? 0;

@@ -1,0 +1,106 @@
+import { Ended } from '../event/ended';
+import { Has, Shape } from '../scan/shape';
+import { TablePiece } from '../scan/tablePiece';
+import { Vocabulary } from '../scan/vocabulary';
+import { EventTable } from '../table/eventTable';
+import type { ExactNumber } from '../text/exactNumber';
+import { commandFacts, keysAmong, keysOf, type CommandFacts } from './commands';
+
+/** By the numbers of shapes. */
+const factsOfVocabulary = new WeakMap<Vocabulary, (CommandFacts | undefined)[]>();
+
+const noForm = { rows: 0, extras: 0, start: 0, line: 0, wide: false, isUnbroken: true };
+const noPiece = new TablePiece(noForm, new Vocabulary());
+const noTable = new EventTable();
+const noFacts = commandFacts(
+  new Shape({ isCertificate: false, ended: Ended.unknown, has: 0, bare: 0 }),
+);
+
+/**
+ * A cursor on one row of a table. `EventTable` finds a row's piece and shape anew for each field; the record reads
+ * many fields of every row, so this finds them once.
+ */
+export class EventReader {
+  table = noTable;
+  row = 0;
+  facts = noFacts;
+  private piece = noPiece;
+  /** The rows of the table that the piece has, and the index of the current one in it. */
+  private first = 0;
+  private end = 0;
+  private at = 0;
+  private known: (CommandFacts | undefined)[] = [];
+
+  /** A row that the table lacks reads as an event without fields. */
+  moveTo(table: EventTable, row: number): void {
+    if (row >= this.end || row < this.first || table !== this.table) this.seek(table, row);
+    this.row = row;
+    this.at = row - this.first;
+    const shape = this.piece.shapes[this.at];
+    this.facts = shape === undefined ? noFacts : (this.known[shape] ?? this.learn(shape));
+  }
+
+  private seek(table: EventTable, row: number): void {
+    const { piece = noPiece, first, end } = table.partAt(row);
+    this.table = table;
+    this.piece = piece;
+    this.first = first;
+    this.end = end;
+    let known = factsOfVocabulary.get(piece.vocabulary);
+    if (known === undefined) factsOfVocabulary.set(piece.vocabulary, (known = []));
+    this.known = known;
+  }
+
+  private learn(shape: number): CommandFacts {
+    return (this.known[shape] = commandFacts(this.piece.vocabulary.shape(shape)));
+  }
+
+  /** Unix µs; NaN where it has none. */
+  get time(): number {
+    return this.piece.times[this.at] ?? NaN;
+  }
+
+  /** Rounded above 2^53; NaN where it has none. */
+  get sequence(): number {
+    return (this.facts.has & (Has.sequence | Has.wideSequence)) === Has.sequence
+      ? (this.piece.sequences[this.at] ?? 0)
+      : Number(this.table.exactSequence(this.row));
+  }
+
+  get session(): ExactNumber | undefined {
+    return (this.facts.has & (Has.session | Has.wideSession)) === Has.session
+      ? this.piece.sessions[this.at]
+      : this.table.exactSession(this.row);
+  }
+
+  get startKey(): string {
+    return this.piece.vocabulary.startKey(this.piece.reboots[this.at] ?? 0);
+  }
+
+  get user(): string | undefined {
+    return this.name(this.facts.shape.user);
+  }
+
+  get targetUser(): string | undefined {
+    return this.name(this.facts.shape.target);
+  }
+
+  get userId(): string | undefined {
+    return this.name(this.facts.shape.userId);
+  }
+
+  /** As `keysOf`. */
+  get keys(): readonly ExactNumber[] {
+    const { privateKey, publicKey, key, wideKeys } = this.facts.shape;
+    if (wideKeys) return keysOf(this.table, this.row);
+    return keysAmong(this.extra(privateKey), this.extra(publicKey), this.extra(key));
+  }
+
+  private name(place: number): string | undefined {
+    return place < 0 ? undefined : this.piece.vocabulary.name(this.extra(place));
+  }
+
+  private extra(place: number): number {
+    return place < 0 ? 0 : (this.piece.extras[(this.piece.extrasAt[this.at] ?? 0) + place] ?? 0);
+  }
+}
