@@ -1,4 +1,5 @@
 import { Ended } from '../event/ended';
+import { inParts } from '../explore/inParts';
 import type { ClusterRecord } from '../record/clusterRecord';
 import { documentedName } from '../record/commands';
 import { NumberList } from '../record/numberList';
@@ -16,9 +17,9 @@ type Interest = 'refusedLogins' | 'copiesIn' | 'actions';
 export interface EventScan {
   readonly refusedLogins: readonly Place[];
   /** Keys that were copied into an HSM, in no order. */
-  readonly copiesIn: readonly Place[];
+  readonly copiesIn: Float64Array;
   /** Successful commands that a rule asks for. */
-  readonly actions: readonly Place[];
+  readonly actions: Float64Array;
 }
 
 /** @param isAction whether a rule asks for a command, by its documented name */
@@ -31,26 +32,33 @@ export function* scanEvents(
     copiesIn: new NumberList(),
     actions: new NumberList(),
   };
-  const known = new Map<ShapeFacts | undefined, readonly Interest[]>();
+  const known = new Map<ShapeFacts | undefined, readonly NumberList[]>();
   for (const [log, { table }] of record.logs.entries()) {
-    for (let row = 0; row < table.length; row++) {
-      if ((row + 1) % rowsOfStep === 0) yield;
+    yield* eachInSteps(table.length, (row) => {
       const facts = table.facts(row);
-      let interests = known.get(facts);
-      if (interests === undefined) known.set(facts, (interests = interestsOf(facts, isAction)));
-      for (const interest of interests) found[interest].add(placeOf(log, row));
-    }
+      let lists = known.get(facts);
+      if (lists === undefined)
+        known.set(facts, (lists = interestsOf(facts, isAction).map((interest) => found[interest])));
+      for (const list of lists) list.add(placeOf(log, row));
+    });
   }
-  yield;
-  const actions = inOrder(record, found.actions);
-  yield;
   return {
-    refusedLogins: inOrder(record, found.refusedLogins).filter(
+    refusedLogins: [...(yield* inOrder(record, found.refusedLogins))].filter(
       (place) => record.copyOf(logOf(place), rowOf(place)) === undefined,
     ),
-    copiesIn: [...found.copiesIn.values()],
-    actions,
+    copiesIn: found.copiesIn.values(),
+    actions: yield* inOrder(record, found.actions),
   };
+}
+
+function eachInSteps(
+  length: number,
+  visit: (index: number) => void,
+): Generator<undefined, void, undefined> {
+  const visitSome = (from: number, to: number): void => {
+    for (let index = from; index < to; index++) visit(index);
+  };
+  return inParts(0, length, visitSome, rowsOfStep);
 }
 
 function interestsOf(
@@ -69,11 +77,20 @@ function interestsOf(
 }
 
 /** Logs may overlap: an event counts once. */
-function inOrder(record: ClusterRecord, places: NumberList): readonly Place[] {
+function* inOrder(
+  record: ClusterRecord,
+  places: NumberList,
+): Generator<undefined, Float64Array, undefined> {
   const all = places.values();
-  const times = all.map((place) => record.tableOf(place).time(rowOf(place)));
-  const timeAt = (index = -1): number => times[index] ?? NaN;
-  const order = [...all.keys()].filter((index) => !Number.isNaN(timeAt(index)));
+  const times = new Float64Array(all.length);
+  const timeAt = (index: number | undefined): number =>
+    index === undefined ? NaN : (times[index] ?? NaN);
+  const order: number[] = [];
+  yield* eachInSteps(all.length, (index) => {
+    const place = places.at(index);
+    times[index] = record.tableOf(place).time(rowOf(place));
+    if (!Number.isNaN(times[index])) order.push(index);
+  });
   order.sort((one, other) => timeAt(one) - timeAt(other));
   const seen = new Set<string>();
   const isFirst = (index: number, at: number): boolean => {
@@ -88,5 +105,10 @@ function inOrder(record: ClusterRecord, places: NumberList): readonly Place[] {
     seen.add(id);
     return true;
   };
-  return order.filter(isFirst).map((index) => all[index] ?? 0);
+  const kept = new NumberList();
+  yield* eachInSteps(order.length, (at) => {
+    const index = order[at] ?? 0;
+    if (isFirst(index, at)) kept.add(places.at(index));
+  });
+  return kept.values();
 }

@@ -7,7 +7,7 @@ import { RecordFacts } from './recordFacts';
 import type { Exception, Level, Rule, RuleSet, Where } from './rule';
 import type { FactRow } from './tables/factTable';
 import { factTables } from './tables/factTables';
-import { literal, meets } from './values';
+import { literal, testOf } from './values';
 
 /** So many rows are tested between two steps. */
 const rowsOfStep = 256;
@@ -42,53 +42,79 @@ export function* findingsInSteps(
   const isAction = (opcode: string): boolean =>
     rules.some(
       ({ table, where }) =>
-        table === 'actions' && (where.opcode === undefined || meets(opcode, where.opcode)),
+        table === 'actions' && (where.opcode === undefined || testOf(where.opcode)(opcode)),
     );
   const facts = yield* RecordFacts.read(record, from, to, isAction, isPart);
   const findings: Finding[] = [];
   let tested = 0;
   for (const [name, table] of Object.entries(factTables)) {
-    const own = rules.filter((rule) => rule.table === name);
+    const own = rules
+      .filter((rule) => rule.table === name)
+      .map((rule) => finderOf(rule, exceptions));
     if (own.length === 0) continue;
     for (const row of table.rows(facts)) {
       if (++tested % rowsOfStep === 0) yield;
-      for (const rule of own) {
-        if (!meetsAll(row, rule.where)) continue;
-        const exception = exceptions.find((one) => excuses(one, rule, row));
-        findings.push(new RowFinding(rule, row, exception));
-      }
+      addFindings(row, own, findings);
     }
   }
   return findings.sort((one, other) => one.time - other.time);
 }
 
-function meetsAll(row: FactRow, where: Where): boolean {
-  for (const column in where) {
-    const condition = where[column];
-    if (condition !== undefined && !meets(row.value(column), condition)) return false;
+/** What a rule finds in a row. */
+type Finder = (row: FactRow) => Finding | undefined;
+
+function addFindings(row: FactRow, finders: readonly Finder[], findings: Finding[]): void {
+  for (const finder of finders) {
+    const finding = finder(row);
+    if (finding !== undefined) findings.push(finding);
   }
-  return true;
 }
 
-function excuses({ rule, where, since, until }: Exception, { id }: Rule, row: FactRow): boolean {
-  return (
-    rule === id && row.time >= (since ?? -Infinity) && row.time < until && meetsAll(row, where)
-  );
+function finderOf(rule: Rule, exceptions: readonly Exception[]): Finder {
+  const { id, where, raise, level } = rule;
+  const isFound = rowTest(where);
+  const isRaised = rowTest(raise?.where ?? {});
+  const own = exceptions
+    .filter((one) => one.rule === id)
+    .map((exception) => ({ exception, excuses: rowTest(exception.where) }));
+  const exceptionFor = (row: FactRow): Exception | undefined =>
+    own.find(
+      ({ exception: { since, until }, excuses }) =>
+        row.time >= (since ?? -Infinity) && row.time < until && excuses(row),
+    )?.exception;
+  return (row) => {
+    if (!isFound(row)) return undefined;
+    return new RowFinding(
+      rule,
+      row,
+      raise !== undefined && isRaised(row) ? raise.level : level,
+      exceptionFor(row),
+    );
+  };
+}
+
+function rowTest(where: Where): (row: FactRow) => boolean {
+  const tests = Object.entries(where).map(([column, condition]) => ({
+    column,
+    test: testOf(condition),
+  }));
+  return (row) => {
+    for (const { column, test } of tests) if (!test(row.value(column))) return false;
+    return true;
+  };
 }
 
 /** There may be very many: what they say is made when somebody reads it. */
 class RowFinding implements Finding {
-  readonly level: Level;
   private readonly shown: FactRow;
 
   constructor(
     readonly rule: Rule,
     row: FactRow,
+    readonly level: Level,
     readonly exception: Exception | undefined,
   ) {
-    const { raise, level } = rule;
     this.shown = row.shownFor?.(rule.where) ?? row;
-    this.level = raise !== undefined && meetsAll(row, raise.where) ? raise.level : level;
   }
 
   get time(): number {

@@ -2,6 +2,7 @@ import type { ClusterRecord } from '../record/clusterRecord';
 import { keysOf } from '../record/commands';
 import type { Gap, Hsm } from '../record/hsms';
 import type { KeyLife } from '../record/keys';
+import type { Login } from '../record/loginColumns';
 import { logOf, rowOf, type Place } from '../record/recordLog';
 import { hsmOf } from '../record/startEvents';
 import type { UserLife } from '../record/users';
@@ -30,7 +31,7 @@ export class RecordFacts {
   private othersUnseen: boolean | undefined;
   private wholeFrom: number | undefined;
   private officers: readonly UserLife[] | undefined;
-  private lastLogins: Map<string, LastLogin> | undefined;
+  private lastLogins: ReadonlyMap<string, Login> | undefined;
 
   private constructor(
     readonly record: ClusterRecord,
@@ -177,16 +178,9 @@ export class RecordFacts {
 
   /** When a user was logged in last before the end of the time that is looked at. */
   lastLoginOf(user: string): LastLogin | undefined {
-    if (this.lastLogins === undefined) {
-      this.lastLogins = new Map();
-      const { end } = this;
-      for (const { user: name, known, until = end, event } of this.record.logins) {
-        const last = Math.min(until, end);
-        if (known > end || last < (this.lastLogins.get(name)?.until ?? -Infinity)) continue;
-        this.lastLogins.set(name, { until: last, event });
-      }
-    }
-    return this.lastLogins.get(user);
+    const { end } = this;
+    const login = (this.lastLogins ??= this.record.logins.lastOpenUpTo(end)).get(user);
+    return login && { until: Math.min(login.until ?? end, end), event: login.event };
   }
 
   /** How long ago a quorum was first set, in µs; undefined where none was before. */

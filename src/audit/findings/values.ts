@@ -10,32 +10,40 @@ export type ColumnKind = 'text' | 'number' | 'flag' | 'length' | 'times';
 /** A value of a row; undefined where the log does not say. */
 export type Value = string | number | boolean | readonly number[] | undefined;
 
-type Comparison = Exclude<
-  Condition,
-  string | number | boolean | readonly (string | number)[] | undefined
->;
-
 function isList(condition: Condition): condition is readonly (string | number)[] {
   return Array.isArray(condition);
 }
 
-/** Whether a value is what a condition asks for. What is not known never is: silence accuses nobody. */
-export function meets(value: Value, condition: Condition): boolean {
-  if (value === undefined) return false;
-  if (typeof condition !== 'object') return isSame(value, condition);
-  if (isList(condition)) return condition.some((one) => isSame(value, one));
-  const { not, atLeast, lessThan } = condition;
-  if (not !== undefined && meets(value, not)) return false;
-  const number = numberOf(value, condition);
-  if (atLeast !== undefined && !(number >= amount(atLeast))) return false;
-  return lessThan === undefined || number < amount(lessThan);
+type Test = (value: Value) => boolean;
+
+/** Tests whether a value is what a condition asks for. What is not known never is: silence accuses nobody. */
+export function testOf(condition: Condition): Test {
+  if (typeof condition !== 'object') return oneOf([condition]);
+  if (isList(condition)) return oneOf(condition);
+  const isExcluded = condition.not === undefined ? undefined : testOf(condition.not);
+  const [atLeast, lessThan, within] = [condition.atLeast, condition.lessThan, condition.within].map(
+    (one) => (one === undefined ? undefined : amount(one)),
+  );
+  return (value) => {
+    if (value === undefined || isExcluded?.(value) === true) return false;
+    const number = numberOf(value, within);
+    return (
+      (atLeast === undefined || number >= atLeast) && (lessThan === undefined || number < lessThan)
+    );
+  };
 }
 
 /** Text may have `*` for any characters, and `\*` for an asterisk. */
-function isSame(value: NonNullable<Value>, wanted: string | number | boolean): boolean {
-  if (typeof value === 'string') return isLike(value, String(wanted));
-  if (typeof value === 'object') return value.length === wanted;
-  return value === (typeof wanted === 'string' ? amount(wanted) : wanted);
+function oneOf(wanted: readonly (string | number | boolean)[]): Test {
+  const texts = new Set(wanted.map(String).filter((text) => !text.includes('*')));
+  const patterns = wanted.map(String).filter((text) => text.includes('*'));
+  const amounts = wanted.map((one) => (typeof one === 'string' ? amount(one) : one));
+  return (value) => {
+    if (typeof value === 'string')
+      return texts.has(value) || patterns.some((one) => isLike(value, one));
+    if (typeof value === 'object') return wanted.includes(value.length);
+    return amounts.some((one) => one === value);
+  };
 }
 
 /** The condition that only this text meets. */
@@ -44,7 +52,6 @@ export function literal(text: string): string {
 }
 
 function isLike(value: string, wanted: string): boolean {
-  if (!wanted.includes('*')) return value === wanted;
   const [first = '', ...others] = wanted
     .split(/(?<!\\)\*/)
     .map((part) => part.replaceAll('\\*', '*'));
@@ -62,24 +69,15 @@ function isLike(value: string, wanted: string): boolean {
   return true;
 }
 
-function numberOf(value: NonNullable<Value>, { within }: Comparison): number {
+function numberOf(value: NonNullable<Value>, within: number | undefined): number {
   if (typeof value !== 'object') return Number(value);
   if (within === undefined) return value.length;
-  const longest = amount(within);
-  return value.filter((before) => before <= longest).length;
+  return value.filter((before) => before <= within).length;
 }
-
-/** What lengths of time mean: rules have a few, and test many rows with them. */
-const lengths = new Map<string, number>();
 
 /** A number, or a length of time such as `90d` in µs; NaN for anything else. */
 export function amount(wanted: number | string): number {
   if (typeof wanted === 'number') return wanted;
-  let usecs = lengths.get(wanted);
-  if (usecs === undefined) {
-    const length = timeLength(wanted);
-    usecs = length === undefined || length.months > 0 ? NaN : length.usecs;
-    lengths.set(wanted, usecs);
-  }
-  return usecs;
+  const length = timeLength(wanted);
+  return length === undefined || length.months > 0 ? NaN : length.usecs;
 }

@@ -1,5 +1,5 @@
 import type { ClusterRecord } from '../record/clusterRecord';
-import { lastNotAbove } from '../record/numberList';
+import { lastNotAbove, type NumberList } from '../record/numberList';
 import { logOf, rowOf, type Place } from '../record/recordLog';
 
 /** Tries of a user that an HSM refused. */
@@ -20,7 +20,7 @@ interface Try {
 /** Who tried wrong passwords when. */
 export class WrongPasswords {
   private readonly tries = new Map<string, Try[]>();
-  private logins: Map<string, number[]> | undefined;
+  private logins: ReadonlyMap<string, NumberList> | undefined;
 
   /** @param refused in the order of time */
   constructor(
@@ -45,7 +45,7 @@ export class WrongPasswords {
   /** Those of a user between the login before and the one at a time, Unix µs. */
   before(user: string, login: number): Failures {
     const tries = this.tries.get(user);
-    if (tries === undefined) return { times: [], events: [] };
+    if (tries === undefined || login < (tries[0]?.time ?? 0)) return { times: [], events: [] };
     const since = this.loginBefore(user, login);
     const to = lastNotAbove(tries.length, (index) => tries[index]?.time ?? 0, login);
     const from = lastNotAbove(tries.length, (index) => tries[index]?.time ?? 0, since);
@@ -54,17 +54,9 @@ export class WrongPasswords {
   }
 
   private loginBefore(user: string, login: number): number {
-    if (this.logins === undefined) {
-      this.logins = new Map();
-      for (const { user: name, since } of this.record.logins) {
-        if (since === undefined || !this.tries.has(name)) continue;
-        const times = this.logins.get(name);
-        if (times === undefined) this.logins.set(name, [since]);
-        else times.push(since);
-      }
-    }
-    const times = this.logins.get(user) ?? [];
-    const at = lastNotAbove(times.length, (index) => times[index] ?? 0, login - 1);
-    return times[at] ?? -Infinity;
+    const times = (this.logins ??= this.record.logins.timesOf(this.tries.keys())).get(user);
+    if (times === undefined) return -Infinity;
+    const at = lastNotAbove(times.length, (index) => times.at(index), login - 1);
+    return at < 0 ? -Infinity : times.at(at);
   }
 }

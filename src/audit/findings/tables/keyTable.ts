@@ -38,6 +38,7 @@ export const keyTable: FactTable<Columns> = {
  * other HSM, and the service does the rest, which leaves no event.
  */
 function areCopiedEverywhere(facts: RecordFacts): boolean {
+  if (facts.record.hsms.length < 2) return false;
   let [everywhere, all] = [0, 0];
   for (const key of facts.record.keys) {
     if (key.kind !== 'token' || key.made === undefined) continue;
