@@ -1,7 +1,6 @@
 import { actorOf, stayOf, type Actor } from './actors';
 import type { Gap, Hsm } from './hsms';
 import type { ConnectionSession, LoginStart } from './connections';
-import { EventReader } from './eventReader';
 import { KeyLives } from './keyLives';
 import { lastEventTime } from './lastEvent';
 import type { Stay } from './loginColumns';
@@ -10,6 +9,7 @@ import { none } from './numberList';
 import type { Change } from './presence';
 import { logOf, placeOf, rowOf, type Place, type RecordLog } from './recordLog';
 import { Replay, type ReplayScope } from './replay';
+import { StartReader } from './startReader';
 import type { RecordTables } from './tables';
 import type { UserLife } from './users';
 import { connectionOf } from '../event/sessionHandle';
@@ -17,31 +17,8 @@ import { atOnce } from '../slices';
 import type { EventTable } from '../table/eventTable';
 import type { Token } from './approvals';
 
-/** The event of a log that was last asked about. The next one is mostly near it, and of the same start. */
-class AskedEvent {
-  readonly fields = new EventReader();
-  /** Undefined where the log mixes several HSMs. */
-  start: LoginStart | undefined;
-  private startKey: string | undefined;
-  private stream: string | undefined;
-
-  constructor(
-    private readonly log: RecordLog,
-    private readonly replay: Replay,
-  ) {}
-
-  moveTo(row: number): this {
-    const { log, fields } = this;
-    fields.moveTo(log.table, row);
-    const { startKey } = fields;
-    const stream = log.streamOf?.(row);
-    if (startKey !== this.startKey || stream !== this.stream)
-      this.start = this.replay.startOf(log, row);
-    this.startKey = startKey;
-    this.stream = stream;
-    return this;
-  }
-}
+/** The start is undefined where the log mixes several HSMs. */
+type LogReader = StartReader<LoginStart | undefined>;
 
 /**
  * What was, from what happened: the events of all HSMs of a cluster, read once in the order of time. It says who sent a
@@ -51,7 +28,7 @@ class AskedEvent {
 export class ClusterRecord {
   private readonly tables: RecordTables;
   /** Of each log. */
-  private readonly asked: (AskedEvent | undefined)[] = [];
+  private readonly readers: (LogReader | undefined)[] = [];
   /** The same for a log that has grown, unless what is newer changes answers on who sent earlier commands. */
   readonly answers: object;
   readonly logins: LoginList;
@@ -167,8 +144,12 @@ export class ClusterRecord {
   }
 
   /** Valid until the next call. */
-  private eventAt(log: number, row: number): AskedEvent {
-    return (this.asked[log] ??= new AskedEvent(this.logAt(log), this.replay)).moveTo(row);
+  private eventAt(log: number, row: number): LogReader {
+    return (this.readers[log] ??= this.readerOf(this.logAt(log))).moveTo(row);
+  }
+
+  private readerOf(log: RecordLog): LogReader {
+    return new StartReader(log, (row) => this.replay.startOf(log, row));
   }
 
   /** The table that has an event. */

@@ -102,11 +102,19 @@ function visitSome(heap: Cursor[], before: number, visitor: EventVisitor): numbe
     time = cursor.time;
     visitor.visit(cursor);
     cursor.next();
-    if (heap.length === 1 && !cursor.isDone) continue;
+    if (!cursor.isDone && isFirst(cursor, heap)) continue;
     cursor.lookAhead();
     settle(heap);
   }
   return time;
+}
+
+/** Whether the first one is due no later than both of its children. */
+function isFirst({ due }: Cursor, heap: readonly Cursor[]): boolean {
+  for (let child = 1; child <= 2 && child < heap.length; child++) {
+    if ((heap[child]?.due ?? due) < due) return false;
+  }
+  return true;
 }
 
 /** Puts the first one where it belongs after it went on. */

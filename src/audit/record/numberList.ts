@@ -1,9 +1,6 @@
 /** The index of no row. */
 export const none = -1;
 
-/** Lists grow by this factor, so that little is copied. The system provides memory only once it is written to. */
-const growth = 4;
-
 /** Numbers that grow by one at a time, 8 bytes each. */
 export class NumberList {
   private room = new Float64Array(8);
@@ -19,7 +16,7 @@ export class NumberList {
   }
 
   private grow(): void {
-    const wider = new Float64Array(growth * this.count);
+    const wider = new Float64Array(2 * this.count);
     wider.set(this.room);
     this.room = wider;
   }
@@ -61,7 +58,7 @@ export class IntegerList {
   }
 
   private grow(index: number): void {
-    const wider = new Int32Array(growth * index);
+    const wider = new Int32Array(2 * index);
     wider.set(this.room);
     this.room = wider;
   }

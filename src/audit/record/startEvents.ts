@@ -1,9 +1,9 @@
 import { hsmIdIn } from '../event/hsmId';
 import { areAsNamed, areOfOneHsmInSteps, fewestInRow } from '../subjects/hsmStarts';
 import type { EventTable } from '../table/eventTable';
-import { EventReader } from './eventReader';
 import { logOf, rowOf, type RecordLog } from './recordLog';
 import { RowRuns } from './rowRuns';
+import { StartReader } from './startReader';
 
 /** The events of one start of an HSM, in the order in which it wrote them. */
 export interface StartEvents {
@@ -72,55 +72,50 @@ export function* startEvents(
 ): Generator<undefined, readonly StartEvents[], undefined> {
   const starts = new Map<string, Start>();
   for (const [log, recordLog] of logs.entries()) {
+    const reader = new StartReader(recordLog, (row) => startOf(recordLog, row, starts));
     for (let row = from[log] ?? 0; row < recordLog.table.length; row += rowsOfStep) {
-      addRows(log, recordLog, row, starts);
+      addRows(log, reader, row, Math.min(recordLog.table.length, row + rowsOfStep));
       yield;
     }
   }
   const all: StartEvents[] = [];
-  for (const start of starts.values()) all.push(yield* inOrder(start, logs));
+  for (const start of starts.values()) {
+    if (start.rows.length > 0) all.push(yield* inOrder(start, logs));
+  }
   return all;
 }
 
 /** One step. */
-function addRows(
-  log: number,
-  recordLog: RecordLog,
-  from: number,
-  starts: Map<string, Start>,
-): void {
-  const { table, streamOf } = recordLog;
-  const event = new EventReader();
-  const to = Math.min(table.length, from + rowsOfStep);
-  for (let row = from; row < to;) {
-    const first = row++;
-    event.moveTo(table, first);
-    const start = event.facts.isCertificate ? undefined : startOf(recordLog, first, starts);
-    if (start === undefined) continue;
-    const { startKey } = event;
-    const stream = streamOf?.(first);
-    start.addSequence(event.sequence);
-    for (; row < to; row++) {
-      event.moveTo(table, row);
-      if (event.facts.isCertificate || event.startKey !== startKey || streamOf?.(row) !== stream)
-        break;
-      start.addSequence(event.sequence);
+function addRows(log: number, reader: StartReader<Start>, from: number, to: number): void {
+  const { fields } = reader;
+  let current: Start | undefined;
+  let first = from;
+  for (let row = from; row < to; row++) {
+    reader.moveTo(row);
+    let start = fields.facts.isCertificate ? undefined : reader.start;
+    if (start !== current) {
+      current?.rows.add(log, first, row);
+      // An event that was cut before its opcode may have lost digits, and proves no restart.
+      if (start?.rows.length === 0 && row > 0 && fields.table.opcode(row) === undefined)
+        start = undefined;
+      current = start;
+      first = row;
     }
-    start.rows.add(log, first, row);
+    start?.addSequence(fields.sequence);
   }
+  current?.rows.add(log, first, to);
 }
 
 function startOf(
   { table, name, streamOf }: RecordLog,
   row: number,
   starts: Map<string, Start>,
-): Start | undefined {
+): Start {
   const named = streamOf?.(row) ?? table.stream(row);
   const rebootCounter = table.rebootCounter(row);
   const id = startId(named ?? name, rebootCounter);
   let start = starts.get(id);
-  // An event that was cut before its opcode may have lost digits, and proves no restart.
-  if (start === undefined && (row === 0 || table.opcode(row) !== undefined)) {
+  if (start === undefined) {
     starts.set(id, (start = new Start(named ?? name, rebootCounter, named !== undefined)));
   }
   return start;

@@ -7,7 +7,7 @@ import { readRules } from '../../../../src/audit/findings/readRules';
 import { RulesFault } from '../../../../src/audit/findings/ruleReader';
 import { withException } from '../../../../src/audit/findings/withException';
 import { factTables } from '../../../../src/audit/findings/tables/factTables';
-import { meets, literal } from '../../../../src/audit/findings/values';
+import { literal, testOf } from '../../../../src/audit/findings/values';
 import { projectRoot } from '../../../host/projectPaths';
 import { schemaFaults } from '../../../fixtures/reportSchema';
 
@@ -95,23 +95,23 @@ describe('a rules file', () => {
 describe('a condition', () => {
   it('is never met by what is not known', () => {
     for (const condition of ['x', 0, false, { not: 'x' }, { lessThan: 5 }, { atLeast: '0s' }]) {
-      assert.equal(meets(undefined, condition), false);
+      assert.equal(testOf(condition)(undefined), false);
     }
   });
 
   it('takes * for any characters', () => {
-    assert.equal(meets('archive_app_2', 'archive_*'), true);
-    assert.equal(meets('archive_app_2', '*app*2'), true);
-    assert.equal(meets('ab', 'ab*b'), false);
-    assert.equal(meets('archive', { not: ['arc*', 'x'] }), false);
-    assert.equal(meets('.*', '.'), false);
+    assert.equal(testOf('archive_*')('archive_app_2'), true);
+    assert.equal(testOf('*app*2')('archive_app_2'), true);
+    assert.equal(testOf('ab*b')('ab'), false);
+    assert.equal(testOf({ not: ['arc*', 'x'] })('archive'), false);
+    assert.equal(testOf('.')('.*'), false);
   });
 
   it('counts what happened shortly before', () => {
     const minutes = [50, 9, 3, 1].map((one) => one * 60e6);
-    assert.equal(meets(minutes, { atLeast: 3, within: '10m' }), true);
-    assert.equal(meets(minutes, { atLeast: 4, within: '10m' }), false);
-    assert.equal(meets(minutes, { atLeast: 4 }), true);
+    assert.equal(testOf({ atLeast: 3, within: '10m' })(minutes), true);
+    assert.equal(testOf({ atLeast: 4, within: '10m' })(minutes), false);
+    assert.equal(testOf({ atLeast: 4 })(minutes), true);
   });
 });
 
@@ -136,7 +136,7 @@ describe('an exception that is added to a rules file', () => {
 
   it('covers nobody else where a name has an asterisk', () => {
     const condition = readRules(withException('', exception)).exceptions[0]?.where.role ?? '';
-    assert.deepEqual([meets('a*', condition), meets('admin', condition)], [true, false]);
+    assert.deepEqual([testOf(condition)('a*'), testOf(condition)('admin')], [true, false]);
   });
 
   it('is refused where the file has a mistake', () => {

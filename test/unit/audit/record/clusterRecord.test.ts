@@ -1,11 +1,13 @@
 import assert from 'node:assert/strict';
 import { ClusterRecord } from '../../../../src/audit/record/clusterRecord';
+import { ClusterRecords } from '../../../../src/audit/record/clusterRecords';
 import { stateAt } from '../../../../src/audit/record/clusterState';
 import { placesAt, type Life } from '../../../../src/audit/record/presence';
 import { atOnce } from '../../../../src/audit/slices';
 import { AuditLog } from '../../../../src/audit/table/auditLog';
+import { auditLogText } from '../../../bench/fixtures/auditLog';
 import { seededRandom } from '../../../fixtures/sample/random';
-import { clusterStory, recordLogs } from '../../../fixtures/cluster/clusterStory';
+import { clusterStory, smallCluster, recordLogs } from '../../../fixtures/cluster/clusterStory';
 import type { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
 import type { KnownEvent } from '../../../fixtures/cluster/simulatedHsm';
 
@@ -82,6 +84,53 @@ describe('the record of a cluster', () => {
     assert.deepEqual(stateAt(record, record.last), stateAt(anew, anew.last));
     for (const [log, { events }] of whole.entries()) {
       for (const row of events.keys()) assert.deepEqual(record.by(log, row), anew.by(log, row));
+    }
+  });
+
+  it('finds the copy of a command when the log of a second HSM arrives later', () => {
+    const cluster = smallCluster(1, false);
+    const client = cluster.connect().logIn('payments_app');
+    const key = client.makeTokenKey();
+    const from = cluster.now;
+    client.deleteKey(key);
+    const logs = recordLogs(
+      cluster.events,
+      ({ usecs, opcode }) => usecs >= from && opcode === 'CN_TOMBSTONE_OBJECT',
+    );
+    const record = atOnce(ClusterRecord.inSteps(logs, new ClusterRecord(logs.slice(0, 1))));
+    assert.ok(logs.length > 1);
+    assert.equal(logs.filter((_, log) => record.copyOf(log, 0) === undefined).length, 1);
+  });
+
+  it('names the same senders and copies without following users and keys', () => {
+    const logs = recordLogs(
+      clusterStory(3).events.map((events) => events.filter((_, at) => at % 50 > 4)),
+    );
+    const record = new ClusterRecord(logs);
+    assert.ok(record.gaps.length > 3);
+    const senders = atOnce(ClusterRecords.inSteps(logs));
+    for (const [log, { events }] of logs.entries()) {
+      for (const row of events.keys()) {
+        const actor = record.by(log, row);
+        const { name, sure } = senders.by(log, row, false);
+        assert.deepEqual([name, sure], [actor.name, actor.sure]);
+        assert.deepEqual(senders.by(log, row), actor);
+        assert.equal(senders.copyOf(log, row), record.copyOf(log, row));
+      }
+    }
+  });
+
+  it('finds the key that had a handle at a time, and the last event before it', () => {
+    const { table } = AuditLog.of(auditLogText(20_000, 1));
+    const record = new ClusterRecord([{ table, name: 'hsm' }]);
+    const [hsm = assert.fail()] = record.hsms;
+    const reused = record.keys.filter(({ handle }) => handle === 131_071);
+    assert.ok(reused.length > 100 && [...table.parts()].length > 1);
+    assert.equal(record.keys.withHandle(131_071).length, reused.length);
+    assert.equal(record.keys.withHandleAt(7, record.last), undefined);
+    for (const { made = assert.fail() } of reused.slice(1)) {
+      assert.deepEqual(record.keys.withHandleAt(131_071, made.time)?.made, made);
+      assert.equal(record.lastEventOf(hsm, made.time - 1), table.time(made.event - 1));
     }
   });
 
