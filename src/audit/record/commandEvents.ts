@@ -53,7 +53,8 @@ export class CommandEvents {
       case 'tombstone-key':
       case 'change-key':
       case 'use-key':
-        for (const handle of event.fields.keys) this.onKey(event, handle, isCopy);
+        this.onKey(event, event.fields.key, isCopy);
+        this.onKey(event, event.fields.secondKey, isCopy);
         return;
       default:
         return;
@@ -135,6 +136,7 @@ export class CommandEvents {
   }
 
   private onKey(event: ReadEvent, handle: ExactNumber, isCopy: boolean): void {
+    if (handle === 0) return;
     const { command } = event.fields.facts;
     const { life } = event.start;
     const { keys } = this.tables;

@@ -133,21 +133,10 @@ export function commandFacts(shape: Shape): CommandFacts {
 
 /** The keys that a command was run on. */
 export function keysOf(table: EventTable, row: number): readonly ExactNumber[] {
-  return keysAmong(
-    table.exactHandle(row, 'privateKey'),
-    table.exactHandle(row, 'publicKey'),
-    table.exactHandle(row, 'key'),
-  );
-}
-
-/** The same of the handles that an event prints, 0 for each that it lacks. */
-export function keysAmong(
-  secret: ExactNumber,
-  publicKey: ExactNumber,
-  other: ExactNumber,
-): readonly ExactNumber[] {
+  const secret = table.exactHandle(row, 'privateKey');
+  const publicKey = table.exactHandle(row, 'publicKey');
   if (secret !== 0 && publicKey !== 0) return [secret, publicKey];
   // `Key Handle` stands beside the two others in some logs, with a number of its own.
-  const handle = secret || publicKey || other;
+  const handle = secret || publicKey || table.exactHandle(row, 'key');
   return handle === 0 ? [] : [handle];
 }

@@ -2,6 +2,18 @@ import type { ExactNumber } from '../text/exactNumber';
 import { logOf, rowOf, type Place } from './recordLog';
 import { IntegerList, none, NumberList } from './numberList';
 
+/** A list that is cheaper to make than an array. */
+interface HsmChain {
+  readonly hsm: number;
+  readonly others: HsmChain | undefined;
+}
+
+function includes(chain: HsmChain | undefined, hsm: number): boolean {
+  let link = chain;
+  while (link !== undefined && link.hsm !== hsm) link = link.others;
+  return link !== undefined;
+}
+
 /** A command whose copies may still come. */
 interface Action {
   readonly subject: Subject;
@@ -10,7 +22,7 @@ interface Action {
   readonly event: Place;
   readonly time: number;
   /** The HSMs that have recorded it. */
-  readonly hsms: string[];
+  hsms: HsmChain;
   /** The one before on the same subject, and how many there are. */
   readonly before: Action | undefined;
   readonly depth: number;
@@ -20,7 +32,7 @@ interface Action {
 interface HsmEvent {
   readonly place: Place;
   readonly time: number;
-  readonly start: { readonly hsm: string };
+  readonly start: { readonly hsmNumber: number };
 }
 
 /** No more of the same commands are looked through, however fast they come. */
@@ -55,7 +67,7 @@ class Recent {
     let action = this.lastOn(subject);
     for (; action !== undefined && time - action.time <= this.longest; action = action.before) {
       const maySame = by === undefined || action.by === undefined || action.by === by;
-      if (maySame && !action.hsms.includes(start.hsm)) return action;
+      if (maySame && !includes(action.hsms, start.hsmNumber)) return action;
     }
     return undefined;
   }
@@ -67,7 +79,8 @@ class Recent {
     const before = isInTime && last.depth < mostAtOnce ? last : undefined;
     const depth = before === undefined ? 0 : before.depth + 1;
     if (newest !== undefined && time - newest.time <= longest) others.set(newest.subject, newest);
-    this.newest = { subject, by, event: place, time, hsms: [start.hsm], before, depth };
+    const hsms = { hsm: start.hsmNumber, others: undefined };
+    this.newest = { subject, by, event: place, time, hsms, before, depth };
     if (others.size > mostRemembered && time - this.oldest > longest) {
       for (const [old, action] of others) {
         if (time - action.time > longest) others.delete(old);
@@ -120,7 +133,7 @@ export class Copies {
       recent.add(subject, event, by);
       return undefined;
     }
-    original.hsms.push(event.start.hsm);
+    original.hsms = { hsm: event.start.hsmNumber, others: original.hsms };
     this.add(event.place, original.event);
     return original;
   }

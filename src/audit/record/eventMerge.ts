@@ -84,29 +84,27 @@ export function* visitInOrder(
 ): Generator<undefined, number, undefined> {
   const heap = starts.map(({ start, rows }) => new Cursor(start, rows, logs));
   heap.sort((one, other) => one.due - other.due);
-  let time = before;
+  const last = { usecs: before };
   while (heap.length > 0) {
-    time = visitSome(heap, time, visitor);
+    visitSome(heap, last, visitor);
     yield;
   }
-  return time;
+  return last.usecs;
 }
 
 /** One step. A function of its own, as loops in generators run much slower. */
-function visitSome(heap: Cursor[], before: number, visitor: EventVisitor): number {
-  let time = before;
+function visitSome(heap: Cursor[], last: { usecs: number }, visitor: EventVisitor): void {
   for (let visited = 0; visited < eventsOfStep; visited++) {
     const cursor = heap[0];
     if (cursor === undefined) break;
-    if (Number.isNaN(cursor.time)) cursor.time = time;
-    time = cursor.time;
+    if (Number.isNaN(cursor.time)) cursor.time = last.usecs;
+    last.usecs = cursor.time;
     visitor.visit(cursor);
     cursor.next();
     if (!cursor.isDone && isFirst(cursor, heap)) continue;
     cursor.lookAhead();
     settle(heap);
   }
-  return time;
 }
 
 /** Whether the first one is due no later than both of its children. */

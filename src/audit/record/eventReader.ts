@@ -4,7 +4,7 @@ import { TablePiece } from '../scan/tablePiece';
 import { Vocabulary } from '../scan/vocabulary';
 import { EventTable } from '../table/eventTable';
 import type { ExactNumber } from '../text/exactNumber';
-import { commandFacts, keysAmong, keysOf, type CommandFacts } from './commands';
+import { commandFacts, keysOf, type CommandFacts } from './commands';
 
 /** By the numbers of shapes. */
 const factsOfVocabulary = new WeakMap<Vocabulary, (CommandFacts | undefined)[]>();
@@ -89,11 +89,17 @@ export class EventReader {
     return this.name(this.facts.shape.userId);
   }
 
-  /** As `keysOf`. */
-  get keys(): readonly ExactNumber[] {
+  /** The first of `keysOf`; 0 where it has none. */
+  get key(): ExactNumber {
     const { privateKey, publicKey, key, wideKeys } = this.facts.shape;
-    if (wideKeys) return keysOf(this.table, this.row);
-    return keysAmong(this.extra(privateKey), this.extra(publicKey), this.extra(key));
+    if (wideKeys) return keysOf(this.table, this.row)[0] ?? 0;
+    return this.extra(privateKey) || this.extra(publicKey) || this.extra(key);
+  }
+
+  /** The public key where it names a pair; else 0. */
+  get secondKey(): ExactNumber {
+    const { publicKey, wideKeys } = this.facts.shape;
+    return wideKeys || this.extra(publicKey) !== 0 ? (keysOf(this.table, this.row)[1] ?? 0) : 0;
   }
 
   private name(place: number): string | undefined {

@@ -11,12 +11,13 @@ export class NumberList {
   }
 
   add(value: number): void {
-    if (this.count === this.room.length) this.grow();
+    if (this.count === this.room.length) this.reserve(2 * this.count);
     this.room[this.count++] = value;
   }
 
-  private grow(): void {
-    const wider = new Float64Array(2 * this.count);
+  reserve(length: number): void {
+    if (length <= this.room.length) return;
+    const wider = new Float64Array(length);
     wider.set(this.room);
     this.room = wider;
   }
@@ -52,19 +53,27 @@ export class IntegerList {
 
   /** @param index may be past the end */
   set(index: number, value: number): void {
-    if (index >= this.room.length) this.grow(index);
+    if (index >= this.room.length) this.reserve(2 * index);
     if (index >= this.count) this.count = index + 1;
     this.room[index] = ~value;
   }
 
-  private grow(index: number): void {
-    const wider = new Int32Array(2 * index);
+  reserve(length: number): void {
+    if (length <= this.room.length) return;
+    const wider = new Int32Array(length);
     wider.set(this.room);
     this.room = wider;
   }
 
   at(index: number): number {
     return ~(this.room[index] ?? 0);
+  }
+}
+
+/** Makes room for so many rows in each list among the members of a table. */
+export function reserveRows(table: object, rows: number): void {
+  for (const column of Object.values(table)) {
+    if (column instanceof NumberList || column instanceof IntegerList) column.reserve(rows);
   }
 }
 

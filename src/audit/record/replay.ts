@@ -2,6 +2,7 @@ import { CommandEvents } from './commandEvents';
 import { visitInOrder, type EventVisitor } from './eventMerge';
 import { HsmEvents } from './hsmEvents';
 import { HsmLife } from './hsms';
+import { reserveRows } from './numberList';
 import type { RecordLog } from './recordLog';
 import { SenderEvents } from './senderEvents';
 import { hsmOf, startEvents, startId, type StartEvents } from './startEvents';
@@ -66,6 +67,8 @@ export class Replay implements EventVisitor {
     const { userIds, logins, witnesses } = this.tables;
     const late = userIds.learned + logins.foundLate + witnesses.size;
     const starts = events.map((one) => ({ start: this.startFor(one), rows: one.rows }));
+    if (this.read.length === 0)
+      this.reserve(events.reduce((sum, { rows }) => sum + rows.length, 0));
     this.time = Math.max(this.time, yield* visitInOrder(starts, logs, this.time, this));
     if (userIds.learned + logins.foundLate + witnesses.size > late) this.answers = {};
     this.read = logs.map((log) => {
@@ -74,6 +77,17 @@ export class Replay implements EventVisitor {
     });
     this.isReading = false;
     return true;
+  }
+
+  /** Columns that grow are copied each time, so they begin with about the size that a busy log needs. */
+  private reserve(events: number): void {
+    const { logins, keys, copies } = this.tables;
+    const rows = Math.ceil(events / 4);
+    reserveRows(logins.stays, rows);
+    reserveRows(logins.all, Math.ceil(rows / Math.max(1, this.lives.size)));
+    if (this.lives.size > 1) reserveRows(copies, 2 * rows);
+    if (this.commandEvents === undefined) return;
+    for (const table of [keys, keys.all]) reserveRows(table, rows);
   }
 
   private isGrown(logs: readonly RecordLog[]): boolean {

@@ -87,25 +87,30 @@ export class SenderEvents {
       case 'destroy-key':
       case 'tombstone-key':
       case 'change-key': {
-        const handle = fields.keys[0];
+        const handle = fields.key || undefined;
         // Older firmware does not print which key was shared.
         return (handle !== undefined || command === 'change-key') && this.isCopy(event, handle);
       }
       case 'extract-key':
-        for (const handle of fields.keys) this.tables.copies.keyOut(handle, event);
-        return false;
       case 'insert-key':
-        for (const handle of fields.keys) this.tables.copies.keyIn(handle, event);
+        this.foldKey(event, fields.key);
+        this.foldKey(event, fields.secondKey);
         return false;
       default:
         return false;
     }
   }
 
+  private foldKey(event: ReadEvent, handle: ExactNumber): void {
+    if (handle === 0) return;
+    if (event.fields.facts.command === 'extract-key') this.tables.copies.keyOut(handle, event);
+    else this.tables.copies.keyIn(handle, event);
+  }
+
   /** A command that several HSMs refuse for the same reason is one attempt. */
   private foldFailure(event: ReadEvent): void {
     const { fields } = event;
-    const subject = fields.keys[0] ?? fields.targetUser ?? fields.user;
+    const subject = fields.key || (fields.targetUser ?? fields.user);
     this.isCopy(event, subject, `${fields.facts.opcode} ${fields.facts.responseCode}`);
   }
 

@@ -75,10 +75,7 @@ export class Users {
   isFromStart = false;
 
   private find(name: string, type: string | undefined): User | undefined {
-    for (const user of this.latest.get(name) ?? []) {
-      if (isSameType(user.type, type)) return user;
-    }
-    return undefined;
+    return this.latest.get(name)?.find((user) => isSameType(user.type, type));
   }
 
   private add(
@@ -89,8 +86,8 @@ export class Users {
   ): User {
     const user = new User(name, type, made, isFirst);
     this.all.push(user);
-    const others = this.latest.get(name)?.filter((one) => !isSameType(one.type, type)) ?? [];
-    this.latest.set(name, [user, ...others]);
+    const others = this.latest.get(name)?.filter((one) => !isSameType(one.type, type));
+    this.latest.set(name, others === undefined ? [user] : [user, ...others]);
     return user;
   }
 

@@ -96,7 +96,7 @@ describe('the record of a cluster', () => {
     const logs = recordLogs(
       cluster.events,
       ({ usecs, opcode }) => usecs >= from && opcode === 'CN_TOMBSTONE_OBJECT',
-    );
+    ).filter(({ events }) => events.length > 0);
     const record = atOnce(ClusterRecord.inSteps(logs, new ClusterRecord(logs.slice(0, 1))));
     assert.ok(logs.length > 1);
     assert.equal(logs.filter((_, log) => record.copyOf(log, 0) === undefined).length, 1);
