@@ -1,5 +1,5 @@
 import { Ended } from '../event/ended';
-import { inParts } from '../explore/inParts';
+import { inParts } from '../inParts';
 import type { ClusterRecord } from '../record/clusterRecord';
 import { documentedName } from '../record/commands';
 import { NumberList } from '../record/numberList';
