@@ -1,6 +1,6 @@
-// Compiles assembly/ to WebAssembly and writes it as a module that holds it as text, so that
-// tests, bundles and benches need no file beside them. Does nothing where that is up to date.
-// `node scripts/assembly.mjs`; scripts/compile.mjs and webpack.config.js run it first.
+// Compiles assembly/ to WebAssembly and embeds it in a JavaScript module, so that tests, bundles
+// and benches need no extra file. Skips output that is up to date. Run by scripts/compile.mjs and
+// webpack.config.js.
 import { createHash } from 'node:crypto';
 import {
   existsSync,
@@ -18,7 +18,7 @@ import { fileURLToPath } from 'node:url';
 const root = path.resolve(fileURLToPath(import.meta.url), '../..');
 const sources = path.join(root, 'assembly');
 
-/** Each program, the folder of src/ whose types know it, and how many pages of memory it lays out itself. */
+/** Per program: its folder in src/, and the memory pages that it manages itself. */
 const programs = [
   { name: 'scan', folder: 'audit/scan', pages: 64 },
   { name: 'print', folder: 'audit/print', pages: 140 },
@@ -29,7 +29,7 @@ const compiler = readFileSync(path.join(root, 'node_modules/assemblyscript/packa
 const texts = readdirSync(sources).map((file) => readFileSync(path.join(sources, file), 'utf8'));
 
 for (const { name, folder, pages } of programs) {
-  /** Stands where the compiler puts the JavaScript of src/; its types are in the .d.ts beside it. */
+  /** Goes with the compiler's output. Its types are in a .d.ts file in src/. */
   const target = path.join(root, `out/src/${folder}/${name}Module.js`);
   const options = [
     '--runtime stub --enable simd -O3 --noAssert --use abort=',
@@ -49,7 +49,7 @@ for (const { name, folder, pages } of programs) {
   if (status !== 0) process.exit(status ?? 1);
   const text = readFileSync(binary).toString('base64');
   rmSync(binary);
-  // Moved into place whole: parts of the test run compile at the same time.
+  // Write atomically: several test parts compile at once.
   const fresh = `${target}.${process.pid}`;
   writeFileSync(fresh, `${stamp}'use strict';\nexports.${name}Module =\n  '${text}';\n`);
   renameSync(fresh, target);

@@ -56,7 +56,7 @@ const benches = [
   { name: 'bundle', what: 'sizes of the bundles and the time to activate', bundles: true },
 ];
 
-/** @param {readonly string[]} names none: all */
+/** @param {readonly string[]} names empty for all */
 function chosenBenches(names) {
   const unknown = names.find((name) => !benches.some((bench) => bench.name === name));
   if (unknown !== undefined) {
@@ -66,7 +66,7 @@ function chosenBenches(names) {
   return benches.filter(({ name }) => names.length === 0 || names.includes(name));
 }
 
-/** @returns whether it came to its end */
+/** @returns whether it succeeded */
 function run(args) {
   const { status, error } = spawnSync(process.execPath, args, { cwd: root, stdio: 'inherit' });
   if (status === 0) return true;
@@ -74,7 +74,7 @@ function run(args) {
   return false;
 }
 
-/** What the figures were measured on. Other work at the same time makes them worse. */
+/** Describes the machine. Other load on it worsens the figures. */
 function printMachine() {
   console.log(`## Machine
 
@@ -123,7 +123,7 @@ function tryBenches(chosen) {
 }
 
 function runBenches(chosen, scratch, profileFolder) {
-  // Built beside dist/: whoever tries the extension meanwhile keeps the bundles there.
+  // Build outside dist/, which a running extension may be using.
   const bundles = path.join(scratch, 'dist');
   const webpack = ['node_modules/webpack-cli/bin/cli.js', 'build', '--mode', 'production'];
   const bench = ['--env', 'bench', '--output-path', bundles];

@@ -1,12 +1,12 @@
-// npm run build: the bundles in dist/, made afresh so that nothing of an earlier build stays in the .vsix.
-//   --development   for a person who debugs: readable, with source maps
+// npm run build: rebuilds dist/ from scratch, so that no stale file ends up in the .vsix.
+// With --development, the bundles are readable and have source maps.
 import { spawnSync } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import path from 'node:path';
 import { root, setup } from './setup.mjs';
 
-// npm runs `prepare` to pack the project, also where it is installed from git, and after each
-// `npm install` in a checkout. Only what is packed needs the bundles then.
+// npm runs `prepare` when packing (which includes installing from git) and after every `npm
+// install` in a checkout. Only packing needs the bundles.
 if (process.env.npm_lifecycle_event === 'prepare' && !process.env.npm_package_resolved) {
   process.exit();
 }

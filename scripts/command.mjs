@@ -1,4 +1,4 @@
-// Runs a command of the test run: its output is kept, and it ends in time.
+// Runs a test command with a timeout and captures its output.
 import { spawn } from 'node:child_process';
 import { clearTimeout, setTimeout } from 'node:timers';
 
@@ -12,8 +12,7 @@ const running = new Set();
  */
 
 /**
- * Runs Node with arguments until it ends, or ends it with all that it started.
- *
+ * Runs Node. On timeout, kills it and its children.
  * @param {readonly string[]} args
  * @param {{ cwd: string; env?: Record<string, string>; timeoutMs: number }} options
  * @returns {Promise<CommandResult>}
@@ -51,7 +50,7 @@ export function runNode(args, { cwd, env, timeoutMs }) {
   });
 }
 
-/** Ends everything that runs: politely, then not. */
+/** Stops all running commands, gracefully and then by force. */
 export async function stopAll() {
   await Promise.all([...running].map(stop));
 }
@@ -72,7 +71,7 @@ function signal(child, name) {
   try {
     process.kill(-child.pid, name);
   } catch (error) {
-    // ESRCH: nothing of the group is left.
+    // ESRCH: the process group has already exited.
     if (error.code !== 'ESRCH') throw error;
   }
 }

@@ -1,5 +1,5 @@
-// Compiles src/ and test/ to out/ with the type check, after deleting what has lost its source there:
-// a test that was renamed would else run under its old name too. What is written in AssemblyScript too.
+// Type-checks and compiles src/, test/ and assembly/ to out/. Deletes stale output first, or a
+// renamed test would also run under its old name.
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
@@ -21,15 +21,15 @@ const assembly = spawnSync(process.execPath, ['scripts/assembly.mjs'], {
 });
 if (assembly.status !== 0) process.exit(assembly.status ?? 1);
 const arguments_ = process.argv.slice(2);
-/** @returns whether the types are right */
+/** @returns whether the type check passed */
 const compile = (project) =>
   spawnSync(
     process.execPath,
-    // With room for what is soon forgotten, less time goes into collecting it.
+    // A larger young generation cuts garbage collection time.
     ['--max-semi-space-size=64', 'node_modules/typescript/bin/tsc', '-p', project, ...arguments_],
     { cwd: root, stdio: 'inherit' },
   ).status === 0;
 const isRight = compile('.');
-// The pages of webviews know a browser and no Node; webpack makes their JavaScript.
+// Webviews use browser types instead of Node's. webpack emits their JavaScript.
 const isPageRight = arguments_.includes('--noCheck') || compile('src/webview');
 process.exitCode = isRight && isPageRight ? 0 : 1;

@@ -1,10 +1,10 @@
-// The page that VS Code shows of the installed extension. VS Code opens no file from there and takes
-// pictures from the web alone: so the page has none, and the pages of docs/ stand behind the README.
+// Builds the extension's details page. VS Code cannot open local links or pictures from it, so
+// pictures are dropped and docs/ is appended to the README.
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { root } from './setup.mjs';
 
-/** Sections of the README for somebody who has not installed the extension, or works on it. */
+/** README sections that users of the installed extension do not need. */
 const leftOut = ['Get started', 'Develop'];
 const link = /(!?)\[([^\]]*)\]\(([^)\s]+)\)/g;
 
@@ -12,15 +12,14 @@ function read(file) {
   return readFileSync(path.join(root, file), 'utf8');
 }
 
-/** The README's sections without those that are left out. */
 function readme() {
   const sections = read('README.md').split(/^(?=## )/m);
   return sections.filter((text) => !leftOut.includes(/^## (.+)/.exec(text)?.[1])).join('');
 }
 
 /**
- * Where each heading is found: `docs/checks.md#notes` and `docs/checks.md` to the id on the whole page. Of
- * several equal headings VS Code finds the first: a later one is found by the title of its page.
+ * Maps links such as `docs/checks.md#notes` and `docs/checks.md` to ids on the combined page. VS
+ * Code only finds the first of several equal headings, so later ones map to their page's title.
  */
 function headingIds(pages) {
   const ids = new Map();

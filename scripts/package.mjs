@@ -25,7 +25,7 @@ if (!process.argv.includes('--built')) {
 rmSync(path.join(root, file), { force: true });
 mkdirSync(path.join(root, 'out'), { recursive: true });
 writeFileSync(path.join(root, page), extensionPage());
-// The bundles hold what they need of node_modules; the links of the page need no repository.
+// Dependencies are bundled, and the page's links need no repository.
 run([
   'node_modules/@vscode/vsce/vsce',
   'package',

@@ -1,5 +1,4 @@
-// The parts of `npm test`, in their order: what others need and what takes long begins first, so that no
-// core waits at the end.
+// The parts of `npm test`. Prerequisites and slow parts come first, so no core idles at the end.
 
 /**
  * @typedef {object} Part
@@ -16,15 +15,15 @@
  */
 
 const mocha = 'node_modules/mocha/bin/mocha.js';
-/** Room for what is soon forgotten: less time goes into collecting it. */
+/** A larger young generation cuts garbage collection time. */
 const roomy = '--max-semi-space-size=64';
 const reporter = 'out/test/host/countingReporter.js';
 const oldest = '1.100';
 const newest = '1.139';
-/** Window tests that run in the oldest VS Code too. All in both would take longer than anyone waits. */
+/** Window tests that also run in the oldest VS Code. Running all twice would take too long. */
 const basics = ['log/auditLog', 'cluster/sampleCluster'];
 
-/** Extension tests that put other logs through the same calls of VS Code: the newest one is enough. */
+/** Extension tests that only vary the logs, not the API calls. The newest VS Code is enough. */
 const otherLogs = [
   'hostile',
   'editor/badInput',
@@ -63,9 +62,9 @@ export const parts = [
     what: 'VS Code and Chromium are there to test in',
     run: ['out/test/host/prepare.js'],
     after: ['types'],
-    minutes: 12, // the first time it downloads
+    minutes: 12, // the first run downloads
   },
-  // Two parts, so that two cores have the same to do.
+  // Split in two to balance two cores.
   ...['log', 'cluster'].map((folder) => ({
     name: `window-${folder}`,
     what: `window tests of the installed .vsix in VS Code ${newest}: ${folder}`,
@@ -127,15 +126,14 @@ export const parts = [
   },
 ];
 
-/** The parts that end before a part starts. */
+/** The parts that must finish before this one starts. */
 export function before({ after = [], needs = [] }) {
   return [...after, ...needs];
 }
 
 /**
- * The parts that were asked for, each with what it needs. `window` is every part that begins so.
- *
- * @param {readonly string[]} names none: all
+ * The named parts and their prerequisites. `window` selects every part with that prefix.
+ * @param {readonly string[]} names empty for all
  */
 export function chosenParts(names) {
   if (names.length === 0) return parts;

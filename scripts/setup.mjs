@@ -1,5 +1,5 @@
-// Makes sure that node_modules/ is there and is what package-lock.json asks for.
-// `node scripts/setup.mjs`, and the first step of every script here. Needs no package itself.
+// Ensures that node_modules/ matches package-lock.json. Every script runs this first, so it must
+// have no dependencies.
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
@@ -8,10 +8,10 @@ import { fileURLToPath } from 'node:url';
 /** The project's root, absolute. */
 export const root = path.resolve(fileURLToPath(import.meta.url), '../..');
 const oldestNode = [20, 19];
-/** Tells the scripts that a script starts which project is set up already. */
+/** Tells child scripts which project is already set up. */
 const doneVariable = 'CLOUDHSM_SETUP_DONE';
 
-/** Installs the dependencies if they are missing or others than the lockfile's. Ends the process when it cannot. */
+/** Installs the dependencies if they are missing or outdated. Exits on failure. */
 export function setup() {
   if (process.env[doneVariable] === root) return;
   checkNode();
@@ -46,8 +46,8 @@ function install() {
 }
 
 /**
- * npm as `spawn` wants it. Started from an npm script, npm names its own JavaScript file, which needs
- * no shell on any system; else Windows needs one for npm.cmd.
+ * The `spawn` arguments for npm. Inside an npm script, npm's JavaScript file is known and needs no
+ * shell. Otherwise Windows needs one for npm.cmd.
  * @param {string[]} args
  */
 export function npmCommand(args) {
@@ -58,7 +58,7 @@ export function npmCommand(args) {
   return { command: 'npm', args, shell: process.platform === 'win32' };
 }
 
-/** Compares npm's record of what it installed with the lockfile: the time of a file says little. */
+/** Compares npm's install record with the lockfile, since file times are unreliable. */
 function reasonToInstall() {
   const record = path.join(root, 'node_modules', '.package-lock.json');
   if (!existsSync(record)) return 'they are missing';

@@ -80,6 +80,6 @@ const child = spawn(
   [path.join(root, 'out/test/host/start.js'), JSON.stringify(options)],
   { cwd: root, stdio: 'inherit' },
 );
-// Ctrl-C reaches the child too; it stops what it started, then this ends with it.
+// Ctrl-C also reaches the child. Wait for it to clean up and exit.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => child.kill(signal));
 child.once('exit', (code) => process.exit(code ?? 1));

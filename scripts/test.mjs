@@ -13,11 +13,11 @@ import { root, setup } from './setup.mjs';
 
 const atOnce = 2;
 const minuteMs = 60_000;
-/** How long a part may take where it says nothing: a slow machine with two parts at once takes half of it. */
+/** The default timeout: twice what a slow machine takes with two parts at once. */
 const partMinutes = 8;
-/** How much of a failure the summary says again. The whole of it stands above. */
+/** How many lines of a failure the summary repeats. */
 const repeatedLines = 12;
-/** After this long the parts that still run are ended, and the summary is printed. */
+/** After this, running parts are killed and the summary is printed. */
 const totalMs = 14.5 * minuteMs;
 
 async function main() {
@@ -66,7 +66,7 @@ async function runParts(parts, scratch, grep) {
   return parts.map((part) => done.get(part.name));
 }
 
-/** @param {number} leftMs what is left of the whole run's time */
+/** @param {number} leftMs the time left for the whole run */
 async function runPart(part, scratch, grep, leftMs) {
   const start = Date.now();
   const file = path.join(scratch, `${part.name}.json`);
@@ -83,7 +83,7 @@ async function runPart(part, scratch, grep, leftMs) {
   return counted(part, result, Date.now() - start, part.counts ? counts(file) : undefined);
 }
 
-/** What mocha counted, or undefined when it did not come to its end. */
+/** Mocha's counts; undefined if it did not finish. */
 function counts(file) {
   try {
     return JSON.parse(readFileSync(file, 'utf8'));
@@ -93,7 +93,7 @@ function counts(file) {
   }
 }
 
-/** A part that did not run to its end, or ran nothing, is a failure of its own. */
+/** A part that did not finish, or ran no tests, counts as a failure. */
 function counted(part, { output, problem }, ms, mochaCounts) {
   if (!part.counts || !mochaCounts) {
     const reason = problem ?? (part.counts ? 'it ended without counts' : undefined);
@@ -129,7 +129,7 @@ function summary(results) {
   return failed > 0 ? 1 : 0;
 }
 
-/** Says a part's failures once more at the end: a build server may keep no more than the last lines. */
+/** Repeats a part's failures at the end, since CI may keep only the last lines. */
 function repeatFailures({ part, output, failures = [] }) {
   if (failures.length === 0 && output.trim()) {
     console.log(`\n✖ ${part.name}, its last lines:`);

@@ -8,7 +8,7 @@ export class ConfigValue<Value> implements vscode.Disposable {
 
   /**
    * @param key without the section: `connections` for `cloudhsm.connections`
-   * @param fallback the default that is declared for it
+   * @param fallback the declared default
    */
   constructor(
     private readonly key: string,
@@ -24,7 +24,7 @@ export class ConfigValue<Value> implements vscode.Disposable {
     return vscode.workspace.getConfiguration(this.section).get(this.key, this.fallback);
   }
 
-  /** The value for a file, which its folder's settings may have. */
+  /** The value for a file, including its folder's settings. */
   valueFor(resource: vscode.Uri): Value {
     return vscode.workspace.getConfiguration(this.section, resource).get(this.key, this.fallback);
   }

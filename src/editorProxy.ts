@@ -7,16 +7,16 @@ import {
 } from './sources/cloudwatch/calls/proxyChoice';
 
 /**
- * The proxy of VS Code's settings, where VS Code leaves it to the extension. By default it puts its proxy
- * into every request of an extension by itself; with `http.proxySupport` at `on` only into those that have
- * no agent, and the AWS SDK's all have one.
+ * VS Code's proxy settings, for when the extension must apply them itself. By default VS Code
+ * proxies every request. With `http.proxySupport` set to `on`, it skips those that have an agent,
+ * as all AWS SDK requests do.
  */
 export class EditorProxy implements vscode.Disposable {
   private readonly support = new ConfigValue('proxySupport', 'override', 'http');
   private readonly proxy = new ConfigValue('proxy', '', 'http');
   private readonly except = new ConfigValue<readonly string[]>('noProxy', [], 'http');
 
-  /** Undefined where VS Code sees to it, or is told to use none. */
+  /** Undefined if VS Code applies the proxy itself, or proxy support is off. */
   choice(): ProxyChoice | undefined {
     if (this.support.value !== 'on') return undefined;
     return proxyChoice(() => {

@@ -38,22 +38,20 @@ interface Manifest {
   readonly contributes: { readonly commands: readonly { readonly command: string }[] };
 }
 
-/** What `deactivate` does: VS Code gives it nothing to find that by. */
+/** Module state, because VS Code passes no context to `deactivate`. */
 let atEnd = (): Promise<void> => Promise.resolve();
 
-/** VS Code waits for it, a few seconds, before the window is closed or loaded again. */
+/** VS Code waits a few seconds for this before it closes or reloads the window. */
 export function deactivate(): Promise<void> {
   return atEnd();
 }
 
 /**
- * Registers stand-ins. What they stand for is in bundles of their own and loads on first use:
- * `workbench.ts` for the sidebar, files and commands, `language.ts` for the features of the editor.
+ * Registers proxies that load their bundles on first use: `workbench.ts` for the sidebar, files and
+ * commands, `language.ts` for editor features. Keep this file's static imports light.
  *
- * It does so in two turns, so that neither a key nor the other extensions that VS Code activates with it wait for all
- * of it: first what a log in front of a person needs, then documents of its own and commands.
- *
- * @returns when all is registered: VS Code waits for that with whatever needs it
+ * Takes two event loop turns, so as not to block typing or other extensions: first what an open log
+ * needs, then virtual files and commands. VS Code awaits the result before using those.
  */
 export async function activate({
   subscriptions,
@@ -63,7 +61,7 @@ export async function activate({
   globalStorageUri,
   extensionUri,
 }: vscode.ExtensionContext): Promise<void> {
-  // Asked for first, it comes before that of a bundle.
+  // Scheduled first, so that it runs before any bundle loads.
   const secondTurn = nextTurn();
   if (vscode.l10n.bundle !== undefined) l10n.config({ contents: vscode.l10n.bundle });
   const log = vscode.window.createOutputChannel('CloudHSM', { log: true });
@@ -72,7 +70,7 @@ export async function activate({
 
   const workbench = lazy(async () => {
     await nextTurn();
-    // Compiling all of it at once would hold up the window's first log for longer than a frame.
+    // Compiling all bundles in one turn would block for longer than a frame.
     await import(/* webpackChunkName: "log" */ './audit/table/auditLog.js');
     await nextTurn();
     const { Workbench } = await import(/* webpackChunkName: "workbench" */ './workbench.js');
@@ -133,7 +131,7 @@ export async function activate({
   );
 
   await secondTurn;
-  /** @param saved why its files are not written, and what Save As does; left out: VS Code's own words */
+  /** @param saved the read-only message; defaults to VS Code's own */
   const files = (
     scheme: string,
     of: (workbench: Workbench) => { readonly files: ReadonlyFiles },

@@ -38,7 +38,7 @@ import { ResultColours } from './queries/resultColours';
 import { ResultDefinitions } from './queries/resultDefinitions';
 import type { Workbench } from './workbench';
 
-/** Registers what the editor offers in audit logs and decoded views. Loaded when the first one opens. */
+/** Registers the language features. Loaded when the first log or query opens. */
 export function registerLanguage(workbench: Workbench): vscode.Disposable {
   const { decoded, reader } = workbench;
   const viewOf = (uri: vscode.Uri) => decoded.get(uri);
@@ -62,7 +62,7 @@ export function registerLanguage(workbench: Workbench): vscode.Disposable {
   );
 }
 
-/** What helps to read an audit log, and to find the way in it. */
+/** Reading and navigation features for audit logs. */
 function registerReading({ audit, decoded, reader, streams }: Workbench): vscode.Disposable {
   const { languages } = vscode;
   const hintSetting = new ConfigValue<'on' | 'off'>('inlayHints', 'on');
@@ -86,7 +86,7 @@ function registerReading({ audit, decoded, reader, streams }: Workbench): vscode
   );
 }
 
-/** VS Code asks for an outline anew when the text changes or another provider is there. */
+/** Re-registers when a setting changes: only that or an edit makes VS Code refresh an outline. */
 function registerOutline(audit: Workbench['audit']): vscode.Disposable {
   const groups = new ConfigValue<OutlineChoice['groups']>('outline.groups', 'day');
   const events = new ConfigValue<OutlineChoice['events']>('outline.events', 'auto');
@@ -109,7 +109,6 @@ function registerOutline(audit: Workbench['audit']): vscode.Disposable {
   );
 }
 
-/** What helps to read CloudTrail events. */
 function registerTrail({ trail }: Workbench): vscode.Disposable {
   const lookup: TrailLookup = (uri) => trail.get(uri);
   return vscode.Disposable.from(
@@ -118,7 +117,6 @@ function registerTrail({ trail }: Workbench): vscode.Disposable {
   );
 }
 
-/** What helps to write queries, and leads on from what they gave. */
 function registerQueries({
   queries,
   results,
@@ -144,7 +142,7 @@ function registerQueries({
   );
 }
 
-/** What the checks and the audit rules find, and what may be done about it. */
+/** Diagnostics from checks and audit rules, and their quick fixes. */
 function registerProblems({
   audit,
   decoded,

@@ -1,7 +1,4 @@
-/**
- * Makes something on its first use, such as what a bundle of its own holds. One that failed is tried
- * again the next time.
- */
+/** Calls `make` on first use and caches the result. After a failure, the next call retries. */
 export function lazy<Value>(make: () => Promise<Value>): () => Promise<Value> {
   let made: Promise<Value> | undefined;
   return () => {
@@ -14,9 +11,9 @@ export function lazy<Value>(make: () => Promise<Value>): () => Promise<Value> {
 }
 
 /**
- * Waits until VS Code has had its turn. An `import()` of a bundle runs it at once, in the caller's turn: in
- * that of an activation it would count as one. A single immediate would come in the same pass of the event
- * loop, right behind VS Code's taking in a document, so that nobody else had a turn in between.
+ * Yields to VS Code. `import()` evaluates a bundle in the caller's turn, where it would count as
+ * activation time. A single `setImmediate` would still run in the event loop pass in which VS Code
+ * received the document.
  */
 export function nextTurn(): Promise<void> {
   return new Promise((resolve) => setImmediate(() => setImmediate(resolve)));

@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 
-/** The picture in the tabs of webviews: VS Code gives it no colour of a theme. */
+/** The icon for webview tabs, in two variants because VS Code does not theme it. */
 export function tabIcon(extensionUri: vscode.Uri): { light: vscode.Uri; dark: vscode.Uri } {
   const media = vscode.Uri.joinPath(extensionUri, 'media');
   return {

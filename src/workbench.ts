@@ -42,31 +42,28 @@ import { openSavedText } from './sources/files/savedText';
 import { LazySource } from './sources/lazySource';
 import type { StreamName } from './sources/logSource';
 
-/** In ms. VS Code waits five seconds for an extension that ends. */
+/** In ms. VS Code waits five seconds for `deactivate`. */
 const mostToEnd = 4000;
 
-/** What only the start of the extension can give. */
+/** What `activate` provides. */
 export interface WorkbenchHost {
   readonly log: vscode.LogOutputChannel;
-  /** Where the extension is. */
   readonly extensionUri: vscode.Uri;
-  /** Takes every error, for the log. */
+  /** Logs an error. */
   readonly report: (error: unknown) => void;
-  /** The extension's version. */
   readonly version: string;
-  /** Keeps what belongs to this workspace. */
+  /** The workspace state. */
   readonly state: vscode.Memento;
-  /** A folder for what was fetched. It need not exist. */
+  /** The folder for fetched events. It need not exist. */
   readonly storage: vscode.Uri;
-  /** Keeps what belongs to all windows. */
   readonly globalState: vscode.Memento;
-  /** Shows a sentence above the tree of clusters; undefined takes it back. */
+  /** Shows a message above the cluster tree; undefined clears it. */
   readonly showTreeMessage: (message: string | undefined) => void;
 }
 
 /**
- * All that keeps something while the window is open: connections, streams, decoded views, the tree.
- * Loaded when the sidebar, a virtual file, a command or an audit log is first shown.
+ * Owns the window's state: connections, streams, decoded views and the tree. Loaded on first use of
+ * the sidebar, a virtual file, a command or an audit log.
  */
 export class Workbench implements vscode.Disposable {
   readonly reader: Reader;
@@ -82,20 +79,19 @@ export class Workbench implements vscode.Disposable {
   private readonly queryRuns = new QueryRuns();
   readonly results: ResultDocuments;
   readonly rowEvents: RowEvents;
-  /** The explorers, which are loaded on first use. */
+  /** Loaded on first use. */
   readonly explorers: () => Promise<ExplorerEditors>;
   private openExplorers: ExplorerEditors | undefined;
-  /** The names of the connections. */
   readonly connectionNames: () => readonly string[];
   readonly tree: ClusterTree;
   readonly hiddenProblems: HiddenProblems;
   readonly teamRules: TeamRules;
   readonly report: (error: unknown) => void;
   private readonly context: Context;
-  /** Each is made once: a command may remember its last run. */
+  /** Cached, because a command may keep state between runs. */
   private readonly commands = new Map<string, Command>();
   private readonly subscription: vscode.Disposable;
-  /** What was loaded on first use. */
+  /** Lazily loaded parts to dispose. */
   private readonly late: { dispose(): void }[] = [];
 
   constructor(host: WorkbenchHost) {
@@ -313,8 +309,7 @@ export class Workbench implements vscode.Disposable {
   }
 
   /**
-   * Runs a command, and shows its error where it fails.
-   *
+   * Runs a command and shows any error.
    * @param name without `cloudhsm.`
    */
   async run(name: string, args: readonly unknown[]): Promise<unknown> {
@@ -329,7 +324,7 @@ export class Workbench implements vscode.Disposable {
     return await command(...(args as never[]));
   }
 
-  /** Ends what would go on elsewhere, and cost, without this window. */
+  /** Stops running queries, which AWS would keep charging for. */
   async end(): Promise<void> {
     await Promise.race([this.queryRuns.stop(), systemClock.sleep(mostToEnd)]);
   }
@@ -343,12 +338,11 @@ export class Workbench implements vscode.Disposable {
   }
 }
 
-/** The commands are a bundle of their own: who opens a log mostly runs none. */
+/** A separate bundle: opening a log rarely runs a command. */
 const commandTable = lazy(
   () => import(/* webpackChunkName: "commands" */ './commands/commandTable.js'),
 );
 
-/** The sample's source is a bundle of its own. */
 function sampleSource(): LazySource {
   return new LazySource(
     lazy(async () => {

@@ -4,17 +4,16 @@ import { awsCli } from './awsCli';
 import { cloudFormation } from './cloudFormation';
 import { terraform } from './terraform';
 
-/** A form in which alarms can be created. */
+/** An output format for alarms. */
 export interface AlarmForm {
   readonly title: string;
-  /** What it is good for. */
   readonly detail: string;
-  /** The editor's languages for it, the best one first. */
+  /** VS Code language ids, best first. */
   readonly languages: readonly string[];
   readonly write: (plan: AlarmPlan) => string;
 }
 
-/** All forms, in the order shown. */
+/** In display order. */
 export function alarmForms(): readonly AlarmForm[] {
   return [
     {

@@ -1,31 +1,30 @@
 import * as l10n from '@vscode/l10n';
 
 /**
- * Alarms and metric filters that a person may create from a document. The extension creates none
- * itself. Names and limits: Amazon CloudWatch API Reference, PutMetricAlarm, PutLogAlarm and PutMetricFilter.
+ * Alarms and metric filters for the user to deploy. The extension never creates them. Names and
+ * limits: Amazon CloudWatch API Reference, PutMetricAlarm, PutLogAlarm and PutMetricFilter.
  */
 
 /** Counts the log events of a log group that match a pattern. */
 export interface MetricFilter {
-  /** Unique among the filters of a plan, `UsersCreated`: letters and digits. */
+  /** Alphanumeric and unique within the plan: `UsersCreated`. */
   readonly id: string;
-  /** As CloudWatch Logs reads it: `CN_CREATE_USER`. */
+  /** In filter pattern syntax: `CN_CREATE_USER`. */
   readonly pattern: string;
   readonly metric: MetricName;
 }
 
-/** The name of a metric of CloudWatch. */
 export interface MetricName {
   readonly namespace: string;
   readonly name: string;
 }
 
-/** A metric as an alarm asks for it: a point is there only with the very dimensions that it is published with. */
+/** An alarm only gets data if its dimensions exactly match the published ones. */
 export interface WatchedMetric extends MetricName {
   readonly dimensions: Readonly<Record<string, string>>;
 }
 
-/** What an alarm on metrics looks at: one, or one number made of several. */
+/** A single metric, or an expression over several. */
 export type Watched =
   | { readonly metric: WatchedMetric }
   | {
@@ -36,13 +35,13 @@ export type Watched =
     };
 
 interface AlarmCondition {
-  /** Unique among the alarms of a plan, `UsersCreated`: letters and digits. */
+  /** Alphanumeric and unique within the plan: `UsersCreated`. */
   readonly id: string;
   readonly comparison: 'GreaterThanOrEqualToThreshold' | 'LessThanOrEqualToThreshold';
   readonly threshold: number;
-  /** How many points in a row have to be beyond the threshold. */
+  /** How many consecutive data points must breach the threshold. */
   readonly points: number;
-  /** Why it is worth having: a sentence. */
+  /** One sentence on why the alarm matters. */
   readonly why: string;
 }
 
@@ -51,9 +50,9 @@ export interface MetricAlarm extends AlarmCondition {
   readonly statistic: 'Maximum' | 'Minimum' | 'Sum';
 }
 
-/** An alarm on a query, which another call creates. */
+/** An alarm on a query, created with PutLogAlarm. */
 export interface LogAlarm extends AlarmCondition {
-  /** Commands of Logs Insights: their rows are counted in the log group of the plan. */
+  /** A Logs Insights query on the plan's log group. The alarm counts its rows. */
   readonly watched: { readonly query: string };
 }
 
@@ -67,40 +66,38 @@ export function isLogAlarm(alarm: Alarm): alarm is LogAlarm {
   return 'query' in alarm.watched;
 }
 
-/** Where alarms belong: elsewhere they would be created too, and never have data. What is not known is undefined. */
+/** Where to create the alarms, if known. Anywhere else they would deploy but never get data. */
 export interface AlarmPlace {
   readonly region: string | undefined;
   readonly account: string | undefined;
-  /** The profile of the AWS configuration files that leads there. */
+  /** The AWS profile for that account. */
   readonly profile: string | undefined;
 }
 
 /** Alarms with the filters that their metrics come from. */
 export interface AlarmPlan {
-  /** What it is for, a line. */
   readonly title: string;
-  /** What a reader should know first, a sentence each. */
+  /** Caveats for the top of the document. */
   readonly notes: readonly string[];
   readonly logGroup: string;
-  /** In front of the names of the alarms: they are unique in an account and region. */
+  /** Prefix for alarm names, which must be unique per account and region. */
   readonly prefix: string;
   readonly place: AlarmPlace;
   readonly filters: readonly MetricFilter[];
   readonly alarms: readonly Alarm[];
 }
 
-/** What one point of an alarm's metric stands for. */
+/** The period of one data point. */
 export const periodSeconds = 300;
 
-/** The most metrics that the expression of an alarm may have. */
+/** CloudWatch's limit on metrics in an alarm's expression. */
 export const mostMetrics = 10;
 
-/** The name of an alarm in CloudWatch. */
 export function alarmName({ prefix }: AlarmPlan, { id }: Alarm): string {
   return `${prefix}-${id}`;
 }
 
-/** What a document says first: what it is for, where it belongs, and its notes. */
+/** A document's header: title, account and region, and notes. */
 export function headLines({ title, place, notes }: AlarmPlan): readonly string[] {
   const { region, account } = place;
   const where =
@@ -116,7 +113,7 @@ export function headLines({ title, place, notes }: AlarmPlan): readonly string[]
   ];
 }
 
-/** The options of the AWS CLI that lead there. */
+/** The AWS CLI options for the region and profile. */
 export function placeOptions({ region, profile }: AlarmPlace): readonly string[] {
   return [
     ...(region === undefined ? [] : ['--region', region]),
@@ -124,21 +121,20 @@ export function placeOptions({ region, profile }: AlarmPlace): readonly string[]
   ];
 }
 
-/** The most bytes of a description. Sources: PutMetricAlarm (characters), CloudFormation's quotas (bytes). */
+/** In bytes. Sources: PutMetricAlarm (characters), CloudFormation quotas (bytes). */
 const longestDescription = 1024;
 
-/** What a description has room for, cut between characters. */
+/** Truncates a description to the limit, at a character boundary. */
 export function description(sentence: string): string {
   const { read } = new TextEncoder().encodeInto(sentence, new Uint8Array(longestDescription));
   return sentence.slice(0, read);
 }
 
-/** The name of a filter in CloudWatch Logs. */
 export function filterName({ prefix }: AlarmPlan, { id }: MetricFilter): string {
   return `${prefix}-${id}`;
 }
 
-/** How the query of an alarm is run, as the API, the AWS CLI and CloudFormation take it, but for its role. */
+/** ScheduledQueryConfiguration for the AWS CLI and CloudFormation, without the role. */
 export function scheduledQuery({ logGroup }: AlarmPlan, { watched }: LogAlarm) {
   return {
     QueryString: watched.query,
@@ -146,7 +142,7 @@ export function scheduledQuery({ logGroup }: AlarmPlan, { watched }: LogAlarm) {
     AggregationExpression: 'count(*)',
     ScheduleConfiguration: {
       ScheduleExpression: `rate(${periodSeconds / 60} minutes)`,
-      // Events come late: each period is asked for when the next one is over.
+      // Events arrive late, so query each period only after the next has ended.
       StartTimeOffset: 2 * periodSeconds,
       EndTimeOffset: periodSeconds,
     },

@@ -69,7 +69,7 @@ const roleLine =
   ': "${QUERY_ROLE:?Set QUERY_ROLE to the ARN of the role that CloudWatch runs the query with}"\n';
 
 function logAlarm(plan: AlarmPlan, alarm: LogAlarm): string {
-  // The role is the last member, so that the shell puts it in behind all that a search may hold.
+  // The role comes last, so it can be spliced in by position whatever the search contains.
   const query = JSON.stringify({ ...scheduledQuery(plan, alarm), ScheduledQueryRoleARN: '' });
   const words = command('aws cloudwatch put-log-alarm', [
     ['--alarm-name', alarmName(plan, alarm)],
@@ -98,7 +98,7 @@ function watchedOptions({ watched, statistic }: MetricAlarm): readonly (readonly
   ];
 }
 
-/** A pattern that begins as an option does is read as one, unless it stands in the same word. */
+/** A pattern with a leading dash is parsed as an option unless joined with `=`. */
 function patternOption(pattern: string): readonly string[] {
   const name = '--filter-pattern';
   return pattern.startsWith('-') ? [`${name}=${pattern}`] : [name, pattern];
@@ -108,7 +108,7 @@ function comment(line: string): string {
   return `# ${printable(line, 1024)}\n`;
 }
 
-/** A command, a line for each of its options. */
+/** Formats a command with one option per line. */
 function command(name: string, options: readonly (readonly string[])[]): string {
   const lines = options
     .filter((words) => words.length > 0)

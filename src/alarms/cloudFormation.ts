@@ -18,10 +18,9 @@ import {
   type MetricAlarm,
 } from './alarmPlan';
 
-/** A value of a template. */
 type Value = string | number | boolean | readonly Value[] | { readonly [key: string]: Value };
 
-/** The most bytes of a template that is handed over itself. Source: CloudFormation quotas. */
+/** The limit for a template passed inline. Source: CloudFormation quotas. */
 const mostTemplateBytes = 51_200;
 
 /** A plan as a CloudFormation template in YAML. */
@@ -53,7 +52,7 @@ export function templateBody(plan: AlarmPlan): string {
   return yaml(template(plan));
 }
 
-/** Room for the lines on how to deploy it, in bytes. */
+/** Bytes reserved for the deployment instructions. */
 const longestDeployLines = 1200;
 
 function comment(line: string): string {
@@ -153,7 +152,7 @@ function watchedProperties({ watched, statistic }: MetricAlarm): Readonly<Record
   };
 }
 
-/** Every text in double quotes, which YAML reads as JSON does: nothing in it can mean anything else. */
+/** Quotes all string values as JSON, so that YAML cannot misread them. */
 function yaml(value: Value, indent = ''): string {
   if (typeof value !== 'object') return `${JSON.stringify(value)}\n`;
   if (isList(value) && value.length === 0) return '[]\n';
@@ -164,7 +163,7 @@ function yaml(value: Value, indent = ''): string {
     .map(([head, item]) => {
       const text = yaml(item, `${indent}  `);
       const isScalar = typeof item !== 'object' || (isList(item) && item.length === 0);
-      // The first line of a mapping stands on the line of its dash.
+      // A mapping starts on the same line as its dash.
       if (head === '-' && !isScalar) return `${indent}- ${text.trimStart()}`;
       return isScalar ? `${indent}${head} ${text}` : `${indent}${head}\n${text}`;
     })

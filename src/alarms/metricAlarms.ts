@@ -29,10 +29,10 @@ interface MetricsOfCluster {
 /** Where a metric is watched: over the whole cluster, or on an HSM. */
 type Place = Pick<PublishedMetric, 'hsm' | 'dimensions'>;
 
-/** HSMs get a key or a user one after the other: they differ when they do so for a quarter of an hour. */
+/** Keys and users reach the HSMs one by one, so a difference must last 15 minutes. */
 const pointsToDiffer = 3;
 
-/** The alarms on what CloudHSM publishes. */
+/** The alarms on CloudHSM's own metrics. */
 export function metricAlarms(cluster: MetricsOfCluster): readonly Alarm[] {
   return [
     ...metricNames.flatMap((name) => [
@@ -57,7 +57,7 @@ export function metricAlarms(cluster: MetricsOfCluster): readonly Alarm[] {
   ];
 }
 
-/** The HSMs that metrics are published of, in order. */
+/** The HSMs that publish metrics, sorted. */
 export function hsmsOf(published: readonly PublishedMetric[]): readonly string[] {
   return [...new Set(published.flatMap(({ hsm }) => hsm ?? []))].sort();
 }
@@ -95,7 +95,7 @@ function sumAlarms(cluster: MetricsOfCluster): readonly Alarm[] {
   }));
 }
 
-/** CloudWatch compares HSMs only where it is told each of them. */
+/** CloudWatch can only compare HSMs that the alarm lists one by one. */
 function differenceAlarms(
   { published }: MetricsOfCluster,
   name: MetricName,
@@ -121,8 +121,8 @@ function differenceAlarms(
 }
 
 /**
- * The places where a metric is watched: the whole cluster where it is published so, else each HSM. What is
- * not listed has had no point for two weeks, and would be published as the other metrics are.
+ * Watches a metric for the whole cluster if it is published that way, or else per HSM. An unlisted
+ * metric has had no data for two weeks; assume that it has the dimensions of the others.
  */
 function placesOf({ id, published }: MetricsOfCluster, name: MetricName): readonly Place[] {
   const own = published.filter(({ metric }) => metric === name);

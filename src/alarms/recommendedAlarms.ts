@@ -3,21 +3,20 @@ import { mostMetrics, type AlarmPlace, type AlarmPlan } from './alarmPlan';
 import { hsmsOf, metricAlarms, type PublishedMetric } from './metricAlarms';
 import { watchedActs } from './watchedActs';
 
-/** What is known of the cluster that is to be watched. */
 export interface WatchedCluster {
   readonly id: string;
   readonly logGroup: string;
   readonly place: AlarmPlace;
-  /** Undefined where it could not be read. */
+  /** Undefined if it could not be read. */
   readonly hsmType: string | undefined;
-  /** The metrics that CloudWatch lists for the cluster. Empty where there are none or they could not be read. */
+  /** The metrics that CloudWatch lists for the cluster; empty if they could not be read. */
   readonly published: readonly PublishedMetric[];
 }
 
 /**
- * The alarms that AWS advises for a cluster, and those on a limit that it does not name a value for.
- * Sources: AWS Prescriptive Guidance, "Monitoring AWS CloudHSM" (metrics, filters and their values); AWS
- * Knowledge Center (patterns of destroyed keys).
+ * The alarms that AWS recommends, plus alarms on limits for which it gives no threshold. Sources:
+ * AWS Prescriptive Guidance, "Monitoring AWS CloudHSM" (metrics, filters and thresholds); AWS
+ * Knowledge Center (patterns for destroyed keys).
  */
 export function recommendedAlarms(cluster: WatchedCluster): AlarmPlan {
   const acts = watchedActs(cluster.id);

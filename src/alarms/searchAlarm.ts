@@ -16,7 +16,6 @@ import { searchCommands } from '../audit/cloudwatchSearch/searchCommands';
 import { printable } from '../audit/text/printable';
 import { periodSeconds, type AlarmPlace, type AlarmPlan } from './alarmPlan';
 
-/** A search that is to be watched. */
 export interface WatchedSearch {
   readonly logGroup: string;
   readonly place: AlarmPlace;
@@ -25,14 +24,13 @@ export interface WatchedSearch {
   readonly query: SearchQuery;
 }
 
-/** Of the words of a search, a name has so many characters. */
+/** How many characters of the search go into the alarm's name. */
 const longestName = 40;
 
 /**
- * A metric filter that counts what a search finds, in all streams of its cluster, and an alarm on it. What no
- * filter pattern says a query does, which costs what it scans.
- *
- * @returns undefined for a search of every event
+ * A metric filter that counts a search's matches in all streams of its cluster, and an alarm on it.
+ * If no filter pattern can express the search, uses a query, which is charged per scan.
+ * @returns undefined if the search matches every event
  */
 export function searchAlarm(search: WatchedSearch): AlarmPlan | undefined {
   const { where } = search.query;
@@ -48,7 +46,7 @@ export function searchAlarm(search: WatchedSearch): AlarmPlan | undefined {
   return { ...plan, notes: [note, ...plan.notes] };
 }
 
-/** What people mean by the word `failed`, which no event prints. */
+/** Treats the word `failed`, which no event prints, as an outcome. */
 function plainTerm(term: Term): Term {
   const { wanted } = term;
   const isFailed = wanted.kind === 'word' && wanted.word.toLowerCase() === 'failed';
@@ -123,7 +121,7 @@ function alarmOf({ logGroup, place, stream, query }: WatchedSearch): AlarmPlan |
   };
 }
 
-/** Whether a filter pattern would leave a kind of the search out, and count far more. */
+/** Whether a filter pattern would drop a condition and count far too many events. */
 function needsQuery({ filter, pattern }: SearchQuery): boolean {
   const { connections = [], reboots = [], streams = [], outcomes = [] } = filter;
   const isUnsayable = outcomes.some((outcome) => outcome !== 'failure');
@@ -132,7 +130,7 @@ function needsQuery({ filter, pattern }: SearchQuery): boolean {
   );
 }
 
-/** @param said the pattern or the query, which may leave them out */
+/** @param said the pattern or query, which may omit the opcodes */
 function categoryNotes(opcodes: readonly string[], said: string): readonly string[] {
   if (!opcodes.some((name) => said.includes(`"${name}"`))) return [];
   return [
@@ -143,8 +141,8 @@ function categoryNotes(opcodes: readonly string[], said: string): readonly strin
 }
 
 /**
- * The opcodes of the categories that are searched, where it is not for opcodes itself. The search finds
- * others too, which only their names tell.
+ * The known opcodes in the searched categories, unless the search names opcodes. The search itself
+ * also matches unknown opcodes by name.
  */
 function knownOpcodes({ filter }: SearchQuery): readonly string[] {
   const { categories = [], opcodes: chosen = [] } = filter;
@@ -154,10 +152,7 @@ function knownOpcodes({ filter }: SearchQuery): readonly string[] {
     .filter((name) => categories.includes(categoryOf(name) ?? ''));
 }
 
-/**
- * A name of letters and digits that another search does not have: `SearchFailedCnLogin1h8k2xq`, its words
- * for people and a number made of the whole search.
- */
+/** A unique alphanumeric id from the search's words and a hash: `SearchFailedCnLogin1h8k2xq`. */
 function searchId(query: SearchQuery): string {
   const words = queryWords(query).match(/[A-Za-z0-9]+/g) ?? [];
   const name = words
@@ -169,7 +164,7 @@ function searchId(query: SearchQuery): string {
   return `Search${name}${fingerprint(whole).toString(36)}`;
 }
 
-/** A number of 32 bits that is the same for the same text: FNV-1a, over UTF-16 units. */
+/** 32-bit FNV-1a over UTF-16 code units. */
 function fingerprint(text: string): number {
   let hash = 0x811c9dc5;
   for (let index = 0; index < text.length; index++) {

@@ -22,7 +22,7 @@ export function terraform(plan: AlarmPlan): string {
     ...(region === undefined ? [] : [`AWS_REGION=${shellWord(region)}`]),
     ...(profile === undefined ? [] : [`AWS_PROFILE=${shellWord(profile)}`]),
   ];
-  // What the provider's own block says goes before that.
+  // Settings in the provider block take precedence.
   const apply = settings.length === 0 ? [] : [[...settings, 'terraform apply'].join(' ')];
   const comments = [...headLines(plan), ...apply].map(comment).join('');
   const filters = plan.filters.map(
@@ -61,7 +61,7 @@ ${watchedLines(alarm)}}
   return [comments, variable, ...filters, ...alarms, ...logAlarms(plan)].join('\n');
 }
 
-/** The AWS provider has no resource for alarms on queries, CloudFormation does. */
+/** The AWS provider has no resource for log alarms, so wrap them in a CloudFormation stack. */
 function logAlarms(plan: AlarmPlan): readonly string[] {
   const alarms = plan.alarms.filter(isLogAlarm);
   if (alarms.length === 0) return [];
@@ -89,7 +89,7 @@ ${lines}
   ];
 }
 
-/** Set off by a blank line, so that `terraform fmt` has nothing to align anew. */
+/** Starts with a blank line, so that `terraform fmt` has nothing to realign. */
 function watchedLines({ watched, statistic }: MetricAlarm): string {
   if (!('expression' in watched)) {
     const { metric } = watched;
@@ -124,7 +124,7 @@ ${dimensionLines(metric, '      ')}    }
 `;
 }
 
-/** Behind single lines: `terraform fmt` aligns those in front of a map apart from those behind it. */
+/** Goes last: `terraform fmt` aligns the attributes before and after a map separately. */
 function dimensionLines({ dimensions }: WatchedMetric, indent: string): string {
   const entries = Object.entries(dimensions);
   if (entries.length === 0) return '';
@@ -140,13 +140,13 @@ function comment(line: string): string {
   return `# ${printable(line, 1024)}\n`;
 }
 
-/** What JSON escapes by a letter that HCL does not know. */
+/** JSON escapes that HCL lacks. */
 const lettered: ReadonlyMap<string, string> = new Map([
   ['\\b', '\\u0008'],
   ['\\f', '\\u000c'],
 ]);
 
-/** A quoted string of HCL: as in JSON, and nothing is a template. */
+/** An HCL string literal, with template sequences escaped. */
 function text(value: string): string {
   return withoutTemplates(
     JSON.stringify(value).replace(/\\./g, (escape) => lettered.get(escape) ?? escape),

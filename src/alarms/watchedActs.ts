@@ -2,13 +2,16 @@ import * as l10n from '@vscode/l10n';
 import { auditMetricNamespace } from '../audit/reference/metrics';
 import type { Alarm, MetricFilter } from './alarmPlan';
 
-/** An act in the audit log that is counted by filters, with its alarm. */
+/** An alarm on audit events, with the metric filters that count them. */
 export interface WatchedAct {
   readonly filters: readonly MetricFilter[];
   readonly alarm: Alarm;
 }
 
-/** The acts that AWS advises to hear of. @param cluster its id */
+/**
+ * The alarms that AWS recommends on audit events.
+ * @param cluster the cluster id
+ */
 export function watchedActs(cluster: string): readonly WatchedAct[] {
   const act = (
     id: string,

@@ -1,12 +1,12 @@
 import * as vscode from 'vscode';
 
-/** What the active tab is of, also where VS Code could not open it, so that no editor is there. */
+/** The active tab's URI, even if VS Code failed to open it and there is no editor. */
 export function activeTabUri(): vscode.Uri | undefined {
   const input = vscode.window.tabGroups.activeTabGroup.activeTab?.input;
   return input instanceof vscode.TabInputText ? input.uri : undefined;
 }
 
-/** The file of the active tab: one that is too large for extensions has no editor that they see. */
+/** The active tab's file. Extensions see no editor for a file that is too large for them. */
 export function activeFile(): vscode.Uri | undefined {
   const uri = activeTabUri();
   return uri?.scheme === 'file' ? uri : undefined;

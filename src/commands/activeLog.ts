@@ -9,20 +9,20 @@ import type { ExplorerTab } from '../explorer/explorerTab';
 import type { Context } from './context';
 import { noLog } from './noLog';
 
-/** The events in the active editor, raw, decoded or explored, and the place of the cursor among them. */
+/** The events in the active editor (raw, decoded or explorer) and the cursor's position in them. */
 export interface ActiveLog {
   readonly events: ShownEvents;
-  /** The number of the event at the cursor, or else of the one before it; -1 before the first. */
+  /** Index of the event at or before the cursor; -1 before the first. */
   readonly at: number;
-  /** The cursor in the log's own text (UTF-16 code units); undefined in a decoded view. */
+  /** Cursor offset in the raw text (UTF-16 code units); undefined in other views. */
   readonly offset: number | undefined;
-  /** Puts the cursor on an event and brings it to the screen. */
+  /** Moves the cursor to an event and reveals it. */
   readonly show: (entry: number) => void;
 }
 
 type LogContext = Pick<Context, 'activeExplorer' | 'audit' | 'decoded'>;
 
-/** @throws HumanError where no log is in the active editor */
+/** @throws HumanError if the active editor shows no log */
 export async function activeLog({
   activeExplorer,
   audit,
@@ -48,7 +48,7 @@ export async function activeLog({
   };
 }
 
-/** The event at the cursor, where the active editor shows what was chosen as raw or decoded text. */
+/** The event at the cursor, if the active editor shows `chosen` as raw or decoded text. */
 export async function cursorEvent(
   context: LogContext,
   chosen: unknown,
@@ -57,7 +57,7 @@ export async function cursorEvent(
   if (!(chosen instanceof vscode.Uri) || document?.uri.toString() !== chosen.toString())
     return undefined;
   if (!isAudit(document) && decodedAddress(chosen) === undefined) return undefined;
-  // Nobody has moved a cursor that stands at the very beginning.
+  // A cursor at the very start has not been moved.
   if (vscode.window.activeTextEditor?.selection.active.isEqual(new vscode.Position(0, 0)))
     return undefined;
   const { events, at } = await activeLog(context);

@@ -71,7 +71,7 @@ import { writeAlarms } from './cluster/writeAlarms';
 import type { CommandFactory } from './context';
 import { openAsText } from './views/openAsText';
 
-/** The commands, by what package.json calls them. */
+/** The commands by their id in package.json, without `cloudhsm.`. */
 export const commands: Readonly<Record<string, CommandFactory>> = {
   addConnection,
   addException,

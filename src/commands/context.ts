@@ -21,20 +21,18 @@ import type { AwsConnection } from '../sources/connections/connection';
 import type { AwsProfile } from '../sources/cloudwatch/login/profiles';
 import type { TeamRules } from './record/teamRules';
 
-/** The connections as commands change them. */
 export interface EditableConnections {
   all(): readonly AwsConnection[];
   add(connection: AwsConnection): Promise<void>;
   remove(name: string): Promise<void>;
 }
 
-/** The setting that shows the bundled sample, as a command changes it. */
 export interface SampleSetting {
   readonly value: boolean;
   write(shown: boolean): Promise<void>;
 }
 
-/** What a command may use. Each command is made from one, so that a test gives a fake one. */
+/** Everything a command depends on. Tests pass a fake. */
 export interface Context {
   readonly connections: EditableConnections;
   readonly sample: SampleSetting;
@@ -43,7 +41,7 @@ export interface Context {
   readonly decoded: DecodedDocuments;
   readonly trail: TrailDocuments;
   readonly noLogs: NoLogsDocuments;
-  /** The source of a connection by its name. */
+  /** Finds a connection's source by name. */
   readonly sourceOf: FindSource;
   /** The logs behind decoded views and exports. */
   readonly logs: SourceLogs;
@@ -52,34 +50,31 @@ export interface Context {
   readonly queryRuns: QueryRuns;
   readonly results: ResultDocuments;
   readonly rowEvents: RowEvents;
-  /** A query that may scan so many bytes runs only after a question. */
+  /** Queries that may scan this many bytes or more need confirmation. */
   readonly askAbove: () => number;
-  /** The ARN of a stream, where AWS or its list gives one. */
+  /** A stream's ARN, if known. */
   readonly arnOf: (address: StreamAddress, signal?: AbortSignal) => Promise<string | undefined>;
   /** Unix ms. */
   readonly clock: () => number;
-  /** The extension's version. */
   readonly version: string;
-  /** The health views, which are loaded on first use. */
+  /** Loaded on first use. */
   readonly healthViews: () => Promise<HealthViews>;
-  /** The explorers, which are loaded on first use. */
+  /** Loaded on first use. */
   readonly explorers: () => Promise<ExplorerEditors>;
-  /** The explorer in the active tab. */
   readonly activeExplorer: () => ExplorerTab | undefined;
-  /** Whether `workbench.editorAssociations` asks for text in the place of the explorer. */
+  /** Whether `workbench.editorAssociations` selects text instead of the explorer. */
   readonly prefersText: () => boolean;
   readonly audit: AuditDocuments;
   readonly hiddenProblems: HiddenProblems;
   readonly teamRules: TeamRules;
-  /** Takes notice of logs that are too large for extensions. */
+  /** Tracks logs that are too large for extensions. */
   readonly largeLogs: Pick<LargeLogStatus, 'add'>;
   readonly log: vscode.LogOutputChannel;
   /** The profiles of the AWS configuration files. */
   readonly profiles: () => Promise<readonly AwsProfile[]>;
 }
 
-/** A command: what VS Code calls with the arguments of its menu, tree node or key. */
+/** Called by VS Code with the arguments of a menu, tree node or key binding. */
 export type Command = (...args: never[]) => unknown;
 
-/** Makes a command from the context. */
 export type CommandFactory = (context: Context) => Command;

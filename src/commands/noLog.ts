@@ -4,17 +4,16 @@ import { HumanError } from '../sources/humanError';
 import { activeFile } from './activeFile';
 
 /**
- * What to say where the active editor shows no log. VS Code hands no file of more than 50 MB to an
- * extension: of such a one on the screen the way out is said, not to open what is open.
- *
- * @param otherwise the sentence for any other editor
+ * The error for a command run without a log. Extensions cannot see files over 50 MB, so for those
+ * it offers the explorer instead of asking to open a log that is already open.
+ * @param otherwise the message for any other editor
  */
 export async function noLog(otherwise: string): Promise<HumanError> {
   const file = vscode.window.activeTextEditor === undefined ? activeFile() : undefined;
   if (file === undefined) return new HumanError(otherwise);
   const size = await vscode.workspace.fs.stat(file).then(
     (found) => found.size,
-    () => 0, // it is gone
+    () => 0, // deleted
   );
   if (size <= mostSyncedBytes) return new HumanError(otherwise);
   return new HumanError(

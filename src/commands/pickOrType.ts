@@ -5,18 +5,16 @@ export interface PickOrType {
   readonly title: string;
   readonly placeholder: string;
   readonly items: readonly vscode.QuickPickItem[];
-  /** What typed text stands for that is no item; undefined when it cannot be taken. */
+  /** Converts typed text to an answer; undefined if it is invalid. */
   readonly typed: (text: string) => string | undefined;
-  /** Whether what is typed stands before the items and is taken on Enter, whichever item is like it. */
+  /** Lists the typed text first, so that Enter accepts it instead of a similar item. */
   readonly typedFirst?: boolean;
-  /** Says why typed text cannot be taken. */
+  /** Explains why typed text is invalid. */
   readonly refusal: (text: string) => string;
 }
 
 /**
- * A quick pick that takes a typed answer too. One that cannot be taken leaves it open, with the reason
- * in the list.
- *
+ * A quick pick that also accepts typed text. Invalid text keeps it open and shows the reason.
  * @returns the label chosen or typed; undefined on Escape
  */
 export function pickOrType(options: PickOrType): Promise<string | undefined> {
@@ -43,7 +41,7 @@ export function pickOrType(options: PickOrType): Promise<string | undefined> {
       if (active !== undefined && active === refusal) return;
       const answer = active?.label ?? options.typed(pick.value);
       if (answer === undefined) {
-        // A quick pick has no other place for a sentence than a row that stays whatever is typed.
+        // Quick picks have no validation message, so use a row that is always shown.
         refusal = { label: plainLabel(options.refusal(pick.value), 400), alwaysShow: true };
         pick.items = [...items, refusal];
         return;

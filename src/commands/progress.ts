@@ -1,18 +1,14 @@
 import * as vscode from 'vscode';
 import { withoutLinks } from '../audit/text/withoutLinks';
 
-/** Shows how much is done, up to 1, and a few words on it. */
+/** Reports the fraction done (0 to 1) and an optional message. */
 export type ShowProgress = (part: number, words?: string) => void;
 
-/** How long a fetch may take without a word, in ms. */
 const glanceMs = 400;
 
 /**
- * Runs a fetch under a notification with a Cancel button. The notification comes only when the fetch
- * takes longer than a glance.
- *
- * @param run gets a signal that Cancel aborts; its requests stop at once. It may say how much of the
- *   whole is done, up to 1, and a few words on it
+ * Runs a task, showing a notification with a Cancel button unless it finishes quickly.
+ * @param run receives a signal that Cancel aborts
  */
 export async function withCancellableProgress<Result>(
   title: string,
@@ -38,7 +34,7 @@ export async function withCancellableProgress<Result>(
       let shown = 0;
       let shownWords: string | undefined;
       show = (part, words) => {
-        // VS Code draws each step that it is told of.
+        // Throttle: VS Code renders every report.
         if (part - shown < 0.01 && words === shownWords) return;
         progress.report({
           increment: Math.max(0, part - shown) * 100,
@@ -58,7 +54,7 @@ export async function withCancellableProgress<Result>(
   );
 }
 
-/** Whether a promise is settled, in either way, before the time is over. */
+/** Whether a promise settles before the timeout. */
 async function endsWithin(running: Promise<unknown>, milliseconds: number): Promise<boolean> {
   let timer: NodeJS.Timeout | undefined;
   const late = new Promise<false>((resolve) => {

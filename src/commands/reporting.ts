@@ -4,7 +4,6 @@ import type { Command } from './context';
 import { withoutLinks } from '../audit/text/withoutLinks';
 import { typeInTerminal } from './connections/signIn';
 
-/** Whether an error says that its fetch was cancelled, which is no failure. */
 function isCancellation(error: unknown): boolean {
   return (
     error instanceof vscode.CancellationError ||
@@ -13,10 +12,9 @@ function isCancellation(error: unknown): boolean {
 }
 
 /**
- * Shows every error of a command: a `HumanError` as the sentence that it is, with a button for its
- * remedy; anything else with the way to the log.
- *
- * @param report takes every error, for the log
+ * Wraps a command to show its errors: a `HumanError` with a button for its remedy, anything else
+ * with a link to the log. Cancellation is ignored.
+ * @param report logs an error
  */
 export function reporting(command: Command, report: (error: unknown) => void): Command {
   const reported: Command = async (...args: never[]) => {
@@ -32,11 +30,7 @@ export function reporting(command: Command, report: (error: unknown) => void): C
   return reported;
 }
 
-/**
- * Shows an error with a button for its remedy.
- *
- * @param retry does again what failed
- */
+/** Shows an error with a button for its remedy. */
 export async function showError(error: HumanError, retry: () => unknown): Promise<void> {
   const button = remedyButton(error, retry);
   const titles = button === undefined ? [] : [button.title];
@@ -49,7 +43,6 @@ interface Button {
   readonly run: () => unknown;
 }
 
-/** @param retry does again what failed */
 export function remedyButton(
   { remedy, terminal }: HumanError,
   retry: () => unknown,

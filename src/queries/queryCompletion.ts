@@ -13,12 +13,11 @@ import {
 
 const { CompletionItemKind: Kind } = vscode;
 
-/** Offers what may stand at a place of a query, or of its header. */
+/** Completion for a query and its header. */
 export class QueryCompletion implements vscode.CompletionItemProvider {
-  /** The characters that ask for it, beside letters. */
   static readonly triggers = ['@', '|', '"', '#', ':'];
 
-  /** @param connections gives the names of the connections */
+  /** @param connections returns the connection names */
   constructor(private readonly connections: () => readonly string[]) {}
 
   provideCompletionItems(
@@ -107,7 +106,7 @@ function wordItems(
   position: vscode.Position,
   text: string,
 ): vscode.CompletionItem[] {
-  // With its `@`, which is no letter of a word everywhere.
+  // Include `@`, which is not always a word character.
   const range = document.getWordRangeAtPosition(position, /@?\w+|@/);
   const own = namesIn(text);
   const parsed = auditFields.filter((name) => !own.includes(name));

@@ -10,12 +10,12 @@ import {
 } from '../sources/insights/queryDocument';
 import type { FindSource } from '../documents/streams/streamDocuments';
 
-/** What is known of the query documents that are open: what is wrong in them, and what they would scan. */
+/** Diagnostics and scan estimates for open query documents. */
 export class QueryDocuments implements vscode.Disposable {
   private readonly mistakes = vscode.languages.createDiagnosticCollection('cloudhsm-insights');
   private readonly stored = new Map<string, StoredLogs>();
   private readonly changes = new vscode.EventEmitter<void>();
-  /** Fires when more is known of what a query would scan. */
+  /** Fires when an estimate may have changed. */
   readonly onDidChange = this.changes.event;
   private readonly subscription: vscode.Disposable;
 
@@ -27,9 +27,9 @@ export class QueryDocuments implements vscode.Disposable {
     this.subscription = vscode.Disposable.from(
       this.mistakes,
       this.changes,
-      // A change of the language comes as close and open.
+      // A language change arrives as close and open.
       vscode.workspace.onDidOpenTextDocument((document) => this.check(document)),
-      // Saving is told as a change too; the marks of the service stay with the text.
+      // Saving fires a change too, but must not clear the service's diagnostics.
       vscode.workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
         if (contentChanges.length > 0) this.check(document);
       }),
@@ -39,9 +39,8 @@ export class QueryDocuments implements vscode.Disposable {
   }
 
   /**
-   * What a document asks for, or what is wrong in its header.
-   *
-   * @param clockAhead how far the service's clock is ahead, in ms: a range up to now ends by that
+   * Parses a document into a query, or returns the mistakes in its header.
+   * @param clockAhead how far the service's clock is ahead, in ms; shifts ranges that end now
    */
   query(document: vscode.TextDocument, clockAhead = 0): RunnableQuery | readonly DocumentMistake[] {
     return runnableQuery(readQueryDocument(document.getText()), {
@@ -50,7 +49,7 @@ export class QueryDocuments implements vscode.Disposable {
     });
   }
 
-  /** Marks what the service does not understand, until the document changes. */
+  /** Shows diagnostics until the document changes. */
   mark(document: vscode.TextDocument, mistakes: readonly DocumentMistake[]): void {
     this.mistakes.set(
       document.uri,
@@ -66,7 +65,7 @@ export class QueryDocuments implements vscode.Disposable {
     );
   }
 
-  /** Remembers how much a log group keeps. */
+  /** Caches a log group's size and retention. */
   remember(
     connection: string,
     { logGroup, storedBytes, retentionDays }: StoredLogs & { readonly logGroup: string },
@@ -78,19 +77,19 @@ export class QueryDocuments implements vscode.Disposable {
     this.changes.fire();
   }
 
-  /** The bytes that a query scans at most, by what is remembered; undefined where that is not all. */
+  /** The most bytes a query can scan; undefined unless all its log groups are cached. */
   estimate({ connection, logGroups, range }: RunnableQuery): number | undefined {
     const logs = logGroups.flatMap((group) => this.stored.get(keyOf(connection, group)) ?? []);
     if (logs.length < logGroups.length) return undefined;
     return estimateBytes(logs, range, this.clock());
   }
 
-  /** Asks how much the log groups of a query keep, where that is not remembered. */
+  /** Fetches the sizes of the query's log groups that are not cached. */
   async learn({ connection, logGroups }: RunnableQuery, signal: AbortSignal): Promise<void> {
     const unknown = logGroups.filter((group) => !this.stored.has(keyOf(connection, group)));
     await Promise.all(
       unknown.map(async (logGroup) => {
-        // The clusters of the connection alone would not do: a query may ask any log group of the account.
+        // A query can name any log group in the account, not just the connection's clusters.
         const stored = await this.findSource(connection).insights?.stored(logGroup, signal);
         if (stored !== undefined) this.remember(connection, { logGroup, ...stored });
       }),
@@ -108,7 +107,6 @@ export class QueryDocuments implements vscode.Disposable {
   }
 }
 
-/** Whether a header is wrong. */
 export function isMistaken(
   query: RunnableQuery | readonly DocumentMistake[],
 ): query is readonly DocumentMistake[] {

@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import { estimateWords } from '../sources/insights/scanWords';
 import { isMistaken, type QueryDocuments } from './queryDocuments';
 
-/** Over a query: run it, what it scans at most, its range. */
+/** The code lenses above a query: run, range and estimate. */
 export class QueryLenses implements vscode.CodeLensProvider {
   readonly onDidChangeCodeLenses: vscode.Event<void>;
 
@@ -19,7 +19,7 @@ export class QueryLenses implements vscode.CodeLensProvider {
     return [
       lens(`$(play)\u00a0${vscode.l10n.t('Run Query')}`, 'runQuery'),
       lens(vscode.l10n.t('Change the Range'), 'chooseQueryRange'),
-      // Last, as it is the longest: a narrow window cuts it off.
+      // The longest goes last, since a narrow window truncates it.
       lens(
         bytes === undefined
           ? vscode.l10n.t('Estimate the Cost')

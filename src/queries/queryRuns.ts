@@ -5,18 +5,15 @@ interface Run {
 }
 
 /**
- * The queries that run. The service charges for what it scans, whether anybody waits for it or not: what
- * still runs when the window ends has to be stopped there.
+ * Tracks running queries in order to stop them when the window closes. AWS charges for a scan even
+ * if nobody waits for the result.
  */
 export class QueryRuns {
   private readonly runs = new Set<Run>();
 
   /**
-   * Runs a query.
-   *
-   * @param signal aborts it too
-   * @param query ends soon once its signal is aborted, and leaves nothing running at the service
-   * @throws an `AbortError` where `stop` ended the query
+   * @param query must end promptly on abort and leave nothing running in AWS
+   * @throws an `AbortError` if `stop` ended the query
    */
   async run<Result>(
     signal: AbortSignal,
@@ -36,7 +33,7 @@ export class QueryRuns {
     }
   }
 
-  /** Stops all queries. @returns when the service has been told of each */
+  /** Stops all queries. Resolves once the service has been notified. */
   async stop(): Promise<void> {
     const runs = [...this.runs];
     for (const { abort } of runs) abort.abort();

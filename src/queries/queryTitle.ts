@@ -3,7 +3,7 @@ import { baseName } from '../documents/files/baseName';
 import { printable } from '../audit/text/printable';
 import { readQueryDocument } from '../sources/insights/queryDocument';
 
-/** What a query is called: by the first comment above it, or else by its file. */
+/** A query's first comment, or else its file name. */
 export function queryTitle(document: vscode.TextDocument): string {
   const { title } = readQueryDocument(document.getText());
   if (title !== undefined) return printable(title, 60);

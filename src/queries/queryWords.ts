@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { auditParse } from '../audit/cloudwatchSearch/auditParse';
 
-/** A word of the query language, with what it does. */
+/** A command, function or field of the query language. */
 export interface QueryWord {
   readonly name: string;
   readonly meaning: string;
@@ -86,10 +86,10 @@ export function builtInFields(): readonly QueryWord[] {
   ];
 }
 
-/** The fields that the library's `parse` makes of an audit event. */
+/** The fields that the library's `parse` extracts from an audit event. */
 export const auditFields: readonly string[] = namesIn(auditParse);
 
-/** The fields that a query makes itself, by `parse` or `as`. */
+/** The fields that a query defines with `parse` or `as`. */
 export function namesIn(query: string): readonly string[] {
   const names = [...query.matchAll(/\(\?<(\w{1,80})>|\bas\s+(\w{1,80})/g)].map(
     ([, parsed, named]) => parsed ?? named ?? '',

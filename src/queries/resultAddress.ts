@@ -5,12 +5,12 @@ import type { QueryResult } from '../sources/insights/keptTables';
 import { resultScheme } from './resultScheme';
 
 const extension = '.hsmresult';
-/** Longer names make a tab that is wider than the window. */
+/** A longer title makes the tab wider than the window. */
 const longestTitle = 60;
 
 /**
- * The address of a result: `cloudhsm-result:/prod/Key exports 2026-11-24 13.05.07.hsmresult?ID`. Its name is
- * for people; the id alone says which result it is.
+ * `cloudhsm-result:/prod/Key exports 2026-11-24 13.05.07.hsmresult?ID`. The path is for display;
+ * only the id identifies the result.
  */
 export function resultUri(id: string, { title, query, asked }: QueryResult): vscode.Uri {
   const name = `${tabName(title, longestTitle)} ${timeInName(asked, 'seconds')}`;
@@ -21,7 +21,7 @@ export function resultUri(id: string, { title, query, asked }: QueryResult): vsc
   });
 }
 
-/** The id of a result; undefined for any other URI, a folder of one among them. */
+/** A result's id; undefined for any other URI, including its parent folder. */
 export function resultId({ scheme, path, query }: vscode.Uri): string | undefined {
   return scheme === resultScheme && path.endsWith(extension) && query !== '' ? query : undefined;
 }

@@ -2,17 +2,17 @@ import * as vscode from 'vscode';
 import { none } from '../audit/decoded/decodedCell';
 import { colourLegend } from '../editor/viewportColours';
 
-/** More lines than a screen has by far: a range that large is no viewport. */
+/** Far more lines than any viewport shows. */
 const mostLines = 2000;
 
 const failure = colourLegend.tokenTypes.indexOf('cloudhsmFailure');
 
-/** The texts of a success: of a command and of a certificate event. */
+/** The success responses of commands and certificate events. */
 const successes: ReadonlySet<string> = new Set(['SUCCESS', 'OK']);
 
 /**
- * Marks responses that are failures in the result of a query. The grammar knows only those that look like
- * one; others are sentences, worded differently by each firmware, and only their column tells them.
+ * Colours failed responses in a query result. The grammar misses those that are sentences: they
+ * vary by firmware, and only their column identifies them.
  */
 export class ResultColours implements vscode.DocumentRangeSemanticTokensProvider {
   provideDocumentRangeSemanticTokens(
@@ -39,7 +39,7 @@ interface ShownCell {
   readonly text: string;
 }
 
-/** The cells of a line: two blanks or more part them, and none holds as many. */
+/** Cells are separated by two or more spaces, and never contain that many in a row. */
 function cellsOf(line: string): readonly ShownCell[] {
   return Array.from(line.matchAll(/\S+(?: \S+)*/g), ({ 0: text, index: at }) => ({ at, text }));
 }

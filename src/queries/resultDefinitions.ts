@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import type { ResultDocuments } from './resultDocuments';
 import type { RowEvents } from './rowEvents';
 
-/** From a row of a result to its event: Go to Definition, Peek, Ctrl+click. */
+/** Go to Definition from a result row to its event. */
 export class ResultDefinitions implements vscode.DefinitionProvider {
   constructor(
     private readonly results: ResultDocuments,

@@ -11,7 +11,7 @@ import type { KeptTables, QueryResult } from '../sources/insights/keptTables';
 import { resultText, type ResultText } from '../sources/insights/resultText';
 import { resultId, resultUri } from './resultAddress';
 
-/** So many results are kept in memory; older ones are on the disk. */
+/** Older results are read from disk. */
 const mostInMemory = 6;
 
 interface Shown {
@@ -19,23 +19,24 @@ interface Shown {
   readonly shown: ResultText;
 }
 
-/** A row of a result. */
 export interface ResultRow {
   readonly result: QueryResult;
-  /** From 0. */
+  /** Zero-based. */
   readonly index: number;
 }
 
-/** What queries gave, as the files of the scheme `cloudhsm-result`. No query is ever run again for them. */
+/**
+ * Serves query results as `cloudhsm-result` files. Never reruns a query, which would cost money.
+ */
 export class ResultDocuments implements FileContents, vscode.Disposable {
   /** By id. */
   private readonly inMemory = new RecentlyUsed<Shown>(mostInMemory);
   readonly files: ReadonlyFiles;
 
   /**
-   * @param kept what lasts longer than the window
-   * @param newId gives an id that no other result has
-   * @param report takes every error, for the log
+   * @param kept storage that outlives the window
+   * @param newId returns a unique id
+   * @param report logs an error
    */
   constructor(
     private readonly kept: () => Promise<Pick<KeptTables, 'keep' | 'result'>>,
@@ -46,20 +47,20 @@ export class ResultDocuments implements FileContents, vscode.Disposable {
     this.files = new ReadonlyFiles(this, report);
   }
 
-  /** Adds a result. @returns the address of its document */
+  /** Adds a result and returns its document's URI. */
   async add(result: QueryResult): Promise<vscode.Uri> {
     const id = this.newId();
     this.inMemory.set(id, { result, shown: resultText(result, this.locale) });
     try {
       await (await this.kept()).keep(id, result);
     } catch (error) {
-      // A disk that fails costs the window after this one its result, and no more.
+      // The result stays usable in this window.
       this.report(error);
     }
     return resultUri(id, result);
   }
 
-  /** The result of a URI; undefined for a URI that names none, or one that is no longer kept. */
+  /** Undefined if the URI is not a result, or the result was evicted. */
   async result(uri: vscode.Uri): Promise<QueryResult | undefined> {
     return (await this.find(uri))?.result;
   }

@@ -1,2 +1,2 @@
-/** The scheme of what queries gave. */
+/** In its own file so that activation imports nothing else of the queries. */
 export const resultScheme = 'cloudhsm-result';

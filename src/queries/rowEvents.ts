@@ -6,13 +6,12 @@ import { HumanError } from '../sources/humanError';
 import { rangeAround } from '../sources/timeRange';
 import type { ResultRow } from './resultDocuments';
 
-/** Where an event stands. */
 export interface EventPlace {
   readonly uri: vscode.Uri;
   readonly position: vscode.Position;
 }
 
-/** Finds the events that rows of results are of, each among those around it in its stream. */
+/** Locates the event behind a result row in its stream. */
 export class RowEvents {
   constructor(
     private readonly findSource: FindSource,
@@ -20,9 +19,8 @@ export class RowEvents {
   ) {}
 
   /**
-   * Reads the event of a row, and the part of its stream around it.
-   *
-   * @returns undefined for a row that is of no single event
+   * Fetches a row's event and the events around it.
+   * @returns undefined for an aggregated row
    */
   async find({ result, index }: ResultRow, signal: AbortSignal): Promise<EventPlace | undefined> {
     const { query, table } = result;

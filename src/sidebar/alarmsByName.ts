@@ -1,7 +1,7 @@
 import type { ClusterAlarm } from '../sources/clusterHealth/healthSource';
 import type { AlarmNode } from './nodes';
 
-/** The alarms of a cluster, each once: one on several metrics is told for each of them. */
+/** Groups by name: the source lists an alarm once for each of its metrics. */
 export function alarmsByName(told: readonly ClusterAlarm[]): readonly AlarmNode['alarms'][] {
   const alarms = new Map<string, [ClusterAlarm, ...ClusterAlarm[]]>();
   for (const alarm of told) {

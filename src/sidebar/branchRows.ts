@@ -26,19 +26,17 @@ import { noLogsReasons, unloggedClusters, unstreamedHsms } from './unlogged';
 
 interface BranchRowsOptions {
   readonly nodes: TreeNodes;
-  /** What comes first. */
   readonly favourites: Favourites;
-  /** Says above the tree what failed. */
   readonly message: TreeMessage;
-  /** Hears of a node whose row or branch is another one now. */
+  /** Called when a node or its children have changed. */
   readonly changed: (node: Node) => void;
-  /** Takes every error, for the log. */
+  /** Logs an error. */
   readonly report: (error: unknown) => void;
   /** Unix ms. */
   readonly now: () => number;
 }
 
-/** The rows of each branch of the tree: what its lists give, and what there is to say where they give nothing. */
+/** Builds the children of each node, including the rows for empty or failed lists. */
 export class BranchRows {
   constructor(private readonly options: BranchRowsOptions) {}
 
@@ -74,7 +72,7 @@ export class BranchRows {
     if (node.clusters.error !== undefined) return [...endpoints, ...listed];
     this.readFacts(node);
     const unlogged = this.unloggedNodes(node);
-    // They take the place of the sentence that there is nothing.
+    // Clusters without logs replace the empty-list message.
     const others = listed.filter(({ kind }) => kind !== 'message');
     return unlogged.length === 0
       ? [...endpoints, ...listed]
@@ -87,19 +85,19 @@ export class BranchRows {
       return endpoints.map((endpoint) => ({ kind: 'endpoint', parent, endpoint }));
     } catch (error) {
       this.options.report(error);
-      return []; // the list of the clusters fails too, and says why
+      return []; // listing the clusters fails too, and shows why
     }
   }
 
   private unloggedNodes(node: ConnectionNode): readonly ClusterNode[] {
-    // A cluster may have its log group on a page that is still to come.
+    // A cluster's log group may be on a later page.
     if (node.clusters.hasMore) return [];
     return unloggedClusters(node)
       .filter(({ id }) => node.clusters.accepts(id))
       .map((facts) => this.options.nodes.unloggedCluster(node, facts));
   }
 
-  /** Beside the lists: the tree is there before it, and without it where it is not allowed. */
+  /** Runs in the background: the tree neither waits for CloudHSM nor needs its permission. */
   private readFacts(node: ConnectionNode): void {
     void node.facts
       .read()
@@ -111,8 +109,8 @@ export class BranchRows {
   }
 
   /**
-   * The rows that change with what CloudHSM says. VS Code forgets the rows of a branch that changes, and with
-   * one the answer to what it has just asked about it: only where rows are added is it the branch.
+   * The nodes to refresh once CloudHSM has answered. Refreshing the connection makes VS Code drop
+   * its children and their pending requests, so do that only if rows are added.
    */
   private async rowsOfFacts(node: ConnectionNode): Promise<readonly Node[]> {
     if (this.unloggedNodes(node).length > 0) return [node];
@@ -130,7 +128,7 @@ export class BranchRows {
           reason,
         }));
     if (node.streams.isStopped) return streams;
-    // Its events may show that a cluster lives. Not before its rows are there: VS Code would forget them.
+    // Recent events can prove that a cluster exists. Defer, or VS Code would drop these rows.
     if (clusterStanding(node, now()) !== standing) void nextTurn().then(() => changed(node));
     const health = node.health === undefined ? [] : [node.health];
     const accepted = unstreamedHsms(node).filter(({ id }) => node.streams.accepts(id));
@@ -163,7 +161,7 @@ export class BranchRows {
     const before = node.list.last;
     const health = await node.list.read();
     if (health === undefined) return [];
-    // The row says of when it is. Not before its rows are there: VS Code would forget them.
+    // Update the "as of" time. Defer, or VS Code would drop these rows.
     if (health !== before) void nextTurn().then(() => this.options.changed(node));
     for (const cause of health.causes) this.options.report(cause);
     return [

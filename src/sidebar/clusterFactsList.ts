@@ -7,8 +7,8 @@ import {
 import type { Cluster } from '../sources/logSource';
 
 /**
- * What CloudHSM itself says about the clusters of a connection. It takes a permission of its own, so the
- * tree is whole without it: read beside the lists, once, until a reset.
+ * A connection's clusters according to the CloudHSM API, cached until reset. This needs a separate
+ * permission, so the tree works without it.
  */
 export class ClusterFactsList {
   private abort = new AbortController();
@@ -17,38 +17,40 @@ export class ClusterFactsList {
   private failure: HumanError | undefined;
 
   /**
-   * @param open gives the source; undefined where only logs are known
-   * @param report takes every error, for the log
+   * @param open returns undefined if the source only has logs
+   * @param report logs an error
    */
   constructor(
     private readonly open: () => Promise<HealthSource> | undefined,
     private readonly report: (error: unknown) => void,
   ) {}
 
-  /** All clusters of the account and region; undefined before they were read, or where they may not be. */
+  /** All clusters in the account and region; undefined until read successfully. */
   get all(): readonly ClusterFacts[] | undefined {
     return this.known;
   }
 
-  /** Why they are not known, where that was tried. */
   get error(): HumanError | undefined {
     return this.failure;
   }
 
-  /** The cluster of a log group; undefined where it is not known, and for one that is gone. */
+  /** A log group's cluster; undefined if it is unknown or deleted. */
   of(cluster: Pick<Cluster, 'logGroup'>): ClusterFacts | undefined {
     const id = clusterId(cluster);
     return this.known?.find((facts) => facts.id === id);
   }
 
-  /** Reads once. @returns whether this call has changed what is known */
+  /**
+   * Reads once.
+   * @returns whether this call changed `all` or `error`
+   */
   async read(): Promise<boolean> {
     if (this.reading !== undefined) return false;
     this.reading = this.readAll(this.abort.signal);
     return this.reading;
   }
 
-  /** Forgets what is known, and ends what is being read. */
+  /** Clears the cache and aborts a pending read. */
   reset(): void {
     this.abort.abort();
     this.abort = new AbortController();

@@ -7,11 +7,11 @@ import type { ClusterNode, HsmNode, NoLogsNode } from './nodes';
 import { readOut } from './readOut';
 import { sizeWords } from '../audit/figures/sizeWords';
 
-/** Audit logs are commonly to be kept for a year or longer; what goes before is a warning. */
+/** Audit logs must often be kept for a year or more, so shorter retention gets a warning. */
 const shortRetentionDays = 365;
 
 /**
- * @param openLog what a click on it runs, where it has logs
+ * @param openLog the click command for a cluster that has logs
  * @param now Unix ms
  */
 export function clusterItem(
@@ -21,7 +21,7 @@ export function clusterItem(
 ): vscode.TreeItem {
   const isGone = clusterStanding(node, now) === 'gone';
   const { cluster, connection } = node;
-  // The sample's only cluster costs no request: it is open from the start.
+  // The sample needs no request, so it starts expanded.
   const item = new vscode.TreeItem(
     printable(cluster.name),
     connection.aws === undefined
@@ -41,7 +41,7 @@ export function clusterItem(
   return item;
 }
 
-/** An HSM that has written no log stream yet; the others are told by their stream. */
+/** An HSM without a log stream. Other HSMs appear as their streams. */
 export function hsmItem({ hsm }: HsmNode): vscode.TreeItem {
   const item = new vscode.TreeItem(printable(hsm.id));
   item.contextValue = 'hsm';
@@ -59,7 +59,7 @@ export function hsmItem({ hsm }: HsmNode): vscode.TreeItem {
   return item;
 }
 
-/** Why a cluster may have no log group, or the way to the check. A row has room for a few words only. */
+/** A possible reason for a missing log group, or the link to the check. Labels must be short. */
 export function noLogsItem(node: NoLogsNode): vscode.TreeItem {
   const { label, sentence } = noLogsWords(node);
   const item = new vscode.TreeItem(label);
@@ -78,7 +78,7 @@ export function noLogsItem(node: NoLogsNode): vscode.TreeItem {
   return item;
 }
 
-/** State, zone and address of an HSM, as far as they are known. */
+/** Tooltip lines for an HSM's state, zone and addresses. */
 export function hsmWords({
   state,
   stateMessage,
@@ -110,7 +110,7 @@ function clusterIcon(
   );
 }
 
-/** What has room beside the name, the most important first. */
+/** The parts of the row's description, most important first. */
 function shortWords(
   node: ClusterNode,
   facts: ClusterFacts | undefined,

@@ -23,7 +23,7 @@ import { TreeNodes } from './treeNodes';
 export interface TreeConnections {
   /** The AWS connections, in the order shown. */
   all(): readonly AwsConnection[];
-  /** A sentence for each entry of the settings that cannot be used. */
+  /** One message per invalid entry in the settings. */
   problems(): readonly string[];
   /** The source of a connection or of the sample; throws `HumanError`. */
   source(name: string): LogSource;
@@ -41,20 +41,17 @@ const taken = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 
 export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Disposable {
   private readonly changes = new vscode.EventEmitter<Node | undefined>();
   readonly onDidChangeTreeData = this.changes.event;
-  /** What stands above the tree. */
   readonly message = new TreeMessage();
   private readonly nodes: TreeNodes;
   private readonly rows: BranchRows;
   private roots: readonly ConnectionNode[] | undefined;
-  /** The nodes whose children VS Code has asked for and not registered yet. */
+  /** Nodes whose children VS Code has requested but not yet registered. */
   private readonly told = new Map<Node, Promise<void>>();
 
   /**
-   * @param openLog what a click on a cluster or a stream does
-   * @param report takes every error, for the log
-   * @param time writes the times of streams
+   * @param openLog the click command for clusters and streams
+   * @param report logs an error
    * @param now Unix ms
-   * @param favourites what comes first
    */
   constructor(
     private readonly connections: TreeConnections,
@@ -116,8 +113,8 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
   }
 
   /**
-   * Has a node drawn again, once VS Code knows the children that it has asked for. Asked twice at a time it forgets
-   * them: their menus then run commands without saying on which row.
+   * Refreshes a node once VS Code has registered its children. Overlapping requests make it lose
+   * them, and their menus then run commands without a row.
    */
   private changed(node: Node): void {
     const isTold = this.told.get(node);
@@ -125,12 +122,12 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
     else void isTold.then(() => this.changes.fire(node));
   }
 
-  /** The rows of the connections, the sample first where it is shown. */
+  /** The root nodes, starting with the sample if it is shown. */
   connectionNodes(): readonly ConnectionNode[] {
     return (this.roots ??= this.freshConnections());
   }
 
-  /** The node of a cluster that was chosen elsewhere: that of its row where there is one. */
+  /** The node for a cluster picked outside the tree. Reuses a loaded node if there is one. */
   clusterNode(connection: string, cluster: Cluster): ClusterNode {
     const aws = this.connections.all().find(({ name }) => name === connection);
     const root =
@@ -140,7 +137,7 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
     return row ?? this.nodes.cluster(root, cluster, true);
   }
 
-  /** The lists that have been opened: of connections, and of the clusters under them. */
+  /** All connections and their loaded clusters. */
   openedLists(): readonly (ConnectionNode | ClusterNode)[] {
     return this.connectionNodes().flatMap((root) => [root, ...root.clusters.loaded]);
   }
@@ -172,11 +169,7 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
     this.changes.fire(parent);
   }
 
-  /**
-   * Narrows a list by name, until it is told otherwise.
-   *
-   * @param text undefined or empty: everything is shown again
-   */
+  /** Filters a list by name. Empty or undefined `text` clears the filter. */
   filter(parent: ConnectionNode | ClusterNode, text: string | undefined): void {
     this.nodes.narrow(parent, text);
     this.changes.fire(parent);
@@ -187,12 +180,12 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
     this.changes.fire(this.getParent(node));
   }
 
-  /** Reads anew what a person opens again and is old. */
+  /** Reloads stale health when its node is expanded again. */
   async expanded(node: Node): Promise<void> {
     if (node.kind === 'health' && (await node.list.expire())) this.changes.fire(node);
   }
 
-  /** Fetches a node's list anew, or everything. */
+  /** Reloads a node's list, or the whole tree. */
   refresh(node?: Node): void {
     if (node === undefined) {
       for (const root of this.roots ?? []) this.stop(root);
@@ -229,7 +222,7 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
     this.changes.dispose();
   }
 
-  /** Ends the fetches of nodes that the tree will not show any more, and takes back what they said. */
+  /** Aborts the fetches of a discarded node and clears its error message. */
   private stop(node: ConnectionNode | ClusterNode): void {
     if (node.kind === 'connection') for (const cluster of node.clusters.loaded) this.stop(cluster);
     if (node.kind === 'connection') {

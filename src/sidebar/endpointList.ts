@@ -1,19 +1,19 @@
 import type { SetEndpoint } from '../sources/connections/connection';
 import type { LogSource } from '../sources/logSource';
 
-/** The endpoints that the environment or a profile sets for a connection: found out once, until a reset. */
+/** A connection's endpoint overrides from the environment or a profile, cached until reset. */
 export class EndpointList {
   private reading: Promise<readonly SetEndpoint[]> | undefined;
 
   constructor(private readonly source: () => LogSource) {}
 
-  /** Reads files on the disk, and asks no service. */
+  /** Reads local files only. */
   async read(): Promise<readonly SetEndpoint[]> {
     this.reading ??= Promise.resolve(this.source().endpoints?.() ?? []);
     return this.reading;
   }
 
-  /** Reads anew the next time: people edit their profiles while the editor runs. */
+  /** Profiles can be edited while VS Code runs. */
   reset(): void {
     this.reading = undefined;
   }

@@ -4,7 +4,6 @@ import { nodeId } from './treeItems';
 
 const stateKey = 'cloudhsm.favourites';
 
-/** A favourite by name. */
 interface FavouritePlace {
   /** The connection's name. */
   readonly connection: string;
@@ -13,9 +12,9 @@ interface FavouritePlace {
   readonly stream: string | undefined;
 }
 
-/** The clusters and streams that a person wants to see first. Kept for all windows, by name alone. */
+/** The clusters and streams to list first. Stored by name and shared by all windows. */
 export class Favourites {
-  /** @param state of the whole editor */
+  /** @param state the global state */
   constructor(private readonly state: vscode.Memento) {}
 
   has(node: ClusterNode | StreamNode): boolean {
@@ -28,7 +27,6 @@ export class Favourites {
     await this.state.update(stateKey, isFavourite ? [...others, id] : others);
   }
 
-  /** Where all of them are. */
   places(): readonly FavouritePlace[] {
     return this.ids().flatMap((id) => {
       const [connection, logGroup, stream] = JSON.parse(id) as readonly string[];
@@ -38,7 +36,7 @@ export class Favourites {
     });
   }
 
-  /** The items with the favourites first, else in their order. */
+  /** Moves favourites to the front, otherwise keeping the order. */
   first<Item extends ClusterNode | StreamNode>(items: readonly Item[]): readonly Item[] {
     const ids = new Set(this.ids());
     if (ids.size === 0) return items;
@@ -46,7 +44,6 @@ export class Favourites {
     return [...items.filter(isFavourite), ...items.filter((item) => !isFavourite(item))];
   }
 
-  /** Marks the row of a favourite. */
   mark(node: ClusterNode | StreamNode, item: vscode.TreeItem): vscode.TreeItem {
     if (!this.has(node)) return item;
     const { color } = item.iconPath instanceof vscode.ThemeIcon ? item.iconPath : {};
@@ -59,11 +56,7 @@ export class Favourites {
     return item;
   }
 
-  /**
-   * The names of the favourites in a list.
-   *
-   * @param id of the node that the list stands under
-   */
+  /** The names of the favourites directly under the node with this id. */
   under(id: string): readonly string[] {
     const parent = JSON.parse(id) as readonly string[];
     return this.ids().flatMap((one) => {

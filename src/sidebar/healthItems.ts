@@ -95,7 +95,7 @@ export function alarmItem({ alarms }: AlarmNode, time: StreamTime): vscode.TreeI
   return item;
 }
 
-/** A value, with its time where it is too old to say how the HSM is now, and CloudHSM's word where it is not «active». */
+/** A value, plus its time if it is stale and the HSM's state unless that is ACTIVE. */
 function valueThen(metric: Metric, reading: HsmReading, time: StreamTime): string {
   const { standing } = reading;
   const words = pointWords(metric, reading, time);
@@ -141,7 +141,7 @@ function readingWords(reading: MetricReading): string {
 function valueOfLimit({ metric, limit }: MetricReading, worst: number): string {
   const value = valueWords(metric, worst);
   if (limit === undefined) return value;
-  // Nothing counts degrees «of» a limit.
+  // "49 °C of 110" would read oddly.
   return metric.unit === '°C'
     ? vscode.l10n.t('{0}, limit {1}', value, valueWords(metric, limit))
     : vscode.l10n.t('{0} of {1}', value, digits(limit));

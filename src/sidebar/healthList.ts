@@ -2,35 +2,29 @@ import { readHealth, type ClusterHealth } from '../sources/clusterHealth/healthR
 import type { HealthSource } from '../sources/clusterHealth/healthSource';
 import type { Cluster } from '../sources/logSource';
 
-/** A window that was left open shows how the cluster was: what is older than this is read anew when it is opened. */
+/** Older health is reloaded when its node is expanded. */
 const freshMs = 5 * 60 * 1000;
 
-/** The health of a cluster, read when it is first asked for and kept until a reset. */
+/** A cluster's health, read on first use and cached until reset. */
 export class HealthList {
   private abort = new AbortController();
   private reading: Promise<ClusterHealth> | undefined;
   private known: ClusterHealth | undefined;
 
-  /**
-   * @param open gives the source
-   * @param cluster whose health it is
-   */
   constructor(
     private readonly open: () => Promise<HealthSource>,
     private readonly cluster: () => Cluster,
   ) {}
 
-  /** Where it is read from. */
   source(): Promise<HealthSource> {
     return this.open();
   }
 
-  /** What was read last. */
   get last(): ClusterHealth | undefined {
     return this.known;
   }
 
-  /** @returns undefined where a reset came in between */
+  /** @returns undefined if reset in the meantime */
   async read(): Promise<ClusterHealth | undefined> {
     const { signal } = this.abort;
     this.reading ??= this.open().then((health) => readHealth(health, this.cluster(), signal));
@@ -46,7 +40,7 @@ export class HealthList {
     }
   }
 
-  /** Forgets what is old. @returns whether it did */
+  /** Resets if the cache is stale, and returns whether it did. */
   async expire(): Promise<boolean> {
     const { known } = this;
     if (known === undefined) return false;
@@ -56,7 +50,7 @@ export class HealthList {
     return true;
   }
 
-  /** Forgets what is known, so that the next `read` asks anew. */
+  /** Clears the cache and aborts a pending read. */
   reset(): void {
     this.abort.abort();
     this.abort = new AbortController();

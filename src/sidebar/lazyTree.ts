@@ -2,13 +2,13 @@ import * as vscode from 'vscode';
 import type { ClusterTree } from './clusterTree';
 import type { Node } from './nodes';
 
-/** Stands in for the tree of clusters until the sidebar shows it. */
+/** A proxy that loads the cluster tree when the sidebar first needs it. */
 export class LazyTree implements vscode.TreeDataProvider<Node>, vscode.Disposable {
   private readonly changes = new vscode.EventEmitter<Node | undefined>();
   readonly onDidChangeTreeData = this.changes.event;
   private subscription: vscode.Disposable | undefined;
 
-  /** @param load gives the tree; the same one each time */
+  /** @param load must return the same tree every time */
   constructor(private readonly load: () => Promise<ClusterTree>) {}
 
   async getTreeItem(node: Node): Promise<vscode.TreeItem> {
@@ -23,7 +23,6 @@ export class LazyTree implements vscode.TreeDataProvider<Node>, vscode.Disposabl
     return (await this.tree()).getParent(node);
   }
 
-  /** A person opened that row. */
   async expanded(node: Node): Promise<void> {
     await (await this.tree()).expanded(node);
   }

@@ -1,49 +1,44 @@
 import type { ListPage } from '../sources/logSource';
 import { PagedList } from './pagedList';
 
-/** What a list shows. */
 interface Shown<Item> {
   readonly items: readonly Item[];
   readonly hasMore: boolean;
-  /** What stopped the last fetch. */
+  /** The error of the last fetch. */
   readonly error: unknown;
 }
 
 /**
- * Narrows a list to the names that hold a text. What is loaded is looked through here, in any case of
- * letters; of a list with more pages, the service is asked for the names that begin with the text.
+ * Filters a list by name. Loaded items match by substring, ignoring case. If the list has more
+ * pages, the service is also searched by prefix.
  */
 export class NameFilter<Item> {
   private shown: string | undefined;
   private search: PagedList<Item> | undefined;
 
-  /**
-   * @param fetch asks the service for the names that begin so
-   * @param nameOf the name that is shown and looked through
-   */
+  /** @param fetch lists the items whose names begin with `start` */
   constructor(
     private readonly fetch: (start: string, signal: AbortSignal) => AsyncIterable<ListPage<Item>>,
     private readonly nameOf: (item: Item) => string,
   ) {}
 
-  /** Undefined where nothing is filtered. */
   get text(): string | undefined {
     return this.shown;
   }
 
-  /** The list that «Load more…» goes on with; undefined for the whole list itself. */
+  /** The prefix search that "Load more…" continues, if there is one. */
   get found(): PagedList<Item> | undefined {
     return this.search;
   }
 
-  /** @param text empty or undefined: everything is shown again */
+  /** @param text empty or undefined clears the filter */
   set(text: string | undefined): void {
     this.search?.stop();
     this.search = undefined;
     this.shown = text === '' ? undefined : text;
   }
 
-  /** Asks the service anew the next time. */
+  /** Discards the search results but keeps the text. */
   reset(): void {
     this.set(this.shown);
   }
@@ -52,7 +47,7 @@ export class NameFilter<Item> {
     return this.shown === undefined || name.toLowerCase().includes(this.shown.toLowerCase());
   }
 
-  /** What of a list that has begun is to be shown. */
+  /** @param list must have its first page loaded */
   async apply(list: PagedList<Item>): Promise<Shown<Item>> {
     const { shown } = this;
     const here = list.loaded.filter((item) => this.accepts(this.nameOf(item)));

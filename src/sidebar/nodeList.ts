@@ -3,41 +3,36 @@ import { NameFilter } from './nameFilter';
 import { PagedList } from './pagedList';
 
 export interface NodeListOptions<Item> {
-  /**
-   * Pages of the service.
-   *
-   * @param start only what begins so; left out: everything
-   */
+  /** @param start a name prefix; omit to list everything */
   readonly fetch: (signal: AbortSignal, start?: string) => AsyncIterable<ListPage<Item>>;
-  /** The name that is shown, and looked through by a filter. */
+  /** The display name, which the filter matches. */
   readonly nameOf: (item: Item) => string;
-  /** The name that the service knows an item by. */
+  /** The item's name in the service. */
   readonly keyOf: (item: Item) => string;
-  /** The keys of the favourites of this list, in no order. */
+  /** The keys of this list's favourites, unordered. */
   readonly favourites: () => readonly string[];
-  /** What is filtered by from the beginning. */
+  /** The initial filter. */
   readonly filter: string | undefined;
-  /** Takes what is no failure of the list, for the log. */
+  /** Logs errors that do not fail the list. */
   readonly report: (error: unknown) => void;
 }
 
-/** What is to be shown of a list. */
 interface ShownList<Item> {
   /** The favourites first. */
   readonly items: readonly Item[];
   readonly hasMore: boolean;
-  /** What stopped the last fetch. */
+  /** The error of the last fetch. */
   readonly error: unknown;
 }
 
 /**
- * What a branch of the tree lists: pages of a service, narrowed by name, favourites first. A favourite
- * that is on a page still to come is asked for by its name.
+ * The items under a tree node: paged, filtered by name, favourites first. Favourites on later pages
+ * are looked up by name.
  */
 export class NodeList<Item> {
   private readonly whole: PagedList<Item>;
   private readonly narrowed: NameFilter<Item>;
-  /** A look for each favourite that the pages have not brought. */
+  /** One lookup per favourite that is not on a loaded page. */
   private readonly looks = new Map<string, PagedList<Item>>();
 
   constructor(private readonly options: NodeListOptions<Item>) {
@@ -47,22 +42,22 @@ export class NodeList<Item> {
     this.narrowed.set(filter);
   }
 
-  /** The pages so far, whatever is filtered by. */
+  /** The items loaded so far, unfiltered. */
   get loaded(): readonly Item[] {
     return this.whole.loaded;
   }
 
-  /** Whether there may be more than what is loaded. */
+  /** Whether the unfiltered list may have more pages. */
   get hasMore(): boolean {
     return this.whole.hasMore;
   }
 
-  /** Whether there may be more of what is shown: of the names that a filter lets through, or of all. */
+  /** Whether the list as filtered may have more pages. */
   get showsPart(): boolean {
     return (this.narrowed.found ?? this.whole).hasMore;
   }
 
-  /** What stopped the last fetch of a page. */
+  /** The error of the last fetch. */
   get error(): unknown {
     return this.whole.error;
   }
@@ -71,22 +66,21 @@ export class NodeList<Item> {
     return this.whole.isStopped;
   }
 
-  /** Undefined where nothing is filtered. */
   get filter(): string | undefined {
     return this.narrowed.text;
   }
 
-  /** @param text empty or undefined: everything is shown again */
+  /** @param text empty or undefined clears the filter */
   narrow(text: string | undefined): void {
     this.narrowed.set(text);
   }
 
-  /** Whether the filter lets a name through. */
+  /** Whether a name matches the filter. */
   accepts(name: string): boolean {
     return this.narrowed.accepts(name);
   }
 
-  /** Fetches the first page, where that was not done. */
+  /** Fetches the first page if needed. */
   async shown(): Promise<ShownList<Item>> {
     await this.whole.begin();
     const { items, hasMore, error } = await this.narrowed.apply(this.whole);
@@ -104,21 +98,21 @@ export class NodeList<Item> {
     await (this.narrowed.found ?? this.whole).more();
   }
 
-  /** Forgets everything but the filter, so that it is fetched anew. */
+  /** Clears everything but the filter. */
   reset(): void {
     this.whole.reset();
     this.narrowed.reset();
     this.forgetLooks();
   }
 
-  /** Gives the list up: what is being fetched ends, and nothing is fetched any more. */
+  /** Aborts pending fetches and prevents new ones. */
   stop(): void {
     this.whole.stop();
     this.narrowed.found?.stop();
     this.forgetLooks();
   }
 
-  /** The favourites that are on pages still to come, as far as they still exist. */
+  /** Looks up the favourites that are not on a loaded page. */
   private async elsewhere(
     wanted: ReadonlySet<string>,
     items: readonly Item[],
@@ -136,7 +130,7 @@ export class NodeList<Item> {
         }
         await look.begin();
         if (look.error !== undefined) report(look.error);
-        // Of all names that begin so, the name itself comes first.
+        // An exact match sorts first among names with this prefix.
         return look.loaded.filter((item) => keyOf(item) === key && this.accepts(nameOf(item)));
       });
     return (await Promise.all(looked)).flat();

@@ -27,14 +27,14 @@ export interface ClusterNode {
   readonly kind: 'cluster';
   readonly connection: ConnectionNode;
   readonly cluster: Cluster;
-  /** False for a cluster that only CloudHSM knows: no logs of it are there. */
+  /** False for a cluster known only from the CloudHSM API. */
   readonly hasLogGroup: boolean;
   readonly streams: NodeList<StreamNode>;
-  /** Undefined where a source knows logs only. */
+  /** Undefined if the source only has logs. */
   readonly health: HealthNode | undefined;
 }
 
-/** What there is around the logs of a cluster. */
+/** The parent of a cluster's metrics and alarms. */
 export interface HealthNode {
   readonly kind: 'health';
   readonly parent: ClusterNode;
@@ -56,11 +56,11 @@ export interface ReadingNode {
   readonly reading: HsmReading;
 }
 
-/** An alarm of CloudWatch on one of the metrics, or on several. */
+/** A CloudWatch alarm. */
 export interface AlarmNode {
   readonly kind: 'alarm';
   readonly parent: HealthNode;
-  /** The alarm as it concerns each of its metrics. */
+  /** One entry per metric that the alarm watches. */
   readonly alarms: readonly [ClusterAlarm, ...ClusterAlarm[]];
 }
 
@@ -77,14 +77,14 @@ export interface HsmNode {
   readonly hsm: HsmFacts;
 }
 
-/** What stands under a cluster without a log group: why that can be, and the check. */
+/** A possible reason why a cluster has no log group, or the link to the check. */
 export interface NoLogsNode {
   readonly kind: 'noLogs';
   readonly parent: ClusterNode;
   readonly reason: 'noHsm' | 'new' | 'role' | 'place' | 'check';
 }
 
-/** Stands before a list that is narrowed by name. */
+/** The first row of a list that is filtered by name. */
 export interface FilterNode {
   readonly kind: 'filter';
   readonly parent: ConnectionNode | ClusterNode;
@@ -93,27 +93,27 @@ export interface FilterNode {
   readonly count: number;
 }
 
-/** Where requests of a connection go that it does not say itself. */
+/** An endpoint override from the environment or a profile. */
 export interface EndpointNode {
   readonly kind: 'endpoint';
   readonly parent: ConnectionNode;
   readonly endpoint: SetEndpoint;
 }
 
-/** «Load more…» at the end of a list whose next page has not been asked for. */
+/** The "Load more…" row. */
 export interface MoreNode {
   readonly kind: 'more';
   readonly parent: ConnectionNode | ClusterNode;
 }
 
-/** What stands in the place of a list's (further) items: why there are none. */
+/** Explains why a list is empty or incomplete. */
 export interface MessageNode {
   readonly kind: 'message';
-  /** Undefined for a connection that is written wrongly in the settings. */
+  /** Undefined for an invalid connection in the settings. */
   readonly parent: ConnectionNode | ClusterNode | HealthNode | undefined;
-  /** Undefined for an empty list, which is no error. */
+  /** Undefined for a list that is simply empty. */
   readonly error: HumanError | undefined;
-  /** Counts the messages under one parent, or about the settings. */
+  /** Distinguishes sibling messages. */
   readonly index?: number;
 }
 
@@ -132,7 +132,7 @@ export type Node =
   | MoreNode
   | MessageNode;
 
-/** The connection that a node stands under; undefined for a message about the settings. */
+/** A node's connection; undefined for a message about the settings. */
 export function connectionOf(node: StreamNode | ClusterNode | ConnectionNode): ConnectionNode;
 export function connectionOf(node: Node): ConnectionNode | undefined;
 export function connectionOf(node: Node): ConnectionNode | undefined {
@@ -157,7 +157,7 @@ export function connectionOf(node: Node): ConnectionNode | undefined {
   }
 }
 
-/** The newest event that the tree knows of a stream, or of a cluster's streams; Unix ms. */
+/** The last event time of a stream, or of a cluster's loaded streams, in Unix ms. */
 export function newestEventTime(node: ClusterNode | StreamNode): number | undefined {
   const streams = node.kind === 'stream' ? [node] : node.streams.loaded;
   return streams.reduce<number | undefined>(
@@ -167,7 +167,7 @@ export function newestEventTime(node: ClusterNode | StreamNode): number | undefi
   );
 }
 
-/** The health that a refresh of that node reads anew. */
+/** The health node to reload when `node` is refreshed. */
 export function healthParent(node: Node): HealthNode | undefined {
   switch (node.kind) {
     case 'health':
@@ -191,7 +191,7 @@ export function healthParent(node: Node): HealthNode | undefined {
   }
 }
 
-/** The node whose list a refresh of that node fetches anew. */
+/** The node whose list to reload when `node` is refreshed. */
 export function listParent(node: Node): ConnectionNode | ClusterNode | undefined {
   switch (node.kind) {
     case 'connection':
@@ -210,6 +210,6 @@ export function listParent(node: Node): ConnectionNode | ClusterNode | undefined
     case 'metric':
     case 'reading':
     case 'alarm':
-      return undefined; // `healthParent` knows them
+      return undefined; // see `healthParent`
   }
 }

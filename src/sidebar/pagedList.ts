@@ -1,6 +1,6 @@
 import type { ListPage } from '../sources/logSource';
 
-/** A list from its first page on, until a reset begins another one. */
+/** One pass through the pages. A reset starts a new one. */
 interface Run<Item> {
   readonly abort: AbortController;
   readonly items: Item[];
@@ -11,13 +11,13 @@ interface Run<Item> {
   failure: unknown;
 }
 
-/** A list that is fetched page by page, as far as it has been asked for. */
+/** A list that fetches pages on demand. */
 export class PagedList<Item> {
   private run = newRun<Item>();
 
   /**
-   * @param fetch begins the list anew; its pages are fetched when they are asked for
-   * @param keyOf tells items apart: a service that sorts by time may give one on two pages
+   * @param fetch iterates lazily from the first page
+   * @param keyOf for deduplication: a service that sorts by time can return an item on two pages
    */
   constructor(
     private readonly fetch: (signal: AbortSignal) => AsyncIterable<ListPage<Item>>,
@@ -28,22 +28,20 @@ export class PagedList<Item> {
     return this.run.items;
   }
 
-  /** Whether there may be more than what is loaded. */
   get hasMore(): boolean {
     return this.run.state === 'partial';
   }
 
-  /** What stopped the last fetch; the items before it stay. */
+  /** The error of the last fetch. Earlier items are kept. */
   get error(): unknown {
     return this.run.failure;
   }
 
-  /** Whether the list was given up. */
   get isStopped(): boolean {
     return this.run.abort.signal.aborted;
   }
 
-  /** Fetches the first page with items, once. A reset meanwhile makes it wait for the new list's. */
+  /** Fetches the first non-empty page, once. If reset meanwhile, waits for the new first page. */
   async begin(): Promise<void> {
     while (this.run.state === 'new' && !this.isStopped) await this.more();
   }
@@ -56,13 +54,13 @@ export class PagedList<Item> {
     await run.pending;
   }
 
-  /** Forgets everything, so that the next `begin` fetches anew. */
+  /** Clears the list, so that the next `begin` refetches. */
   reset(): void {
     this.run.abort.abort();
     this.run = newRun();
   }
 
-  /** Gives the list up: what is being fetched ends, and nothing is fetched any more. */
+  /** Aborts a pending fetch and prevents new ones. */
   stop(): void {
     this.run.abort.abort();
   }
@@ -80,7 +78,7 @@ export class PagedList<Item> {
       } while (run.state === 'partial' && run.items.length === before);
     } catch (error) {
       if (signal.aborted) return;
-      // A generator that threw is finished: only a reset begins the list anew.
+      // A generator that threw is finished, so only a reset can retry.
       run.failure = error;
       run.state = 'failed';
     }

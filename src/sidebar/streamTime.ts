@@ -1,9 +1,9 @@
 const date = { month: 'short', day: 'numeric', timeZone: 'UTC' } as const;
 const time = { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' } as const;
 
-/** Writes the times of streams, all in UTC as the HSMs do. */
+/** Formats times for the tree, in UTC like the HSMs. */
 export class StreamTime {
-  // Made when one is shown: that takes as long as loading all of this.
+  // Created lazily: constructing one takes as long as loading the whole bundle.
   private dayFormat: Intl.DateTimeFormat | undefined;
   private minuteFormat: Intl.DateTimeFormat | undefined;
 
@@ -16,7 +16,7 @@ export class StreamTime {
     private readonly locale: string,
   ) {}
 
-  /** Unix ms as `Apr 17, 18:12`, or as `Apr 17, 2024` when it is not of this year. */
+  /** Unix ms as `Apr 17, 18:12`, or `Apr 17, 2024` for other years. */
   short(time: number): string {
     const year = new Date(time).getUTCFullYear();
     const format = year === new Date(this.now()).getUTCFullYear() ? this.minute : this.day;

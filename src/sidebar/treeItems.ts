@@ -17,10 +17,10 @@ import type {
 import { readOut } from './readOut';
 import type { StreamTime } from './streamTime';
 
-/** What a click on a cluster or a stream runs. */
+/** Returns the click command for a cluster or stream. */
 export type LogOpener = (node: ClusterNode | StreamNode) => vscode.Command;
 
-/** How a node looks. Names come from outside: they are shown as plain text everywhere. */
+/** Renders a node. Names are untrusted and always shown as plain text. */
 export function treeItem(node: Node, openLog: LogOpener, time: StreamTime): vscode.TreeItem {
   const item = itemOf(node, openLog, time);
   item.id = nodeId(node);
@@ -58,7 +58,7 @@ function itemOf(node: Node, openLog: LogOpener, time: StreamTime): vscode.TreeIt
   }
 }
 
-/** Ids are stable, so that what is open and selected stays so after a refresh. */
+/** A stable id, so that expansion and selection survive a refresh. */
 export function nodeId(node: Node): string {
   switch (node.kind) {
     case 'connection':
@@ -121,7 +121,7 @@ function connectionItem(node: ConnectionNode): vscode.TreeItem {
   return item;
 }
 
-/** Above the clusters, for nothing in the settings says it. */
+/** Shown above the clusters because the settings do not reveal the override. */
 function endpointItem({ endpoint: { url, setBy, services } }: EndpointNode): vscode.TreeItem {
   const item = new vscode.TreeItem(printable(url));
   item.contextValue = 'endpoint';
@@ -152,7 +152,7 @@ function streamItem(node: StreamNode, openLog: LogOpener, time: StreamTime): vsc
   const none = vscode.l10n.t('no events');
   const last = lastEventTime === undefined ? none : time.long(lastEventTime);
   const kind = streamKind(stream.kind);
-  // A side bar of the usual width has room for so much beside an HSM's id.
+  // Fits beside an HSM id in a sidebar of default width.
   const short = lastEventTime === undefined ? none : time.short(lastEventTime);
   const hsm = parent.connection.facts
     .of(parent.cluster)
@@ -180,7 +180,7 @@ function streamItem(node: StreamNode, openLog: LogOpener, time: StreamTime): vsc
 function streamIcon(kind: StreamNode['stream']['kind']): string {
   switch (kind) {
     case 'hsm':
-      return 'circuit-board'; // a lock would look like the mark of a file that is read-only
+      return 'circuit-board'; // a lock would suggest a read-only file
     case 'certificates':
       return 'verified';
     case 'other':

@@ -2,24 +2,21 @@ import * as vscode from 'vscode';
 import { printable } from '../audit/text/printable';
 import type { HumanError } from '../sources/humanError';
 
-/** Why a list is not whole, and the connection that it is of: among several, the sentence alone names none. */
+/** A list's error, with the connection, which the error itself does not name. */
 interface ListFailure {
   readonly connection: string;
   readonly error: HumanError;
 }
 
-/**
- * The sentence above the tree. A row cuts a long sentence off; this place wraps it, so that the newest
- * error can be read whole even in a narrow side bar.
- */
+/** Shows the newest error above the tree, where text wraps. A row would truncate it. */
 export class TreeMessage implements vscode.Disposable {
-  /** By the list's id, the newest one last. */
+  /** By list id, newest last. */
   private readonly failures = new Map<string, ListFailure>();
   private readonly changes = new vscode.EventEmitter<string | undefined>();
-  /** Fires with what is to be shown; undefined for nothing. */
+  /** Fires with the message, or undefined to hide it. */
   readonly onDidChange = this.changes.event;
 
-  /** @param list the id of the list that failed, or that is well again */
+  /** Sets or clears the failure of the list with this id. */
   set(list: string, failure: ListFailure | undefined): void {
     if (this.failures.get(list)?.error.message === failure?.error.message) return;
     this.failures.delete(list);
@@ -28,7 +25,6 @@ export class TreeMessage implements vscode.Disposable {
     this.changes.fire(newest && words(newest));
   }
 
-  /** Forgets all errors, as when everything is fetched anew. */
   clear(): void {
     if (this.failures.size === 0) return;
     this.failures.clear();

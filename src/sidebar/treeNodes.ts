@@ -14,18 +14,17 @@ interface TreeNodesOptions {
   /** The source of a connection or of the sample; throws `HumanError`. */
   readonly source: (connection: string) => LogSource;
   readonly favourites: Favourites;
-  /** Takes every error, for the log. */
+  /** Logs an error. */
   readonly report: (error: unknown) => void;
 }
 
-/** Makes the nodes that have lists. What a list is filtered by outlives its node. */
+/** Creates the nodes that own lists, and keeps their name filters across refreshes. */
 export class TreeNodes {
   private readonly filters = new Map<string, string>();
   private readonly unlogged = new WeakMap<ClusterFacts, ClusterNode>();
 
   constructor(private readonly options: TreeNodesOptions) {}
 
-  /** Narrows a list by name, also after a refresh. */
   narrow(node: ConnectionNode | ClusterNode, text: string | undefined): void {
     const list = node.kind === 'connection' ? node.clusters : node.streams;
     list.narrow(text);
@@ -84,7 +83,7 @@ export class TreeNodes {
     return node;
   }
 
-  /** A cluster that only CloudHSM knows: the same node for as long as CloudHSM is not asked anew. */
+  /** The node for a cluster without a log group, cached until the facts are reloaded. */
   unloggedCluster(connection: ConnectionNode, facts: ClusterFacts): ClusterNode {
     let node = this.unlogged.get(facts);
     if (node === undefined) {
@@ -111,7 +110,7 @@ export class TreeNodes {
   }
 }
 
-/** The source is looked up inside, so that a connection that is gone is an error of the list. */
+/** Calls `pages` inside the generator, so that a removed connection becomes a list error. */
 async function* mapPages<From, To>(
   pages: () => AsyncIterable<ListPage<From>>,
   map: (item: From) => To,

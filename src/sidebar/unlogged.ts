@@ -3,18 +3,20 @@ import type { ClusterFacts, HsmFacts } from '../sources/clusterHealth/healthSour
 import type { Cluster } from '../sources/logSource';
 import type { ClusterNode, ConnectionNode, NoLogsNode } from './nodes';
 
-/** What CloudHSM has and CloudWatch Logs does not: clusters without a log group, HSMs without a stream. */
+/** Clusters without a log group, and HSMs without a log stream. */
 
 const dayMs = 24 * 60 * 60 * 1000;
-/** Clusters from before do not have the role by themselves. Source: AWS CloudHSM User Guide, "Service-linked roles". */
+/**
+ * Older clusters did not get the role automatically. Source: AWS CloudHSM User Guide,
+ * "Service-linked roles".
+ */
 const roleComesByItself = Date.UTC(2018, 0, 20);
 
-/** Where CloudHSM writes the logs of a cluster. */
 export function cloudHsmLogGroup(id: string): string {
   return `${defaultLogGroupPrefix}${id}`;
 }
 
-/** The clusters whose log group would be in the connection's list and is not. None before all are known. */
+/** The clusters missing from a connection's loaded log groups. Empty until the facts are read. */
 export function unloggedClusters({
   aws,
   clusters,
@@ -25,10 +27,9 @@ export function unloggedClusters({
 }
 
 /**
- * Of the clusters that CloudHSM has, those without a log group.
- *
- * @param listed the log groups that there are
- * @param prefix of the log groups that the connection lists
+ * The clusters in `facts` that have no log group.
+ * @param listed the existing log groups
+ * @param prefix the connection's log group prefix
  */
 export function unloggedAmong(
   facts: readonly ClusterFacts[],
@@ -42,12 +43,12 @@ export function unloggedAmong(
   });
 }
 
-/** A cluster that only CloudHSM knows, by the log group that it would have. */
+/** Describes a cluster by the log group it would have. */
 export function unloggedCluster({ id }: ClusterFacts): Cluster {
   return { logGroup: cloudHsmLogGroup(id), name: id, arn: undefined };
 }
 
-/** The HSMs of a cluster that no stream is of. None before all streams are known. */
+/** A cluster's HSMs that have no stream. Empty until all streams are loaded. */
 export function unstreamedHsms({ cluster, connection, streams }: ClusterNode): readonly HsmFacts[] {
   if (streams.hasMore || streams.error !== undefined) return [];
   const names = new Set(streams.loaded.map(({ stream }) => stream.name));
@@ -55,7 +56,7 @@ export function unstreamedHsms({ cluster, connection, streams }: ClusterNode): r
   return hsms.filter(({ id }) => !names.has(id));
 }
 
-/** Why a cluster may have no log group, the likeliest first, and the check at last. */
+/** Possible reasons for a missing log group, likeliest first, followed by the check. */
 export function noLogsReasons(
   { cluster, connection }: ClusterNode,
   now: number,

@@ -22,7 +22,7 @@ export const checkLogs: CommandFactory =
     await vscode.commands.executeCommand('markdown.showPreview', uri);
   };
 
-/** The cluster that was clicked, or one that is asked for: one without logs is not in the tree. */
+/** The clicked cluster. Otherwise prompts, since a cluster without logs may not be in the tree. */
 async function askedAddress(
   context: Context,
   node: ClusterNode | ConnectionNode | undefined,
@@ -57,7 +57,7 @@ async function askForCluster(
         }
       } catch (error) {
         if (signal.aborted || !(error instanceof HumanError)) throw error;
-        log.warn(error.message); // whoever may not list clusters can type the id
+        log.warn(error.message); // without permission to list clusters, the user can type the id
       }
       return items;
     },

@@ -5,7 +5,7 @@ import { accountOf } from '../../sources/cloudwatch/arn';
 import type { AwsConnection } from '../../sources/connections/connection';
 import type { Cluster } from '../../sources/logSource';
 
-/** Where the alarms of a cluster belong. @param aws undefined for the sample */
+/** @param aws undefined for the sample */
 export function alarmPlace(
   aws: AwsConnection | undefined,
   { arn }: Pick<Cluster, 'arn'>,
@@ -17,7 +17,7 @@ export function alarmPlace(
   };
 }
 
-/** Asks for a form and opens alarms in it, as an untitled document: nothing is created in AWS. */
+/** Asks for a format and opens the alarms as an untitled document. Creates nothing in AWS. */
 export async function openAlarms(plan: AlarmPlan): Promise<void> {
   const form = await vscode.window.showQuickPick(
     alarmForms().map((one) => ({ label: one.title, description: one.detail, one })),

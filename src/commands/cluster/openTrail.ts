@@ -5,7 +5,7 @@ import type { Command, CommandFactory } from '../context';
 import { withCancellableProgress } from '../progress';
 import { pickListRow } from '../tree/rowPick';
 
-/** Opens what CloudTrail has of a cluster, or of all clusters of a connection, one line an event. */
+/** Opens the CloudTrail events of a cluster or a whole connection, one line per event. */
 export const openTrail: CommandFactory =
   (context): Command =>
   async (chosen?: ClusterNode | ConnectionNode) => {

@@ -4,10 +4,10 @@ import { trailUri } from '../../documents/trail/trailAddress';
 import type { CommandFactory } from '../context';
 import { withCancellableProgress } from '../progress';
 
-/** The characters of a file in which the first record stands. */
+/** How many characters of a file to search for the first record. */
 const mostHead = 20_000;
 
-/** Opens a file of CloudTrail records decoded: the one chosen in the explorer, the one in the editor, or one that is asked for. */
+/** Decodes a CloudTrail file: the clicked one, the active one, or one that the user picks. */
 export const openTrailFile: CommandFactory =
   ({ trail }) =>
   async (chosen?: vscode.Uri) => {
@@ -18,7 +18,6 @@ export const openTrailFile: CommandFactory =
     await vscode.window.showTextDocument(uri, { preview: false });
   };
 
-/** The file in the editor, where its beginning is of CloudTrail. */
 function trailInEditor(): vscode.Uri | undefined {
   const document = vscode.window.activeTextEditor?.document;
   if (document?.uri.scheme !== 'file') return undefined;

@@ -14,15 +14,15 @@ import { showAt } from '../goTo/showAt';
 const dayMs = 24 * 60 * 60 * 1000;
 
 /**
- * From an HSM that was added or removed to its log stream, at the begin or at the end; without a link, from
- * the one at the cursor.
+ * Opens the start of an added HSM's log stream, or the end of a removed one's. Defaults to the
+ * event at the cursor.
  */
 export const openTrailStream: CommandFactory =
   ({ streams, connections, tree }): Command =>
   async (link?: TrailStreamLink) => {
     const { document, cluster, hsm, end, time } = link ?? (await linkAtCursor());
     const address = trailAddress(vscode.Uri.parse(document, true));
-    // A file does not say which connection its cluster is of.
+    // A file does not name its cluster's connection.
     const title = vscode.l10n.t('Open log stream {0} of which connection?', hsm);
     const { connection, logGroup } =
       address?.kind === 'connection'
@@ -65,7 +65,7 @@ export const openTrailStream: CommandFactory =
     );
   };
 
-/** The link above the line of the cursor. */
+/** The argument of the code lens on the cursor's line. */
 async function linkAtCursor(): Promise<TrailStreamLink> {
   const editor = vscode.window.activeTextEditor;
   const lenses =

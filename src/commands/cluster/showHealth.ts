@@ -55,7 +55,7 @@ function viewActions(context: Context): ViewActions {
   };
 }
 
-/** Opens the events of a time beside the view: those of CloudTrail, and over them the explorer. */
+/** Opens a time range beside the health view: CloudTrail first, then the explorer on top. */
 async function openEvents(
   context: Context,
   { connection, cluster }: ViewedCluster,
@@ -77,7 +77,7 @@ async function openEvents(
   await (await context.explorers()).show(clusterUri(connection, logGroup), { search }, viewColumn);
 }
 
-/** Opens a stream at an event: from its newest events on where it is among them, else the time around it. */
+/** Opens a stream at an event. Tries the newest events first, then the time around the event. */
 async function openAuditEvent(
   context: Context,
   { connection, cluster }: ViewedCluster,
@@ -101,7 +101,7 @@ async function openAuditEvent(
   throw eventGone();
 }
 
-/** Opens CloudTrail at an event: where it is open already, or its hour. */
+/** Shows a CloudTrail event in the open document if it is there, or else fetches its hour. */
 async function openTrailEvent(
   context: Context,
   { connection, cluster }: ViewedCluster,
@@ -115,7 +115,7 @@ async function openTrailEvent(
   const isOpen = open !== undefined && trailPlace(open, id) !== undefined;
   const uri = isOpen ? whole : hour;
   let shown = await fetchTrail(context, cluster, uri);
-  // What was read before CloudTrail told of the event has no line for it.
+  // The cached text may predate the event's delivery.
   if (trailPlace(shown, id) === undefined) shown = await fetchTrail(context, cluster, uri, true);
   const place = trailPlace(shown, id);
   if (place === undefined) {

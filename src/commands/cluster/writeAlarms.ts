@@ -31,7 +31,7 @@ export const writeAlarms: CommandFactory =
     );
   };
 
-/** What a plan of alarms wants to know. What may not be read is not known, and the plan says so. */
+/** Reads the HSM type and metrics. Anything unreadable stays unknown, which the plan notes. */
 async function knownOf(
   cluster: Cluster,
   health: HealthNode | undefined,
@@ -55,7 +55,7 @@ async function knownOf(
   const hsms = new Set(facts?.hsms.map(({ id }) => id));
   return {
     hsmType: facts?.hsmType,
-    // CloudWatch lists an HSM that was removed for two weeks more.
+    // CloudWatch keeps listing a removed HSM for two weeks.
     published: published.filter(
       ({ hsm }) => hsm === undefined || facts === undefined || hsms.has(hsm),
     ),

@@ -9,7 +9,7 @@ import type { CommandFactory, Context } from '../context';
 import { alarmPlace, openAlarms } from './openAlarms';
 import { activeText, addressOf, explorerTarget } from '../views/explorerTarget';
 
-/** Opens a document with a metric filter and an alarm of what the active search or explorer looks for. */
+/** Opens a document with a metric filter and an alarm for the active search. */
 export const writeSearchAlarm: CommandFactory = (context) => async () => {
   const search = await activeSearch(context);
   if (search === undefined) {
@@ -36,7 +36,7 @@ interface ActiveSearch extends Pick<WatchedSearch, 'logGroup' | 'query'> {
   readonly searched: string | undefined;
 }
 
-/** The search of the active explorer or text, where it is of a cluster. */
+/** The search of the active explorer or text, if it covers a cluster. */
 async function activeSearch({ activeExplorer, clock }: Context): Promise<ActiveSearch | undefined> {
   const tab = activeExplorer();
   const text = activeText();

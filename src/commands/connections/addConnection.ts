@@ -15,9 +15,8 @@ function title(step: number): string {
 }
 
 /**
- * Asks for profile, region and name, each with a default that Enter takes, adds the connection to the
- * user's settings and shows it. Escape at any step adds nothing. What few connections need, the setting
- * has beside them: endpoint and prefix.
+ * Asks for profile, region and name, then adds the connection to the user settings. Endpoint and
+ * prefix are rarely needed, so they can only be set in the settings.
  */
 export const addConnection: CommandFactory =
   ({ connections, profiles }) =>
@@ -41,12 +40,12 @@ export const addConnection: CommandFactory =
     await vscode.commands.executeCommand('cloudhsm.clusters.focus');
   };
 
-/** A profile's name may have a slash, which a connection's may not. */
+/** Profile names may contain slashes; connection names may not. */
 function defaultName(profile: string | undefined, region: string): string {
   return `${profile ?? 'default'}@${region}`.replace(/[\p{Cc}/\\]/gu, '-');
 }
 
-/** Undefined: nothing chosen. A choice without a name: the SDK's default chain. */
+/** @returns undefined on Escape; no `name` for the SDK's default credentials chain */
 async function askForProfile(
   profiles: readonly AwsProfile[],
 ): Promise<{ readonly name: string | undefined } | undefined> {
@@ -86,7 +85,7 @@ async function askForRegion(profile: string | undefined): Promise<string | undef
   });
 }
 
-/** @param problem says what is wrong with a name */
+/** @param problem returns the validation message for a name */
 function askForName(
   value: string,
   problem: (name: string) => string | undefined,

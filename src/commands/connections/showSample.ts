@@ -3,7 +3,7 @@ import { clusterUri } from '../../documents/explorerAddress';
 import { sampleConnectionName } from '../../sources/connections/connection';
 import type { CommandFactory } from '../context';
 
-/** Shows the sidebar with the bundled sample, and its explorer, also where its setting has hidden it. */
+/** Shows the bundled sample in the sidebar and the explorer, turning its setting on if needed. */
 export const showSample: CommandFactory =
   ({ sample, sourceOf }) =>
   async () => {

@@ -7,8 +7,8 @@ import { withCancellableProgress } from '../progress';
 import { pickConnectionRow } from '../tree/rowPick';
 
 /**
- * Writes the sign-in command that an error names into a terminal: the error of the sidebar, or what a
- * connection that is asked for answers now.
+ * Types an error's sign-in command into a terminal. Without an error row, asks for a connection and
+ * probes it.
  */
 export const signIn: CommandFactory =
   (context): Command =>
@@ -39,10 +39,9 @@ async function askedCommand(context: Context): Promise<string | undefined> {
 }
 
 /**
- * Writes a sign-in into a terminal. The person presses Enter: the extension starts nothing with credentials by
- * itself.
- *
- * @returns when somebody has signed in; never where the shell does not tell VS Code how a command has ended
+ * Types a sign-in command into a terminal. The user presses Enter: the extension never runs a
+ * command that handles credentials.
+ * @returns resolves once the command succeeds; never without shell integration
  */
 export function typeInTerminal(command: string): Promise<void> {
   const terminal = vscode.window.createTerminal({ name: vscode.l10n.t('AWS sign-in') });
@@ -53,7 +52,7 @@ export function typeInTerminal(command: string): Promise<void> {
       vscode.window.onDidEndTerminalShellExecution((ended) => {
         if (ended.terminal !== terminal || ended.exitCode !== 0) return;
         watch.dispose();
-        // Other connections may have waited for the same sign-in.
+        // Other connections may share this sign-in.
         void vscode.commands.executeCommand('cloudhsm.refresh');
         resolve();
       }),

@@ -10,23 +10,19 @@ import { HumanError } from '../../sources/humanError';
 import type { Context } from '../context';
 import { noLog } from '../noLog';
 
-/** The events that a command is about: those of the active editor, raw, decoded or explored. */
+/** The events a command acts on: those in the active editor (raw, decoded or explorer). */
 export interface ChosenEvents {
   readonly address: DecodedAddress;
   readonly logs: readonly SourceLog[];
-  /** The event at the cursor, or else the one before it; undefined where there is none. */
+  /** The event at or before the cursor. */
   readonly event: ShownEvent | undefined;
-  /** The events that the selections touch, each once, in the order shown; undefined when nothing is selected. */
+  /** The selected events in display order, without duplicates; undefined if there are none. */
   readonly selected: readonly ShownEvent[] | undefined;
-  /** Whether more of the logs is on its way. */
+  /** Whether the logs are still loading. */
   readonly isReading?: boolean;
 }
 
-/**
- * The events of the active editor.
- *
- * @throws HumanError when it shows none
- */
+/** @throws HumanError if the active editor shows no audit events */
 export async function chosenEvents({
   audit,
   decoded,
@@ -81,7 +77,7 @@ export async function chosenEvents({
   };
 }
 
-/** The same for a command that speaks for all of them. */
+/** Like `chosenEvents`, but throws while the logs are still loading. */
 export async function allChosenEvents(
   context: Parameters<typeof chosenEvents>[0],
 ): Promise<ChosenEvents> {
@@ -94,7 +90,7 @@ export async function allChosenEvents(
   return chosen;
 }
 
-/** The same for evidence and reports, to which events that were not read would look lost. */
+/** Narrows logs to a contiguous part: in evidence and reports, unread events would look lost. */
 export async function unbrokenEvents(
   context: Parameters<typeof chosenEvents>[0],
 ): Promise<ChosenEvents> {

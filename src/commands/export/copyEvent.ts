@@ -10,14 +10,10 @@ import { HumanError } from '../../sources/humanError';
 import { chosenEvents } from './chosenEvents';
 import type { CommandFactory } from '../context';
 
-/** More than this belongs into a file: the clipboard of some systems takes no more, too. */
+/** More events belong in a file, and overflow the clipboard on some systems. */
 const most = 1000;
 
-/**
- * Makes a command that copies the event at the cursor, or those that are selected.
- *
- * @param text of all of them
- */
+/** Creates a command that copies the selected events, or the one at the cursor. */
 function copying(text: (events: readonly CopiedEvent[]) => string): CommandFactory {
   return (context) => async () => {
     const { logs, event, selected } = await chosenEvents(context);
@@ -49,7 +45,7 @@ interface CopiedEvent {
   readonly event: ShownEvent;
 }
 
-/** One object, or a list of them. */
+/** Copies an object, or an array for several events. */
 export const copyEventAsJson = copying((events) => {
   const objects = events.map(({ list, event }) => {
     const log = list.logs[event.log]?.log;

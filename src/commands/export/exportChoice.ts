@@ -9,15 +9,13 @@ import type { EventList } from '../../documents/export/exportedEvents';
 import { HumanError } from '../../sources/humanError';
 import type { ChosenEvents } from './chosenEvents';
 
-/** The events that an export is of. */
 export interface ExportChoice {
   readonly list: EventList;
   readonly isSelection: boolean;
 }
 
 /**
- * All events that the editor shows, or the selection where there is one and a person wants it.
- *
+ * The events to export: all that the editor shows or, if the user prefers, the selection.
  * @param now Unix ms
  * @returns undefined on Escape
  */
@@ -27,7 +25,7 @@ export async function exportChoice(
 ): Promise<ExportChoice | undefined> {
   const sources = logs.map(({ source }) => source);
   const wanted = wantedEvents(address, logs, now);
-  // Those that did not fit into a tab are there too.
+  // Includes events that did not fit in the tab.
   const order = foundOrder(
     wanted,
     wanted.search && (await inSlices(viewRecords(logs), hostSlicing)),
@@ -56,7 +54,7 @@ export async function exportChoice(
   return isSelection ? { list: { sources, logs, events: selected }, isSelection } : all();
 }
 
-/** An export is made in memory. */
+/** Exports are built in memory. */
 const mostEvents = 1_500_000;
 
 function allEvents(order: EventOrder): readonly ShownEvent[] {

@@ -45,7 +45,7 @@ export const exportEvents: CommandFactory = (context) => async () => {
   );
 };
 
-/** Asks where events are known to be left out: the file itself cannot say that. */
+/** Asks for confirmation if events are known to be missing, since the file cannot record that. */
 async function acceptsPart({ logs }: EventList, hasClientLogs = false): Promise<boolean> {
   const missing = new Set(logs.flatMap((log) => log.missing ?? []));
   if (hasClientLogs) missing.add(onlyAuditEvents());

@@ -12,10 +12,7 @@ import { withoutLinks } from '../../audit/text/withoutLinks';
 import { withCancellableProgress } from '../progress';
 import { rawSources } from './rawSource';
 
-/**
- * Writes the logs byte by byte, their events decoded, a manifest and checksums into a new folder inside
- * the one that a person chooses.
- */
+/** Writes the raw logs, their decoded events, a manifest and checksums to a new folder. */
 export const exportEvidence: CommandFactory = (context) => async () => {
   const chosen = await unbrokenEvents(context);
   const unsaved = vscode.workspace.textDocuments.find(
@@ -69,7 +66,7 @@ async function askForFolder(sources: readonly vscode.Uri[]): Promise<vscode.Uri 
   return folders?.[0];
 }
 
-/** `cloudhsm-evidence-20260312T031207Z`, in the alphabet of every file system. */
+/** `cloudhsm-evidence-20260312T031207Z`: valid on every file system. */
 function folderName(now: number): string {
   const moment = new Date(now).toISOString().replace(/\.\d+/, '').replace(/[-:]/g, '');
   return `cloudhsm-evidence-${moment}`;

@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import { fileName } from '../../audit/text/fileName';
 import { withoutLinks } from '../../audit/text/withoutLinks';
 
-/** The folder of a file, or of the workspace for what is no file. */
+/** A file's folder, or the workspace folder for a virtual document. */
 export function folderOf(source: vscode.Uri | undefined): vscode.Uri | undefined {
   if (source !== undefined && vscode.workspace.fs.isWritableFileSystem(source.scheme) === true) {
     return vscode.Uri.joinPath(source, '..');
@@ -11,10 +11,9 @@ export function folderOf(source: vscode.Uri | undefined): vscode.Uri | undefined
 }
 
 /**
- * Asks where to write a file.
- *
- * @param folder what is proposed; undefined: what VS Code proposes
- * @param name of any words, names of logs and users among them
+ * Shows a save dialog.
+ * @param folder the default folder; undefined leaves it to VS Code
+ * @param name sanitised here, so it may contain log and user names
  */
 export async function askForTarget(
   title: string,
@@ -29,7 +28,7 @@ export async function askForTarget(
   });
 }
 
-/** Says where something was written, with a button that opens it. */
+/** Shows a message with a button that opens `target`. */
 export async function offerToOpen(target: vscode.Uri, sentence: string): Promise<void> {
   const open = vscode.l10n.t('Open');
   const chosen = await vscode.window.showInformationMessage(withoutLinks(sentence), open);

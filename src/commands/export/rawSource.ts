@@ -20,10 +20,10 @@ type Sources = Pick<Context, 'arnOf'> & {
   readonly released: Pick<Context['released'], 'read'>;
 };
 
-/** Evidence is made in memory, and compared with its log as one text. In bytes. */
+/** Evidence is built in memory and compared with its log as a single string. */
 const mostBytes = 500_000_000;
 
-/** Of each log its source; one object for the parts of one file. */
+/** One source per log. Logs from the same file share an object. */
 export async function rawSources(
   context: Sources,
   logs: readonly SourceLog[],
@@ -49,7 +49,7 @@ export async function rawSources(
   );
 }
 
-/** The bytes of a log as they are stored or were fetched, where they are from, and what of it they are. */
+/** A log's bytes as stored or fetched, with their origin and how much of it they cover. */
 export async function rawSource(
   context: Sources,
   uri: vscode.Uri,
@@ -74,7 +74,7 @@ export async function rawSource(
   };
 }
 
-/** @param explored the stream as the explorer has read it */
+/** @param explored the stream as the explorer read it */
 async function rawStream(
   { streams, arnOf }: Sources,
   uri: vscode.Uri,
@@ -125,7 +125,7 @@ async function rawFound(
   };
 }
 
-/** An end that is open is left out. */
+/** Omits open ends. */
 function sourceRange({ from, to }: TimeRange): SourceRange {
   return {
     ...(from > 0 && { from: new Date(from).toISOString() }),

@@ -45,7 +45,7 @@ export const writeAuditReport: CommandFactory = (context) => async () => {
     const text = await inSlices(steps, hostSlicing, signal);
     await vscode.workspace.fs.writeFile(target, new TextEncoder().encode(text));
   });
-  // A browser finds only what is on its own machine.
+  // The browser can only open local files.
   const isHere = vscode.env.uiKind === vscode.UIKind.Desktop && vscode.env.remoteName === undefined;
   if (isHere && (await vscode.env.openExternal(target))) return;
   await offerToOpen(target, vscode.l10n.t('The report is in {0}.', baseName(target)));
@@ -55,7 +55,7 @@ function nameOf(source: vscode.Uri | undefined): string {
   return source === undefined ? '' : vscode.workspace.asRelativePath(source);
 }
 
-/** The time that the report is on, Unix µs, both ends included; undefined where nobody says it. */
+/** The report's period in Unix µs, inclusive; undefined on Escape. */
 async function askForPeriod({ first, last }: ClusterRecord): Promise<TimeSpan | undefined> {
   const all = { from: first, to: last };
   const period = (text: string): TimeSpan | undefined =>

@@ -26,15 +26,15 @@ function failure(direction: 'next' | 'previous'): CommandFactory {
   };
 }
 
-/** Having nowhere to go is no error: the status bar says it. */
+/** Having nowhere to go is not an error, so it only shows in the status bar. */
 function tellNone(sentence: string): void {
   vscode.window.setStatusBarMessage(`$(info) ${sentence}`, 5000);
 }
 
-/** To the neighbour, of those that the editor shows, about the key, user or session at the cursor. */
+/** Goes to the next or previous event shown for the key, user or session at the cursor. */
 function related(kind: Kind, direction: 'next' | 'previous'): CommandFactory {
   return (context) => {
-    // An event may name two keys. Whoever goes on means the same one, where no cursor says which.
+    // An event can name two keys. Keep following the same one unless the cursor picks another.
     let last:
       { readonly log: AuditLog; readonly row: number; readonly subject: Subject } | undefined;
     return async () => {

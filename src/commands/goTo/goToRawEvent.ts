@@ -17,7 +17,7 @@ import { withCancellableProgress } from '../progress';
 import { goToRowEvent } from './goToRowEvent';
 import { showAt, showInText } from './showAt';
 
-/** From a row of the explorer, a decoded line or the result of a search or query to the event in its log. */
+/** Goes from an explorer row, decoded line, search result or query result to the raw event. */
 export const goToRawEvent: CommandFactory = (context) => async () => {
   const editor = vscode.window.activeTextEditor;
   if (editor !== undefined && resultId(editor.document.uri) !== undefined) {
@@ -62,7 +62,7 @@ export const goToRawEvent: CommandFactory = (context) => async () => {
   }
 };
 
-/** Shows an event in its stream, among those of the time around it. */
+/** Shows an event in its stream, with the events around it. */
 async function showInStream(
   { streams }: Pick<Context, 'streams'>,
   address: StreamAddress,
@@ -72,7 +72,7 @@ async function showInStream(
   const time = Math.floor(log.table.time(row) / 1000);
   const own = log.eventText(row);
   const around = Number.isNaN(time) ? [] : [streamUri({ ...address, range: rangeAround(time) })];
-  // CloudWatch's time of an event may be far from the one that it prints.
+  // An event's CloudWatch timestamp can be far from the time it prints.
   for (const uri of [...around, streamUri(address)]) {
     const text = await withCancellableProgress(
       vscode.l10n.t('Fetching log stream {0}', address.stream),

@@ -4,7 +4,7 @@ import type { Context } from '../context';
 import { withCancellableProgress } from '../progress';
 import { showAt } from './showAt';
 
-/** From the row of a result at the cursor to its event, among those around it in its stream. */
+/** Goes from the query result row at the cursor to the event in its stream. */
 export async function goToRowEvent(
   { results, rowEvents }: Pick<Context, 'results' | 'rowEvents'>,
   { document, selection }: vscode.TextEditor,

@@ -3,7 +3,7 @@ import type { AskedSequence, ShownEvents } from '../../audit/decoded/shownEvents
 import { activeLog } from '../activeLog';
 import type { CommandFactory } from '../context';
 
-/** To the event with a sequence number, which is asked for: `0x1d`, `29`, or `0xe8:0x1d` with its start. */
+/** Asks for a sequence number: `0x1d`, `29`, or `0xe8:0x1d` with the reboot counter. */
 export const goToSequence: CommandFactory = (context) => async () => {
   const { events, at, show } = await activeLog(context);
   const typed = await vscode.window.showInputBox({

@@ -9,7 +9,7 @@ import { HumanError } from '../../sources/humanError';
 import { activeLog } from '../activeLog';
 import type { CommandFactory } from '../context';
 
-/** To the first event at a time or after it, of those that the editor shows. The time is asked for in any form that people paste. */
+/** Asks for a time and goes to the first event shown at or after it. */
 export const goToTime: CommandFactory = (context) => async () => {
   const { events, at, show } = await activeLog(context);
   const ends = events.ends();
@@ -43,7 +43,7 @@ export const goToTime: CommandFactory = (context) => async () => {
     });
 };
 
-/** What stands at a time, to be said before Enter is pressed. */
+/** Previews where Enter would go. */
 function landing(events: ShownEvents, usecs: number): string {
   const entry = events.atTime(usecs);
   return entry === undefined
@@ -52,10 +52,9 @@ function landing(events: ShownEvents, usecs: number): string {
 }
 
 /**
- * Asks for a time and says how it is read.
- *
- * @param what says in words what stands at a time
- * @returns Unix µs; undefined when nothing was chosen
+ * Asks for a time and shows how it is parsed.
+ * @param what describes what is at a time
+ * @returns Unix µs; undefined on Escape
  */
 async function askForTime(
   context: TimeContext,

@@ -2,10 +2,8 @@ import * as vscode from 'vscode';
 import { shownWith } from '../../documents/readingPlaces';
 
 /**
- * Shows a document with the cursor at a place. A file that VS Code hands to no extension (more than
- * 50 MB) is shown too.
- *
- * @param place left out: where the cursor was
+ * Shows a document at a position, even a file that is too large for extensions (over 50 MB).
+ * @param place omit to leave the cursor where it was
  */
 export async function showAt(uri: vscode.Uri, place?: vscode.Position): Promise<void> {
   const selection = place && new vscode.Range(place, place);
@@ -13,7 +11,7 @@ export async function showAt(uri: vscode.Uri, place?: vscode.Position): Promise<
   try {
     document = await vscode.workspace.openTextDocument(uri);
   } catch {
-    // VS Code itself says what is wrong with a file that cannot be shown at all.
+    // VS Code shows its own error if it cannot open the file either.
     await vscode.commands.executeCommand('vscode.openWith', uri, 'default', { selection });
     return;
   }
@@ -27,15 +25,15 @@ export async function showAt(uri: vscode.Uri, place?: vscode.Position): Promise<
 }
 
 /**
- * Shows a fetched document with the cursor at an offset (UTF-16 code units) of its text as it is now. One
- * that is open already shows that text some time later, and the cursor would stop at its old end.
+ * Shows a fetched document at an offset (UTF-16 code units) in `text`. Waits for an open document
+ * to catch up with `text`, or the cursor would stop at its old end.
  */
 export async function showInText(uri: vscode.Uri, text: string, offset: number): Promise<void> {
   await shownWith(await vscode.workspace.openTextDocument(uri), lineEnds(text));
   await showAt(uri, new vscode.Position(lineEnds(text.slice(0, offset)), 0));
 }
 
-/** How many line ends the editor finds. */
+/** Counts line breaks as the editor does. */
 function lineEnds(text: string): number {
   return text.split(/\r\n|\r|\n/).length - 1;
 }

@@ -6,7 +6,7 @@ import type { CommandFactory } from '../context';
 import { pickRange } from './rangePick';
 import { activeQuery } from './runQuery';
 
-/** Asks for the range of the query in the active document, and writes it into its header. */
+/** Asks for a time range and writes it to the active query's header. */
 export const chooseQueryRange: CommandFactory = (context) => async () => {
   const document = activeQuery();
   const title = vscode.l10n.t('The range of the query');
@@ -24,7 +24,7 @@ export const chooseQueryRange: CommandFactory = (context) => async () => {
   await vscode.workspace.applyEdit(edit);
 };
 
-/** Ranges up to now that are asked for most, in ms. They go on meaning that when the query is saved. */
+/** Common ranges that end now, by length in ms. They stay relative in a saved query. */
 const upToNow: ReadonlyMap<number, string> = new Map([
   [900_000, '15m'],
   [3_600_000, '1h'],
@@ -33,13 +33,13 @@ const upToNow: ReadonlyMap<number, string> = new Map([
   [604_800_000, '7d'],
   [2_592_000_000, '30d'],
 ]);
-/** Between choosing a range and writing it, in ms. */
+/** Allows for the time between choosing a range and writing it. */
 const moment = 120_000;
 
-/** A range as `typedRange` reads it back. */
+/** Formats a range for `typedRange` to parse. */
 function rangeText({ from, to }: TimeRange, now: number): string {
   if (from === 0 && to === endOfTime) return 'start to end';
   const recent = Math.abs(now - to) < moment ? upToNow.get(to - from) : undefined;
-  // Of two times the second one is read with what happened in it.
+  // `typedRange` treats the end as inclusive.
   return recent ?? `${isoTime(from)} to ${isoTime(to - 1)}`;
 }

@@ -5,7 +5,7 @@ import { estimateWords, priceWords } from '../../sources/insights/scanWords';
 import type { CommandFactory } from '../context';
 import { activeQuery, learn, unknownScan } from './runQuery';
 
-/** Says what the query of the active document scans at most, and what that costs. */
+/** Shows the most that the active query can scan, and the cost. */
 export const estimateQuery: CommandFactory = (context) => async () => {
   const query = context.queries.query(activeQuery());
   if (isMistaken(query)) throw new HumanError(query[0]?.message ?? '');

@@ -9,10 +9,10 @@ import { estimateWords } from '../../sources/insights/scanWords';
 import { pickCluster } from '../tree/clusterPick';
 import type { CommandFactory } from '../context';
 
-/** What a new query asks for, as people type it, and in ms. */
+/** The range of a new query, as text and in ms. */
 const firstRange = { typed: '7d', length: 7 * 86_400_000 };
 
-/** Opens a query on a cluster, of the library or an empty one, as a document to change and run. */
+/** Opens a library query or an empty one for a cluster, without running it. */
 export const queryInsights: CommandFactory =
   (context) =>
   async (node?: ClusterNode): Promise<void> => {

@@ -6,8 +6,7 @@ import { allTime, type TimeRange } from '../../sources/timeRange';
 import { pickOrType } from '../pickOrType';
 
 /**
- * Asks for a time range: one of the usual ones, or what is typed.
- *
+ * Asks for a preset or typed time range.
  * @param now Unix ms
  * @returns undefined on Escape
  */

@@ -15,7 +15,7 @@ import type { CommandFactory, Context } from '../context';
 import { withoutLinks } from '../../audit/text/withoutLinks';
 import { withCancellableProgress, type ShowProgress } from '../progress';
 
-/** Runs the query of the active document, and opens what it gives as a table. */
+/** Runs the active query and opens the result. Queries cost money: only this command runs one. */
 export const runQuery: CommandFactory = (context) => async () => {
   const document = activeQuery();
   const asked = context.clock();
@@ -33,7 +33,7 @@ export const runQuery: CommandFactory = (context) => async () => {
   const title = queryTitle(document);
   const run = vscode.l10n.t('Query with Logs Insights: {0}', title);
   if (!(await mayScan(context, typed, run))) return;
-  // The answers of now have shown what time it is there. What was typed meanwhile nobody was asked about.
+  // The service's clock skew is known by now. Ignore later edits: they were not confirmed.
   const query =
     document.version === version ? runnable(context, document, insights.clockAhead) : typed;
   const table = await withCancellableProgress(run, (cancelled, progress) =>
@@ -46,7 +46,7 @@ export const runQuery: CommandFactory = (context) => async () => {
   sayMissing(table);
 };
 
-/** @throws HumanError where the header is wrong, which is marked in it */
+/** @throws HumanError if the header is invalid, after marking the mistakes */
 function runnable(
   { queries }: Context,
   document: vscode.TextDocument,
@@ -58,7 +58,6 @@ function runnable(
   throw new HumanError(query[0]?.message ?? '');
 }
 
-/** The document of a query that the editor shows. */
 export function activeQuery(): vscode.TextDocument {
   const document = vscode.window.activeTextEditor?.document;
   if (document?.languageId === insightsLanguage) return document;
@@ -67,7 +66,7 @@ export function activeQuery(): vscode.TextDocument {
   );
 }
 
-/** Finds out how much a query scans at most, and asks where that is much or cannot be known. */
+/** Estimates the scan, and asks for confirmation if it is large or unknown. */
 async function mayScan(context: Context, query: RunnableQuery, title: string): Promise<boolean> {
   await learn(context, query, title);
   const bytes = context.queries.estimate(query);
@@ -91,14 +90,13 @@ async function mayScan(context: Context, query: RunnableQuery, title: string): P
   return answer === run;
 }
 
-/** Why there is no estimate. */
 export function unknownScan(): string {
   return vscode.l10n.t(
     'How much this query scans is not known: nothing says how much its log groups hold.',
   );
 }
 
-/** Without the right to list log groups the query runs all the same. */
+/** Only logs failures: a query can run without permission to list log groups. */
 export async function learn(
   { queries, log }: Pick<Context, 'queries' | 'log'>,
   query: RunnableQuery,
@@ -139,7 +137,7 @@ async function tableOf(
       progress(0, trouble?.message ?? progressWords(step.value));
     }
   } catch (error) {
-    // The text may be another one by now.
+    // The document may have changed since.
     if (error instanceof QueryMistake && document.version === version) {
       const { textAt } = readQueryDocument(document.getText());
       const { from, to } = error.place ?? { from: 0, to: query.text.trimEnd().length };
@@ -150,7 +148,7 @@ async function tableOf(
   }
 }
 
-/** The run asks again by itself: all that it takes is to sign in. */
+/** The run retries by itself once the user has signed in. */
 function offerSignIn({ message, remedy, terminal }: HumanError): void {
   if (remedy !== 'signIn' || terminal === undefined) return;
   const signIn = vscode.l10n.t('Sign In');
@@ -167,7 +165,7 @@ function progressWords({ statistics, rows }: InsightsProgress): string {
   return vscode.l10n.t('{0} scanned, {1}; {2} rows', size, costWords(bytesScanned), count);
 }
 
-/** What the notes of the table say too, for who looks at the rows. */
+/** Repeats the table's notes, which are easy to overlook. */
 function sayMissing({ unread, rows }: InsightsTable): void {
   const [first] = unread;
   if (first === undefined) return;

@@ -8,7 +8,7 @@ import type { CommandFactory } from '../context';
 import { askForTarget, folderOf } from '../export/exportTarget';
 import { defaultRulesFile, unusableRules, type TeamRules } from './teamRules';
 
-/** Asks why a finding is expected and until when, and writes that to the rules file. The quick fix of a finding. */
+/** Quick fix for a finding: asks for a reason and an end date and adds them to the rules file. */
 export const addException: CommandFactory =
   ({ teamRules }) =>
   async (finding?: FindingCase) => {
@@ -80,7 +80,7 @@ async function askForFile(teamRules: TeamRules): Promise<vscode.Uri | undefined>
   return uri;
 }
 
-/** Changes a file in the editor, so that unsaved edits are kept and the change can be undone. Creates a missing one. */
+/** Edits through the editor, which keeps unsaved changes and undo. Creates a missing file. */
 async function editFile(uri: vscode.Uri, change: (text: string) => string): Promise<void> {
   const creation = new vscode.WorkspaceEdit();
   creation.createFile(uri, { ignoreIfExists: true, contents: new TextEncoder().encode('{}\n') });

@@ -21,7 +21,7 @@ interface Question {
   readonly parse: (text: string, log: LogTimes) => Moments | undefined;
 }
 
-/** Lists the users, keys, open logins and HSMs of a moment, or compares those of two. */
+/** Lists the users, keys, open logins and HSMs at one time, or compares two times. */
 export const showClusterAt: CommandFactory = (context) => () =>
   showStates(context, {
     title: vscode.l10n.t('Show the Cluster at a Time'),
@@ -34,7 +34,7 @@ export const showClusterAt: CommandFactory = (context) => () =>
     },
   });
 
-/** Opens the states of two moments in the diff editor. */
+/** Opens the cluster's state at two times in the diff editor. */
 export const compareTwoTimes: CommandFactory = (context) => () =>
   showStates(context, {
     title: vscode.l10n.t('Compare Two Times'),
@@ -69,7 +69,7 @@ async function showStates(context: Context, question: Question): Promise<void> {
     const title = `${timeWords(before.at)} ↔ ${timeWords(after.at)}`;
     await vscode.commands.executeCommand('vscode.diff', ...sides, title, { preview: false });
   }
-  // Notes that are typed into it would be deleted with the file.
+  // Anything typed into the scratch file would be deleted with it.
   await vscode.commands.executeCommand('workbench.action.files.setActiveEditorReadonlyInSession');
 }
 

@@ -19,8 +19,7 @@ interface ShownRecord {
 
 /**
  * Replays the logs that are shown.
- *
- * @throws HumanError where they are search results, of several clusters, or without a time
+ * @throws HumanError for search results, several clusters, or logs without times
  */
 export async function shownRecord(context: Context): Promise<ShownRecord> {
   const { logs } = await unbrokenEvents(context);

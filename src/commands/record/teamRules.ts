@@ -9,7 +9,6 @@ import { HumanError } from '../../sources/humanError';
 /** The default of the setting. Only this file may be missing without an error. */
 export const defaultRulesFile = 'cloudhsm-rules.json';
 
-/** The setting with the path of the rules file. */
 interface PathSetting {
   readonly value: unknown;
   readonly onDidChange: vscode.Event<unknown>;
@@ -26,11 +25,11 @@ export class TeamRules implements vscode.Disposable {
 
   constructor(private readonly setting: PathSetting) {}
 
-  /** The rules file, which need not exist; undefined where there is no trusted folder to look in. */
+  /** The rules file, which need not exist; undefined if there is no trusted folder to look in. */
   get uri(): vscode.Uri | undefined {
     const { value: path } = this.setting;
     if (typeof path !== 'string' || path === '') return undefined;
-    // VS Code ignores this setting of an untrusted folder, so there an absolute path is the user's own.
+    // VS Code ignores this setting in an untrusted folder, so an absolute path is the user's own.
     if (/^(?:[a-z]:)?[\\/]/i.test(path)) return vscode.Uri.file(path);
     const folder = vscode.workspace.isTrusted ? vscode.workspace.workspaceFolders?.[0] : undefined;
     return folder && vscode.Uri.joinPath(folder.uri, path);
@@ -42,9 +41,8 @@ export class TeamRules implements vscode.Disposable {
   }
 
   /**
-   * The rules as they are saved now.
-   *
-   * @throws HumanError where the file cannot be read or has a mistake, which Problems then shows too
+   * Reads the rules from disk.
+   * @throws HumanError if the file is unreadable or invalid; Problems shows that too
    */
   async read(): Promise<GivenRules> {
     const { uri } = this;
@@ -70,7 +68,7 @@ export class TeamRules implements vscode.Disposable {
     }
   }
 
-  /** The rules for views: the bundled ones while the file cannot be used. */
+  /** Like `read`, but falls back to the bundled rules. */
   async current(): Promise<RuleSet> {
     try {
       return (await this.read()).rules;
@@ -129,7 +127,6 @@ export class TeamRules implements vscode.Disposable {
   }
 }
 
-/** Says why a rules file cannot be used. */
 export function unusableRules(uri: vscode.Uri, cause: unknown): HumanError {
   const name = vscode.workspace.asRelativePath(uri);
   const message =

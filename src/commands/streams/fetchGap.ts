@@ -7,10 +7,7 @@ import { showGrown } from './showGrown';
 
 const command = 'cloudhsm.fetchGap';
 
-/**
- * Asks again for the time of a gap in a fetched log, and for nothing else; offered by the problem itself.
- * Without a gap, for the one that the event at the cursor stands behind.
- */
+/** Quick fix for a gap: refetches just its time range. Defaults to the gap at the cursor. */
 export const fetchGap: CommandFactory =
   ({ decoded, streams }): Command =>
   async (chosen?: vscode.Uri, chosenPart?: TimeRange) => {
@@ -39,7 +36,7 @@ export const fetchGap: CommandFactory =
     vscode.window.setStatusBarMessage(`$(check) ${sentence}`, 8000);
   };
 
-/** What the problem at the cursor offers. */
+/** The arguments of the quick fix at the cursor. */
 async function gapAtCursor(): Promise<readonly [vscode.Uri, TimeRange]> {
   const editor = vscode.window.activeTextEditor;
   const fixes =

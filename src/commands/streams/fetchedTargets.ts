@@ -5,17 +5,14 @@ import type { StreamAddress } from '../../documents/streams/streamAddress';
 import type { StreamDocuments } from '../../documents/streams/streamDocuments';
 import { HumanError } from '../../sources/humanError';
 
-/** A fetched log that a command is about. */
 export interface FetchedTarget {
   readonly uri: vscode.Uri;
   readonly address: StreamAddress;
 }
 
 /**
- * The fetched logs that a command is about: that of its argument or of the active editor, raw or
- * decoded, or those that a merged view shows.
- *
- * @param otherwise the sentence where there is none
+ * The streams behind `target` or the active editor, whether raw, decoded or merged.
+ * @param otherwise the error message if there are none
  */
 export function fetchedTargets(
   streams: StreamDocuments,
@@ -32,7 +29,7 @@ export function fetchedTargets(
   return targets;
 }
 
-/** What a notification calls them. */
+/** Names the streams for a notification. */
 export function targetName(targets: readonly FetchedTarget[]): string {
   const [first] = targets;
   if (targets.length === 1 && first !== undefined) return first.address.stream;

@@ -7,7 +7,7 @@ import { withoutLinks } from '../../audit/text/withoutLinks';
 
 const headBytes = 4096;
 
-/** Offers the explorer for an audit log that VS Code shows but hands to no extension. */
+/** Offers the explorer for an audit log that is too large for extensions. */
 export const offerWaysOut: CommandFactory =
   ({ largeLogs }) =>
   async (uri: vscode.Uri) => {

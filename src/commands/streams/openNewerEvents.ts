@@ -5,7 +5,7 @@ import { fetchedTargets, targetName } from './fetchedTargets';
 import { withCancellableProgress } from '../progress';
 import { showGrown } from './showGrown';
 
-/** Adds what has come since the newest event that the document shows; of merged logs, of each. */
+/** Appends new events to each stream in the document. */
 export const openNewerEvents: CommandFactory =
   ({ decoded, streams }) =>
   async (target?: vscode.Uri) => {
@@ -26,7 +26,7 @@ export const openNewerEvents: CommandFactory =
         count += came;
         missing ??= stream.missing;
       } finally {
-        // What has come is shown, also when the rest fails.
+        // Show what arrived, even if the rest failed.
         if (stream.changed !== before) {
           await showGrown({ decoded, streams }, uri);
         }
@@ -36,7 +36,7 @@ export const openNewerEvents: CommandFactory =
       vscode.l10n.t('Fetching newer events of {0}', targetName(targets)),
       (signal) => Promise.all(targets.map(({ uri }) => load(uri, signal))),
     );
-    // What is missing is told in the words of an error, which the status bar would draw icons of.
+    // `missing` quotes an error, in which the status bar would render `$(…)` as icons.
     const words = missing === undefined ? `$(check) ${cameIn(count)}` : plainLabel(missing, 400);
     vscode.window.setStatusBarMessage(words, 8000);
   };

@@ -4,7 +4,7 @@ import type { CommandFactory } from '../context';
 import { fetchedTargets, targetName } from './fetchedTargets';
 import { withCancellableProgress } from '../progress';
 
-/** Adds the page of events before the oldest one that the document shows; of merged logs, of each. */
+/** Prepends a page of older events to each stream in the document. */
 export const openOlderEvents: CommandFactory =
   ({ decoded, streams }) =>
   async (target?: vscode.Uri) => {
@@ -26,7 +26,7 @@ export const openOlderEvents: CommandFactory =
       const came = await stream.loadOlder(signal);
       count += came;
       total += stream.eventCount;
-      // The service tells only by an answer without events that none are older.
+      // The service signals the start of a stream only with an empty page.
       if (came > 0) grown.push(uri);
       else if (stream.hasOlder !== had) ended.push(uri);
     };
@@ -36,7 +36,7 @@ export const openOlderEvents: CommandFactory =
         (signal) => Promise.all(uris.map((uri) => load(uri, signal))),
       );
     } finally {
-      // What has come is shown, also when another one fails.
+      // Show what arrived, even if another stream failed.
       for (const uri of ended) streams.announce(uri);
       if (grown.length > 0) {
         const shown = [...grown, ...new Set(grown.flatMap((uri) => decoded.ownViewsOf(uri)))];

@@ -25,7 +25,7 @@ export const openStream: CommandFactory =
     revealEnd(editor, context.audit);
   };
 
-/** The newest event stands last; an editor that was open already stays where it is. */
+/** Scrolls to the newest event, unless the cursor has already been moved. */
 function revealEnd(editor: vscode.TextEditor, audit: AuditDocuments): void {
   const { document, selection } = editor;
   if (!selection.isEmpty || !selection.active.isEqual(new vscode.Position(0, 0))) return;

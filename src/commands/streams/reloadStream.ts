@@ -6,8 +6,7 @@ import { fetchedTargets, targetName } from './fetchedTargets';
 import { withCancellableProgress } from '../progress';
 
 /**
- * Fetches a stream, or each of a merged view, anew from its newest events on, and CloudTrail events likewise.
- * A tab that could not be opened before shows them then.
+ * Refetches the document's streams or CloudTrail events. Also revives a tab that failed to open.
  */
 export const reloadStream: CommandFactory =
   ({ streams, trail }) =>
@@ -41,7 +40,7 @@ async function openAgain(uri: vscode.Uri): Promise<void> {
     .flatMap(({ tabs }) => tabs)
     .find(({ input }) => input instanceof vscode.TabInputText && String(input.uri) === String(uri));
   const viewColumn = tab?.group.viewColumn;
-  // Where it is the first text of its window, VS Code would leave the error in it.
+  // If this is the window's first text tab, VS Code would keep showing the error.
   if (tab !== undefined) await vscode.window.tabGroups.close(tab);
   await vscode.window.showTextDocument(document, {
     ...(viewColumn !== undefined && { viewColumn }),

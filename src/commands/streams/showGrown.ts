@@ -2,7 +2,7 @@ import type * as vscode from 'vscode';
 import { keepingCursors } from '../../documents/readingPlaces';
 import type { Context } from '../context';
 
-/** Shows what has come into a fetched log, there and in its decoded views, where cursors stay at their events. */
+/** Updates a stream's document and decoded views, keeping cursors on their events. */
 export function showGrown(
   { decoded, streams }: Pick<Context, 'decoded' | 'streams'>,
   uri: vscode.Uri,

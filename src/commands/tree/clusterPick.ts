@@ -7,7 +7,6 @@ import { asHumanError, HumanError } from '../../sources/humanError';
 import type { Cluster } from '../../sources/logSource';
 import type { Context } from '../context';
 
-/** A cluster that was chosen. */
 export interface PickedCluster {
   /** The connection's name. */
   readonly connection: string;
@@ -15,11 +14,10 @@ export interface PickedCluster {
 }
 
 interface Item extends vscode.QuickPickItem {
-  /** What it stands for: a cluster, or why a connection lists none (further). */
+  /** A cluster, or the error that ended a connection's listing. */
   readonly answer: PickedCluster | HumanError;
 }
 
-/** Where clusters are looked for. */
 export type PickContext = Pick<Context, 'sourceOf'> & {
   readonly connections: Pick<Context['connections'], 'all'>;
   readonly log: Pick<Context['log'], 'warn'>;
@@ -27,17 +25,15 @@ export type PickContext = Pick<Context, 'sourceOf'> & {
 
 interface ClusterPickOptions {
   readonly title: string;
-  /** Whether the sample's is one of them. */
   readonly withSample: boolean;
-  /** Whether those are too that only CloudHSM knows, as there is no log of them. */
+  /** Includes clusters that have no log group. */
   readonly withUnlogged?: boolean;
 }
 
 /**
- * Asks for one of the clusters of all connections; undefined on Escape. Each stands there as soon as it is
- * listed: a connection that is slow, or whose login has expired, holds up none of the others.
- *
- * @throws HumanError where there is no connection, or for a connection whose failure was chosen
+ * Asks for a cluster from any connection; undefined on Escape. Clusters appear as they are listed,
+ * so a slow or expired connection does not block the others.
+ * @throws HumanError if there is no connection, or the user picks a connection's error
  */
 export async function pickCluster(
   context: PickContext,
@@ -115,9 +111,8 @@ function unloggedItem(answer: PickedCluster): Item {
 }
 
 /**
- * The clusters of a connection that only CloudHSM knows. None where it may not be asked: those with logs
- * can be chosen all the same.
- *
+ * A connection's clusters that have no log group. Empty if CloudHSM cannot be asked, so that the
+ * others can still be picked.
  * @param listed the clusters that have logs
  */
 export async function clustersWithoutLogs(
@@ -149,7 +144,6 @@ function failureItem(connection: string, answer: HumanError): Item {
   };
 }
 
-/** Where nothing can be chosen, for want of a connection. */
 export function noConnection(): HumanError {
   return new HumanError(
     vscode.l10n.t('There is no connection to AWS. Add one first.'),

@@ -4,7 +4,6 @@ import { HumanError } from '../../sources/humanError';
 import type { Command, CommandFactory } from '../context';
 import { pickAmong, pickLogRow } from './rowPick';
 
-/** Shows a cluster or stream before the others. */
 export const addFavourite: CommandFactory =
   (context): Command =>
   async (chosen?: ClusterNode | StreamNode) => {
@@ -13,7 +12,6 @@ export const addFavourite: CommandFactory =
     if (node !== undefined) await context.tree.setFavourite(node, true);
   };
 
-/** Shows it in its place again. */
 export const removeFavourite: CommandFactory =
   (context): Command =>
   async (chosen?: ClusterNode | StreamNode) => {

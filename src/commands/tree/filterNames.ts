@@ -4,7 +4,7 @@ import { HumanError } from '../../sources/humanError';
 import type { Command, CommandFactory } from '../context';
 import { pickAmong, pickListRow } from './rowPick';
 
-/** Narrows the clusters of a connection, or the streams of a cluster, by name. An empty text ends it. */
+/** Filters a connection's clusters or a cluster's streams by name. Empty text clears the filter. */
 export const filterNames: CommandFactory =
   (context): Command =>
   async (chosen?: ConnectionNode | ClusterNode | FilterNode) => {
@@ -27,7 +27,6 @@ export const filterNames: CommandFactory =
     context.tree.filter(list, text.trim());
   };
 
-/** Shows a whole list again. */
 export const clearNameFilter: CommandFactory =
   (context): Command =>
   async (chosen?: FilterNode) => {

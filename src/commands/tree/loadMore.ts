@@ -4,7 +4,7 @@ import { HumanError } from '../../sources/humanError';
 import type { Command, CommandFactory } from '../context';
 import { pickAmong } from './rowPick';
 
-/** Fetches the next page of the list that «Load more…» ends. */
+/** Fetches the next page of a list. */
 export const loadMore: CommandFactory =
   (context): Command =>
   async (chosen?: MoreNode) => {

@@ -21,6 +21,6 @@ export const openInConsole: CommandFactory =
         ),
       );
     }
-    // It takes texts too, and leaves them as they are. Of a `Uri` it would escape the `$` that the console needs.
+    // A string is passed on unchanged. A `Uri` would escape the `$` that the console needs.
     await vscode.env.openExternal(link as unknown as vscode.Uri);
   };

@@ -7,18 +7,14 @@ import { withCancellableProgress } from '../progress';
 import { clustersWithoutLogs, noConnection, pickCluster } from './clusterPick';
 
 /*
- * The rows of the tree that commands are about, for who runs them from the command palette: there is no
- * row then, so that it is asked for. Each question gives undefined on Escape.
+ * Pickers for tree commands run from the Command Palette, which passes no row. All return undefined
+ * on Escape.
  */
 
 type Asking = Pick<Context, 'connections' | 'log' | 'sourceOf' | 'tree'>;
 type Row = ConnectionNode | ClusterNode | StreamNode;
 
-/**
- * Asks for a cluster of any connection.
- *
- * @param withUnlogged whether those without logs are offered too
- */
+/** @param withUnlogged includes clusters without logs */
 export async function pickClusterRow(
   context: Asking,
   title: string,
@@ -49,10 +45,8 @@ export async function pickLogRow(
 }
 
 /**
- * Asks for a connection; where there is only one, takes it.
- *
- * @param withSample whether the sample is one
- * @throws HumanError where there is none
+ * Asks for a connection, unless there is only one.
+ * @throws HumanError if there is none
  */
 export async function pickConnectionRow(
   context: Pick<Asking, 'tree'>,
@@ -65,9 +59,8 @@ export async function pickConnectionRow(
 }
 
 /**
- * Asks for a connection, then for all of it or one of its clusters.
- *
- * @param withUnlogged whether clusters without logs are offered too
+ * Asks for a connection, then for all or one of its clusters.
+ * @param withUnlogged includes clusters without logs
  */
 export async function pickListRow(
   context: Asking,
@@ -99,7 +92,7 @@ export async function pickListRow(
   ]);
 }
 
-/** Asks for one of rows of any place, each shown with where it is; where there is only one, takes it. */
+/** Asks for one of `rows`, each shown with its parent, unless there is only one. */
 export async function pickAmong<One extends Row>(
   context: Pick<Asking, 'tree'>,
   rows: readonly One[],
@@ -115,7 +108,7 @@ export async function pickAmong<One extends Row>(
 
 type RowItem<One extends Row> = vscode.QuickPickItem & { readonly row: One };
 
-/** A row with the words that it has in the tree. */
+/** Labels rows as the tree does. */
 function itemIn({ tree }: Pick<Asking, 'tree'>): <One extends Row>(row: One) => RowItem<One> {
   return (row) => {
     const { label, description } = tree.getTreeItem(row);

@@ -17,12 +17,15 @@ import { pickClusterRow } from '../tree/rowPick';
 import { type Chosen, activeText, askForLogs, explorerTarget, addressOf } from './explorerTarget';
 import { openText } from './openAsText';
 
-// Searches, filters, ranges, merges and tails are states of the explorer. Each command here leads to one.
+// Searches, filters, ranges, merges and tails are explorer states. Each command here sets one.
 
-/** What a command wants of an explorer, by the search that it has. */
+/** Builds a request to an explorer from its current search. */
 type State = (search: string, context: Context) => TabRequest;
 
-/** Brings the active explorer into a state, or that of what was chosen, of the active text, or of what is asked for. */
+/**
+ * Applies a state to the explorer for `chosen`. Defaults to the active explorer, then the active
+ * text, then asks.
+ */
 export async function showState(context: Context, state: State, chosen?: Chosen): Promise<void> {
   const tab = context.activeExplorer();
   if (tab !== undefined && (chosen === undefined || isSame(chosen, tab.document.uri))) {
@@ -33,7 +36,7 @@ export async function showState(context: Context, state: State, chosen?: Chosen)
   await showExplorer(context, one === undefined ? await askForLogs(context) : [one], state);
 }
 
-/** Opens the explorer, from the active text at the event of its cursor. */
+/** Opens the explorer, at the cursor's event when coming from text. */
 async function showExplorer(
   context: Context,
   chosen: readonly Chosen[],
@@ -57,7 +60,7 @@ function cursorClientLine(chosen: Chosen): string | undefined {
   return line === 0 ? undefined : clientLineId(0, line + 1);
 }
 
-/** Opens the explorer, or the decoded text for someone who prefers that. */
+/** Opens the explorer, or decoded text if the user prefers that. */
 async function showLogs(context: Context, chosen: readonly Chosen[]): Promise<void> {
   const [first] = chosen;
   if (first === undefined || !context.prefersText()) await showExplorer(context, chosen);
@@ -95,7 +98,7 @@ export const explore: CommandFactory = (context) => async (one?: Chosen, selecte
   await showLogs(context, logs.length > 0 ? logs : await askForLogs(context));
 };
 
-/** Opens the active explorer's logs together with further ones, such as a client log with its cluster. */
+/** Adds logs to those of the active explorer, such as a client log to its cluster. */
 export const mergeLogs: CommandFactory = (context) => async (one?: Chosen, selected?: unknown) => {
   const tab = context.activeExplorer();
   if (tab === undefined || (one !== undefined && !isSame(one, tab.document.uri))) {
@@ -136,24 +139,24 @@ export const resumeTail = leadingTo(() => ({ live: 'on' }));
 export const pauseTail = leadingTo(() => ({ live: 'paused' }));
 export const stopTail = leadingTo(() => ({ live: 'off' }));
 
-/** Shows only what comes from now on. */
+/** Shows only events from now on. */
 export const clearTail = leadingTo((search, { activeExplorer, clock }) => {
   const now = activeExplorer()?.document.explored.now() ?? clock();
   return { search: withTerm(search, searchOfTime({ from: now * 1000, to: Infinity }), 'only') };
 });
 
-/** Shows what came before, too. */
+/** Removes the time limit, so earlier events show too. */
 export const openTailed = leadingTo((search, { clock }) => ({
   search: withoutTime(parseSearch(search, clockOfNow(clock() * 1000))),
 }));
 
-/** Shows the events of a cluster or a stream as they come. */
+/** Shows the events of a cluster or stream as they arrive. */
 export const tail: CommandFactory = (context) => async (chosen?: Chosen) => {
   const one = chosen ?? (await pickClusterRow(context, vscode.l10n.t('Tail which cluster?')));
   if (one !== undefined) await showState(context, () => ({ live: 'on' }), one);
 };
 
-/** A command on the text of a stream, which in an explorer asks the reader of its logs instead. */
+/** Runs `onStream` in a text editor; in an explorer, sends the request to its tab instead. */
 export function orInExplorer(wish: string, onStream: CommandFactory): CommandFactory {
   return (context) => {
     const command = onStream(context);

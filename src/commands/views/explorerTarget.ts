@@ -21,10 +21,10 @@ import { activeFile } from '../activeFile';
 import type { Context } from '../context';
 import { pickClusterRow } from '../tree/rowPick';
 
-/** What a menu gives a command. */
+/** The argument that a menu passes to a command. */
 export type Chosen = vscode.Uri | ClusterNode | StreamNode;
 
-/** An explorer, and the search that shows there what was chosen. */
+/** An explorer, and the search that narrows it to the chosen logs. */
 export interface ExplorerTarget {
   readonly uri: vscode.Uri;
   readonly search: string;
@@ -46,7 +46,7 @@ export function addressOf(chosen: Chosen): DecodedAddress {
   return { sources: [source], search: '' };
 }
 
-/** The explorer of some logs. Streams lead to their cluster, so that a search there covers more than a tab holds. */
+/** Streams open in their cluster's explorer, so that a search covers more than one tab holds. */
 export async function explorerTarget({ sources, search }: DecodedAddress): Promise<ExplorerTarget> {
   const parts = sources.map(partOfWhole);
   const [first] = parts;
@@ -72,7 +72,7 @@ function partOfWhole(
     return { uri: file.source, search: searchOfTime({ ...file.span, to: file.span.to + 1 }) };
   const found = searchAddress(source);
   const stream = found ?? streamAddress(source);
-  // Only CloudWatch reads a filter pattern: what it found is explored as it is.
+  // Only CloudWatch evaluates filter patterns, so explore the results as they are.
   if (stream === undefined || found?.query.pattern !== undefined)
     return { uri: source, search: '' };
   const { filter = {}, text } = found?.query ?? {};
@@ -98,7 +98,7 @@ function mergedSources(chosen: readonly vscode.Uri[]): readonly vscode.Uri[] {
   );
 }
 
-/** A single file is explored at its own address, so that its tab is that of the file. */
+/** A single file keeps its own URI, so that VS Code treats the tab as that file. */
 async function editorUri(uri: vscode.Uri): Promise<vscode.Uri> {
   const address = explorerAddress(uri);
   if (address?.kind !== 'logs') return uri;
@@ -106,25 +106,25 @@ async function editorUri(uri: vscode.Uri): Promise<vscode.Uri> {
   if (only?.scheme !== 'file' || others.length > 0) return logsUri(address.sources);
   const isFolder = await vscode.workspace.fs.stat(only).then(
     ({ type }) => (type & vscode.FileType.Directory) !== 0,
-    () => false, // the explorer says what is wrong
+    () => false, // the explorer reports the error
   );
   return isFolder ? logsUri([only]) : only;
 }
 
-/** The text in the active tab, where it holds a log. */
+/** The active text tab's URI, if it holds a log. */
 export function activeText(): vscode.Uri | undefined {
   const document = vscode.window.activeTextEditor?.document;
-  // A file that is too large for extensions has a tab, but no editor that they see.
+  // A file that is too large for extensions has a tab but no editor.
   if (document === undefined) return activeFile();
   const isLog = [auditLanguage, decodedLanguage, clientLanguage].includes(document.languageId);
   // JSON or CSV that wraps events keeps its own language.
   return isLog || isWrappedLog(document.getText()) ? document.uri : undefined;
 }
 
-/** How the names of files end that may hold a log, in whatever form; package.json has the same list. */
+/** Extensions of files that may hold a log. Keep in sync with package.json. */
 export const logExtensions = ['hsmaudit', 'log', 'txt', 'json', 'jsonl', 'ndjson', 'csv', 'gz'];
 
-/** Asks what to explore; nothing on Escape. */
+/** Asks what to explore; empty on Escape. */
 export async function askForLogs(context: Context): Promise<readonly Chosen[]> {
   const title = vscode.l10n.t('Explore');
   const open = activeText();

@@ -19,10 +19,9 @@ import { showState } from './explore';
 import { openText } from './openAsText';
 
 /**
- * Makes a command that adds to the search what the selected event names.
- *
- * @param filterAt the filter for an event; undefined where it names no such thing
- * @param nothing what to say then
+ * Creates a command that narrows the search by a field of the selected event.
+ * @param filterAt returns undefined if the event lacks the field
+ * @param nothing the error message for that case
  */
 function filteringBy(
   filterAt: (
@@ -69,7 +68,7 @@ export const filterByKey = filteringBy(
   () => vscode.l10n.t('This event names no key. Put the cursor on one that does.'),
 );
 
-/** Every event by or to the user of the event at the cursor. */
+/** Every event by or about the user at the cursor. */
 export const filterByUser = filteringBy(
   async ({ table }, row, { user }) => {
     const names = [table.user(row), table.targetUser(row)].filter((name) => name !== undefined);
@@ -85,7 +84,7 @@ export const filterByUser = filteringBy(
   () => vscode.l10n.t('This event names no user. Put the cursor on one that does.'),
 );
 
-/** The first and the last time of some events, in Unix µs; none where one of them does not say its time. */
+/** The first and last time of `rows` in Unix µs; empty if any row has no time. */
 function timesOf(table: EventTable, rows: readonly number[]): readonly bigint[] {
   let [first, last] = [Infinity, -Infinity];
   for (const row of rows) {
@@ -95,7 +94,7 @@ function timesOf(table: EventTable, rows: readonly number[]): readonly bigint[] 
   return isNaN(first) ? [] : [BigInt(first), BigInt(last)];
 }
 
-/** Every event of the session at the cursor: the same ones that its references are. */
+/** Every event of the session at the cursor, as Find References lists them. */
 export const filterBySession = filteringBy(
   async (log, row, { hsm: stream }) => {
     const { table } = log;
@@ -110,7 +109,7 @@ export const filterBySession = filteringBy(
       connections: [handle >> sessionBits],
       ...(reboot !== undefined && { reboots: [reboot] }),
       ...(stream !== undefined && { streams: [stream] }),
-      // Other sessions of the connection came before it and may follow.
+      // Exclude earlier and later sessions on the same connection.
       ...(first !== undefined && { from: first }),
       ...(session.isOver && last !== undefined && { to: last }),
     };

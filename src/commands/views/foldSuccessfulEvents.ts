@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { Ended } from '../../audit/table/eventTable';
+import { Ended } from '../../audit/event/ended';
 import { auditLanguage } from '../../editor/languages';
 import { HumanError } from '../../sources/humanError';
 import type { CommandFactory } from '../context';
@@ -7,7 +7,7 @@ import type { CommandFactory } from '../context';
 export const foldSuccessfulEvents = onSuccessfulEvents('editor.fold');
 export const unfoldSuccessfulEvents = onSuccessfulEvents('editor.unfold');
 
-/** Folds every event that succeeded to its first line, so that what failed stands out; or undoes it. */
+/** Folds or unfolds all successful events. Folding them makes failures stand out. */
 function onSuccessfulEvents(command: 'editor.fold' | 'editor.unfold'): CommandFactory {
   return ({ audit }) =>
     async () => {

@@ -3,7 +3,7 @@ import { findingSource, problemCode, problemSource } from '../../editor/problems
 import { HumanError } from '../../sources/humanError';
 import type { Command, CommandFactory } from '../context';
 
-/** Hides one kind of problem in one file; offered by the problem itself, or chosen among those of the editor. */
+/** Quick fix that hides one kind of problem in one file. Asks which if run without arguments. */
 export const hideProblems: CommandFactory =
   ({ hiddenProblems }): Command =>
   async (chosen?: vscode.Uri, chosenCode?: string) => {
@@ -29,7 +29,6 @@ async function askForCode(uri: vscode.Uri): Promise<string | undefined> {
   return (await vscode.window.showQuickPick(items, { title }))?.label;
 }
 
-/** Shows the problems of the active file again that were hidden. */
 export const showHiddenProblems: CommandFactory =
   ({ hiddenProblems }) =>
   async () => {

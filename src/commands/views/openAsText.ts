@@ -7,7 +7,7 @@ import { cursorEvent } from '../activeLog';
 import type { Context, CommandFactory } from '../context';
 import { activeText, addressOf } from './explorerTarget';
 
-/** Opens what the explorer shows, or the active log, as decoded text: one line an event. */
+/** Opens the explorer's events, or the active log, as decoded text with one line per event. */
 export const openAsText: CommandFactory = (context) => async (chosen?: vscode.Uri) => {
   const tab = context.activeExplorer();
   if (tab?.hasClientLogs === true) {
@@ -28,7 +28,7 @@ export const openAsText: CommandFactory = (context) => async (chosen?: vscode.Ur
   await openText(context, addressOf(uri), await cursorEvent(context, uri));
 };
 
-/** Opens a decoded view, with the cursor on an event where one is given and shown. */
+/** Opens a decoded view, at `event` if the view shows it. */
 export async function openText(
   { decoded }: Pick<Context, 'decoded'>,
   address: DecodedAddress,

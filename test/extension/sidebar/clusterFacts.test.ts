@@ -15,7 +15,7 @@ describe('what CloudHSM says of the clusters in the tree', function () {
   });
   afterEach(() => endpoint.stop());
 
-  /** A tree over the endpoint whose connection is open, with all that CloudHSM says of it. */
+  /** A tree on the local endpoint, with its connection expanded and cluster facts loaded. */
   async function opened() {
     const source = new CloudWatchSource({
       name: 'prod',
@@ -70,7 +70,7 @@ describe('what CloudHSM says of the clusters in the tree', function () {
     const { prod, row, rows, known, changed } = await opened();
     await known;
     const cluster = await row(id, prod);
-    // VS Code would forget what it has just asked about the rows of a branch that changes.
+    // Refreshing the parent would make VS Code drop pending requests for its rows.
     assert.deepEqual(changed, [cluster.node]);
     assert.match(cluster.item.description as string, /^2 HSMs · \d+ B$/);
     const tooltip = cluster.item.tooltip as string;

@@ -74,7 +74,7 @@ describe('the choice of a cluster', () => {
     });
   });
 
-  /** Lists a cluster with logs; CloudHSM, where it may be asked, has others too. */
+  /** A source with one cluster that has logs. `allFacts` may list more. */
   function withFacts(allFacts: () => AsyncIterable<ListPage<ClusterFacts>>): LogSource {
     const health = { allFacts } as Partial<HealthSource> as HealthSource;
     return Object.assign(new FakeSource([['cluster-a']]), {

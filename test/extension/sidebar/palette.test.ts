@@ -6,7 +6,7 @@ import { listedItems } from '../../fixtures/listedItems';
 import { activeEditor, until } from '../openDocuments';
 import { sampleConnection, useSampleEndpoint } from '../sampleEndpoint';
 
-/** Runs a command as the palette does, and takes the first row of each list that it asks with. */
+/** Runs a command as the palette does, accepting the first item of each quick pick. */
 async function runFromPalette(
   command: string,
   done: () => boolean | Promise<boolean>,
@@ -50,7 +50,7 @@ describe('the health of a cluster in a tab', () => {
 
   it('comes to the front where it is open, and no second time', async () => {
     const [cluster] = await listedItems(new SampleSource().clusters());
-    // As a row of the sidebar: the first row of the palette's list is another one a moment later.
+    // Pass a sidebar row: the picker's first item changes while it loads.
     const row = {
       kind: 'cluster',
       connection: { kind: 'connection', name: sampleConnection },

@@ -30,7 +30,7 @@ describe('the sign-in that an error names', () => {
   });
 
   it('lets the tree be read anew when it has ended well, and not before', async () => {
-    // Says what a shell with VS Code's integration says around a command.
+    // Emits the shell integration sequences around a command.
     const said = new vscode.EventEmitter<string>();
     const typed = new EventEmitter();
     const pty: vscode.Pseudoterminal = {

@@ -8,7 +8,6 @@ import { checkConnections } from '../../../src/sources/connections/connectionChe
 import { HumanError } from '../../../src/sources/humanError';
 import type { LogSource } from '../../../src/sources/logSource';
 
-/** A state that is kept nowhere. */
 export function memory(): vscode.Memento {
   const values = new Map<string, unknown>();
   return {
@@ -21,7 +20,6 @@ export function memory(): vscode.Memento {
   } as vscode.Memento;
 }
 
-/** A row of the tree as VS Code has it. */
 export interface Row {
   readonly node: Node;
   readonly item: vscode.TreeItem;
@@ -30,11 +28,11 @@ export interface Row {
 
 interface TreeSettings {
   readonly showSample?: boolean;
-  /** What the setting of the connections holds. Left out: one connection for each source. */
+  /** The connections setting. Defaults to one connection per source. */
   readonly settings?: unknown;
 }
 
-/** A tree as VS Code uses it, with what a test wants to know of it. */
+/** A cluster tree with accessors for tests. */
 export function treeOf(
   sources: Readonly<Record<string, LogSource>>,
   { showSample = false, settings }: TreeSettings = {},

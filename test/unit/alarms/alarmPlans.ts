@@ -26,7 +26,7 @@ export const published = (...hsms: readonly (string | undefined)[]): readonly Pu
     })),
   );
 
-/** What no form may take for a part of itself. No word of a command has a NUL. */
+/** Values that every format must escape. No NUL, which a shell argument cannot contain. */
 export const hostileValues: readonly string[] = [
   `a"b'c\\d $(touch x) \`e\` \${var.f} %{ if } #g\n- h: !Ref i\u202e\u001b[31m`,
   ...hostileTexts
@@ -34,7 +34,7 @@ export const hostileValues: readonly string[] = [
     .filter((text) => text.length < 1000 && !text.includes('\0')),
 ];
 
-/** A plan that says one thing everywhere. */
+/** A plan with the same value in every field. */
 export function hostilePlan(hostile: string): AlarmPlan {
   const hostileAlarm = {
     statistic: 'Sum',
@@ -73,7 +73,7 @@ export function hostilePlan(hostile: string): AlarmPlan {
 
 const plainPlan = hostilePlan('a');
 
-/** A plan with more to say than CloudWatch takes, of characters of three bytes. */
+/** A plan whose text exceeds CloudWatch's limits, in three-byte characters. */
 export const longPlan: AlarmPlan = {
   ...plainPlan,
   title: '鍵'.repeat(400),
@@ -81,7 +81,7 @@ export const longPlan: AlarmPlan = {
 };
 export const longestDescription = '鍵'.repeat(341);
 
-/** A cluster of which nothing is known, one with HSMs of its own, and one that is published whole. */
+/** Clusters with unknown, per-HSM and cluster-wide metrics. */
 export const plans = [
   [],
   ['hsm-a4tzqk7wnme', 'hsm-c2pmvg5lsoa'],

@@ -27,7 +27,6 @@ function callsOf(script: string, environment: NodeJS.ProcessEnv = {}): readonly 
     .map((call) => call.split('\0').slice(0, -1));
 }
 
-/** The options of a call. */
 function optionsOf(call: readonly string[]): Readonly<Record<string, string>> {
   const options: Record<string, string> = {};
   for (let at = 2; at < call.length; at += 2) options[call[at]!] = call[at + 1]!;
@@ -77,7 +76,7 @@ describe('alarms as AWS CLI', () => {
       filters: plan.filters.slice(0, 1),
       alarms: [plan.alarms[0]!, plan.alarms.find(({ watched }) => 'expression' in watched)!],
     };
-    // Checks the options and makes up an answer, without a call.
+    // Validates the options without sending a request.
     const checking = 'aws() { command aws "$@" --generate-cli-skeleton output; }\n';
     const checked = spawnSync('bash', ['-c', checking + awsCli(short)], {
       encoding: 'utf8',
@@ -97,7 +96,7 @@ describe('alarms as AWS CLI', () => {
   });
 
   it('keep every text what it is', () => {
-    // One shell for all: each takes its time to start.
+    // Use one shell for all, since each is slow to start.
     const calls = callsOf(hostileValues.map((hostile) => awsCli(hostilePlan(hostile))).join('\n'));
     const perPlan = calls.length / hostileValues.length;
     for (const [index, hostile] of hostileValues.entries()) {

@@ -1,8 +1,7 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import type { AlarmPlan } from '../../../src/alarms/alarmPlan';
+import { type AlarmPlan, metricAlarmsOf } from '../../../src/alarms/alarmPlan';
 import { recommendedAlarms } from '../../../src/alarms/recommendedAlarms';
-import { metricAlarmsOf } from '../../../src/alarms/alarmPlan';
 import { terraform } from '../../../src/alarms/terraform';
 import {
   cluster,
@@ -21,10 +20,10 @@ interface ParsedTerraform {
   readonly variable: Readonly<Record<string, unknown>>;
 }
 
-/** HashiCorp's parser of HCL. Not for TypeScript to follow: its types bring in those of a browser. */
+/** HashiCorp's HCL parser. Hidden from TypeScript because its types pull in the DOM's. */
 const hclParser = ['@cdktn', 'hcl2json'].join('/');
 
-/** What the parser keeps escaped, as it may be a template, is unescaped. */
+/** Also unescapes template sequences, which the parser leaves escaped. */
 async function parsedTerraform(plan: AlarmPlan): Promise<ParsedTerraform> {
   const { parse } = (await import(hclParser)) as {
     readonly parse: (file: string, text: string) => Promise<unknown>;

@@ -3,7 +3,7 @@ import { watchedActs } from '../../../src/alarms/watchedActs';
 import { eventText } from '../../fixtures/sample/eventText';
 import { parseFilterPattern } from '../../endpoint/filterPattern';
 
-/** The acts whose filters count an event. */
+/** The alarms whose filters match an event. */
 function actsOf(opcode: string, code = 0, text = 'SUCCESS'): readonly string[] {
   const message = eventText({
     usecs: 1_516_815_699_037_255n,

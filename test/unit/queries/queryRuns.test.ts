@@ -8,7 +8,7 @@ import { MemoryInsights } from '../sources/insights/memoryInsights';
 const start = Date.UTC(2026, 2, 12);
 
 describe('the queries that run', () => {
-  /** Runs a query that takes so many looks. */
+  /** Runs a query that finishes after the given number of polls. */
   async function table(
     source: MemoryInsights,
     signal: AbortSignal,

@@ -14,7 +14,7 @@ interface Told {
   readonly hsms: readonly { readonly id: string }[];
 }
 
-/** A stream whose newest event is so old, with what CloudHSM lists. */
+/** A stream with a last event of the given age, and the clusters that CloudHSM lists. */
 function streamOf(
   ageMs: number,
   all: readonly Told[],

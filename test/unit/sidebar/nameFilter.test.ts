@@ -5,7 +5,7 @@ import type { ListPage } from '../../../src/sources/logSource';
 
 const own = (name: string): string => name;
 
-/** A service with pages of two names, and what it was asked for by their start. */
+/** A service with two names per page that records the prefixes requested. */
 function service(names: readonly string[]) {
   const asked: string[] = [];
   async function* pages(found: readonly string[]): AsyncIterable<ListPage<string>> {

@@ -2,7 +2,7 @@ import * as assert from 'node:assert/strict';
 import { NodeList } from '../../../src/sidebar/nodeList';
 import type { ListPage } from '../../../src/sources/logSource';
 
-/** A list over a service with pages of two names, and what was asked for by name. */
+/** A list with two names per page that records the names looked up. */
 function listOf(
   names: readonly string[],
   favourites: readonly string[] = [],

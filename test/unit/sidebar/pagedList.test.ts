@@ -2,14 +2,14 @@ import assert from 'node:assert/strict';
 import { PagedList } from '../../../src/sidebar/pagedList';
 import type { ListPage } from '../../../src/sources/logSource';
 
-/** A page that a test gives when it wants to. */
+/** A page request that the test resolves. */
 interface Asked {
   readonly signal: AbortSignal;
   readonly give: (items: readonly string[], hasMore?: boolean) => void;
   readonly fail: (error: Error) => void;
 }
 
-/** A list whose pages the test gives one by one, in the order in which they are asked for. */
+/** A list whose page requests the test resolves in order. */
 function listOf() {
   const asked: Asked[] = [];
   async function* pages(signal: AbortSignal): AsyncGenerator<ListPage<string>> {
@@ -28,7 +28,7 @@ function listOf() {
   return { list: new PagedList<string>(pages, (item) => item), asked };
 }
 
-/** Lets what has been given arrive. */
+/** Lets pending promises settle. */
 const settled = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 describe('a list that is fetched page by page', () => {
