@@ -39,11 +39,11 @@ interface Manifest {
 }
 
 /** Module state, because VS Code passes no context to `deactivate`. */
-let atEnd = (): Promise<void> => Promise.resolve();
+let onDeactivate = (): Promise<void> => Promise.resolve();
 
 /** VS Code waits a few seconds for this before it closes or reloads the window. */
 export function deactivate(): Promise<void> {
-  return atEnd();
+  return onDeactivate();
 }
 
 /**
@@ -88,7 +88,7 @@ export async function activate({
       },
     });
     subscriptions.push(opened);
-    atEnd = () => opened.end();
+    onDeactivate = () => opened.end();
     return opened;
   });
   const language = lazy(async () => {
@@ -131,17 +131,17 @@ export async function activate({
   );
 
   await secondTurn;
-  /** @param saved the read-only message; defaults to VS Code's own */
+  /** @param readonlyMessage the read-only message; defaults to VS Code's own */
   const files = (
     scheme: string,
     of: (workbench: Workbench) => { readonly files: ReadonlyFiles },
-    saved?: string,
+    readonlyMessage?: string,
   ): vscode.Disposable => {
     const lazyFiles = new LazyFiles(scheme, async () => of(await workbench()).files);
     return vscode.Disposable.from(
       lazyFiles,
       vscode.workspace.registerFileSystemProvider(scheme, lazyFiles, {
-        isReadonly: saved === undefined || new vscode.MarkdownString(saved),
+        isReadonly: readonlyMessage === undefined || new vscode.MarkdownString(readonlyMessage),
       }),
     );
   };

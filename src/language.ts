@@ -32,10 +32,8 @@ import { colourLegend, ViewportColours } from './editor/viewportColours';
 import { TrailHover, type TrailLookup } from './editor/trail/trailHover';
 import { TrailLens } from './editor/trail/trailLens';
 import { WorkspaceSymbols } from './editor/symbols/workspaceSymbols';
-import { QueryCompletion } from './queries/queryCompletion';
-import { QueryLenses } from './queries/queryLenses';
-import { ResultColours } from './queries/resultColours';
-import { ResultDefinitions } from './queries/resultDefinitions';
+import { QueryCompletion, QueryLenses } from './queries/queryCompletion';
+import { ResultColours, ResultDefinitions } from './queries/resultColours';
 import type { Workbench } from './workbench';
 
 /** Registers the language features. Loaded when the first log or query opens. */

@@ -43,7 +43,7 @@ import { LazySource } from './sources/lazySource';
 import type { StreamName } from './sources/logSource';
 
 /** In ms. VS Code waits five seconds for `deactivate`. */
-const mostToEnd = 4000;
+const shutdownTimeoutMs = 4000;
 
 /** What `activate` provides. */
 export interface WorkbenchHost {
@@ -326,7 +326,7 @@ export class Workbench implements vscode.Disposable {
 
   /** Stops running queries, which AWS would keep charging for. */
   async end(): Promise<void> {
-    await Promise.race([this.queryRuns.stop(), systemClock.sleep(mostToEnd)]);
+    await Promise.race([this.queryRuns.stop(), systemClock.sleep(shutdownTimeoutMs)]);
   }
 
   get connections(): Pick<Connections, 'all' | 'source'> {

@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { printable } from '../audit/text/printable';
 
 /**
  * Alarms and metric filters for the user to deploy. The extension never creates them. Names and
@@ -178,4 +179,9 @@ export function metricQueries({
     })),
     { Id: 'watched', Expression: expression, ReturnData: true },
   ];
+}
+
+/** A comment in YAML, HCL or shell. */
+export function commentLine(line: string): string {
+  return `# ${printable(line, 1024)}\n`;
 }

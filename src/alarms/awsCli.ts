@@ -1,5 +1,4 @@
 import * as l10n from '@vscode/l10n';
-import { printable } from '../audit/text/printable';
 import { shellWord } from '../audit/text/shellWord';
 import {
   alarmName,
@@ -15,6 +14,7 @@ import {
   type LogAlarm,
   type MetricAlarm,
   type AlarmPlan,
+  commentLine,
 } from './alarmPlan';
 
 /** A plan as a shell script of AWS CLI commands. */
@@ -23,7 +23,7 @@ export function awsCli(plan: AlarmPlan): string {
   const comments = [
     ...headLines(plan),
     l10n.t('To hear of an alarm: ALARM_TOPIC=ARN-OF-AN-SNS-TOPIC bash THIS-FILE'),
-  ].map(comment);
+  ].map(commentLine);
   const filters = plan.filters.map((filter) =>
     command('aws logs put-metric-filter', [
       ['--log-group-name', plan.logGroup],
@@ -54,7 +54,7 @@ export function awsCli(plan: AlarmPlan): string {
       ['--treat-missing-data', 'notBreaching'],
       where,
     ]);
-    return `${comment(alarm.why)}${words}${actionWords}`;
+    return `${commentLine(alarm.why)}${words}${actionWords}`;
   });
   const role = plan.alarms.some(isLogAlarm) ? roleLine : '';
   const head = `#!/usr/bin/env bash\n${comments.join('')}set -euo pipefail
@@ -81,7 +81,7 @@ function logAlarm(plan: AlarmPlan, alarm: LogAlarm): string {
     placeOptions(plan.place),
   ]);
   const configuration = `${shellWord(query.slice(0, -2))}"$QUERY_ROLE"${shellWord(query.slice(-2))}`;
-  return `${comment(alarm.why)}${words} \\\n  --scheduled-query-configuration ${configuration}${actionWords}`;
+  return `${commentLine(alarm.why)}${words} \\\n  --scheduled-query-configuration ${configuration}${actionWords}`;
 }
 
 function watchedOptions({ watched, statistic }: MetricAlarm): readonly (readonly string[])[] {
@@ -102,10 +102,6 @@ function watchedOptions({ watched, statistic }: MetricAlarm): readonly (readonly
 function patternOption(pattern: string): readonly string[] {
   const name = '--filter-pattern';
   return pattern.startsWith('-') ? [`${name}=${pattern}`] : [name, pattern];
-}
-
-function comment(line: string): string {
-  return `# ${printable(line, 1024)}\n`;
 }
 
 /** Formats a command with one option per line. */

@@ -1,5 +1,4 @@
 import * as l10n from '@vscode/l10n';
-import { printable } from '../audit/text/printable';
 import { shellWord } from '../audit/text/shellWord';
 import {
   alarmName,
@@ -16,6 +15,7 @@ import {
   type AlarmPlan,
   type LogAlarm,
   type MetricAlarm,
+  commentLine,
 } from './alarmPlan';
 
 type Value = string | number | boolean | readonly Value[] | { readonly [key: string]: Value };
@@ -25,7 +25,7 @@ const mostTemplateBytes = 51_200;
 
 /** A plan as a CloudFormation template in YAML. */
 export function cloudFormation(plan: AlarmPlan): string {
-  const comments = headLines(plan).map(comment).join('');
+  const comments = headLines(plan).map(commentLine).join('');
   const body = templateBody(plan);
   const isLarge =
     new TextEncoder().encode(comments + body).length + longestDeployLines > mostTemplateBytes;
@@ -44,7 +44,7 @@ export function cloudFormation(plan: AlarmPlan): string {
         ),
       ]
     : [];
-  return `${comments}#\n${[...bucket, deploy].map(comment).join('')}${body}`;
+  return `${comments}#\n${[...bucket, deploy].map(commentLine).join('')}${body}`;
 }
 
 /** The template without comments. */
@@ -54,10 +54,6 @@ export function templateBody(plan: AlarmPlan): string {
 
 /** Bytes reserved for the deployment instructions. */
 const longestDeployLines = 1200;
-
-function comment(line: string): string {
-  return `# ${printable(line, 1024)}\n`;
-}
 
 function template(plan: AlarmPlan): Readonly<Record<string, Value>> {
   const filters = plan.filters.map((filter): [string, Value] => [

@@ -55,8 +55,8 @@ function plainTerm(term: Term): Term {
 
 function alarmOf({ logGroup, place, stream, query }: WatchedSearch): AlarmPlan | undefined {
   const ofCategories = knownOpcodes(query);
-  const said = { ...query, filter: { ...query.filter, opcodes: ofCategories } };
-  const pattern = needsQuery(query) ? '' : queryPattern(ofCategories.length > 0 ? said : query);
+  const expanded = { ...query, filter: { ...query.filter, opcodes: ofCategories } };
+  const pattern = needsQuery(query) ? '' : queryPattern(ofCategories.length > 0 ? expanded : query);
   const streams = stream === undefined ? {} : { streams: [stream] };
   const commands = searchCommands(
     { ...query, filter: { ...query.filter, ...streams } },
@@ -124,15 +124,15 @@ function alarmOf({ logGroup, place, stream, query }: WatchedSearch): AlarmPlan |
 /** Whether a filter pattern would drop a condition and count far too many events. */
 function needsQuery({ filter, pattern }: SearchQuery): boolean {
   const { connections = [], reboots = [], streams = [], outcomes = [] } = filter;
-  const isUnsayable = outcomes.some((outcome) => outcome !== 'failure');
+  const hasOtherOutcome = outcomes.some((outcome) => outcome !== 'failure');
   return (
-    pattern === undefined && (isUnsayable || [connections, reboots, streams].flat().length > 0)
+    pattern === undefined && (hasOtherOutcome || [connections, reboots, streams].flat().length > 0)
   );
 }
 
-/** @param said the pattern or query, which may omit the opcodes */
-function categoryNotes(opcodes: readonly string[], said: string): readonly string[] {
-  if (!opcodes.some((name) => said.includes(`"${name}"`))) return [];
+/** @param expression the pattern or query, which may omit the opcodes */
+function categoryNotes(opcodes: readonly string[], expression: string): readonly string[] {
+  if (!opcodes.some((name) => expression.includes(`"${name}"`))) return [];
   return [
     l10n.t(
       'CloudWatch knows no categories: the filter counts the opcodes that are known of them today. One that a later firmware brings has to be added.',

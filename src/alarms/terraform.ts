@@ -1,5 +1,4 @@
 import * as l10n from '@vscode/l10n';
-import { printable } from '../audit/text/printable';
 import { templateBody } from './cloudFormation';
 import { shellWord } from '../audit/text/shellWord';
 import {
@@ -13,6 +12,7 @@ import {
   type MetricAlarm,
   type AlarmPlan,
   type WatchedMetric,
+  commentLine,
 } from './alarmPlan';
 
 /** A plan as Terraform resources of the AWS provider. */
@@ -24,7 +24,7 @@ export function terraform(plan: AlarmPlan): string {
   ];
   // Settings in the provider block take precedence.
   const apply = settings.length === 0 ? [] : [[...settings, 'terraform apply'].join(' ')];
-  const comments = [...headLines(plan), ...apply].map(comment).join('');
+  const comments = [...headLines(plan), ...apply].map(commentLine).join('');
   const filters = plan.filters.map(
     (filter) => `resource "aws_cloudwatch_log_metric_filter" "${snake(filter.id)}" {
   name           = ${text(filterName(plan, filter))}
@@ -41,7 +41,9 @@ export function terraform(plan: AlarmPlan): string {
 `,
   );
   const alarms = metricAlarmsOf(plan).map(
-    (alarm) => `${comment(alarm.why)}resource "aws_cloudwatch_metric_alarm" "${snake(alarm.id)}" {
+    (
+      alarm,
+    ) => `${commentLine(alarm.why)}resource "aws_cloudwatch_metric_alarm" "${snake(alarm.id)}" {
   alarm_name          = ${text(alarmName(plan, alarm))}
   alarm_description   = ${text(description(alarm.why))}
   evaluation_periods  = ${alarm.points}
@@ -134,10 +136,6 @@ function dimensionLines({ dimensions }: WatchedMetric, indent: string): string {
     ([, value], index) => `${indent}  ${(keys[index] ?? '').padEnd(width)} = ${text(value)}\n`,
   );
   return `\n${indent}dimensions = {\n${lines.join('')}${indent}}\n`;
-}
-
-function comment(line: string): string {
-  return `# ${printable(line, 1024)}\n`;
 }
 
 /** JSON escapes that HCL lacks. */

@@ -1,13 +1,14 @@
 import * as vscode from 'vscode';
-import { ShownEvents } from '../audit/decoded/shownEvents';
 import type { DecodedView } from '../audit/decoded/decodedView';
-import { idOfRow } from '../explorerModel/eventIds';
+import { ShownEvents } from '../audit/decoded/shownEvents';
 import { decodedAddress } from '../documents/asText/decodedAddress';
-import { auditLanguage, isAudit } from '../editor/languages';
 import { eventStart } from '../editor/eventRange';
+import { auditLanguage, isAudit } from '../editor/languages';
+import { mostSyncedBytes } from '../editor/largeLogs/largeTabs';
 import type { ExplorerTab } from '../explorer/explorerTab';
+import { idOfRow } from '../explorerModel/eventIds';
+import { HumanError } from '../sources/humanError';
 import type { Context } from './context';
-import { noLog } from './noLog';
 
 /** The events in the active editor (raw, decoded or explorer) and the cursor's position in them. */
 export interface ActiveLog {
@@ -90,5 +91,38 @@ function reveal(editor: vscode.TextEditor, position: vscode.Position): void {
   editor.revealRange(
     new vscode.Range(position, position),
     vscode.TextEditorRevealType.InCenterIfOutsideViewport,
+  );
+}
+
+/** The active tab's URI, even if VS Code failed to open it and there is no editor. */
+export function activeTabUri(): vscode.Uri | undefined {
+  const input = vscode.window.tabGroups.activeTabGroup.activeTab?.input;
+  return input instanceof vscode.TabInputText ? input.uri : undefined;
+}
+
+/** The active tab's file. Extensions see no editor for a file that is too large for them. */
+export function activeFile(): vscode.Uri | undefined {
+  const uri = activeTabUri();
+  return uri?.scheme === 'file' ? uri : undefined;
+}
+
+/**
+ * The error for a command run without a log. Extensions cannot see files over 50 MB, so for those
+ * it offers the explorer instead of asking to open a log that is already open.
+ * @param otherwise the message for any other editor
+ */
+export async function noLog(otherwise: string): Promise<HumanError> {
+  const file = vscode.window.activeTextEditor === undefined ? activeFile() : undefined;
+  if (file === undefined) return new HumanError(otherwise);
+  const size = await vscode.workspace.fs.stat(file).then(
+    (found) => found.size,
+    () => 0, // deleted
+  );
+  if (size <= mostSyncedBytes) return new HumanError(otherwise);
+  return new HumanError(
+    vscode.l10n.t(
+      'This file is larger than 50 MB: VS Code lets no extension read its text. The explorer reads any size.',
+    ),
+    'openLargeLog',
   );
 }

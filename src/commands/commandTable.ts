@@ -1,6 +1,13 @@
 import { Wish } from '../explorer/readableLogs';
-import { writeSearchAlarm } from './cluster/writeSearchAlarm';
-import { addConnection } from './connections/addConnection';
+import { writeAlarms, writeSearchAlarm } from './cluster/alarms';
+import { openTrail, openTrailFile, openTrailStream } from './cluster/cloudTrail';
+import {
+  addConnection,
+  editConnections,
+  removeConnection,
+  showSample,
+  signIn,
+} from './connections';
 import {
   goToNextFailure,
   goToNextOfKey,
@@ -10,19 +17,27 @@ import {
   goToPreviousOfKey,
   goToPreviousOfSession,
   goToPreviousOfUser,
-} from './goTo/goToNeighbour';
+  goToSequence,
+  goToTime,
+} from './goTo/goToEvent';
+import { chooseQueryRange, estimateQuery, queryInsights, runQuery } from './queries';
 import { addException } from './record/addException';
 import { compareTwoTimes, showClusterAt } from './record/showClusterAt';
-import { addFavourite, removeFavourite } from './tree/favourites';
-import { clearNameFilter, filterNames } from './tree/filterNames';
 import { checkLogs } from './cluster/checkLogs';
-import { chooseQueryRange } from './queries/chooseQueryRange';
-import { copyArn } from './tree/copyArn';
-import { copyName } from './tree/copyName';
 import { copyEventAsJson, copyEventAsLine, copyEventAsMarkdown } from './export/copyEvent';
-import { editConnections } from './connections/editConnections';
-import { foldSuccessfulEvents, unfoldSuccessfulEvents } from './views/foldSuccessfulEvents';
-import { estimateQuery } from './queries/estimateQuery';
+import { showLog } from './reporting';
+import { fetchGap, openNewerEvents, openOlderEvents, openStream, reloadStream } from './streams';
+import {
+  addFavourite,
+  removeFavourite,
+  clearNameFilter,
+  filterNames,
+  copyArn,
+  openInConsole,
+  copyName,
+  loadMore,
+  refresh,
+} from './tree';
 import {
   explore,
   clearTail,
@@ -38,37 +53,22 @@ import {
   openTimeRange,
   searchAgain,
   mergeLogs,
+  offerExplorer,
 } from './views/explore';
 import { exportEvents } from './export/exportEvents';
 import { exportResult } from './export/exportResult';
 import { exportEvidence } from './export/exportEvidence';
 import { writeAuditReport } from './export/writeAuditReport';
-import { fetchGap } from './streams/fetchGap';
 import { filterByKey, filterBySession, filterByUser } from './views/filterByCursor';
 import { goToRawEvent } from './goTo/goToRawEvent';
-import { goToSequence } from './goTo/goToSequence';
-import { goToTime } from './goTo/goToTime';
-import { hideProblems, showHiddenProblems } from './views/hideProblems';
-import { offerWaysOut } from './streams/largeFile';
-import { loadMore } from './tree/loadMore';
-import { openInConsole } from './tree/openInConsole';
-import { openNewerEvents } from './streams/openNewerEvents';
-import { openOlderEvents } from './streams/openOlderEvents';
-import { openStream } from './streams/openStream';
-import { openTrail } from './cluster/openTrail';
-import { openTrailFile } from './cluster/openTrailFile';
-import { openTrailStream } from './cluster/openTrailStream';
-import { queryInsights } from './queries/queryInsights';
-import { refresh } from './tree/refresh';
-import { reloadStream } from './streams/reloadStream';
-import { removeConnection } from './connections/removeConnection';
-import { runQuery } from './queries/runQuery';
 import { showHealth } from './cluster/showHealth';
-import { showLog } from './showLog';
-import { showSample } from './connections/showSample';
-import { signIn } from './connections/signIn';
-import { writeAlarms } from './cluster/writeAlarms';
 import type { CommandFactory } from './context';
+import {
+  foldSuccessfulEvents,
+  hideProblems,
+  showHiddenProblems,
+  unfoldSuccessfulEvents,
+} from './views/foldAndHide';
 import { openAsText } from './views/openAsText';
 
 /** The commands by their id in package.json, without `cloudhsm.`. */
@@ -122,7 +122,7 @@ export const commands: Readonly<Record<string, CommandFactory>> = {
   loadMore,
   mergeLogs,
   mergeOpenLogs,
-  offerWaysOut,
+  offerWaysOut: offerExplorer,
   openAsText,
   openDecoded: exploreActive,
   openLargeLog: exploreActive,

@@ -2,9 +2,9 @@ import * as vscode from 'vscode';
 import { withoutLinks } from '../audit/text/withoutLinks';
 
 /** Reports the fraction done (0 to 1) and an optional message. */
-export type ShowProgress = (part: number, words?: string) => void;
+export type ShowProgress = (part: number, message?: string) => void;
 
-const glanceMs = 400;
+const notificationDelayMs = 400;
 
 /**
  * Runs a task, showing a notification with a Cancel button unless it finishes quickly.
@@ -16,14 +16,14 @@ export async function withCancellableProgress<Result>(
 ): Promise<Result> {
   const abort = new AbortController();
   let done = 0;
-  let said: string | undefined;
+  let lastMessage: string | undefined;
   let show: ShowProgress | undefined;
-  const running = run(abort.signal, (part, words) => {
+  const running = run(abort.signal, (part, message) => {
     done = part;
-    said = words;
-    show?.(part, words);
+    lastMessage = message;
+    show?.(part, message);
   });
-  if (await endsWithin(running, glanceMs)) return running;
+  if (await endsWithin(running, notificationDelayMs)) return running;
   return vscode.window.withProgress(
     {
       location: vscode.ProgressLocation.Notification,
@@ -32,18 +32,18 @@ export async function withCancellableProgress<Result>(
     },
     async (progress, token) => {
       let shown = 0;
-      let shownWords: string | undefined;
-      show = (part, words) => {
+      let shownMessage: string | undefined;
+      show = (part, message) => {
         // Throttle: VS Code renders every report.
-        if (part - shown < 0.01 && words === shownWords) return;
+        if (part - shown < 0.01 && message === shownMessage) return;
         progress.report({
           increment: Math.max(0, part - shown) * 100,
-          ...(words !== undefined && { message: withoutLinks(words) }),
+          ...(message !== undefined && { message: withoutLinks(message) }),
         });
         shown = Math.max(shown, part);
-        shownWords = words;
+        shownMessage = message;
       };
-      show(done, said);
+      show(done, lastMessage);
       const subscription = token.onCancellationRequested(() => abort.abort());
       try {
         return await running;

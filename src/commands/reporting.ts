@@ -1,8 +1,8 @@
 import * as vscode from 'vscode';
-import { asHumanError, type HumanError } from '../sources/humanError';
-import type { Command } from './context';
 import { withoutLinks } from '../audit/text/withoutLinks';
-import { typeInTerminal } from './connections/signIn';
+import { asHumanError, type HumanError } from '../sources/humanError';
+import { typeInTerminal } from './connections/askForMfaCode';
+import type { Command, CommandFactory } from './context';
 
 function isCancellation(error: unknown): boolean {
   return (
@@ -82,3 +82,8 @@ async function signInAndRetry(terminal: string, retry: () => unknown): Promise<v
   );
   if ((await Promise.race([asked, signedIn])) === again) await retry();
 }
+
+export const showLog: CommandFactory =
+  ({ log }) =>
+  () =>
+    log.show();

@@ -1,7 +1,9 @@
 import * as vscode from 'vscode';
-import { opcodes } from '../audit/reference/opcodes';
 import { auditParse } from '../audit/cloudwatchSearch/auditParse';
+import { opcodes } from '../audit/reference/opcodes';
 import { headerKeys, readQueryDocument } from '../sources/insights/queryDocument';
+import { estimateWords } from '../sources/insights/scanWords';
+import { isMistaken, type QueryDocuments } from './queryDocuments';
 import {
   auditFields,
   builtInFields,
@@ -126,4 +128,32 @@ function itemOf({ name, meaning }: QueryWord, kind: vscode.CompletionItemKind) {
   const item = new vscode.CompletionItem(name, kind);
   item.detail = meaning;
   return item;
+}
+
+/** The code lenses above a query: run, range and estimate. */
+export class QueryLenses implements vscode.CodeLensProvider {
+  readonly onDidChangeCodeLenses: vscode.Event<void>;
+
+  constructor(private readonly queries: QueryDocuments) {
+    this.onDidChangeCodeLenses = queries.onDidChange;
+  }
+
+  provideCodeLenses(document: vscode.TextDocument): vscode.CodeLens[] {
+    const top = new vscode.Range(0, 0, 0, 0);
+    const lens = (title: string, name: string): vscode.CodeLens =>
+      new vscode.CodeLens(top, { title, command: `cloudhsm.${name}` });
+    const query = this.queries.query(document);
+    const bytes = isMistaken(query) ? undefined : this.queries.estimate(query);
+    return [
+      lens(`$(play)\u00a0${vscode.l10n.t('Run Query')}`, 'runQuery'),
+      lens(vscode.l10n.t('Change the Range'), 'chooseQueryRange'),
+      // The longest goes last, since a narrow window truncates it.
+      lens(
+        bytes === undefined
+          ? vscode.l10n.t('Estimate the Cost')
+          : vscode.l10n.t('Estimate: {0}', estimateWords(bytes)),
+        'estimateQuery',
+      ),
+    ];
+  }
 }

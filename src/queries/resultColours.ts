@@ -1,6 +1,8 @@
 import * as vscode from 'vscode';
 import { none } from '../audit/decoded/decodedCell';
 import { colourLegend } from '../editor/viewportColours';
+import type { ResultDocuments } from './resultDocuments';
+import type { RowEvents } from './rowEvents';
 
 /** Far more lines than any viewport shows. */
 const mostLines = 2000;
@@ -42,4 +44,36 @@ interface ShownCell {
 /** Cells are separated by two or more spaces, and never contain that many in a row. */
 function cellsOf(line: string): readonly ShownCell[] {
   return Array.from(line.matchAll(/\S+(?: \S+)*/g), ({ 0: text, index: at }) => ({ at, text }));
+}
+
+/** Go to Definition from a result row to its event. */
+export class ResultDefinitions implements vscode.DefinitionProvider {
+  constructor(
+    private readonly results: ResultDocuments,
+    private readonly events: RowEvents,
+  ) {}
+
+  async provideDefinition(
+    document: vscode.TextDocument,
+    { line }: vscode.Position,
+    token: vscode.CancellationToken,
+  ): Promise<vscode.LocationLink[]> {
+    const row = await this.results.rowAt(document.uri, line);
+    if (row === undefined) return [];
+    const abort = new AbortController();
+    const subscription = token.onCancellationRequested(() => abort.abort());
+    try {
+      const place = await this.events.find(row, abort.signal);
+      if (place === undefined) return [];
+      const { uri, position } = place;
+      const originSelectionRange = document.lineAt(line).range;
+      const targetRange = new vscode.Range(position, position);
+      return [{ targetUri: uri, targetRange, originSelectionRange }];
+    } catch (error) {
+      if (token.isCancellationRequested) return [];
+      throw error;
+    } finally {
+      subscription.dispose();
+    }
+  }
 }

@@ -1,15 +1,17 @@
 import * as l10n from '@vscode/l10n';
-import type * as vscode from 'vscode';
+import * as vscode from 'vscode';
+import { timeInName } from '../audit/time/moments';
 import {
-  ReadonlyFiles,
   type FileContent,
   type FileContents,
+  ReadonlyFiles,
 } from '../documents/files/readonlyFiles';
+import { tabName } from '../documents/files/tabName';
 import { RecentlyUsed } from '../documents/recentlyUsed';
 import { HumanError } from '../sources/humanError';
 import type { KeptTables, QueryResult } from '../sources/insights/keptTables';
 import { resultText, type ResultText } from '../sources/insights/resultText';
-import { resultId, resultUri } from './resultAddress';
+import { resultScheme } from './resultScheme';
 
 /** Older results are read from disk. */
 const mostInMemory = 6;
@@ -97,4 +99,26 @@ export class ResultDocuments implements FileContents, vscode.Disposable {
     this.inMemory.set(id, found);
     return found;
   }
+}
+
+const extension = '.hsmresult';
+/** A longer title makes the tab wider than the window. */
+const longestTitle = 60;
+
+/**
+ * `cloudhsm-result:/prod/Key exports 2026-11-24 13.05.07.hsmresult?ID`. The path is for display;
+ * only the id identifies the result.
+ */
+export function resultUri(id: string, { title, query, asked }: QueryResult): vscode.Uri {
+  const name = `${tabName(title, longestTitle)} ${timeInName(asked, 'seconds')}`;
+  return vscode.Uri.from({
+    scheme: resultScheme,
+    path: `/${tabName(query.connection)}/${name}${extension}`,
+    query: id,
+  });
+}
+
+/** A result's id; undefined for any other URI, including its parent folder. */
+export function resultId({ scheme, path, query }: vscode.Uri): string | undefined {
+  return scheme === resultScheme && path.endsWith(extension) && query !== '' ? query : undefined;
 }

@@ -1,13 +1,19 @@
-import { asHumanError } from '../sources/humanError';
 import { nextTurn } from '../lazy';
-import { alarmsByName } from './alarmsByName';
-import { clusterStanding } from './clusterStanding';
+import type { ClusterAlarm } from '../sources/clusterHealth/healthSource';
+import { asHumanError } from '../sources/humanError';
+import {
+  clusterStanding,
+  unloggedClusters,
+  noLogsReasons,
+  unstreamedHsms,
+} from './clusterStanding';
 import type { Favourites } from './favourites';
 import type { NodeList } from './nodeList';
 import {
   type AlarmNode,
   type ClusterNode,
   type ConnectionNode,
+  connectionOf,
   type EndpointNode,
   type FilterNode,
   type HealthNode,
@@ -17,12 +23,10 @@ import {
   type Node,
   type NoLogsNode,
   type StreamNode,
-  connectionOf,
 } from './nodes';
 import { nodeId } from './treeItems';
 import type { TreeMessage } from './treeMessage';
 import type { TreeNodes } from './treeNodes';
-import { noLogsReasons, unloggedClusters, unstreamedHsms } from './unlogged';
 
 interface BranchRowsOptions {
   readonly nodes: TreeNodes;
@@ -119,7 +123,7 @@ export class BranchRows {
 
   private async streamNodes(node: ClusterNode): Promise<Node[]> {
     const { now, changed } = this.options;
-    const standing = clusterStanding(node, now());
+    const state = clusterStanding(node, now());
     const streams = node.hasLogGroup
       ? await this.list(node, node.streams)
       : noLogsReasons(node, now()).map((reason): NoLogsNode => ({
@@ -129,7 +133,7 @@ export class BranchRows {
         }));
     if (node.streams.isStopped) return streams;
     // Recent events can prove that a cluster exists. Defer, or VS Code would drop these rows.
-    if (clusterStanding(node, now()) !== standing) void nextTurn().then(() => changed(node));
+    if (clusterStanding(node, now()) !== state) void nextTurn().then(() => changed(node));
     const health = node.health === undefined ? [] : [node.health];
     const accepted = unstreamedHsms(node).filter(({ id }) => node.streams.accepts(id));
     const hsms = accepted.map((hsm): HsmNode => ({ kind: 'hsm', parent: node, hsm }));
@@ -184,4 +188,15 @@ export class BranchRows {
       })),
     ];
   }
+}
+
+/** Groups by name: the source lists an alarm once for each of its metrics. */
+function alarmsByName(listed: readonly ClusterAlarm[]): readonly AlarmNode['alarms'][] {
+  const alarms = new Map<string, [ClusterAlarm, ...ClusterAlarm[]]>();
+  for (const alarm of listed) {
+    const same = alarms.get(alarm.name);
+    if (same === undefined) alarms.set(alarm.name, [alarm]);
+    else same.push(alarm);
+  }
+  return [...alarms.values()];
 }

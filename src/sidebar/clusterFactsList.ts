@@ -1,10 +1,11 @@
-import { asHumanError, type HumanError } from '../sources/humanError';
 import {
-  clusterId,
   type ClusterFacts,
+  clusterId,
   type HealthSource,
 } from '../sources/clusterHealth/healthSource';
-import type { Cluster } from '../sources/logSource';
+import type { SetEndpoint } from '../sources/connections/connection';
+import { asHumanError, type HumanError } from '../sources/humanError';
+import type { Cluster, LogSource } from '../sources/logSource';
 
 /**
  * A connection's clusters according to the CloudHSM API, cached until reset. This needs a separate
@@ -74,5 +75,23 @@ export class ClusterFactsList {
     if (signal.aborted) return false;
     this.known = all;
     return true;
+  }
+}
+
+/** A connection's endpoint overrides from the environment or a profile, cached until reset. */
+export class EndpointList {
+  private reading: Promise<readonly SetEndpoint[]> | undefined;
+
+  constructor(private readonly source: () => LogSource) {}
+
+  /** Reads local files only. */
+  async read(): Promise<readonly SetEndpoint[]> {
+    this.reading ??= Promise.resolve(this.source().endpoints?.() ?? []);
+    return this.reading;
+  }
+
+  /** Profiles can be edited while VS Code runs. */
+  reset(): void {
+    this.reading = undefined;
   }
 }

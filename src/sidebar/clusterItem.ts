@@ -4,8 +4,8 @@ import { accountOf } from '../sources/cloudwatch/arn';
 import type { ClusterFacts, HsmFacts } from '../sources/clusterHealth/healthSource';
 import { clusterStanding } from './clusterStanding';
 import type { ClusterNode, HsmNode, NoLogsNode } from './nodes';
-import { readOut } from './readOut';
 import { sizeWords } from '../audit/figures/sizeWords';
+import { readOut } from './streamTime';
 
 /** Audit logs must often be kept for a year or more, so shorter retention gets a warning. */
 const shortRetentionDays = 365;
@@ -34,7 +34,7 @@ export function clusterItem(
   const facts = connection.facts.of(cluster);
   const expiresSoon = (cluster.retentionDays ?? Infinity) < shortRetentionDays;
   item.iconPath = clusterIcon(node, facts, { expiresSoon, isGone });
-  const short = shortWords(node, facts, isGone);
+  const short = descriptionParts(node, facts, isGone);
   if (short.length > 0) item.description = short.join(' · ');
   item.tooltip = tooltip(node, facts, { isGone, now }).join('\n');
   item.accessibilityInformation = { label: [printable(cluster.name), ...short].join(', ') };
@@ -61,7 +61,7 @@ export function hsmItem({ hsm }: HsmNode): vscode.TreeItem {
 
 /** A possible reason for a missing log group, or the link to the check. Labels must be short. */
 export function noLogsItem(node: NoLogsNode): vscode.TreeItem {
-  const { label, sentence } = noLogsWords(node);
+  const { label, sentence } = noLogsMessage(node);
   const item = new vscode.TreeItem(label);
   item.contextValue = 'noLogs';
   item.iconPath = new vscode.ThemeIcon(node.reason === 'check' ? 'checklist' : 'info');
@@ -111,7 +111,7 @@ function clusterIcon(
 }
 
 /** The parts of the row's description, most important first. */
-function shortWords(
+function descriptionParts(
   node: ClusterNode,
   facts: ClusterFacts | undefined,
   isGone: boolean,
@@ -187,7 +187,7 @@ function hsmCount(count: number): string {
   return count === 1 ? vscode.l10n.t('1 HSM') : vscode.l10n.t('{0} HSMs', count);
 }
 
-function noLogsWords({ reason, parent }: NoLogsNode): {
+function noLogsMessage({ reason, parent }: NoLogsNode): {
   readonly label: string;
   readonly sentence: string;
 } {

@@ -35,7 +35,7 @@ export interface SampleSetting {
 }
 
 /** VS Code registers children a moment after it gets them, and has no event for that. */
-const taken = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 50));
+const registrationDelay = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 50));
 
 /** The tree of connections, clusters and streams. Each list is fetched when it is opened. */
 export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Disposable {
@@ -46,7 +46,7 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
   private readonly rows: BranchRows;
   private roots: readonly ConnectionNode[] | undefined;
   /** Nodes whose children VS Code has requested but not yet registered. */
-  private readonly told = new Map<Node, Promise<void>>();
+  private readonly registering = new Map<Node, Promise<void>>();
 
   /**
    * @param openLog the click command for clusters and streams
@@ -105,10 +105,10 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
   async getChildren(node?: Node): Promise<Node[]> {
     if (node === undefined) return [...this.connectionNodes(), ...this.problemNodes()];
     const rows = this.rows.under(node);
-    const isTold = rows.then(taken, taken).then(() => {
-      if (this.told.get(node) === isTold) this.told.delete(node);
+    const registered = rows.then(registrationDelay, registrationDelay).then(() => {
+      if (this.registering.get(node) === registered) this.registering.delete(node);
     });
-    this.told.set(node, isTold);
+    this.registering.set(node, registered);
     return rows;
   }
 
@@ -117,9 +117,9 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
    * them, and their menus then run commands without a row.
    */
   private changed(node: Node): void {
-    const isTold = this.told.get(node);
-    if (isTold === undefined) this.changes.fire(node);
-    else void isTold.then(() => this.changes.fire(node));
+    const registered = this.registering.get(node);
+    if (registered === undefined) this.changes.fire(node);
+    else void registered.then(() => this.changes.fire(node));
   }
 
   /** The root nodes, starting with the sample if it is shown. */

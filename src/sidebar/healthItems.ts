@@ -11,8 +11,7 @@ import type {
 import { comparisonSign } from '../sources/clusterHealth/alarmCondition';
 import type { ClusterAlarm } from '../sources/clusterHealth/healthSource';
 import type { AlarmNode, HealthNode, MetricNode, ReadingNode } from './nodes';
-import { readOut } from './readOut';
-import type { StreamTime } from './streamTime';
+import { type StreamTime, readOut } from './streamTime';
 
 export function healthItem({ list }: HealthNode, time: StreamTime): vscode.TreeItem {
   const item = new vscode.TreeItem(
@@ -39,8 +38,8 @@ export function metricItem({ reading, health }: MetricNode, time: StreamTime): v
       ? vscode.TreeItemCollapsibleState.Collapsed
       : vscode.TreeItemCollapsibleState.None,
   );
-  const value = readingWords(reading);
-  const state = stateWords(reading.state);
+  const value = formatReading(reading);
+  const state = formatState(reading.state);
   item.contextValue = 'metric';
   item.iconPath = stateIcon(reading.state);
   item.description = value;
@@ -51,20 +50,20 @@ export function metricItem({ reading, health }: MetricNode, time: StreamTime): v
 
 export function readingItem({ reading, parent }: ReadingNode, time: StreamTime): vscode.TreeItem {
   const { metric } = parent.reading;
-  const item = new vscode.TreeItem(hsmWords(reading.hsm));
+  const item = new vscode.TreeItem(formatHsm(reading.hsm));
   item.contextValue = 'reading';
   item.iconPath = stateIcon(reading.state);
-  item.description = valueThen(metric, reading, time);
+  item.description = formatHsmReading(metric, reading, time);
   item.tooltip = [
     reading.value === undefined
-      ? `${hsmWords(reading.hsm)}: ${item.description}`
-      : `${hsmWords(reading.hsm)}: ${valueWords(metric, reading.value)}`,
+      ? `${formatHsm(reading.hsm)}: ${item.description}`
+      : `${formatHsm(reading.hsm)}: ${valueWords(metric, reading.value)}`,
     ...(reading.at === undefined ? [] : [time.long(reading.at)]),
     ...(reading.standing === undefined
       ? []
       : [vscode.l10n.t('CloudHSM says {0} of it.', printable(reading.standing))]),
   ].join('\n');
-  readOut(item, stateWords(reading.state));
+  readOut(item, formatState(reading.state));
   return item;
 }
 
@@ -96,15 +95,15 @@ export function alarmItem({ alarms }: AlarmNode, time: StreamTime): vscode.TreeI
 }
 
 /** A value, plus its time if it is stale and the HSM's state unless that is ACTIVE. */
-function valueThen(metric: Metric, reading: HsmReading, time: StreamTime): string {
+function formatHsmReading(metric: Metric, reading: HsmReading, time: StreamTime): string {
   const { standing } = reading;
-  const words = pointWords(metric, reading, time);
+  const words = formatPoint(metric, reading, time);
   return standing === undefined || standing === 'ACTIVE'
     ? words
     : `${words}, ${printable(standing)}`;
 }
 
-function pointWords(
+function formatPoint(
   metric: Metric,
   { value, at, state, isUnread }: HsmReading,
   time: StreamTime,
@@ -121,19 +120,19 @@ function pointWords(
     : words;
 }
 
-function hsmWords(hsm: string | undefined): string {
+function formatHsm(hsm: string | undefined): string {
   return hsm === undefined ? vscode.l10n.t('whole cluster') : printable(hsm);
 }
 
 /** `412 connections of 2,048`, `49.4 °C, limit 110 °C`, `no, 1 of 3 HSMs is silent`, or why there is no value. */
-function readingWords(reading: MetricReading): string {
+function formatReading(reading: MetricReading): string {
   const { metric, state, worst, isUnread, silent } = reading;
   if (state === 'unpublished') return vscode.l10n.t('not published on {0}', newerHsmType);
   if (worst === undefined) {
     return isUnread ? vscode.l10n.t('could not be read') : vscode.l10n.t('no data points');
   }
-  const degraded = metric.name === 'HsmUnhealthy' ? degradedWords(reading) : [];
-  return [valueOfLimit(reading, worst.value), ...degraded, ...silentWords(reading, silent)].join(
+  const degraded = metric.name === 'HsmUnhealthy' ? formatDegraded(reading) : [];
+  return [valueOfLimit(reading, worst.value), ...degraded, ...formatSilent(reading, silent)].join(
     ', ',
   );
 }
@@ -147,7 +146,7 @@ function valueOfLimit({ metric, limit }: MetricReading, worst: number): string {
     : vscode.l10n.t('{0} of {1}', value, digits(limit));
 }
 
-function silentWords({ hsms }: MetricReading, silent: readonly string[]): readonly string[] {
+function formatSilent({ hsms }: MetricReading, silent: readonly string[]): readonly string[] {
   if (silent.length === 0) return [];
   const all = hsms.filter(({ hsm, state }) => hsm !== undefined && state !== 'gone').length;
   return silent.length === 1
@@ -155,7 +154,7 @@ function silentWords({ hsms }: MetricReading, silent: readonly string[]): readon
     : [vscode.l10n.t('{0} of {1} HSMs are silent', silent.length, all)];
 }
 
-function degradedWords({ hsms }: MetricReading): readonly string[] {
+function formatDegraded({ hsms }: MetricReading): readonly string[] {
   const count = hsms.filter(({ standing }) => standing === 'DEGRADED').length;
   if (count === 0) return [];
   return [
@@ -165,7 +164,7 @@ function degradedWords({ hsms }: MetricReading): readonly string[] {
   ];
 }
 
-function stateWords(state: HealthState): string {
+function formatState(state: HealthState): string {
   switch (state) {
     case 'alarm':
       return vscode.l10n.t('in alarm');

@@ -1,7 +1,7 @@
 import type { ListPage } from '../sources/logSource';
 import { PagedList } from './pagedList';
 
-interface Shown<Item> {
+export interface ShownList<Item> {
   readonly items: readonly Item[];
   readonly hasMore: boolean;
   /** The error of the last fetch. */
@@ -48,7 +48,7 @@ export class NameFilter<Item> {
   }
 
   /** @param list must have its first page loaded */
-  async apply(list: PagedList<Item>): Promise<Shown<Item>> {
+  async apply(list: PagedList<Item>): Promise<ShownList<Item>> {
     const { shown } = this;
     const here = list.loaded.filter((item) => this.accepts(this.nameOf(item)));
     if (shown === undefined || !list.hasMore || list.isStopped) {

@@ -1,5 +1,5 @@
 import type { ListPage } from '../sources/logSource';
-import { NameFilter } from './nameFilter';
+import { NameFilter, type ShownList } from './nameFilter';
 import { PagedList } from './pagedList';
 
 export interface NodeListOptions<Item> {
@@ -17,14 +17,6 @@ export interface NodeListOptions<Item> {
   readonly report: (error: unknown) => void;
 }
 
-interface ShownList<Item> {
-  /** The favourites first. */
-  readonly items: readonly Item[];
-  readonly hasMore: boolean;
-  /** The error of the last fetch. */
-  readonly error: unknown;
-}
-
 /**
  * The items under a tree node: paged, filtered by name, favourites first. Favourites on later pages
  * are looked up by name.
@@ -33,7 +25,7 @@ export class NodeList<Item> {
   private readonly whole: PagedList<Item>;
   private readonly narrowed: NameFilter<Item>;
   /** One lookup per favourite that is not on a loaded page. */
-  private readonly looks = new Map<string, PagedList<Item>>();
+  private readonly lookups = new Map<string, PagedList<Item>>();
 
   constructor(private readonly options: NodeListOptions<Item>) {
     const { fetch, keyOf, nameOf, filter } = options;
@@ -88,7 +80,7 @@ export class NodeList<Item> {
     if (wanted.size === 0) return { items, hasMore, error };
     const isFavourite = (item: Item): boolean => wanted.has(this.options.keyOf(item));
     const here = items.filter(isFavourite);
-    const elsewhere = await this.elsewhere(wanted, items);
+    const elsewhere = await this.unloadedFavourites(wanted, items);
     const others = items.filter((item) => !isFavourite(item));
     return { items: [...here, ...elsewhere, ...others], hasMore, error };
   }
@@ -102,18 +94,18 @@ export class NodeList<Item> {
   reset(): void {
     this.whole.reset();
     this.narrowed.reset();
-    this.forgetLooks();
+    this.clearLookups();
   }
 
   /** Aborts pending fetches and prevents new ones. */
   stop(): void {
     this.whole.stop();
     this.narrowed.found?.stop();
-    this.forgetLooks();
+    this.clearLookups();
   }
 
   /** Looks up the favourites that are not on a loaded page. */
-  private async elsewhere(
+  private async unloadedFavourites(
     wanted: ReadonlySet<string>,
     items: readonly Item[],
   ): Promise<readonly Item[]> {
@@ -123,21 +115,21 @@ export class NodeList<Item> {
     const looked = [...wanted]
       .filter((key) => !known.has(key))
       .map(async (key): Promise<readonly Item[]> => {
-        let look = this.looks.get(key);
-        if (look === undefined) {
-          look = new PagedList((signal) => fetch(signal, key), keyOf);
-          this.looks.set(key, look);
+        let lookup = this.lookups.get(key);
+        if (lookup === undefined) {
+          lookup = new PagedList((signal) => fetch(signal, key), keyOf);
+          this.lookups.set(key, lookup);
         }
-        await look.begin();
-        if (look.error !== undefined) report(look.error);
+        await lookup.begin();
+        if (lookup.error !== undefined) report(lookup.error);
         // An exact match sorts first among names with this prefix.
-        return look.loaded.filter((item) => keyOf(item) === key && this.accepts(nameOf(item)));
+        return lookup.loaded.filter((item) => keyOf(item) === key && this.accepts(nameOf(item)));
       });
     return (await Promise.all(looked)).flat();
   }
 
-  private forgetLooks(): void {
-    for (const look of this.looks.values()) look.stop();
-    this.looks.clear();
+  private clearLookups(): void {
+    for (const lookup of this.lookups.values()) lookup.stop();
+    this.lookups.clear();
   }
 }

@@ -1,3 +1,5 @@
+import type * as vscode from 'vscode';
+
 const date = { month: 'short', day: 'numeric', timeZone: 'UTC' } as const;
 const time = { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' } as const;
 
@@ -35,4 +37,10 @@ export class StreamTime {
   private get minute(): Intl.DateTimeFormat {
     return (this.minuteFormat ??= new Intl.DateTimeFormat(this.locale, { ...date, ...time }));
   }
+}
+
+/** Makes screen readers read the label, description and `more` instead of the tooltip. */
+export function readOut(item: vscode.TreeItem, ...more: readonly string[]): void {
+  const words = [item.label, item.description, ...more].filter((one) => typeof one === 'string');
+  item.accessibilityInformation = { label: words.join(', ') };
 }

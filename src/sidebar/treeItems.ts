@@ -14,8 +14,7 @@ import type {
   Node,
   StreamNode,
 } from './nodes';
-import { readOut } from './readOut';
-import type { StreamTime } from './streamTime';
+import { type StreamTime, readOut } from './streamTime';
 
 /** Returns the click command for a cluster or stream. */
 export type LogOpener = (node: ClusterNode | StreamNode) => vscode.Command;

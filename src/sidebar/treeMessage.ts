@@ -22,7 +22,7 @@ export class TreeMessage implements vscode.Disposable {
     this.failures.delete(list);
     if (failure !== undefined) this.failures.set(list, failure);
     const newest = [...this.failures.values()].pop();
-    this.changes.fire(newest && words(newest));
+    this.changes.fire(newest && formatFailure(newest));
   }
 
   clear(): void {
@@ -36,6 +36,6 @@ export class TreeMessage implements vscode.Disposable {
   }
 }
 
-function words({ connection, error }: ListFailure): string {
+function formatFailure({ connection, error }: ListFailure): string {
   return vscode.l10n.t('{0}: {1}', printable(connection), printable(error.message, 2048));
 }

@@ -1,14 +1,13 @@
 import type { AwsConnection } from '../sources/connections/connection';
 import type { ClusterFacts } from '../sources/clusterHealth/healthSource';
 import type { Cluster, ListPage, LogSource, LogStream } from '../sources/logSource';
-import { ClusterFactsList } from './clusterFactsList';
-import { EndpointList } from './endpointList';
+import { ClusterFactsList, EndpointList } from './clusterFactsList';
+import { unloggedCluster } from './clusterStanding';
 import type { Favourites } from './favourites';
 import { HealthList } from './healthList';
 import { NodeList } from './nodeList';
 import type { ClusterNode, ConnectionNode, HealthNode, StreamNode } from './nodes';
 import { nodeId } from './treeItems';
-import { unloggedCluster } from './unlogged';
 
 interface TreeNodesOptions {
   /** The source of a connection or of the sample; throws `HumanError`. */

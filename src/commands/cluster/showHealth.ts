@@ -36,7 +36,7 @@ export const showHealth: CommandFactory =
   };
 
 function viewActions(context: Context): ViewActions {
-  const told =
+  const reported =
     <Args extends readonly unknown[]>(act: (...args: Args) => Promise<void>) =>
     async (...args: Args): Promise<void> => {
       await reporting(
@@ -45,13 +45,13 @@ function viewActions(context: Context): ViewActions {
       )();
     };
   return {
-    event: told((of, place) =>
+    event: reported((of, place) =>
       place.kind === 'audit'
         ? openAuditEvent(context, of, place)
         : openTrailEvent(context, of, place),
     ),
-    range: told((of, range, sources) => openEvents(context, of, range, sources)),
-    save: told(saveExport),
+    range: reported((of, range, sources) => openEvents(context, of, range, sources)),
+    save: reported(saveExport),
   };
 }
 
@@ -132,11 +132,11 @@ function fetchTrail(
   { trail }: Context,
   { name }: ViewedCluster['cluster'],
   uri: vscode.Uri,
-  isAnew = false,
+  reload = false,
 ): Promise<TrailText> {
   return withCancellableProgress(
     vscode.l10n.t('Fetching the CloudTrail events of {0}', name),
-    (signal) => (isAnew ? trail.reload(uri, signal) : trail.open(uri, signal)),
+    (signal) => (reload ? trail.reload(uri, signal) : trail.open(uri, signal)),
   );
 }
 

@@ -1,14 +1,23 @@
 import * as vscode from 'vscode';
 import { clusterInPath } from '../../audit/containers/streamNames';
 import type { ShownEvent } from '../../audit/decoded/decodedView';
-import { type DecodedAddress, decodedAddress } from '../../documents/asText/decodedAddress';
+import { foundOrder } from '../../audit/decoded/foundOrder';
+import type { EventOrder } from '../../audit/decoded/mergedOrder';
+import { viewRecords } from '../../audit/decoded/viewRecords';
+import { hostSlicing, inSlices } from '../../audit/slices';
+import {
+  type DecodedAddress,
+  decodedAddress,
+  wantedEvents,
+} from '../../documents/asText/decodedAddress';
 import type { SourceLog } from '../../documents/asText/sourceLogs';
 import { explorerUri } from '../../documents/explorerAddress';
+import type { EventList } from '../../documents/export/exportedEvents';
 import { auditLanguage } from '../../editor/languages';
 import { selectedLines, selectedRows } from '../../editor/selection/selectedEvents';
 import { HumanError } from '../../sources/humanError';
+import { noLog } from '../activeLog';
 import type { Context } from '../context';
-import { noLog } from '../noLog';
 
 /** The events a command acts on: those in the active editor (raw, decoded or explorer). */
 export interface ChosenEvents {
@@ -108,4 +117,64 @@ export function onlyAuditEvents(): string {
   return vscode.l10n.t(
     'This command is for audit events. To export client lines, use Open as Text or “cloudhsm-logs decode”.',
   );
+}
+
+export interface ExportChoice {
+  readonly list: EventList;
+  readonly isSelection: boolean;
+}
+
+/**
+ * The events to export: all that the editor shows or, if the user prefers, the selection.
+ * @param now Unix ms
+ * @returns undefined on Escape
+ */
+export async function exportChoice(
+  { address, logs, selected }: ChosenEvents,
+  now: number,
+): Promise<ExportChoice | undefined> {
+  const sources = logs.map(({ source }) => source);
+  const wanted = wantedEvents(address, logs, now);
+  // Includes events that did not fit in the tab.
+  const order = foundOrder(
+    wanted,
+    wanted.search && (await inSlices(viewRecords(logs), hostSlicing)),
+  );
+  const all = (): ExportChoice => ({
+    list: { sources, logs, events: allEvents(order) },
+    isSelection: false,
+  });
+  if (selected === undefined) return all();
+  const count = ({ length }: { readonly length: number }): string =>
+    length === 1
+      ? vscode.l10n.t('1 event')
+      : vscode.l10n.t('{0} events', length.toLocaleString(vscode.env.language));
+  const items = [
+    { label: vscode.l10n.t('The selection'), description: count(selected), isSelection: true },
+    {
+      label: vscode.l10n.t('Everything shown'),
+      description: count(order),
+      isSelection: false,
+    },
+  ];
+  const title = vscode.l10n.t('Export which events?');
+  const chosen = await vscode.window.showQuickPick(items, { title });
+  if (chosen === undefined) return undefined;
+  const { isSelection } = chosen;
+  return isSelection ? { list: { sources, logs, events: selected }, isSelection } : all();
+}
+
+/** Exports are built in memory. */
+const mostEvents = 1_500_000;
+
+function allEvents(order: EventOrder): readonly ShownEvent[] {
+  if (order.length === 0) throw new HumanError(vscode.l10n.t('There is no event to export here.'));
+  if (order.length > mostEvents) {
+    throw new HumanError(
+      vscode.l10n.t(
+        'More than 1.5 million events cannot be exported here. Narrow the search, or use cloudhsm-logs decode.',
+      ),
+    );
+  }
+  return Array.from(order.rows, (row, entry) => ({ log: order.logs[entry] ?? 0, row }));
 }

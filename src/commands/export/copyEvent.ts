@@ -11,7 +11,7 @@ import { chosenEvents } from './chosenEvents';
 import type { CommandFactory } from '../context';
 
 /** More events belong in a file, and overflow the clipboard on some systems. */
-const most = 1000;
+const maxCopiedEvents = 1000;
 
 /** Creates a command that copies the selected events, or the one at the cursor. */
 function copying(text: (events: readonly CopiedEvent[]) => string): CommandFactory {
@@ -21,7 +21,7 @@ function copying(text: (events: readonly CopiedEvent[]) => string): CommandFacto
     if (events.length === 0) {
       throw new HumanError(vscode.l10n.t('There is no event here. Put the cursor on one.'));
     }
-    if (events.length > most) {
+    if (events.length > maxCopiedEvents) {
       throw new HumanError(
         vscode.l10n.t(
           '{0} events are selected, too many to copy. Use Export Events, or select fewer.',
@@ -59,7 +59,7 @@ export const copyEventAsJson = copying((events) => {
 export const copyEventAsMarkdown = copying((events) => eachEvent(events, markdownText).join('\n'));
 
 export const copyEventAsLine = copying((events) =>
-  eachEvent(events, (event, _, around) => `${oneLine(event, around)}\n`).join(''),
+  eachEvent(events, (event, _, details) => `${oneLine(event, details)}\n`).join(''),
 );
 
 function eachEvent(events: readonly CopiedEvent[], write: typeof markdownText): readonly string[] {

@@ -9,8 +9,7 @@ import {
 import { hostSlicing, inSlices } from '../../audit/slices';
 import { joinedBytes, writeWhole } from '../../documents/files/wholeFiles';
 import type { CommandFactory } from '../context';
-import { allChosenEvents, onlyAuditEvents } from './chosenEvents';
-import { exportChoice } from './exportChoice';
+import { allChosenEvents, onlyAuditEvents, exportChoice } from './chosenEvents';
 import { askForTarget, folderOf, offerToOpen } from './exportTarget';
 import { withCancellableProgress } from '../progress';
 

@@ -8,13 +8,12 @@ import {
   type StreamAddress,
   streamUri,
 } from '../../documents/streams/streamAddress';
-import { resultId } from '../../queries/resultAddress';
+import { resultId } from '../../queries/resultDocuments';
 import { HumanError } from '../../sources/humanError';
 import { rangeAround } from '../../sources/timeRange';
-import { chosenEvents } from '../export/chosenEvents';
 import type { CommandFactory, Context } from '../context';
+import { chosenEvents } from '../export/chosenEvents';
 import { withCancellableProgress } from '../progress';
-import { goToRowEvent } from './goToRowEvent';
 import { showAt, showInText } from './showAt';
 
 /** Goes from an explorer row, decoded line, search result or query result to the raw event. */
@@ -86,4 +85,27 @@ async function showInStream(
     if (text.includes(own)) return showInText(uri, text, text.indexOf(own));
   }
   throw eventGone();
+}
+
+/** Goes from the query result row at the cursor to the event in its stream. */
+async function goToRowEvent(
+  { results, rowEvents }: Pick<Context, 'results' | 'rowEvents'>,
+  { document, selection }: vscode.TextEditor,
+): Promise<void> {
+  const row = await results.rowAt(document.uri, selection.active.line);
+  if (row === undefined) {
+    throw new HumanError(vscode.l10n.t('Put the cursor on a row of the result first.'));
+  }
+  const place = await withCancellableProgress(
+    vscode.l10n.t('Reading the event and its stream around it'),
+    (signal) => rowEvents.find(row, signal),
+  );
+  if (place === undefined) {
+    throw new HumanError(
+      vscode.l10n.t(
+        'This row stands for more than one event. Without the stats command, each event is a row that leads to it.',
+      ),
+    );
+  }
+  await showAt(place.uri, place.position);
 }

@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import { plainLabel } from '../../editor/plainLabel';
-import { unloggedAmong, unloggedCluster } from '../../sidebar/unlogged';
+import { unloggedAmong, unloggedCluster } from '../../sidebar/clusterStanding';
 import type { ClusterFacts } from '../../sources/clusterHealth/healthSource';
 import { sampleConnectionName } from '../../sources/connections/connection';
 import { asHumanError, HumanError } from '../../sources/humanError';

@@ -1,20 +1,24 @@
 import * as vscode from 'vscode';
-import { clientLineId } from '../../explorerModel/client/clientTimeline';
-import { idOfRow } from '../../explorerModel/eventIds';
 import { searchOfTime } from '../../audit/search/filterSearch';
 import { parseSearch } from '../../audit/search/parseSearch';
 import { withoutTime } from '../../audit/search/search';
 import { withTerm } from '../../audit/search/searchTerms';
 import { clockOfNow } from '../../audit/search/searchTimes';
+import { looksLikeAuditLog } from '../../audit/text/looksLikeAuditLog';
+import { withoutLinks } from '../../audit/text/withoutLinks';
 import type { DecodedAddress } from '../../documents/asText/decodedAddress';
-import { isAudit, clientLanguage } from '../../editor/languages';
+import { baseName } from '../../documents/files/baseName';
+import { clientLanguage, isAudit } from '../../editor/languages';
 import type { TabRequest } from '../../explorer/explorerTab';
 import { Wish } from '../../explorer/readableLogs';
+import { clientLineId } from '../../explorerModel/client/clientTimeline';
+import { idOfRow } from '../../explorerModel/eventIds';
 import type { Node } from '../../sidebar/nodes';
+import { fileHead } from '../../sources/files/fileHead';
 import { cursorEvent } from '../activeLog';
-import type { Context, CommandFactory } from '../context';
+import type { CommandFactory, Context } from '../context';
 import { pickClusterRow } from '../tree/rowPick';
-import { type Chosen, activeText, askForLogs, explorerTarget, addressOf } from './explorerTarget';
+import { activeText, addressOf, askForLogs, type Chosen, explorerTarget } from './explorerTarget';
 import { openText } from './openAsText';
 
 // Searches, filters, ranges, merges and tails are explorer states. Each command here sets one.
@@ -167,3 +171,25 @@ export function orInExplorer(wish: string, onStream: CommandFactory): CommandFac
     };
   };
 }
+
+const headBytes = 4096;
+
+/** Offers the explorer for an audit log that is too large for extensions. */
+export const offerExplorer: CommandFactory =
+  ({ largeLogs }) =>
+  async (uri: vscode.Uri) => {
+    if (!looksLikeAuditLog(await fileHead(uri.fsPath, headBytes))) return;
+    largeLogs.add(uri);
+    const explore = vscode.l10n.t('Explore');
+    const name = baseName(uri);
+    const choice = await vscode.window.showInformationMessage(
+      withoutLinks(
+        vscode.l10n.t(
+          '{0} is larger than 50 MB: VS Code shows its text, but lets no extension explain or colour it.',
+          name,
+        ),
+      ),
+      explore,
+    );
+    if (choice === explore) await vscode.commands.executeCommand('cloudhsm.explore', uri);
+  };

@@ -17,7 +17,7 @@ import { auditLanguage, decodedLanguage, clientLanguage } from '../../editor/lan
 import { type ClusterNode, type StreamNode, connectionOf } from '../../sidebar/nodes';
 import { HumanError } from '../../sources/humanError';
 import { inUsecs, allTime } from '../../sources/timeRange';
-import { activeFile } from '../activeFile';
+import { activeFile } from '../activeLog';
 import type { Context } from '../context';
 import { pickClusterRow } from '../tree/rowPick';
 

@@ -1,9 +1,8 @@
 import * as assert from 'node:assert/strict';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
-import { queryInsights } from '../../../src/commands/queries/queryInsights';
-import { runQuery } from '../../../src/commands/queries/runQuery';
 import type { Context } from '../../../src/commands/context';
+import { queryInsights, runQuery } from '../../../src/commands/queries';
 import { insightsLanguage } from '../../../src/editor/languages';
 import { isMistaken, QueryDocuments } from '../../../src/queries/queryDocuments';
 import { CloudWatchSource } from '../../../src/sources/cloudwatch/cloudWatchSource';

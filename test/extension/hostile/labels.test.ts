@@ -8,7 +8,7 @@ import { reportText } from '../../../src/documents/noLogs/noLogsDocuments';
 import { streamUri } from '../../../src/documents/streams/streamAddress';
 import { trailUri } from '../../../src/documents/trail/trailAddress';
 import { tailNotes } from '../../../src/explorer/clusterNotes';
-import { resultUri } from '../../../src/queries/resultAddress';
+import { resultUri } from '../../../src/queries/resultDocuments';
 import { HumanError } from '../../../src/sources/humanError';
 import { isTextIn, type Surface, stringsIn } from '../../fixtures/hostileSurfaces';
 import { hostileTexts } from '../../fixtures/hostileTexts';

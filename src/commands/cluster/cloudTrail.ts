@@ -1,15 +1,70 @@
 import * as vscode from 'vscode';
+import { withoutLinks } from '../../audit/text/withoutLinks';
+import { looksLikeTrail } from '../../audit/trail/trailRecords';
 import { streamUri } from '../../documents/streams/streamAddress';
 import { readToBegin } from '../../documents/streams/streamBegin';
-import { trailAddress } from '../../documents/trail/trailAddress';
+import { trailAddress, trailUri } from '../../documents/trail/trailAddress';
 import { openTrailStreamCommand, type TrailStreamLink } from '../../editor/trail/trailLens';
+import { type ClusterNode, type ConnectionNode, connectionOf } from '../../sidebar/nodes';
 import { defaultLogGroupPrefix } from '../../sources/connections/connection';
 import { HumanError } from '../../sources/humanError';
 import type { Command, CommandFactory } from '../context';
-import { withoutLinks } from '../../audit/text/withoutLinks';
-import { withCancellableProgress } from '../progress';
-import { pickConnectionRow } from '../tree/rowPick';
 import { showAt } from '../goTo/showAt';
+import { withCancellableProgress } from '../progress';
+import { pickConnectionRow, pickListRow } from '../tree/rowPick';
+
+/** Opens the CloudTrail events of a cluster or a whole connection, one line per event. */
+export const openTrail: CommandFactory =
+  (context): Command =>
+  async (chosen?: ClusterNode | ConnectionNode) => {
+    const title = vscode.l10n.t('Open the CloudTrail events of which clusters?');
+    const node = chosen ?? (await pickListRow(context, title, true));
+    if (node === undefined) return;
+    const uri = trailUri({
+      kind: 'connection',
+      connection: connectionOf(node).name,
+      logGroup: node.kind === 'cluster' ? node.cluster.logGroup : undefined,
+    });
+    const name = node.kind === 'cluster' ? node.cluster.name : node.name;
+    await withCancellableProgress(
+      vscode.l10n.t('Fetching the CloudTrail events of {0}', name),
+      (signal) => context.trail.reload(uri, signal),
+    );
+    await vscode.window.showTextDocument(uri, { preview: false });
+  };
+
+/** How many characters of a file to search for the first record. */
+const mostHead = 20_000;
+
+/** Decodes a CloudTrail file: the clicked one, the active one, or one that the user picks. */
+export const openTrailFile: CommandFactory =
+  ({ trail }) =>
+  async (chosen?: vscode.Uri) => {
+    const file = chosen ?? trailInEditor() ?? (await askForFile());
+    if (file === undefined) return;
+    const uri = trailUri({ kind: 'file', file });
+    await withCancellableProgress(vscode.l10n.t('Reading {0}', file.path), () => trail.open(uri));
+    await vscode.window.showTextDocument(uri, { preview: false });
+  };
+
+function trailInEditor(): vscode.Uri | undefined {
+  const document = vscode.window.activeTextEditor?.document;
+  if (document?.uri.scheme !== 'file') return undefined;
+  const head = document.getText(new vscode.Range(0, 0, 100, 0)).slice(0, mostHead);
+  return looksLikeTrail(head) ? document.uri : undefined;
+}
+
+async function askForFile(): Promise<vscode.Uri | undefined> {
+  const files = await vscode.window.showOpenDialog({
+    title: vscode.l10n.t('Open CloudTrail records decoded'),
+    openLabel: vscode.l10n.t('Open Decoded'),
+    filters: {
+      [vscode.l10n.t('CloudTrail records')]: ['json', 'gz', 'jsonl', 'ndjson', 'log', 'txt'],
+      [vscode.l10n.t('All files')]: ['*'],
+    },
+  });
+  return files?.[0];
+}
 
 const dayMs = 24 * 60 * 60 * 1000;
 

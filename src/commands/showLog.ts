@@ -1,6 +1,0 @@
-import type { CommandFactory } from './context';
-
-export const showLog: CommandFactory =
-  ({ log }) =>
-  () =>
-    log.show();
