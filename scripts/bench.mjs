@@ -3,11 +3,11 @@
 //   npm run bench                            everything
 //   npm run bench -- hover decode            these benches
 //   npm run bench -- decode --profile FOLDER also write a CPU profile of each into the folder
-//   npm run bench -- --trial                 only whether each runs: on little input, once, without
-//                                            figures, with what is compiled and built already
+//   npm run bench -- --trial                 smoke test: run each once on small input, without
+//                                            figures, using the existing build
 //
-// Each runs in a process of its own, so that none finds the engine warmed up by another. A goal that
-// is not met is said in the table; only a bench that could not run makes this fail.
+// Each runs in a process of its own, so none warms up the engine for another. Missed goals only
+// show in the table; the script fails only if a bench cannot run.
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { availableParallelism, cpus, loadavg, release, tmpdir, totalmem, type } from 'node:os';

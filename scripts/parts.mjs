@@ -5,12 +5,11 @@
  * @property {string} name for `npm test -- NAME` and the summary
  * @property {string} what one line
  * @property {readonly string[]} run the arguments of Node
- * @property {readonly string[]} [after] parts that end before it starts, well or not: the compiler
- *   writes its JavaScript in spite of a wrong type
- * @property {readonly string[]} [needs] parts without whose success it cannot run
+ * @property {readonly string[]} [after] parts that must finish first, even if they fail: the
+ *   compiler emits JavaScript despite type errors
+ * @property {readonly string[]} [needs] parts that must succeed first
  * @property {boolean} [counts] it writes mocha's counts; without it the part is one test
- * @property {number} [minutes] how long it may take at most; twice what a slow machine takes where nothing
- *   is said
+ * @property {number} [minutes] the timeout; defaults to twice what a slow machine takes
  * @property {Record<string, string>} [env]
  */
 

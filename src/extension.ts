@@ -168,7 +168,7 @@ export async function activate({
     files(
       resultScheme,
       (made) => made.results,
-      vscode.l10n.t('What a query gave stays as it is. Save As makes a copy.'),
+      vscode.l10n.t('A query result is read-only. Save As makes a copy.'),
     ),
     new LargeTabs(async (uri) => {
       await (await workbench()).run('offerWaysOut', [uri]);

@@ -121,7 +121,7 @@ export async function noLog(otherwise: string): Promise<HumanError> {
   if (size <= mostSyncedBytes) return new HumanError(otherwise);
   return new HumanError(
     vscode.l10n.t(
-      'This file is larger than 50 MB: VS Code lets no extension read its text. The explorer reads any size.',
+      'This file is larger than 50 MB: VS Code does not let extensions read its text. The explorer reads any size.',
     ),
     'openLargeLog',
   );

@@ -87,7 +87,8 @@ async function askForRegion(profile: string | undefined): Promise<string | undef
     placeholder: vscode.l10n.t('Which region? Choose one or type its name.'),
     items: [...first, ...items.filter(({ label }) => label !== preferred)],
     typed: (text) => (/^[a-z]{2,5}(-[a-z]+)+-\d+$/.test(text) ? text : undefined),
-    refusal: (text) => vscode.l10n.t('“{0}” is no region. Write it as in eu-central-1.', text),
+    refusal: (text) =>
+      vscode.l10n.t('“{0}” is not a region. Use a name such as eu-central-1.', text),
   });
 }
 
@@ -98,7 +99,7 @@ function askForName(
 ): Thenable<string | undefined> {
   return vscode.window.showInputBox({
     title: stepTitle(3),
-    prompt: vscode.l10n.t('What shall it be called in the sidebar?'),
+    prompt: vscode.l10n.t('The name to show in the sidebar.'),
     value,
     ignoreFocusOut: true,
     validateInput: problem,

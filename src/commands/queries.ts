@@ -79,7 +79,7 @@ async function pickQuery(title: string, placeHolder: string): Promise<QueryItem 
     ...queryLibrary().map(itemOf),
     {
       label: vscode.l10n.t('Empty query'),
-      detail: vscode.l10n.t('The newest events as they are, to begin with.'),
+      detail: vscode.l10n.t('Start with the newest raw events.'),
       comments: [vscode.l10n.t('Query')],
       text: 'fields @timestamp, @logStream, @message\n| sort @timestamp desc\n',
     },
@@ -101,7 +101,7 @@ export const runQuery: CommandFactory = (context) => async () => {
   if (insights === undefined) {
     throw new HumanError(
       vscode.l10n.t(
-        'Connection {0} has no Logs Insights: it runs in AWS, over clusters there. Write another connection into the first line; the sample can be searched and filtered.',
+        'Connection {0} has no Logs Insights: queries only run in AWS. Name another connection in the first line, or search the sample in the explorer.',
         typed.connection,
       ),
     );
@@ -168,7 +168,7 @@ async function mayScan(context: Context, query: RunnableQuery, title: string): P
 
 function unknownScanMessage(): string {
   return vscode.l10n.t(
-    'How much this query scans is not known: nothing says how much its log groups hold.',
+    'How much this query scans is not known: the size of its log groups is unavailable.',
   );
 }
 
@@ -248,7 +248,7 @@ function warnIfIncomplete({ unread, rows }: InsightsTable): void {
   void vscode.window.showWarningMessage(
     withoutLinks(
       vscode.l10n.t(
-        'The result is not whole: {0} rows came. {1} The first lines of the result say what is missing.',
+        'The result is incomplete: {0} rows were returned. {1} The first lines of the result say what is missing.',
         rows.length.toLocaleString(vscode.env.language),
         first.reason,
       ),
@@ -343,7 +343,7 @@ async function pickRange(title: string, now: number): Promise<TimeRange | undefi
     refusal: (text) =>
       timeDoubt(text) ??
       vscode.l10n.t(
-        'Type two times, the earlier one first, with “to” between them; or one, also pasted, up to now.',
+        'Type two times, the earlier one first, with “to” between them; or one time for a range that ends now.',
       ),
   });
   return answer === undefined ? undefined : read.get(answer);

@@ -77,7 +77,7 @@ async function signInAndRetry(terminal: string, retry: () => unknown): Promise<v
   const again = vscode.l10n.t('Try Again');
   const signedIn = typeInTerminal(terminal).then(() => again);
   const asked = vscode.window.showInformationMessage(
-    vscode.l10n.t('Press Enter in the terminal to sign in, and try again then.'),
+    vscode.l10n.t('Press Enter in the terminal to sign in, then try again.'),
     again,
   );
   if ((await Promise.race([asked, signedIn])) === again) await retry();

@@ -127,7 +127,7 @@ export const openNewerEvents: CommandFactory =
 
 function newerEventsMessage(count: number): string {
   if (count === 0) {
-    return vscode.l10n.t('Nothing has come since. CloudHSM delivers with some delay.');
+    return vscode.l10n.t('No new events. CloudHSM delivers with some delay.');
   }
   return count === 1
     ? vscode.l10n.t('1 newer event came in.')
@@ -198,7 +198,7 @@ export const fetchGap: CommandFactory =
     const [uri, part] =
       chosen === undefined || chosenPart === undefined ? await gapAtCursor() : [chosen, chosenPart];
     const { count, isChanged } = await withCancellableProgress(
-      vscode.l10n.t('Fetching the time of the gap again'),
+      vscode.l10n.t('Refetching the gap'),
       async (signal) => {
         const stream = await streams.open(uri, signal);
         const before = stream.changed;
@@ -237,7 +237,7 @@ async function gapAtCursor(): Promise<readonly [vscode.Uri, TimeRange]> {
   if (found === undefined) {
     throw new HumanError(
       vscode.l10n.t(
-        'No gap is at the cursor. Problems lists the gaps of this log, and F8 leads from one to the next.',
+        'There is no gap at the cursor. Problems lists the gaps in this log; press F8 to go to the next one.',
       ),
     );
   }

@@ -26,7 +26,7 @@ export const loadMore: CommandFactory =
       .openedLists()
       .filter((list) => (list.kind === 'connection' ? list.clusters : list.streams).showsPart);
     if (chosen === undefined && cut.length === 0) {
-      throw new HumanError(vscode.l10n.t('All that was opened in the sidebar is loaded.'));
+      throw new HumanError(vscode.l10n.t('All open lists in the sidebar are fully loaded.'));
     }
     const title = vscode.l10n.t('Load more of which list?');
     const list = chosen?.parent ?? (await pickAmong(context, cut, title));
@@ -47,7 +47,7 @@ export const filterNames: CommandFactory =
           ? vscode.l10n.t('Filter the clusters of {0}', list.name)
           : vscode.l10n.t('Filter the streams of {0}', list.cluster.name),
       prompt: vscode.l10n.t(
-        'Part of a name. Of what is not loaded yet, names that begin so are found. Empty: show all.',
+        'Part of a name. Names that are not loaded yet match by prefix only. Leave empty to show all.',
       ),
       value: (list.kind === 'connection' ? list.clusters : list.streams).filter ?? '',
       placeHolder: list.kind === 'connection' ? 'cluster-…' : 'hsm-…',
@@ -87,7 +87,7 @@ export const removeFavourite: CommandFactory =
     if (chosen === undefined && favourites.length === 0) {
       throw new HumanError(vscode.l10n.t('There are no favourites to remove.'));
     }
-    const title = vscode.l10n.t('Which log is no favourite any more?');
+    const title = vscode.l10n.t('Remove which favourite?');
     const node = chosen ?? (await pickAmong(context, favourites, title));
     if (node !== undefined) await context.tree.setFavourite(node, false);
   };

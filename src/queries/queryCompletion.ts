@@ -98,7 +98,7 @@ function commandItems(): vscode.CompletionItem[] {
   const items = queryCommandWords().map((word) => itemOf(word, Kind.Keyword));
   const parse = new vscode.CompletionItem('parse CloudHSM events', Kind.Snippet);
   parse.insertText = auditParse;
-  parse.detail = vscode.l10n.t('Takes audit events apart, of both generations of the format');
+  parse.detail = vscode.l10n.t('Extracts the fields of audit events, in both format generations');
   parse.documentation = auditFields.join(', ');
   return [...items, parse];
 }
@@ -116,7 +116,7 @@ function wordItems(
     ...own.map((name) => ({ name, meaning: vscode.l10n.t('A field of this query') })),
     ...parsed.map((name) => ({
       name,
-      meaning: vscode.l10n.t('A field that “parse CloudHSM events” makes'),
+      meaning: vscode.l10n.t('A field that “parse CloudHSM events” extracts'),
     })),
     ...builtInFields(),
   ].map((word) => itemOf(word, Kind.Field));

@@ -12,37 +12,35 @@ export function queryCommandWords(): readonly QueryWord[] {
   return [
     {
       name: 'fields',
-      meaning: l10n.t('Names the columns, and makes new ones: fields @timestamp, a + b as c'),
+      meaning: l10n.t('Selects or computes columns: fields @timestamp, a + b as c'),
     },
     {
       name: 'filter',
-      meaning: l10n.t('Lets through what a condition holds for: filter opcode = "CN_LOGIN"'),
+      meaning: l10n.t('Keeps the events that match a condition: filter opcode = "CN_LOGIN"'),
     },
     {
       name: 'parse',
-      meaning: l10n.t(
-        'Takes a text apart into fields: parse @message /Opcode *: *(?<opcode>\\S+)/',
-      ),
+      meaning: l10n.t('Extracts fields from text: parse @message /Opcode *: *(?<opcode>\\S+)/'),
     },
-    { name: 'stats', meaning: l10n.t('Counts and sums up, in groups: stats count(*) by userName') },
+    { name: 'stats', meaning: l10n.t('Aggregates by group: stats count(*) by userName') },
     { name: 'sort', meaning: l10n.t('Orders the rows: sort @timestamp desc') },
-    { name: 'limit', meaning: l10n.t('Gives so many rows at most: limit 20') },
+    { name: 'limit', meaning: l10n.t('Limits the number of rows: limit 20') },
     {
       name: 'display',
-      meaning: l10n.t('Shows these columns alone, at the end: display opcode, userName'),
+      meaning: l10n.t('Shows only these columns in the result: display opcode, userName'),
     },
     {
       name: 'dedup',
-      meaning: l10n.t('Keeps one row of those that are alike in a field: dedup userName'),
+      meaning: l10n.t('Keeps one row per value of a field: dedup userName'),
     },
     {
       name: 'pattern',
       meaning: l10n.t('Groups texts by what they have in common: pattern @message'),
     },
-    { name: 'diff', meaning: l10n.t('Compares with the same length of time before.') },
+    { name: 'diff', meaning: l10n.t('Compares with the previous period of the same length.') },
     {
       name: 'unmask',
-      meaning: l10n.t('Shows what a data protection policy masks, to who may see it.'),
+      meaning: l10n.t('Shows what a data protection policy masks, if you have permission.'),
     },
   ];
 }
@@ -52,11 +50,11 @@ export function queryFunctionWords(): readonly QueryWord[] {
   return [
     {
       name: 'count',
-      meaning: l10n.t('How many events, or how many that have the field: count(failure)'),
+      meaning: l10n.t('The number of events, or of events with the field: count(failure)'),
     },
     {
       name: 'count_distinct',
-      meaning: l10n.t('How many values a field has, about: count_distinct(userName)'),
+      meaning: l10n.t('The approximate number of distinct values: count_distinct(userName)'),
     },
     { name: 'sum', meaning: l10n.t('The sum of a field.') },
     { name: 'avg', meaning: l10n.t('The mean of a field.') },
@@ -66,9 +64,9 @@ export function queryFunctionWords(): readonly QueryWord[] {
     { name: 'latest', meaning: l10n.t('The value of a field in the newest event.') },
     { name: 'bin', meaning: l10n.t('The time, rounded down: by bin(1h)') },
     { name: 'ispresent', meaning: l10n.t('Whether an event has the field: ispresent(failure)') },
-    { name: 'coalesce', meaning: l10n.t('The first of several fields that is there.') },
-    { name: 'strcontains', meaning: l10n.t('Whether a text is in another one: 1 or 0.') },
-    { name: 'tolower', meaning: l10n.t('A text in small letters.') },
+    { name: 'coalesce', meaning: l10n.t('The first field that has a value.') },
+    { name: 'strcontains', meaning: l10n.t('Whether one string contains another: 1 or 0.') },
+    { name: 'tolower', meaning: l10n.t('Converts a string to lowercase.') },
     { name: 'fromMillis', meaning: l10n.t('A number of milliseconds as a time.') },
     { name: 'toMillis', meaning: l10n.t('A time as a number of milliseconds.') },
   ];
@@ -81,8 +79,8 @@ export function builtInFields(): readonly QueryWord[] {
     { name: '@message', meaning: l10n.t('The event as it is stored.') },
     { name: '@logStream', meaning: l10n.t('The log stream, which has the name of the HSM.') },
     { name: '@log', meaning: l10n.t('The account and the log group.') },
-    { name: '@ingestionTime', meaning: l10n.t('When CloudWatch Logs took the event in.') },
-    { name: '@ptr', meaning: l10n.t('Leads to the whole event.') },
+    { name: '@ingestionTime', meaning: l10n.t('When CloudWatch Logs received the event.') },
+    { name: '@ptr', meaning: l10n.t('A pointer to the full event.') },
   ];
 }
 

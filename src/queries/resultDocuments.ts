@@ -80,7 +80,7 @@ export class ResultDocuments implements FileContents, vscode.Disposable {
     const found = await this.find(uri);
     if (found !== undefined) return { text: found.shown.text, changed: found.result.asked };
     throw new HumanError(
-      l10n.t('This result is no longer kept. Run its query again: that is charged for once more.'),
+      l10n.t('This result is no longer kept. Run its query again. AWS charges for each run.'),
     );
   }
 

@@ -53,7 +53,7 @@ export function hsmItem({ hsm }: HsmNode): vscode.TreeItem {
   item.tooltip = [
     printable(hsm.id),
     ...hsmWords(hsm),
-    vscode.l10n.t('This HSM has written no log stream yet: the first audit event begins it.'),
+    vscode.l10n.t('This HSM has written no log stream yet: the first audit event creates it.'),
   ].join('\n');
   readOut(item);
   return item;
@@ -142,7 +142,7 @@ function tooltip(
     lines.push(
       cluster.retentionDays === undefined
         ? vscode.l10n.t('Events never expire.')
-        : vscode.l10n.t('Events expire after {0} days and are gone then.', cluster.retentionDays),
+        : vscode.l10n.t('Events expire after {0} days.', cluster.retentionDays),
     );
     if (cluster.storedBytes !== undefined) {
       lines.push(vscode.l10n.t('Stored, compressed: {0}', sizeWords(cluster.storedBytes)));
@@ -155,7 +155,7 @@ function tooltip(
     if (hsmType !== undefined) lines.push(vscode.l10n.t('Type: {0}', printable(hsmType)));
     if (typeRollbackUntil !== undefined && typeRollbackUntil > now) {
       const day = new Date(typeRollbackUntil).toISOString().slice(0, 10);
-      lines.push(vscode.l10n.t('The change of the type can be taken back until {0} (UTC).', day));
+      lines.push(vscode.l10n.t('The type change can be rolled back until {0} (UTC).', day));
     }
     if (networkType !== undefined) {
       lines.push(vscode.l10n.t('Network: {0}', printable(networkType)));
@@ -168,7 +168,7 @@ function tooltip(
   } else if (isGone) {
     lines.push(
       vscode.l10n.t(
-        'CloudHSM has no cluster of this id in this account and region any more. Its logs stay until they expire.',
+        'This cluster no longer exists in this account and region. Its logs stay until they expire.',
       ),
     );
   } else if (connection.facts.error !== undefined) {
@@ -201,7 +201,7 @@ function noLogsMessage({ reason, parent }: NoLogsNode): {
       return {
         label: vscode.l10n.t('Cluster too new?'),
         sentence: vscode.l10n.t(
-          'CloudHSM makes the log group with the first audit event, a few minutes after the first login.',
+          'CloudHSM creates the log group with the first audit event, a few minutes after the first login.',
         ),
       };
     case 'role':

@@ -48,8 +48,6 @@ export function streamStanding({ stream, parent }: StreamNode, now: number): Res
   return facts.hsms.some(({ id }) => id === stream.name) ? 'exists' : 'gone';
 }
 
-/** Clusters without a log group, and HSMs without a log stream. */
-
 const dayMs = 24 * 60 * 60 * 1000;
 /**
  * Older clusters did not get the role automatically. Source: AWS CloudHSM User Guide,

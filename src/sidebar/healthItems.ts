@@ -61,7 +61,7 @@ export function readingItem({ reading, parent }: ReadingNode, time: StreamTime):
     ...(reading.at === undefined ? [] : [time.long(reading.at)]),
     ...(reading.standing === undefined
       ? []
-      : [vscode.l10n.t('CloudHSM says {0} of it.', printable(reading.standing))]),
+      : [vscode.l10n.t('State in CloudHSM: {0}', printable(reading.standing))]),
   ].join('\n');
   readOut(item, formatState(reading.state));
   return item;
@@ -209,21 +209,21 @@ function tooltip(reading: MetricReading, health: ClusterHealth, time: StreamTime
     const at = shortValue(metric, concern.at);
     const words =
       concern.side === 'above'
-        ? vscode.l10n.t('Needs attention from {0} on', at)
-        : vscode.l10n.t('Needs attention from {0} down', at);
+        ? vscode.l10n.t('Needs attention at {0} or more', at)
+        : vscode.l10n.t('Needs attention at {0} or less', at);
     lines.push(
       concern.from === 'guidance'
-        ? vscode.l10n.t("{0}, as AWS's guidance has it.", words)
+        ? vscode.l10n.t('{0}, according to AWS guidance.', words)
         : vscode.l10n.t('{0}.', words),
     );
   }
   if (isUnread) {
-    lines.push(vscode.l10n.t('CloudWatch did not give all points of the last hours.'));
+    lines.push(vscode.l10n.t('CloudWatch did not return all recent data points.'));
   }
   if (silent.length > 0) {
     lines.push(
       vscode.l10n.t(
-        'No point of the last 20 minutes: {0}. An HSM that has failed may publish nothing.',
+        'No data in the last 20 minutes: {0}. An HSM that has failed may publish nothing.',
         silent.map((hsm) => printable(hsm)).join(', '),
       ),
     );
@@ -234,11 +234,11 @@ function tooltip(reading: MetricReading, health: ClusterHealth, time: StreamTime
   } else if (!metric.onNewerType && health.facts?.hsmType === undefined) {
     lines.push(
       vscode.l10n.t(
-        'CloudWatch has no point of the last hours. HSMs of the type {0} do not publish it.',
+        'CloudWatch has no data for the last few hours. HSMs of the type {0} do not publish it.',
         newerHsmType,
       ),
     );
-  } else if (!isUnread) lines.push(vscode.l10n.t('CloudWatch has no point of the last hours.'));
+  } else if (!isUnread) lines.push(vscode.l10n.t('CloudWatch has no data for the last few hours.'));
   for (const alarm of alarms) lines.push(`${printable(alarm.name)}: ${alarmState(alarm.state)}`);
   return lines.join('\n');
 }

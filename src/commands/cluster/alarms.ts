@@ -22,7 +22,7 @@ import { activeText, addressOf, explorerTarget } from '../views/explorerTarget';
 export const writeAlarms: CommandFactory =
   (context): Command =>
   async (chosen?: ClusterNode | HealthNode) => {
-    const title = vscode.l10n.t('Write the alarms of which cluster?');
+    const title = vscode.l10n.t('Write alarms for which cluster?');
     const node = chosen ?? (await pickClusterRow(context, title, true));
     if (node === undefined) return;
     const { cluster, health } = node.kind === 'cluster' ? node : node.parent;
@@ -77,7 +77,7 @@ export const writeSearchAlarm: CommandFactory = (context) => async () => {
   const search = await activeSearch(context);
   if (search === undefined) {
     throw new HumanError(
-      vscode.l10n.t('Search the events of a cluster first: an alarm is written of a search.'),
+      vscode.l10n.t('Search the events of a cluster first: the alarm is based on that search.'),
     );
   }
   const { connection, logGroup, searched, query } = search;
@@ -87,7 +87,7 @@ export const writeSearchAlarm: CommandFactory = (context) => async () => {
   if (plan === undefined) {
     throw new HumanError(
       vscode.l10n.t(
-        'This search finds every event, or opcodes that are not known. Search by failure, opcode, user, key, session or text, and write its alarm then.',
+        'This search finds every event, or unknown opcodes. Search by failure, opcode, user, key, session or text, then try again.',
       ),
     );
   }

@@ -65,7 +65,9 @@ async function openEvents(
   const { logGroup } = cluster;
   const trail = trailUri({ kind: 'connection', connection, logGroup, range });
   if (streams.length === 0 && !hasTrail) {
-    throw new HumanError(vscode.l10n.t('There is no event in the marked time. Mark another one.'));
+    throw new HumanError(
+      vscode.l10n.t('There are no events in the selected time range. Select another one.'),
+    );
   }
   let viewColumn: vscode.ViewColumn | undefined = vscode.ViewColumn.Beside;
   if (hasTrail) {
@@ -121,7 +123,7 @@ async function openTrailEvent(
   if (place === undefined) {
     throw new HumanError(
       vscode.l10n.t(
-        'The event is not among those that CloudTrail gives of its hour any more. Its event history goes back 90 days.',
+        'CloudTrail no longer returns this event. Its event history goes back 90 days.',
       ),
     );
   }
@@ -153,5 +155,5 @@ async function saveExport(
   );
   if (target === undefined) return;
   await writeWhole(target, bytes);
-  await offerToOpen(target, vscode.l10n.t('The health is in {0}.', baseName(target)));
+  await offerToOpen(target, vscode.l10n.t('Saved the health export to {0}.', baseName(target)));
 }

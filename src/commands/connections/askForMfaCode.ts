@@ -12,7 +12,7 @@ export const askForMfaCode: AskForMfaCode = async (profile, device) => {
     ignoreFocusOut: true, // the user may switch to an authenticator app
     validateInput: (typed) =>
       mfaCode(typed) === undefined
-        ? vscode.l10n.t('A code has six digits. Escape enters none.')
+        ? vscode.l10n.t('A code has six digits. Press Escape to cancel.')
         : undefined,
   });
   return text === undefined ? undefined : mfaCode(text);

@@ -87,14 +87,14 @@ async function askForFormat(): Promise<Format | undefined> {
     {
       label: vscode.l10n.t('JSON lines'),
       description: '.ndjson',
-      detail: vscode.l10n.t('One JSON object an event, in the format of the command line'),
+      detail: vscode.l10n.t('One JSON object per event, as the command line writes it'),
       format: 'ndjson' as const,
       extension: 'ndjson',
     },
     {
       label: vscode.l10n.t('JSON lines with who did it'),
       description: '.ndjson',
-      detail: vscode.l10n.t('The same in version 2, as “cloudhsm-logs decode --who” writes it'),
+      detail: vscode.l10n.t('Format version 2, as “cloudhsm-logs decode --who” writes it'),
       format: 'ndjson-who' as const,
       extension: 'ndjson',
     },
@@ -109,7 +109,7 @@ async function askForFormat(): Promise<Format | undefined> {
       label: vscode.l10n.t('Raw text'),
       description: '.log',
       detail: vscode.l10n.t(
-        'The text of the events as it is stored, in UTF-8, a blank line behind each',
+        'The text of the events as it is stored, in UTF-8, with a blank line after each',
       ),
       format: 'raw' as const,
       extension: 'log',

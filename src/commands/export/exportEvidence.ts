@@ -22,7 +22,7 @@ export const exportEvidence: CommandFactory = (context) => async () => {
   if (unsaved !== undefined) {
     throw new HumanError(
       vscode.l10n.t(
-        'This log has changes that are not saved. Save or undo them first: evidence is of what is stored.',
+        'This log has changes that are not saved. Save or undo them first: evidence is taken from the saved file.',
       ),
     );
   }

@@ -29,7 +29,7 @@ export const exportResult: CommandFactory =
         {
           label: vscode.l10n.t('JSON lines'),
           description: '.ndjson',
-          detail: vscode.l10n.t('One JSON object a row, its values as the service gave them'),
+          detail: vscode.l10n.t('One JSON object per row, with the values that AWS returned'),
           extension: 'ndjson',
           write: resultNdjson,
         },

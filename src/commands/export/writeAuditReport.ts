@@ -63,7 +63,7 @@ async function askForPeriod({ first, last }: ClusterRecord): Promise<TimeSpan | 
   const typed = await vscode.window.showInputBox({
     title: vscode.l10n.t('Write Audit Report'),
     prompt: vscode.l10n.t(
-      'The log holds {0} to {1} (UTC). Type a month, a day or two times; nothing means all of it.',
+      'The log holds {0} to {1} (UTC). Type a month, a day or two times. Leave empty for the whole log.',
       timeWords(first),
       timeWords(last),
     ),

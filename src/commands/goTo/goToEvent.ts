@@ -27,8 +27,8 @@ function failure(direction: 'next' | 'previous'): CommandFactory {
     const { events, at, show } = await activeLog(context);
     const target = events.neighbour(at, direction, hasFailed);
     if (target !== undefined) show(target);
-    else if (direction === 'next') showStatus(vscode.l10n.t('No failure follows here.'));
-    else showStatus(vscode.l10n.t('No failure stands before here.'));
+    else if (direction === 'next') showStatus(vscode.l10n.t('No later failure.'));
+    else showStatus(vscode.l10n.t('No earlier failure.'));
   };
 }
 
@@ -81,15 +81,15 @@ const nameless: Readonly<Record<Kind, () => string>> = {
 };
 
 const noneAfter: Readonly<Record<Kind, () => string>> = {
-  key: () => vscode.l10n.t('No event on this key follows here.'),
-  user: () => vscode.l10n.t('No event that names this user follows here.'),
-  session: () => vscode.l10n.t('No event of this session follows here (inferred).'),
+  key: () => vscode.l10n.t('No later event on this key.'),
+  user: () => vscode.l10n.t('No later event names this user.'),
+  session: () => vscode.l10n.t('No later event in this session (inferred).'),
 };
 
 const noneBefore: Readonly<Record<Kind, () => string>> = {
-  key: () => vscode.l10n.t('No event on this key stands before here.'),
-  user: () => vscode.l10n.t('No event that names this user stands before here.'),
-  session: () => vscode.l10n.t('No event of this session stands before here (inferred).'),
+  key: () => vscode.l10n.t('No earlier event on this key.'),
+  user: () => vscode.l10n.t('No earlier event names this user.'),
+  session: () => vscode.l10n.t('No earlier event in this session (inferred).'),
 };
 
 /** Asks for a sequence number: `0x1d`, `29`, or `0xe8:0x1d` with the reboot counter. */
@@ -98,7 +98,7 @@ export const goToSequence: CommandFactory = (context) => async () => {
   const typed = await vscode.window.showInputBox({
     title: vscode.l10n.t('Go to Event by Sequence Number'),
     prompt: vscode.l10n.t(
-      'Hexadecimal (0x1d) or decimal (29). The reboot counter may stand before it: 0xe8:0x1d',
+      'Hexadecimal (0x1d) or decimal (29). You can prefix the reboot counter: 0xe8:0x1d',
     ),
     value: sequenceAt(events, at),
     validateInput: (text) => {
@@ -153,7 +153,7 @@ export const goToTime: CommandFactory = (context) => async () => {
     ) === true;
   const typed = await askForTime(times, (usecs) =>
     isUnread(usecs)
-      ? vscode.l10n.t('not read yet; the ten minutes from then on are fetched')
+      ? vscode.l10n.t('not read yet; Enter fetches ten minutes from this time')
       : landing(events, usecs),
   );
   if (typed === undefined) return;
@@ -197,7 +197,7 @@ async function askForTime(
         return (
           timeDoubt(text) ??
           vscode.l10n.t(
-            'This is not read as a time. Try 03:12, 2026-03-12 03:12 +01:00, 12 March 2026, 1773285127 or -2h. A zone is written as +01:00.',
+            'This time is not recognised. Try 03:12, 2026-03-12 03:12 +01:00, 12 March 2026, 1773285127 or -2h. A zone is written as +01:00.',
           )
         );
       }

@@ -97,13 +97,13 @@ async function goToRowEvent(
     throw new HumanError(vscode.l10n.t('Put the cursor on a row of the result first.'));
   }
   const place = await withCancellableProgress(
-    vscode.l10n.t('Reading the event and its stream around it'),
+    vscode.l10n.t('Fetching the event and its context'),
     (signal) => rowEvents.find(row, signal),
   );
   if (place === undefined) {
     throw new HumanError(
       vscode.l10n.t(
-        'This row stands for more than one event. Without the stats command, each event is a row that leads to it.',
+        'This row stands for more than one event. Remove the stats command to get one row per event.',
       ),
     );
   }

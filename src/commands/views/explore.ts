@@ -185,7 +185,7 @@ export const offerExplorer: CommandFactory =
     const choice = await vscode.window.showInformationMessage(
       withoutLinks(
         vscode.l10n.t(
-          '{0} is larger than 50 MB: VS Code shows its text, but lets no extension explain or colour it.',
+          '{0} is larger than 50 MB: VS Code shows its text, but extensions cannot explain or colour it.',
           name,
         ),
       ),

@@ -56,7 +56,7 @@ export const showHiddenProblems: CommandFactory =
   async () => {
     const uri = vscode.window.activeTextEditor?.document.uri;
     if (uri === undefined) {
-      throw new HumanError(vscode.l10n.t('Open the log first whose problems are hidden.'));
+      throw new HumanError(vscode.l10n.t('Open the log with the hidden problems first.'));
     }
     const count = await hiddenProblems.showAll(uri);
     const sentence =

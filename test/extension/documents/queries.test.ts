@@ -151,7 +151,7 @@ describe('a query with Logs Insights', () => {
       await assert.rejects(Promise.resolve(runQuery(context)()), {
         name: 'HumanError',
         message:
-          'Connection sample has no Logs Insights: it runs in AWS, over clusters there. Write another connection into the first line; the sample can be searched and filtered.',
+          'Connection sample has no Logs Insights: queries only run in AWS. Name another connection in the first line, or search the sample in the explorer.',
       });
     } finally {
       queries.dispose();

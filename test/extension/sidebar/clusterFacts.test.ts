@@ -78,7 +78,7 @@ describe('what CloudHSM says of the clusters in the tree', function () {
       'Events never expire.',
       'State: ACTIVE',
       'Type: hsm2m.medium',
-      'The change of the type can be taken back until 2026-06-09 (UTC).',
+      'The type change can be rolled back until 2026-06-09 (UTC).',
       'Network: DUALSTACK',
       'Mode: FIPS',
       'hsm-live · us-east-1a · 10.0.0.7 · 2001:db8::7 · ACTIVE',
@@ -108,7 +108,7 @@ describe('what CloudHSM says of the clusters in the tree', function () {
     const { prod, row } = await opened();
     const { item } = await row(id, prod);
     assert.match(item.description as string, /^expires after 30 days/);
-    assert.match(item.tooltip as string, /\nEvents expire after 30 days and are gone then\./);
+    assert.match(item.tooltip as string, /\nEvents expire after 30 days\./);
     const icon = item.iconPath as vscode.ThemeIcon;
     assert.equal(icon.color?.id, 'problemsWarningIcon.foreground');
   });
@@ -184,7 +184,7 @@ describe('what CloudHSM says of the clusters in the tree', function () {
     });
   }
 
-  it('asks CloudHSM once, and anew after a refresh', async () => {
+  it('asks CloudHSM once, and again after a refresh', async () => {
     endpoint.store.seed(logGroup, 'hsm-a', []);
     const { tree, prod, rows, known } = await opened();
     await known;

@@ -83,7 +83,7 @@ describe('the health of a cluster in the tree', function () {
     const [unhealthy, temperature] = await children(node);
     const tooltip = item(temperature!).tooltip as string;
     assert.match(tooltip, /^Temperature \(HsmTemperature\)\nThe temperature of the processor/);
-    assert.match(tooltip, /Limit: 110\nNeeds attention from 90 on, as AWS's guidance has it\./);
+    assert.match(tooltip, /Limit: 110\nNeeds attention at 90 or more, according to AWS guidance\./);
     assert.match(tooltip, /Newest point: 2026-04-17 18:\d\d:00 UTC/);
     assert.deepEqual(await rows(unhealthy!), ['hsm-a4tzqk7wnme: no', 'hsm-c2pmvg5lsoa: no']);
     const [hsm] = await children(unhealthy);
@@ -162,7 +162,7 @@ describe('the health of a cluster in the tree', function () {
     assert.match(item(unhealthy!).accessibilityInformation?.label ?? '', /, needs attention$/);
     assert.match(
       item(unhealthy!).tooltip as string,
-      /No point of the last 20 minutes: hsm-b, hsm-c\./,
+      /No data in the last 20 minutes: hsm-b, hsm-c\./,
     );
   });
 
@@ -231,7 +231,7 @@ describe('the health of a cluster in the tree', function () {
     );
   });
 
-  it('says of when it is, and is read anew when it is opened again after a while', async () => {
+  it('shows its time, and reloads when it is reopened after a while', async () => {
     const sample = new SampleSource();
     const told = await sample.health();
     let now = told.now();

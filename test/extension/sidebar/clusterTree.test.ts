@@ -119,7 +119,7 @@ describe('the tree of clusters', () => {
     assert.deepEqual(source.asked, ['clusters 0', 'clusters 1', 'clusters 2']);
   });
 
-  it('keeps the ids of its rows after a refresh, which asks anew', async () => {
+  it('keeps the ids of its rows after a refresh, which asks again', async () => {
     const source = new FakeSource([['cluster-a']], [[{ name: 'hsm-a' }, { name: 'hsm-b' }]]);
     const { tree, row, rows, changed } = treeOf({ prod: source });
     const ids = async (): Promise<unknown> => {
@@ -135,7 +135,7 @@ describe('the tree of clusters', () => {
     assert.equal(source.asked.filter((asked) => asked === 'clusters 0').length, 2);
   });
 
-  it('asks anew only for the list that is refreshed', async () => {
+  it('asks again only for the list that is refreshed', async () => {
     const source = new FakeSource([['cluster-a']], [[{ name: 'hsm-a' }]]);
     const { tree, row, rows } = treeOf({ prod: source });
     const cluster = await row('cluster-a', await row('prod'));

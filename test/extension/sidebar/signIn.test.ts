@@ -29,7 +29,7 @@ describe('the sign-in that an error names', () => {
     ]);
   });
 
-  it('lets the tree be read anew when it has ended well, and not before', async () => {
+  it('refreshes the tree when it succeeds, and not before', async () => {
     // Emits the shell integration sequences around a command.
     const said = new vscode.EventEmitter<string>();
     const typed = new EventEmitter();

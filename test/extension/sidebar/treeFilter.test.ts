@@ -50,7 +50,7 @@ describe('long lists in the tree', () => {
     assert.deepEqual(labels(await rows(prod)), ['Filter: nothing']);
   });
 
-  it('stay narrowed when everything is fetched anew', async () => {
+  it('stay narrowed when everything is reloaded', async () => {
     const { tree, row, rows } = treeOf({ prod: source() });
     const cluster = await row('cluster-a', await row('prod'));
     tree.filter(cluster.node as ClusterNode, 'hsm-00');

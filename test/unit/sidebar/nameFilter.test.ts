@@ -48,7 +48,7 @@ describe('a filter of names', () => {
     assert.deepEqual([items, hasMore, asked], [['y-h', 'h1', 'h2', 'h3', 'h4'], false, ['h']]);
   });
 
-  it('shows everything again when its text is emptied, and asks anew after a reset', async () => {
+  it('shows everything again when its text is emptied, and asks again after a reset', async () => {
     const { list, filter, asked } = service(['a', 'b', 'c']);
     await list.begin();
     filter.set('c');

@@ -65,7 +65,7 @@ describe('a list of the tree', () => {
     assert.deepEqual((await list.shown()).items, ['b2', 'a2', 'a1', 'b1']);
   });
 
-  it('keeps its filter when it is fetched anew, and asks for its favourites again', async () => {
+  it('keeps its filter when it is reloaded, and asks for its favourites again', async () => {
     const { list, asked } = listOf(['a', 'b', 'c'], ['c'], { filter: 'c' });
     await list.shown();
     list.reset();

@@ -154,7 +154,7 @@ describe('the health of a cluster in the window', function () {
       await rm(file, { force: true });
       await view().locator('button', { hasText: button }).click();
       await window().saveAs(`${cluster}-health${path.extname(name)}`, file);
-      await window().notification(`The health is in ${name}.`);
+      await window().notification(`Saved the health export to ${name}.`);
       await window().runCommand('Notifications: Clear All Notifications');
       return readFile(file);
     };
