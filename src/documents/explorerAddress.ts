@@ -13,7 +13,7 @@ export interface ClusterAddress {
   readonly logGroup: string;
 }
 
-/** What an explorer shows. The query of its address is the search that it opens with. */
+/** What an explorer shows. The URI's query is its initial search. */
 export type ExplorerAddress =
   | { readonly kind: 'logs'; readonly sources: readonly vscode.Uri[] }
   | ({ readonly kind: 'cluster'; readonly clients?: readonly vscode.Uri[] } & ClusterAddress);
@@ -22,7 +22,7 @@ export type ExplorerAddress =
 export function clusterUri(connection: string, logGroup: string, search = ''): vscode.Uri {
   const isUsual = logGroup.startsWith(defaultLogGroupPrefix);
   const name = isUsual ? logGroup.slice(defaultLogGroupPrefix.length) : logGroup;
-  // Another name is marked, and stands whole: only the last segment is the tab's name.
+  // A custom log group is marked with `~` and given in full. The tab shows only the last segment.
   const segments = isUsual && !name.includes('/') ? [name] : ['~', ...logGroup.split('/')];
   return vscode.Uri.from({
     scheme: explorerScheme,
@@ -37,11 +37,11 @@ export function logsUri(sources: readonly vscode.Uri[]): vscode.Uri {
     scheme: explorerScheme,
     authority: logsAuthority,
     path: `/${mergedName(sources)}`,
-    fragment: sources.join(' '), // no address has a blank in it
+    fragment: sources.join(' '), // an encoded URI contains no space
   });
 }
 
-/** The one address of what is explored, without a search. */
+/** The canonical URI, without a search. */
 export function explorerUri(address: ExplorerAddress): vscode.Uri {
   return address.kind === 'cluster' && address.clients === undefined
     ? clusterUri(address.connection, address.logGroup)
@@ -55,7 +55,7 @@ export function exploredSources(address: ExplorerAddress): readonly vscode.Uri[]
     : [clusterUri(address.connection, address.logGroup), ...(address.clients ?? [])];
 }
 
-/** What an address is of; undefined for one that was not made here. */
+/** Parses an explorer's URI; undefined if it is malformed. */
 export function explorerAddress(uri: vscode.Uri): ExplorerAddress | undefined {
   if (uri.scheme !== explorerScheme) return { kind: 'logs', sources: [uri] };
   if (uri.authority === logsAuthority) {
@@ -73,7 +73,7 @@ export function explorerAddress(uri: vscode.Uri): ExplorerAddress | undefined {
   return { kind: 'cluster', connection, logGroup };
 }
 
-/** Whether the explorer of an address shows the events of a file or of a stream. */
+/** Whether an explorer includes the events of a file or stream. */
 export function explores(explorer: vscode.Uri, log: vscode.Uri): boolean {
   const address = explorerAddress(explorer);
   if (address?.kind !== 'cluster')
@@ -86,7 +86,7 @@ export function explores(explorer: vscode.Uri, log: vscode.Uri): boolean {
   return connection === address.connection && logGroup === address.logGroup && range === undefined;
 }
 
-/** Undefined where one of them is no address. */
+/** Returns undefined if any text is not a URI. */
 export function parsedUris(texts: readonly string[]): readonly vscode.Uri[] | undefined {
   try {
     return texts.map((text) => vscode.Uri.parse(text, true));
@@ -99,6 +99,6 @@ function segmentsOf(path: string): readonly string[] {
   try {
     return path.slice(1).split('/').map(decodeURIComponent);
   } catch {
-    return []; // not an address that was made here
+    return []; // malformed percent-encoding
   }
 }

@@ -1,11 +1,11 @@
 /** The scheme of what is explored and is no file: clusters and folders. A tab shows the end of the path. */
 export const explorerScheme = 'cloudhsm';
 
-/** The editors that package.json declares: one for that scheme, one for files. */
+/** The custom editors in package.json: one for `explorerScheme`, one for files. */
 export const explorerViewTypes = ['cloudhsm.explorer', 'cloudhsm.explorer.file'] as const;
 
 /**
- * What a click on a row of the tree runs. It takes the selection, not the row as an argument: VS Code drops the
- * arguments of a row while that is redrawn, and the click would fail.
+ * The command for a click on a tree row. It reads the selection instead of an argument, because VS
+ * Code drops a row's arguments while redrawing it.
  */
 export const exploreSelected = '_cloudhsm.exploreSelected';

@@ -1,13 +1,12 @@
 import * as vscode from 'vscode';
 
-/** How long an editor may take to show a text that has grown, in ms. */
+/** How long to wait for an editor to show new text. */
 const patienceMs = 5000;
 
 /**
- * Lets documents grow at their start and keeps what is read on the screen, in every editor that shows
- * one of them. An editor that stands at the top would stay there otherwise, above the new text.
- *
- * @param grow announces the new text; the editors show it some time later
+ * Keeps the same lines on screen while text is prepended. Otherwise an editor scrolled to the top
+ * would jump to the new text.
+ * @param grow announces the new text, which editors show asynchronously
  */
 export async function keepingPlaces(uris: readonly vscode.Uri[], grow: () => void): Promise<void> {
   const keys = new Set(uris.map(String));
@@ -35,10 +34,9 @@ async function keepPlace(editor: vscode.TextEditor): Promise<void> {
 }
 
 /**
- * Lets documents grow at their end and keeps the cursor of every editor that shows one of them: at the
- * end of the text it would go along with what is put in there.
- *
- * @param grow announces the new text; the editors show it some time later
+ * Keeps cursors in place while text is appended. Otherwise a cursor at the end would move with the
+ * new text.
+ * @param grow announces the new text, which editors show asynchronously
  */
 export async function keepingCursors(uris: readonly vscode.Uri[], grow: () => void): Promise<void> {
   const keys = new Set(uris.map(String));
@@ -59,16 +57,14 @@ async function keepCursor(editor: vscode.TextEditor): Promise<void> {
 }
 
 /**
- * Waits until a document shows a text of so many lines, which its file has already: an editor gets what
- * is new some time later, and what is a line of the one would be none of the other.
- *
- * @param lineCount without the empty line behind the last line end
+ * Waits for a document to catch up with its file, so that their line numbers agree.
+ * @param lineCount excludes the empty line after the final newline
  */
 export async function shownWith(document: vscode.TextDocument, lineCount: number): Promise<void> {
   if (document.lineCount !== lineCount + 1) await changed(document);
 }
 
-/** Waits for a document's next change, but not for ever: its text may be the same in the end. */
+/** Waits for the next change, with a timeout because the text may turn out to be the same. */
 function changed(document: vscode.TextDocument): Promise<void> {
   return new Promise((resolve) => {
     const done = (): void => {

@@ -1,11 +1,10 @@
-/** A few values by key: where there are more, the one goes that was not used for longest. */
+/** A small cache that evicts the least recently used value. */
 export class RecentlyUsed<Value> {
-  /** The one used last stands last. */
+  /** Ordered from least to most recently used. */
   private readonly values = new Map<string, Value>();
 
   constructor(private readonly most: number) {}
 
-  /** Getting a value uses it. */
   get(key: string): Value | undefined {
     const value = this.values.get(key);
     if (value !== undefined) this.set(key, value);

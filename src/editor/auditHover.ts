@@ -9,9 +9,8 @@ import type { Reader } from '../audit/time/moments';
 import type { AuditDocuments } from './reading/auditDocuments';
 import { descriptionMarkdown } from './descriptionMarkdown';
 
-/** Says of every field of an event what it is and what this value means, and who sent the command. */
+/** Explains the field under the mouse, its value, and who sent the command. */
 export class AuditHover implements vscode.HoverProvider {
-  /** @param reader the person's clock, zone and language */
   constructor(
     private readonly documents: AuditDocuments,
     private readonly reader: Reader,
@@ -25,7 +24,6 @@ export class AuditHover implements vscode.HoverProvider {
     return log && this.hoverIn(log, document, position);
   }
 
-  /** @param log that of the document */
   hoverIn(
     log: AuditLog,
     document: vscode.TextDocument,

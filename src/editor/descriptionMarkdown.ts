@@ -2,12 +2,12 @@ import * as vscode from 'vscode';
 import type { Description } from '../audit/describe/description';
 import { printable } from '../audit/text/printable';
 
-/** Longer texts are cut in a hover; the log itself has the whole. */
+/** Hovers truncate longer texts. */
 const longest = 1000;
 
 /**
- * Any text as Markdown that shows it as it is: every punctuation mark is escaped, so that no link,
- * command, image, HTML, icon or line break can come of it.
+ * Escapes all punctuation, so that the text cannot produce a link, command, image, HTML, icon or
+ * line break.
  */
 export function escapeMarkdown(text: string): string {
   return printable(text, longest)
@@ -16,9 +16,8 @@ export function escapeMarkdown(text: string): string {
 }
 
 /**
- * A description as a hover shows it. The result is not trusted: commands in it do not run.
- *
- * @param document that the description's event stands in
+ * Renders a description for a hover. The result is untrusted, so command links do not run.
+ * @param document contains the event that the description links to
  */
 export function descriptionMarkdown(
   description: Description,
@@ -42,7 +41,7 @@ export function descriptionMarkdown(
   }
   blocks.push(...rest.map(escapeMarkdown));
   if (link !== undefined) {
-    // Our own address, from the reference tables.
+    // A trusted URL from the reference tables.
     blocks.push(`[${escapeMarkdown(vscode.l10n.t('Documentation'))}](${link})`);
   }
   const markdown = new vscode.MarkdownString(blocks.join('\n\n'));
@@ -53,8 +52,8 @@ export function descriptionMarkdown(
 }
 
 /**
- * A document's own name, as a link beside itself: VS Code leaves out links with schemes that are not its own, and takes
- * all but the path of such a one from the base.
+ * A relative link to the document itself. VS Code drops links with custom schemes, but resolves
+ * relative ones against `baseUri`.
  */
 function fileName({ path }: vscode.Uri): string {
   const name = path.slice(path.lastIndexOf('/') + 1);

@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 
-/** Calls once when a document of one of the languages is open, at once where one is already. */
+/** Calls back for each matching document that is open now or opens later. */
 export class DocumentWatch implements vscode.Disposable {
   private readonly subscription: vscode.Disposable;
 
@@ -8,7 +8,7 @@ export class DocumentWatch implements vscode.Disposable {
     private readonly languages: vscode.DocumentSelector,
     private readonly found: () => void,
   ) {
-    // A change of the language comes as close and open.
+    // A language change fires close and open.
     this.subscription = vscode.workspace.onDidOpenTextDocument((document) => this.look(document));
     for (const document of vscode.workspace.textDocuments) this.look(document);
   }

@@ -2,22 +2,23 @@ import * as vscode from 'vscode';
 import type { Span } from '../audit/event/auditEvent';
 import type { AuditLog } from '../audit/table/auditLog';
 
-// An outline makes a hundred thousand of them: looking them up in the module each time takes as long.
+// An outline creates 100,000 of these, and the module lookup costs as much as the construction.
 const { Position, Range } = vscode;
 
-/** A span of one line as a range. */
 export function rangeOf({ line, column, length }: Span): vscode.Range {
   return new Range(line, column, line, column + length);
 }
 
-/** Where an event begins. */
 export function eventStart({ table }: AuditLog, row: number): vscode.Position {
   return new Position(table.line(row), table.column(row));
 }
 
 const lineFeed = 0x0a;
 
-/** The line (from 0) on which an event ends. Found from its end, with no look at the text before. */
+/**
+ * The zero-based line on which an event ends. Counts back from the next event to avoid scanning
+ * this one.
+ */
 export function lastLine({ content, table }: AuditLog, row: number): number {
   if (row + 1 < table.length) {
     let line = table.line(row + 1);
@@ -33,19 +34,18 @@ export function lastLine({ content, table }: AuditLog, row: number): number {
   return line;
 }
 
-/** An event from its first to its last character. */
 export function eventRange(log: AuditLog, row: number): vscode.Range {
   return new Range(eventStart(log, row), eventEnd(log, row));
 }
 
-/** Behind the last character of an event. */
+/** The position after an event's last character. */
 function eventEnd(log: AuditLog, row: number): vscode.Position {
   const { content, table } = log;
   const line = lastLine(log, row);
   const start = table.start(row);
   const end = table.end(row);
   if (line === table.line(row)) return new Position(line, table.column(row) + end - start);
-  // A last line is short: the engine's own search takes several times as long to begin.
+  // The last line is short, so a loop is several times faster than `lastIndexOf`.
   let lineStart = end;
   while (lineStart > start && content.charCodeAt(lineStart - 1) !== lineFeed) lineStart--;
   return new Position(line, end - lineStart);

@@ -8,18 +8,17 @@ import { duration } from '../audit/time/moments';
 import { eventRange } from './eventRange';
 import type { AuditDocuments } from './reading/auditDocuments';
 
-/** Whether hints are shown. */
 export interface HintSetting {
   readonly value: 'on' | 'off';
   readonly onDidChange: vscode.Event<unknown>;
 }
 
-/** Longer words are cut in the line; the hint's own hover has them whole. */
+/** Longer hints are truncated; the tooltip has the full text. */
 const longest = 72;
 
 /**
- * Words behind values, for the lines on the screen only: what an opcode does, why a command failed,
- * which role a user type is, how long after the event before, who sent a command that does not print it.
+ * Hints for the visible lines: the meaning of opcodes, failures and user types, the time since the
+ * previous event, and who sent the command.
  */
 export class InlayHints implements vscode.InlayHintsProvider, vscode.Disposable {
   private readonly changes = new vscode.EventEmitter<void>();
@@ -77,7 +76,7 @@ function* eventHints(log: AuditLog, row: number, uri: vscode.Uri): Generator<vsc
   }
 }
 
-/** Who sent a command that does not print it. It leads to the login. */
+/** Names the sender if the event does not, with a link to the login. */
 function whoHint(
   log: AuditLog,
   row: number,
@@ -98,7 +97,7 @@ function whoHint(
   return part;
 }
 
-/** Nothing before the first event, nor where time does not go on from line to line. */
+/** Undefined for the first event or if time goes backwards. */
 function elapsedWords({ table }: AuditLog, row: number): string | undefined {
   if (row === 0) return undefined;
   const elapsed = table.time(row) - table.time(row - 1);

@@ -3,32 +3,32 @@ import { looksLikeClientLog } from '../client/looksLikeClientLog';
 import { nextTurn } from '../lazy';
 import { auditLanguage, clientLanguage } from './languages';
 
-/** Where the built-in languages of `.log` and `.txt` end up. */
+/** The languages that VS Code assigns to `.log` and `.txt` files. */
 const openLanguages: readonly string[] = ['log', 'plaintext'];
 
-/** How much of a file is looked at for an audit log, in characters. */
+/** Characters to scan for an audit log. */
 const headLength = 4096;
 
-/** The same for lines of a client, which may come after many others of its application. */
+/** Characters to scan for client lines, which may follow a lot of application output. */
 const clientHeadLength = 1 << 20;
 
-/** What the head of every audit log holds. Without it the decoder need not be loaded to say no. */
+/** A cheap test that rules out most files without loading the decoder. */
 const clue = /Opcode|op_code/;
 
 /**
- * Gives audit logs and logs of the client in `.log` and `.txt` files their language, by their content. A language
- * that a person chose, for the file or by `files.associations`, is left alone.
+ * Detects audit logs and client logs in `.log` and `.txt` files by content. Respects a language
+ * chosen by the user, directly or in `files.associations`.
  */
 export class LanguageDetection implements vscode.Disposable {
-  /** Open documents with the language that they were given: another one after that is the person's choice. */
+  /** The language assigned to each open document. Any later change is the user's choice. */
   private readonly detected = new Map<string, string>();
-  /** Files whose language a person chose, which holds for the next time that they are opened too. */
+  /** Files whose language the user chose. The choice survives reopening. */
   private readonly chosen = new Set<string>();
   private readonly subscription: vscode.Disposable;
 
   /**
-   * @param enabled the setting that turns detection off, for a file
-   * @param report takes every error, for the log: a document may be gone before it has its language
+   * @param enabled the per-file setting
+   * @param report logs errors, such as a document closing during detection
    */
   constructor(
     private readonly enabled: { valueFor(resource: vscode.Uri): boolean },
@@ -40,7 +40,7 @@ export class LanguageDetection implements vscode.Disposable {
     this.subscription = vscode.Disposable.from(
       vscode.workspace.onDidOpenTextDocument(look),
       vscode.workspace.onDidCloseTextDocument((document) => {
-        // A change of the language comes as close and open, too, of a document that stays open.
+        // A language change also fires close and open, although the document stays open.
         if (document.isClosed) this.detected.delete(document.uri.toString());
       }),
     );
@@ -56,7 +56,7 @@ export class LanguageDetection implements vscode.Disposable {
     const given = this.detected.get(key);
     if (given !== undefined && document.languageId !== given) this.chosen.add(key);
     if (!openLanguages.includes(document.languageId) || this.chosen.has(key)) return;
-    // Of what is open already the rest would count as activation: the first look at settings takes ms.
+    // Keep the rest out of activation: the first read of the settings takes milliseconds.
     await nextTurn();
     const head = (length: number): string =>
       document.getText(new vscode.Range(document.positionAt(0), document.positionAt(length)));
@@ -80,7 +80,7 @@ async function isAuditLog(head: string): Promise<boolean> {
   return looksLikeAuditLog(head);
 }
 
-/** Whether a person's `files.associations` names this file. */
+/** Whether `files.associations` matches this file. */
 function isAssociated(document: vscode.TextDocument): boolean {
   const associations = vscode.workspace
     .getConfiguration('files', document)

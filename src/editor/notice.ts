@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 
 const shownMs = 10_000;
 
-/** Says in the status bar what a list that VS Code shows has no room for. Nothing where there is nothing to say. */
+/** Shows a note in the status bar, for VS Code lists that have no room for one. */
 export function notice(sentences: readonly string[]): void {
   if (sentences.length === 0) return;
   vscode.window.setStatusBarMessage(`$(info) ${sentences.join(' ')}`, shownMs);

@@ -10,7 +10,7 @@ import type { AuditLog } from '../audit/table/auditLog';
 import { responseOutcome } from '../audit/event/outcome';
 import type { AuditDocuments } from './reading/auditDocuments';
 
-/** Kinds of text, as `semanticTokenTypes` and `semanticTokenScopes` of package.json have them. */
+/** Must match `semanticTokenTypes` and `semanticTokenScopes` in package.json. */
 const types = [
   'cloudhsmEventStart',
   'cloudhsmLabel',
@@ -29,16 +29,16 @@ export type ColourType = (typeof types)[number];
 
 export const colourLegend = new vscode.SemanticTokensLegend([...types]);
 
-/** Beyond either of these VS Code itself gives a document no colours. */
+/** VS Code stops tokenising above either limit. */
 const mostCharacters = 20 * 1024 * 1024;
 const mostLines = 300_000;
 
-/** More events than a screen has by far: a range that large is no viewport. */
+/** Far more than any viewport shows. */
 const mostEvents = 2000;
 
 /**
- * The colours of the grammar for the lines on the screen of a document that is too large for VS Code's
- * own colouring. Smaller ones are left to the grammar.
+ * Colours the visible lines, with the grammar's scopes, in documents too large for VS Code to
+ * tokenise.
  */
 export class ViewportColours implements vscode.DocumentRangeSemanticTokensProvider {
   constructor(private readonly documents: AuditDocuments) {}
@@ -62,7 +62,7 @@ export class ViewportColours implements vscode.DocumentRangeSemanticTokensProvid
   }
 }
 
-/** Whether VS Code itself gives the document no colours. */
+/** Whether VS Code skips tokenising the document. */
 export function isTooLarge(document: vscode.TextDocument): boolean {
   if (document.lineCount > mostLines) return true;
   return document.offsetAt(new vscode.Position(document.lineCount, 0)) > mostCharacters;
@@ -146,13 +146,13 @@ function nameType({ id }: AuditField): ColourType {
   return id === 'userType' || id === 'targetUserType' ? 'cloudhsmUserType' : 'cloudhsmName';
 }
 
-/** Numbers among the details of newer firmware are coloured as such, names never. */
+/** Colours numeric details from newer firmware as numbers, but never names. */
 function textType({ id, value }: AuditField): ColourType {
   const isName = id === 'userName' || id === 'targetUserName' || id === 'unknown';
   return !isName && /^(?:0x[0-9a-f]+|\d+)$/i.test(value) ? 'cloudhsmNumber' : 'cloudhsmText';
 }
 
-/** `usecs:1513717277140812`: behind the words of a time and the comma. */
+/** The `usecs:1513717277140812` after the date and comma. */
 function between(words: Span, whole: Span): Span {
   const end = whole.offset + whole.length;
   const gap = 2; // `, `
@@ -160,7 +160,7 @@ function between(words: Span, whole: Span): Span {
   return { ...whole, offset, length: end - offset, column: whole.column + offset - whole.offset };
 }
 
-/** `(0xd)`: the end of the value, behind the name and a blank. */
+/** The `(0xd)` after a name and a space. */
 function inParentheses(name: Span, whole: Span): Span {
   const offset = name.offset + name.length + 1;
   const end = whole.offset + whole.length;

@@ -7,9 +7,8 @@ import type { ClusterAlarm } from '../sources/clusterHealth/healthSource';
 import type { Chart, Mark } from '../webview/messages';
 
 /**
- * The thresholds in a metric's chart: where the metric wants attention, its limit, and those of the alarms on it.
- *
- * @param alarms those on the metric
+ * The thresholds in a metric's chart: its warning level, its limit and its alarms.
+ * @param alarms the alarms on this metric
  */
 export function chartMarks(
   metric: Metric,
@@ -17,7 +16,7 @@ export function chartMarks(
   alarms: readonly ClusterAlarm[],
 ): Pick<Chart, 'marks' | 'alarms' | 'unmarked'> {
   const isDrawn = (alarm: ClusterAlarm): boolean => shownThreshold(alarm, metric) !== undefined;
-  // One line for all alarms with the same condition: a cluster may have the same one on each HSM.
+  // One line per condition: a cluster may have the same alarm on every HSM.
   const drawn = grouped(alarms.filter(isDrawn), (alarm) => conditionWords(metric, alarm));
   const others = alarms.filter((alarm) => !isDrawn(alarm));
   return {
@@ -67,7 +66,7 @@ function ownMarks(metric: Metric, hsmType: string | undefined): readonly Mark[] 
   return marks;
 }
 
-/** `≥ 1,800`, `> 1.2 MB/s`; without a fixed threshold how CloudWatch calls the comparison. */
+/** `≥ 1,800`, `> 1.2 MB/s`, or CloudWatch's operator name if there is no fixed threshold. */
 function conditionWords(metric: Metric, alarm: ClusterAlarm): string {
   const { threshold } = alarm;
   const sign = printable(comparisonSign(alarm));
@@ -76,7 +75,7 @@ function conditionWords(metric: Metric, alarm: ClusterAlarm): string {
   return `${sign} ${isRate ? shortValue(metric, threshold) : digits(threshold, 2)}`;
 }
 
-/** Why the threshold of an alarm stands nowhere among the values of its metric's chart. */
+/** Why an alarm's threshold cannot be drawn on the chart. */
 function whyUnmarked({ threshold, expression, compares, statistic }: ClusterAlarm): string {
   if (threshold === undefined) return l10n.t('it has no fixed threshold');
   if (expression !== undefined) return l10n.t('it compares {0}', printable(expression));
@@ -89,7 +88,7 @@ function placedName({ name, hsm }: ClusterAlarm): string {
   return hsm === undefined ? printable(name) : `${printable(name)} (${printable(hsm)})`;
 }
 
-/** What has the same key stands together, at the place of the first. */
+/** Groups by key, in order of first appearance. */
 function grouped<Item>(
   items: readonly Item[],
   keyOf: (item: Item) => string,

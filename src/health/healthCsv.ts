@@ -1,6 +1,6 @@
 import type { HealthPage } from '../webview/messages';
 
-/** The points of a page's charts as CSV, one a line: what a spreadsheet or a program reads. */
+/** The charts' data points as CSV, one per line. */
 export function healthCsv({ charts }: HealthPage): string {
   const lines = ['metric,hsm,time,value,unit'];
   for (const { metric, format, times, series } of charts) {
@@ -16,7 +16,7 @@ export function healthCsv({ charts }: HealthPage): string {
   return `${lines.join('\r\n')}\r\n`;
 }
 
-/** Quoted where it must be, and never a formula of a spreadsheet. */
+/** Quotes if needed and neutralises spreadsheet formulas. */
 function field(text: string): string {
   const plain = /^[=+\-@\t\r]/.test(text) ? `'${text}` : text;
   return /[",\r\n]/.test(plain) ? `"${plain.replaceAll('"', '""')}"` : plain;

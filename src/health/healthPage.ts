@@ -21,22 +21,22 @@ export const spanLength: Readonly<Record<Span, number>> = {
   month: 30 * 24 * hour,
 };
 
-/** What a page is made of. */
 export interface PageParts {
   readonly title: string;
   readonly span: Span;
   readonly range: TimeRange;
-  /** Undefined where the metrics could not be read. */
+  /** Undefined if the metrics could not be read. */
   readonly metrics: ClusterMetrics | undefined;
   readonly alarms: readonly ClusterAlarm[];
-  /** Undefined where the history of the alarms could not be read: their times are computed. */
+  /** Undefined if the alarm history could not be read; the times are then computed. */
   readonly alarmTimes: readonly AlarmTime[] | undefined;
-  /** Undefined where it is not known. */
   readonly hsmType: string | undefined;
   readonly notes: readonly string[];
 }
 
-/** The page that shows a cluster's metrics: a chart each, HSMs as series. */
+/**
+ * Turns metrics and alarms into plain data for the page: one chart per metric, one series per HSM.
+ */
 export function healthPage(parts: PageParts): HealthPage {
   const series = parts.metrics?.series ?? [];
   const hsms = [...new Set(series.map(seriesName))].sort();
@@ -51,7 +51,7 @@ export function healthPage(parts: PageParts): HealthPage {
   };
 }
 
-/** The alarms that are on and that no chart shows. */
+/** Notes for active alarms that have no chart. */
 function alarmNotes(alarms: readonly ClusterAlarm[]): readonly string[] {
   return alarms.flatMap(({ name, metric, state }) =>
     metric === undefined && state === 'ALARM' ? l10n.t('Alarm {0} is on.', printable(name)) : [],
@@ -80,7 +80,7 @@ function chartOf(
     format: formatOf(metric),
     ...(message !== undefined && { message }),
     times: withGaps.map((time) => time / 1000),
-    // Every HSM has its place, so that it has the same colour in every chart.
+    // Include every HSM so that its colour is the same in all charts.
     series: own.length === 0 ? [] : hsms.map((hsm) => aligned(hsm, own, withGaps)),
     ...chartMarks(metric, hsmType, alarms),
     shades: alarms.flatMap((alarm) => shadesOf(alarm, all, parts)),
@@ -111,7 +111,7 @@ function messageOf(
     : l10n.t('no data points; {0} does not publish it', newerHsmType);
 }
 
-/** A time between two points that are too far apart, so that no line is drawn where nothing is known. */
+/** Inserts a time into each gap, so that no line is drawn across missing data. */
 function gapped(times: readonly number[], periodMs: number): readonly number[] {
   return times.flatMap((time, index) => {
     const before = times[index - 1];
@@ -135,7 +135,7 @@ function aligned(
   return { name: printable(hsm), values: times.map((time) => values.get(time) ?? null) };
 }
 
-/** The times of an alarm: as its history tells, or as its points let one think. */
+/** When an alarm was active: from its history, or else estimated from the data points. */
 function shadesOf(
   alarm: ClusterAlarm,
   all: readonly MetricSeries[],

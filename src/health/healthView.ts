@@ -19,10 +19,8 @@ import { pngBytes } from './pngBytes';
 import { loadEvents, type LoadedEvents } from './timelineLoading';
 import { timelineEvents, type TimelineEvents } from './timelineEvents';
 
-/** Where a view's page comes from and goes to. */
 export interface HealthViewHost {
   readonly actions: ViewActions;
-  /** Takes every error, for the log. */
   readonly report: (error: unknown) => void;
   readonly closed: () => void;
 }
@@ -65,7 +63,7 @@ export class HealthView implements vscode.Disposable {
     );
   }
 
-  /** Brings the view to the front and reads everything anew. */
+  /** Reveals and reloads the view. */
   showAgain(): void {
     this.panel.reveal();
     this.load(this.span).catch((error: unknown) => this.failed(error));
@@ -109,7 +107,7 @@ export class HealthView implements vscode.Disposable {
     }
   }
 
-  /** Reads metrics and events of the time that a person chose; each is drawn as soon as it is there. */
+  /** Loads metrics and events for a span and renders each as it arrives. */
   private async load(span: Span): Promise<void> {
     this.abort.abort();
     this.abort = new AbortController();
@@ -129,7 +127,7 @@ export class HealthView implements vscode.Disposable {
       const showPage = (page: HealthPage): void => {
         this.page = page;
         this.send({ type: 'page', page });
-        // A page begins without its events.
+        // A new page clears the timeline.
         if (timeline !== undefined) this.send(timeline);
       };
       const showEvents = ({ streams, trail, trailCutAt, notes, causes }: LoadedEvents): void => {
@@ -187,7 +185,7 @@ export class HealthView implements vscode.Disposable {
   }
 }
 
-/** What is drawn twice loses the place of the keyboard: what comes soon is waited for. */
+/** Rendering twice loses keyboard focus, so wait a second for the slower parts. */
 const patience = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 1000));
 
 async function each<Item>(items: AsyncIterable<Item>, show: (item: Item) => void): Promise<void> {

@@ -10,38 +10,33 @@ export interface ViewedCluster {
   readonly cluster: Cluster;
 }
 
-/** What a person may do from a view. */
+/** The actions that a view offers. */
 export interface ViewActions {
   /** Opens an event in its document. */
   event(of: ViewedCluster, place: EventPlace): Promise<void>;
-  /** Opens the events of a time decoded, those of the logs and those of CloudTrail. */
+  /** Opens the decoded log and CloudTrail events of a time range. */
   range(of: ViewedCluster, range: TimeRange, sources: EventSources): Promise<void>;
-  /** Writes what is shown into a file that is asked for. */
+  /** Prompts for a file and saves the export. */
   save(of: ViewedCluster, exported: HealthExport): Promise<void>;
 }
 
-/** What a view shows as the content of a file. */
 export interface HealthExport {
-  /** Of the file's name, without the dot. */
   readonly extension: 'csv' | 'png';
   readonly bytes: Uint8Array;
 }
 
-/** The open health views: one a cluster. */
+/** The open health views, one per cluster. */
 export class HealthViews {
   private readonly views = new Map<string, HealthView>();
 
-  /**
-   * @param extensionUri where the page's script is
-   * @param report takes every error, for the log
-   */
+  /** @param extensionUri locates the page's script */
   constructor(
     private readonly extensionUri: vscode.Uri,
     private readonly findSource: (connection: string) => LogSource,
     private readonly report: (error: unknown) => void,
   ) {}
 
-  /** Shows the health of a cluster as it is now, in the view that is open or in a new one. */
+  /** Opens a cluster's health view, or reveals and reloads the existing one. */
   show(of: ViewedCluster, actions: ViewActions): HealthView {
     const key = JSON.stringify([of.connection, of.cluster.logGroup]);
     const known = this.views.get(key);

@@ -13,19 +13,19 @@ import type { TimeRange } from '../sources/timeRange';
 import type { PageParts } from './healthPage';
 import { settled, within, type Patience } from './patience';
 
-/** What a page is made of, as far as it could be read. */
+/** The parts of a page that could be read. */
 export interface LoadedParts extends Pick<
   PageParts,
   'metrics' | 'alarms' | 'alarmTimes' | 'hsmType' | 'notes'
 > {
-  /** `ACTIVE`, `DEGRADED`; undefined where it is not known. */
+  /** Such as `ACTIVE` or `DEGRADED`; undefined if unknown. */
   readonly state: string | undefined;
   readonly causes: readonly unknown[];
 }
 
 /**
- * Reads what a page shows over a range, each part on its own. Metrics do not wait for alarms that take longer than
- * that: they come without them first, and with them then. Throws for a cancellation only.
+ * Loads each part of a page independently. If the alarms miss the timeout, yields first without
+ * them and then with them. Throws only on cancellation.
  */
 export async function* loadParts(
   health: HealthSource,
@@ -83,7 +83,7 @@ function partsOf(
   };
 }
 
-/** What no chart shows of an HSM: that it publishes nothing, and what CloudHSM calls it. */
+/** Notes for what the charts cannot show: silent and degraded HSMs. */
 function hsmNotes({ series, unread }: ClusterMetrics, { hsms }: ClusterFacts): readonly string[] {
   const spoken = new Set([...series, ...unread].map(({ hsm }) => hsm));
   const silent = hsms.filter(({ id, state }) => isInService(state) && !spoken.has(id));
@@ -104,9 +104,9 @@ function hsmNotes({ series, unread }: ClusterMetrics, { hsms }: ClusterFacts): r
 
 interface ToldAlarms {
   readonly told: readonly ClusterAlarm[];
-  /** Undefined where the history could not be read. */
+  /** Undefined if the history could not be read. */
   readonly times: readonly AlarmTime[] | undefined;
-  /** Why not. */
+  /** The error from reading the history. */
   readonly cause: unknown;
 }
 
@@ -118,7 +118,7 @@ async function alarmsOf(
 ): Promise<ToldAlarms> {
   const told = await health.alarms(cluster, signal);
   try {
-    // What is counted in the audit log has no chart that its times could be shaded in.
+    // Alarms on audit log counts have no chart to shade.
     const charted = told.filter(({ metric }) => metric !== undefined);
     return { told, times: await health.alarmTimes(charted, range, signal), cause: undefined };
   } catch (cause) {

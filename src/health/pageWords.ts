@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import type { Words } from '../webview/messages';
 
-/** The page's own words: it has no way to the translations itself. */
+/** The page's localised strings. A webview cannot call `l10n`. */
 export function pageWords(): Words {
   return {
     hour: l10n.t('Hour'),

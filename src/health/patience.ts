@@ -1,7 +1,7 @@
-/** How long what is there waits for what is to come with it: a promise that fulfils when it is long enough. */
+/** Starts a timer and resolves when it expires. */
 export type Patience = () => Promise<void>;
 
-/** What a promise gives, or undefined where it takes longer than that. */
+/** The promise's value, or undefined on timeout. */
 export async function within<Value>(
   promise: Promise<Value>,
   patience: Patience,
@@ -9,7 +9,7 @@ export async function within<Value>(
   return Promise.race([promise, patience().then(() => undefined)]);
 }
 
-/** How a promise ends. It is never rejected itself. */
+/** `Promise.allSettled` for one promise. */
 export async function settled<Value>(
   promise: Promise<Value>,
 ): Promise<PromiseSettledResult<Value>> {

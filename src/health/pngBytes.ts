@@ -1,4 +1,4 @@
-/** What the page drew, as the bytes of a file; nothing but a PNG in a data URL is taken. */
+/** Decodes a PNG data URL from the page and rejects anything else. */
 export function pngBytes(url: string): Uint8Array {
   const [, base64] = /^data:image\/png;base64,([\w+/=]+)$/.exec(url) ?? [];
   if (base64 === undefined) throw new Error('The page sent no picture.');

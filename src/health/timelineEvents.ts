@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
+import { Ended } from '../audit/event/ended';
 import type { AuditLog } from '../audit/table/auditLog';
 import { categoryOf } from '../audit/event/category';
-import { Ended } from '../audit/table/eventTable';
 import { printable } from '../audit/text/printable';
 import type { OpcodeCategory } from '../audit/reference/opcode';
 import type { TrailEvent } from '../audit/trail/trailEvent';
@@ -26,15 +26,15 @@ const laneOfCategory: Readonly<Partial<Record<OpcodeCategory, Lane>>> = {
   marker: 'initialisation',
 };
 
-/** The log of one stream, as far as it is over the metrics. */
+/** A stream's events within the charted range. */
 export interface StreamLog {
   readonly stream: string;
   readonly log: AuditLog;
-  /** Unix ms: what it has before is not here. Undefined where all of it is. */
+  /** Events before this time (Unix ms) were not loaded; undefined if complete. */
   readonly cutAt?: number | undefined;
 }
 
-/** Where an event of the timeline stands: in a stream, or in CloudTrail. */
+/** Locates a timeline event in a stream or in CloudTrail. */
 export type EventPlace =
   | {
       readonly kind: 'audit';
@@ -52,13 +52,11 @@ export type EventPlace =
 
 export interface TimelineEvents {
   readonly timeline: Timeline;
-  /** Where the event of a row stands. */
   place(row: number): EventPlace | undefined;
-  /** Where a range has events, or may have some that were not read; those without a lane among them. */
+  /** The sources that have events in a range, on a lane or not, or may have unread ones. */
   within(range: TimeRange): EventSources;
 }
 
-/** Where there are events. */
 export interface EventSources {
   readonly streams: readonly string[];
   readonly hasTrail: boolean;
@@ -72,14 +70,13 @@ interface Entry {
   readonly place: number;
   /** Row of the log, or index of the CloudTrail event. */
   readonly row: number;
-  /** It stands on another lane too. */
+  /** Whether this duplicates an entry on another lane. */
   readonly again: boolean;
 }
 
 /**
- * Puts the events of streams and of CloudTrail on lanes, in the order of time.
- *
- * @param trailCutAt Unix ms: not all that CloudTrail has before is here; undefined where it is
+ * Assigns stream and CloudTrail events to lanes, sorted by time.
+ * @param trailCutAt CloudTrail is incomplete before this time (Unix ms); undefined if complete
  */
 export function timelineEvents(
   streams: readonly StreamLog[],
@@ -125,7 +122,7 @@ export function timelineEvents(
   };
 }
 
-/** @param from Unix ms; likewise `to`, exclusive */
+/** The range is [from, to) in Unix ms. */
 function hasEvent({ table }: AuditLog, from: number, to: number): boolean {
   for (let row = 0; row < table.length; row++) {
     const time = table.time(row) / 1000;
@@ -134,7 +131,10 @@ function hasEvent({ table }: AuditLog, from: number, to: number): boolean {
   return false;
 }
 
-/** A failure stands on its own lane too. What no lane is for (reads, sessions, logins that succeed) is left out. */
+/**
+ * Failures also go on the failure lane. Events without a lane (reads, sessions, successful logins)
+ * are skipped.
+ */
 function addLog(entries: Entry[], { table }: AuditLog, place: number): void {
   for (let row = 0; row < table.length; row++) {
     const opcode = table.opcode(row);

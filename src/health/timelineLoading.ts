@@ -15,31 +15,31 @@ import type { TimeRange } from '../sources/timeRange';
 import { settled, within, type Patience } from './patience';
 import type { StreamLog } from './timelineEvents';
 
-/** More events than this are read in their own documents. */
+/** The limit for the timeline, across all streams. */
 const mostEvents = 200_000;
-/** Six requests take three seconds, the service's quota being two a second. */
+/** Three seconds at CloudTrail's quota of two requests per second. */
 const mostTrailPages = 6;
-/** As many streams as a cluster can have HSMs, and as many again that are gone. */
+/** Twice the HSM limit of a cluster, to allow for deleted HSMs. */
 const mostStreams = 56;
 
-/** What is over the metrics, and what of it could not be read. */
+/** The timeline's events, with notes on what could not be read. */
 export interface LoadedEvents {
   readonly streams: readonly StreamLog[];
   readonly trail: readonly TrailEvent[];
-  /** Unix ms: not all that CloudTrail has before is here; undefined where it is. */
+  /** CloudTrail is incomplete before this time (Unix ms); undefined if complete. */
   readonly trailCutAt: number | undefined;
   readonly notes: readonly string[];
   readonly causes: readonly unknown[];
 }
 
-/** Why a part of it could not be read. */
+/** The errors of a partial read. */
 interface Read {
   readonly causes: readonly unknown[];
 }
 
 /**
- * Reads the events of a range from every HSM's stream and from CloudTrail, each on its own. CloudTrail answers two
- * requests a second: where it takes longer than that, the events of the HSMs come without it first, and with it then.
+ * Loads a range from the HSM streams and from CloudTrail independently. CloudTrail allows two
+ * requests per second; if it misses the timeout, yields first without it and then with it.
  */
 export async function* loadEvents(
   source: LogSource,
@@ -129,7 +129,7 @@ async function streamLogs(
   let isCut = streams.length < wanted.length;
   let left = mostEvents;
   for (const [index, stream] of streams.entries()) {
-    // A busy HSM leaves the others their share; a quiet one leaves them its own.
+    // Split the remaining budget evenly, so a quiet HSM's unused share goes to the rest.
     let share = Math.floor(left / (streams.length - index));
     const texts: string[] = [];
     let oldest = range.to;
@@ -147,13 +147,13 @@ async function streamLogs(
         break;
       }
     } catch (error) {
-      causes.push(error); // what came of it is shown, and the others are read
+      causes.push(error); // keep what was read and continue with the other streams
       cutAt = oldest;
     }
     signal.throwIfAborted();
     logs.push({ stream: stream.name, log: AuditLog.of(texts.join('')), cutAt });
   }
-  // Of those that are too many nothing is known.
+  // Streams over the limit count as unread.
   const others = wanted.slice(mostStreams).map(({ name }) => ({
     stream: name,
     log: AuditLog.of(''),

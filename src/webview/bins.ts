@@ -1,7 +1,7 @@
 import type { Timeline } from './messages';
 import type { TimeRange } from './timelineScale';
 
-/** How many events of each lane fall on each column of pixels. */
+/** Event counts per lane and pixel column. */
 export interface Bins {
   readonly width: number;
   /** `lane * width + column`. */
@@ -22,12 +22,11 @@ export function rowAtOrAfter({ times }: Pick<Timeline, 'times'>, time: number): 
 }
 
 /**
- * Counts the events of a range into columns. Takes the time of one look at each event in it, so that a
- * timeline of a hundred thousand can be drawn anew for every frame.
- *
- * @param from Unix ms; likewise `to`, exclusive
+ * Counts the events of [from, to) into columns in one pass, fast enough for 100,000 events per
+ * frame.
+ * @param from Unix ms
  * @param width in pixels
- * @param room is filled anew where it is large enough, so that no frame makes garbage
+ * @param room reused if its size matches, to avoid allocating per frame
  */
 export function binEvents(
   timeline: Pick<Timeline, 'times' | 'lane' | 'failed' | 'lanes'>,
@@ -58,7 +57,7 @@ export function binEvents(
   return bins;
 }
 
-/** The row of a lane that is nearest to a time; undefined where none is within reach, in ms. */
+/** The row in a lane nearest to a time; undefined if none is within `reach` ms. */
 export function nearestRow(
   timeline: Pick<Timeline, 'times' | 'lane'>,
   lane: number,
@@ -83,7 +82,7 @@ export function nearestRow(
   return best;
 }
 
-/** A range moved and scaled, kept inside the whole. */
+/** Zooms and pans a range, clamped to `whole`. */
 export function zoomed(
   range: TimeRange,
   whole: TimeRange,

@@ -7,20 +7,20 @@ import { left, right } from './timelineScale';
 import { axisText, ownMarks, summary, timeText, valueText } from './values';
 import { filled } from './words';
 
-/** More lines than this hide the chart that they explain. */
+/** A taller tooltip would hide the chart. */
 const mostTipLines = 8;
 
 /** What the charts of a page share. */
 export interface ChartHost {
   readonly words: Words;
   theme(): Theme;
-  /** A part of the time was chosen, Unix ms. */
+  /** Called when a range is selected, in Unix ms. */
   choose(from: number, to: number): void;
-  /** A time is pointed at in a chart, Unix ms; undefined: none any more. */
+  /** Called with the hovered time in Unix ms, or undefined on leave. */
   point(chart: ChartView, time: number | undefined): void;
 }
 
-/** One small chart of a metric: a line an HSM, marks across it, times of alarms shaded. */
+/** A metric's uPlot chart: one line per HSM, threshold lines and shaded alarm periods. */
 export class ChartView {
   readonly root: HTMLElement;
   private readonly tip = element('div', { class: 'tip', hidden: '' });
@@ -46,7 +46,7 @@ export class ChartView {
       this.root.append(element('p', { class: 'message' }, message));
       return;
     }
-    // Of a slider a screen reader says the value, and leaves the keys to it.
+    // Screen readers announce a slider's value and pass keys through to it.
     this.box.setAttribute('role', 'slider');
     this.box.setAttribute('aria-label', this.label());
     this.box.setAttribute('aria-description', host.words.chartHelp);
@@ -63,7 +63,7 @@ export class ChartView {
     this.root.append(this.box, this.tip);
   }
 
-  /** Draws the chart anew, for the width that it has now. */
+  /** Rebuilds the plot at its current size. */
   draw(from: number, to: number): void {
     this.plot?.destroy();
     this.plot = undefined;
@@ -74,7 +74,7 @@ export class ChartView {
     this.plot = new uPlot(this.options({ width, height }, from, to), data, this.box);
   }
 
-  /** Shows another part of the time, Unix ms. */
+  /** Sets the visible range, in Unix ms. */
   show(from: number, to: number): void {
     this.plot?.setScale('x', { min: from / 1000, max: to / 1000 });
   }
@@ -84,7 +84,7 @@ export class ChartView {
     if (this.plot !== undefined && width > 0) this.plot.setSize({ width, height });
   }
 
-  /** Marks a time that is pointed at elsewhere, Unix ms; undefined: none any more. */
+  /** Mirrors the cursor of another view, in Unix ms; undefined hides it. */
   pointAt(time: number | undefined): void {
     const { plot } = this;
     if (plot === undefined) return;
@@ -93,12 +93,12 @@ export class ChartView {
     plot.setCursor({ left: isInside ? x : -10, top: isInside ? 0 : -10 }, false);
   }
 
-  /** The drawn chart, for a picture. */
+  /** For the PNG export. */
   get canvas(): HTMLCanvasElement | undefined {
     return this.plot?.ctx.canvas;
   }
 
-  /** What a screen reader says of the whole. */
+  /** The summary for screen readers. */
   private label(): string {
     const { title, series, format, marks, shades } = this.chart;
     const { words } = this.host;
@@ -118,7 +118,7 @@ export class ChartView {
     ].join('. ');
   }
 
-  /** Says to a screen reader what stands at a point. */
+  /** Exposes a point's values to screen readers. */
   private tellPlace(index: number): void {
     this.box.setAttribute('aria-valuenow', String(index));
     this.box.setAttribute('aria-valuetext', this.lines(index).join(', '));
@@ -139,10 +139,10 @@ export class ChartView {
     };
     return {
       ...size,
-      // The same time stands at the same place as in the timeline.
+      // Aligns the time axis with the timeline.
       padding: [8, right, 0, 0],
       legend: { show: false },
-      // A drag chooses time; the page zooms all charts alike.
+      // Dragging only selects; the page zooms all charts together.
       cursor: {
         y: false,
         drag: { x: true, y: false, setScale: false },
@@ -179,7 +179,7 @@ export class ChartView {
             width: 1.5,
             dash,
             spanGaps: false,
-            // No line goes through a point between two gaps.
+            // An isolated point has no line, so draw a dot.
             points: { show: false, size: 4, fill: colour, filter: lonePoints },
           };
         }),
@@ -193,7 +193,7 @@ export class ChartView {
     };
   }
 
-  /** From zero on, and high enough for a mark that is not far. */
+  /** The y range: from zero (except for temperatures), with room for nearby thresholds. */
   private range(least: number | null, most: number | null): [number, number] {
     const { format } = this.chart;
     if (format === 'yes or no') return [-0.1, 1.2];
@@ -227,7 +227,7 @@ export class ChartView {
     this.host.choose(from, to);
   }
 
-  /** Shows the values under the mouse, or at the place of the keyboard. */
+  /** Shows the values at the mouse or keyboard cursor. */
   private point(plot: uPlot): void {
     const { idx, left: x = -1 } = plot.cursor;
     if (idx === null || idx === undefined || x < 0) {
@@ -288,13 +288,13 @@ export class ChartView {
 
   private leave(): void {
     this.tip.hidden = true;
-    if (!this.isPointing) return; // each drawing says that nothing is pointed at
+    if (!this.isPointing) return; // every redraw reports an empty cursor
     this.isPointing = false;
     this.host.point(this, undefined);
   }
 }
 
-/** Of the alarms on a metric the lines, and which have none; nothing where there are no alarms. */
+/** The legend of a metric's alarms, including those without a line. */
 function alarmKeys({ marks, unmarked }: Chart): readonly HTMLElement[] {
   const keys = marks
     .filter(({ kind }) => kind === 'alarm')

@@ -1,4 +1,4 @@
-/** Makes an element. Its text is set as text, never as HTML: what is shown may be hostile. */
+/** Creates an element. Strings become text nodes, never HTML, because log text is untrusted. */
 export function element<Tag extends keyof HTMLElementTagNameMap>(
   tag: Tag,
   attributes: Readonly<Record<string, string>> = {},
@@ -10,7 +10,6 @@ export function element<Tag extends keyof HTMLElementTagNameMap>(
   return made;
 }
 
-/** A button with a text. */
 export function button(text: string, pressed: () => void): HTMLButtonElement {
   const made = element('button', { type: 'button' }, text);
   made.addEventListener('click', pressed);

@@ -4,13 +4,11 @@ import { table, tableRow, type Cell } from './table';
 import { timeText } from './values';
 import { countText, filled } from './words';
 
-/** So many rows are added at a time. */
 const rowsAtOnce = 200;
 
 /**
- * The events of the timeline as a table, the newest first, an event a row: more on demand.
- *
- * @param open takes the row of the timeline
+ * The timeline as a table, newest first, with more rows on demand.
+ * @param open called with the timeline row
  */
 export function eventTable(
   events: Timeline,

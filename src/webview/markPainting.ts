@@ -2,12 +2,18 @@ import type uPlot from 'uplot';
 import type { Chart, Mark } from './messages';
 import { alarmDash, type Theme } from './theme';
 
-/** A mark that is higher than so many times the highest value is out of sight, so that the values are not flat. */
+/**
+ * A mark above this multiple of the highest value stays off the chart, or it would flatten the
+ * data.
+ */
 const farTimes = 2.5;
 
 const usualDash = [5, 4];
 
-/** The marks that a chart makes room for. The marks of a temperature say how warm it is, so that they always are. */
+/**
+ * The marks that the y axis includes. Temperature limits are always included because they give the
+ * scale.
+ */
 export function nearMarks(
   { marks, format }: Pick<Chart, 'marks' | 'format'>,
   highest: number,
@@ -17,7 +23,7 @@ export function nearMarks(
   );
 }
 
-/** Draws thresholds as lines across a chart; one that is out of sight is an arrowhead at the edge. */
+/** Draws thresholds as lines, or as arrowheads at the edge if they are off the chart. */
 export function paintMarks(plot: uPlot, marks: readonly Mark[], theme: Theme): void {
   const { ctx, bbox } = plot;
   const colours = { attention: theme.warning, limit: theme.failure, alarm: theme.foreground };
@@ -25,14 +31,14 @@ export function paintMarks(plot: uPlot, marks: readonly Mark[], theme: Theme): v
   ctx.save();
   ctx.lineWidth = devicePixelRatio;
   for (const [index, { kind, value }] of marks.entries()) {
-    // On the middle of a pixel, so that the line is sharp.
+    // Centre the line on a pixel to keep it sharp.
     let y = Math.floor(plot.valToPos(value, 'y', true)) + 0.5;
     const bottom = bbox.top + bbox.height;
     if (y < bbox.top || y > bottom) {
       pointAway(plot, colours[kind], index, y < bbox.top);
       continue;
     }
-    // An alarm at the value that is advised would hide that line.
+    // An alarm at the recommended value would hide that line.
     const room = 2 * devicePixelRatio;
     while (taken.some((other) => Math.abs(other - y) < room)) y += room;
     taken.push(y);
@@ -47,7 +53,7 @@ export function paintMarks(plot: uPlot, marks: readonly Mark[], theme: Theme): v
   ctx.restore();
 }
 
-/** An arrowhead at the upper or lower edge: the mark is further away than the values let one see. */
+/** Draws an arrowhead that points to a mark off the chart. */
 function pointAway({ ctx, bbox }: uPlot, colour: string, index: number, isUp: boolean): void {
   const size = 5 * devicePixelRatio;
   const x = bbox.left + bbox.width - size * (2 + 3 * index);

@@ -1,18 +1,21 @@
-/** What the health view's page and the extension say to each other. All of it survives structured cloning. */
+/**
+ * The messages between the health page and the extension. Everything must survive structured
+ * cloning.
+ */
 
-/** How much time is shown. */
+/** The selectable time spans. */
 export const spans = ['hour', 'day', 'week', 'month'] as const;
 export type Span = (typeof spans)[number];
 
-/** A line across a chart: from where on the metric wants attention, its limit, the threshold of an alarm. */
+/** A line across a chart: the metric's warning level, its limit or an alarm threshold. */
 export interface Mark {
   readonly kind: 'attention' | 'limit' | 'alarm';
   readonly value: number;
-  /** In words: `limit 2,048`. */
+  /** For example `limit 2,048`. */
   readonly label: string;
 }
 
-/** A time in which an alarm was on, Unix seconds. */
+/** A period in which an alarm was active, in Unix seconds. */
 export interface Shade {
   readonly from: number;
   readonly to: number;
@@ -20,18 +23,18 @@ export interface Shade {
   readonly alarm: string;
 }
 
-/** An alarm of CloudWatch on a metric, in words. */
+/** A CloudWatch alarm, formatted for display. */
 export interface ChartAlarm {
   readonly name: string;
-  /** Or the whole cluster. */
+  /** An HSM id or "whole cluster". */
   readonly hsm: string;
   /** `≥ 1,800` */
   readonly condition: string;
-  /** Why its threshold is not among the marks. */
+  /** Why its threshold is not drawn. */
   readonly unmarked?: string;
 }
 
-/** The values of one HSM, one for each time of the chart; null where there is no point. */
+/** One HSM's value for each of the chart's times; null for no data. */
 export interface ChartSeries {
   readonly name: string;
   readonly values: readonly (number | null)[];
@@ -42,43 +45,42 @@ export interface Chart {
   readonly metric: string;
   readonly title: string;
   readonly meaning: string;
-  /** How a value is written. */
   readonly format: 'yes or no' | '°C' | 'bytes/s' | 'count';
-  /** In the place of a chart: why there is none. */
+  /** Shown instead of the chart if there is no data. */
   readonly message?: string;
   /** Unix seconds, ascending. */
   readonly times: readonly number[];
   readonly series: readonly ChartSeries[];
   readonly marks: readonly Mark[];
   readonly alarms: readonly ChartAlarm[];
-  /** Sentences: which alarms have no mark, and why. */
+  /** Messages about the alarms that have no mark. */
   readonly unmarked: readonly string[];
   readonly shades: readonly Shade[];
 }
 
-/** The events over the metrics, as columns: a row is an event, in the order of time. */
+/** The timeline's events as columns, sorted by time. */
 export interface Timeline {
-  /** In words, from top to bottom. */
+  /** Labels, from top to bottom. */
   readonly lanes: readonly string[];
   /** Unix ms. */
   readonly times: Float64Array;
   /** Index into `lanes`. */
   readonly lane: Uint8Array;
-  /** 1 for what failed or was rejected. */
+  /** 1 if the event failed or was rejected. */
   readonly failed: Uint8Array;
   /** Index into `kinds`. */
   readonly kind: Uint32Array;
   /** Index into `places`. */
   readonly place: Uint16Array;
-  /** 1 for the row of an event that has another one, on the lane of what it is about. */
+  /** 1 if the row duplicates one on the event's category lane. */
   readonly again: Uint8Array;
-  /** What happened: opcodes and names of API calls. Hostile text. */
+  /** Opcodes and API call names. Untrusted. */
   readonly kinds: readonly string[];
-  /** Where: HSMs, and CloudTrail. Hostile text. */
+  /** HSM names and "CloudTrail". Untrusted. */
   readonly places: readonly string[];
 }
 
-/** Everything that the page shows but the events. */
+/** Everything on the page except the events. */
 export interface HealthPage {
   readonly title: string;
   readonly span: Span;
@@ -87,11 +89,11 @@ export interface HealthPage {
   readonly to: number;
   readonly hsms: readonly string[];
   readonly charts: readonly Chart[];
-  /** Sentences: what could not be had, and what to do. */
+  /** Messages about what could not be loaded and what to do. */
   readonly notes: readonly string[];
 }
 
-/** The page's own words, in the language of the editor. */
+/** The page's localised strings. */
 export type Words = Readonly<Record<WordName, string>>;
 export type WordName =
   | Span
@@ -139,7 +141,7 @@ export type ToPage =
   | { readonly type: 'words'; readonly words: Words }
   | { readonly type: 'loading'; readonly span: Span }
   | { readonly type: 'page'; readonly page: HealthPage }
-  /** Nothing comes any more of what was loading, and why. */
+  /** Loading ended with an error. */
   | { readonly type: 'failed'; readonly sentence: string }
   | { readonly type: 'timeline'; readonly timeline: Timeline; readonly notes: readonly string[] };
 

@@ -4,7 +4,7 @@ import { table } from './table';
 import { ownMarks, summary, timeText, valueText } from './values';
 import { countText, filled } from './words';
 
-/** What a chart shows, in words and tables: for screen readers, and to read exact values. */
+/** A chart's content as tables, for screen readers and exact values. */
 export function metricTables(chart: Chart, words: Words): HTMLElement {
   const { title, meaning, message, alarms } = chart;
   const section = element(
@@ -53,7 +53,7 @@ function alarmTimes({ shades }: Chart, words: Words): HTMLElement {
   return table(words.alarmTimes, [words.alarmName, words.from, words.to], rows);
 }
 
-/** Every point, made when it is asked for: a full cluster has a hundred thousand. */
+/** Built on demand: a full cluster has 100,000 points. */
 function allPoints(chart: Chart, words: Words): HTMLElement {
   const { title, times, series, format } = chart;
   const rows = [...times.keys()].filter((at) =>

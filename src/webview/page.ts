@@ -14,10 +14,10 @@ import { timeText } from './values';
 
 declare function acquireVsCodeApi(): { postMessage(message: FromPage): void };
 
-/** Charts follow the timeline when a gesture rests for so long, in ms: the timeline itself follows at once. */
+/** The timeline follows a gesture immediately, the charts after this pause. */
 const restMs = 80;
 
-/** The page of the health view: what the extension sends is drawn, what a person asks for is sent back. */
+/** The health page. Renders the extension's messages and sends back user input. */
 class Page {
   private words: Words | undefined;
   private toolbar: Toolbar | undefined;
@@ -131,11 +131,11 @@ class Page {
     this.grid.replaceChildren(...this.charts.map(({ root }) => root));
     this.drawCharts(this.range);
     this.showTables();
-    // The plots draw in tasks of their own that come before this one.
+    // uPlot draws in microtasks queued before this one.
     queueMicrotask(() => performance.measure('health-drawn', 'health-received'));
   }
 
-  /** Without the timeline nothing leads from a part of the time to the whole. */
+  /** Resets the zoom, which the user cannot do without the timeline. */
   private showWhole(): void {
     this.lanes.replaceChildren();
     const { page } = this;
@@ -144,7 +144,7 @@ class Page {
     for (const chart of this.charts) chart.show(page.from, page.to);
   }
 
-  /** The part of the time that is shown, where it was read again and still has that part. */
+  /** The zoomed range to keep after a refresh, if the new page still covers it. */
   private keptRange({ span, from, to }: HealthPage): TimeRange | undefined {
     const { page, range } = this;
     if (page === undefined || range === undefined || page.span !== span) return undefined;
@@ -174,7 +174,7 @@ class Page {
     );
     this.lanes.replaceChildren(this.timeline.root);
     this.timeline.paint();
-    this.showRange(undefined); // a part may be shown
+    this.showRange(undefined); // offers Show All if zoomed in
     this.showTables();
   }
 
@@ -263,15 +263,15 @@ class Page {
     if (page === undefined || range === undefined) return;
     const { hidden } = grid;
     if (hidden) {
-      // The table stands in the place of the charts, whose size and colours may be old.
+      // The charts were hidden by the tables, so their size and colours may be stale.
       grid.hidden = false;
       this.drawCharts(range);
     }
-    // The plots draw in tasks of their own that come before this one.
+    // uPlot draws in microtasks queued before this one.
     queueMicrotask(() => {
       try {
         const { charts, timeline, theme } = this;
-        // The lanes have words while the events are being read.
+        // The lanes show a message while events load.
         const waiting = timeline === undefined ? this.lanes.innerText : '';
         const notes = [...this.notes.children].map((note) => note.textContent);
         const url = drawPicture({

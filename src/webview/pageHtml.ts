@@ -1,9 +1,8 @@
 /**
- * The document that holds the page of a webview. It may run our one script and nothing else: no network, no style of
- * HTML, no picture.
- *
- * @param script the address of the page's script
- * @param nonce made anew for each page
+ * The HTML shell of a webview. Its policy allows one script and nothing else: no network, inline
+ * styles or images.
+ * @param script the script's URI
+ * @param nonce unique to each page
  */
 export function pageHtml(script: string, nonce: string, language: string): string {
   const policy = `default-src 'none'; script-src 'nonce-${nonce}'`;

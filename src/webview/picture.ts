@@ -4,29 +4,28 @@ import { alarmDash, type Theme } from './theme';
 import type { TimeRange } from './timelineScale';
 import { ownMarks, timeText } from './values';
 
-/** Measures in CSS pixels. */
+/** In CSS pixels. */
 const margin = 16;
 const line = 22;
 const keyWidth = 24;
 const keyGap = keyWidth + 5;
-/** Of a chart that has a message only, where no other has been drawn. */
+/** The plot height if no chart has data. */
 const usualHeight = 106;
 
-/** What stands in a picture. */
 export interface PictureParts {
   readonly page: HealthPage;
-  /** What could not be had. */
+  /** Messages about what could not be loaded. */
   readonly notes: readonly string[];
-  /** The time that the charts show. */
+  /** The visible time range. */
   readonly shown: TimeRange;
   readonly charts: readonly ChartView[];
   readonly timeline: HTMLCanvasElement | undefined;
-  /** Of all charts beside each other, in CSS pixels. */
+  /** The width of the chart grid in CSS pixels. */
   readonly width: number;
   readonly theme: Theme;
 }
 
-/** The timeline and the charts as they stand on the page, as a PNG in a data URL. It is as sharp as the screen. */
+/** Renders the timeline and charts as a PNG data URL at the screen's pixel ratio. */
 export function drawPicture(parts: PictureParts): string {
   const { page, shown, charts, timeline, width, theme } = parts;
   const ratio = devicePixelRatio;
@@ -67,7 +66,7 @@ export function drawPicture(parts: PictureParts): string {
   }
   const legendTop = cellTop;
 
-  // What is drawn with begins anew with the size.
+  // Resizing a canvas resets its context.
   picture.width = Math.ceil((contentWidth + 2 * margin) * ratio);
   picture.height = Math.ceil((legendTop + linesOf(keys) * line + margin) * ratio);
   context.scale(ratio, ratio);
@@ -135,7 +134,7 @@ export function drawPicture(parts: PictureParts): string {
   return picture.toDataURL('image/png');
 }
 
-/** A text in lines that are no wider than the picture, cut between words. */
+/** Word-wraps text to a width. */
 function wrapped(
   text: string,
   width: number,
@@ -153,15 +152,15 @@ function wrapped(
   return [...lines, own];
 }
 
-/** A name beside its key. */
+/** A legend entry. */
 interface Key {
   readonly name: string;
   readonly x: number;
-  /** From 0. */
+  /** Zero-based. */
   readonly line: number;
 }
 
-/** Where names with their keys stand, in lines that are no wider than there is room. */
+/** Lays out legend entries in wrapping lines. */
 function flow(
   names: readonly string[],
   width: number,
@@ -185,7 +184,7 @@ function linesOf(keys: readonly Key[]): number {
   return (keys.at(-1)?.line ?? -1) + 1;
 }
 
-/** As much of a text as there is room for. */
+/** Truncates text to a width. */
 function fitted(text: string, width: number, widthOf: (text: string) => number): string {
   if (widthOf(text) <= width) return text;
   let end = text.length;
@@ -198,7 +197,7 @@ function alarmLabels({ marks, unmarked }: Chart): readonly string[] {
   return [...marks.filter(({ kind }) => kind === 'alarm').map(({ label }) => label), ...unmarked];
 }
 
-/** A chart with its place; the plot stands below its title and the keys of its alarms. */
+/** A positioned chart. The plot is below its title and alarm legend. */
 interface Cell {
   readonly chart: Chart;
   readonly canvas: HTMLCanvasElement | undefined;

@@ -2,11 +2,7 @@ import { element } from './element';
 
 export type Cell = Node | string;
 
-/**
- * A table with a head; the first cell of each row names it.
- *
- * @param rows are made when the table is
- */
+/** A table with column headers. The first cell of each row is its row header. */
 export function table(
   caption: string,
   head: readonly string[],

@@ -1,4 +1,4 @@
-/** The colours of the editor's theme, as canvases need them. */
+/** The theme's colours, resolved for canvas drawing. */
 export interface Theme {
   readonly foreground: string;
   readonly muted: string;
@@ -9,7 +9,7 @@ export interface Theme {
   readonly event: string;
   readonly focus: string;
   readonly font: string;
-  /** The colour of a series and, where all colours are used, its dashes. */
+  /** A series' colour, plus a dash pattern once the colours repeat. */
   series(index: number): { readonly colour: string; readonly dash: number[] };
 }
 
@@ -20,13 +20,13 @@ const seriesVariables = [
   '--vscode-charts-yellow',
   '--vscode-charts-red',
   '--vscode-charts-foreground',
-  '--vscode-charts-orange', // hardly to be told from the background in some themes
+  '--vscode-charts-orange', // last because it is barely visible in some themes
 ];
 
-/** The dashes of an alarm's threshold, which tell it from other marks without a colour. */
+/** Distinguishes alarm thresholds from other marks without relying on colour. */
 export const alarmDash: readonly number[] = [8, 3, 2, 3];
 
-/** A background that shows a colour with its dashes, CSS pixels each. */
+/** A CSS background for a dashed line. Dash lengths are in CSS pixels. */
 export function stripes(colour: string, dash: readonly number[]): string {
   if (dash.length === 0) return colour;
   let at = 0;
@@ -40,7 +40,6 @@ export function stripes(colour: string, dash: readonly number[]): string {
 
 const dashes = [[], [6, 3], [2, 3], [10, 3, 2, 3]];
 
-/** Reads the theme as it is now. */
 export function readTheme(): Theme {
   const style = getComputedStyle(document.documentElement);
   const colour = (fallback: string, ...names: readonly string[]): string => {
@@ -79,7 +78,6 @@ export function readTheme(): Theme {
   };
 }
 
-/** Calls when the theme has changed. */
 export function onThemeChange(changed: () => void): void {
   new MutationObserver(changed).observe(document.body, {
     attributes: true,

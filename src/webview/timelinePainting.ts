@@ -11,18 +11,17 @@ import {
 } from './timelineScale';
 import { axisText } from './values';
 
-/** What is marked in a timeline. */
 export interface TimelineMarks {
   readonly selection: TimeRange | undefined;
-  /** The event that the keyboard stands on. */
+  /** The event at the keyboard cursor. */
   readonly row: number | undefined;
 }
 
-/** Draws the events as lanes over time; how many fall on a pixel is counted anew each time. */
+/** Paints the events on lanes, binning them per pixel on every paint. */
 export class TimelinePainting {
   private bins: Bins | undefined;
 
-  /** @param emptyText stands in the place of events where there are none */
+  /** @param emptyText shown if there are no events */
   constructor(
     private readonly timeline: Timeline,
     private readonly emptyText: string,
@@ -32,7 +31,7 @@ export class TimelinePainting {
     return this.timeline.lanes.length * laneHeight + axisHeight;
   }
 
-  /** Draws everything into a context that is as large as the scale and `height` say. */
+  /** The context must be `scale.width` by `height`. */
   paint(
     context: CanvasRenderingContext2D,
     theme: Theme,
@@ -79,7 +78,7 @@ export class TimelinePainting {
   ): void {
     context.fillStyle = theme.foreground;
     context.textAlign = 'center';
-    // Within a lane: the line between two would strike it out.
+    // Centre it in a lane, or a divider would strike it through.
     const lane = Math.floor(this.timeline.lanes.length / 2);
     const middle = (lane + 0.5) * laneHeight;
     context.fillText(this.emptyText, left + plotWidth / 2, middle, plotWidth);

@@ -1,7 +1,7 @@
-/** Measures of the timeline, in CSS pixels. */
+/** In CSS pixels. */
 export const laneHeight = 22;
 export const axisHeight = 20;
-/** Room beside the times, in the timeline as in the charts, so that the same time stands below itself. */
+/** Margins shared by the timeline and charts, so that their time axes align. */
 export const left = 58;
 export const right = 8;
 
@@ -11,7 +11,7 @@ export interface TimeRange {
   readonly to: number;
 }
 
-/** Where the times of a range are in a timeline that is so wide. */
+/** Maps between times and x positions. */
 export class TimelineScale {
   constructor(
     readonly width: number,

@@ -7,27 +7,27 @@ import { laneHeight, TimelineScale, type TimeRange } from './timelineScale';
 import { timeText } from './values';
 import { countText } from './words';
 
-/** A click finds an event that is so many pixels away. */
+/** The hit radius of an event. */
 const reachPixels = 6;
 
 export interface TimelineHost {
   readonly words: Words;
   theme(): Theme;
-  /** Another part of the time is shown. */
+  /** Called after a pan or zoom. */
   moved(range: TimeRange): void;
-  /** A part of the time was chosen; undefined takes it back. */
+  /** Called with the selected range, or undefined when it is cleared. */
   chosen(range: TimeRange | undefined): void;
   open(row: number): void;
-  /** A time is pointed at, Unix ms; undefined: none any more. */
+  /** Called with the hovered time in Unix ms, or undefined on leave. */
   point(time: number | undefined): void;
 }
 
-/** The events as lanes over time, on one canvas: zoomed, moved and chosen from with mouse and keyboard. */
+/** The timeline canvas, with zoom, pan and selection by mouse and keyboard. */
 export class TimelineView implements TimelineMarks {
   readonly root: HTMLElement;
   readonly canvas = element('canvas');
   private readonly tip = element('div', { class: 'tip', hidden: '' });
-  /** The time that is pointed at. */
+  /** The line at the hovered time. */
   private readonly pointer = element('div', { class: 'pointer', hidden: '' });
   selection: TimeRange | undefined;
   row: number | undefined;
@@ -39,16 +39,16 @@ export class TimelineView implements TimelineMarks {
   constructor(
     private readonly timeline: Timeline,
     private readonly whole: TimeRange,
-    /** What of it is shown. */
+    /** The visible part of `whole`. */
     private range: TimeRange,
     private readonly host: TimelineHost,
-    /** What stands in the place of events where there are none. */
+    /** Shown if there are no events. */
     emptyText: string,
   ) {
     this.painting = new TimelinePainting(timeline, emptyText);
     const { canvas } = this;
     canvas.tabIndex = 0;
-    // Of a slider a screen reader says the value, and leaves the keys to it.
+    // Screen readers announce a slider's value and pass keys through to it.
     canvas.setAttribute('role', 'slider');
     canvas.setAttribute('aria-label', this.label());
     canvas.setAttribute('aria-description', host.words.timelineHelp);
@@ -70,28 +70,28 @@ export class TimelineView implements TimelineMarks {
     return this.range;
   }
 
-  /** Shows another part of the time. */
+  /** Sets the visible range. */
   show(range: TimeRange): void {
     this.range = range;
     this.draw();
     this.host.moved(range);
   }
 
-  /** Marks a part of the time. */
+  /** Sets the selection. */
   choose(range: TimeRange | undefined): void {
     this.selection = range;
     this.draw();
     this.host.chosen(range);
   }
 
-  /** Marks a time that is pointed at here or elsewhere, Unix ms; undefined: none any more. */
+  /** Marks the time hovered in any view, in Unix ms; undefined hides it. */
   pointAt(time: number | undefined): void {
     const isShown = time !== undefined && time >= this.range.from && time <= this.range.to;
     this.pointer.hidden = !isShown;
     if (isShown) this.pointer.style.transform = `translateX(${this.scale.xOf(time)}px)`;
   }
 
-  /** Draws at the next frame, once, however much has changed till then. */
+  /** Schedules one paint for the next frame. */
   draw(): void {
     this.frame ??= requestAnimationFrame(() => {
       this.frame = undefined;
@@ -151,7 +151,7 @@ export class TimelineView implements TimelineMarks {
   }
 
   private press(event: PointerEvent): void {
-    if (event.button > 1) return; // the context menu's
+    if (event.button > 1) return; // leave it to the context menu
     this.canvas.setPointerCapture(event.pointerId);
     this.drag = { x: event.offsetX, moves: event.altKey || event.button === 1, range: this.range };
   }
@@ -213,7 +213,7 @@ export class TimelineView implements TimelineMarks {
     this.tip.style.right = isRight ? `${this.root.clientWidth - x + 12}px` : '';
   }
 
-  /** What a row says: when, what, where, how it ended. */
+  /** The tooltip lines for a row. */
   words(row: number): readonly string[] {
     const { times, kind, kinds, place, places, failed, lane, lanes } = this.timeline;
     const what = kinds[kind[row] ?? 0] ?? '';
@@ -284,7 +284,7 @@ export class TimelineView implements TimelineMarks {
     }
   }
 
-  /** Keys zoom around the event that they stand on. */
+  /** The keyboard zooms around the current event if it is visible. */
   private centre(middle: number): number {
     const time = this.row === undefined ? undefined : this.timeline.times[this.row];
     return time !== undefined && time >= this.range.from && time <= this.range.to ? time : middle;
@@ -294,7 +294,7 @@ export class TimelineView implements TimelineMarks {
     const { times, again } = this.timeline;
     const start = rowAtOrAfter(this.timeline, this.range.from);
     let next = this.row === undefined ? (sign > 0 ? start : start - 1) : this.row + sign;
-    // An event that stands on two lanes is one stop.
+    // Stop only once at an event that is on two lanes.
     while (again[next] === 1 && next + sign >= 0 && next + sign < times.length) next += sign;
     this.goTo(next);
   }

@@ -3,9 +3,8 @@ import { spans, type HealthPage, type Span, type Words } from './messages';
 import { timeText } from './values';
 import { filled } from './words';
 
-/** What a person may ask for at the head of the page. */
 export interface ToolbarHost {
-  /** Asks for a time up to now, also for the one that is shown. */
+  /** Loads a span ending now, or reloads the current one. */
   read(span: Span): void;
   showTables(shown: boolean): void;
   showColumn(isOne: boolean): void;
@@ -13,13 +12,15 @@ export interface ToolbarHost {
   savePoints(): void;
 }
 
-/** The head of the page: its title, what can be asked for, and how far the reading is. It stays, so that the focus does. */
+/** The page's title, buttons and status. It is never rebuilt, so it keeps focus. */
 export class Toolbar {
   readonly root: HTMLElement;
   private readonly title = element('h1');
   private readonly status = element('span', { class: 'status', role: 'status' });
   private readonly spanButtons: ReadonlyMap<Span, HTMLButtonElement>;
-  /** What can be done with a page. What reads one is always there: also after a reading that failed. */
+  /**
+   * The buttons that need a loaded page. Those that load one stay visible, even after a failure.
+   */
   private readonly ofPage: HTMLElement;
   private span: Span = 'day';
 
@@ -51,13 +52,12 @@ export class Toolbar {
     this.root = element('nav', {}, this.title, reading, this.ofPage, this.status);
   }
 
-  /** A time is being read. */
   loading(span: Span): void {
     this.status.textContent = this.words.loading;
     this.press(span);
   }
 
-  /** The metrics are there, the events are on their way. */
+  /** The metrics have arrived and the events are loading. */
   show({ title, span }: HealthPage): void {
     this.title.textContent = title;
     this.ofPage.hidden = false;
@@ -65,7 +65,7 @@ export class Toolbar {
     this.press(span);
   }
 
-  /** Nothing more comes; what is shown, if anything, is of that page. */
+  /** Loading has ended. `page` is the one on screen, if any. */
   done(page: HealthPage | undefined): void {
     this.status.textContent = page ? filled(this.words.readAt, timeText(page.to)) : '';
     if (page) this.press(page.span);

@@ -1,6 +1,6 @@
 import type { Chart, Words } from './messages';
 
-/** A value as a person reads it: `412`, `48.3 °C`, `1.2 kB/s`, `no`. */
+/** Formats a value: `412`, `48.3 °C`, `1.2 kB/s`, `no`. */
 export function valueText(
   format: Chart['format'],
   value: number,
@@ -33,7 +33,7 @@ function rate(value: number): string {
   return `${number(rest, step === 0 ? 0 : 1)} ${units[step] ?? ''}`;
 }
 
-/** What is known of a metric's values itself, on a line: `attention from 1,800 on · limit 2,048`. */
+/** The labels of a metric's own thresholds, without alarms, on one line. */
 export function ownMarks({ marks }: Pick<Chart, 'marks'>): string {
   return marks
     .filter(({ kind }) => kind !== 'alarm')
@@ -46,7 +46,7 @@ export function timeText(time: number): string {
   return new Date(time).toISOString().slice(0, 19).replace('T', ' ');
 }
 
-/** Unix ms as short as an axis wants it: `06:00`, or the day at midnight and where a step is a day. */
+/** Formats Unix ms for an axis: `06:00`, or the date at midnight and for steps of a day or more. */
 export function axisText(time: number, step: number): string {
   const text = timeText(time);
   if (step >= 86_400_000) return text.slice(5, 10);
@@ -54,7 +54,7 @@ export function axisText(time: number, step: number): string {
   return clock === '00:00' || clock === '00:00:00' ? text.slice(5, 10) : clock;
 }
 
-/** The points of a series in short: what a table of it says. */
+/** Summary statistics of a series. */
 export function summary(values: readonly (number | null)[]): {
   readonly newest: number | undefined;
   readonly lowest: number | undefined;

@@ -1,13 +1,13 @@
-/** A sentence of the page's words with its `{0}`, `{1}` filled in. */
+/** Fills the `{0}`, `{1}` placeholders of a localised string. */
 export function filled(sentence: string, ...values: readonly (string | number)[]): string {
   return values.reduce<string>(
-    // A function, as a value may hold what `replace` takes for a pattern.
+    // A callback, because `replace` would expand `$` patterns in a string.
     (text, value, index) => text.replace(`{${index}}`, () => String(value)),
     sentence,
   );
 }
 
-/** A count as a person reads it: `1,234`. */
+/** Formats a count: `1,234`. */
 export function countText(count: number): string {
   return count.toLocaleString('en-US');
 }

@@ -11,17 +11,17 @@ import { decodedScheme, tailScheme } from './textSchemes';
 
 const extension = '.hsmdecoded';
 
-/** What a decoded view is of. */
+/** The logs and the search that a decoded view shows. */
 export interface DecodedAddress {
-  /** One log or several, which are merged by time; or the address of an explorer. */
+  /** One or more logs, merged by time, or an explorer's URI. */
   readonly sources: readonly vscode.Uri[];
-  /** With fixed times; '' for all events. */
+  /** With absolute times; '' for all events. */
   readonly search: string;
 }
 
 /**
- * The address of a view. Everything that makes the view stands in it, so that its tab survives a reload
- * of the window; the name is what the tab shows.
+ * The URI holds everything needed to rebuild the view, so its tab survives a reload. The path is
+ * only the tab's title.
  */
 export function viewUri({ sources, search }: DecodedAddress): vscode.Uri {
   const [first] = sources;
@@ -32,11 +32,11 @@ export function viewUri({ sources, search }: DecodedAddress): vscode.Uri {
   return vscode.Uri.from({
     scheme: decodedScheme,
     path: `${name.startsWith('/') ? '' : '/'}${name}${words}${extension}`,
-    query: parts.join(' '), // no address has a blank in it
+    query: parts.join(' '), // an encoded URI contains no space
   });
 }
 
-/** What a decoded view is of; undefined for any other URI. */
+/** Parses the URI of a decoded view; undefined for any other URI. */
 export function decodedAddress(uri: vscode.Uri): DecodedAddress | undefined {
   if (uri.scheme === tailScheme) return uri.path.endsWith(extension) ? tailAddress(uri) : undefined;
   if (uri.scheme !== decodedScheme || uri.query === '') return undefined;
@@ -49,7 +49,10 @@ export function decodedAddress(uri: vscode.Uri): DecodedAddress | undefined {
     : { sources, search };
 }
 
-/** The events that an address selects of its logs. @param now Unix ms */
+/**
+ * The events that an address selects from its logs.
+ * @param now Unix ms
+ */
 export function wantedEvents(
   { sources, search }: DecodedAddress,
   logs: readonly NamedLog[],

@@ -17,39 +17,38 @@ import { streamAddress } from '../streams/streamAddress';
 import type { StreamDocuments } from '../streams/streamDocuments';
 import { tailScheme, decodedScheme } from './textSchemes';
 
-/** A decoded document: its file's content and the view behind it. */
 interface DecodedDocument extends FileContent {
   readonly view: DecodedView;
   readonly logs: readonly SourceLog[];
-  /** As the setting had them: a merged view has one more. */
+  /** The configured columns. A merged view adds one. */
   readonly columns: readonly EventColumn[];
   readonly making: MadeIn;
 }
 
-/** Logs that the explorer's reader keeps for a view, until this is disposed of. */
+/** Logs that the explorer's reader holds for a view until disposed. */
 export interface HeldLogs {
-  /** @throws HumanError where nothing could be read */
+  /** @throws HumanError if nothing could be read */
   logs(): Promise<readonly SourceLog[]>;
   dispose(): void;
 }
 
-/** What a view asks of the explorer's reader. */
+/** A view's request to the explorer's reader. */
 export interface HoldRequest {
   readonly source: vscode.Uri;
   readonly search: string;
-  /** Whether new events are asked for. */
+  /** Whether to follow new events. */
   readonly isTail: boolean;
   readonly changed: () => void;
 }
 
-/** Where views get what is no document of the editor. */
+/** Supplies the logs that VS Code cannot open as documents. */
 export interface ExploredSources {
   readonly hold: (request: HoldRequest) => Promise<HeldLogs>;
-  /** How many events the text of a tail shows. */
+  /** The number of events that a tail shows. */
   readonly tailLimit: () => number;
 }
 
-/** A view that is being made. */
+/** A view that is being built. */
 interface Making {
   readonly logs: readonly SourceLog[];
   readonly columns: readonly EventColumn[];
@@ -57,37 +56,39 @@ interface Making {
   readonly document: Promise<DecodedDocument>;
 }
 
-/** The columns of decoded views, as the setting has them. */
+/** The configured columns of decoded views. */
 export interface ColumnSetting {
   readonly value: readonly EventColumn[];
   readonly onDidChange: vscode.Event<unknown>;
 }
 
-/** VS Code gives no text of more than 50 MB to an extension: no hover, no way to the raw event. */
+/**
+ * VS Code hides documents over 50 MB from extensions, which would break hovers and Go to Raw Event.
+ */
 const mostCharacters = 45_000_000;
 
-/** The decoded views, as the files of the scheme `cloudhsm-decoded`. They follow their logs. */
+/**
+ * Serves decoded views (one event per line) as `cloudhsm-decoded` files and updates them when their
+ * logs change.
+ */
 export class DecodedDocuments implements FileContents, vscode.Disposable {
   private readonly documents = new Map<string, DecodedDocument>();
   private readonly making = new Map<string, Making>();
   /** By view, then by source. */
   private readonly held = new Map<string, Map<string, Promise<HeldLogs>>>();
   private readonly subscriptions: vscode.Disposable[] = [];
-  /** Logs that are being typed in, by address. */
+  /** Debounce timers, by log URI. */
   private readonly rests = new Map<string, NodeJS.Timeout>();
-  /** When they were last decoded anew, by address. Unix ms. */
+  /** When each log was last refreshed, in Unix ms. */
   private readonly refreshed = new Map<string, number>();
   private readonly places = new MergedPlaces();
   private readonly watch = new SourceWatch((source) => this.refreshGrown(source));
   private readonly logChanges = new vscode.EventEmitter<vscode.Uri>();
-  /** Fires with the address of a log that is another one in a view, or that one view more or less shows. */
+  /** Fires with a log's URI when it changes in a view, or when a view of it opens or closes. */
   readonly onDidChangeLog = this.logChanges.event;
   readonly files: ReadonlyFiles;
 
-  /**
-   * @param clock Unix ms
-   * @param report takes every error, for the log
-   */
+  /** @param clock Unix ms */
   constructor(
     private readonly streams: StreamDocuments,
     private readonly sources: SourceLogs,
@@ -106,14 +107,15 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
         this.refreshAtRest(document.uri);
       }),
       vscode.workspace.onDidCloseTextDocument((document) => {
-        // A change of the language comes as close and open, too, of a document that stays open.
+        // A language change also fires close and open, although the document stays open.
         if (document.isClosed) this.closed(document.uri);
       }),
       vscode.window.tabGroups.onDidChangeTabs(({ opened, closed }) => {
-        // A tab of the window before that nobody has looked at has no document that could close.
+        // A restored tab that was never shown has no document, so no close event comes.
         for (const uri of closed.flatMap(uriOf)) if (!isOpen(uri)) this.closed(uri);
         for (const uri of [...opened, ...closed].flatMap(uriOf)) {
-          // VS Code may keep a document for minutes after its tab, and a tail would go on asking.
+          // VS Code may keep a document for minutes after its tab closes, and a tail would keep
+          // polling.
           if (!tabUris().some((tab) => sameUri(tab, uri))) this.release(uri.toString());
           else if (this.documents.has(uri.toString())) this.files.changed(uri);
           for (const source of decodedAddress(uri)?.sources ?? []) this.logChanges.fire(source);
@@ -122,13 +124,13 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
     );
   }
 
-  /** What an open decoded document shows. */
   get(uri: vscode.Uri): DecodedView | undefined {
     return this.documents.get(uri.toString())?.view;
   }
 
   /**
-   * The logs of the views in tabs, each once. Only those whose places are the same in the document at their address.
+   * The distinct logs of all open views, limited to those whose positions match their source
+   * document.
    */
   logs(): readonly { readonly uri: vscode.Uri; readonly log: AuditLog }[] {
     const logs = new Map<string, { uri: vscode.Uri; log: AuditLog }>();
@@ -141,20 +143,16 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
     return [...logs.values()];
   }
 
-  /** The logs of an open view. */
   logsOf(uri: vscode.Uri): readonly SourceLog[] {
     return this.documents.get(uri.toString())?.logs ?? [];
   }
 
-  /** The addresses of the logs that a tab shows: its own, or those of a decoded view. */
+  /** The URIs of the logs in a tab: its own, or the sources of a decoded view. */
   sourcesOf(tab: vscode.Uri): readonly vscode.Uri[] {
     return sourcesOf(tab);
   }
 
-  /**
-   * A view of its logs as they are now, once the open document shows it too, so that lines of one are
-   * lines of the other.
-   */
+  /** Updates a view and waits for its document to catch up, so that their line numbers agree. */
   async current(uri: vscode.Uri): Promise<DecodedView | undefined> {
     const before = this.documents.get(uri.toString());
     const now = await this.read(uri);
@@ -166,12 +164,12 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
     return now.view;
   }
 
-  /** The open views of a log alone. Those of several keep their places by themselves when they grow. */
+  /** The open views of this log alone. `MergedPlaces` keeps the position in merged views. */
   ownViewsOf(source: vscode.Uri): readonly vscode.Uri[] {
     return this.viewsOf(source).filter((uri) => decodedAddress(uri)?.sources.length === 1);
   }
 
-  /** The open views that a log is part of. */
+  /** The open views that include a log. */
   private viewsOf(source: vscode.Uri): readonly vscode.Uri[] {
     return [...this.documents.keys()]
       .map((key) => vscode.Uri.parse(key, true))
@@ -189,14 +187,14 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
     if (known !== undefined && isOf(known, logs, columns)) return known;
     const making = this.making.get(key);
     if (making !== undefined && isOf(making, logs, columns)) return making.document;
-    // What is being made of an older text is of no use; who waits for it gets the new one.
+    // The running build is stale. Its callers get the new result.
     making?.abort.abort();
     const made = this.make(uri, address, logs, columns, since);
     this.making.set(key, made);
     return made.document;
   }
 
-  /** Logs whose HSMs are not known are told apart by the names of their files. */
+  /** File names distinguish logs whose HSMs are unknown. */
   private async named(
     uri: vscode.Uri,
     { sources, search }: DecodedAddress,
@@ -230,7 +228,7 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
     try {
       return await (await held).logs();
     } catch (error) {
-      this.release(view.toString()); // so that the next try reads again
+      this.release(view.toString()); // so that a retry reads again
       throw error;
     }
   }
@@ -295,14 +293,16 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
     ).dispose();
   }
 
-  /** Decodes a log anew when nobody has typed in it for a moment. */
+  /** Refreshes a log's views once typing pauses. */
   private refreshAtRest(source: vscode.Uri): void {
     if (source.scheme === decodedScheme || this.viewsOf(source).length === 0) return;
     clearTimeout(this.rests.get(source.toString()));
     this.refreshIn(source, restMs);
   }
 
-  /** Decodes a file anew that was written to, the later the longer that takes. It may never rest. */
+  /**
+   * Refreshes the views of a growing file. Throttled, not debounced: the writes may never pause.
+   */
   private refreshGrown(source: vscode.Uri): void {
     const key = source.toString();
     const views = this.viewsOf(source);
@@ -331,7 +331,7 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
     for (const uri of this.viewsOf(source)) this.files.changed(uri);
   }
 
-  /** Lets go of what no tab shows any more. A fetched stream serves its raw and its decoded tabs. */
+  /** Releases logs that no tab shows. The raw and decoded tabs of a stream share one fetch. */
   private closed(uri: vscode.Uri): void {
     this.places.forget(uri);
     this.release(uri.toString());
@@ -348,12 +348,11 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
   }
 }
 
-/** The logs that a document shows: itself, or those of a decoded view. */
+/** The sources of a decoded view, or else the URI itself. */
 function sourcesOf(uri: vscode.Uri): readonly vscode.Uri[] {
   return decodedAddress(uri)?.sources ?? [uri];
 }
 
-/** The address of what a tab shows as text; none for another one. */
 function uriOf({ input }: vscode.Tab): readonly vscode.Uri[] {
   return input instanceof vscode.TabInputText ? [input.uri] : [];
 }
@@ -370,7 +369,7 @@ function sameUri(one: vscode.Uri, other: vscode.Uri): boolean {
   return one.toString() === other.toString();
 }
 
-/** Whether a view is one of these logs, in these columns. */
+/** Whether a view was built from these logs and columns. */
 function isOf(
   shown: Pick<Making, 'logs' | 'columns'>,
   logs: readonly SourceLog[],

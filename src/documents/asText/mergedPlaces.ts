@@ -2,14 +2,14 @@ import * as vscode from 'vscode';
 import type { DecodedView, ShownEvent } from '../../audit/decoded/decodedView';
 import { unchangedRows, type UnchangedRows } from '../../audit/table/unchangedRows';
 
-/** What is selected of a line, by its event: the characters where it begins and where the cursor is. */
+/** A selection within an event's line: the columns of its anchor and its cursor. */
 interface Anchor {
   event: ShownEvent;
   readonly from: number;
   readonly to: number;
 }
 
-/** What an editor is to show of a newer view as it does of an older one. */
+/** The selections and scroll position to restore in an editor. */
 interface KeptEditor {
   readonly editor: vscode.TextEditor;
   selections: readonly (Anchor | undefined)[];
@@ -22,9 +22,8 @@ interface Pending {
 }
 
 /**
- * Keeps cursor and screen of the editors of merged views at their events. What comes into one of several logs
- * stands between the lines of the others: VS Code replaces all from the first to the last of it, and the
- * cursor with it.
+ * Keeps the cursor and scroll position on the same events when a merged view grows. New events land
+ * between existing lines, so VS Code replaces that whole stretch and loses the cursor.
  */
 export class MergedPlaces implements vscode.Disposable {
   private readonly pending = new Map<string, Pending>();
@@ -34,7 +33,7 @@ export class MergedPlaces implements vscode.Disposable {
     },
   );
 
-  /** Takes notice of a newer view, which the editors are about to show in the place of an older one. */
+  /** Call before the editors switch from the older view to the newer one. */
   replace(uri: vscode.Uri, older: DecodedView, newer: DecodedView): void {
     if (newer.logs.length < 2 || older.text === newer.text) return;
     const key = uri.toString();
@@ -54,7 +53,6 @@ export class MergedPlaces implements vscode.Disposable {
     if (kept.length > 0) this.pending.set(key, { view: newer, kept });
   }
 
-  /** No editor shows it any more. */
   forget(uri: vscode.Uri): void {
     this.pending.delete(uri.toString());
   }
@@ -66,7 +64,7 @@ export class MergedPlaces implements vscode.Disposable {
   private restore(document: vscode.TextDocument): void {
     const key = document.uri.toString();
     const pending = this.pending.get(key);
-    // A text between the two is followed by another change.
+    // An intermediate text: another change will follow.
     if (pending?.view.lineCount !== document.lineCount - 1) return;
     this.pending.delete(key);
     const { kept, view } = pending;
@@ -100,7 +98,7 @@ function keptOf(key: string, view: DecodedView): readonly KeptEditor[] {
       const top = editor.visibleRanges[0]?.start.line ?? 0;
       return {
         editor,
-        // A selection of several lines has others between them now: it stays as VS Code makes it.
+        // A multi-line selection may now span new lines, so leave it to VS Code.
         selections: editor.selections.every(({ isSingleLine }) => isSingleLine)
           ? editor.selections.map(({ anchor, active }) =>
               anchorAt(active.line, anchor.character, active.character),

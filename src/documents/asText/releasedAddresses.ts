@@ -10,18 +10,18 @@ import type { StreamAddress } from '../streams/streamAddress';
 import type { DecodedAddress } from './decodedAddress';
 import { rangeScheme, searchScheme } from './textSchemes';
 
-// Reads the addresses of tabs that version 0.1.0 opened. Nothing writes them any more.
+// Parses the URIs of tabs restored from version 0.1.0. Nothing creates them any more.
 
-/** A restored tail begins so long before its window, in ms. */
+/** A restored tail starts this long before the window opened, in ms. */
 const tailBack = 600_000;
 
-/** The search for the filter in an address; undefined where that is none. */
+/** Converts a URI's filter to a search; undefined if the filter is invalid. */
 export function releasedSearch(query: string): string | undefined {
   const filter = parseFilter(query);
   return filter && searchOfFilter(filter);
 }
 
-/** A tail is the text of its cluster's explorer. */
+/** A tail is restored as the text view of its cluster's explorer. */
 export function tailAddress({ query }: vscode.Uri): DecodedAddress | undefined {
   const { connection, logGroup, stream, filter = '' } = membersOf(query);
   const search = releasedSearch(filter);
@@ -50,12 +50,12 @@ export function rangeAddress({ scheme, query }: vscode.Uri): RangeAddress | unde
   return source && { source, span: { from: Number(from), to: Number(to) } };
 }
 
-/** What a search found in one stream. */
+/** The results of a search in one stream. */
 export interface FoundAddress extends Required<StreamAddress> {
-  /** The stream that was searched; undefined for all of the cluster. */
+  /** The stream that was searched; undefined for the whole cluster. */
   readonly searched: string | undefined;
   readonly query: SearchQuery;
-  /** What the result is kept under. */
+  /** The key of the stored result. */
   readonly key: string;
 }
 

@@ -13,24 +13,21 @@ import { eventTexts } from '../streams/fetchedLog';
 import type { FindSource } from '../streams/streamDocuments';
 import { type FoundAddress, searchAddress, rangeAddress } from './releasedAddresses';
 
-/** So many texts are kept in memory. */
+/** The number of texts cached in memory. */
 const mostKept = 32;
-/** VS Code gives no text of more than 50 MB to an extension. */
+/** VS Code hides documents over 50 MB from extensions. */
 const mostCharacters = 45_000_000;
 
 interface Excerpt extends FileContent {
   readonly missing?: string | undefined;
 }
 
-/** Restores the tabs of version 0.1.0 that hold raw events: a time range of a file, and what a search found. */
+/** Restores the raw tabs of version 0.1.0: time ranges of files and search results. */
 export class ReleasedDocuments implements FileContents, vscode.Disposable {
   private readonly excerpts = new RecentlyUsed<Promise<Excerpt>>(mostKept);
   readonly files: ReadonlyFiles;
 
-  /**
-   * @param kept reads a result from the disk
-   * @param report takes every error, for the log
-   */
+  /** @param kept reads a stored result from disk */
   constructor(
     private readonly findSource: FindSource,
     private readonly kept: (address: FoundAddress) => Promise<KeptSearch | undefined>,
@@ -94,8 +91,8 @@ export class ReleasedDocuments implements FileContents, vscode.Disposable {
 }
 
 /**
- * The events of a range in the order of the file, with what stands between those that follow each other.
- * One without a time counts to the event before it.
+ * The events of a range in file order, including the text between consecutive ones. An event
+ * without a time goes with the previous event.
  */
 function textOf(file: IndexedFile, { from, to }: TimeSpan): string {
   const { table } = file.log;

@@ -1,24 +1,23 @@
-/** How long a log that changes rests before it is read anew, in ms. */
+/** The minimum delay before a changed log is reloaded. */
 export const restMs = 300;
 
-/** A file that grows all the time is read and decoded anew for a fifth of it at most. */
+/** Spend at most a fifth of the time reloading a file that keeps growing. */
 const share = 5;
 
-/** What seemed to take longer was interrupted: the machine slept. In ms. */
+/** A build that appears to need more was interrupted by system sleep. */
 const mostRestMs = 30_000;
 
-/** When a view was made, in Unix ms: from the reading of its logs to its text. */
+/** The start and end of a view's build, including reading its logs, in Unix ms. */
 export interface MadeIn {
   readonly since: number;
   readonly until: number;
 }
 
 /**
- * How long to wait, in ms, before views of a file that was written to are made anew.
- *
- * @param made when each of them was made the last time
- * @param begun when the last making of them began, which may not be done yet; undefined for none since those
- * @param now both in Unix ms
+ * The delay in ms before the views of a changed file are rebuilt.
+ * @param made the last completed build of each view
+ * @param begun the start of a later build, which may still be running, in Unix ms
+ * @param now Unix ms
  */
 export function restBeforeReading(
   made: readonly MadeIn[],

@@ -13,14 +13,13 @@ import { streamAddress } from '../streams/streamAddress';
 import type { StreamDocuments } from '../streams/streamDocuments';
 import { rangeAddress } from './releasedAddresses';
 
-/** A log and the address of its text. */
 export interface SourceLog extends NamedLog {
   readonly source: vscode.Uri;
-  /** Whether the explorer's reader made it, rather than a document of the editor. */
+  /** Whether it comes from the explorer's reader rather than a document. */
   readonly isExplored?: boolean;
   /**
-   * Of a patchy log, the part around the searched time that has every event.
-   * @throws HumanError where that time was not read whole
+   * For a log with unread ranges, the fully read part around the searched time.
+   * @throws HumanError if that time was not fully read
    */
   readonly unbroken?: () => SourceLog;
 }
@@ -30,20 +29,20 @@ function streamName(source: vscode.Uri): string | undefined {
   return streamAddress(source)?.stream ?? namesIn(file.path).stream ?? hsmIdIn(baseName(source));
 }
 
-/** The logs of what the editor can show as a document: streams, and files of text up to 50 MB. */
+/** Indexes the logs that VS Code can open as documents: streams, and text files up to 50 MB. */
 export class SourceLogs {
   private readonly logs = new Map<string, AuditLog>();
-  /** The newest text of each stream, and its log when it is made. */
+  /** The latest text of each stream and the promise of its index. */
   private readonly indexing = new Map<
     string,
     { readonly text: string; readonly log: Promise<AuditLog> }
   >();
-  /** What was found out of each text that is shown. */
+  /** The cache of `unwrapped`. */
   private readonly containers = new WeakMap<AuditLog, UnwrappedLog | undefined>();
 
   /**
-   * @param readOpen gives the log of an open document; undefined where that is closed meanwhile
-   * @param missingOf says what a search that was cut off did not search
+   * @param readOpen returns an open document's log, or undefined if it closes meanwhile
+   * @param missingOf describes what a truncated search left out
    */
   constructor(
     private readonly streams: StreamDocuments,
@@ -52,9 +51,9 @@ export class SourceLogs {
   ) {}
 
   /**
-   * A log as it is now: what the editor shows, unsaved changes too, or else what is stored.
-   *
-   * @returns undefined for a file that the editor gives no text of: large, compressed, a folder, or gone
+   * Reads a log from its open document, including unsaved changes, or else from storage.
+   * @returns undefined if VS Code cannot open it as text: too large, compressed, a folder or
+   * missing
    */
   async open(source: vscode.Uri): Promise<SourceLog | undefined> {
     const log = await this.log(source);
@@ -68,7 +67,7 @@ export class SourceLogs {
     return { source, log: events, name, cluster, rawOffset, placeOf, notes: readingNotes(reading) };
   }
 
-  /** The events of JSON or CSV, unwrapped once a text; undefined for a text that is a log itself. */
+  /** Extracts the events from JSON or CSV; undefined for a plain log. */
   private unwrapped(log: AuditLog): UnwrappedLog | undefined {
     if (!this.containers.has(log)) {
       this.containers.set(log, unwrappedLog(log.text, { gunzip: recordGunzip }));
@@ -76,12 +75,11 @@ export class SourceLogs {
     return this.containers.get(log);
   }
 
-  /** What a log's HSM is called, as far as its address, its file's name or a folder of that says it. */
+  /** The name of a log's HSM, if its URI, file name or folder reveals it. */
   nameOf(source: vscode.Uri): string | undefined {
     return streamName(source);
   }
 
-  /** Lets go of a log that nothing shows any more. */
   forget(source: vscode.Uri): void {
     this.logs.delete(source.toString());
     this.indexing.delete(source.toString());
@@ -97,7 +95,7 @@ export class SourceLogs {
     if (shown !== undefined) return shown;
     let document: vscode.TextDocument;
     try {
-      // Not the bytes: the editor knows the file's encoding.
+      // Open it as a document because VS Code knows the file's encoding.
       document = await vscode.workspace.openTextDocument(source);
     } catch (error) {
       if (source.scheme === 'file') return undefined;
@@ -107,8 +105,8 @@ export class SourceLogs {
   }
 
   /**
-   * The same log for all that ask for the same text, also while it is indexed. Of one that has grown the new
-   * part is indexed, in slices: hovers and keys elsewhere do not wait for it.
+   * Callers with the same text share one index. If the text has grown, only the new part is
+   * indexed, in slices so that the editor stays responsive.
    */
   private indexed(source: vscode.Uri, text: string): Promise<AuditLog> {
     const key = source.toString();
@@ -120,7 +118,7 @@ export class SourceLogs {
     });
     this.indexing.set(key, { text, log });
     log.catch(() => {
-      // Tried anew by the next who asks.
+      // Let the next caller retry.
       if (this.indexing.get(key)?.log === log) this.indexing.delete(key);
     });
     return log;

@@ -1,16 +1,15 @@
 import * as vscode from 'vscode';
 
 /**
- * Watches the files behind decoded views. An open document follows its file by itself, but a file may have
- * none: VS Code lets go of one that no tab shows, and gives none of a large or a compressed file.
+ * Watches the source files of decoded views. Document events are not enough: VS Code drops
+ * documents without a tab, and has none for large or compressed files.
  */
 export class SourceWatch implements vscode.Disposable {
   private readonly watches = new Map<string, vscode.Disposable>();
 
-  /** @param changed takes a source whose file is another one now */
   constructor(private readonly changed: (source: vscode.Uri) => void) {}
 
-  /** Watches these from now on, and no others. */
+  /** Replaces the set of watched files. */
   watch(sources: readonly vscode.Uri[]): void {
     const files = new Map(
       sources.flatMap((source) =>
@@ -38,7 +37,7 @@ export class SourceWatch implements vscode.Disposable {
 
 /** Calls back when a file is written to or replaced. */
 export function watchFile(file: vscode.Uri, changed: () => void): vscode.Disposable {
-  // All of the folder: a name may hold what means something else in a pattern.
+  // Watch the whole folder: the file name may contain glob characters.
   const pattern = new vscode.RelativePattern(vscode.Uri.joinPath(file, '..'), '*');
   const watcher = vscode.workspace.createFileSystemWatcher(pattern, false, false, true);
   const look = (uri: vscode.Uri): void => {

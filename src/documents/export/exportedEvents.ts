@@ -10,25 +10,23 @@ import { searchAddress } from '../asText/releasedAddresses';
 import { streamAddress } from '../streams/streamAddress';
 import type * as vscode from 'vscode';
 
-/** The forms that events are exported in. `ndjson-who` is version 2 of JSON lines: with who sent each command. */
+/** `ndjson-who` is version 2 of JSON lines, which adds who sent each command. */
 export type ExportFormat = 'raw' | 'ndjson' | 'ndjson-who' | 'csv';
 
-/** Events to export, in their order. */
+/** The events to export, in order. */
 export interface EventList {
-  /** Where each log is. */
+  /** The URI of each log. */
   readonly sources: readonly vscode.Uri[];
   readonly logs: readonly NamedLog[];
   readonly events: readonly ShownEvent[];
 }
 
-/** How many events make a piece of a file: about a millisecond of work. */
+/** Events per chunk: about a millisecond of work. */
 const pieceLength = 128;
 
 /**
- * The text of an export, piece by piece. Each piece says how many events are in the file with it.
- *
- * Raw text is as stored, event by event with a blank line behind each; what stands between events, or a
- * container around them, is not in it.
+ * Yields an export in chunks, each with the number of events done so far. The raw format has each
+ * event as stored plus a blank line, without containers or text between events.
  */
 export function* exportPieces(
   list: EventList,
@@ -72,7 +70,7 @@ function exportedText(
   }
 }
 
-/** An event as its log has it, and a blank line, with the line ends that the log has. */
+/** The stored event plus a blank line, using the log's line endings. */
 function storedText({ table, content }: AuditLog, start: number | undefined, row: number): string {
   const end = table.end(row);
   const own = content.slice(start ?? table.start(row), end);
@@ -80,7 +78,7 @@ function storedText({ table, content }: AuditLog, start: number | undefined, row
   return `${own}${isWindows ? '\r\n\r\n' : '\n\n'}`;
 }
 
-/** What the event itself does not say: its HSM, its cluster and its place. */
+/** An event's HSM, cluster and location, which its text does not include. */
 export function originOf(
   { sources, logs }: Pick<EventList, 'sources' | 'logs'>,
   { log: number, row }: ShownEvent,

@@ -1,22 +1,19 @@
-/** Anything with a path whose parts slashes part, as a URI. */
+/** Anything with a slash-separated path, such as a URI. */
 interface Addressed {
   readonly path: string;
 }
 
-/** The last part of an address: what its tab is called. */
+/** The last path segment, which is the tab's title. */
 export function baseName({ path }: Addressed): string {
   return path.slice(path.lastIndexOf('/') + 1);
 }
 
-/** The same without what says of which kind it is: `logins` of `logins.cwli`. */
+/** The base name without its extension: `logins` for `logins.cwli`. */
 export function bareName(address: Addressed): string {
   return baseName(address).replace(/\.\w+$/, '');
 }
 
-/**
- * What several addresses are called side by side: the last part of each, and of those that are alike
- * there as many folders before it as tell them apart.
- */
+/** Base names, each with as many parent folders as it takes to be unique. */
 export function distinctNames(addresses: readonly Addressed[]): readonly string[] {
   const parts = addresses.map(({ path }) => path.split('/').filter((part) => part !== ''));
   const nameOf = (one: readonly string[], length: number): string => one.slice(-length).join('/');

@@ -2,15 +2,15 @@ import * as vscode from 'vscode';
 import type { ReadonlyFiles } from './readonlyFiles';
 
 /**
- * Stands in for the files of a scheme until one of them is wanted: VS Code asks for their provider when
- * it starts, and for a file only when a tab shows one.
+ * A proxy that loads a scheme's provider on first use. VS Code needs a provider at startup, but
+ * reads a file only when a tab shows it.
  */
 export class LazyFiles implements vscode.FileSystemProvider, vscode.Disposable {
   private readonly changes = new vscode.EventEmitter<vscode.FileChangeEvent[]>();
   readonly onDidChangeFile = this.changes.event;
   private subscription: vscode.Disposable | undefined;
 
-  /** @param load gives the files of the scheme; the same ones each time */
+  /** @param load must return the same instance each time */
   constructor(
     private readonly scheme: string,
     private readonly load: () => Promise<ReadonlyFiles>,
@@ -59,9 +59,9 @@ export class LazyFiles implements vscode.FileSystemProvider, vscode.Disposable {
       files.onDidChangeFile((events) =>
         this.changes.fire(events.filter(({ uri }) => uri.scheme === this.scheme)),
       ),
-      // VS Code reads a file that comes to the screen beside what a change makes it read. If the older
-      // text is there first, it shows that and drops the newer one. So whatever it shows is followed by
-      // a second announcement; where nothing is missing, it asks for the time of the file alone.
+      // Revealing a tab and a change event can start two concurrent reads. If the older text
+      // arrives first, VS Code drops the newer one. So announce a change again after every update;
+      // if the text is current, that costs only a `stat`.
       vscode.workspace.onDidChangeTextDocument(({ contentChanges, document: { uri } }) => {
         if (uri.scheme !== this.scheme || contentChanges.length === 0) return;
         this.changes.fire([{ type: vscode.FileChangeType.Changed, uri }]);

@@ -1,25 +1,22 @@
 import * as vscode from 'vscode';
 import { HumanError } from '../../sources/humanError';
 
-/** Makes the files of a scheme. */
+/** Supplies the content of a scheme's files. */
 export interface FileContents {
-  /**
-   * The text of a file.
-   * @returns undefined for an address that names a folder
-   */
+  /** @returns undefined if the URI is a folder */
   read(uri: vscode.Uri): Promise<FileContent | undefined>;
 }
 
 export interface FileContent {
   readonly text: string;
-  /** Unix ms; grows with each change of the text. */
+  /** Unix ms; must increase with every change. */
   readonly changed: number;
 }
 
 /**
- * A read-only file system over texts that are made on demand. Virtual files rather than a text
- * provider: their tabs survive a reload, can be saved, compared and searched, and a text that grew
- * reaches the editor as a small edit, so that cursor and scroll position stay.
+ * A read-only file system over generated texts. Unlike with a text content provider, tabs survive a
+ * reload and can be saved, compared and searched, and growth reaches the editor as a small edit
+ * that keeps the cursor and scroll position.
  */
 export class ReadonlyFiles implements vscode.FileSystemProvider, vscode.Disposable {
   private readonly changes = new vscode.EventEmitter<vscode.FileChangeEvent[]>();
@@ -30,13 +27,12 @@ export class ReadonlyFiles implements vscode.FileSystemProvider, vscode.Disposab
     { readonly changed: number; readonly size: number }
   >();
 
-  /** @param report takes every error, for the log */
   constructor(
     private readonly contents: FileContents,
     private readonly report: (error: unknown) => void,
   ) {}
 
-  /** Tells the editors that a file has another text now. */
+  /** Notifies editors that a file has changed. */
   changed(uri: vscode.Uri): void {
     this.changes.fire([{ type: vscode.FileChangeType.Changed, uri }]);
   }
@@ -89,7 +85,7 @@ export class ReadonlyFiles implements vscode.FileSystemProvider, vscode.Disposab
     this.changes.dispose();
   }
 
-  /** The length in bytes, counted once a content: a text may be long, and is asked for often. */
+  /** The size in bytes. Cached because texts are long and `stat` is frequent. */
   private size(content: FileContent): number {
     const { changed } = content;
     const known = this.sizes.get(content);
@@ -104,7 +100,7 @@ export class ReadonlyFiles implements vscode.FileSystemProvider, vscode.Disposab
       return await this.contents.read(uri);
     } catch (error) {
       this.report(error);
-      // VS Code shows this sentence in the place of the text.
+      // VS Code shows this message instead of the text.
       if (error instanceof HumanError) throw vscode.FileSystemError.Unavailable(error.message);
       throw error;
     }

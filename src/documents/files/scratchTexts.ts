@@ -3,10 +3,9 @@ import { fileName } from '../../audit/text/fileName';
 import { temporaryFile } from '../../sources/files/temporaryFile';
 
 /**
- * Puts a text into a private temporary file, which is deleted when its last tab closes. Unlike an untitled document it
- * has a name, and closes without a question.
- *
- * @param report takes an error of the deletion
+ * Writes a private temporary file that is deleted when its last tab closes. Unlike an untitled
+ * document, it has a name and closes without a prompt.
+ * @param report called if the deletion fails
  */
 export async function scratchText(
   name: string,

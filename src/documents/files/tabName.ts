@@ -4,10 +4,9 @@ import { printable } from '../../audit/text/printable';
 import { distinctNames } from './baseName';
 
 /**
- * Words as one part of an address, of which a tab shows the last: they hold no slash, hide nothing, and
- * nothing in them is drawn as an icon. Only for people to read; the query of the address says what it is of.
- *
- * @param limit in characters; longer words are cut and say so
+ * Makes untrusted text safe as a tab's title, the last segment of a path: no slashes, invisible
+ * characters or icons. For display only; the URI's query identifies the content.
+ * @param limit in characters; longer text is visibly truncated
  */
 export function tabName(words: string, limit = 520): string {
   return printable(words, limit).replace(/[/\\]/g, '_').replaceAll('$(', '$ (');
@@ -18,13 +17,13 @@ export function logPath(source: vscode.Uri): string {
   return source.path.replace(/\.(hsmaudit|log|txt|jsonl?|ndjson|csv|gz)$/i, '');
 }
 
-/** How many logs a merged view's name tells. */
+/** The number of logs named in a merged view's title. */
 const named = 2;
 
-/** What the tab of several logs is called. */
+/** The tab title for several logs. */
 export function mergedName(sources: readonly vscode.Uri[]): string {
   const words = distinctNames(sources.map((source) => ({ path: logPath(source) })));
-  // The time range of streams stands behind a blank, and is mostly one.
+  // A stream's time range follows a space and is usually the same for all.
   const range = /(?: .*)?$/.exec(words[0] ?? '')?.[0] ?? '';
   const isOne = range !== '' && words.every((word) => word.endsWith(range));
   const names = words

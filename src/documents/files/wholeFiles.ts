@@ -1,6 +1,5 @@
 import * as vscode from 'vscode';
 
-/** Puts pieces together. */
 export function joinedBytes(pieces: readonly Uint8Array[]): Uint8Array {
   const bytes = new Uint8Array(pieces.reduce((sum, { length }) => sum + length, 0));
   let at = 0;
@@ -12,8 +11,8 @@ export function joinedBytes(pieces: readonly Uint8Array[]): Uint8Array {
 }
 
 /**
- * Writes a file whole or not at all: under another name first, then under its own. A file of that
- * name is replaced, as the save dialog has asked.
+ * Writes a file atomically, through a temporary name. Overwrites, since the save dialog has already
+ * confirmed that.
  */
 export async function writeWhole(uri: vscode.Uri, bytes: Uint8Array): Promise<void> {
   await wholeOrNothing(uri, async (unfinished) => {
@@ -22,8 +21,7 @@ export async function writeWhole(uri: vscode.Uri, bytes: Uint8Array): Promise<vo
 }
 
 /**
- * Writes a folder with files whole or not at all.
- *
+ * Writes a folder atomically.
  * @param files by name
  */
 export async function writeWholeFolder(
@@ -52,7 +50,7 @@ async function wholeOrNothing(
     try {
       await vscode.workspace.fs.delete(unfinished, { recursive: true });
     } catch {
-      // It may not have been made at all; the first error is the one to tell.
+      // It may not exist. Report the original error.
     }
     throw error;
   }

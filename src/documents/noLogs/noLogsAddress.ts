@@ -4,13 +4,13 @@ import { noLogsScheme } from './noLogsScheme';
 
 const extension = '.md';
 
-/** The log group that a report is on, and the connection it is looked for by. */
+/** The log group to diagnose and its connection. */
 export interface NoLogsAddress {
   readonly connection: string;
   readonly logGroup: string;
 }
 
-/** The address as a URI; its query says all, so that the tab survives a reload. */
+/** The query holds the whole address, so the tab survives a reload. */
 export function noLogsUri({ connection, logGroup }: NoLogsAddress): vscode.Uri {
   const name = logGroup.slice(logGroup.lastIndexOf('/') + 1);
   return vscode.Uri.from({
@@ -20,7 +20,7 @@ export function noLogsUri({ connection, logGroup }: NoLogsAddress): vscode.Uri {
   });
 }
 
-/** The address of such a URI; undefined for any other, a folder of one among them. */
+/** Parses a report's URI; undefined for any other URI, including its folders. */
 export function noLogsAddress({ scheme, path, query }: vscode.Uri): NoLogsAddress | undefined {
   if (scheme !== noLogsScheme || !path.endsWith(extension)) return undefined;
   const parts = new URLSearchParams(query);

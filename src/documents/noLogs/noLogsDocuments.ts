@@ -10,16 +10,15 @@ import { noLogsAddress, type NoLogsAddress } from './noLogsAddress';
 import { ReadonlyFiles, type FileContent, type FileContents } from '../files/readonlyFiles';
 import type { FindSource } from '../streams/streamDocuments';
 
-/** The reports on why a cluster has no logs, as the Markdown files of the scheme `cloudhsm-no-logs`. */
+/** Serves the "Why Are There No Logs?" reports as `cloudhsm-no-logs` Markdown files. */
 export class NoLogsDocuments implements FileContents, vscode.Disposable {
   private readonly reports = new Map<string, Promise<FileContent>>();
   private readonly subscription: vscode.Disposable;
   readonly files: ReadonlyFiles;
 
   /**
-   * @param findConnection undefined for the sample
+   * @param findConnection returns undefined for the sample
    * @param clock Unix ms
-   * @param report takes every error, for the log
    */
   constructor(
     private readonly findSource: FindSource,
@@ -39,14 +38,14 @@ export class NoLogsDocuments implements FileContents, vscode.Disposable {
     return this.reports.get(uri.toString()) ?? this.check(uri);
   }
 
-  /** Checks anew, and shows it wherever the report is open. */
+  /** Reruns the checks and updates the open report. */
   async check(uri: vscode.Uri, signal?: AbortSignal): Promise<FileContent> {
     const address = noLogsAddress(uri);
     if (address === undefined) throw new Error(`No report has the address ${uri.toString()}.`);
     const key = uri.toString();
     const checking = this.reportOn(address, signal);
     this.reports.set(key, checking);
-    // The caller sees the error; the next try asks anew.
+    // The caller sees the error; the next call retries.
     checking.catch(() => this.reports.delete(key));
     const report = await checking;
     this.files.changed(uri);
@@ -79,7 +78,10 @@ export class NoLogsDocuments implements FileContents, vscode.Disposable {
   }
 }
 
-/** Unix ms: the sample's time stands still. Undefined where nothing tells it; the steps say why themselves. */
+/**
+ * The source's time in Unix ms (the sample's clock is frozen). Undefined on failure, which the
+ * checks report themselves.
+ */
 async function healthTime(source: LogSource): Promise<number | undefined> {
   try {
     return (await source.health?.())?.now();
@@ -88,7 +90,7 @@ async function healthTime(source: LogSource): Promise<number | undefined> {
   }
 }
 
-/** A report as Markdown. Names in it come from outside: everything is escaped. */
+/** Renders a report as Markdown. Names are untrusted, so everything is escaped. */
 export function reportText(
   name: string,
   connection: string,
@@ -126,7 +128,7 @@ function outcomeWord(outcome: CheckOutcome): string {
   }
 }
 
-/** A fence that is longer than any in the text cannot be ended by it. */
+/** The fence is longer than any run of backticks in the text, so the text cannot close it. */
 function codeBlock(text: string): string {
   const shown = printable(text, 2048);
   const longest = Math.max(0, ...[...shown.matchAll(/`+/g)].map(([run]) => run.length));

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { HumanError } from '../../sources/humanError';
 
-/** What is said of an event that was there once, and is not found in its stream. */
+/** The error for an event that has disappeared from its stream. */
 export function eventGone(): HumanError {
   return new HumanError(
     vscode.l10n.t(

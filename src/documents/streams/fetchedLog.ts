@@ -4,40 +4,41 @@ import type { TimeRange } from '../../sources/timeRange';
 import type { StreamAddress } from './streamAddress';
 
 /**
- * A stream, or a time range of one, as far as it is fetched. Each event's text is kept as stored; a
- * blank line parts one from the next.
+ * The fetched part of a stream or time range. Events are kept as stored, separated by blank lines.
  */
 export interface FetchedLog {
   readonly address: StreamAddress;
   readonly text: string;
-  /** How many events are here. */
   readonly eventCount: number;
-  /** Whether it ends at the two times of a range, whatever the stream has. */
+  /** Whether it is limited to a time range. */
   readonly isRange: boolean;
-  /** Whether there may be events before the oldest one that is here. */
+  /** Whether older events may exist. */
   readonly hasOlder: boolean;
-  /** What was asked for and is not here, in a sentence. */
+  /** A sentence describing what could not be fetched. */
   readonly missing: string | undefined;
-  /** Whether its connection leads elsewhere now than to where the text came from. */
+  /** Whether the connection has changed since the fetch. */
   readonly isOutdated: boolean;
-  /** Unix ms of the last change of the text. */
+  /** When the text last changed, in Unix ms. */
   readonly changed: number;
-  /** Fetches what is shown first, once. Later calls wait for the same fetch. */
+  /** Does the initial fetch. Later calls wait for the same one. */
   load(signal?: AbortSignal, onProgress?: (progress: FetchProgress) => void): Promise<void>;
-  /** @returns how many events came before those that were here */
+  /** @returns the number of events prepended */
   loadOlder(signal?: AbortSignal): Promise<number>;
-  /** @returns how many events came behind or between those that were here */
+  /** @returns the number of events appended or inserted */
   loadNewer(signal?: AbortSignal): Promise<number>;
   /**
-   * Asks again for a part that is here: events may have come later than anybody waited for them.
-   * @returns how many events came
+   * Refetches a time range to pick up events that were delivered late.
+   * @returns the number of new events
    */
   fetchAgain(part: TimeRange, signal?: AbortSignal): Promise<number>;
-  /** No tab shows it any more: the next window begins anew, also where a fetch is still under way. */
+  /**
+   * Call when its last tab closes. The next window will not restore it, even if a fetch is still
+   * running.
+   */
   close(): void;
 }
 
-/** Events as a document shows them. */
+/** Joins events with blank lines. */
 export function eventTexts(events: readonly StoredEvent[]): string {
   return events
     .map(({ message }) => (message.endsWith('\n') ? `${message}\n` : `${message}\n\n`))

@@ -21,7 +21,7 @@ export class FetchedRange implements FetchedLog {
   changed = 0;
 
   /**
-   * @param source gives the connection's source when it is needed
+   * @param source resolves the connection on demand
    * @param clock Unix ms
    */
   constructor(
@@ -43,7 +43,7 @@ export class FetchedRange implements FetchedLog {
     return this.notRead;
   }
 
-  /** What lies before the range counts: a check may not take its first event for the stream's. */
+  /** Includes events before the range, so that checks do not mistake its start for the stream's. */
   get hasOlder(): boolean {
     return this.address.range.from > 0 || this.notRead !== undefined;
   }
@@ -52,7 +52,7 @@ export class FetchedRange implements FetchedLog {
     try {
       return this.origin !== this.source();
     } catch {
-      return true; // the connection is gone; whoever fetches is told so
+      return true; // the connection was removed; the next fetch reports that
     }
   }
 
@@ -64,12 +64,12 @@ export class FetchedRange implements FetchedLog {
     });
   }
 
-  /** A range has its ends; older events are those of another one. */
+  /** A range never grows past its start. */
   loadOlder(): Promise<number> {
     return Promise.resolve(0);
   }
 
-  /** Asks again for what is missing, and for what may have come since. */
+  /** Retries what is missing and picks up late events. */
   loadNewer(signal?: AbortSignal): Promise<number> {
     return this.inTurn(async () => {
       const before = this.count;
@@ -94,14 +94,13 @@ export class FetchedRange implements FetchedLog {
     });
   }
 
-  /** Its address says all that the next window shows. */
   close(): void {
-    // and nothing of it is remembered
+    // Nothing to forget: a range is restored from its URI alone.
   }
 
   private inTurn<Result>(fetch: () => Promise<Result>): Promise<Result> {
     const turn = this.loading.then(fetch);
-    this.loading = turn.catch(() => undefined); // the caller sees the error; the next turn goes on
+    this.loading = turn.catch(() => undefined); // the caller sees the error; the queue continues
     return turn;
   }
 
@@ -120,7 +119,7 @@ export class FetchedRange implements FetchedLog {
       ...(signal !== undefined && { signal }),
       ...(onProgress !== undefined && { onProgress }),
     });
-    // Nothing came at all: the reason is told in place of an empty document.
+    // Show the error rather than an empty document.
     const [first] = unread;
     if (events.length === 0 && first?.reason !== undefined) throw first.reason;
     [this.notRead] = unreadWords(unread);

@@ -18,18 +18,21 @@ import type { StreamAddress } from './streamAddress';
 import type { StreamStore } from './streamStore';
 import { StreamText } from './streamText';
 
-/** How many events are asked for first: a few screens. To transfer and decode more takes as long as its round trip. */
+/**
+ * The size of the first page: a few screens. Transferring and decoding more takes as long as
+ * another round trip.
+ */
 export const firstEvents = 250;
 
 /**
- * A stream from its newest events on, with older and newer ones as they are asked for. Its pages are
- * kept, so that it is there again, as far as it was shown, when its window is reloaded.
+ * A stream that opens at its newest events and loads older and newer ones on demand. Pages are
+ * spooled so that a window reload restores what was shown.
  */
 export class FetchedStream implements FetchedLog {
   private fetched = new StreamText();
-  /** What is older than the events that are here. */
+  /** The unread time before the oldest fetched event. */
   private olderGap: Gap = gapOf(allTime);
-  /** The service's place of the page before; undefined where it is found by its time. */
+  /** The pagination token for the previous page; undefined to request it by time. */
   private olderPlace: string | undefined;
   private loading: Promise<unknown> = Promise.resolve();
   private loaded = false;
@@ -38,11 +41,10 @@ export class FetchedStream implements FetchedLog {
   readonly isRange = false;
   /** Where the text came from; undefined before the first fetch. */
   private origin: LogSource | undefined;
-  /** Unix ms of the last change of the text. */
   changed = 0;
 
   /**
-   * @param source gives the connection's source when it is needed
+   * @param source resolves the connection on demand
    * @param clock Unix ms
    */
   constructor(
@@ -56,7 +58,6 @@ export class FetchedStream implements FetchedLog {
     return this.fetched.text;
   }
 
-  /** How many events have been fetched. */
   get eventCount(): number {
     return this.fetched.eventCount;
   }
@@ -65,18 +66,16 @@ export class FetchedStream implements FetchedLog {
     return this.notRead;
   }
 
-  /** Whether the stream may have events before the oldest one that is here. */
   get hasOlder(): boolean {
     return !isClosed(this.olderGap);
   }
 
-  /** Whether its connection leads elsewhere now than to where the text came from. */
   get isOutdated(): boolean {
     return this.origin !== this.currentSource();
   }
 
   /**
-   * Fetches the newest page, once; or what an earlier window showed, and what has come since. Later
+   * Fetches the newest page, or restores what the previous window showed plus newer events. Later
    * calls wait for the same fetch.
    */
   load(signal?: AbortSignal, onProgress?: (progress: FetchProgress) => void): Promise<void> {
@@ -96,9 +95,8 @@ export class FetchedStream implements FetchedLog {
   }
 
   /**
-   * Fetches the page before the oldest event that is here. Where the first event of the stream is here
-   * already, nothing is asked for.
-   * @returns how many events came; 0 at the start of the stream
+   * Fetches the previous page, unless the start of the stream is already loaded.
+   * @returns the number of new events
    */
   loadOlder(signal?: AbortSignal): Promise<number> {
     return this.inTurn(async () => {
@@ -109,11 +107,10 @@ export class FetchedStream implements FetchedLog {
   }
 
   /**
-   * Fetches what has come since, to the end of the stream or, of one that is busy, as near to it as reading
-   * brings it. Asks by time, so that it does not matter how
-   * long ago the last fetch was; an event that was delivered up to a minute late comes to its place.
-   * The pages that came before a failure stay.
-   * @returns how many events came
+   * Fetches to the end of the stream, or as close as it can get on a busy one. Requests by time, so
+   * no token can expire and events up to a minute late are inserted in order. Pages fetched before
+   * a failure are kept.
+   * @returns the number of new events
    */
   loadNewer(signal?: AbortSignal): Promise<number> {
     return this.inTurn(async () => {
@@ -159,16 +156,16 @@ export class FetchedStream implements FetchedLog {
     this.store.shown.forget(this.address);
   }
 
-  /** One fetch after another, so that no page is asked for twice. */
+  /** Serialises fetches so that no page is requested twice. */
   private inTurn<Result>(fetch: () => Promise<Result>): Promise<Result> {
     const turn = this.loading.then(fetch);
-    this.loading = turn.catch(() => undefined); // the caller sees the error; the next turn goes on
+    this.loading = turn.catch(() => undefined); // the caller sees the error; the queue continues
     return turn;
   }
 
   /**
-   * Shows what the stream has from a time on, unless that is nothing or more than a document can show
-   * (`canShow`). What is kept is not asked for again.
+   * Loads the stream from a given time, unless the result is empty or too large (`canShow`).
+   * Spooled ranges are not refetched.
    */
   private async restore(
     from: number,
@@ -191,13 +188,13 @@ export class FetchedStream implements FetchedLog {
     return read;
   }
 
-  /** Adds the first page with events before those that are here, if there is one. */
+  /** Prepends the next older page that has events, if any. */
   private async addPage(signal: AbortSignal | undefined): Promise<void> {
     try {
       await this.addFrom(this.olderPlace, signal);
     } catch (error) {
       if (!(error instanceof HumanError) || error.nature !== 'placeLost') throw error;
-      // The service knows a place for a day only.
+      // Pagination tokens expire after a day.
       this.olderPlace = undefined;
       await this.addFrom(undefined, signal);
     }
@@ -212,7 +209,7 @@ export class FetchedStream implements FetchedLog {
     let readAt = this.clock();
     const size = this.eventCount === 0 ? { pageEvents: firstEvents } : {};
     for await (const page of this.pages({ direction: 'older', ...begin, ...size }, signal)) {
-      // By time, the millisecond at the edge comes again.
+      // A request by time returns the boundary millisecond again.
       if (byTime && this.olderPlace === undefined) gap.high.pending = [];
       this.olderPlace = page.next;
       const events = fresh(page.events);
@@ -224,14 +221,14 @@ export class FetchedStream implements FetchedLog {
     }
   }
 
-  /** Takes a page as read, and keeps it for the next window. */
+  /** Marks a page as read and spools it. */
   private keep(gap: Gap, side: GapSide, page: EventPage, readAt: number): void {
     const taken = takePage(gap, side, page);
     const kept = { stream: this.stream, ...taken, readAt: this.serviceTime(readAt) };
     this.store.keep(this.address.connection, kept);
   }
 
-  /** @param time by this machine's clock, Unix ms */
+  /** @param time local clock, Unix ms */
   private serviceTime(time: number): number {
     return time + (this.origin?.clockAhead ?? 0);
   }
@@ -244,7 +241,9 @@ export class FetchedStream implements FetchedLog {
     return this.origin.read(this.stream, { ...options, ...(signal !== undefined && { signal }) });
   }
 
-  /** From when on it is shown, Unix ms. Of the millisecond at the edge not all may be kept. */
+  /**
+   * The start of what is shown, in Unix ms. The boundary millisecond may be only partly spooled.
+   */
   private get shownFrom(): number {
     const { high, to } = this.olderGap;
     return high.pending.length > 0 ? to - 1 : to;
@@ -259,12 +258,12 @@ export class FetchedStream implements FetchedLog {
     try {
       return this.source();
     } catch {
-      return undefined; // the connection is gone; whoever fetches is told so
+      return undefined; // the connection was removed; the next fetch reports that
     }
   }
 
   private touch(): void {
-    // A change within the same millisecond must be seen as one too.
+    // Two changes in one millisecond need different times.
     this.changed = Math.max(this.clock(), this.changed + 1);
   }
 }
@@ -277,7 +276,7 @@ function all(events: readonly StoredEvent[]): readonly StoredEvent[] {
   return events;
 }
 
-/** Leaves out what is known from pages that are read towards older ones: each known event once. */
+/** Returns a page filter that drops each known event once. */
 function withoutKnown(
   events: readonly StoredEvent[],
 ): (page: readonly StoredEvent[]) => readonly StoredEvent[] {

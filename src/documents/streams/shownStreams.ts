@@ -2,15 +2,12 @@ import type * as vscode from 'vscode';
 import type { StreamAddress } from './streamAddress';
 
 const stateKey = 'shownStreams';
-/** So many are remembered, those that grew last. */
+/** Only the most recently extended streams are remembered. */
 const mostRemembered = 100;
 
-/** From when on streams are shown, Unix ms, a window that is reloaded shows them so again. */
+/** Remembers how far back each stream is loaded (Unix ms), to restore it after a window reload. */
 export class ShownStreams {
-  /**
-   * @param state of the workspace
-   * @param report takes every error, for the log
-   */
+  /** @param state the workspace state */
   constructor(
     private readonly state: Pick<vscode.Memento, 'get' | 'update'>,
     private readonly report: (error: unknown) => void,

@@ -5,24 +5,23 @@ import { streamScheme } from './streamScheme';
 
 const extension = '.hsmaudit';
 
-/** What a fetched stream's document is of. */
+/** Identifies the document of a fetched stream. */
 export interface StreamAddress {
   /** The connection's name. */
   readonly connection: string;
-  /** The log group's name, whole. */
+  /** The full log group name. */
   readonly logGroup: string;
-  /** The stream's name as CloudWatch has it; any character but `:` and `*`. */
+  /** The CloudWatch stream name; any character but `:` and `*`. */
   readonly stream: string;
-  /** Only the events of this time. Left out: the stream from its newest events on. */
+  /** If absent, the stream opens at its newest events. */
   readonly range?: TimeRange;
 }
 
-/** Stands for the missing slash of a log group whose name does not begin with one. */
+/** Marks a log group name that has no leading slash. */
 const noSlash = '~';
 
 /**
- * The address as a URI whose folders read as connection › log group › stream. Every name is encoded,
- * so that a stream named `a/b%2F` comes back as such.
+ * The path reads connection › log group › stream. Names are encoded, so even `a/b%2F` round-trips.
  */
 export function streamUri({ connection, logGroup, stream, range }: StreamAddress): vscode.Uri {
   const group = logGroup.startsWith('/') ? logGroup.slice(1) : `${noSlash}/${logGroup}`;
@@ -34,7 +33,10 @@ export function streamUri({ connection, logGroup, stream, range }: StreamAddress
   });
 }
 
-/** What a tab says of a range: the day once where it is one. No encoded name has a blank in it. */
+/**
+ * Formats a range for the tab, without repeating the day. It follows a space, which no encoded name
+ * contains.
+ */
 function rangeName({ from, to }: TimeRange): string {
   const first = from === 0 ? '' : timeInName(from, 'minutes');
   const last = to === endOfTime ? '' : timeInName(to, 'minutes');
@@ -42,13 +44,12 @@ function rangeName({ from, to }: TimeRange): string {
   return `${first}–${last.startsWith(day) ? last.slice(day.length) : last}`;
 }
 
-/** The range of a query; undefined for none. */
 function rangeOf(query: string): TimeRange | undefined {
   const match = /^from=(\d{1,16})&to=(\d{1,16})$/.exec(query);
   return match === null ? undefined : { from: Number(match[1]), to: Number(match[2]) };
 }
 
-/** The address of such a URI; undefined for any other URI, a folder of one among them. */
+/** Parses a stream's URI; undefined for any other URI, including its folders. */
 export function streamAddress(uri: vscode.Uri): StreamAddress | undefined {
   if (uri.scheme !== streamScheme || !uri.path.endsWith(extension)) return undefined;
   const range = rangeOf(uri.query);
@@ -62,7 +63,7 @@ export function streamAddress(uri: vscode.Uri): StreamAddress | undefined {
 }
 
 function encodeSegment(name: string): string {
-  // A segment of dots alone would be taken for a step up.
+  // A segment of only dots would be read as a relative path.
   return /^\.+$/.test(name) ? name.replace(/\./g, '%2E') : encodeURIComponent(name);
 }
 
@@ -70,6 +71,6 @@ function decodeSegments(path: string): string[] | undefined {
   try {
     return path.split('/').map(decodeURIComponent);
   } catch {
-    return undefined; // not an address that was made here
+    return undefined; // malformed percent-encoding
   }
 }

@@ -2,9 +2,8 @@ import type { LogSource } from '../../sources/logSource';
 import type { StreamAddress } from './streamAddress';
 
 /**
- * The ARN of a stream, as AWS gives it. Lists are asked for until the stream is in one.
- *
- * @returns undefined for the sample, and where no list can be had: it is nice to know, not needed
+ * Looks up a stream's ARN by paging through the listings.
+ * @returns undefined for the sample or if listing fails, since the ARN is optional
  */
 export async function streamArn(
   source: LogSource,

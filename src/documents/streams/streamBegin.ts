@@ -1,15 +1,14 @@
 import type { FetchedLog } from './fetchedLog';
 
-/** A stream that is longer is opened at its first day only. */
+/** For a longer stream, only its first day is opened. */
 const mostPages = 10;
 
 /**
- * Reads a stream back to its first event or, where it is long, the day that it began with. Retention may
- * have removed that day.
- *
- * @param firstDay opens that day; undefined where it is not known
- * @param grown is called when events came, also where reading further fails
- * @returns which of the two has the first event; `gone` where neither has it
+ * Loads a stream back to its first event or, if it is long, opens its first day. That day may have
+ * expired.
+ * @param firstDay opens that day; undefined if it is unknown
+ * @param grown called if events were added, even when a later page fails
+ * @returns which of the two has the first event, or `gone`
  */
 export async function readToBegin(
   stream: Pick<FetchedLog, 'loadOlder'>,
@@ -26,6 +25,6 @@ export async function readToBegin(
   if (pages < mostPages) return 'stream';
   if (firstDay === undefined) return 'gone';
   const { eventCount, missing } = await firstDay();
-  // One that could not be read says so itself.
+  // A day that could not be read shows its own error.
   return eventCount > 0 || missing !== undefined ? 'firstDay' : 'gone';
 }

@@ -10,21 +10,20 @@ import { ReadonlyFiles, type FileContent, type FileContents } from '../files/rea
 import { streamAddress } from './streamAddress';
 import type { StreamStore } from './streamStore';
 
-/** Finds the source of a connection by its name; throws `HumanError` when there is no such one. */
+/** Finds a connection's source by name. Throws `HumanError` if there is none. */
 export type FindSource = (connection: string) => LogSource;
 
-/** The fetched streams, as the files of the scheme `cloudhsm-log`. */
+/**
+ * Serves fetched streams and time ranges as `cloudhsm-log` files. Raw and decoded tabs share them.
+ */
 export class StreamDocuments implements FileContents, vscode.Disposable {
   private readonly streams = new Map<string, FetchedLog>();
   private readonly changes = new vscode.EventEmitter<vscode.Uri>();
-  /** Fires when a stream's text, or what of it is here, is another one now. */
+  /** Fires when a stream's text or fetch state changes. */
   readonly onDidChange = this.changes.event;
   readonly files: ReadonlyFiles;
 
-  /**
-   * @param clock Unix ms
-   * @param report takes every error, for the log
-   */
+  /** @param clock Unix ms */
   constructor(
     private readonly findSource: FindSource,
     private readonly store: StreamStore,
@@ -34,7 +33,7 @@ export class StreamDocuments implements FileContents, vscode.Disposable {
     this.files = new ReadonlyFiles(this, report);
   }
 
-  /** The stream or range of a URI, fetched or not; undefined for a URI that names none. */
+  /** The stream or range for a URI, fetched or not; undefined for other URIs. */
   get(uri: vscode.Uri): FetchedLog | undefined {
     const address = streamAddress(uri);
     if (address === undefined) return undefined;
@@ -52,7 +51,7 @@ export class StreamDocuments implements FileContents, vscode.Disposable {
     return stream;
   }
 
-  /** Fetches a stream's newest events, or a whole range, unless they are here. */
+  /** Fetches a stream's newest events, or a whole range, unless already loaded. */
   async open(
     uri: vscode.Uri,
     signal?: AbortSignal,
@@ -66,13 +65,15 @@ export class StreamDocuments implements FileContents, vscode.Disposable {
     return stream;
   }
 
-  /** Tells the editors that a stream's text, or what of it is here, is another one now. */
+  /** Notifies editors that a stream's text or fetch state has changed. */
   announce(uri: vscode.Uri): void {
     this.files.changed(uri);
     this.changes.fire(uri);
   }
 
-  /** Forgets the streams whose connection was edited or removed: their text is another account's. */
+  /**
+   * Drops streams whose connection was edited or removed: their text may be from another account.
+   */
   connectionsChanged(): void {
     for (const [key, stream] of [...this.streams]) {
       if (!stream.isOutdated) continue;
@@ -83,8 +84,7 @@ export class StreamDocuments implements FileContents, vscode.Disposable {
   }
 
   /**
-   * Forgets a stream that no tab shows any more, also one that no tab of this window has shown yet;
-   * opening it again fetches it anew.
+   * Drops a closed stream, even one that this window never loaded. Reopening it fetches it again.
    */
   forget(uri: vscode.Uri): void {
     this.get(uri)?.close();

@@ -1,18 +1,18 @@
 import type { KeptPage, RangeRead, RangeReadOptions } from '../../sources/fetch/rangeReader';
 import type { ShownStreams } from './shownStreams';
 
-/** Reads a range of a stream of a connection: what was kept is not asked for again. */
+/** Reads a time range of a stream, fetching only what is not spooled. */
 export type ReadRange = (
   connection: string,
   options: Omit<RangeReadOptions, 'key'>,
 ) => Promise<RangeRead>;
 
-/** What fetched streams have beyond the window that shows them. */
+/** Stream storage that outlives the window. */
 export interface StreamStore {
   readonly read: ReadRange;
   /**
-   * Keeps a page for the next window, later. One that cannot be kept is asked for again there, which is
-   * nothing that a reader has to know.
+   * Spools a page in the background. A failure is not shown to the user: the page is just fetched
+   * again.
    */
   readonly keep: (connection: string, page: Omit<KeptPage, 'key'>) => void;
   readonly shown: ShownStreams;

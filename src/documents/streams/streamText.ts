@@ -2,16 +2,15 @@ import { inOrder } from '../../sources/eventOrder';
 import type { StoredEvent } from '../../sources/logSource';
 import { eventTexts } from './fetchedLog';
 
-/** How far back from the newest event late ones are looked for, in ms. */
+/** How far before the newest event to look for late ones, in ms. */
 const lookBack = 60_000;
 
 /**
- * The text of a stream's events, which grows at both ends. Each event's text is kept as stored; a blank
- * line parts one from the next. The last minute is kept event by event, so that each of them is known
- * again and late ones find their place.
+ * A stream's text, which grows at both ends. The last minute is kept as separate events, to drop
+ * duplicates and insert late arrivals in order.
  */
 export class StreamText {
-  /** What no event can come into any more. */
+  /** Settled text, into which nothing is inserted. */
   private texts: string[] = [];
   private recent: readonly StoredEvent[] = [];
   private recentFrom: number | undefined;
@@ -27,15 +26,14 @@ export class StreamText {
     return this.events;
   }
 
-  /** From when on newer events have to be asked for, Unix ms: some of them are here, and known again. */
+  /** Where the next request for newer events starts, in Unix ms. It overlaps the known events. */
   get newerFrom(): number {
     return this.recentFrom ?? 0;
   }
 
   /**
-   * Adds events before the oldest one.
-   *
-   * @param isWhole whether there are none before them
+   * Prepends events.
+   * @param isWhole whether they reach the start of the stream
    */
   addOlder(events: readonly StoredEvent[], isWhole: boolean): void {
     const [first] = events;
@@ -47,15 +45,15 @@ export class StreamText {
       this.texts.unshift(eventTexts(sorted));
       return;
     }
-    // Of the first millisecond there may be more on the page before.
+    // The previous page may have more events from the first millisecond.
     this.recentFrom = isWhole ? 0 : first.timestamp + 1;
     this.recent = sorted;
     this.settle();
   }
 
   /**
-   * Begins to add what is read from `newerFrom` on, page by page.
-   * @returns adds a page, and gives how many of its events were not here yet
+   * Starts a read from `newerFrom`.
+   * @returns a function that adds a page and returns its number of new events
    */
   newer(): (page: readonly StoredEvent[]) => number {
     const known = new Map<string, number>();
@@ -75,7 +73,7 @@ export class StreamText {
     };
   }
 
-  /** Lets go of the events before the last minute; their text stays. */
+  /** Turns events older than the last minute into settled text. */
   private settle(): void {
     const newest = this.recent.at(-1)?.timestamp ?? 0;
     const from = Math.max(this.newerFrom, newest - lookBack);

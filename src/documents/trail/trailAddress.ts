@@ -6,19 +6,19 @@ import { trailScheme } from './trailScheme';
 
 const extension = '.hsmtrail';
 
-/** What a document of CloudTrail events is of: a connection, one of its clusters, or a file. */
+/** The source of a CloudTrail document: a connection, one of its clusters, or a file. */
 export type TrailAddress =
   | {
       readonly kind: 'connection';
       readonly connection: string;
       /** Undefined for all clusters. */
       readonly logGroup: string | undefined;
-      /** Left out: all that CloudTrail has. */
+      /** Defaults to all of CloudTrail's history. */
       readonly range?: TimeRange;
     }
   | { readonly kind: 'file'; readonly file: vscode.Uri };
 
-/** The address as a URI; everything that makes the document stands in it, so that its tab survives a reload. */
+/** The query holds the whole address, so the tab survives a reload. */
 export function trailUri(address: TrailAddress): vscode.Uri {
   if (address.kind === 'file') {
     const path = address.file.path.replace(/\.(?:json|jsonl|ndjson|log|txt)?(?:\.gz)?$/i, '');
@@ -37,7 +37,7 @@ export function trailUri(address: TrailAddress): vscode.Uri {
   });
 }
 
-/** The address of such a URI; undefined for any other, a folder of one among them. */
+/** Parses a CloudTrail document's URI; undefined for any other URI, including its folders. */
 export function trailAddress({ scheme, path, query }: vscode.Uri): TrailAddress | undefined {
   if (scheme !== trailScheme || !path.endsWith(extension)) return undefined;
   const parts = new URLSearchParams(query);
@@ -46,7 +46,7 @@ export function trailAddress({ scheme, path, query }: vscode.Uri): TrailAddress 
   try {
     if (file !== null) return { kind: 'file', file: vscode.Uri.parse(file, true) };
   } catch {
-    return undefined; // not an address that was made here
+    return undefined; // malformed URI
   }
   if (connection === null) return undefined;
   const range = rangeOf(parts);

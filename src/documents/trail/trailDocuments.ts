@@ -14,20 +14,17 @@ import { ReadonlyFiles, type FileContent, type FileContents } from '../files/rea
 import type { FindSource } from '../streams/streamDocuments';
 import { trailAddress, type TrailAddress } from './trailAddress';
 
-/** Twenty requests take ten seconds, the service's quota being two a second. */
+/** Ten seconds at CloudTrail's quota of two requests per second. */
 const mostPages = 20;
 
-/** The decoded CloudTrail documents, as the files of the scheme `cloudhsm-trail`. */
+/** Serves decoded CloudTrail events as `cloudhsm-trail` files. */
 export class TrailDocuments implements FileContents, vscode.Disposable {
   private readonly documents = new Map<string, Promise<TrailText & FileContent>>();
   private readonly shown = new Map<string, TrailText>();
   private readonly subscription: vscode.Disposable;
   readonly files: ReadonlyFiles;
 
-  /**
-   * @param clock Unix ms
-   * @param report takes every error, for the log
-   */
+  /** @param clock Unix ms */
   constructor(
     private readonly findSource: FindSource,
     private readonly clock: () => number,
@@ -41,12 +38,11 @@ export class TrailDocuments implements FileContents, vscode.Disposable {
     });
   }
 
-  /** What an open document shows. */
   get(uri: vscode.Uri): TrailText | undefined {
     return this.shown.get(uri.toString());
   }
 
-  /** Fetches or reads a document unless it is here. */
+  /** Loads a document unless it is cached. */
   async open(uri: vscode.Uri, signal?: AbortSignal): Promise<TrailText> {
     const address = trailAddress(uri);
     if (address === undefined) {
@@ -60,7 +56,7 @@ export class TrailDocuments implements FileContents, vscode.Disposable {
     return this.load(uri.toString(), address, signal);
   }
 
-  /** Fetches or reads a document anew, and shows it wherever it is open. */
+  /** Reloads a document and updates its editors. */
   async reload(uri: vscode.Uri, signal?: AbortSignal): Promise<TrailText> {
     this.documents.delete(uri.toString());
     const text = await this.open(uri, signal);
@@ -93,7 +89,7 @@ export class TrailDocuments implements FileContents, vscode.Disposable {
         if (this.documents.get(key) === loading) this.shown.set(key, text);
       },
       () => {
-        // The caller sees the error; the next try asks anew.
+        // The caller sees the error; the next call retries.
         if (this.documents.get(key) === loading) this.documents.delete(key);
       },
     );
@@ -156,10 +152,10 @@ export class TrailDocuments implements FileContents, vscode.Disposable {
     const own = events.filter(
       (event) =>
         (id === undefined || mayConcern(event, id)) &&
-        // The service gives what happened in the last second too.
+        // CloudTrail's end time is inclusive, to the second.
         (range === undefined || (event.time >= range.from && event.time < range.to)),
     );
-    // What was not read may be there.
+    // Only a complete read proves that there are no events.
     if (own.length === 0 && cause === undefined && cutAt === undefined) {
       notes.push(noEvent(id, range !== undefined));
     }

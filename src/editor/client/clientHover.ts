@@ -6,10 +6,10 @@ import { withoutColours } from '../../client/looksLikeClientLog';
 import { recordsIn, type WrappedRecord } from '../../client/wrappedRecords';
 import { descriptionMarkdown } from '../descriptionMarkdown';
 
-/** How far above a call that failed its cause is looked for, in lines. */
+/** How many lines above a failed call to search for its cause. */
 const mostAbove = 500;
 
-/** Says what the message of a line and its codes mean, what usually causes them and what to do. */
+/** Explains a line's message and codes, their usual causes and what to do. */
 export class ClientHover implements vscode.HoverProvider {
   provideHover(document: vscode.TextDocument, position: vscode.Position): vscode.Hover | undefined {
     const { line: at, character } = position;
@@ -18,7 +18,7 @@ export class ClientHover implements vscode.HoverProvider {
     const column = withoutColours(text.slice(0, character)).length;
     const start = (records.findLast((one) => one.start <= column) ?? records[0])?.start;
     const continued = decodeClientLine(textAt(document, at - 1), text);
-    // The lines of one JSON string share its columns: the last one that can be explained is.
+    // Lines inside one JSON string share its columns. Use the last one that has an explanation.
     for (const [index, record] of [...records.entries()].reverse()) {
       if (record.start !== start) continue;
       const line =
@@ -42,7 +42,7 @@ function textAt(document: vscode.TextDocument, line: number): string {
   return line >= 0 && line < document.lineCount ? document.lineAt(line).text : '';
 }
 
-/** What comes before one of the records of a line, the nearest first. */
+/** The records and lines before a record, nearest first. */
 function* linesAbove(
   document: vscode.TextDocument,
   line: number,

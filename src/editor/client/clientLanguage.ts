@@ -6,7 +6,10 @@ import { ClientOutline } from './clientOutline';
 import { ClientProblems } from './clientProblems';
 import { ConfigurationProblems, type ConfigurationChecks } from './configurationProblems';
 
-/** Registers what the editor offers in logs and configurations of the client. Loaded when the first one opens. */
+/**
+ * Registers the features for client logs and configuration files, when the first one opens. They
+ * are a separate bundle because they need neither the index nor the workbench.
+ */
 export function registerClientLanguage(
   checks: ConfigurationChecks,
   report: (error: unknown) => void,

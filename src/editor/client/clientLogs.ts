@@ -5,7 +5,7 @@ import { ClientReader } from '../../client/clientReader';
 import { withoutColours } from '../../client/looksLikeClientLog';
 import { withoutSecrets } from '../../audit/text/secrets';
 
-/** What is to be said about a log of the client. */
+/** The result of analysing a client log. */
 export interface ClientLog {
   readonly failures: readonly ClientFailure[];
   /** The lines that hold a password or PIN. */
@@ -17,14 +17,14 @@ interface Reading {
   readonly log: Promise<ClientLog | undefined>;
 }
 
-/** So many lines are read between two looks at the clock: a millisecond or two. */
+/** One or two milliseconds of work. */
 const linesOfStep = 512;
 
-/** Reads open logs of the client, each version once for all that ask, in slices, so that no key waits. */
+/** Analyses open client logs once per version, in slices so that typing is not blocked. */
 export class ClientLogs {
   private readonly readings = new WeakMap<vscode.TextDocument, Reading>();
 
-  /** @returns undefined where the document is edited or closed meanwhile: whoever asks again gets the new one */
+  /** @returns undefined if the document is edited or closed meanwhile */
   read(document: vscode.TextDocument): Promise<ClientLog | undefined> {
     const { version } = document;
     const known = this.readings.get(document);

@@ -3,7 +3,7 @@ import { describeClientFailure } from '../../client/describeClientFailure';
 import { plainLabel } from '../plainLabel';
 import type { ClientLogs } from './clientLogs';
 
-/** What failed, each once, for the outline. */
+/** Lists each distinct failure in the outline. */
 export class ClientOutline implements vscode.DocumentSymbolProvider {
   constructor(private readonly logs: ClientLogs) {}
 

@@ -6,19 +6,17 @@ import { clientLanguage } from '../languages';
 import { problemSource } from '../problems/problemSource';
 import type { ClientLogs } from './clientLogs';
 
-/** How long typing rests before a log is read again, in ms. */
 const restMs = 400;
 
-/** VS Code shows no more of one file. */
+/** VS Code's limit per file. */
 const most = 1000;
 
-/** What failed in the open logs of the client, each once, and whether they hold passwords, as Problems. */
+/** Reports distinct failures and exposed passwords in open client logs as Problems. */
 export class ClientProblems implements vscode.Disposable {
   private readonly collection = vscode.languages.createDiagnosticCollection('cloudhsm-client');
   private readonly waiting = new Map<string, NodeJS.Timeout>();
   private readonly subscription: vscode.Disposable;
 
-  /** @param report takes every error, for the log */
   constructor(
     private readonly logs: ClientLogs,
     private readonly report: (error: unknown) => void,
@@ -27,7 +25,7 @@ export class ClientProblems implements vscode.Disposable {
     this.subscription = vscode.Disposable.from(
       workspace.onDidOpenTextDocument((document) => this.listIn(document, 0)),
       workspace.onDidChangeTextDocument(({ document }) => this.listIn(document, restMs)),
-      // A change of the language comes as close and open, too.
+      // A language change also fires close and open.
       workspace.onDidCloseTextDocument(({ uri }) => this.forget(uri)),
     );
     for (const document of workspace.textDocuments) this.listIn(document, 0);
@@ -67,7 +65,7 @@ function problemOf(document: vscode.TextDocument, failure: ClientFailure): vscod
   const { title, sentences, link } = describeClientFailure(failure);
   const problem = new vscode.Diagnostic(
     rangeOf(document, failure.first.at),
-    // The hover of the line says the rest.
+    // The hover has the details.
     withoutLinks([title, ...sentences.slice(0, 1)].join('\n')),
     severityOf(failure),
   );
@@ -122,7 +120,7 @@ function secretRemark(
   return [problem];
 }
 
-/** A line without the blanks around it. */
+/** The range of a line without surrounding whitespace. */
 function rangeOf(document: vscode.TextDocument, line: number): vscode.Range {
   const { firstNonWhitespaceCharacterIndex: start, text } = document.lineAt(line);
   return new vscode.Range(line, start, line, Math.max(start, text.trimEnd().length));

@@ -10,9 +10,9 @@ import {
 import { clientConfiguration } from '../languages';
 import { problemSource } from '../problems/problemSource';
 
-/** What a configuration is compared with. */
+/** The lookups needed to validate a configuration. */
 export interface ConfigurationChecks {
-  /** The clusters of all connections, and a sentence for each that could not be asked. */
+  /** The clusters of all connections, and a message for each connection that failed. */
   clusters(): Promise<{
     readonly clusters: readonly ListedCluster[];
     readonly errors: readonly string[];
@@ -21,10 +21,13 @@ export interface ConfigurationChecks {
   isUnwritable(logFile: string, configurationFile: string): Promise<boolean>;
 }
 
-/** Only the lens runs it. */
+/** Internal to the CodeLens. */
 const checkCommand = '_cloudhsm.checkAddresses';
 
-/** Warns of addresses that are no HSM and of a log that cannot be written. AWS is asked on request only: that may need a sign-in. */
+/**
+ * Warns about addresses that match no HSM and about an unwritable log file. AWS is called only on
+ * request, because it may need a sign-in.
+ */
 export class ConfigurationProblems implements vscode.CodeLensProvider, vscode.Disposable {
   private readonly collection =
     vscode.languages.createDiagnosticCollection('cloudhsm-configuration');
@@ -33,7 +36,6 @@ export class ConfigurationProblems implements vscode.CodeLensProvider, vscode.Di
   private readonly listed = new WeakMap<vscode.TextDocument, readonly ListedCluster[]>();
   private readonly subscription: vscode.Disposable;
 
-  /** @param report takes every error, for the log */
   constructor(
     private readonly checks: ConfigurationChecks,
     report: (error: unknown) => void,

@@ -5,10 +5,10 @@ import { cellsOf, type ShownCell } from './decodedCells';
 import type { DecodedLookup } from './decodedHover';
 import { colourLegend, isTooLarge, type ColourType } from '../viewportColours';
 
-/** More lines than a screen has by far: a range that large is no viewport. */
+/** Far more than any viewport shows. */
 const mostLines = 2000;
 
-/** The colours of a decoded view that is too large for VS Code's own colouring. */
+/** Colours decoded views that are too large for VS Code to tokenise. */
 export class DecodedColours implements vscode.DocumentRangeSemanticTokensProvider {
   constructor(private readonly lookup: DecodedLookup) {}
 
@@ -55,10 +55,10 @@ function coloursOf(cell: ShownCell): readonly Coloured[] {
   return type === undefined ? [] : [{ start, length: text.length, type }];
 }
 
-/** A name in quotation marks, what is in parentheses, a handle, and the word before a name or a handle. */
+/** Matches a quoted name, a parenthesis, a handle, or the word before a name or handle. */
 const subjectPart = /"(?:[^"\\]|\\.)*(?:"|$)|\([^()]*\)|\d+|\p{L}+(?= ["\d])/gu;
 
-/** As the grammar colours them: the role behind a name is another thing than the half of a pair. */
+/** Follows the grammar: a parenthesis is a role after a name, and otherwise half of a key pair. */
 function subjectColours({ start, text }: ShownCell): readonly Coloured[] {
   let behindName = false;
   return Array.from(text.matchAll(subjectPart), ({ 0: part, index }) => {
@@ -95,7 +95,7 @@ function colourOf({ column, text }: ShownCell): ColourType | undefined {
       return undefined;
     case 'by':
       return 'cloudhsmText';
-    case 'subject': // has colours of its own parts
+    case 'subject': // see subjectColours
       return undefined;
   }
 }

@@ -18,10 +18,10 @@ import { cellsOf } from './decodedCells';
 import { descriptionMarkdown } from '../descriptionMarkdown';
 import { loginLine } from './decodedNavigation';
 
-/** Gives what a decoded document shows. */
+/** Returns the view behind a decoded document. */
 export type DecodedLookup = (uri: vscode.Uri) => DecodedView | undefined;
 
-/** In a decoded view: what the cell under the mouse means, from the event that it was made of. */
+/** Explains the cell under the mouse in a decoded view. */
 export class DecodedHover implements vscode.HoverProvider {
   constructor(
     private readonly lookup: DecodedLookup,
@@ -59,7 +59,7 @@ export class DecodedHover implements vscode.HoverProvider {
   }
 }
 
-/** Who sent the command, with the line of the login where the view shows it. */
+/** Who sent the command, with a link to the login if it is in the view. */
 function who(view: DecodedView, event: ShownEvent): readonly Description[] {
   const table = view.logs[event.log]?.log.table;
   const actor = view.parts.records?.by(event.log, event.row);

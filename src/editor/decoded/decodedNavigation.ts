@@ -8,7 +8,7 @@ import { notice } from '../notice';
 import { cellsOf } from './decodedCells';
 import type { DecodedLookup } from './decodedHover';
 
-/** The login that the name of the one who sent an event's command rests on, where it is another event. */
+/** The login that identifies an event's sender, unless it is the event itself. */
 function loginOf(view: DecodedView, { log, row }: ShownEvent): ShownEvent | undefined {
   const actor = view.parts.records?.by(log, row);
   if (actor?.name === undefined || actor.login === undefined) return undefined;
@@ -16,7 +16,7 @@ function loginOf(view: DecodedView, { log, row }: ShownEvent): ShownEvent | unde
   return login.log === log && login.row === row ? undefined : login;
 }
 
-/** The line of that login; undefined where the view does not show it. */
+/** The line of the sender's login; undefined if it is not in the view. */
 export function loginLine(view: DecodedView, event: ShownEvent): number | undefined {
   const login = loginOf(view, event);
   return login && exactLine(view, login);
@@ -28,15 +28,15 @@ function exactLine(view: DecodedView, event: ShownEvent): number | undefined {
   return shown?.log === event.log && shown.row === event.row ? line : undefined;
 }
 
-/** `F12` and `Shift+F12` in a decoded view: to what made a key, a user or a login, and to every line on it. */
+/** Go to Definition and Find References for keys, users and sessions in a decoded view. */
 export class DecodedNavigation implements vscode.DefinitionProvider, vscode.ReferenceProvider {
-  /** @param sourceOf the address of a log of a view */
+  /** @param sourceOf returns the URI of one of a view's logs */
   constructor(
     private readonly lookup: DecodedLookup,
     private readonly sourceOf: (view: vscode.Uri, log: number) => vscode.Uri | undefined,
   ) {}
 
-  /** A line of the view, or else a place in the log itself. */
+  /** Prefers a line in the view and falls back to the raw log. */
   provideDefinition(
     document: vscode.TextDocument,
     position: vscode.Position,
@@ -49,7 +49,7 @@ export class DecodedNavigation implements vscode.DefinitionProvider, vscode.Refe
     const line = exactLine(view, target);
     if (line !== undefined) return new vscode.Location(document.uri, new vscode.Position(line, 0));
     const [named, source] = [view.logs[target.log], this.sourceOf(document.uri, target.log)];
-    // Places of a log that was taken out of JSON or CSV, or that lacks parts, are none in its source.
+    // Positions in an unwrapped or partly read log do not match its source.
     if (
       named === undefined ||
       source === undefined ||
@@ -83,7 +83,7 @@ export class DecodedNavigation implements vscode.DefinitionProvider, vscode.Refe
     return locations;
   }
 
-  /** The event of a line, and what the cell at the cursor names of it. */
+  /** The event on a line and the subject of the cell at the cursor. */
   private asked(document: vscode.TextDocument, { line, character }: vscode.Position) {
     const view = this.lookup(document.uri);
     const event = view?.eventAt(line);

@@ -6,10 +6,13 @@ import { EventNames, dayName } from '../symbols/eventName';
 import { runs } from '../symbols/outlineGroups';
 import type { DecodedLookup } from './decodedHover';
 
-/** Of more events than this only failures are listed, and no more of them. VS Code copies each symbol into the window. */
+/**
+ * Larger views list only failures, up to this many, because VS Code copies every symbol to the
+ * renderer.
+ */
 const mostListed = 10_000;
 
-/** The outline of a decoded view: its days, and their events. */
+/** The outline of a decoded view: events grouped by day. */
 export class DecodedOutline implements vscode.DocumentSymbolProvider {
   constructor(private readonly lookup: DecodedLookup) {}
 

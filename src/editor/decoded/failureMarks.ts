@@ -10,7 +10,7 @@ export class FailureMarks implements vscode.Disposable {
     isWholeLine: true,
     borderStyle: 'solid',
     borderWidth: '0 0 0 3px',
-    // Unlike many colours these two are there in the high contrast themes, too.
+    // Unlike many colours, these two are defined in high contrast themes.
     borderColor: new vscode.ThemeColor('editorError.foreground'),
     overviewRulerColor: new vscode.ThemeColor('editorOverviewRuler.errorForeground'),
     overviewRulerLane: vscode.OverviewRulerLane.Right,

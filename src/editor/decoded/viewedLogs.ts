@@ -1,18 +1,20 @@
 import type * as vscode from 'vscode';
 import type { AuditLog } from '../../audit/table/auditLog';
 
-/** A log and the address of its text. */
 export interface ViewedLog {
   readonly uri: vscode.Uri;
   readonly log: AuditLog;
 }
 
-/** The logs behind the decoded views. One may be shown there only, with no document of its own. */
+/**
+ * The logs behind decoded views. Problems, references and symbols need them because such a log may
+ * have no document.
+ */
 export interface ViewedLogs {
-  /** Those of the views in tabs, where a place in the log is one in the text at its address. */
+  /** The logs of open views whose positions match their source document. */
   logs(): readonly ViewedLog[];
-  /** The addresses of the logs that a tab shows: its own, or those of a decoded view. */
+  /** The URIs of the logs in a tab: its own, or the sources of a decoded view. */
   sourcesOf(tab: vscode.Uri): readonly vscode.Uri[];
-  /** Fires with the address of a log that is another one in a view, or that one view more or less shows. */
+  /** Fires with a log's URI when it changes in a view, or when a view of it opens or closes. */
   readonly onDidChangeLog: vscode.Event<vscode.Uri>;
 }

@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import type { FetchedLookup } from './fetchedDocument';
 import { plainLabel } from '../plainLabel';
 
-/** At the two ends of a fetched document: what is there, and the way to fetch more. */
+/** CodeLenses at both ends of a fetched document that show its state and fetch more. */
 export class EndLenses implements vscode.CodeLensProvider, vscode.Disposable {
   private readonly changes = new vscode.EventEmitter<void>();
   readonly onDidChangeCodeLenses = this.changes.event;
@@ -55,7 +55,7 @@ function olderEvents(uri: vscode.Uri, hasOlder: boolean): vscode.Command {
   };
 }
 
-/** Said of a range of which nothing is missing. */
+/** The label for a complete range. */
 function wholeRange(missing: string | undefined): vscode.Command | undefined {
   if (missing !== undefined) return undefined;
   return { title: vscode.l10n.t('All events of the range are here.'), command: '' };

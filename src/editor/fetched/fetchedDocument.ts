@@ -1,16 +1,15 @@
 import type * as vscode from 'vscode';
 
-/** What the language features know of a document that was fetched. */
+/** The fetch state that language features need. */
 export interface FetchedDocument {
-  /** How many events are here. */
   readonly eventCount: number;
   /** Whether it is a time range, which does not grow at its start. */
   readonly isRange: boolean;
   /** Whether there may be events before the oldest one shown. */
   readonly hasOlder: boolean;
-  /** What was asked for and is not here, in a sentence. */
+  /** A sentence describing what could not be fetched. */
   readonly missing: string | undefined;
 }
 
-/** Gives what is known of a fetched document; undefined for any other one. */
+/** Returns undefined for a document that was not fetched. */
 export type FetchedLookup = (uri: vscode.Uri) => FetchedDocument | undefined;

@@ -1,8 +1,8 @@
 import * as vscode from 'vscode';
 
 /**
- * Says in the status bar, while a log is on the screen that VS Code hands to no extension, how else to
- * read it. A notification alone may be gone before so large a file is drawn.
+ * Offers the explorer in the status bar while the active log is too large for extensions. A
+ * notification alone could vanish before the file renders.
  */
 export class LargeLogStatus implements vscode.Disposable {
   private readonly item = vscode.window.createStatusBarItem(
@@ -30,7 +30,7 @@ export class LargeLogStatus implements vscode.Disposable {
     );
   }
 
-  /** Takes notice of a log that is too large for extensions. */
+  /** Registers a log that is too large for extensions. */
   add(uri: vscode.Uri): void {
     this.logs.add(uri.toString());
     this.update();

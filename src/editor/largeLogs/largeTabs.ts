@@ -1,17 +1,16 @@
 import * as vscode from 'vscode';
 
-/** VS Code hands no file of more bytes to an extension. */
+/** VS Code hides larger files from extensions. */
 export const mostSyncedBytes = 50 * 1024 * 1024;
 
-/** How long VS Code may take to hand a document over, in ms. */
+/** How long VS Code may take to sync a document to extensions. */
 const patienceMs = 1500;
 
-/** Calls for each file that a tab shows and that may be an audit log, but is too large for extensions. */
+/** Calls back for each tab that may hold an audit log but is too large for extensions. */
 export class LargeTabs implements vscode.Disposable {
   private readonly seen = new Set<string>();
   private readonly subscription: vscode.Disposable;
 
-  /** @param report takes every error, for the log */
   constructor(
     private readonly found: (uri: vscode.Uri) => Promise<void>,
     private readonly report: (error: unknown) => void,

@@ -1,17 +1,17 @@
 import type * as vscode from 'vscode';
 
 /**
- * Why a document holds only some events of its log, so that others are no gap: by design, or where not
- * all could be fetched (`incomplete`).
+ * Why a document holds only part of its log, so that Problems does not call the rest a gap.
+ * `incomplete` means that a fetch failed.
  */
 export type Excerpt = 'newest' | 'range' | 'search' | 'incomplete';
 
 /** Which documents are excerpts. */
 export interface Excerpts {
-  /** Undefined for a document that is to be checked as a whole. */
+  /** Undefined for a whole log. */
   of(uri: vscode.Uri): Excerpt | undefined;
   /** Whether all of a document was fetched from one log stream. */
   isOneStream(uri: vscode.Uri): boolean;
-  /** Fires with a document that may have become another one, also where its text stays the same. */
+  /** Fires when a document's excerpt state may have changed, even if its text has not. */
   readonly onDidChange: vscode.Event<vscode.Uri>;
 }

@@ -4,7 +4,7 @@ import { levelWord } from '../../audit/findings/findingGroups';
 import type { Where } from '../../audit/findings/rule';
 import { findingSource } from './problemSource';
 
-/** What an exception needs to know of a finding. */
+/** The parts of a finding needed to add an exception. */
 export interface FindingCase {
   readonly rule: string;
   readonly where: Where;
@@ -12,7 +12,7 @@ export interface FindingCase {
   readonly time: number;
 }
 
-/** A finding in Problems. It is never an error: it is something to ask about. */
+/** A finding in Problems. Never an error, because a finding only calls for review. */
 export class FindingDiagnostic extends vscode.Diagnostic {
   readonly finding: FindingCase;
 

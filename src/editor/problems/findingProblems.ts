@@ -14,7 +14,7 @@ import { FindingDiagnostic } from './findingDiagnostic';
 import type { Problems } from './problems';
 import { findingSource } from './problemSource';
 
-/** No more findings are listed for one log: those of the highest level, and of these the newest. */
+/** The limit per log. The most severe findings win, then the newest. */
 const most = 200;
 
 /** Rules on these tables judge the end of the log, which an excerpt does not show. */
@@ -23,25 +23,24 @@ const stateTables: readonly string[] = ['users', 'cluster'];
 interface FindingSources {
   readonly checks: Pick<Problems, 'onDidCheck' | 'isOff'>;
   readonly views: Pick<ViewedLogs, 'sourcesOf'>;
-  /** Whether the explorer of an address shows the events of a document. */
+  /** Whether an explorer includes a document's events. */
   readonly explores: (explorer: vscode.Uri, log: vscode.Uri) => boolean;
   readonly excerpts: Pick<Excerpts, 'of'>;
   readonly rules: { current(): Promise<RuleSet>; readonly onDidChange: vscode.Event<void> };
-  /** The HSM of a log, where its address names it. */
+  /** A log's HSM, if its URI names one. */
   readonly nameOf: (uri: vscode.Uri) => string | undefined;
-  /** Takes every error, for the log. */
   readonly report: (error: unknown) => void;
 }
 
 /**
- * What the audit rules find in the open logs, as Problems at their events. A log is audited after its checks are shown:
- * alone, or together with the logs that it is merged or explored with.
+ * Reports audit findings in open logs as Problems. A log is audited after its checks, together with
+ * any logs it is merged or explored with.
  */
 export class FindingProblems implements vscode.Disposable {
   private readonly collection = vscode.languages.createDiagnosticCollection('cloudhsm-audit');
-  /** By address. */
+  /** By URI. */
   private readonly logs = new Map<string, ViewedLog>();
-  /** By the addresses of their logs. */
+  /** By the URIs of the audited logs. */
   private readonly runs = new Map<string, AbortController>();
   private readonly subscription: vscode.Disposable;
 
@@ -85,7 +84,7 @@ export class FindingProblems implements vscode.Disposable {
       .filter(({ length }) => length > 1);
   }
 
-  /** The logs of the largest merge of one cluster that a log is in; else that log alone. */
+  /** The largest single-cluster merge that includes a log, or else the log alone. */
   private groupOf(uri: vscode.Uri): readonly ViewedLog[] {
     const own = this.logs.get(uri.toString());
     if (own === undefined) return [];
@@ -170,7 +169,7 @@ function keyOf(group: readonly ViewedLog[]): string {
   return group.map(({ uri }) => uri.toString()).join(' ');
 }
 
-/** The first and the last of the other events that a finding rests on: each takes a row of Problems. */
+/** Only the first and last supporting events, since each takes a row in Problems. */
 function evidenceOf(
   { events, event }: Finding,
   group: readonly ViewedLog[],

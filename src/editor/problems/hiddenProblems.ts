@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 
 const stateKey = 'cloudhsm.hiddenProblems';
 
-/** Which problems a person does not want to see in which file. Kept with the workspace. */
+/** The problem codes that the user has hidden, per file. Stored in the workspace state. */
 export class HiddenProblems implements vscode.Disposable {
   private readonly changes = new vscode.EventEmitter<void>();
   readonly onDidChange = this.changes.event;

@@ -5,7 +5,7 @@ import { FindingDiagnostic } from './findingDiagnostic';
 import { partlyLoaded } from './problems';
 import { problemCode, problemSource } from './problemSource';
 
-/** Findings that events may answer which were asked for and are not here. */
+/** Problems that retrying an incomplete fetch may resolve. */
 const answeredByMissing: readonly string[] = [
   partlyLoaded,
   'sequence-gap',
@@ -13,10 +13,10 @@ const answeredByMissing: readonly string[] = [
   'filtered-log',
 ];
 
-/** Those that older events may answer: none of them lies between two that are here. */
+/** Problems that loading older events may resolve. A gap between loaded events is not one. */
 const answeredByOlder: readonly string[] = [partlyLoaded, 'late-start', 'filtered-log'];
 
-/** What may be done about a problem: fetch what is missing, add an exception, or hide it. */
+/** Quick fixes: fetch missing events, add an exception, or hide the problem. */
 export class ProblemFixes implements vscode.CodeActionProvider {
   constructor(
     private readonly fetched: FetchedLookup,
@@ -66,7 +66,7 @@ export class ProblemFixes implements vscode.CodeActionProvider {
     return [...ofChecks, ...ofFindings];
   }
 
-  /** Asks again for exactly the time of a gap, between the two events at its sides. */
+  /** Refetches the time between the events on either side of a gap. */
   private againFix(
     document: vscode.TextDocument,
     problem: vscode.Diagnostic,
@@ -87,12 +87,12 @@ export class ProblemFixes implements vscode.CodeActionProvider {
   }
 }
 
-/** A command that fetches what a document lacks, and the findings that this may answer. */
+/** A command that fetches more events, and the problems it may resolve. */
 interface WayToMore extends vscode.Command {
   readonly answers: readonly string[];
 }
 
-/** How the events that a document lacks are fetched; undefined where it lacks none. */
+/** Undefined if there is nothing more to fetch. */
 function wayToMore({ hasOlder, isRange, missing }: FetchedDocument): WayToMore | undefined {
   if (missing !== undefined) {
     return {

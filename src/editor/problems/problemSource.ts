@@ -1,12 +1,12 @@
 import type * as vscode from 'vscode';
 
-/** The `source` of what the checks find. */
+/** The diagnostic source of the checks. */
 export const problemSource = 'CloudHSM';
 
-/** The `source` of what the audit rules find. */
+/** The diagnostic source of the audit rules. */
 export const findingSource = 'CloudHSM audit';
 
-/** The code of a finding, as the settings and docs/checks.md name it. */
+/** A problem's code, as used in the settings and docs/checks.md. */
 export function problemCode({ code }: vscode.Diagnostic): string {
   return String(typeof code === 'object' ? code.value : code);
 }

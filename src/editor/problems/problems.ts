@@ -24,47 +24,47 @@ import type { Excerpt, Excerpts } from './excerpt';
 import { isAudit } from '../languages';
 import { problemSource } from './problemSource';
 
-/** The code of the remark on a document that holds a part of its stream only. */
+/** The diagnostic code for a partly loaded stream. */
 export const partlyLoaded = 'partly-loaded';
 
-/** The code of the remark on text that belongs to no event. */
+/** The diagnostic code for text outside any event. */
 const otherText = 'other-text';
 
-/** The code of the remarks on what was not understood. */
+/** The diagnostic code for content that could not be decoded. */
 const unclear = 'not-understood';
 
-/** How long typing rests before a log is checked again, in ms. */
 const restMs = 400;
 
-/** VS Code shows no more of one file. */
+/** VS Code's limit per file. */
 const most = 1000;
 
-/** What the setting makes of a rule. */
+/** A rule's configured level. */
 type Level = Severity | 'hint' | 'off';
 
 /** Which findings are shown, and how. */
 export interface ProblemRules {
-  /** The setting for a file, as it is written: a code or `*`, and a level. May be anything. */
+  /** The unvalidated setting for a file: a map from code or `*` to level. */
   levels(uri: vscode.Uri): unknown;
   isHidden(uri: vscode.Uri, code: string): boolean;
   readonly onDidChange: vscode.Event<unknown>;
 }
 
 /**
- * What the check finds in the open logs, as Problems of their texts, also of one that is open decoded only.
- * A log is checked when it opens and when typing rests, never while a key is pressed, and in slices, so that
- * whatever else waits has its turn.
+ * Reports check results as Problems for all open logs, including those open only in a decoded view.
+ * Checks run on open and when typing pauses, in slices so that the editor stays responsive.
  */
 export class Problems implements vscode.Disposable {
   private readonly collection = vscode.languages.createDiagnosticCollection('cloudhsm');
-  /** The check of each open log by its address, whether it waits, runs or is done. */
+  /** The pending, running or finished check of each open log, by URI. */
   private readonly checks = new Map<string, AbortController>();
   private readonly checked = new vscode.EventEmitter<{ uri: vscode.Uri; log?: AuditLog }>();
-  /** Fires when the problems of a text are shown; without a log where it is closed or cannot be checked. */
+  /**
+   * Fires after problems are published. `log` is absent if the text was closed or cannot be
+   * checked.
+   */
   readonly onDidCheck = this.checked.event;
   private readonly subscription: vscode.Disposable;
 
-  /** @param report takes every error, for the log */
   constructor(
     private readonly documents: AuditDocuments,
     private readonly views: ViewedLogs,
@@ -81,11 +81,11 @@ export class Problems implements vscode.Disposable {
       }),
       vscode.workspace.onDidCloseTextDocument((document) => this.closed(document)),
       views.onDidChangeLog((uri) => {
-        // An open document says by itself when it is another one.
+        // An open document fires its own change event.
         if (openDocument(uri) === undefined) this.checkIn(uri, 0);
       }),
       rules.onDidChange(() => this.checkAll()),
-      // Behind the change of the text that mostly comes with it.
+      // Wait for the text change that usually comes with it.
       excerpts.onDidChange((uri) => {
         if (this.checks.has(uri.toString())) this.checkIn(uri, restMs);
       }),
@@ -114,7 +114,7 @@ export class Problems implements vscode.Disposable {
     const check = new AbortController();
     this.checks.set(uri.toString(), check);
     const begin = (): void => void this.check(uri, check.signal);
-    // The check pauses before it begins: it needs no timer for that.
+    // The check yields before it starts, so it needs no timer.
     if (ms === 0) {
       begin();
       return;
@@ -139,18 +139,18 @@ export class Problems implements vscode.Disposable {
     }
   }
 
-  /** What the editor shows, or else a decoded view; undefined where neither does. */
+  /** The log of the open document, or else of a decoded view. */
   private async read(uri: vscode.Uri): Promise<AuditLog | undefined> {
     const document = openDocument(uri);
     const log = document && (await this.documents.read(document));
     return log ?? this.views.logs().find((viewed) => isSame(viewed.uri, uri))?.log;
   }
 
-  /** VS Code lets go of a text that no tab shows; a decoded view may still show its log. */
+  /** VS Code drops documents without a tab, but a decoded view may still show the log. */
   private closed({ isClosed, uri }: vscode.TextDocument): void {
     if (!this.checks.has(uri.toString())) return;
     if (isClosed) this.checkIn(uri, 0);
-    else this.forget(uri); // it has another language now
+    else this.forget(uri); // its language changed
   }
 
   private forget(uri: vscode.Uri): void {
@@ -175,13 +175,12 @@ export class Problems implements vscode.Disposable {
       ...(this.excerpts.isOneStream(uri) && { oneStream: 'known' }),
     });
     const listed = findings
-      // The remark on an excerpt says it already.
+      // The excerpt remark already covers these.
       .filter((finding) => excerpt === undefined || !isOfPart(finding))
       .map((finding) => ({ finding, level: this.level(uri, finding.code, finding.severity) }))
       .filter(({ level }) => level !== 'off')
       .sort((one, other) => severities[one.level] - severities[other.level]);
-    // A place each for what is said of the document, of other text, of what was not understood (two) and of those that are
-    // left out.
+    // Reserve room for the remarks: excerpt, other text, not understood (two) and overflow.
     const worst = listed.length > most - 4 ? listed.slice(0, most - 5) : listed;
     const shown: vscode.Diagnostic[] = [];
     for (const { finding, level } of worst) {
@@ -269,8 +268,8 @@ function moreRemark(log: AuditLog, left: number): vscode.Diagnostic {
 }
 
 /**
- * Whether a text is a table or JSON with events in it: the quotes and other columns between their lines are no fault of
- * a log. Only what begins with other text can be one.
+ * Whether a text is a table or JSON that wraps events, whose quotes and extra columns are not
+ * damage. A container always starts with other text.
  */
 function isContainer({ content, length, table }: AuditLog): boolean {
   const first = length === 0 ? content.length : table.start(0);
@@ -321,7 +320,7 @@ function checkOptions(excerpt: Excerpt | undefined): CheckOptions {
   return excerpt === 'search' ? { partial: true, filtered: true } : { partial: true };
 }
 
-/** Whether a finding only says that a log is a part, as it does where the check knows that it is one. */
+/** Whether a finding only notes that the log is partial. */
 function isOfPart({ code, severity }: Finding): boolean {
   return severity === 'information' && (code === 'late-start' || code === 'filtered-log');
 }

@@ -6,21 +6,22 @@ import { DocumentRecord } from './documentRecord';
 import type { FirstEdits } from './firstEdits';
 import type { OpenSaved } from './savedBytes';
 
-/** How often a document that is edited while it is read is begun anew, before it is read at once. */
+/** After this many restarts caused by edits, a document is read synchronously. */
 const mostEdits = 3;
 
 /**
- * The indexed log of each open document. What the editor asks for by itself waits for `read`, so that keys have
- * their turn while a large log is read.
+ * Caches the index of each open document. Providers use `read`, so that a large log does not block
+ * typing. Features that span the whole log read its columns and decode only visible or suspicious
+ * events.
  */
 export class AuditDocuments {
   private readonly readings = new WeakMap<vscode.TextDocument, DocumentReading>();
   private readonly records = new WeakMap<vscode.TextDocument, DocumentRecord>();
 
   /**
-   * @param openSaved opens the file of a document that nobody has changed
+   * @param openSaved opens the file of an unmodified document
    * @param slicing how reading shares the thread
-   * @param edits where documents were changed; left out: anywhere
+   * @param edits where documents were edited; by default, assumes anywhere
    */
   constructor(
     private readonly openSaved: OpenSaved = () => undefined,
@@ -28,17 +29,14 @@ export class AuditDocuments {
     private readonly edits: Pick<FirstEdits, 'since'> = { since: () => 0 },
   ) {}
 
-  /**
-   * The log with all of its text, at once: what is not read yet is read without a pause. Later calls for the same
-   * version are a look-up.
-   */
+  /** Synchronously returns the log with its full text. Cached per version. */
   log(document: vscode.TextDocument): AuditLog {
     return this.reading(document).now();
   }
 
   /**
-   * The log of the newest version, read in slices; undefined where the document is closed. Of a large document the
-   * text is taken where it is asked for: whoever reads it beyond an edit asks for `text` at once.
+   * Reads the latest version in slices; undefined if the document is closed. A large document's
+   * text is loaded lazily, so a caller that needs it after an edit must read `text` right away.
    */
   async read(document: vscode.TextDocument): Promise<AuditLog | undefined> {
     for (let edits = 0; edits < mostEdits && !document.isClosed; edits++) {
@@ -50,8 +48,8 @@ export class AuditDocuments {
   }
 
   /**
-   * The same with its record, which says who did what. Of a log that has grown only the new events are replayed;
-   * after an edit among the others it is made anew once somebody asks. Undefined where the document is closed.
+   * Like `read`, and also builds the record of who did what. Appended events are replayed
+   * incrementally; any other edit causes a full replay.
    */
   async readRecord(document: vscode.TextDocument): Promise<AuditLog | undefined> {
     for (;;) {

@@ -6,10 +6,7 @@ import { inSlices, type Slicing } from '../../audit/slices';
 import { PartedText, textLength } from './documentText';
 import { isTextOf, savedBytes, type OpenSaved, type SavedBytes } from './savedBytes';
 
-/**
- * One version of a document, from its text to its log: in slices for whoever can wait, and at once for whoever
- * cannot. Whoever asks later gets the same log.
- */
+/** Indexes one version of a document, in slices or synchronously. All callers share the result. */
 export class DocumentReading {
   private readonly version: number;
   private log: AuditLog | undefined;
@@ -23,26 +20,26 @@ export class DocumentReading {
     this.version = document.version;
   }
 
-  /** Whether the document is still as it was when the reading began. */
+  /** Whether the document is unchanged since reading began. */
   get isCurrent(): boolean {
     return this.document.version === this.version;
   }
 
-  /** The log with all of its text, at once. Only for the document's current version. */
+  /** Synchronously returns the log with its full text. Valid only while `isCurrent`. */
   now(): AuditLog {
     if (this.log === undefined) {
-      // In one piece it is there sooner than the rest of its parts would be.
+      // Starting over with the whole text is faster than finishing chunk by chunk.
       this.giveUp();
       this.log = AuditLog.of(this.document.getText());
     }
-    this.log.content.toString(); // stays then, whatever happens to the document
+    this.log.content.toString(); // pins the text against later edits
     return this.log;
   }
 
-  /** The log, in slices; undefined where the document is edited or closed before the end. */
+  /** Resolves to undefined if the document is edited or closed first. */
   inSlices(slicing: Slicing): Promise<AuditLog | undefined> {
     this.running ??= inSlices(this.whileCurrent(), slicing).catch((error: unknown) => {
-      this.running = undefined; // tried anew by the next who asks
+      this.running = undefined; // let the next caller retry
       throw error;
     });
     return this.running;
@@ -67,7 +64,7 @@ export class DocumentReading {
       this.steps = undefined;
       return this.log;
     } catch (error) {
-      this.steps = undefined; // what failed is tried anew, not gone on with
+      this.steps = undefined; // a retry starts over
       throw error;
     }
   }
@@ -78,7 +75,7 @@ export class DocumentReading {
   }
 }
 
-/** VS Code joins that many lines in a few milliseconds. */
+/** VS Code joins this many lines in a few milliseconds. */
 const fewLines = 20_000;
 
 function* readingSteps(
@@ -100,14 +97,14 @@ function* readingSteps(
   return yield* AuditLog.inSteps(new PartedText(document, textLength(document)));
 }
 
-/** The events of a file; its first ones where that turns out to be worth nothing. */
+/** Indexes a file, stopping early if it proves unusable. */
 function* savedTable(saved: SavedBytes): Generator<undefined, EventTable, undefined> {
   const table = new EventTable();
   const steps = indexSteps(saved, saved.size, { table, offset: 0, line: 0 });
   try {
     while (saved.isGood && steps.next().done !== true) yield;
   } finally {
-    steps.return(table); // one that is given up gives its scanner back
+    steps.return(table); // releases the scanner after an early stop
   }
   return table;
 }

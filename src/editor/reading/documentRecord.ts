@@ -3,12 +3,12 @@ import { inSlices, type Slicing } from '../../audit/slices';
 import type { AuditLog } from '../../audit/table/auditLog';
 import type { FirstEdits } from './firstEdits';
 
-/** The record of a document: made anew for each version, or read on where only new events came behind the others. */
+/** A document's record. Extended when events are appended, rebuilt after any other edit. */
 export class DocumentRecord {
   private latest: { readonly log: AuditLog; readonly made: Promise<boolean> } | undefined;
-  /** The last log whose record is whole. */
+  /** The last log whose record is complete. */
   private whole: AuditLog | undefined;
-  /** Where the first change is since then. */
+  /** The lowest offset edited since then. */
   private firstEdit = Infinity;
 
   constructor(
@@ -17,15 +17,14 @@ export class DocumentRecord {
   ) {}
 
   /**
-   * Makes the record of a log, in slices.
-   *
-   * @param log that of the document's current version
-   * @returns false where the document was edited meanwhile
+   * Builds a log's record in slices.
+   * @param log from the document's current version
+   * @returns false if the document was edited meanwhile
    */
   make(log: AuditLog, slicing: Slicing): Promise<boolean> {
     if (this.latest?.log !== log) {
       const made = inSlices(this.steps(log), slicing).catch((error: unknown) => {
-        this.latest = undefined; // tried anew by the next who asks
+        this.latest = undefined; // let the next caller retry
         throw error;
       });
       this.latest = { log, made };
@@ -39,7 +38,7 @@ export class DocumentRecord {
     this.firstEdit = Math.min(this.firstEdit, edits.since(document));
     const before = this.whole;
     const isGrown = before !== undefined && isLonger(before, log, this.firstEdit);
-    this.whole = undefined; // it is used up
+    this.whole = undefined; // the replay consumes it
     const steps = log.lookups.recordSteps(isGrown ? before.lookups : undefined);
     while (steps.next().done !== true) {
       if (document.version !== version || document.isClosed) return false;
@@ -51,7 +50,7 @@ export class DocumentRecord {
   }
 }
 
-/** Whether all events of a log are in a newer one as they were, and others behind them. */
+/** Whether the newer log starts with all events of the older one, unchanged. */
 function isLonger({ table: before }: AuditLog, { table }: AuditLog, firstEdit: number): boolean {
   const last = before.length - 1;
   return (

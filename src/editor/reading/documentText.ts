@@ -2,11 +2,11 @@ import type * as vscode from 'vscode';
 import type { EventTable } from '../../audit/table/eventTable';
 import type { LogText } from '../../audit/text/logText';
 
-/** How much of a text is taken at a time, in UTF-16 code units: some tenths of a millisecond. */
+/** Chunks of 2^16 UTF-16 code units take a few tenths of a millisecond to load. */
 const partBits = 16;
 const partLength = 1 << partBits;
 
-/** `vscode.EndOfLine.CRLF`: unit tests have no such values. */
+/** `vscode.EndOfLine.CRLF`, which unit tests cannot import. */
 const crlf = 2;
 
 /** Whether the lines of a document end with `\r\n`. */
@@ -14,27 +14,25 @@ export function hasReturns({ eol }: vscode.TextDocument): boolean {
   return (eol as number) === crlf;
 }
 
-/** The length of a document's text in UTF-16 code units. VS Code counts all of its lines for that, once a version. */
+/** The length in UTF-16 code units. Makes VS Code measure every line, once per version. */
 export function textLength(document: vscode.TextDocument): number {
   return document.offsetAt(document.lineAt(document.lineCount - 1).range.end);
 }
 
 /**
- * The text of one version of a large document, taken part by part. VS Code holds lines, and joining them all holds up
- * keys and hovers for longer than all that is done with a log.
- *
- * A part that was taken stays, whatever happens to the document. One that was not cannot be had after an edit: what
- * reads it then throws.
+ * The text of one version of a large document, loaded in chunks on demand. VS Code stores lines,
+ * and joining 50 MB of them blocks for 0.3 s. Loaded chunks survive edits; reading any other chunk
+ * after an edit throws.
  */
 export class PartedText implements LogText {
   private readonly parts: (string | undefined)[] = [];
   private whole: string | undefined;
-  /** Undefined once all of the text is here: VS Code would keep the lines of a closed document for it. */
+  /** Cleared once the full text is loaded, so that a closed document can be freed. */
   private lines: DocumentLines | undefined;
 
   /**
-   * @param length `textLength`, from wherever it is known
-   * @param table the events in the text, where they are known: lines are found by them then, and VS Code counts none
+   * @param length must equal `textLength(document)`
+   * @param table if given, lines are located through its events and VS Code measures none
    */
   constructor(
     document: vscode.TextDocument,
@@ -76,7 +74,6 @@ export class PartedText implements LogText {
   }
 }
 
-/** A line of a document, and where it begins in the text. */
 interface LineStart {
   readonly line: number;
   readonly offset: number;
@@ -93,7 +90,7 @@ class DocumentLines {
     this.version = document.version;
   }
 
-  /** All lines in one piece; undefined where the document was edited. VS Code keeps that string for all extensions. */
+  /** The full text, which VS Code caches for all extensions; undefined after an edit. */
   joined(): string | undefined {
     return this.isCurrent ? this.document.getText() : undefined;
   }
@@ -104,7 +101,7 @@ class DocumentLines {
     const first = this.lineAt(start);
     const last = this.lineAt(end);
     const { range } = this.document.lineAt(last.line);
-    // A range of VS Code's own making: unit tests have none of its classes.
+    // Derived from an existing range because unit tests cannot import `vscode.Range`.
     const lines = range.with(range.start.with(first.line), range.end.with(last.line + 1, 0));
     return this.document.getText(lines).slice(start - first.offset, end - first.offset);
   }

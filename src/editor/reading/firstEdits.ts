@@ -1,6 +1,6 @@
 import type * as vscode from 'vscode';
 
-/** Remembers of each document where its first change is since somebody asked last. */
+/** Tracks the lowest edited offset in each document. */
 export class FirstEdits implements vscode.Disposable {
   private readonly offsets = new WeakMap<vscode.TextDocument, number>();
   private readonly subscription: vscode.Disposable;
@@ -13,7 +13,7 @@ export class FirstEdits implements vscode.Disposable {
     });
   }
 
-  /** Where the first change is since the last call, in UTF-16 code units; Infinity for none. */
+  /** The lowest offset edited since the last call, in UTF-16 code units; Infinity if none. */
   since(document: vscode.TextDocument): number {
     const first = this.offsets.get(document) ?? Infinity;
     this.offsets.delete(document);

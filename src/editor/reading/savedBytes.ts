@@ -7,30 +7,29 @@ import { hasReturns, textLength } from './documentText';
 export interface SavedBytes extends LogBytes {
   /** In bytes. */
   readonly size: number;
-  /** Whether it is worth reading on: each byte so far is a character of the text, and came quickly. */
+  /** Whether to keep reading: so far each byte was one character and reads were fast. */
   readonly isGood: boolean;
   close(): void;
 }
 
 /**
- * Opens a file; undefined where it cannot be read.
- *
- * @param mayReturn whether a `\r` is a character of its text
+ * Opens a file; undefined if it is unreadable.
+ * @param mayReturn whether the document's text includes `\r`
  */
 export type OpenSaved = (path: string, mayReturn: boolean) => SavedBytes | undefined;
 
-/** A document has it until its text changes in any way, also where that is undone or the file is read anew. */
+/** Any change raises the version, including an undo or a reload. */
 const firstVersion = 1;
 
 /**
- * The file that VS Code has just read a document from, where it may have the same text. It is read in a twentieth of
- * the time in which VS Code gives that.
+ * Opens the file of an unmodified document, if their texts may match. Reading it is 20 times faster
+ * than getting the text from VS Code.
  */
 export function savedBytes(document: vscode.TextDocument, open: OpenSaved): SavedBytes | undefined {
   const { encoding, uri } = document;
   if (!isUntouched(document) || uri.scheme !== 'file' || encoding !== 'utf8') return undefined;
   const saved = open(uri.fsPath, hasReturns(document));
-  // VS Code ends all lines alike: where the file does not, it has fewer bytes.
+  // VS Code normalises line endings, so a file with mixed ones is shorter than its text.
   if (saved === undefined || !hasReturns(document) || saved.size === textLength(document)) {
     return saved;
   }
@@ -43,9 +42,9 @@ function isUntouched({ isDirty, version }: vscode.TextDocument): boolean {
 }
 
 /**
- * Whether a file that was read to its end has the text of its document: the last event stands on the same line of
- * both, with the same text behind it. A log that is being written has more than VS Code has read. Of a text with
- * unsaved changes from before a restart VS Code says that it has some only after it has given the text.
+ * Whether a fully read file matches its document: the last event is on the same line, followed by
+ * the same text. The file may have grown, and VS Code marks a document restored by hot exit as
+ * dirty only after delivering its text.
  */
 export function isTextOf(
   document: vscode.TextDocument,

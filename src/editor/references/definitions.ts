@@ -11,8 +11,8 @@ import { notice } from '../notice';
 import { noOthers, othersOfCluster, openLog, sayWhatIsLeftOut, type OpenLog } from './openLogs';
 
 /**
- * From a key to the event that made or imported it, from a user to its creation, from a session to its
- * login (inferred): in this log or, where that is surer, in another open one.
+ * Goes from a key to its creation or import, from a user to their creation, and from a session to
+ * its inferred login. Another open log wins if it has better evidence.
  */
 export class Definitions implements vscode.DefinitionProvider {
   constructor(
@@ -32,7 +32,7 @@ export class Definitions implements vscode.DefinitionProvider {
     const { subject } = printed;
     const asOf = own.table.time(own.rowAt(offset) ?? 0);
     const here = openLog({ uri: document.uri, log: own });
-    // A session handle means something else in the log of another HSM.
+    // Session handles are local to an HSM.
     const origin = originOf(own, subject, asOf);
     const isHere = subject.kind === 'session' || origin?.kind === 'made';
     const others = isHere ? noOthers : await othersOfCluster(this.documents, this.views, here);

@@ -5,12 +5,12 @@ import { rowsOf } from '../../audit/subjects/subjectRows';
 import type { AuditDocuments } from '../reading/auditDocuments';
 import { rangeOf } from '../eventRange';
 
-/** More places are not marked: those nearest to the cursor are. */
+/** Only this many events around the cursor are highlighted. */
 const most = 1000;
 
 /**
- * Marks the other places of the key, user or session at the cursor. Nothing is marked for any other
- * word; VS Code itself would mark every equal one.
+ * Highlights the occurrences of the key, user or session at the cursor, and suppresses VS Code's
+ * plain word matching.
  */
 export class Highlights implements vscode.DocumentHighlightProvider {
   constructor(private readonly documents: AuditDocuments) {}
@@ -32,7 +32,7 @@ export class Highlights implements vscode.DocumentHighlightProvider {
   }
 }
 
-/** An empty answer would leave it to VS Code, which marks words. */
+/** An empty result would make VS Code fall back to word matching. */
 function nothing(
   document: vscode.TextDocument,
   position: vscode.Position,

@@ -6,25 +6,24 @@ import { isAudit } from '../languages';
 import type { ViewedLog, ViewedLogs } from '../decoded/viewedLogs';
 import { notice } from '../notice';
 
-/** A log that is open as its text, decoded, or both. */
+/** A log that is open raw, decoded or both. */
 export interface OpenLog extends ViewedLog {
-  /** The cluster that its address names: its log group, its file or a folder of it. */
+  /** The cluster named in its log group, file name or folder. */
   readonly cluster: string | undefined;
 }
 
-/** The logs that a question was put to. */
+/** The logs to search. */
 export interface OpenLogs {
   readonly logs: readonly OpenLog[];
-  /** How many tabs of logs were not looked at. */
+  /** The number of log tabs that could not be searched. */
   readonly unread: number;
-  /** Whether others are open of which nobody knows whether they are of the same cluster. */
+  /** Whether logs were skipped because a cluster is unknown. */
   readonly areLeftOut?: boolean;
 }
 
-/** Where no other log can answer. */
 export const noOthers: OpenLogs = { logs: [], unread: 0 };
 
-/** Every open log, also of files whose tabs nobody has looked at since the window was opened. */
+/** Every open log, including files in restored tabs that were never shown. */
 export function openLogs(documents: AuditDocuments, views: ViewedLogs): Promise<OpenLogs> {
   return logsWhere(documents, views, () => true);
 }
@@ -45,8 +44,8 @@ async function logsWhere(
 }
 
 /**
- * The other open logs of the same cluster. In any other one the same handle may be another key, and the same name
- * another user.
+ * The other open logs of the same cluster. Handles and user names mean something else in other
+ * clusters.
  */
 export async function othersOfCluster(
   documents: AuditDocuments,
@@ -67,12 +66,11 @@ export async function othersOfCluster(
   return { logs, unread, areLeftOut };
 }
 
-/** A log with what its address says. */
 export function openLog({ uri, log }: ViewedLog): OpenLog {
   return { uri, log, cluster: clusterInPath(uri.path) };
 }
 
-/** Says in the status bar which logs an answer leaves out: those of no known cluster, and tabs that were not looked at. */
+/** Reports skipped logs in the status bar: those with an unknown cluster or an unloaded tab. */
 export function sayWhatIsLeftOut({ areLeftOut = false, unread }: Omit<OpenLogs, 'logs'>): void {
   const words = areLeftOut
     ? [
@@ -84,7 +82,7 @@ export function sayWhatIsLeftOut({ areLeftOut = false, unread }: Omit<OpenLogs, 
   notice([...words, ...unreadWords(unread)]);
 }
 
-/** @param unread how many tabs of logs were not looked at */
+/** @param unread the number of log tabs that were not searched */
 export function unreadWords(unread: number): readonly string[] {
   if (unread === 0) return [];
   return [
@@ -97,7 +95,7 @@ export function unreadWords(unread: number): readonly string[] {
   ];
 }
 
-/** Those that are closed meanwhile are left out. */
+/** Skips documents that close meanwhile. */
 async function logsOf(
   documents: AuditDocuments,
   of: readonly vscode.TextDocument[],
@@ -110,21 +108,21 @@ async function logsOf(
   return found;
 }
 
-/** Tabs that could not be read are not tried again at every question. */
+/** Tabs that failed to open are not retried. */
 const unreadable = new Set<string>();
 
-/** What may hold an audit log that is recognised by its content. */
+/** Files whose language is detected by content. */
 const plainFile = /\.(?:log|txt)$/i;
 
-/** How much of a file is looked at, in characters. */
+/** Characters to scan. */
 const headLength = 4096;
 
-/** How long it may take that a document has its language, in ms. */
+/** How long to wait for language detection. */
 const languageMs = 2000;
 
 /**
- * VS Code loads a tab when it is shown: after a reload most are not. Only files are opened for that: a
- * question about a key is no reason to ask CloudWatch for anything.
+ * Opens restored tabs that VS Code has not loaded yet. Only files: looking up a key should not call
+ * CloudWatch.
  */
 async function unseenTabs(
   views: ViewedLogs,
@@ -154,7 +152,7 @@ async function unseenTabs(
       } catch {
         unreadable.add(key);
       }
-      // What another file holds is not known.
+      // Other files may not be logs at all.
       if (isLog(uri)) unread++;
       return [];
     }),
@@ -169,7 +167,7 @@ function isLog({ path }: vscode.Uri): boolean {
   return path.endsWith('.hsmaudit');
 }
 
-/** Whether a document is an audit log. One that has just been opened gets its language some time later. */
+/** Whether a document is an audit log. Waits for language detection if it was just opened. */
 async function isRecognised(document: vscode.TextDocument): Promise<boolean> {
   if (isAudit(document)) return true;
   const head = new vscode.Range(document.positionAt(0), document.positionAt(headLength));
@@ -180,7 +178,7 @@ async function isRecognised(document: vscode.TextDocument): Promise<boolean> {
       subscription.dispose();
       resolve(isAudit(document));
     };
-    // A person may have chosen another one: then it never comes.
+    // Detection never fires if the user chose another language.
     const timer = setTimeout(done, languageMs);
     const subscription = vscode.workspace.onDidOpenTextDocument((other) => {
       if (other === document && isAudit(document)) done();

@@ -11,8 +11,8 @@ import { notice } from '../notice';
 import { noOthers, othersOfCluster, openLog, sayWhatIsLeftOut } from './openLogs';
 
 /**
- * Every event on a key, that names a user, or of a session, in all open logs of the same
- * cluster. Each is shown at its opcode, so that the list says what was done.
+ * Finds the events of a key, user or session in all open logs of the cluster. Results point at the
+ * opcode, so the list shows what was done.
  */
 export class References implements vscode.ReferenceProvider {
   constructor(
@@ -28,10 +28,11 @@ export class References implements vscode.ReferenceProvider {
     if (own === undefined) return [];
     const subject = subjectAt(own, document.offsetAt(position))?.subject;
     if (subject === undefined) return [];
-    // Events all over the log are read. VS Code has mostly joined its lines by now: that beats part by part.
+    // This reads all over the log. VS Code has usually joined the lines by now, which beats loading
+    // chunks.
     own.content.toString();
     const here = openLog({ uri: document.uri, log: own });
-    // A session handle means something else in the log of another HSM.
+    // Session handles are local to an HSM.
     const others =
       subject.kind === 'session'
         ? noOthers
@@ -49,7 +50,6 @@ export class References implements vscode.ReferenceProvider {
   }
 }
 
-/** A list of references has no words of its own. */
 function inferred(events: number): string {
   return vscode.l10n.t(
     '{0} events of this session, inferred: same client connection, from its login on.',

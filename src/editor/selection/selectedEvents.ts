@@ -3,7 +3,6 @@ import type { DecodedView, ShownEvent } from '../../audit/decoded/decodedView';
 import type { AuditLog } from '../../audit/table/auditLog';
 import type { EventTable } from '../../audit/table/eventTable';
 
-/** A selected event, and the table that has it. */
 export interface SelectedEvent extends ShownEvent {
   readonly table: EventTable;
 }
@@ -27,7 +26,7 @@ export function* selectedRows(
   }
 }
 
-/** The events of the lines of a decoded view that the selections touch, each once. */
+/** The distinct events that the selections in a decoded view touch. */
 export function* selectedLines(
   view: DecodedView,
   { selections }: vscode.TextEditor,

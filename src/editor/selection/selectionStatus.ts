@@ -1,28 +1,23 @@
 import * as vscode from 'vscode';
-import { Ended } from '../../audit/table/eventTable';
+import { Ended } from '../../audit/event/ended';
 import { duration } from '../../audit/time/moments';
 import type { AuditDocuments } from '../reading/auditDocuments';
 import type { DecodedLookup } from '../decoded/decodedHover';
 import { auditLanguage } from '../languages';
 import { selectedLines, selectedRows, type SelectedEvent } from './selectedEvents';
 
-/** How long a selection that is being made rests before it is counted, in ms. */
 const restMs = 100;
 
-/**
- * Says in the status bar how many events of a log, raw or decoded, are selected, over what time, and how
- * many of them failed.
- */
+/** Shows the count, time span and failures of the selected events in the status bar. */
 export class SelectionStatus implements vscode.Disposable {
   private readonly item = vscode.window.createStatusBarItem(
     'cloudhsm.selection',
     vscode.StatusBarAlignment.Right,
-    101, // beside VS Code's own count of what is selected
+    101, // next to VS Code's selection count
   );
   private timer: NodeJS.Timeout | undefined;
   private readonly subscription: vscode.Disposable;
 
-  /** @param report takes every error, for the log */
   constructor(
     private readonly documents: AuditDocuments,
     private readonly viewOf: DecodedLookup,
@@ -51,7 +46,7 @@ export class SelectionStatus implements vscode.Disposable {
     const timer = this.timer;
     const isSelected = editor?.selections.some(({ isEmpty }) => !isEmpty) === true;
     const count = counted(isSelected ? await this.rowsOf(editor) : []);
-    if (this.timer !== timer) return; // something else is selected since
+    if (this.timer !== timer) return; // the selection has changed
     if (count.events === 0) {
       this.item.hide();
       return;
@@ -77,7 +72,7 @@ export class SelectionStatus implements vscode.Disposable {
 interface Count {
   readonly events: number;
   readonly failures: number;
-  /** From the earliest to the latest event in µs; undefined where fewer than two have a time. */
+  /** From the earliest to the latest event; undefined without two distinct times. */
   readonly usecs: number | undefined;
 }
 

@@ -1,21 +1,21 @@
 import * as vscode from 'vscode';
+import { Ended } from '../../audit/event/ended';
 import type { AuditLog } from '../../audit/table/auditLog';
 import type { ShapeFacts } from '../../audit/scan/shape';
-import { Ended } from '../../audit/table/eventTable';
 import type { OpcodeCategory } from '../../audit/reference/opcode';
 import { classifyUnknownOpcode, opcodeByName } from '../../audit/reference/opcodes';
 import { plainLabel } from '../plainLabel';
 
 const usecsADay = 86_400_000_000;
 
-/** Names events by time, opcode and outcome. Made for one log: it keeps what many events share. */
+/** Names a log's events by time, opcode and outcome, caching the shared parts. */
 export class EventNames {
   private readonly users = new Map<string, string>();
   private readonly kinds = new Map<ShapeFacts | undefined, NamedKind>();
 
   constructor(private readonly log: AuditLog) {}
 
-  /** The UTC day of an event, in days since 1970; undefined where it has no time. */
+  /** The UTC day since 1970; undefined if the event has no time. */
   day(row: number): number | undefined {
     const usecs = this.log.table.time(row);
     return isNaN(usecs) ? undefined : Math.floor(usecs / usecsADay);
@@ -26,19 +26,19 @@ export class EventNames {
     return timeOfDay(this.log.table.time(row)) + this.named(row).name;
   }
 
-  /** The user that an event names, as text. */
+  /** The user named in an event, safe for a label. */
   user(row: number): string {
     const { table } = this.log;
     const user = table.user(row) ?? table.targetUser(row);
     return user === undefined ? '' : this.printed(user);
   }
 
-  /** An icon by what the opcode is about. */
+  /** The icon for the opcode's category. */
   kind(row: number): vscode.SymbolKind {
     return this.named(row).kind;
   }
 
-  /** What an event shares with all that have the same facts. */
+  /** Cached per `ShapeFacts`. */
   private named(row: number): NamedKind {
     const facts = this.log.table.facts(row);
     let named = this.kinds.get(facts);
@@ -72,12 +72,12 @@ function namedKind(facts: ShapeFacts | undefined): NamedKind {
   };
 }
 
-/** `2026-03-12`, of a day since 1970. */
+/** Formats a day since 1970 as `2026-03-12`. */
 export function dayName(day: number): string {
   return new Date(day * 86_400_000).toISOString().slice(0, 10);
 }
 
-/** `03:12:07.140 ` of a time in Unix µs, with a blank behind it; nothing for NaN. */
+/** Formats Unix µs as `03:12:07.140 `, with the trailing space; '' for NaN. */
 export function timeOfDay(usecs: number): string {
   if (isNaN(usecs)) return '';
   const ms = Math.floor((usecs - Math.floor(usecs / usecsADay) * usecsADay) / 1000);
@@ -90,7 +90,7 @@ export function timeOfDay(usecs: number): string {
   );
 }
 
-/** The parts of a time, made once: a hundred thousand names are put together from these. */
+/** Cached fragments, since an outline formats up to 100,000 times. */
 const minuteWords: string[] = [];
 const msWords: string[] = [];
 const digits = Array.from({ length: 60 }, (_, number) => String(number).padStart(2, '0'));
@@ -104,7 +104,7 @@ const icons: Readonly<Record<OpcodeCategory, vscode.SymbolKind>> = {
   session: vscode.SymbolKind.Interface,
   user: vscode.SymbolKind.Class,
   quorum: vscode.SymbolKind.Enum,
-  key: vscode.SymbolKind.Field, // VS Code draws the kind Key as letters
+  key: vscode.SymbolKind.Field, // VS Code draws SymbolKind.Key as letters
   'key deletion': vscode.SymbolKind.Null,
   'key export': vscode.SymbolKind.Method,
   'key import': vscode.SymbolKind.Constructor,

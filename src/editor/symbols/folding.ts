@@ -4,10 +4,10 @@ import type { AuditLog } from '../../audit/table/auditLog';
 import type { AuditDocuments } from '../reading/auditDocuments';
 import { lastLine } from '../eventRange';
 
-/** How many events are looked at between two steps: about a millisecond. */
+/** About a millisecond of work. */
 const rowsOfStep = 2048;
 
-/** An event folds to its first line. */
+/** Folds each event to its first line. Runs at background priority, after the checks. */
 export class Folding implements vscode.FoldingRangeProvider {
   constructor(private readonly documents: AuditDocuments) {}
 

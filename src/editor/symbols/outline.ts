@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
+import { Ended } from '../../audit/event/ended';
 import { backgroundSlicing, inSlices } from '../../audit/slices';
 import type { AuditLog } from '../../audit/table/auditLog';
-import { Ended } from '../../audit/table/eventTable';
 import type { AuditDocuments } from '../reading/auditDocuments';
 import { dayName, EventNames } from './eventName';
 import { eventRange, eventStart } from '../eventRange';
@@ -19,27 +19,25 @@ import {
 const most = 2000;
 
 /**
- * Of more events than this only those that failed are listed, each in its group. VS Code writes every
- * symbol as JSON and reads it again in the window: a hundred thousand of them block both for a second,
- * and again at each change of the text.
+ * Larger logs list only failures. VS Code sends every symbol to the renderer as JSON: 100,000 block
+ * both processes for a second, on every edit.
  */
 const mostListed = 10_000;
 
-/** Of more sessions than this those with a failure are listed, the others are one branch. */
+/** Above this, sessions without a failure are combined into one branch. */
 const mostSessions = 1000;
 
-/** What a person chose for the outline of a log that is grouped. */
+/** The outline settings for grouped logs. */
 export interface OutlineChoice {
   readonly groups: 'day' | 'session';
   readonly events: 'auto' | 'all';
 }
 
 /**
- * Events as symbols, for the outline, breadcrumbs and sticky scroll. Made of columns alone, in slices: no
- * event is decoded.
+ * Symbols for the outline, breadcrumbs and sticky scroll. Built from columns without decoding
+ * events, at background priority so that the checks come first.
  */
 export class Outline implements vscode.DocumentSymbolProvider {
-  /** @param choice asked each time */
   constructor(
     private readonly documents: AuditDocuments,
     private readonly choice: () => OutlineChoice,
@@ -67,14 +65,15 @@ export class Outline implements vscode.DocumentSymbolProvider {
   }
 }
 
-/** Which events a branch lists. */
 interface Listing {
   readonly failedOnly: boolean;
-  /** How many symbols may still be made. */
+  /** The remaining symbol budget. */
   left: number;
 }
 
-/** The sessions with a failure, as many as may be listed, and all others in a branch or two. */
+/**
+ * Lists sessions with a failure up to the limit, and combines the rest into one or two branches.
+ */
 function failedSessions(
   log: AuditLog,
   sessions: readonly OutlineGroup[],
@@ -96,7 +95,7 @@ function failedSessions(
   ];
 }
 
-/** Without a branch that says the day, the events say it where there is more than one. */
+/** A flat list. Names include the day if the log spans several. */
 function* allEvents(
   log: AuditLog,
   names: EventNames,
@@ -110,18 +109,20 @@ function* allEvents(
   });
 }
 
-/** A group of events. Its range is all of them where they are one stretch, or else the first one. */
+/**
+ * A group's symbol. Its range covers all its events if they are contiguous, otherwise the first.
+ */
 function* branch(
   log: AuditLog,
   names: EventNames,
   group: OutlineGroup,
   listing: Listing,
 ): Generator<undefined, vscode.DocumentSymbol, undefined> {
-  yield; // branches may be many and short
+  yield; // there may be many short branches
   const { rows, groups } = group;
   const [first = 0] = rows;
   const last = rows.at(-1) ?? first;
-  // Where stretches of several groups overlap, VS Code would name the wrong one at the cursor.
+  // With overlapping ranges, VS Code would show the wrong group for the cursor.
   const isStretch = last - first === rows.length - 1;
   const start = eventStart(log, first);
   const { end } = eventRange(log, isStretch ? last : first);
@@ -143,7 +144,7 @@ function* branch(
   return symbol;
 }
 
-/** @param listed how many events its branch lists itself */
+/** @param listed the number of events listed directly under the branch */
 function detail(
   log: AuditLog,
   group: OutlineGroup,
@@ -180,12 +181,12 @@ function* eventSymbols(
     if (listing.left-- <= 0) break;
     symbols.push(new EventSymbol(log, names, row, ''));
   }
-  // Below the first level VS Code reads what a symbol has, whatever it is an instance of.
+  // Below the top level, VS Code reads a symbol's properties and ignores its class.
   // eslint-disable-next-line @typescript-eslint/no-unsafe-class-instance-assignment -- see above
   return symbols;
 }
 
-/** VS Code knows a list of symbols by the class of its first one. */
+/** VS Code identifies a symbol list by the class of its first element. */
 function finished(symbol: EventSymbol): vscode.DocumentSymbol {
   return new vscode.DocumentSymbol(
     symbol.name,
@@ -199,8 +200,8 @@ function finished(symbol: EventSymbol): vscode.DocumentSymbol {
 const noChildren: vscode.DocumentSymbol[] = [];
 
 /**
- * An event as a symbol that makes its parts when they are read. VS Code reads each once and copies it:
- * ten thousand finished symbols would only burden the memory.
+ * A symbol with lazy properties. VS Code reads each once and copies it, so storing them would waste
+ * memory.
  */
 class EventSymbol implements vscode.DocumentSymbol {
   constructor(

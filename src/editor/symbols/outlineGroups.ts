@@ -1,31 +1,30 @@
 import * as vscode from 'vscode';
+import { Ended } from '../../audit/event/ended';
 import type { AuditLog } from '../../audit/table/auditLog';
-import { Ended } from '../../audit/table/eventTable';
 import { loginOfSession } from '../../audit/subjects/relations';
 import { dayName, timeOfDay, type EventNames } from './eventName';
 
-/** A branch of the outline. Its events are rows of the log in the order of the text. */
+/** A branch of the outline. Its rows are in text order. */
 export interface OutlineGroup {
   readonly name: string;
-  /** What is said beside the name, before the number of events. */
+  /** Detail shown before the event count. */
   readonly about: string | undefined;
   readonly rows: readonly number[];
-  /** Smaller branches instead of the rows themselves. */
+  /** Subgroups to list instead of the rows. */
   readonly groups: readonly OutlineGroup[] | undefined;
 }
 
-/** More events than this in one branch of days are parted by hour. */
+/** A day with more events is split by hour. */
 const mostOfDay = 2000;
 
 const usecsAnHour = 3_600_000_000;
 
-/** How many rows are looked at between two steps: some tenths of a millisecond. */
+/** A few tenths of a millisecond of work. */
 export const rowsOfStep = 4096;
 
-/** What is made step by step. */
 type Steps<Result> = Generator<undefined, Result, undefined>;
 
-/** The days of a log, a full one by the hour: each group is one stretch of the text. */
+/** Groups by day, and busy days by hour. Each group is contiguous. */
 export function* groupsByDay(log: AuditLog, names: EventNames): Steps<readonly OutlineGroup[]> {
   const days: OutlineGroup[] = [];
   for (const { from, to, value } of yield* runs(0, log.length, (row) => names.day(row))) {
@@ -45,8 +44,8 @@ export function* groupsByDay(log: AuditLog, names: EventNames): Steps<readonly O
 }
 
 /**
- * The sessions of a log, by their first event. That events belong to one login is inferred; those
- * whose login the log does not show are together by the handle that they print.
+ * Groups by inferred login, in order of first event. Events whose login is not in the log are
+ * grouped by session handle.
  */
 export function* groupsBySession(log: AuditLog, names: EventNames): Steps<readonly OutlineGroup[]> {
   const { table } = log;
@@ -83,12 +82,11 @@ export function* groupsBySession(log: AuditLog, names: EventNames): Steps<readon
   });
 }
 
-/** How many of a group's events failed. */
 export function failuresIn({ table }: AuditLog, { rows }: OutlineGroup): number {
   return rows.reduce((sum, row) => sum + (table.ended(row) === Ended.failure ? 1 : 0), 0);
 }
 
-/** One branch of several, whose events are those of all of them. */
+/** Merges groups into one. */
 export function joined(name: string, groups: readonly OutlineGroup[]): OutlineGroup {
   return group(
     name,
@@ -112,7 +110,7 @@ interface Run {
   readonly value: number | undefined;
 }
 
-/** Neighbours of one value, so that each group is one stretch of the text. Rows without one join in. */
+/** Splits rows into runs of equal value. Rows without a value join the current run. */
 export function* runs(
   from: number,
   to: number,

@@ -9,10 +9,9 @@ import { openLogs, unreadWords, type OpenLog } from '../references/openLogs';
 import { notice } from '../notice';
 import { plainLabel } from '../plainLabel';
 
-/** So many are shown. */
 const most = 500;
 
-/** `#`: the keys and users of every open log, each at the event that it comes from. */
+/** The keys and users of all open logs as workspace symbols, each located at its origin. */
 export class WorkspaceSymbols implements vscode.WorkspaceSymbolProvider {
   constructor(
     private readonly documents: AuditDocuments,
@@ -22,7 +21,7 @@ export class WorkspaceSymbols implements vscode.WorkspaceSymbolProvider {
   async provideWorkspaceSymbols(query: string): Promise<vscode.SymbolInformation[]> {
     const wanted = query.trim().toLowerCase();
     const { logs, unread } = await openLogs(this.documents, this.views);
-    // What is cut off is what fits least.
+    // Bucket by rank, so that the limit drops the worst matches.
     const found: Found[][] = Array.from({ length: worstFit + 1 }, () => []);
     for (const one of subjects(logs)) found[fitOf(one.text.toLowerCase(), wanted)]?.push(one);
     const fitting = found.slice(0, worstFit).flat();
@@ -31,7 +30,6 @@ export class WorkspaceSymbols implements vscode.WorkspaceSymbolProvider {
   }
 }
 
-/** A list of symbols has no words of its own. */
 function say(count: number, unread: number): void {
   const words: string[] = [];
   if (count > most) {
@@ -46,14 +44,14 @@ function say(count: number, unread: number): void {
   notice([...words, ...unreadWords(unread)]);
 }
 
-/** A key or a user of a log, and how it is printed. */
+/** A key or user and its label. */
 interface Found {
   readonly open: OpenLog;
   readonly subject: Subject;
   readonly text: string;
 }
 
-/** The users of all logs first: they are few, and many keys of one log would leave no room for another's. */
+/** Users come first: there are few, and one log's keys could crowd them out. */
 function* subjects(logs: readonly OpenLog[]): Generator<Found> {
   for (const open of logs) {
     for (const name of open.log.lookups.users())
@@ -66,12 +64,12 @@ function* subjects(logs: readonly OpenLog[]): Generator<Found> {
   }
 }
 
-/** Does not fit at all. */
+/** No match. */
 const worstFit = 4;
 
 /**
- * How well a text fits what is looked for: 0 is the same, `worstFit` does not fit. VS Code finds and sorts by
- * letters that follow each other with gaps, so that it is given those too.
+ * Ranks a match from 0 (exact) to `worstFit`. Includes subsequences, because VS Code matches
+ * fuzzily.
  */
 function fitOf(text: string, wanted: string): number {
   if (text === wanted) return 0;
@@ -93,7 +91,7 @@ function symbol({ open: { uri, log }, subject, text }: Found): vscode.SymbolInfo
   return new vscode.SymbolInformation(
     plainLabel(text),
     subject.kind === 'key' ? vscode.SymbolKind.Field : vscode.SymbolKind.Class,
-    // The list itself puts the path behind, with cluster and stream in it.
+    // VS Code appends the path, which names the cluster and stream.
     words,
     new vscode.Location(uri, rangeOf(place)),
   );

@@ -3,10 +3,10 @@ import { describeTrail } from '../../audit/describe/describeTrail';
 import { trailCellAt, type TrailText } from '../../audit/trail/trailText';
 import { descriptionMarkdown } from '../descriptionMarkdown';
 
-/** Gives what a document of CloudTrail events shows. */
+/** Returns the content of an open CloudTrail document. */
 export type TrailLookup = (uri: vscode.Uri) => TrailText | undefined;
 
-/** In a document of CloudTrail events: what the cell under the mouse means. */
+/** Explains the cell under the mouse in a CloudTrail document. */
 export class TrailHover implements vscode.HoverProvider {
   constructor(private readonly lookup: TrailLookup) {}
 

@@ -1,21 +1,21 @@
 import * as vscode from 'vscode';
 import type { TrailLookup } from './trailHover';
 
-/** The command that opens a log stream at its begin or end, with the arguments of `TrailStreamLink`. */
+/** Opens a log stream at its start or end. Takes a `TrailStreamLink`. */
 export const openTrailStreamCommand = 'cloudhsm.openTrailStream';
 
 /** A log stream that an event begins or ends. */
 export interface TrailStreamLink {
-  /** The address of the document that the link stands in. */
+  /** The URI of the document that contains the link. */
   readonly document: string;
   readonly cluster: string;
   readonly hsm: string;
   readonly end: 'begins' | 'ends';
-  /** Unix ms, of the event. */
+  /** The event's time in Unix ms. */
   readonly time: number;
 }
 
-/** Above an HSM that was added or removed: the way to the log stream that begins or ends there. */
+/** Links an event that adds or removes an HSM to that HSM's log stream. */
 export class TrailLens implements vscode.CodeLensProvider {
   constructor(private readonly lookup: TrailLookup) {}
 

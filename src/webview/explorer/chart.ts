@@ -19,15 +19,15 @@ interface Bars {
   readonly to: number;
 }
 
-/** The events by time, with a line for each HSM. A time is chosen with the mouse or the keyboard. */
+/** A histogram of events with a lane per HSM. A time range can be selected by mouse or keyboard. */
 export class ChartView {
   readonly root = element('div', { class: 'chart', hidden: '' });
   private readonly slider = element('div', { class: 'slider', role: 'slider', tabindex: '0' });
   private readonly tip = element('div', { class: 'tip', hidden: '' });
   private chart: Chart | undefined;
-  /** The bar of the keyboard or the mouse. */
+  /** The bar at the mouse or keyboard cursor. */
   private at: number | undefined;
-  /** The bar where choosing began. */
+  /** The bar where the selection started. */
   private begin: number | undefined;
   private isDragged = false;
 
@@ -124,7 +124,7 @@ export class ChartView {
     const parts: SVGElement[] = [drawn('text', { x: 0, y: 9 }, most.toLocaleString('en-US'))];
     events.forEach((count, bar) => {
       if (count === 0) return;
-      // By the root, so that 3 events beside 84 are seen.
+      // A square-root scale keeps 3 events visible next to 84.
       const tall = Math.max(2, Math.sqrt(count / most) * barsHeight);
       const bad = (failed[bar] ?? 0) === 0 ? 0 : Math.max(2, (tall * (failed[bar] ?? 0)) / count);
       const place = { x: left + bar * barWidth, width: Math.max(1.5, barWidth - 1.2) };
@@ -239,9 +239,9 @@ export class ChartView {
   }
 }
 
-/** The borders of the time that the search chooses. */
+/** Outlines the search's time range. */
 function frame(start: number, end: number, height: number): readonly SVGElement[] {
-  // A short time would be hidden by its own borders.
+  // Pad it, or the borders would hide a short range.
   const [first, last] = [start - 2, Math.max(end, start + 2) + 2];
   return [
     drawn('rect', { x: first, y: 0, width: last - first, height, class: 'chosen' }),

@@ -2,13 +2,13 @@ import type { Chart } from '../../explorerModel/shown';
 import { drawn } from './icon';
 
 type Lane = Chart['lanes'][number];
-/** Where a time is drawn. A time outside of the chart is at its edge. */
+/** Maps a time to x, clamped to the chart. */
 type Scale = (time: number) => number;
 
 /** In CSS pixels. */
 const letterWidth = 6;
 const labelHeight = 13;
-/** Where there are more lanes than this, they have no words. */
+/** With more lanes than this, their labels are hidden. */
 const mostNamed = 6;
 
 function laneHeight(lanes: readonly Lane[]): number {
@@ -16,7 +16,7 @@ function laneHeight(lanes: readonly Lane[]): number {
   return lanes.some(({ isLife }) => isLife) ? 16 : 12;
 }
 
-/** The words of all marks, which share one row above the lanes. */
+/** The labels of all marks, which share one row above the lanes. */
 function labelsOf(lanes: readonly Lane[]): Chart['ticks'] {
   return lanes
     .flatMap(({ marks }) => marks)
@@ -28,7 +28,7 @@ export function lanesHeight(lanes: readonly Lane[]): number {
   return lanes.length * laneHeight(lanes) + (labelsOf(lanes).length === 0 ? 0 : labelHeight);
 }
 
-/** A line for each HSM, with its marks and their words. */
+/** Draws a lane per HSM, with its marks and labels. */
 export function laneParts(lanes: readonly Lane[], x: Scale, top: number): readonly SVGElement[] {
   const step = laneHeight(lanes);
   const first = top + lanesHeight(lanes) - (lanes.length - 0.5) * step;
@@ -98,7 +98,7 @@ function spanParts(
   });
 }
 
-/** Words at their times, as many as have room. A tick begins at its time, a label has it in its middle. */
+/** Draws as many texts as fit. Ticks start at their time; labels are centred on it. */
 export function textsInRow(
   texts: Chart['ticks'],
   x: Scale,
@@ -115,7 +115,7 @@ export function textsInRow(
   });
 }
 
-/** Slanted lines to fill an area with. The style sheet gives them their colour. */
+/** A hatch pattern, coloured by the style sheet. */
 export function hatching(id: string): SVGElement {
   const turned = { patternUnits: 'userSpaceOnUse', patternTransform: 'rotate(45)' };
   return drawn('pattern', { id, width: 5, height: 5, ...turned }, drawn('path', { d: 'M1 0V5' }));

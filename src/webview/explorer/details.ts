@@ -3,12 +3,12 @@ import { element } from '../element';
 import type { PageWords } from './messages';
 import { actionButton, worded, type WordHost } from './wording';
 
-/** What is known of the selected event, and its text. */
+/** The details and raw text of the selected event. */
 export class DetailsView {
   readonly root: HTMLElement;
   private readonly meaning = element('div', { class: 'meaning' });
   private readonly raw = element('div', { class: 'raw' });
-  /** Drawing the same again would lose its scroll position and selected text. */
+  /** Skips identical renders, which would lose the scroll position and text selection. */
   private shown = '';
   private text: HTMLElement | undefined;
 
@@ -20,7 +20,6 @@ export class DetailsView {
     this.root.setAttribute('aria-label', words.details);
   }
 
-  /** Whether the keyboard is in it. */
   get hasFocus(): boolean {
     return this.root.contains(document.activeElement);
   }

@@ -2,14 +2,14 @@ import type { Line } from '../../explorerModel/shown';
 import { lineView, type LineState } from './lineView';
 import type { WordHost } from './wording';
 
-/** A line on the screen; `content` is undefined while it is on its way. */
+/** A visible line; `content` is undefined while it loads. */
 export interface ScreenLine extends LineState {
   readonly content: Line | undefined;
   /** From the top of the table, in CSS pixels. */
   readonly y: number;
 }
 
-/** The rows on the screen. One that stays the same is only moved, so that scrolling lays out few of them. */
+/** The visible rows. Unchanged rows are only moved, which keeps layout cheap while scrolling. */
 export class DrawnRows {
   private drawn = new Map<number, { readonly of: ScreenLine; readonly row: HTMLElement }>();
 

@@ -6,14 +6,14 @@ import type { PageWords } from './messages';
 export interface FacetHost {
   readonly words: PageWords;
   term(term: string, not: boolean): void;
-  /** Begins a term in the search line, for values that are not listed. */
+  /** Starts a term in the search box, for values that are not listed. */
   beginTerm(field: string): void;
 }
 
-/** Lists of values to filter by. They are one stop of the Tab key; arrows go from value to value. */
+/** Lists of values to filter by. They form one tab stop, navigated with the arrow keys. */
 export class FacetsView {
   readonly root: HTMLElement;
-  /** The value that Tab comes to, by its term. */
+  /** The term of the value that is the tab stop. */
   private stop: string | undefined;
 
   constructor(private readonly host: FacetHost) {
@@ -101,7 +101,7 @@ export class FacetsView {
         break;
       case 'Enter':
       case ' ':
-        // The click that a browser makes of it may know no Alt.
+        // The browser's synthetic click may lose the Alt key.
         if (!event.altKey) break;
         event.preventDefault();
         there.dispatchEvent(new MouseEvent('click', { altKey: true, bubbles: true }));

@@ -1,6 +1,6 @@
 const namespace = 'http://www.w3.org/2000/svg';
 
-/** Makes an element of a drawing. */
+/** Creates an SVG element. */
 export function drawn<Tag extends keyof SVGElementTagNameMap>(
   tag: Tag,
   attributes: Readonly<Record<string, string | number>> = {},
@@ -12,7 +12,7 @@ export function drawn<Tag extends keyof SVGElementTagNameMap>(
   return made;
 }
 
-/** In a square of 16 pixels. */
+/** On a 16 × 16 grid. */
 const paths = {
   search: 'M11.2 7A4.2 4.2 0 1 1 2.8 7a4.2 4.2 0 0 1 8.4 0ZM10.2 10.2 14 14',
   down: 'm4 6 4 4 4-4',

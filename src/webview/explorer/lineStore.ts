@@ -1,18 +1,18 @@
 import type { Line } from '../../explorerModel/shown';
 
-/** Lines come so many at a time. */
+/** Lines per request. */
 const blockLength = 128;
-/** How many are kept: some hundred screens. */
+/** The cache limit: a few hundred screens. */
 const mostKept = 100 * blockLength;
 
-/** The lines of a table that have come, and what has been asked for. Those of an older version are of no use. */
+/** Caches the lines and requests of the table's current version. */
 export class LineStore {
   private lines = new Map<number, Line>();
   private asked = new Set<number>();
   private count = 0;
   version = -1;
 
-  /** @param ask for lines, of which some may be there already */
+  /** @param ask requests lines, some of which may be cached already */
   constructor(private readonly ask: (version: number, first: number, count: number) => void) {}
 
   begin(version: number, count: number): void {
@@ -38,7 +38,7 @@ export class LineStore {
     return true;
   }
 
-  /** Asks for what is missing of [first, end), and for a screen before and after it. */
+  /** Requests the missing lines of [first, end) and prefetches a screen on each side. */
   want(first: number, end: number): void {
     const ahead = end - first;
     const from = Math.max(0, first - ahead);

@@ -3,9 +3,9 @@ import { element } from '../element';
 import { icon } from './icon';
 import { actionButton, plain, worded, type WordHost } from './wording';
 
-/** How a line of the table is drawn beside what it says. */
+/** A line's display state. */
 export interface LineState {
-  /** Its number in the table. */
+  /** Its index in the table. */
   readonly line: number;
   readonly isActive: boolean;
   readonly isSelected: boolean;
@@ -17,7 +17,7 @@ export function lineId(line: number): string {
   return `line-${line}`;
 }
 
-/** A line of the table as a row; undefined is one that is on its way. */
+/** Renders a line as a row, or a placeholder while it loads. */
 export function lineView(
   line: Line | undefined,
   { line: number, isActive, isSelected, columns }: LineState,
@@ -75,7 +75,10 @@ export function lineView(
   return row;
 }
 
-/** A cell of a column that the settings add. @param width in characters */
+/**
+ * A cell in an extra column from the settings.
+ * @param width in characters
+ */
 export function addedCell(role: string, text: string, width: number): HTMLElement {
   const cell = element('span', { role, class: 'added', title: text }, text);
   cell.style.width = `min(${width}ch, ${width / 2}vw)`;

@@ -1,9 +1,12 @@
 import type { Suggestion } from '../../audit/search/suggestions';
 import type { Details, Line, Overview } from '../../explorerModel/shown';
 
-/** What the explorer's page and the extension say to each other. The page gets words and numbers, never a log. */
+/**
+ * The messages between the explorer's page and the extension. The page gets display text and
+ * numbers, never a log.
+ */
 
-/** The page's own words, in the language of the editor. */
+/** The page's localised strings. */
 export type PageWords = Readonly<Record<WordName, string>>;
 export type WordName =
   | 'searchHint'
@@ -31,18 +34,20 @@ export type WordName =
   | 'newEvents'
   | 'details';
 
-/** What keys and commands of VS Code do in the page. */
+/** VS Code commands that are forwarded to the page. */
 export type PageCommand = 'focusSearch' | 'focusTable' | 'focusTime';
 
 export type ToPage =
-  /** With `isEarly` it was sent before `ready`: what follows knows nothing of a state that the page has kept. */
+  /**
+   * `isEarly` means sent before `ready`, so the messages that follow ignore the page's saved state.
+   */
   | { readonly type: 'words'; readonly words: PageWords; readonly isEarly?: boolean }
   | {
       readonly type: 'overview';
       readonly overview: Overview;
-      /** The line that stands on top of the table. */
+      /** The line to scroll to the top. */
       readonly top: number;
-      /** The line of the event that was selected, where it is among them. */
+      /** The line of the selected event, if it is still listed. */
       readonly selected: number | undefined;
     }
   | {
@@ -58,18 +63,18 @@ export type ToPage =
       readonly from: number;
       readonly items: readonly Suggestion[];
     }
-  /** Selects a line, and shows it. */
+  /** Selects a line and scrolls to it. */
   | { readonly type: 'reveal'; readonly version: number; readonly line: number }
   | { readonly type: 'command'; readonly command: PageCommand }
-  /** Said to a screen reader, and shown for a moment. */
+  /** Announced to screen readers and shown as a toast. */
   | { readonly type: 'say'; readonly sentence: string };
 
-/** What the page keeps over a reload. */
+/** The state that survives a reload. */
 export interface PageState {
   readonly search: string;
-  /** The event that is selected. */
+  /** The id of the selected event. */
   readonly selected: string | undefined;
-  /** The event on top of the table; undefined: whichever is first. */
+  /** The id of the top visible event; undefined at the start of the table. */
   readonly top: string | undefined;
   readonly order?: Overview['order'];
   readonly isLive?: boolean;
@@ -81,11 +86,11 @@ export type FromPage =
   /** Adds a search to the history. */
   | { readonly type: 'remember'; readonly text: string }
   | { readonly type: 'suggest'; readonly text: string; readonly caret: number }
-  /** Adds a term, takes it back where it is there, or shows all others (`not`). */
+  /** Toggles a term, or excludes it with `not`. */
   | { readonly type: 'term'; readonly term: string; readonly not: boolean }
-  /** A time of the menu, in the place of that in the search. */
+  /** Replaces the search's time with one from the menu. */
   | { readonly type: 'time'; readonly term: string }
-  /** A time chosen in the chart, Unix ms. */
+  /** A range selected in the chart, in Unix ms. */
   | { readonly type: 'range'; readonly from: number; readonly to: number }
   | {
       readonly type: 'lines';
@@ -93,10 +98,10 @@ export type FromPage =
       readonly first: number;
       readonly count: number;
     }
-  /** The event on top of the table, where the scrolling rests. */
+  /** The top visible event, sent when scrolling stops. */
   | { readonly type: 'top'; readonly id: string | undefined }
   | { readonly type: 'select'; readonly version: number; readonly line: number }
-  /** Opens a line that stands for several events, or closes it. */
+  /** Expands or collapses a fold. */
   | {
       readonly type: 'fold';
       readonly version: number;
@@ -105,14 +110,16 @@ export type FromPage =
     }
   | { readonly type: 'order'; readonly order: 'newest' | 'oldest' }
   | { readonly type: 'live'; readonly state: 'on' | 'off' }
-  /** Shows the life of the selected event's key or user, and with `toOrigin` goes to what made it. */
+  /**
+   * Shows the history of the selected event's key or user. `toOrigin` also jumps to its creation.
+   */
   | { readonly type: 'life'; readonly toOrigin: boolean }
-  /** Copies lines of the table as text, up to the one before `end`. */
+  /** Copies lines [first, end) as text. */
   | {
       readonly type: 'copy';
       readonly version: number;
       readonly first: number;
       readonly end: number;
     }
-  /** An `Action` that the page was given. */
+  /** Runs an `Action` by id. */
   | { readonly type: 'action'; readonly id: string };

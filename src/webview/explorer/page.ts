@@ -17,10 +17,10 @@ declare function acquireVsCodeApi(): {
   setState(state: PageState): void;
 };
 
-/** How often live events are announced at most, in ms. */
+/** The minimum interval between announcements of live events. */
 const announcedMs = 5000;
 
-/** The explorer's page: what the extension says is drawn, what a person asks for is sent back. */
+/** The explorer's page. Renders the extension's messages and sends back user input. */
 class Page {
   private readonly host: WordHost;
   private readonly search: SearchLine;
@@ -41,12 +41,12 @@ class Page {
   private announced = { text: '', at: 0 };
   private announcing: ReturnType<typeof setTimeout> | undefined;
   private overview: Overview | undefined;
-  /** How many events were shown before those that `fresh` leads to. */
+  /** The event count before the new events that `fresh` announces. */
   private seen = 0;
   private state: PageState;
-  /** The links that were followed, the latest last. */
+  /** The stack of followed links. */
   private readonly trail: { readonly from: string; readonly to: string }[] = [];
-  /** What had the keyboard before VS Code took it. */
+  /** The element that had focus before VS Code took it. */
   private focused: HTMLElement | undefined;
 
   constructor(
@@ -162,7 +162,7 @@ class Page {
     this.search.show(search, faults);
     this.times.show(overview);
     this.showLive(live);
-    // What is drawn again loses the keyboard, and a click that is under way.
+    // Re-rendering loses focus and any click in progress.
     const isNew = (...parts: readonly (keyof Overview)[]): boolean =>
       parts.some((part) => JSON.stringify(overview[part]) !== JSON.stringify(before?.[part]));
     if (isNew('findings', 'faults', 'search')) this.showFindings(overview);
@@ -272,7 +272,7 @@ class Page {
     this.send({ type: 'search', text: search });
   }
 
-  /** Goes back where a link has led to the search, else takes its last word off. */
+  /** Goes back if a link led to this search; otherwise removes its last term. */
   private dropFilter(): void {
     const { text } = this.search;
     const link = this.trail.at(-1);
@@ -287,7 +287,7 @@ class Page {
     this.send({ type: 'search', text: text.slice(0, text.lastIndexOf(last)).trimEnd() });
   }
 
-  /** A click on the tab gives the page the keyboard, and nothing in it. */
+  /** Clicking the tab focuses the page but no element in it. */
   private refocus(): void {
     if (document.activeElement !== document.body) return;
     if (this.focused?.isConnected === true) this.focused.focus({ preventScroll: true });
@@ -299,7 +299,7 @@ class Page {
     this.keep(this.state);
   }
 
-  /** Says counts where they are others; while events come, only now and then. */
+  /** Announces changed counts, throttled while live. */
   private announce(text: string, isLive: boolean): void {
     if (text === this.announced.text) return;
     const wait = isLive ? this.announced.at + announcedMs - performance.now() : 500;

@@ -1,9 +1,9 @@
-/** Browsers end an element at some 16 million pixels. */
+/** Browsers limit an element's height to about 16 million pixels. */
 const longestTrack = 8_000_000;
 
 /**
- * Where a table of very many lines stands. Its place is exact to a pixel, however long it is; the scroll bar beside it is
- * that of a shorter track, which it is scaled to.
+ * The pixel-exact scroll position of a table of any length, mapped to a scroll bar with a shorter
+ * track.
  */
 export class Scroller {
   /** In pixels from the top of the first line. */
@@ -18,7 +18,7 @@ export class Scroller {
     return this.place;
   }
 
-  /** The first line that is at least in part on the screen, and the one after the last. */
+  /** The lines [first, end) that are at least partly visible. */
   get shown(): { readonly first: number; readonly end: number } {
     const { place, height, lineHeight, lines } = this;
     return {
@@ -27,7 +27,7 @@ export class Scroller {
     };
   }
 
-  /** How many lines are on the screen as a whole. */
+  /** The number of whole lines that fit. */
   get page(): number {
     return Math.max(1, Math.floor(this.height / this.lineHeight));
   }
@@ -37,12 +37,12 @@ export class Scroller {
     return Math.min(this.lines * this.lineHeight, Math.max(longestTrack, this.height));
   }
 
-  /** Where the scroll bar stands on its track. */
+  /** The scroll bar's offset on its track. */
   get trackPlace(): number {
     return this.end === 0 ? 0 : (this.place / this.end) * (this.track - this.height);
   }
 
-  /** @param height of what is on the screen, in pixels */
+  /** @param height the viewport height in pixels */
   resize(lines: number, height: number): void {
     this.lines = lines;
     this.height = height;
@@ -63,7 +63,7 @@ export class Scroller {
     this.moveTo(length <= 0 ? 0 : (trackPlace / length) * this.end);
   }
 
-  /** Brings a line on the screen, with as little movement as it takes. */
+  /** Scrolls just enough to show a line. */
   reveal(line: number, above = 0): void {
     const top = line * this.lineHeight;
     if (top - above < this.place) this.moveTo(top - above);
@@ -72,7 +72,7 @@ export class Scroller {
     }
   }
 
-  /** The place at which the last line ends where the screen does. */
+  /** The maximum offset. */
   private get end(): number {
     return Math.max(0, this.lines * this.lineHeight - this.height);
   }

@@ -8,13 +8,13 @@ export interface SearchHost {
   readonly words: PageWords;
   search(text: string): void;
   suggest(text: string, caret: number): void;
-  /** The search is typed to its end. */
+  /** Adds a finished search to the history. */
   remember(text: string): void;
-  /** Goes to the table. */
+  /** Focuses the table. */
   leave(): void;
 }
 
-/** The search line, with what it offers while somebody types. */
+/** The search box and its suggestions. */
 export class SearchLine {
   readonly root: HTMLElement;
   private readonly input = element('input', {
@@ -22,16 +22,16 @@ export class SearchLine {
     role: 'combobox',
     spellcheck: 'false',
   });
-  /** The same text below the input's own, which has no colour: an input has one only. */
+  /** A highlighted copy behind the input's transparent text, since an input has only one colour. */
   private readonly below = element('div', { class: 'below', 'aria-hidden': 'true' });
   private readonly clear: HTMLButtonElement;
   private readonly list = element('div', { class: 'popup', role: 'listbox', id: 'suggestions' });
   private items: readonly Suggestion[] = [];
-  /** Where the text begins that a suggestion replaces. */
+  /** The start of the text that a suggestion replaces. */
   private from = 0;
   private chosen: number | undefined;
   private faults: Overview['faults'] = [];
-  /** The text that the faults are of. */
+  /** The text that `faults` refers to. */
   private read = '';
   private sent = '';
 
@@ -77,7 +77,7 @@ export class SearchLine {
     return this.input.value;
   }
 
-  /** Takes over the search in force, unless somebody is typing another one. */
+  /** Shows the active search, unless the user is typing another. */
   show(search: string, faults: Overview['faults']): void {
     const isTyping = document.activeElement === this.input && this.input.value !== search;
     this.faults = faults;
@@ -94,7 +94,7 @@ export class SearchLine {
     this.input.select();
   }
 
-  /** Begins a term at the end, for somebody to go on with. */
+  /** Appends the start of a term for the user to complete. */
   begin(term: string): void {
     const { value } = this.input;
     this.input.value = `${value}${value === '' || value.endsWith(' ') ? '' : ' '}${term}`;
@@ -157,7 +157,7 @@ export class SearchLine {
     this.write(before + value.slice(selectionStart ?? value.length));
     this.input.setSelectionRange(before.length, before.length);
     this.close();
-    // A field alone wants its value.
+    // After a field name, suggest its values.
     if (item.insert.endsWith(':')) this.ask();
   }
 
@@ -180,7 +180,7 @@ export class SearchLine {
   }
 
   private key(event: KeyboardEvent): void {
-    // Where AltGr types a letter, VS Code would take it for Ctrl+Alt and run a command.
+    // VS Code would treat AltGr as Ctrl+Alt and run a command.
     if (event.getModifierState('AltGraph')) event.stopPropagation();
     const { chosen, items } = this;
     switch (event.key) {
@@ -215,7 +215,7 @@ export class SearchLine {
     event.stopPropagation();
   }
 
-  /** Names of fields have a colour, and what is not understood is underlined. */
+  /** Colours field names and underlines errors. */
   private paint(): void {
     const { value } = this.input;
     const faults = value === this.read ? this.faults : [];

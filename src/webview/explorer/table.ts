@@ -7,26 +7,25 @@ import { lineId, addedCell } from './lineView';
 import { Scroller } from './scroller';
 import { plain, type WordHost } from './wording';
 
-/** In CSS pixels, as the style sheet has it. */
+/** In CSS pixels; must match the style sheet. */
 const lineHeight = 22;
-/** How long the scrolling rests before its place is told, in ms. */
+/** The delay before the scroll position is reported. */
 const restMs = 150;
 
 export interface TableHost extends WordHost {
   readonly words: PageWords;
   send(message: FromPage): void;
-  /** Another event is on top, or is selected. */
+  /** Called when the top or selected event changes. */
   placed(place: {
     readonly top?: string | undefined;
     readonly selected?: string | undefined;
   }): void;
-  /** Goes to the text of the event. */
+  /** Focuses the event's raw text. */
   openText(): void;
-  /** Goes back, or takes the last filter off. */
+  /** Goes back or removes the last filter. */
   dropFilter(): void;
 }
 
-/** What the table shows. */
 export interface TableContent {
   readonly version: number;
   readonly lines: number;
@@ -38,7 +37,7 @@ export interface TableContent {
   readonly selected: number | undefined;
 }
 
-/** The lines of the table: only those on the screen exist. */
+/** A virtualised table: only visible rows exist in the DOM. */
 export class Table {
   readonly root: HTMLElement;
   private readonly grid: HTMLElement;
@@ -54,11 +53,11 @@ export class Table {
   private readonly store: LineStore;
   private readonly drawn: DrawnRows;
   private content: TableContent | undefined;
-  /** Where the keyboard is. */
+  /** The focused line. */
   private active: number | undefined;
-  /** The other end of what is selected. */
+  /** The other end of the selection. */
   private anchor: number | undefined;
-  /** What was drawn last, until the first lines of another version are there. */
+  /** The old rows stay until the first lines of a new version arrive. */
   private isStale = false;
   private barPlace = 0;
   private frame: number | undefined;
@@ -97,7 +96,7 @@ export class Table {
     });
     this.root.addEventListener('wheel', (event) => this.wheel(event), { passive: false });
     this.bar.addEventListener('scroll', () => this.followBar());
-    // The keyboard stays with the table: its rows are made anew as it moves.
+    // Keep focus on the grid, because rows are replaced while scrolling.
     this.rows.addEventListener('mousedown', (event) => event.preventDefault());
     this.rows.addEventListener('click', (event) => this.click(event));
     this.rows.addEventListener('dblclick', () => host.openText());
@@ -151,7 +150,7 @@ export class Table {
     this.draw();
   }
 
-  /** Selects a line and brings it to the middle, where it is not on the screen. */
+  /** Selects a line. If it is off screen, scrolls it to a third of the way down. */
   reveal(version: number, line: number): void {
     if (version !== this.store.version) return;
     const { first, end } = this.scroller.shown;
@@ -165,13 +164,12 @@ export class Table {
     this.grid.focus({ preventScroll: true });
   }
 
-  /** Goes to the first line. */
   toTop(): void {
     this.scroller.moveTo(0);
     this.moved();
   }
 
-  /** Draws at the next frame, once, however much has changed till then. */
+  /** Schedules one paint for the next frame. */
   private draw(): void {
     this.frame ??= requestAnimationFrame(() => {
       this.frame = undefined;
@@ -209,7 +207,7 @@ export class Table {
     this.root.classList.toggle('oneHsm', this.hsmHead.textContent === '');
   }
 
-  /** The day of the first line stays on top, until the next one pushes it away. */
+  /** The day heading sticks to the top until the next one pushes it away. */
   private paintDay(first: number): void {
     const { offset } = this.scroller;
     const line = this.store.get(first);
@@ -229,7 +227,7 @@ export class Table {
     this.barPlace = this.bar.scrollTop;
   }
 
-  /** Somebody has moved the scroll bar, or it was moved to where the table is. */
+  /** Follows the scroll bar, ignoring the events that `paintBar` causes. */
   private followBar(): void {
     if (Math.abs(this.bar.scrollTop - this.barPlace) < 1) return;
     this.barPlace = this.bar.scrollTop;
@@ -258,7 +256,7 @@ export class Table {
       const there = this.store.get(line);
       if (there?.kind === 'event') top = there.id;
     }
-    const { selected } = this; // which may not have been there when it was chosen
+    const { selected } = this; // it may have loaded after it was selected
     this.host.placed({ top, ...(selected?.kind === 'event' && { selected: selected.id }) });
     this.host.send({ type: 'top', id: top });
   }
@@ -278,7 +276,7 @@ export class Table {
     const { version } = this.store;
     this.active = line;
     if (!isRange) this.anchor = line;
-    // Under the day on top nothing can be read.
+    // Keep the line clear of the sticky day heading.
     this.scroller.reveal(line, line === 0 ? 0 : lineHeight);
     this.moved();
     const there = this.store.get(line);
@@ -363,21 +361,21 @@ export class Table {
     }
   }
 
-  /** Does what a gap offers, or goes to the text of an event. */
+  /** Runs a gap's action or focuses an event's raw text. */
   private enter(): void {
     const [action] = this.selected?.kind === 'gap' ? this.selected.actions : [];
     if (action === undefined) this.host.openText();
     else this.host.act(action.id);
   }
 
-  /** The next line that is no heading. */
+  /** The next line, skipping a heading. */
   private next(from: number, step: 1 | -1): number {
     const next = from + step;
     const isHeading = this.store.get(next)?.kind === 'day';
     return isHeading && next + step >= 0 ? next + step : next;
   }
 
-  /** From one of several events to the line that stands for them. */
+  /** Moves from an event inside a fold to the fold's header. */
   private toFold(line: number): boolean {
     const isInner = (at: number): boolean => {
       const there = this.store.get(at);

@@ -3,7 +3,7 @@ import { button, element } from '../element';
 import { icon } from './icon';
 import type { PageWords } from './messages';
 
-/** The times to choose from, behind a button that names the one in force. */
+/** The time range menu. Its button shows the active range. */
 export class TimeMenu {
   readonly root: HTMLElement;
   private readonly opener: HTMLButtonElement;
@@ -13,7 +13,7 @@ export class TimeMenu {
   constructor(
     private readonly words: PageWords,
     private readonly choose: (term: string) => void,
-    /** Leads to where any time may be typed. */
+    /** Lets the user type a custom time. */
     private readonly typeOther: () => void,
   ) {
     this.opener = button('', () => (this.list.hidden ? this.open() : this.close()));

@@ -1,19 +1,18 @@
 import type { Action, Words } from '../../explorerModel/shown';
 import { button, element } from '../element';
 
-/** What a click on a part of a sentence does. */
+/** Handles clicks on links in a sentence. */
 export interface WordHost {
   /** Adds a term to the search. */
   term(term: string, not: boolean): void;
-  /** Shows another search, from which Escape leads back. */
+  /** Navigates to another search. Escape goes back. */
   follow(search: string): void;
   act(id: string): void;
 }
 
 /**
- * The parts of a sentence as elements; all text stays text.
- *
- * @param isReached whether the Tab key stops at what a click searches for
+ * Renders a sentence as nodes, never as HTML.
+ * @param isReached whether its links are tab stops
  */
 export function worded(words: Words, host: WordHost, isReached = true): readonly Node[] {
   return words.map(({ text, look, term, search = term }) => {
@@ -38,7 +37,7 @@ export function worded(words: Words, host: WordHost, isReached = true): readonly
   });
 }
 
-/** What a click on its link does. */
+/** A link that runs an action. */
 export function actionButton({ id, label }: Action, host: WordHost): HTMLButtonElement {
   const made = button(label, () => host.act(id));
   made.className = 'link';

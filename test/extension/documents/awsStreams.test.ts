@@ -12,7 +12,7 @@ import { activeEditor, closeEditors, set, until } from '../openDocuments';
 import { sampleConnection as connection, useSampleEndpoint } from '../sampleEndpoint';
 import { messages, shownEvents, type StoredStream } from '../storedStreams';
 
-/** Of no stream anything is kept. */
+/** A store that keeps nothing. */
 const unkept: StreamStore = {
   read: () => Promise.reject(new Error('Nothing was kept.')),
   keep: () => undefined,
@@ -306,7 +306,7 @@ describe('a stream of CloudWatch Logs', () => {
       );
 
     it('stops at once, and can be fetched after that', async () => {
-      // Longer than any test may take: one that waited for the answer would not end.
+      // Longer than the test timeout, so waiting for the response fails the test.
       const off = endpoint.faults.add({ kind: 'latency', milliseconds: 3_600_000 });
       const stream = fetched();
       const abort = new AbortController();

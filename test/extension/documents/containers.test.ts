@@ -9,7 +9,7 @@ import { activeEditor, closeEditors, file, languageReady, until } from '../openD
 
 const events = sampleEvents(1, 3);
 
-/** One of each kind: the tests of the readers have them all. */
+/** One of each kind; the readers' tests cover the rest. */
 const forms = [...textForms, ...recordForms].filter(({ title }) =>
   [
     'raw text',

@@ -21,7 +21,7 @@ import {
 
 const failure = { code: 163, verdict: 'error', text: 'RET_USER_LOGIN_FAILURE' } as const;
 
-/** A login that is followed by a key event of another session of its connection. */
+/** A login followed by a key event from another session on its connection. */
 function events(count: number): readonly string[] {
   return Array.from({ length: count }, (_, sequence) =>
     loginOf(`user${sequence % 3}`, {
@@ -83,7 +83,7 @@ describe('a decoded view, for someone who prefers text', () => {
     const text = raw.getText().slice(raw.offsetAt(at.selection.active));
     assert.ok(text.startsWith(all[19]!));
 
-    // At once after an edit, before anybody told the view.
+    // Right after an edit, before the view is notified.
     const front = new vscode.WorkspaceEdit();
     front.insert(uri, new vscode.Position(0, 0), auditLog(auditText({ sequence: 99 })));
     await vscode.workspace.applyEdit(front);

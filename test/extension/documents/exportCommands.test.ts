@@ -23,7 +23,7 @@ import {
 } from '../openDocuments';
 import { searchUri, rangeUri } from '../releasedUris';
 
-/** Chooses the rows with these labels, one list after another. */
+/** Picks these labels in successive quick picks. */
 function choose(...labels: readonly string[]): void {
   const left = [...labels];
   answer('showQuickPick', (items: readonly vscode.QuickPickItem[]) => {
@@ -38,7 +38,7 @@ const connection = 'exported';
 const logGroup = '/aws/cloudhsm/cluster-exported';
 const stream = 'hsm-exported';
 const ms = Number(someTime / 1000n);
-const count = 600; // more than are fetched first
+const count = 600; // more than the first page
 const user = (sequence: number): string => (sequence % 2 === 0 ? 'alice' : 'bob');
 
 const storedEvents = Array.from({ length: count }, (_, sequence) => ({
@@ -111,7 +111,7 @@ describe('exporting', () => {
       from: new Date(range.from).toISOString(),
       to: new Date(range.to).toISOString(),
     });
-    // A part is here already, the rest is refused: what is shown is cut off.
+    // One part is spooled and the rest is denied, so the result is incomplete.
     const longer = { from: ms + 150_000, to: ms + 400_000 };
     const off = endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'GetLogEvents' });
     await vscode.window.showTextDocument(

@@ -119,7 +119,7 @@ describe('exported events', () => {
     assert.ok(JSON.stringify(objects[1]).includes('hsm-aaaaaaaaaaa'));
     const csv = exported('csv').trimEnd().split('\r\n');
     assert.equal(csv.length, 4);
-    // The mark that Excel needs for names beyond ASCII.
+    // Excel needs the BOM for non-ASCII names.
     assert.ok(csv[0]?.startsWith('\ufeffkind,'));
   });
 

@@ -18,7 +18,7 @@ import {
 
 const connection = 'cursors';
 const logGroup = '/aws/cloudhsm/cluster-cursors';
-/** More than a stream is opened with. */
+/** More than the first page. */
 const count = 700;
 
 describe('the cursor stays at its event, raw and decoded, while older events come in above', () => {
@@ -58,7 +58,7 @@ describe('the cursor stays at its event, raw and decoded, while older events com
     await endpoint.stop();
   });
 
-  /** The user of the event at the cursor, whose name says which event it is. */
+  /** The user name at the cursor, which identifies the event. */
   function userAt({ document, selection }: vscode.TextEditor): string | undefined {
     const from = selection.active.line;
     const text = document.getText(new vscode.Range(from, 0, from + 12, 0));

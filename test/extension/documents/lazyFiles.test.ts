@@ -5,9 +5,9 @@ import { closeEditors, until } from '../openDocuments';
 
 const scheme = 'cloudhsm-test-held';
 
-/** A file whose text is in the hands of a test, and so is when the editor gets it. */
+/** A file whose text and read timing the test controls. */
 class HeldFile extends ReadonlyFiles {
-  /** Lets the editor have what it reads, one after the other. */
+  /** Callbacks that complete the pending reads, in order. */
   readonly reads: (() => void)[] = [];
   isHeld = false;
 
@@ -31,7 +31,7 @@ describe('a read-only file', () => {
       const document = await vscode.workspace.openTextDocument(uri);
       held.isHeld = true;
       content = { text: 'second\n', changed: 2 };
-      // VS Code reads a file again that comes to the screen, beside what a change makes it read.
+      // Revealing a file starts a read in parallel with the one for the change.
       await vscode.window.showTextDocument(document);
       await until('it is read for the screen', () => held.reads.length === 1);
       content = { text: 'third\n', changed: 3 };

@@ -20,7 +20,7 @@ describe('of a fetched log the title bar offers', () => {
   const since = 'since:2026-03-12';
   const merged = (...sources: readonly vscode.Uri[]) => viewUri({ sources, search: since });
 
-  /** By the condition on the address. */
+  /** Evaluates the command's condition on the URI. */
   async function isOffered(command: string, uri: vscode.Uri): Promise<boolean> {
     const { contributes } = (await activated()).packageJSON as Manifest;
     const entry = contributes.menus['editor/title'].find((one) => one.command === command);

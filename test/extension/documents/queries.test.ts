@@ -48,7 +48,7 @@ describe('a query with Logs Insights', () => {
     return document;
   };
   const run = () => vscode.commands.executeCommand('cloudhsm.runQuery');
-  /** The document of the result that a run shows. */
+  /** The result document of a run. */
   const result = async (): Promise<vscode.TextDocument> => {
     await run();
     const { document } = activeEditor();

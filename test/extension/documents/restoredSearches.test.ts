@@ -76,7 +76,7 @@ describe('a restored search that is not kept', () => {
     const uri = clusterUri(connection, found.logGroup, 'failed opcode:login -user:app_user');
     await vscode.commands.executeCommand('vscode.openWith', uri, 'cloudhsm.explorer');
     await until('the alarm is written', async () => {
-      // The page takes the focus when it is there, which closes the question.
+      // The page takes focus when it loads, which closes the prompt.
       void vscode.commands.executeCommand('cloudhsm.writeSearchAlarm');
       await systemClock.sleep(1000);
       await vscode.commands.executeCommand('workbench.action.acceptSelectedQuickOpenItem');

@@ -206,7 +206,7 @@ describe('a stream of the sample, opened by its address', () => {
   });
 });
 
-/** How many events the sample gives at once. */
+/** The size of the sample's first page. */
 async function newestPage(stream: LogStream): Promise<number> {
   for await (const { events } of new SampleSource().read(stream, { direction: 'older' })) {
     return events.length;

@@ -50,7 +50,7 @@ describe('a time range of a file', () => {
     }
   });
 
-  it('is read anew when the file is another one', async () => {
+  it('is reloaded when the file changes', async () => {
     const source = await file('ranges/grown.log', eventAt(0));
     assert.equal(await textOf(rangeOf(source, 0, 1)), `${eventAt(0)}\n\n`);
     await file('ranges/grown.log', [0, 1].map(eventAt).join('\n\n'));

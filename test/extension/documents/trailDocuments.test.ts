@@ -64,8 +64,8 @@ describe('documents of CloudTrail events', () => {
   it('come from files, packed or not, one record a line, in a list or inside CloudWatch Logs', async () => {
     const records = trailRecords();
     const lines = records.map((record) => JSON.stringify(record)).join('\n');
-    // CloudTrail writes into a log group of CloudWatch Logs too: what its command line, its export and its
-    // subscription make of the records.
+    // CloudTrail can also deliver to CloudWatch Logs. Cover its CLI, export and subscription
+    // formats.
     const messages = records.map((record) => ({ timestamp: 0, message: JSON.stringify(record) }));
     for (const [name, content] of [
       ['delivered.json.gz', gzipSync(JSON.stringify({ Records: records }))],
@@ -112,7 +112,7 @@ describe('documents of CloudTrail events', () => {
     assert.equal(opened.lineCount, trailRecords().length + 2);
   });
 
-  it('are read anew on demand, where they are open', async () => {
+  it('are reloaded on demand in their open tabs', async () => {
     const [first, second] = trailRecords();
     const uri = await file('growing.json', JSON.stringify({ Records: [first] }));
     const document = await shown(uri);
@@ -131,7 +131,7 @@ describe('documents of CloudTrail events', () => {
     assert.equal(document.lineCount, 4);
   });
 
-  it('are read anew in a tab that could not be opened', async () => {
+  it('are reloaded in a tab that could not be opened', async () => {
     const uri = await file('late.json', '{}');
     const editor = (): vscode.TextEditor | undefined => vscode.window.activeTextEditor;
     await vscode.commands.executeCommand('vscode.open', uri);

@@ -66,7 +66,7 @@ const newer = auditLog(
   }),
 );
 
-/** Every field that is known, in the older form. The type makes the table complete. */
+/** Every known field in the older format. The type enforces completeness. */
 const inClassic: Readonly<Partial<Record<FieldId, Expectation>>> = {
   time: [
     'Time: 03/12/26 03:12:07.140812, usecs:1773285127140812',

@@ -15,7 +15,7 @@ function bytes(...parts: readonly (string | readonly number[])[]): Uint8Array {
 
 interface BadInput {
   readonly content: string | Uint8Array;
-  /** What the decoded view must say of it. */
+  /** The expected text of the decoded view. */
   readonly decoded: RegExp;
   /** VS Code itself refuses to show it as text. */
   readonly binary?: boolean;
@@ -141,7 +141,7 @@ describe('bad input', () => {
   });
 });
 
-/** Asks for hovers all over a document: what is thrown comes through. */
+/** Requests hovers throughout a document and lets errors propagate. */
 async function hoverEverywhere(
   document: vscode.TextDocument,
   places = 200,

@@ -25,7 +25,7 @@ describe('the colours of a decoded view that is too large for VS Code', () => {
     lineAt: (line: number) => ({ text: lines[line] ?? '' }),
   } as unknown as vscode.TextDocument;
 
-  /** Each coloured part of a line, with what it is. */
+  /** The tokens of a line and their types. */
   function coloured(line: number): readonly string[] {
     const range = new vscode.Range(line, 0, line, 0);
     const tokens = new DecodedColours(() => view).provideDocumentRangeSemanticTokens(

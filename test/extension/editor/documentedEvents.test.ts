@@ -9,7 +9,7 @@ import { projectRoot } from '../../host/projectPaths';
 import { hoverAt, liveMarkup } from './hovers';
 import { activated, activeEditor, closeEditors, showLine, until } from '../openDocuments';
 
-/** The events that AWS documents. They are no part of the project. */
+/** The events from AWS's documentation, which are not in this repository. */
 const documented = path.join(projectRoot, '../shared/reference/samples/documented-events.log');
 const count = 29;
 

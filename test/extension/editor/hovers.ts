@@ -1,11 +1,10 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 
-/** A hover as the editor is given it. */
 export interface ShownHover {
-  /** Markdown, its parts parted by blank lines. */
+  /** The Markdown parts, joined by blank lines. */
   readonly markdown: string;
-  /** What a person reads: the Markdown without its escapes and its own markup. */
+  /** The visible text, without escapes or markup. */
   readonly words: string;
   readonly parts: readonly vscode.MarkdownString[];
   readonly range: vscode.Range;
@@ -33,7 +32,7 @@ export async function hoverAt(
   return { markdown, words: words(markdown), parts, range: hover.range };
 }
 
-/** The hover in the middle of the first place where a text stands. */
+/** The hover in the middle of a text's first occurrence. */
 export async function hoverOn(document: vscode.TextDocument, text: string): Promise<ShownHover> {
   const from = document.getText().indexOf(text);
   assert.ok(from >= 0, `"${text}" is not in the document`);
@@ -50,9 +49,8 @@ function words(markdown: string): string {
 }
 
 /**
- * The punctuation of a hover's Markdown that a renderer could act upon: what is left without the
- * escaped marks and without the few marks that the hover itself is made of (a bold title, list items,
- * one link to a page of documentation, one to an event of the same log).
+ * The punctuation that a renderer could interpret, after removing escapes and the hover's own
+ * markup (bold title, list items, one documentation link, one event link).
  */
 export function liveMarkup(markdown: string): string {
   return markdown

@@ -80,7 +80,7 @@ describe('the language of a file', () => {
   it('is left alone once a person has chosen another one', async () => {
     const uri = await file('detect/chosen.log', audit);
     const open = async (): Promise<vscode.TextDocument> => {
-      // Not by openTextDocument, which holds a document for minutes.
+      // Avoid openTextDocument, which holds a document for minutes.
       await vscode.commands.executeCommand('vscode.open', uri);
       const document = vscode.window.activeTextEditor?.document;
       assert.equal(document?.uri.toString(), uri.toString());

@@ -10,14 +10,17 @@ import { tableRows } from '../../fixtures/tableRows';
 import { auditLog, auditText, someTime } from '../auditTexts';
 import { file, opened } from '../openDocuments';
 
-/** Long enough to be read in parts. It stays open for a while: its one user is that of other tests' logs. */
+/**
+ * Long enough to be read in chunks. It stays open for a while, so it uses the same user as other
+ * tests' logs.
+ */
 const text = auditLog(
   ...Array.from({ length: 2500 }, (_, at) =>
     auditText({ sequence: at, usecs: someTime + BigInt(at) * 1_000_000n }),
   ),
 );
 
-/** Puts something else at the first or last line end. */
+/** Replaces the first or last line ending. */
 function lineEndAt(at: number, other: string): string {
   return text.slice(0, at) + other + text.slice(at + 1);
 }
@@ -25,7 +28,7 @@ function lineEndAt(at: number, other: string): string {
 const windowsText = text.replaceAll('\n', '\r\n');
 const lastLineEnd = text.lastIndexOf('\n', text.length - 2);
 
-/** What a large file may have, and whether its bytes can stand for the text of its document. */
+/** Variants of a large file, and whether the bytes match the document's text. */
 const files: readonly (readonly [what: string, content: string, isText: boolean])[] = [
   ['lines that end with \\n', text, true],
   ['lines that end with \\r\\n', windowsText, true],
@@ -36,7 +39,7 @@ const files: readonly (readonly [what: string, content: string, isText: boolean]
   ['a byte order mark', `\ufeff${text}`, false],
 ];
 
-/** Whether the text of a document is read from a file; from its own one unless another is named. */
+/** Whether a document is indexed from a file, by default its own. */
 function isReadFrom(document: vscode.TextDocument, file = document.uri): boolean {
   const saved = savedBytes(document, (_, mayReturn) => openSavedText(file.fsPath, mayReturn));
   if (saved === undefined) return false;

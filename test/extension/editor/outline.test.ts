@@ -121,7 +121,7 @@ describe('the outline of an audit log', () => {
       auditText({
         sequence: index,
         usecs: someTime + BigInt(index) * 1000n,
-        // Five events a session, each of a connection of its own.
+        // Five events per session, each session on its own connection.
         sessionHandle: 0x4000 * (1 + Math.floor(index / 5)),
         ...(index % 5 === 0 ? {} : { opcode: { name: 'CN_GENERATE_KEY', code: 0x17 } }),
         ...(index === 77 ? { response: failure } : {}),

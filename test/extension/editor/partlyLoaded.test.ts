@@ -18,7 +18,7 @@ const whole: FetchedDocument = {
 const part: FetchedDocument = { ...whole, hasOlder: true };
 const never: vscode.Event<unknown> = () => new vscode.Disposable(() => undefined);
 
-/** Titles and commands of what a document offers for one problem. */
+/** The titles and commands of a problem's quick fixes. */
 async function fixes(fetched: FetchedDocument | undefined, code: string) {
   const document = await opened('partly/fix.hsmaudit', auditLog(auditText()));
   const range = new vscode.Range(0, 0, 0, 4);
@@ -87,7 +87,7 @@ describe('a document that holds a part of its stream', () => {
   it('offers only to hide what older events do not answer, as a whole document and a file do', async () => {
     for (const [fetched, code] of [
       [part, 'time-backwards'],
-      // It lies between two events that are here.
+      // The gap is between two loaded events.
       [part, 'sequence-gap'],
       [whole, 'sequence-gap'],
       [undefined, 'sequence-gap'],

@@ -24,7 +24,7 @@ const withGap = auditLog(
   auditText({ sequence: 6 }),
 );
 
-/** Of an event, in Unix µs. */
+/** Unix µs. */
 function timeOf(sequence: number): number {
   return Date.UTC(2026, 1, 3) * 1000 + sequence * 60_000_000;
 }
@@ -98,7 +98,7 @@ describe('the problems of an audit log', () => {
       );
       assert.equal(fix?.command?.command, 'cloudhsm.fetchGap');
       assert.equal(fix.isPreferred, true);
-      // From the palette it is the fix of the problem at the cursor.
+      // From the palette, it fixes the problem at the cursor.
       editor.selection = new vscode.Selection(gap.range.start, gap.range.start);
       await vscode.commands.executeCommand('cloudhsm.fetchGap');
       await until(
@@ -213,7 +213,7 @@ describe('the problems of an audit log', () => {
 
   it('stay while a decoded view shows the log whose text was closed', async () => {
     const uri = await openedDecodedOnly('gap.hsmaudit', withGap);
-    // Whatever rule changes, all open logs are checked anew.
+    // Any rule change rechecks all open logs.
     await set('cloudhsm.check.rules', { 'sequence-gap': 'error' });
     await until('it is an error', () =>
       problemsOf({ uri }).some(({ severity }) => severity === vscode.DiagnosticSeverity.Error),
@@ -298,7 +298,7 @@ describe('the problems of an audit log', () => {
   });
 
   it('follow what is typed, and go when the document closes', async () => {
-    // Opened as a person does: VS Code keeps for minutes what an extension asks it to open.
+    // Open it as a user would: VS Code holds documents opened by extensions for minutes.
     const uri = await file('problems/typed.hsmaudit', auditLog(auditText()));
     await vscode.commands.executeCommand('vscode.open', uri);
     const { document } = activeEditor();

@@ -101,7 +101,7 @@ describe('going through an audit log', () => {
   before(languageReady);
   after(closeEditors);
 
-  /** The lines that a command leads to, one run after another. */
+  /** The lines that repeated runs of a command go to. */
   async function lines(name: string, from: number, runs: number): Promise<readonly number[]> {
     const editor = await showLine(await opened('go/log.hsmaudit', log), from);
     const reached: number[] = [];
@@ -139,7 +139,7 @@ describe('going through an audit log', () => {
         ...(sequence % 6 < 2
           ? {}
           : { opcode: { name: 'CN_FIND_OBJECTS_USING_COUNT', code: 0x1f } }),
-        // A handle begins anew with each start of an HSM.
+        // Handles restart when an HSM reboots.
         ...(sequence === 5 ? { rebootCounter: 0x108 } : {}),
       }),
     );

@@ -10,7 +10,7 @@ import {
   openedDecodedOnly,
 } from '../openDocuments';
 
-/** The folder of files that are of one cluster. */
+/** The folder for one cluster's files. */
 const cluster = 'cluster-subjectsaaa';
 const key = { kind: 'keys', secret: 990_077, public: 0 } as const;
 const log = auditLog(
@@ -118,7 +118,7 @@ describe('a key, user or session in an audit log', () => {
       'CN_DESTROY_OBJECT (0x11)',
     ]);
     assert.equal((await references(place('0x7014008'))).length, 3);
-    // Of this one nobody knows the cluster.
+    // This log's cluster is unknown.
     const unnamed = await opened('subjects/three.hsmaudit', auditLog(other));
     await vscode.window.showTextDocument(unnamed, { preview: false });
     assert.equal((await references(place('990077'))).length, 3);

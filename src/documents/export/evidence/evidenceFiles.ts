@@ -16,13 +16,12 @@ import {
   type Manifest,
 } from './manifest';
 
-/** What is known of where a log comes from. */
 type SourceOrigin = Pick<
   EvidenceSource,
   'stream' | 'logGroup' | 'arn' | 'whole' | 'complete' | 'excerpt' | 'range' | 'missing'
 >;
 
-/** A log's bytes as they are stored, and where they come from. */
+/** A log's stored bytes and their origin. */
 export interface RawSource extends SourceOrigin {
   readonly uri: vscode.Uri;
   readonly bytes: Uint8Array;
@@ -30,22 +29,22 @@ export interface RawSource extends SourceOrigin {
 
 export interface EvidenceRequest {
   readonly list: EventList;
-  /** Of each log of the list its bytes; one object for logs that are parts of one file. */
+  /** One entry per log in the list. Logs from the same file share an object. */
   readonly raw: readonly RawSource[];
-  /** What selected the events; '' for nothing. */
+  /** The search that selected the events; '' for none. */
   readonly search: string;
   readonly isSelection: boolean;
   /** Unix ms. */
   readonly now: number;
   readonly version: string;
-  /** Those of the report; left out: the bundled ones. */
+  /** The rules for the report. Defaults to the bundled rules. */
   readonly rules?: GivenRules;
 }
 
 export interface EvidenceRun {
   readonly slicing: Slicing;
   readonly signal: AbortSignal;
-  /** @param part of the whole, up to 1 */
+  /** @param part from 0 to 1 */
   readonly progress: (part: number) => void;
 }
 
@@ -59,8 +58,8 @@ const names = {
 } as const;
 
 /**
- * The files of an evidence export, by name: the bytes of each log, the events as JSON lines, a manifest
- * that says what they are, and checksums of all.
+ * Builds the files of an evidence export, by name: the raw logs, the decoded events, a report, a
+ * manifest and checksums.
  */
 export async function evidenceFiles(
   request: EvidenceRequest,

@@ -10,12 +10,12 @@ import type { EvidenceGap, EvidenceSource } from './manifest';
 
 type SourceFacts = Pick<EvidenceSource, 'complete' | 'excerpt' | 'range'>;
 
-/** Whether events are left out by what was asked for: then each of them would look missing. */
+/** Whether the source was filtered, so that omitted events would look like gaps. */
 function isChosen({ excerpt }: SourceFacts): boolean {
   return excerpt !== undefined && excerpt !== 'time range';
 }
 
-/** The record of the logs; undefined where they are of several clusters or hold chosen events only. In steps. */
+/** Replays the logs; undefined if they are filtered or span several clusters. */
 export function* recordOf(
   logs: readonly NamedLog[],
   sources: readonly SourceFacts[],
@@ -25,7 +25,7 @@ export function* recordOf(
   return yield* ClusterRecord.inSteps(logs.map(clusterLog));
 }
 
-/** Whether a source has all that was asked for, and what is missing in it. */
+/** Whether a source has every requested event, and its gaps. */
 export function completeness(
   record: ClusterRecord | undefined,
   logs: readonly number[],
@@ -34,7 +34,7 @@ export function completeness(
   const { complete, range, excerpt } = source;
   const isPart = range !== undefined || excerpt !== undefined || complete !== true;
   const gaps = (record?.gaps ?? []).filter((gap) => {
-    // Before the first event of a part there are others that nobody asked for.
+    // Events before the start of an excerpt were not requested, so they are not a gap.
     const isBefore = record?.hsms.some(({ name, first }) => name === gap.hsm && first === gap.to);
     return logs.includes(logOf(gap.before)) && !(isPart && isBefore === true);
   });
@@ -59,7 +59,10 @@ function gapFacts({ hsm, rebootCounter, first, last, from, to }: Gap): EvidenceG
   };
 }
 
-/** The report on all that the logs hold. In steps. @param sources of each log */
+/**
+ * Renders the report on the full logs.
+ * @param sources one per log
+ */
 export function reportOn(
   record: ClusterRecord,
   logs: readonly NamedLog[],
@@ -83,7 +86,7 @@ export function reportOn(
   });
 }
 
-/** Where the events of logs stand in files that are called by `nameOf`. */
+/** Returns a function that locates an event in its file, named by `nameOf`. */
 export function placesIn(
   logs: readonly NamedLog[],
   nameOf: (log: number) => string | undefined,

@@ -2,83 +2,81 @@ import type { NamedLog, ShownEvent } from '../../../audit/decoded/decodedView';
 import { Ended } from '../../../audit/event/ended';
 import { isoMicroseconds } from '../../../audit/time/moments';
 
-/** What is stated of some events. */
 export interface EventCounts {
   readonly events: number;
   readonly failures: number;
-  /** ISO 8601 with microseconds; absent where no event has a time. */
+  /** ISO 8601 with microseconds; absent if no event has a time. */
   readonly first?: string;
   readonly last?: string;
 }
 
-/** A file of the evidence. */
 export interface EvidenceFile {
   readonly file: string;
   readonly sha256: string;
   readonly bytes: number;
 }
 
-/** ISO 8601; an open end is left out. The end is not in the range of a stream, but in that of a file. */
+/** ISO 8601; an open end is omitted. `to` is exclusive for a stream and inclusive for a file. */
 export interface SourceRange {
   readonly from?: string;
   readonly to?: string;
 }
 
-/** Events that an HSM numbered and that are not there. */
+/** A run of missing sequence numbers. */
 export interface EvidenceGap {
   readonly hsm: string;
-  /** In hexadecimal, as are the first and the last missing number. */
+  /** Hexadecimal, like `first` and `last`. */
   readonly rebootCounter?: string;
   readonly first: string;
   readonly last: string;
   readonly count: number;
-  /** When the events beside it came: ISO 8601. */
+  /** The times of the events on either side, in ISO 8601. */
   readonly after?: string;
   readonly before?: string;
 }
 
-/** A log as it was found. */
+/** An unmodified copy of a log. */
 export interface EvidenceSource extends EvidenceFile, EventCounts {
-  /** The address in VS Code. */
+  /** Its URI in VS Code. */
   readonly address: string;
   readonly stream?: string;
   readonly logGroup?: string;
   readonly arn?: string;
   /**
-   * Whether it is all that its stream held when it was fetched; absent where nobody knows. Not where older
-   * events have not been fetched, some could not be read, or it is a range or an excerpt.
+   * Whether this is everything the stream held when fetched; absent if unknown. False for a range,
+   * an excerpt, or a stream with unfetched or unreadable events.
    */
   readonly whole?: boolean;
   /**
-   * Whether all of the time that was asked for is there, without a missing event; absent where nobody knows. `gaps`
-   * and `missing` say what is not.
+   * Whether every event in the requested time is present; absent if unknown. See `gaps` and
+   * `missing`.
    */
   readonly complete?: boolean;
-  /** The events that are missing, by the numbers of those beside them; absent where none is known to be. */
+  /** Gaps in the sequence numbers; absent if none is known. */
   readonly gaps?: readonly EvidenceGap[];
-  /** Of what an excerpt is one: `search: …` with its words, `time range` of a file. */
+  /** How an excerpt was selected: `search: …`, or `time range` for a file. */
   readonly excerpt?: string;
-  /** The time that was asked for. */
+  /** The requested time range. */
   readonly range?: SourceRange;
-  /** What was asked for and could not be read, in a sentence. */
+  /** A sentence describing what could not be read. */
   readonly missing?: string;
   /** Whether these bytes, read as UTF-8, are the text that was decoded. */
   readonly decodedFromTheseBytes: boolean;
 }
 
-/** What `manifest.json` says. Its keys stay; new ones may come. */
+/** The content of `manifest.json`. Keys may be added but never removed. */
 export interface Manifest {
   readonly format: 'cloudhsm-evidence/1';
-  /** ISO 8601, by the clock of the machine. */
+  /** ISO 8601, from the local clock. */
   readonly made: string;
   readonly tool: { readonly name: string; readonly version: string };
   readonly sources: readonly EvidenceSource[];
   readonly decoded: EvidenceFile & EventCounts;
-  /** The report on all that the logs hold; absent where they are of several clusters, or the results of searches. */
+  /** The report on the full logs; absent for search results or several clusters. */
   readonly report?: EvidenceFile;
-  /** In words; absent where every event is there. */
+  /** The search; absent if the export is unfiltered. */
   readonly filter?: string;
-  /** True where only a selection of the events was exported. */
+  /** Whether only selected events were exported. */
   readonly selection: boolean;
   readonly verify: string;
 }
@@ -107,7 +105,7 @@ function moment<Name extends string>(name: Name, usecs: number): Partial<Record<
 }
 
 /**
- * A manifest as JSON. Addresses and names may be hostile: what hides text or drives a terminal is
+ * Serialises a manifest. URIs and names are untrusted, so invisible and control characters are
  * escaped.
  */
 export function manifestText(manifest: Manifest): string {
@@ -121,7 +119,7 @@ function escapeUnits(character: string): string {
     .join('');
 }
 
-/** A file that `sha256sum -c` reads. The names are ours: no blank or backslash is in them. */
+/** Input for `sha256sum -c`. We choose the names, so they contain no space or backslash. */
 export function checksumText(files: readonly EvidenceFile[]): string {
   return files.map(({ file, sha256 }) => `${sha256}  ${file}\n`).join('');
 }

@@ -3,7 +3,7 @@ import { restBeforeReading } from '../../../../src/documents/asText/restBeforeRe
 
 const now = 1_700_000_000_000;
 
-describe('the rest before a file that grows is read anew', () => {
+describe('the delay before a growing file is reloaded', () => {
   it('is short for a small file, and for one that was read long ago', () => {
     assert.equal(restBeforeReading([{ since: now - 20, until: now }], undefined, now), 300);
     const longAgo = { since: now - 62_000, until: now - 60_000 };
@@ -17,7 +17,7 @@ describe('the rest before a file that grows is read anew', () => {
     assert.equal(restBeforeReading([before], undefined, now), 6500);
   });
 
-  it('does not begin anew while the last reading may go on', () => {
+  it('does not restart while the last read may still be running', () => {
     const longAgo = { since: now - 62_000, until: now - 60_000 };
     assert.equal(restBeforeReading([longAgo], now - 500, now), 9500);
   });

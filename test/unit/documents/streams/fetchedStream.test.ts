@@ -24,7 +24,7 @@ describe('a stream that is open', function () {
     kept = keptStreams(scratch.spool, state, clock);
   });
   afterEach(async () => {
-    await kept.written().catch(() => undefined); // a test that is about it has waited for it
+    await kept.written().catch(() => undefined); // tests that depend on it have awaited it
     await scratch.remove();
   });
 
@@ -35,7 +35,7 @@ describe('a stream that is open', function () {
       kept,
       () => clock.now(),
     );
-  /** The window is closed and opened again, so much later. */
+  /** Closes the window and reopens it after a delay. */
   const reopen = async (laterMs = 0): Promise<void> => {
     await kept.written();
     clock.time += laterMs;
@@ -54,7 +54,7 @@ describe('a stream that is open', function () {
 
   it('takes in what has come since, each event once and none left out', async () => {
     const stored = events(50);
-    // Two that cannot be told apart, and others of the same millisecond.
+    // Two identical events, and others in the same millisecond.
     const last = stored[49]!;
     stored.push({ ...last }, { ...last, message: 'beside it' });
     const source = new MemorySource(stored, 7);
@@ -143,7 +143,7 @@ describe('a stream that is open', function () {
   });
 
   describe('after a reload of its window', () => {
-    // What is an hour old is kept for good: of these, only the last ones are younger.
+    // Events over an hour old are spooled for good. Only the last of these are newer.
     beforeEach(() => {
       clock.time = start + 97_500 + settleMs;
     });

@@ -4,12 +4,12 @@ import type { Clock } from '../../../../src/sources/clock';
 import { RangeReader } from '../../../../src/sources/fetch/rangeReader';
 import type { Spool } from '../../../../src/sources/spool/spool';
 
-/** A window's state, which outlives it. */
+/** Workspace state that outlives a window. */
 export class State {
   private readonly values = new Map<string, unknown>();
 
   get(key: string): never {
-    return this.values.get(key) as never; // whoever reads it knows its type
+    return this.values.get(key) as never; // the caller knows the type
   }
 
   async update(key: string, value: unknown): Promise<void> {
@@ -18,7 +18,7 @@ export class State {
   }
 }
 
-/** What streams have beyond their window, and a way to wait until all of it is written. */
+/** A stream store, and a way to await its writes. */
 export function keptStreams(
   spool: Spool,
   state: State,

@@ -5,7 +5,7 @@ import { AuditDocuments } from '../../../../src/editor/reading/auditDocuments';
 import { auditLogText } from '../../../bench/fixtures/auditLog';
 import { clusterStory } from '../../../fixtures/cluster/clusterStory';
 
-/** A document as far as it is read, that can be edited and closed. */
+/** A minimal document that can be edited and closed. */
 class Edited {
   version = 1;
   isClosed = false;
@@ -120,7 +120,7 @@ describe('an audit document that is read in slices', () => {
     assert.equal(documents.log(edited.document).length, 8000);
   });
 
-  it('has its record read on where events came behind the others, and made anew after other edits', async () => {
+  it('extends its record when events are appended, and rebuilds it after other edits', async () => {
     const [first, second] = clusterStory().hsms[0]?.events.reduce(
       ([one, other], event, at) =>
         at < 60 ? [`${one}${event.text}\n\n`, other] : [one, `${other}${event.text}\n\n`],
