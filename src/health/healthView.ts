@@ -195,8 +195,6 @@ async function each<Item>(items: AsyncIterable<Item>, show: (item: Item) => void
 function healthOf(source: LogSource): Promise<HealthSource> {
   if (source.health !== undefined) return source.health();
   throw new HumanError(
-    vscode.l10n.t(
-      'This connection knows logs only. Choose another one for the health of a cluster.',
-    ),
+    vscode.l10n.t('This connection provides only logs. Choose another one to see cluster health.'),
   );
 }

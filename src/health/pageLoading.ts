@@ -98,7 +98,7 @@ function hsmNotes({ series, unread }: ClusterMetrics, { hsms }: ClusterFacts): r
           ),
         ]
       : []),
-    ...(degraded.length > 0 ? [l10n.t('CloudHSM calls degraded: {0}.', ids(degraded))] : []),
+    ...(degraded.length > 0 ? [l10n.t('CloudHSM reports as degraded: {0}.', ids(degraded))] : []),
   ];
 }
 

@@ -102,12 +102,12 @@ function trailNotes(reading: TrailEvents): readonly string[] {
   if (nothing !== undefined) return [nothing];
   return [
     l10n.t(
-      'Of CloudTrail before {0} only calls that change more than tags are shown. Mark a time and open its events for the rest.',
+      'Before {0}, only CloudTrail calls that change more than tags are shown. Mark a time and open its events for the rest.',
       isoTime(cutAt),
     ),
     ...(partNames.length === 0
       ? []
-      : [l10n.t('Of these not all was looked through: {0}.', partNames.join(', '))]),
+      : [l10n.t('These calls were only partly searched: {0}.', partNames.join(', '))]),
   ];
 }
 

@@ -108,7 +108,7 @@ function textOf(file: IndexedFile, { from, to }: TimeSpan): string {
     size += table.end(row - 1) - table.start(first);
     if (size > mostCharacters) {
       throw new HumanError(
-        l10n.t('The events of this range are more than 45 MB. Explore the file instead.'),
+        l10n.t('The events in this range exceed 45 MB. Explore the file instead.'),
       );
     }
     texts.push(file.stretch(first, row - 1), '\n\n');

@@ -101,7 +101,7 @@ export function reportText(
   const head = [
     `# ${escaped(l10n.t('Logs of {0}', name))}`,
     escaped(
-      l10n.t('Checked at {0} UTC by way of connection {1}. {2}', time, connection, verdict(steps)),
+      l10n.t('Checked at {0} UTC using connection {1}. {2}', time, connection, verdict(steps)),
     ),
   ];
   return `${[...head, ...steps.map(stepText)].join('\n\n')}\n`;

@@ -5,7 +5,7 @@ import { HumanError } from '../../sources/humanError';
 export function eventGone(): HumanError {
   return new HumanError(
     vscode.l10n.t(
-      'The event is no longer in its stream: its time of retention is over, or the stream is another one now.',
+      'The event is no longer in its stream: it has passed the retention period, or the stream was replaced.',
     ),
   );
 }

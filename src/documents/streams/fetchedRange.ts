@@ -86,7 +86,7 @@ export class FetchedRange implements FetchedLog {
       if (isTooLong && this.count === before) {
         throw new HumanError(
           l10n.t(
-            'This range is more than one document holds, so that the gap could not be compared. Open a shorter range around it.',
+            'The gap could not be checked: this range is more than one document holds. Open a shorter range around it.',
           ),
         );
       }

@@ -143,7 +143,7 @@ export class FetchedStream implements FetchedLog {
       if (read.isTooLong) {
         throw new HumanError(
           l10n.t(
-            'What this stream has since the first event shown is more than one document holds, so that the gap could not be compared. Open a time range around it.',
+            'The gap could not be checked: the stream has grown to more than one document holds. Open a time range around it.',
           ),
         );
       }

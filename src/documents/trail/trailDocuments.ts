@@ -116,7 +116,7 @@ export class TrailDocuments implements FileContents, vscode.Disposable {
     if (cause !== undefined && events.length === 0) throw cause as Error;
     const notes: string[] = [
       l10n.t(
-        'Read at {0}. CloudTrail tells of an event some minutes after it: fetch the newest events anew for those.',
+        'Read at {0}. CloudTrail runs a few minutes behind: reload to see newer events.',
         isoTime(this.clock()),
       ),
     ];
@@ -135,14 +135,14 @@ export class TrailDocuments implements FileContents, vscode.Disposable {
     else if (cutAt !== undefined) {
       notes.push(
         l10n.t(
-          'Before {0} only calls that change more than tags are shown: CloudTrail gives fifty events at a time, twice a second.',
+          'Before {0} only calls that change more than tags are shown: CloudTrail returns 50 events at a time, twice a second.',
           isoTime(cutAt),
         ),
         ...(partNames.length === 0
           ? []
           : [
               l10n.t(
-                'Of these not all was looked through: {0}. Open the events of a shorter time for the rest.',
+                'These calls were only partly searched: {0}. Open a shorter time range for the rest.',
                 partNames.join(', '),
               ),
             ]),
@@ -166,12 +166,12 @@ export class TrailDocuments implements FileContents, vscode.Disposable {
 function noEvent(cluster: string | undefined, isPart: boolean): string {
   if (cluster === undefined) {
     return isPart
-      ? l10n.t('CloudTrail has no event of CloudHSM in this time.')
-      : l10n.t('CloudTrail has no event of CloudHSM in the last 90 days.');
+      ? l10n.t('CloudTrail has no events for CloudHSM in this time.')
+      : l10n.t('CloudTrail has no events for CloudHSM in the last 90 days.');
   }
   return isPart
-    ? l10n.t('CloudTrail has no event of {0} in this time.', cluster)
-    : l10n.t('CloudTrail has no event of {0} in the last 90 days.', cluster);
+    ? l10n.t('CloudTrail has no events for {0} in this time.', cluster)
+    : l10n.t('CloudTrail has no events for {0} in the last 90 days.', cluster);
 }
 
 async function fileText(file: vscode.Uri): Promise<TrailText> {
@@ -184,7 +184,7 @@ async function fileText(file: vscode.Uri): Promise<TrailText> {
   if (events.length === 0) {
     throw new HumanError(
       l10n.t(
-        '{0} holds no record of CloudTrail. Open a file that CloudTrail or the AWS command line wrote.',
+        '{0} contains no CloudTrail records. Open a file that CloudTrail or the AWS command line wrote.',
         file.path,
       ),
     );
@@ -193,16 +193,16 @@ async function fileText(file: vscode.Uri): Promise<TrailText> {
   const notes: string[] = [];
   if (others > 0) {
     notes.push(
-      l10n.t('{0} of the {1} events are of other services than CloudHSM.', others, events.length),
+      l10n.t('{0} of the {1} events are from services other than CloudHSM.', others, events.length),
     );
   }
   if (isCut) {
-    notes.push(l10n.t('The file ends inside of a record: what follows is missing. Get it again.'));
+    notes.push(l10n.t('The file ends in the middle of a record. Download it again.'));
   }
   if (firstOther !== undefined) {
     notes.push(
       l10n.t(
-        '{0} lines are no records of CloudTrail, the first of them line {1}.',
+        '{0} lines are not CloudTrail records, starting at line {1}.',
         otherLines.length,
         firstOther,
       ),

@@ -84,8 +84,8 @@ function problemOf(document: vscode.TextDocument, failure: ClientFailure): vscod
         ];
   problem.relatedInformation = [
     ...related(failure.result, vscode.l10n.t('This call failed because of it.')),
-    ...related(failure.last, vscode.l10n.t('This is the last time.')),
-    ...related(failure.connected, vscode.l10n.t('Here the HSM is connected.')),
+    ...related(failure.last, vscode.l10n.t('Last occurrence.')),
+    ...related(failure.connected, vscode.l10n.t('The HSM connected here.')),
   ];
   return problem;
 }

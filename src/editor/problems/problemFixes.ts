@@ -97,8 +97,8 @@ function wayToMore({ hasOlder, isRange, missing }: FetchedDocument): WayToMore |
   if (missing !== undefined) {
     return {
       title: isRange
-        ? vscode.l10n.t('Fetch what is missing of the range')
-        : vscode.l10n.t('Fetch what is missing of the stream'),
+        ? vscode.l10n.t('Fetch what is missing from the range')
+        : vscode.l10n.t('Fetch what is missing from the stream'),
       command: 'cloudhsm.openNewerEvents',
       answers: answeredByMissing,
     };

@@ -280,7 +280,7 @@ function containerRemark(log: AuditLog, severity: vscode.DiagnosticSeverity): vs
   return remark(
     firstOtherLine(log, 0, 0, Math.min(log.content.length, headLength)),
     vscode.l10n.t(
-      'This text holds events in a table or in JSON and is not checked as it stands here. Run “Explore…” to read them, or check the file on the command line.',
+      'This text holds events in a table or in JSON and is not checked in this form. Run “Explore…” to read them, or check the file on the command line.',
     ),
     severity,
     otherText,
@@ -294,10 +294,10 @@ function otherTextRemark(
   const words =
     places === 1
       ? vscode.l10n.t(
-          'This text is no audit event and is left out of everything. It may be what remains of one that was changed or cut.',
+          'This text is not an audit event and is ignored. It may be what remains of one that was changed or cut.',
         )
       : vscode.l10n.t(
-          'Text in {0} places is no audit event and is left out of everything; the first is here. It may be what remains of events that were changed or cut.',
+          'Text in {0} places is not an audit event and is ignored; the first is here. It may be what remains of events that were changed or cut.',
           places.toLocaleString(vscode.env.language),
         );
   return remark(first, words, severity, otherText);
@@ -337,19 +337,19 @@ function excerptWords(excerpt: Excerpt): string {
   switch (excerpt) {
     case 'newest':
       return vscode.l10n.t(
-        'These are the newest events of their stream. That older ones are not here is no gap; open them to check the whole.',
+        'These are the newest events of their stream. Older ones do not count as a gap; open them to check the whole stream.',
       );
     case 'range':
       return vscode.l10n.t(
-        'These are the events of a time range. That others are not here is no gap; open the whole log to check it.',
+        'These are the events of a time range. Events left out do not count as a gap; open the whole log to check it.',
       );
     case 'incomplete':
       return vscode.l10n.t(
-        'Not all events of this document could be fetched, so that gaps in it may be none of the log. Above the first event stands what is missing; fetch it to check the whole.',
+        'Not all events of this document could be fetched, so its gaps may not be gaps in the log. Use the link above the first event to fetch what is missing.',
       );
     case 'search':
       return vscode.l10n.t(
-        'These are the events that a search found. That others are not here is no gap; open the stream to check it.',
+        'These are the events that a search found. Events left out do not count as a gap; open the stream to check it.',
       );
   }
 }

@@ -75,7 +75,7 @@ export function sayWhatIsLeftOut({ areLeftOut = false, unread }: Omit<OpenLogs, 
   const words = areLeftOut
     ? [
         vscode.l10n.t(
-          'Other open logs are left out: no name of a file or folder says that they are of the same cluster.',
+          'Other open logs are left out: no file or folder name shows that they belong to the same cluster.',
         ),
       ]
     : [];
@@ -87,9 +87,11 @@ export function unreadWords(unread: number): readonly string[] {
   if (unread === 0) return [];
   return [
     unread === 1
-      ? vscode.l10n.t('1 open log was not looked at, as its tab is not loaded yet: show it once.')
+      ? vscode.l10n.t(
+          '1 open log was skipped because its tab is not loaded yet. Select the tab to load it.',
+        )
       : vscode.l10n.t(
-          '{0} open logs were not looked at, as their tabs are not loaded yet: show each once.',
+          '{0} open logs were skipped because their tabs are not loaded yet. Select each tab to load it.',
           unread,
         ),
   ];

@@ -77,7 +77,7 @@ export function* groupsBySession(log: AuditLog, names: EventNames): Steps<readon
         ? vscode.l10n.t('session {0} (inferred)', handle)
         : record.sessionOf(0, first) !== undefined
           ? vscode.l10n.t('session {0} (login not here)', handle)
-          : vscode.l10n.t('session {0} (of which HSM is not known)', handle),
+          : vscode.l10n.t('session {0} (HSM unknown)', handle),
     );
   });
 }

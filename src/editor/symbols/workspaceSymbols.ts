@@ -35,7 +35,7 @@ function say(count: number, unread: number): void {
   if (count > most) {
     words.push(
       vscode.l10n.t(
-        '{0} of {1} keys and users are listed: type more of one to find it.',
+        '{0} of {1} keys and users are listed: keep typing to narrow the list.',
         most,
         count.toLocaleString(vscode.env.language),
       ),

@@ -150,7 +150,7 @@ describe('documents of CloudTrail events', () => {
     );
     assert.match(
       document.lineAt(1).text,
-      /^! 1 of the \d+ events are of other services than CloudHSM\./,
+      /^! 1 of the \d+ events are from services other than CloudHSM\./,
     );
   });
 
@@ -189,6 +189,6 @@ describe('documents of CloudTrail events', () => {
 
   it('say what to do with a file that holds none', async () => {
     const uri = await file('other.json', '{"a": 1}');
-    await assert.rejects(shown(uri), /holds no record of CloudTrail/);
+    await assert.rejects(shown(uri), /contains no CloudTrail records/);
   });
 });

@@ -77,7 +77,7 @@ describe('a document that holds a part of its stream', () => {
         'sequence-gap',
       );
       assert.deepEqual(first, {
-        title: `Fetch what is missing of the ${what}`,
+        title: `Fetch what is missing from the ${what}`,
         command: 'cloudhsm.openNewerEvents',
         isPreferred: true,
       });

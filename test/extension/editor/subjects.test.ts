@@ -281,11 +281,11 @@ describe('a key, user or session in an audit log', () => {
       for (const provider of ['Reference', 'Definition']) {
         said = [];
         await vscode.commands.executeCommand(`vscode.execute${provider}Provider`, own.uri, at);
-        assert.match(said.join(), /1 open log was not looked at/, provider);
+        assert.match(said.join(), /1 open log was skipped/, provider);
       }
       said = [];
       await vscode.commands.executeCommand('vscode.executeWorkspaceSymbolProvider', '770033');
-      assert.match(said.join(), /1 open log was not looked at/);
+      assert.match(said.join(), /1 open log was skipped/);
       await closeEditors();
     });
 

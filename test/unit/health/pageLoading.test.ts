@@ -55,7 +55,7 @@ describe('the parts of a health page', () => {
     assert.deepEqual(notes, []);
   });
 
-  it('say which HSM publishes nothing, and which one CloudHSM calls degraded', async () => {
+  it('say which HSM publishes nothing, and which one CloudHSM reports as degraded', async () => {
     const health = await source.health();
     const [cluster] = await listedItems(source.clusters());
     const facts = await health.facts(cluster!);
@@ -74,7 +74,7 @@ describe('the parts of a health page', () => {
     const parts = await lastOf(loadParts(failing, cluster!, range, signal, endless));
     assert.deepEqual(parts?.notes, [
       'No data points in this time: hsm-dead. An HSM that has failed may publish nothing.',
-      'CloudHSM calls degraded: hsm-c2pmvg5lsoa.',
+      'CloudHSM reports as degraded: hsm-c2pmvg5lsoa.',
     ]);
   });
 

@@ -93,7 +93,7 @@ describe('the events of a timeline', () => {
     )) {
       assert.ok(notes.includes('CloudTrail turns requests away.'));
       assert.match(notes.join(' '), /only calls that change more than tags are shown/);
-      assert.match(notes.join(' '), /not all was looked through: [^.]*DeleteHsm/);
+      assert.match(notes.join(' '), /only partly searched: [^.]*DeleteHsm/);
     }
   });
 

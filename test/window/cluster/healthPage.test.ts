@@ -388,7 +388,7 @@ describe("the health view's page in a browser of its own", function () {
     await view.send({ type: 'timeline', timeline, notes: [] });
     assert.equal(
       await status.innerText(),
-      'Read at 1970-01-01 00:20:00 UTC; CloudTrail is some minutes behind',
+      'Read at 1970-01-01 00:20:00 UTC; CloudTrail runs a few minutes behind',
     );
     await press('Refresh');
     assert.deepEqual((await view.sent()).at(-1), { type: 'span', span: 'hour' });
@@ -404,7 +404,7 @@ describe("the health view's page in a browser of its own", function () {
     await view.send({ type: 'failed', sentence: 'No network.' });
     assert.equal(
       await status.innerText(),
-      'Read at 1970-01-01 00:20:00 UTC; CloudTrail is some minutes behind',
+      'Read at 1970-01-01 00:20:00 UTC; CloudTrail runs a few minutes behind',
     );
     const week = page.getByRole('button', { name: 'Week' });
     assert.equal(await week.getAttribute('aria-pressed'), 'true', 'that is what is shown');
