@@ -1,20 +1,21 @@
 import * as l10n from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { ConfigValue } from './configValue';
-import {
-  decodedScheme,
-  tailScheme,
-  rangeScheme,
-  searchScheme,
-} from './documents/asText/textSchemes';
-import { explorerViewTypes, exploreSelected } from './documents/explorerScheme';
-import { noLogsScheme } from './documents/noLogs/noLogsScheme';
 import { LazyFiles } from './documents/files/lazyFiles';
 import type { ReadonlyFiles } from './documents/files/readonlyFiles';
-import { streamScheme } from './documents/streams/streamScheme';
-import { trailScheme } from './documents/trail/trailScheme';
-import { DocumentWatch } from './editor/documentWatch';
-import { LanguageDetection } from './editor/languageDetection';
+import {
+  streamScheme,
+  decodedScheme,
+  trailScheme,
+  tailScheme,
+  noLogsScheme,
+  rangeScheme,
+  searchScheme,
+  resultScheme,
+  explorerViewTypes,
+  exploreSelected,
+} from './documents/schemes';
+import { LanguageDetection, DocumentWatch } from './editor/languageDetection';
 import {
   auditLanguage,
   clientConfiguration,
@@ -27,7 +28,6 @@ import {
 import { LargeTabs } from './editor/largeLogs/largeTabs';
 import type { ExplorerDocument } from './explorer/explorerEditors';
 import { lazy, nextTurn } from './lazy';
-import { resultScheme } from './queries/resultScheme';
 import { LazyTree } from './sidebar/lazyTree';
 import { errorText } from './sources/errorText';
 import type { Workbench } from './workbench';

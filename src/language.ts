@@ -1,17 +1,15 @@
 import * as vscode from 'vscode';
 import { ConfigValue } from './configValue';
-import { rangeScheme, searchScheme } from './documents/asText/textSchemes';
 import { explores } from './documents/explorerAddress';
+import { rangeScheme, searchScheme } from './documents/schemes';
 import { AuditHover } from './editor/auditHover';
 import { DecodedColours } from './editor/decoded/decodedColours';
 import { DecodedHover } from './editor/decoded/decodedHover';
 import { DecodedNavigation } from './editor/decoded/decodedNavigation';
 import { DecodedOutline } from './editor/decoded/decodedOutline';
 import { Definitions } from './editor/references/definitions';
-import type { Excerpts } from './editor/problems/excerpt';
-import { EndLenses } from './editor/fetched/endLenses';
+import { EndLenses, type FetchedLookup } from './editor/fetched/endLenses';
 import { FailureMarks } from './editor/decoded/failureMarks';
-import type { FetchedLookup } from './editor/fetched/fetchedDocument';
 import { Folding } from './editor/symbols/folding';
 import { Highlights } from './editor/references/highlights';
 import { InlayHints } from './editor/inlayHints';
@@ -25,7 +23,7 @@ import {
 import { Outline, type OutlineChoice } from './editor/symbols/outline';
 import { FindingProblems } from './editor/problems/findingProblems';
 import { ProblemFixes } from './editor/problems/problemFixes';
-import { Problems } from './editor/problems/problems';
+import { Problems, type Excerpts } from './editor/problems/problems';
 import { References } from './editor/references/references';
 import { SelectionStatus } from './editor/selection/selectionStatus';
 import { colourLegend, ViewportColours } from './editor/viewportColours';

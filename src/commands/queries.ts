@@ -4,7 +4,7 @@ import { printable } from '../audit/text/printable';
 import { withoutLinks } from '../audit/text/withoutLinks';
 import { isoTime } from '../audit/time/moments';
 import { timeDoubt } from '../audit/time/timeDoubt';
-import { baseName } from '../documents/files/baseName';
+import { baseName } from '../documents/files/tabName';
 import { insightsLanguage } from '../editor/languages';
 import { plainLabel } from '../editor/plainLabel';
 import { isMistaken } from '../queries/queryDocuments';

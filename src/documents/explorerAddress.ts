@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { defaultLogGroupPrefix } from '../sources/connections/connection';
-import { explorerScheme } from './explorerScheme';
 import { mergedName } from './files/tabName';
+import { explorerScheme } from './schemes';
 import { streamAddress } from './streams/streamAddress';
 
 /** Marks an address whose fragment lists files, folders or documents. */

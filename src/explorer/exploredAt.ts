@@ -9,7 +9,7 @@ import { type MadeIn, restBeforeReading } from '../documents/asText/restBeforeRe
 import type { SourceLog, SourceLogs } from '../documents/asText/sourceLogs';
 import { watchFile } from '../documents/asText/sourceWatch';
 import { type ExplorerAddress, clusterUri } from '../documents/explorerAddress';
-import { baseName } from '../documents/files/baseName';
+import { baseName } from '../documents/files/tabName';
 import { streamUri } from '../documents/streams/streamAddress';
 import type { FindSource, StreamDocuments } from '../documents/streams/streamDocuments';
 import type { ReadRange } from '../documents/streams/streamStore';

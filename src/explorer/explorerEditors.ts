@@ -5,7 +5,7 @@ import { clockOfNow } from '../audit/search/searchTimes';
 import { printable } from '../audit/text/printable';
 import type { HoldRequest, HeldLogs } from '../documents/asText/decodedDocuments';
 import { type ExplorerAddress, explorerAddress, explorerUri } from '../documents/explorerAddress';
-import { explorerScheme } from '../documents/explorerScheme';
+import { explorerScheme } from '../documents/schemes';
 import { HumanError } from '../sources/humanError';
 import { tabIcon } from '../tabIcon';
 import { pageHtml } from '../webview/pageHtml';

@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
 import { addedColumns } from '../audit/decoded/decodedColumns';
 import { inSlices, hostSlicing } from '../audit/slices';
+import { explorerScheme } from '../documents/schemes';
 import type { ClientRow } from '../explorerModel/client/clientTimeline';
 import { searchedFor } from '../explorerModel/emptyWords';
 import { idOfRow } from '../explorerModel/eventIds';
@@ -13,7 +14,6 @@ import type { Details } from '../explorerModel/shown';
 import type { RuleSet } from '../audit/findings/rule';
 import type { ColumnSetting } from '../documents/asText/decodedDocuments';
 import type { SourceLog } from '../documents/asText/sourceLogs';
-import { explorerScheme } from '../documents/explorerScheme';
 import { noLogsUri } from '../documents/noLogs/noLogsAddress';
 import type { HumanError } from '../sources/humanError';
 import type { FromPage, PageCommand, PageState, ToPage } from '../webview/explorer/messages';

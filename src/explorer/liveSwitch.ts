@@ -1,8 +1,7 @@
 import * as vscode from 'vscode';
 import * as l10n from '@vscode/l10n';
 import type { Overview, Note } from '../explorerModel/shown';
-import { baseName } from '../documents/files/baseName';
-import { tabName } from '../documents/files/tabName';
+import { tabName, baseName } from '../documents/files/tabName';
 import { liveCost } from '../sources/tail/attention';
 import type { LogReading } from './logReading';
 import { type ReadLogs, type Audience, warning, Wish } from './readableLogs';

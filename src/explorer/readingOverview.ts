@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
+import { explorerScheme } from '../documents/schemes';
 import type { Note, Overview } from '../explorerModel/shown';
 import { printable } from '../audit/text/printable';
-import { explorerScheme } from '../documents/explorerScheme';
 import type { ExplorerDocument } from './explorerEditors';
 import { warning, remark } from './readableLogs';
 

@@ -10,12 +10,11 @@ import type { TimeRange } from '../sources/timeRange';
 import { tabIcon } from '../tabIcon';
 import { pageHtml } from '../webview/pageHtml';
 import { spans, type FromPage, type HealthPage, type Span, type ToPage } from '../webview/messages';
-import { healthCsv } from './healthCsv';
+import { healthCsv, pngBytes } from './healthExport';
 import { healthPage, spanLength } from './healthPage';
 import type { HealthExport, ViewActions, ViewedCluster } from './healthViews';
 import { loadParts } from './pageLoading';
 import { pageWords } from './pageWords';
-import { pngBytes } from './pngBytes';
 import { loadEvents, type LoadedEvents } from './timelineLoading';
 import { timelineEvents, type TimelineEvents } from './timelineEvents';
 

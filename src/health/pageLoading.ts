@@ -11,7 +11,6 @@ import { asHumanError } from '../sources/humanError';
 import type { Cluster } from '../sources/logSource';
 import type { TimeRange } from '../sources/timeRange';
 import type { PageParts } from './healthPage';
-import { settled, within, type Patience } from './patience';
 
 /** The parts of a page that could be read. */
 export interface LoadedParts extends Pick<
@@ -58,13 +57,13 @@ function partsOf(
     part?.status === 'rejected' ? [part.reason as unknown] : [],
   );
   const known = facts.status === 'fulfilled' ? facts.value : undefined;
-  const { told, times, cause } =
+  const { listed, times, cause } =
     alarms?.status === 'fulfilled'
       ? alarms.value
-      : { told: [], times: undefined, cause: undefined };
+      : { listed: [], times: undefined, cause: undefined };
   return {
     metrics: metrics.status === 'fulfilled' ? metrics.value : undefined,
-    alarms: told,
+    alarms: listed,
     alarmTimes: times,
     hsmType: known?.hsmType,
     state: known?.state,
@@ -103,7 +102,7 @@ function hsmNotes({ series, unread }: ClusterMetrics, { hsms }: ClusterFacts): r
 }
 
 interface ToldAlarms {
-  readonly told: readonly ClusterAlarm[];
+  readonly listed: readonly ClusterAlarm[];
   /** Undefined if the history could not be read. */
   readonly times: readonly AlarmTime[] | undefined;
   /** The error from reading the history. */
@@ -116,12 +115,31 @@ async function alarmsOf(
   range: TimeRange,
   signal: AbortSignal,
 ): Promise<ToldAlarms> {
-  const told = await health.alarms(cluster, signal);
+  const listed = await health.alarms(cluster, signal);
   try {
     // Alarms on audit log counts have no chart to shade.
-    const charted = told.filter(({ metric }) => metric !== undefined);
-    return { told, times: await health.alarmTimes(charted, range, signal), cause: undefined };
+    const charted = listed.filter(({ metric }) => metric !== undefined);
+    return { listed, times: await health.alarmTimes(charted, range, signal), cause: undefined };
   } catch (cause) {
-    return { told, times: undefined, cause };
+    return { listed, times: undefined, cause };
   }
+}
+
+/** Starts a timer and resolves when it expires. */
+export type Patience = () => Promise<void>;
+
+/** The promise's value, or undefined on timeout. */
+export async function within<Value>(
+  promise: Promise<Value>,
+  patience: Patience,
+): Promise<Value | undefined> {
+  return Promise.race([promise, patience().then(() => undefined)]);
+}
+
+/** `Promise.allSettled` for one promise. */
+export async function settled<Value>(
+  promise: Promise<Value>,
+): Promise<PromiseSettledResult<Value>> {
+  const [result] = await Promise.allSettled([promise]);
+  return result;
 }

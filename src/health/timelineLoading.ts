@@ -12,7 +12,7 @@ import { asHumanError } from '../sources/humanError';
 import type { Cluster, LogSource, LogStream } from '../sources/logSource';
 import { mayHaveEventsSince } from '../sources/streamsSince';
 import type { TimeRange } from '../sources/timeRange';
-import { settled, within, type Patience } from './patience';
+import { type Patience, settled, within } from './pageLoading';
 import type { StreamLog } from './timelineEvents';
 
 /** The limit for the timeline, across all streams. */

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { eventGone } from '../documents/streams/eventGone';
+import { eventGone } from '../documents/streams/fetchedLog';
 import { streamUri } from '../documents/streams/streamAddress';
 import type { FindSource, StreamDocuments } from '../documents/streams/streamDocuments';
 import { HumanError } from '../sources/humanError';

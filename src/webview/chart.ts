@@ -1,11 +1,10 @@
 import uPlot from 'uplot';
-import { element } from './element';
+import { element, filled } from './element';
 import type { Chart, Words } from './messages';
 import { nearMarks, paintMarks } from './markPainting';
 import { alarmDash, stripes, type Theme } from './theme';
 import { left, right } from './timelineScale';
 import { axisText, ownMarks, summary, timeText, valueText } from './values';
-import { filled } from './words';
 
 /** A taller tooltip would hide the chart. */
 const mostTipLines = 8;

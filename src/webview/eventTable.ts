@@ -1,8 +1,7 @@
-import { button, element } from './element';
+import { button, element, countText, filled } from './element';
 import type { Timeline, Words } from './messages';
 import { table, tableRow, type Cell } from './table';
 import { timeText } from './values';
-import { countText, filled } from './words';
 
 const rowsAtOnce = 200;
 

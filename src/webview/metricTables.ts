@@ -1,8 +1,7 @@
-import { element } from './element';
+import { element, countText, filled } from './element';
 import type { Chart, Words } from './messages';
 import { table } from './table';
 import { ownMarks, summary, timeText, valueText } from './values';
-import { countText, filled } from './words';
 
 /** A chart's content as tables, for screen readers and exact values. */
 export function metricTables(chart: Chart, words: Words): HTMLElement {

@@ -1,11 +1,10 @@
 import { nearestRow, rowAtOrAfter, zoomed } from './bins';
-import { element } from './element';
+import { element, countText } from './element';
 import type { Timeline, Words } from './messages';
 import type { Theme } from './theme';
 import { TimelinePainting, type TimelineMarks } from './timelinePainting';
 import { laneHeight, TimelineScale, type TimeRange } from './timelineScale';
 import { timeText } from './values';
-import { countText } from './words';
 
 /** The hit radius of an event. */
 const reachPixels = 6;
@@ -64,10 +63,6 @@ export class TimelineView implements TimelineMarks {
     canvas.addEventListener('pointerleave', () => this.leave());
     canvas.addEventListener('keydown', (event) => this.key(event));
     canvas.addEventListener('blur', () => this.leave());
-  }
-
-  get shown(): TimeRange {
-    return this.range;
   }
 
   /** Sets the visible range. */

@@ -1,7 +1,6 @@
-import { button, element } from './element';
+import { button, element, filled } from './element';
 import { spans, type HealthPage, type Span, type Words } from './messages';
 import { timeText } from './values';
-import { filled } from './words';
 
 export interface ToolbarHost {
   /** Loads a span ending now, or reloads the current one. */

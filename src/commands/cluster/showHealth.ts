@@ -1,10 +1,10 @@
 import * as vscode from 'vscode';
 import { searchOfTime } from '../../audit/search/filterSearch';
 import { clusterUri } from '../../documents/explorerAddress';
-import { baseName } from '../../documents/files/baseName';
 import { AuditLog } from '../../audit/table/auditLog';
 import { trailPlace, type TrailText } from '../../audit/trail/trailText';
-import { eventGone } from '../../documents/streams/eventGone';
+import { baseName } from '../../documents/files/tabName';
+import { eventGone } from '../../documents/streams/fetchedLog';
 import { streamUri } from '../../documents/streams/streamAddress';
 import { trailUri } from '../../documents/trail/trailAddress';
 import { writeWhole } from '../../documents/files/wholeFiles';

@@ -1,12 +1,12 @@
 import * as vscode from 'vscode';
 import { withoutLinks } from '../../audit/text/withoutLinks';
-import { bareName, baseName } from '../../documents/files/baseName';
 import {
   exportPieces,
   type EventList,
   type ExportFormat,
 } from '../../documents/export/exportedEvents';
 import { hostSlicing, inSlices } from '../../audit/slices';
+import { baseName, bareName } from '../../documents/files/tabName';
 import { joinedBytes, writeWhole } from '../../documents/files/wholeFiles';
 import type { CommandFactory } from '../context';
 import { allChosenEvents, onlyAuditEvents, exportChoice } from './chosenEvents';

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
-import { baseName } from '../../documents/files/baseName';
 import { evidenceFiles } from '../../documents/export/evidence/evidenceFiles';
 import { hostSlicing } from '../../audit/slices';
+import { baseName } from '../../documents/files/tabName';
 import { writeWholeFolder } from '../../documents/files/wholeFiles';
 import { HumanError } from '../../sources/humanError';
 import type { CommandFactory } from '../context';

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { bareName, baseName } from '../../documents/files/baseName';
+import { bareName, baseName } from '../../documents/files/tabName';
 import { writeWhole } from '../../documents/files/wholeFiles';
 import { spreadsheetMark } from '../../audit/export/csv';
 import { HumanError } from '../../sources/humanError';

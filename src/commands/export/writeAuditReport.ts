@@ -6,7 +6,7 @@ import { timeWords } from '../../audit/time/moments';
 import { timeDoubt } from '../../audit/time/timeDoubt';
 import { parseTimeRange, type TimeSpan } from '../../audit/time/timeRange';
 import { placesIn } from '../../documents/export/evidence/evidenceRecord';
-import { baseName } from '../../documents/files/baseName';
+import { baseName } from '../../documents/files/tabName';
 import type { CommandFactory } from '../context';
 import { withCancellableProgress } from '../progress';
 import { shownRecord } from '../record/shownRecord';

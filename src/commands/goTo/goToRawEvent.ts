@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import type { AuditLog } from '../../audit/table/auditLog';
 import { printable } from '../../audit/text/printable';
 import { searchAddress } from '../../documents/asText/releasedAddresses';
-import { eventGone } from '../../documents/streams/eventGone';
+import { eventGone } from '../../documents/streams/fetchedLog';
 import {
   streamAddress,
   type StreamAddress,

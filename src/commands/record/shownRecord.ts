@@ -1,11 +1,11 @@
 import * as vscode from 'vscode';
+import { baseName } from '../../documents/files/tabName';
 import { areOfSeveralClusters } from '../../explorerModel/exploredLog';
 import type { NamedLog } from '../../audit/decoded/decodedView';
 import { clusterLog } from '../../audit/decoded/viewRecords';
 import { ClusterRecord } from '../../audit/record/clusterRecord';
 import { hostSlicing, inSlices } from '../../audit/slices';
 import { searchAddress } from '../../documents/asText/releasedAddresses';
-import { baseName } from '../../documents/files/baseName';
 import { HumanError } from '../../sources/humanError';
 import type { Context } from '../context';
 import { unbrokenEvents } from '../export/chosenEvents';

@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import { defaultRules } from '../../audit/findings/bundledRules';
 import type { GivenRules, RuleSet } from '../../audit/findings/rule';
 import { RulesFault } from '../../audit/findings/ruleReader';
-import { sha256 } from '../../documents/files/sha256';
+import { sha256 } from '../../documents/files/wholeFiles';
 import { findingSource } from '../../editor/problems/problemSource';
 import { HumanError } from '../../sources/humanError';
 

@@ -7,7 +7,7 @@ import { clockOfNow } from '../../audit/search/searchTimes';
 import { looksLikeAuditLog } from '../../audit/text/looksLikeAuditLog';
 import { withoutLinks } from '../../audit/text/withoutLinks';
 import type { DecodedAddress } from '../../documents/asText/decodedAddress';
-import { baseName } from '../../documents/files/baseName';
+import { baseName } from '../../documents/files/tabName';
 import { clientLanguage, isAudit } from '../../editor/languages';
 import type { TabRequest } from '../../explorer/explorerTab';
 import { Wish } from '../../explorer/readableLogs';

@@ -11,7 +11,7 @@ import {
   explorerAddress,
   exploredSources,
 } from '../../documents/explorerAddress';
-import { explorerScheme } from '../../documents/explorerScheme';
+import { explorerScheme } from '../../documents/schemes';
 import { streamUri, streamAddress } from '../../documents/streams/streamAddress';
 import { auditLanguage, decodedLanguage, clientLanguage } from '../../editor/languages';
 import { type ClusterNode, type StreamNode, connectionOf } from '../../sidebar/nodes';

@@ -4,10 +4,9 @@ import type { WantedEvents } from '../../audit/decoded/foundOrder';
 import { parseSearch } from '../../audit/search/parseSearch';
 import { clockOfNow } from '../../audit/search/searchTimes';
 import { parsedUris } from '../explorerAddress';
-import { explorerScheme } from '../explorerScheme';
 import { tabName, logPath, mergedName, longestName } from '../files/tabName';
+import { decodedScheme, tailScheme, explorerScheme } from '../schemes';
 import { tailAddress, releasedSearch } from './releasedAddresses';
-import { decodedScheme, tailScheme } from './textSchemes';
 
 const extension = '.hsmdecoded';
 

@@ -1,10 +1,10 @@
 import * as vscode from 'vscode';
-import { explorerScheme } from '../explorerScheme';
-import { distinctNames } from '../files/baseName';
 import type { AuditLog } from '../../audit/table/auditLog';
 import type { EventColumn } from '../../audit/decoded/decodedColumns';
 import { decodedSteps } from '../../audit/decoded/decodedSteps';
 import type { DecodedView } from '../../audit/decoded/decodedView';
+import { distinctNames } from '../files/tabName';
+import { explorerScheme, tailScheme, decodedScheme } from '../schemes';
 import { decodedAddress, type DecodedAddress, wantedEvents } from './decodedAddress';
 import { MergedPlaces } from './mergedPlaces';
 import { shownWith } from '../readingPlaces';
@@ -15,7 +15,6 @@ import type { SourceLogs, SourceLog } from './sourceLogs';
 import { SourceWatch } from './sourceWatch';
 import { streamAddress } from '../streams/streamAddress';
 import type { StreamDocuments } from '../streams/streamDocuments';
-import { tailScheme, decodedScheme } from './textSchemes';
 
 interface DecodedDocument extends FileContent {
   readonly view: DecodedView;

@@ -6,9 +6,8 @@ import { parseFilter } from '../../audit/filter/eventFilter';
 import type { SearchQuery } from '../../audit/cloudwatchSearch/searchQuery';
 import type { TimeSpan } from '../../audit/time/timeRange';
 import { clusterUri, parsedUris } from '../explorerAddress';
+import { rangeScheme, searchScheme } from '../schemes';
 import type { StreamAddress } from '../streams/streamAddress';
-import type { DecodedAddress } from './decodedAddress';
-import { rangeScheme, searchScheme } from './textSchemes';
 
 // Parses the URIs of tabs restored from version 0.1.0. Nothing creates them any more.
 
@@ -22,7 +21,9 @@ export function releasedSearch(query: string): string | undefined {
 }
 
 /** A tail is restored as the text view of its cluster's explorer. */
-export function tailAddress({ query }: vscode.Uri): DecodedAddress | undefined {
+export function tailAddress({
+  query,
+}: vscode.Uri): { readonly sources: readonly vscode.Uri[]; readonly search: string } | undefined {
   const { connection, logGroup, stream, filter = '' } = membersOf(query);
   const search = releasedSearch(filter);
   if (connection === undefined || logGroup === undefined || search === undefined) return undefined;

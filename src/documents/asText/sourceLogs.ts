@@ -1,5 +1,4 @@
 import * as vscode from 'vscode';
-import { baseName } from '../files/baseName';
 import { AuditLog } from '../../audit/table/auditLog';
 import { readingNotes } from '../../audit/containers/account/readingNotes';
 import { clusterInPath } from '../../audit/containers/streamNames';
@@ -9,6 +8,7 @@ import { hsmIdIn } from '../../audit/event/hsmId';
 import { hostSlicing, inSlices } from '../../audit/slices';
 import { namesIn } from '../../sources/files/namesIn';
 import { recordGunzip } from '../../sources/files/recordGunzip';
+import { baseName } from '../files/tabName';
 import { streamAddress } from '../streams/streamAddress';
 import type { StreamDocuments } from '../streams/streamDocuments';
 import { rangeAddress } from './releasedAddresses';
@@ -22,11 +22,6 @@ export interface SourceLog extends NamedLog {
    * @throws HumanError if that time was not fully read
    */
   readonly unbroken?: () => SourceLog;
-}
-
-function streamName(source: vscode.Uri): string | undefined {
-  const file = rangeAddress(source)?.source ?? source;
-  return streamAddress(source)?.stream ?? namesIn(file.path).stream ?? hsmIdIn(baseName(source));
 }
 
 /** Indexes the logs that VS Code can open as documents: streams, and text files up to 50 MB. */
@@ -77,7 +72,8 @@ export class SourceLogs {
 
   /** The name of a log's HSM, if its URI, file name or folder reveals it. */
   nameOf(source: vscode.Uri): string | undefined {
-    return streamName(source);
+    const file = rangeAddress(source)?.source ?? source;
+    return streamAddress(source)?.stream ?? namesIn(file.path).stream ?? hsmIdIn(baseName(source));
   }
 
   forget(source: vscode.Uri): void {

@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import { tabName } from '../files/tabName';
-import { noLogsScheme } from './noLogsScheme';
+import { noLogsScheme } from '../schemes';
 
 const extension = '.md';
 

@@ -2,6 +2,8 @@ import type { FetchProgress } from '../../sources/fetch/rangeFetch';
 import type { StoredEvent } from '../../sources/logSource';
 import type { TimeRange } from '../../sources/timeRange';
 import type { StreamAddress } from './streamAddress';
+import * as l10n from '@vscode/l10n';
+import { HumanError } from '../../sources/humanError';
 
 /**
  * The fetched part of a stream or time range. Events are kept as stored, separated by blank lines.
@@ -43,4 +45,13 @@ export function eventTexts(events: readonly StoredEvent[]): string {
   return events
     .map(({ message }) => (message.endsWith('\n') ? `${message}\n` : `${message}\n\n`))
     .join('');
+}
+
+/** The error for an event that has disappeared from its stream. */
+export function eventGone(): HumanError {
+  return new HumanError(
+    l10n.t(
+      'The event is no longer in its stream: it has passed the retention period, or the stream was replaced.',
+    ),
+  );
 }

@@ -1,8 +1,8 @@
 import * as vscode from 'vscode';
-import { tabName } from '../files/tabName';
+import { tabName, baseName } from '../files/tabName';
 import { timeInName } from '../../audit/time/moments';
 import type { TimeRange } from '../../sources/timeRange';
-import { trailScheme } from './trailScheme';
+import { trailScheme } from '../schemes';
 
 const extension = '.hsmtrail';
 
@@ -25,7 +25,7 @@ export function trailUri(address: TrailAddress): vscode.Uri {
     return uri(path, { file: address.file.toString() });
   }
   const { connection, logGroup, range } = address;
-  const name = logGroup === undefined ? 'CloudTrail' : `${last(logGroup)} CloudTrail`;
+  const name = logGroup === undefined ? 'CloudTrail' : `${baseName({ path: logGroup })} CloudTrail`;
   const part =
     range === undefined
       ? ''
@@ -70,8 +70,4 @@ function uri(path: string, parts: Readonly<Record<string, string>>): vscode.Uri 
     path: `${path.startsWith('/') ? '' : '/'}${path}${extension}`,
     query: new URLSearchParams(parts).toString(),
   });
-}
-
-function last(logGroup: string): string {
-  return logGroup.slice(logGroup.lastIndexOf('/') + 1);
 }

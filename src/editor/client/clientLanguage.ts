@@ -2,9 +2,10 @@ import * as vscode from 'vscode';
 import { clientLanguage } from '../languages';
 import { ClientHover } from './clientHover';
 import { ClientLogs } from './clientLogs';
-import { ClientOutline } from './clientOutline';
 import { ClientProblems } from './clientProblems';
 import { ConfigurationProblems, type ConfigurationChecks } from './configurationProblems';
+import { describeClientFailure } from '../../client/describeClientFailure';
+import { plainLabel } from '../plainLabel';
 
 /**
  * Registers the features for client logs and configuration files, when the first one opens. They
@@ -24,4 +25,24 @@ export function registerClientLanguage(
     new ClientProblems(logs, report),
     new ConfigurationProblems(checks, report),
   );
+}
+
+/** Lists each distinct failure in the outline. */
+class ClientOutline implements vscode.DocumentSymbolProvider {
+  constructor(private readonly logs: ClientLogs) {}
+
+  async provideDocumentSymbols(document: vscode.TextDocument): Promise<vscode.DocumentSymbol[]> {
+    const log = await this.logs.read(document);
+    return (log?.failures ?? []).map((failure) => {
+      const { range } = document.lineAt(failure.first.at);
+      const { title, sentences } = describeClientFailure(failure);
+      return new vscode.DocumentSymbol(
+        plainLabel(title, 200),
+        plainLabel(sentences[0] ?? '', 200),
+        vscode.SymbolKind.Event,
+        range,
+        range,
+      );
+    });
+  }
 }

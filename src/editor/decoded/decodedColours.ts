@@ -1,9 +1,9 @@
 import * as vscode from 'vscode';
 import { none } from '../../audit/decoded/decodedCell';
 import { isNoteLine } from '../../audit/decoded/decodedNote';
-import { cellsOf, type ShownCell } from './decodedCells';
 import type { DecodedLookup } from './decodedHover';
 import { colourLegend, isTooLarge, type ColourType } from '../viewportColours';
+import { cellsOf, type ShownCell } from './decodedViews';
 
 /** Far more than any viewport shows. */
 const mostLines = 2000;

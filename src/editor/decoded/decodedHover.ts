@@ -14,9 +14,9 @@ import { printedActor } from '../../audit/record/actors';
 import { describeCertificateField } from '../../audit/describe/describeCertificateField';
 import { describeField } from '../../audit/describe/describeField';
 import type { Reader } from '../../audit/time/moments';
-import { cellsOf } from './decodedCells';
 import { descriptionMarkdown } from '../descriptionMarkdown';
 import { loginLine } from './decodedNavigation';
+import { cellsOf } from './decodedViews';
 
 /** Returns the view behind a decoded document. */
 export type DecodedLookup = (uri: vscode.Uri) => DecodedView | undefined;

@@ -5,8 +5,8 @@ import { logOf, rowOf } from '../../audit/record/recordLog';
 import type { Subject } from '../../audit/subjects/subject';
 import { eventRange } from '../eventRange';
 import { notice } from '../notice';
-import { cellsOf } from './decodedCells';
 import type { DecodedLookup } from './decodedHover';
+import { cellsOf } from './decodedViews';
 
 /** The login that identifies an event's sender, unless it is the event itself. */
 function loginOf(view: DecodedView, { log, row }: ShownEvent): ShownEvent | undefined {

@@ -1,6 +1,19 @@
 import * as vscode from 'vscode';
-import type { FetchedLookup } from './fetchedDocument';
 import { plainLabel } from '../plainLabel';
+
+/** The fetch state that language features need. */
+export interface FetchedDocument {
+  readonly eventCount: number;
+  /** Whether it is a time range, which does not grow at its start. */
+  readonly isRange: boolean;
+  /** Whether there may be events before the oldest one shown. */
+  readonly hasOlder: boolean;
+  /** A sentence describing what could not be fetched. */
+  readonly missing: string | undefined;
+}
+
+/** Returns undefined for a document that was not fetched. */
+export type FetchedLookup = (uri: vscode.Uri) => FetchedDocument | undefined;
 
 /** CodeLenses at both ends of a fetched document that show its state and fetch more. */
 export class EndLenses implements vscode.CodeLensProvider, vscode.Disposable {

@@ -6,12 +6,11 @@ import { ClusterRecord } from '../../audit/record/clusterRecord';
 import { logOf, rowOf } from '../../audit/record/recordLog';
 import { backgroundSlicing, inSlices } from '../../audit/slices';
 import { firstLine } from '../../audit/subjects/subjectPlaces';
-import type { ViewedLog, ViewedLogs } from '../decoded/viewedLogs';
+import type { ViewedLogs, ViewedLog } from '../decoded/decodedViews';
 import { rangeOf } from '../eventRange';
 import { EventNames } from '../symbols/eventName';
-import type { Excerpts } from './excerpt';
 import { FindingDiagnostic } from './findingDiagnostic';
-import type { Problems } from './problems';
+import type { Problems, Excerpts } from './problems';
 import { findingSource } from './problemSource';
 
 /** The limit per log. The most severe findings win, then the newest. */

@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
+import type { FetchedLookup, FetchedDocument } from '../fetched/endLenses';
 import type { AuditDocuments } from '../reading/auditDocuments';
-import type { FetchedDocument, FetchedLookup } from '../fetched/fetchedDocument';
 import { FindingDiagnostic } from './findingDiagnostic';
 import { partlyLoaded } from './problems';
 import { problemCode, problemSource } from './problemSource';

@@ -16,13 +16,28 @@ import { unclearParts } from '../../audit/decoded/unclearParts';
 import type { Span } from '../../audit/event/auditEvent';
 import { hostSlicing, inSlices } from '../../audit/slices';
 import { firstLine } from '../../audit/subjects/subjectPlaces';
+import type { ViewedLogs } from '../decoded/decodedViews';
 import type { AuditDocuments } from '../reading/auditDocuments';
-import type { ViewedLogs } from '../decoded/viewedLogs';
 import { EventNames } from '../symbols/eventName';
 import { rangeOf } from '../eventRange';
-import type { Excerpt, Excerpts } from './excerpt';
 import { isAudit } from '../languages';
 import { problemSource } from './problemSource';
+
+/**
+ * Why a document holds only part of its log, so that Problems does not call the rest a gap.
+ * `incomplete` means that a fetch failed.
+ */
+export type Excerpt = 'newest' | 'range' | 'search' | 'incomplete';
+
+/** Which documents are excerpts. */
+export interface Excerpts {
+  /** Undefined for a whole log. */
+  of(uri: vscode.Uri): Excerpt | undefined;
+  /** Whether all of a document was fetched from one log stream. */
+  isOneStream(uri: vscode.Uri): boolean;
+  /** Fires when a document's excerpt state may have changed, even if its text has not. */
+  readonly onDidChange: vscode.Event<vscode.Uri>;
+}
 
 /** The diagnostic code for a partly loaded stream. */
 export const partlyLoaded = 'partly-loaded';

@@ -2,8 +2,7 @@ import type * as vscode from 'vscode';
 import type { AuditLog } from '../../audit/table/auditLog';
 import { hostSlicing, type Slicing } from '../../audit/slices';
 import { DocumentReading } from './documentReading';
-import { DocumentRecord } from './documentRecord';
-import type { FirstEdits } from './firstEdits';
+import { DocumentRecord, type FirstEdits } from './documentRecord';
 import type { OpenSaved } from './savedBytes';
 
 /** After this many restarts caused by edits, a document is read synchronously. */

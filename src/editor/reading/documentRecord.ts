@@ -1,7 +1,6 @@
 import type * as vscode from 'vscode';
 import { inSlices, type Slicing } from '../../audit/slices';
 import type { AuditLog } from '../../audit/table/auditLog';
-import type { FirstEdits } from './firstEdits';
 
 /** A document's record. Extended when events are appended, rebuilt after any other edit. */
 export class DocumentRecord {
@@ -57,4 +56,29 @@ function isLonger({ table: before }: AuditLog, { table }: AuditLog, firstEdit: n
     last < 0 ||
     (before.end(last) <= firstEdit && last < table.length && table.end(last) === before.end(last))
   );
+}
+
+/** Tracks the lowest edited offset in each document. */
+export class FirstEdits implements vscode.Disposable {
+  private readonly offsets = new WeakMap<vscode.TextDocument, number>();
+  private readonly subscription: vscode.Disposable;
+
+  constructor(changes: vscode.Event<vscode.TextDocumentChangeEvent>) {
+    this.subscription = changes(({ document, contentChanges }) => {
+      const known = this.offsets.get(document) ?? Infinity;
+      const first = contentChanges.reduce((least, one) => Math.min(least, one.rangeOffset), known);
+      this.offsets.set(document, first);
+    });
+  }
+
+  /** The lowest offset edited since the last call, in UTF-16 code units; Infinity if none. */
+  since(document: vscode.TextDocument): number {
+    const first = this.offsets.get(document) ?? Infinity;
+    this.offsets.delete(document);
+    return first;
+  }
+
+  dispose(): void {
+    this.subscription.dispose();
+  }
 }

@@ -1,9 +1,9 @@
 import * as vscode from 'vscode';
 import { clusterInPath } from '../../audit/containers/streamNames';
 import { looksLikeAuditLog } from '../../audit/text/looksLikeAuditLog';
+import type { ViewedLog, ViewedLogs } from '../decoded/decodedViews';
 import type { AuditDocuments } from '../reading/auditDocuments';
 import { isAudit } from '../languages';
-import type { ViewedLog, ViewedLogs } from '../decoded/viewedLogs';
 import { notice } from '../notice';
 
 /** A log that is open raw, decoded or both. */

@@ -1,6 +1,5 @@
 import type { Facet } from '../../explorerModel/shown';
-import { element } from '../element';
-import { filled } from '../words';
+import { element, filled, countText } from '../element';
 import type { PageWords } from './messages';
 
 export interface FacetHost {
@@ -62,7 +61,7 @@ export class FacetsView {
       const made = element(
         'button',
         { type: 'button', class: 'link' },
-        filled(words.more, more.toLocaleString('en-US')),
+        filled(words.more, countText(more)),
       );
       made.dataset.term = `${field}…`;
       made.addEventListener('click', () => host.beginTerm(field));

@@ -1,5 +1,5 @@
 import type { Overview } from '../../explorerModel/shown';
-import { button, element } from '../element';
+import { button, element, filled } from '../element';
 import { ChartView } from './chart';
 import { DetailsView } from './details';
 import style from './explorer.css';
@@ -174,7 +174,7 @@ class Page {
     const count = coverage.shown - this.seen;
     const isFollowed = live === 'on' && overview.order === 'newest' && before?.search === search;
     this.fresh.hidden = top === 0 || count <= 0 || !isFollowed;
-    this.fresh.textContent = `↑ ${this.words.newEvents.replace('{0}', String(count))}`;
+    this.fresh.textContent = `↑ ${filled(this.words.newEvents, count)}`;
     if (empty === undefined) this.empty.hidden = true;
     else {
       this.showEmpty(

@@ -16,8 +16,8 @@ import {
   type ExportFormat,
 } from '../../../src/documents/export/exportedEvents';
 import type { EvidenceSource, Manifest } from '../../../src/documents/export/evidence/manifest';
-import { streamArn } from '../../../src/documents/streams/streamArn';
 import { writeWhole, writeWholeFolder } from '../../../src/documents/files/wholeFiles';
+import { streamArn } from '../../../src/documents/streams/streamAddress';
 import { auditLog, loginOf, someTime } from '../auditTexts';
 import { FakeSource } from '../fakeSource';
 import { activated, activeEditor, closeEditors, file, opened, showLine } from '../openDocuments';

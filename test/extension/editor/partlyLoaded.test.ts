@@ -1,8 +1,7 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import { AuditDocuments } from '../../../src/editor/reading/auditDocuments';
-import { EndLenses } from '../../../src/editor/fetched/endLenses';
-import type { FetchedDocument } from '../../../src/editor/fetched/fetchedDocument';
+import { EndLenses, type FetchedDocument } from '../../../src/editor/fetched/endLenses';
 import { ProblemFixes } from '../../../src/editor/problems/problemFixes';
 import { partlyLoaded } from '../../../src/editor/problems/problems';
 import { problemSource } from '../../../src/editor/problems/problemSource';

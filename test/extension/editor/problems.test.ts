@@ -231,7 +231,7 @@ describe('the problems of an audit log', () => {
     );
     const problem = await found(document, 'other-text');
     assert.equal(document.getText(problem.range), '+++ removed +++');
-    assert.match(problem.message, /^Text in 2 places is no audit event/);
+    assert.match(problem.message, /^Text in 2 places is not an audit event/);
   });
 
   it('count the events that were not understood, at the first of them', async () => {

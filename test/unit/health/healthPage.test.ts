@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { healthCsv } from '../../../src/health/healthCsv';
+import { healthCsv } from '../../../src/health/healthExport';
 import { pageHtml } from '../../../src/webview/pageHtml';
 import type { HealthPage } from '../../../src/webview/messages';
 import { minute, pageOf, sessionAlarm, sessionsOf } from '../../fixtures/healthPages';

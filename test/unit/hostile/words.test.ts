@@ -8,7 +8,7 @@ import { atOnce } from '../../../src/audit/slices';
 import { AuditLog } from '../../../src/audit/table/auditLog';
 import { trailEvent } from '../../../src/audit/trail/trailEvent';
 import { trailText } from '../../../src/audit/trail/trailText';
-import { healthCsv } from '../../../src/health/healthCsv';
+import { healthCsv } from '../../../src/health/healthExport';
 import { timelineEvents } from '../../../src/health/timelineEvents';
 import { HumanError } from '../../../src/sources/humanError';
 import { writeQueryDocument } from '../../../src/sources/insights/queryDocument';

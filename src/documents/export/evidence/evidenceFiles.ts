@@ -1,12 +1,11 @@
 import * as l10n from '@vscode/l10n';
 import type * as vscode from 'vscode';
 import type { GivenRules } from '../../../audit/findings/rule';
-import { baseName } from '../../files/baseName';
-import { sha256 } from '../../files/sha256';
+import { baseName } from '../../files/tabName';
 import { exportPieces, type EventList } from '../exportedEvents';
 import { inSlices, type Slicing } from '../../../audit/slices';
 import { completeness, recordOf, reportOn } from './evidenceRecord';
-import { joinedBytes } from '../../files/wholeFiles';
+import { joinedBytes, sha256 } from '../../files/wholeFiles';
 import {
   checksumText,
   eventCounts,

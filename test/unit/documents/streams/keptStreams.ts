@@ -1,5 +1,4 @@
-import { ShownStreams } from '../../../../src/documents/streams/shownStreams';
-import type { StreamStore } from '../../../../src/documents/streams/streamStore';
+import { type StreamStore, ShownStreams } from '../../../../src/documents/streams/streamStore';
 import type { Clock } from '../../../../src/sources/clock';
 import { RangeReader } from '../../../../src/sources/fetch/rangeReader';
 import type { Spool } from '../../../../src/sources/spool/spool';

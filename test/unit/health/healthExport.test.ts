@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { pngBytes } from '../../../src/health/pngBytes';
+import { pngBytes } from '../../../src/health/healthExport';
 
 const signature = [0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a];
 const base64 = Buffer.from(signature).toString('base64');

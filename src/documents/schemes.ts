@@ -1,0 +1,33 @@
+// All URI schemes, and the ids that open the explorer. Loaded during activation: keep it free of imports.
+
+/** Explorers of anything but a single file, such as clusters and folders. */
+export const explorerScheme = 'cloudhsm';
+
+/** Fetched streams: `cloudhsm-log:/prod/aws/cloudhsm/cluster-a/hsm-b.hsmaudit`. */
+export const streamScheme = 'cloudhsm-log';
+
+/** Decoded views. The query holds the logs and the search. */
+export const decodedScheme = 'cloudhsm-decoded';
+
+/** Decoded CloudTrail events. The query holds their source. */
+export const trailScheme = 'cloudhsm-trail';
+
+/** "Why Are There No Logs?" reports. The query holds the cluster. */
+export const noLogsScheme = 'cloudhsm-no-logs';
+
+/** Logs Insights results. */
+export const resultScheme = 'cloudhsm-result';
+
+// Kept only to restore tabs from version 0.1.0: tails, time ranges of files and search results.
+export const tailScheme = 'cloudhsm-tail';
+export const rangeScheme = 'cloudhsm-range';
+export const searchScheme = 'cloudhsm-search';
+
+/** The custom editors in package.json: one for `explorerScheme`, one for files. */
+export const explorerViewTypes = ['cloudhsm.explorer', 'cloudhsm.explorer.file'] as const;
+
+/**
+ * The command for a click on a tree row. It reads the selection instead of an argument, because VS
+ * Code drops a row's arguments while redrawing it.
+ */
+export const exploreSelected = '_cloudhsm.exploreSelected';
