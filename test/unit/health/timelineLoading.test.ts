@@ -92,7 +92,7 @@ describe('the events of a timeline', () => {
       () => new Promise(() => undefined),
     )) {
       assert.ok(notes.includes('CloudTrail turns requests away.'));
-      assert.match(notes.join(' '), /only calls that change more than tags are shown/);
+      assert.match(notes.join(' '), /only CloudTrail calls that change more than tags are shown/);
       assert.match(notes.join(' '), /only partly searched: [^.]*DeleteHsm/);
     }
   });
