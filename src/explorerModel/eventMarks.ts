@@ -1,7 +1,8 @@
 /** Work on arrays with a 0 or a 1 for each event, four events at a time. */
+import { inParts } from '../audit/inParts';
 
-/** The marks of four events in each number; the last few may be in none. */
-export function wordsOf(marks: Uint8Array): Int32Array {
+/** The marks of four events in each number, the first in its lowest byte; the last few may be in none. */
+function wordsOf(marks: Uint8Array): Int32Array {
   return new Int32Array(marks.buffer, marks.byteOffset, marks.length >>> 2);
 }
 
@@ -16,6 +17,55 @@ export function countMarked(marks: Uint8Array, from: number, to: number): number
     count += Math.imul(words[place >>> 2] ?? 0, 0x01010101) >>> 24;
   for (; place < to; place++) count += marks[place] ?? 0;
   return count;
+}
+
+/** The places of the marked events, ascending. Goes on in steps. */
+export function* markedPlaces(marks: Uint8Array): Generator<undefined, Uint32Array, undefined> {
+  const words = wordsOf(marks);
+  const all = countMarked(marks, 0, marks.length);
+  const places = new Uint32Array(all + 1);
+  let count = 0;
+  yield* inParts(0, words.length, (from, to) => {
+    if (count < all) count = listMarked(words, from, to, places, count);
+  });
+  for (let place = words.length * 4; place < marks.length; place++) {
+    if (marks[place] === 1) places[count++] = place;
+  }
+  return places.subarray(0, all);
+}
+
+/** Appends the places that the words [from, to) mark to a list. @returns its new length */
+function listMarked(
+  words: Int32Array,
+  from: number,
+  to: number,
+  places: Uint32Array,
+  length: number,
+): number {
+  let count = length;
+  // Each place is written and only the marked ones are counted: a branch on that cannot be predicted.
+  for (let word = from; word < to; word++) {
+    const four = words[word] ?? 0;
+    const place = word << 2;
+    places[count] = place;
+    places[(count += four & 1)] = place + 1;
+    places[(count += (four >> 8) & 1)] = place + 2;
+    places[(count += (four >> 16) & 1)] = place + 3;
+    count += four >> 24;
+  }
+  return count;
+}
+
+/** Those of some places that are marked. */
+export function markedAmong(marks: Uint8Array, places: Uint32Array): Uint32Array {
+  const marked = new Uint32Array(places.length);
+  let count = 0;
+  for (let at = 0; at < marked.length; at++) {
+    const place = places[at] ?? 0;
+    marked[count] = place;
+    count += marks[place] ?? 0;
+  }
+  return marked.subarray(0, count);
 }
 
 /**

@@ -22,20 +22,35 @@ const onKeys: ReadonlySet<Command> = new Set<Command>([
   'destroy-key',
 ]);
 
-/** What a line may stand for besides equal events: the work of a crypto user that leaves nothing behind. */
-const Routine = { none: 0, always: 1, onSessionKeys: 2 } as const;
-
-function routineOf({ facts, command }: EventKind): number {
-  if (facts.ended !== Ended.success) return Routine.none;
-  if (onKeys.has(command)) return Routine.onSessionKeys;
+/** Whether a line may stand for it among unequal events: the work of a crypto user that leaves nothing behind. */
+function isRoutine({ facts, command }: EventKind, isOnSessionKey: boolean): boolean {
+  if (facts.ended !== Ended.success) return false;
+  if (onKeys.has(command)) return isOnSessionKey;
   const isOfUser = facts.userType === undefined || facts.userType === 'CN_CRYPTO_USER';
-  return everyday.has(command) && isOfUser ? Routine.always : Routine.none;
+  return everyday.has(command) && isOfUser;
 }
+
+/** Two numbers a kind, the second for events on session keys: the user whose everyday work it is, or 0. */
+function routineUsers(kinds: readonly EventKind[]): Int32Array {
+  const numbers = new Map<string | undefined, number>([[undefined, 0]]);
+  const users = new Int32Array(kinds.length * 2);
+  kinds.forEach((kind, at) => {
+    const user = numbers.get(kind.who) ?? numbers.size;
+    numbers.set(kind.who, user);
+    if (isRoutine(kind, false)) users[at * 2] = user;
+    if (isRoutine(kind, true)) users[at * 2 + 1] = user;
+  });
+  return users;
+}
+
+/** -1 where two numbers that are not negative are equal, else 0. */
+const equalMask = (one: number, other: number): number => ((one ^ other) - 1) >> 31;
 
 /** Finds out where lines begin, some events at a time. */
 export class Folding {
   firsts = new Uint32Array(0);
   length = 0;
+  readonly moved: MovedEvents[] = [];
   private index = 0;
   /** What the last action said: its kind and its keys; -1 where nothing may be added to it. */
   private lastAlike = -1;
@@ -46,18 +61,16 @@ export class Folding {
   private runUser = 0;
   private runLine = 0;
   private runActions = 0;
-  private readonly alike: Uint32Array;
+  private readonly alike: Int32Array;
   private readonly isConnection: Uint8Array;
-  private readonly routines: Uint8Array;
+  private readonly users: Int32Array;
   private readonly ofSessions: Uint8Array;
-  private readonly who: Uint32Array;
   /** Kinds whose events are added to their line also where others came between. */
   private readonly joins: Uint8Array;
   /** Of what is alike the last such line, its keys, and when its last event came. */
   private readonly openLine: Uint32Array;
   private readonly openKey: Uint32Array;
   private readonly openTime: Float64Array;
-  readonly moved: MovedEvents[] = [];
 
   constructor(
     private readonly events: EventColumns,
@@ -66,9 +79,9 @@ export class Folding {
     private readonly alone: ReadonlySet<number>,
   ) {
     const { all } = events.kinds;
-    this.alike = Uint32Array.from(all, (kind) => kind.alike);
+    this.alike = Int32Array.from(all, (kind) => kind.alike);
     this.isConnection = Uint8Array.from(all, (kind) => Number(kind.command === 'connect'));
-    this.routines = Uint8Array.from(all, routineOf);
+    this.users = routineUsers(all);
     // As long as there are keys, also before all are explained: a read past the end slows the loop for good.
     this.ofSessions = new Uint8Array(events.named.length);
     this.ofSessions.set(events.named.ofSessions);
@@ -79,12 +92,6 @@ export class Folding {
     this.openLine = new Uint32Array(room);
     this.openKey = new Uint32Array(room);
     this.openTime = new Float64Array(room).fill(-Infinity);
-    const users = new Map<string | undefined, number>([[undefined, 0]]);
-    this.who = Uint32Array.from(all, (kind) => {
-      const number = users.get(kind.who) ?? users.size;
-      users.set(kind.who, number);
-      return number;
-    });
   }
 
   /**
@@ -93,113 +100,123 @@ export class Folding {
    * @returns whether there are more
    */
   next(count: number): boolean {
-    this.makeRoom(Math.min(this.length + count, this.shown.length));
-    const { shown, events, firsts, alike, isConnection, routines, who, alone } = this;
-    const { joins, openLine, openKey, openTime, ofSessions } = this;
-    const { behind, keys, times, kinds } = events.columns;
-    const { length } = shown;
+    const { length } = this.shown;
     const end = Math.min(this.index + count, length);
-    let { index, lastAlike, lastKey } = this;
-    while (index < end) {
-      if (this.runUser !== 0 && (this.runActions === 1 || this.runActions >= fewestRoutine)) {
-        const behindRun = this.endOfRun(index, end);
-        if (behindRun > index && this.runActions + behindRun - index >= fewestRoutine) {
-          const place = shown[behindRun - 1] ?? 0;
-          this.runActions += behindRun - index;
-          lastAlike = alike[kinds[place] ?? 0] ?? 0;
-          lastKey = keys[place] ?? 0;
-          this.lastTime = times[place] ?? 0;
-          index = behindRun;
-        }
-      }
-      const start = index;
-      const first = shown[index] ?? 0;
-      const root = first - (behind[first] ?? 0);
-      let face = first;
-      let last = first;
-      // Only failures stand alone, and a look into the set takes longer than all else here.
-      let isAlone = joins[kinds[first] ?? 0] === 1 && alone.has(first);
-      for (index++; index < length; index++) {
-        const place = shown[index] ?? 0;
-        const distance = behind[place] ?? 0;
-        if (distance === 0 || place - distance !== root) break;
-        // A connection is there for the login that comes on it.
-        if (isConnection[kinds[face] ?? 0] === 1) face = place;
-        isAlone ||= joins[kinds[place] ?? 0] === 1 && alone.has(place);
-        last = place;
-      }
-      const kind = kinds[face] ?? 0;
-      const key = keys[face] ?? 0;
-      const time = times[first] ?? 0;
-      const isNextDay = time >= this.midnight;
-      if (isNextDay) {
-        this.midnight = Number.isFinite(time) ? this.nextDay(time) : -Number.MAX_VALUE;
-        this.openTime.fill(-Infinity);
-      }
-      const isLater = isNextDay || time - this.lastTime > longestPause;
-      const isSame = !isLater && !isAlone && lastAlike === alike[kind] && lastKey === key;
-      const routine = routines[kind] ?? 0;
-      const isRoutine =
-        routine !== Routine.none &&
-        !isAlone &&
-        (routine === Routine.always || ofSessions[key] === 1);
-      const user = isRoutine ? (who[kind] ?? 0) : 0;
-      if (user !== 0 || this.runUser !== 0) this.addToRun(user, isLater);
-      const own = alike[kind] ?? 0;
-      this.lastTime = times[last] ?? 0;
-      if (joins[kind] === 1 && !isAlone && user === 0) {
-        const isOpen = openKey[own] === key && time - (openTime[own] ?? 0) <= longestPause;
-        if (!isSame && isOpen) this.moved.push({ line: openLine[own] ?? 0, from: start });
-        else if (!isSame) {
-          openLine[own] = this.length;
-          firsts[this.length++] = start;
-        }
-        openKey[own] = key;
-        openTime[own] = this.lastTime;
-      } else if (!isSame) firsts[this.length++] = start;
-      lastAlike = isAlone ? -1 : own;
-      lastKey = key;
+    this.makeRoom(end - this.index);
+    while (this.index < end) {
+      if (this.addAction()) this.addPlainEvents(end - 1);
     }
-    this.index = index;
-    this.lastAlike = lastAlike;
-    this.lastKey = lastKey;
-    if (index < length) return true;
-    this.addToRun(0, true);
-    return false;
+    return this.index < length;
   }
 
-  private makeRoom(lines: number): void {
-    if (this.firsts.length >= lines) return;
-    const wider = new Uint32Array(Math.min(lines * 3, this.shown.length));
-    wider.set(this.firsts.subarray(0, this.length));
-    this.firsts = wider;
+  /** Expects the remaining events to fold like those so far: large arrays bring on garbage collections. */
+  private makeRoom(more: number): void {
+    const { firsts, length, index, shown } = this;
+    if (firsts.length >= length + more) return;
+    const expected = Math.ceil((1.25 * length * shown.length) / Math.max(index, 1));
+    this.firsts = new Uint32Array(Math.min(expected + more, shown.length));
+    this.firsts.set(firsts.subarray(0, length));
   }
 
-  /** How far the everyday work goes on in actions of one event each: most of a large log, and little to ask of each. */
-  private endOfRun(from: number, end: number): number {
-    const { shown, who, routines, runUser, ofSessions } = this;
+  /** @returns whether it was a single event that joins no earlier line: more of those are likely to follow */
+  private addAction(): boolean {
+    const { shown, joins, alone, index: start } = this;
     const { behind, keys, times, kinds } = this.events.columns;
-    const latest = Math.min(this.midnight, this.lastTime + longestPause);
-    let index = from;
-    for (; index < end - 1; index++) {
+    const first = shown[start] ?? 0;
+    const root = first - (behind[first] ?? 0);
+    let face = first;
+    let last = first;
+    // Only failures stand alone, and a look into the set takes longer than all else here.
+    let isAlone = joins[kinds[first] ?? 0] === 1 && alone.has(first);
+    let index = start + 1;
+    for (; index < shown.length; index++) {
       const place = shown[index] ?? 0;
-      const kind = kinds[place] ?? 0;
-      // Routine.onSessionKeys is the second bit, so that this needs no branch.
-      const allowed = Routine.always | ((ofSessions[keys[place] ?? 0] ?? 0) << 1);
-      if (who[kind] !== runUser || ((routines[kind] ?? 0) & allowed) === 0) break;
-      if (behind[shown[index + 1] ?? 0] !== 0 || (times[place] ?? 0) >= latest) break;
+      const distance = behind[place] ?? 0;
+      if (distance === 0 || place - distance !== root) break;
+      // A connection is there for the login that comes on it.
+      if (this.isConnection[kinds[face] ?? 0] === 1) face = place;
+      isAlone ||= joins[kinds[place] ?? 0] === 1 && alone.has(place);
+      last = place;
     }
-    return index;
-  }
-
-  /** Enough everyday work of one user is one line, also where its actions are not equal. */
-  private addToRun(user: number, isLater: boolean): void {
+    const kind = kinds[face] ?? 0;
+    const key = keys[face] ?? 0;
+    const time = times[first] ?? 0;
+    const own = this.alike[kind] ?? 0;
+    const isLater = this.beginsDay(time) || time - this.lastTime > longestPause;
+    const isSame = !isLater && !isAlone && this.lastAlike === own && this.lastKey === key;
+    const user = isAlone ? 0 : (this.users[kind * 2 + (this.ofSessions[key] ?? 0)] ?? 0);
     if (user === 0 || user !== this.runUser || isLater) {
-      if (this.runUser !== 0 && this.runActions >= fewestRoutine) this.length = this.runLine + 1;
       this.runUser = user;
       this.runLine = this.length;
       this.runActions = 0;
     }
-    this.runActions++;
+    this.index = index;
+    this.lastTime = times[last] ?? 0;
+    this.lastAlike = isAlone ? -1 : own;
+    this.lastKey = key;
+    if (joins[kind] === 1 && !isAlone && user === 0) {
+      if (!isSame) this.joinOrOpen(start, own, key, time);
+      this.openKey[own] = key;
+      this.openTime[own] = this.lastTime;
+      return false;
+    }
+    if (!isSame) this.firsts[this.length++] = start;
+    if (++this.runActions >= fewestRoutine) this.length = this.runLine + 1;
+    return first === last && !isAlone;
+  }
+
+  private beginsDay(time: number): boolean {
+    if (time < this.midnight) return false;
+    this.midnight = Number.isFinite(time) ? this.nextDay(time) : -Number.MAX_VALUE;
+    this.openTime.fill(-Infinity);
+    return true;
+  }
+
+  /** Adds the action at an index to an earlier line of equal ones, or begins such a line. */
+  private joinOrOpen(from: number, alike: number, key: number, time: number): void {
+    if (this.openKey[alike] === key && time - (this.openTime[alike] ?? 0) <= longestPause) {
+      this.moved.push({ line: this.openLine[alike] ?? 0, from });
+      return;
+    }
+    this.openLine[alike] = this.length;
+    this.firsts[this.length++] = from;
+  }
+
+  /**
+   * Does what `addAction` does, as long as each action is one event, follows no pause and joins no earlier line. It
+   * computes with masks (-1 for yes, 0 for no), as the processor cannot predict whose event is next.
+   */
+  private addPlainEvents(end: number): void {
+    const { shown, firsts, alike, joins, users, ofSessions } = this;
+    const { behind, keys, times, kinds } = this.events.columns;
+    const latest = Math.min(this.midnight, this.lastTime + longestPause);
+    let { index, length, lastAlike, lastKey, runUser, runLine, runActions } = this;
+    for (; index < end; index++) {
+      const place = shown[index] ?? 0;
+      const kind = kinds[place] ?? 0;
+      if (joins[kind] === 1 || behind[shown[index + 1] ?? 0] !== 0) break;
+      if ((times[place] ?? 0) >= latest) break;
+      const key = (keys[place] ?? 0) | 0;
+      const own = alike[kind] ?? 0;
+      const user = users[(kind << 1) | (ofSessions[key] ?? 0)] ?? 0;
+      const goesOn = equalMask(user, runUser) & ~equalMask(user, 0);
+      runLine = (runLine & goesOn) | (length & ~goesOn);
+      runActions = (runActions & goesOn) + 1;
+      const isSame = equalMask(own, lastAlike) & equalMask(key, lastKey);
+      const isShort = (runActions - fewestRoutine) >> 31;
+      firsts[length] = index;
+      length = (((length + isSame) & isShort) | (runLine & ~isShort)) + 1;
+      runUser = user;
+      lastAlike = own;
+      lastKey = key;
+    }
+    this.lastTime = times[shown[index - 1] ?? 0] ?? 0;
+    this.index = index;
+    this.length = length;
+    this.lastAlike = lastAlike;
+    this.lastKey = lastKey;
+    this.runUser = runUser;
+    this.runLine = runLine;
+    this.runActions = runActions;
   }
 }

@@ -21,7 +21,7 @@ export interface GatheredLines {
 }
 
 /**
- * Puts the events of each line together, within `shown` itself.
+ * Puts the events of each line together, within `shown` and `firsts` themselves.
  *
  * @param order whether a line has the place of its last events, or of its first ones
  */
@@ -51,7 +51,6 @@ export function gatheredLines(
   apart.sort((one, other) => one.from - other.from);
   const offset = apart[0]?.from ?? 0;
   const before = shown.slice(offset, apart.at(-1)?.to);
-  const starts = new Uint32Array(firsts.length);
   const anchors = new Map<number, number>();
   let [lines, end, nextLine, nextEvent] = [0, 0, 0, 0];
   const copy = (from: number, to: number): void => {
@@ -60,14 +59,19 @@ export function gatheredLines(
   };
   /** Takes over the lines before an event as they are. */
   const keepUpTo = (event: number): void => {
-    for (; nextLine < firsts.length && (firsts[nextLine] ?? 0) < event; nextLine++) {
-      const first = firsts[nextLine] ?? 0;
-      if (first >= nextEvent) starts[lines++] = end + first - nextEvent;
+    const rest = firsts.subarray(nextLine);
+    const count = lastNotAbove(rest.length, (line) => rest[line] ?? 0, event - 1) + 1;
+    const shift = end - nextEvent;
+    if (shift !== 0 || lines !== nextLine) {
+      for (let line = 0; line < count; line++) firsts[lines + line] = (rest[line] ?? 0) + shift;
     }
+    lines += count;
+    nextLine += count;
     copy(nextEvent, event);
   };
   for (const part of apart) {
     keepUpTo(part.from);
+    if (firsts[nextLine] === part.from) nextLine++;
     nextEvent = part.to;
     const parts = partsOf.get(part.line) ?? [];
     if (parts.at(order === 'newest' ? -1 : 0) !== part) continue;
@@ -76,8 +80,8 @@ export function gatheredLines(
       if (one === part) anchors.set(lines, end - start);
       copy(one.from, one.to);
     }
-    starts[lines++] = start;
+    firsts[lines++] = start;
   }
   keepUpTo(shown.length);
-  return { shown, firsts: starts.subarray(0, lines), anchors };
+  return { shown, firsts: firsts.subarray(0, lines), anchors };
 }

@@ -32,43 +32,18 @@ export function lineEvents(
   speaker: 'first' | 'last',
 ): LineEvents {
   const { columns, kinds } = events;
-  const { behind, times } = columns;
-  // A line may stand for millions of events: the loop only notes their kinds.
-  const seen = new Uint8Array(kinds.all.length);
-  const all: EventKind[] = [];
-  let [actions, root, face, faceKind, firstKind] = [0, -1, shown[from] ?? 0, 0, 0];
-  /** The events of the action that speaks. */
-  let [start, end] = [from, from];
-  let isMixed = false;
-  /** A connection is there for the login that comes on it. */
-  let awaitsLogin = false;
-  for (let index = from; index < to; index++) {
-    const place = shown[index] ?? 0;
-    const number = columns.kinds[place] ?? 0;
-    const kind = kinds.all[number];
-    if (kind === undefined) continue;
-    if (seen[number] === 0) all.push(kind);
-    seen[number] = 1;
-    const own = place - (behind[place] ?? 0);
-    const isNew = own !== root;
-    if (isNew) {
-      isMixed ||= faceKind !== firstKind;
-      actions++;
-      root = own;
-    }
-    const speaks = speaker === 'last' || actions === 1;
-    if (isNew && speaks) start = index;
-    if (speaks) end = index + 1;
-    if (isNew || awaitsLogin) {
-      faceKind = kind.alike;
-      if (actions === 1) firstKind = faceKind;
-      if (speaks) face = place;
-      awaitsLogin = kind.command === 'connect';
-    }
-  }
+  const { times } = columns;
+  const places = shown.subarray(from, to);
+  const numbers: number[] = [];
+  const actions = countActions(events, places, numbers);
+  const all = numbers.flatMap((number) => kinds.all[number] ?? []);
+  const start = speaker === 'first' ? 0 : edgeOfAction(events, places, places.length - 1, -1);
+  const end = edgeOfAction(events, places, start, 1) + 1;
+  const face = faceOf(events, places, start, end);
+  const isMixed = all.some(({ alike }) => alike !== all[0]?.alike) && differ(events, places);
   const commandAt = (place: number): Command =>
     kinds.all[columns.kinds[place] ?? 0]?.command ?? 'other';
-  const commands = new Set(Array.from(shown.subarray(start, end), commandAt));
+  const commands = new Set(Array.from(places.subarray(start, end), commandAt));
   // A client connects to HSMs on which nothing comes of it.
   const hsms = all.filter(({ command }) => command !== 'connect').map(({ hsm }) => hsm);
   const kind = kinds.all[columns.kinds[face] ?? 0];
@@ -81,9 +56,81 @@ export function lineEvents(
     actions,
     // The one that executed the command first.
     hsms: [...new Set([kind.hsm, ...hsms])],
-    mixed:
-      isMixed || faceKind !== firstKind ? new Set(all.map(({ command }) => command)) : undefined,
+    mixed: isMixed ? new Set(all.map(({ command }) => command)) : undefined,
     from: times[shown[from] ?? 0] ?? NaN,
     to: times[shown[to - 1] ?? 0] ?? NaN,
   };
+}
+
+/**
+ * A line may stand for millions of events, so this is all that is done for each.
+ *
+ * @param numbers gets their kinds, in the order in which they first occur
+ */
+function countActions(
+  { columns, kinds }: EventColumns,
+  places: Uint32Array,
+  numbers: number[],
+): number {
+  const { behind, kinds: kindOf } = columns;
+  const seen = new Uint8Array(kinds.all.length);
+  let actions = 0;
+  for (let index = 0, last = -1; index < places.length; index++) {
+    const place = places[index] ?? 0;
+    const kind = kindOf[place] ?? 0;
+    if (seen[kind] === 0) {
+      seen[kind] = 1;
+      numbers.push(kind);
+    }
+    const root = place - (behind[place] ?? 0);
+    if (root !== last) actions++;
+    last = root;
+  }
+  return actions;
+}
+
+/** The index of the first (-1) or the last (1) event of the action that has the event at an index. */
+function edgeOfAction(
+  { columns: { behind } }: EventColumns,
+  places: Uint32Array,
+  index: number,
+  step: -1 | 1,
+): number {
+  const own = places[index] ?? 0;
+  const root = own - (behind[own] ?? 0);
+  let next = index + step;
+  for (; next >= 0 && next < places.length; next += step) {
+    const place = places[next] ?? 0;
+    if (place - (behind[place] ?? 0) !== root) break;
+  }
+  return next - step;
+}
+
+/** The place of the event that speaks for an action. A connection is there for the login that comes on it. */
+function faceOf(
+  { columns, kinds }: EventColumns,
+  places: Uint32Array,
+  start: number,
+  end: number,
+): number {
+  let index = start;
+  while (
+    index < end - 1 &&
+    kinds.all[columns.kinds[places[index] ?? 0] ?? 0]?.command === 'connect'
+  )
+    index++;
+  return places[index] ?? 0;
+}
+
+/** Whether the actions of some events are not all alike. */
+function differ(events: EventColumns, places: Uint32Array): boolean {
+  const { columns, kinds } = events;
+  let first: number | undefined;
+  for (let start = 0; start < places.length;) {
+    const end = edgeOfAction(events, places, start, 1) + 1;
+    const alike = kinds.all[columns.kinds[faceOf(events, places, start, end)] ?? 0]?.alike;
+    if (alike !== (first ??= alike)) return true;
+    start = end;
+  }
+  return false;
 }

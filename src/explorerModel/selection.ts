@@ -9,7 +9,7 @@ import { isEmptySearch, type Search } from '../audit/search/search';
 import { allTimes } from '../audit/search/searchTimes';
 import type { Facet } from './shown';
 import { shownEvents } from './shownEvents';
-import { type KindCounts, countKinds, countsOf } from './valueCounts';
+import { type KindCounts, countsOf, countFound } from './valueCounts';
 
 /** What a search finds, and all that is counted of it. */
 export interface Selection {
@@ -50,7 +50,8 @@ export function* selectionOf(
     same?.folds ??
     (yield* EventFolds.of(events, yield* shownEvents(events, found), order, nextDay, alone));
   const counts =
-    same?.counts ?? (isEmptySearch(search) ? all : yield* countKinds(events, folds.shown));
+    same?.counts ??
+    (isEmptySearch(search) ? all : yield* countFound(events, all, found, folds.shown));
   const clientRows = yield* findClientRows(clients, search);
   const facets: (Facet | undefined)[] = [];
   for (const field of facetFields) {
@@ -60,12 +61,11 @@ export function* selectionOf(
     let own = counts;
     if (terms.length < search.terms.length) {
       const others = { ...search, terms };
+      const wanted = fingerprintOf(others, events, all.kinds);
+      const known = earlier.find((one) => one.fingerprint === wanted)?.counts;
       own = isEmptySearch(others)
         ? all
-        : yield* countKinds(
-            events,
-            yield* shownEvents(events, yield* foundEvents(others, logs, events)),
-          );
+        : (known ?? (yield* countFound(events, all, yield* foundEvents(others, logs, events))));
     }
     const ownRows =
       terms.length < search.terms.length

@@ -2,6 +2,7 @@ import { categoryOf } from '../audit/event/category';
 import { Ended } from '../audit/event/ended';
 import type { EventColumns } from './eventColumns';
 import type { EventKind } from './eventKinds';
+import { keepMarked, markedAmong, markedPlaces } from './eventMarks';
 import { inParts } from '../audit/inParts';
 import type { KnownValue } from '../audit/search/suggestions';
 
@@ -19,45 +20,64 @@ export interface KindCounts {
   readonly failures: Uint32Array;
 }
 
-/** Counts the events at some places, or else all, in steps. */
-export function* countKinds(
-  events: EventColumns,
-  places?: Uint32Array,
-): Generator<undefined, KindCounts, undefined> {
-  const kinds = new Uint32Array(events.kinds.all.length);
-  const keys = new Uint32Array(events.named.length);
+/** Counts all events, in steps. */
+export function* countKinds(events: EventColumns): Generator<undefined, KindCounts, undefined> {
+  const counts = yield* countBy(events, events.length, addUp);
   const hasFailed = Uint8Array.from(events.kinds.all, ({ facts }) =>
     Number(facts.ended === Ended.failure),
   );
-  const failures: number[] = [];
-  const sums = { kinds, keys, failures, hasFailed };
-  yield* inParts(0, (places ?? events).length, (from, to) =>
-    addUp(sums, events.columns, places, from, to),
+  const { columns, length } = events;
+  const failed = new Uint8Array(length).fill(1);
+  yield* inParts(0, length, (from, to) => keepMarked(failed, columns.kinds, hasFailed, from, to));
+  return { ...counts, failures: yield* markedPlaces(failed) };
+}
+
+/**
+ * Counts the events that are found, in steps.
+ *
+ * @param all the counts of all events
+ * @param known the places of those found, in any order, where they are at hand
+ */
+export function* countFound(
+  events: EventColumns,
+  all: KindCounts,
+  found: Uint8Array,
+  known?: Uint32Array,
+): Generator<undefined, KindCounts, undefined> {
+  const places = known ?? (yield* markedPlaces(found));
+  const counts = yield* countBy(events, places.length, (sums, column, from, to) =>
+    addUpAt(sums, column, places.subarray(from, to)),
   );
+  return { ...counts, failures: markedAmong(found, all.failures) };
+}
+
+function* countBy(
+  events: EventColumns,
+  length: number,
+  add: typeof addUp,
+): Generator<undefined, Omit<KindCounts, 'failures'>, undefined> {
+  const kinds = new Uint32Array(events.kinds.all.length);
+  const keys = new Uint32Array(events.named.length);
+  yield* inParts(0, length, (from, to) => {
+    add(kinds, events.columns.kinds, from, to);
+    add(keys, events.columns.keys, from, to);
+  });
   events.named.spread(keys);
-  return { kinds, keys, failures: new Uint32Array(failures).sort() };
+  return { kinds, keys };
 }
 
-interface Sums extends Omit<KindCounts, 'failures'> {
-  readonly failures: number[];
-  /** 1 for the kinds of failures. */
-  readonly hasFailed: Uint8Array;
+function addUp(sums: Uint32Array, column: Uint32Array, from: number, to: number): void {
+  for (let place = from; place < to; place++) {
+    const number = column[place] ?? 0;
+    sums[number] = (sums[number] ?? 0) + 1;
+  }
 }
 
-function addUp(
-  { kinds, keys, failures, hasFailed }: Sums,
-  { kinds: kindOf, keys: keyOf }: EventColumns['columns'],
-  places: Uint32Array | undefined,
-  from: number,
-  to: number,
-): void {
-  for (let at = from; at < to; at++) {
-    const place = places === undefined ? at : (places[at] ?? 0);
-    const kind = kindOf[place] ?? 0;
-    const key = keyOf[place] ?? 0;
-    kinds[kind] = (kinds[kind] ?? 0) + 1;
-    keys[key] = (keys[key] ?? 0) + 1;
-    if (hasFailed[kind] === 1) failures.push(place);
+function addUpAt(sums: Uint32Array, column: Uint32Array, places: Uint32Array): void {
+  const { length } = places;
+  for (let at = 0; at < length; at++) {
+    const number = column[places[at] ?? 0] ?? 0;
+    sums[number] = (sums[number] ?? 0) + 1;
   }
 }
 
