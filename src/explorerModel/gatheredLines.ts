@@ -52,21 +52,18 @@ export function gatheredLines(
   const offset = apart[0]?.from ?? 0;
   const before = shown.slice(offset, apart.at(-1)?.to);
   const anchors = new Map<number, number>();
-  let [lines, end, nextLine, nextEvent] = [0, 0, 0, 0];
+  // Lines before the first part and behind the last one stay as they are.
+  const firstLine = apart[0]?.line ?? 0;
+  let [lines, end, nextLine, nextEvent] = [firstLine, offset, firstLine, offset];
   const copy = (from: number, to: number): void => {
     if (from !== end) shown.set(before.subarray(from - offset, to - offset), end);
     end += to - from;
   };
   /** Takes over the lines before an event as they are. */
   const keepUpTo = (event: number): void => {
-    const rest = firsts.subarray(nextLine);
-    const count = lastNotAbove(rest.length, (line) => rest[line] ?? 0, event - 1) + 1;
-    const shift = end - nextEvent;
-    if (shift !== 0 || lines !== nextLine) {
-      for (let line = 0; line < count; line++) firsts[lines + line] = (rest[line] ?? 0) + shift;
+    for (; nextLine < firsts.length && (firsts[nextLine] ?? 0) < event; nextLine++) {
+      firsts[lines++] = end + (firsts[nextLine] ?? 0) - nextEvent;
     }
-    lines += count;
-    nextLine += count;
     copy(nextEvent, event);
   };
   for (const part of apart) {
@@ -82,6 +79,5 @@ export function gatheredLines(
     }
     firsts[lines++] = start;
   }
-  keepUpTo(shown.length);
-  return { shown, firsts: firsts.subarray(0, lines), anchors };
+  return { shown, firsts, anchors };
 }
