@@ -1,21 +1,21 @@
 /**
- * Numbers combinations of six numbers of 32 bits, from 0 on: the same number for the same one. A `Map` takes several
+ * Numbers combinations of five signed numbers of 32 bits, from 0 on: the same number for the same one. A `Map` takes several
  * times as long, and there is a look-up for each event.
  */
 export class Combinations {
-  private values = new Uint32Array(width * 64);
+  private values = new Int32Array(width * 64);
   /** Of each place of the table the number of its combination, and 1; 0 for an empty one. */
-  private slots = new Uint32Array(256);
+  private slots = new Int32Array(256);
   private count = 0;
 
   get length(): number {
     return this.count;
   }
 
-  numberOf(a: number, b: number, c: number, d: number, e: number, f: number): number {
+  numberOf(a: number, b: number, c: number, d: number, e: number): number {
     const { slots, values } = this;
     const last = slots.length - 1;
-    let slot = hash(a, b, c, d, e, f) & last;
+    let slot = hash(a, b, c, d, e) & last;
     for (let found = slots[slot] ?? 0; found !== 0; found = slots[slot] ?? 0) {
       const at = (found - 1) * width;
       if (
@@ -23,20 +23,19 @@ export class Combinations {
         values[at + 1] === b &&
         values[at + 2] === c &&
         values[at + 3] === d &&
-        values[at + 4] === e &&
-        values[at + 5] === f
+        values[at + 4] === e
       ) {
         return found - 1;
       }
       slot = (slot + 1) & last;
     }
-    this.add(slot, a, b, c, d, e, f);
+    this.add(slot, a, b, c, d, e);
     return this.count - 1;
   }
 
   private add(slot: number, ...combination: readonly number[]): void {
     if ((this.count + 1) * width > this.values.length) {
-      const wider = new Uint32Array(this.values.length * 2);
+      const wider = new Int32Array(this.values.length * 2);
       wider.set(this.values);
       this.values = wider;
     }
@@ -46,12 +45,12 @@ export class Combinations {
   }
 
   private widen(): void {
-    const slots = new Uint32Array(this.slots.length * 4);
+    const slots = new Int32Array(this.slots.length * 4);
     const last = slots.length - 1;
     const { values } = this;
     for (let number = 0; number < this.count; number++) {
-      const [a = 0, b = 0, c = 0, d = 0, e = 0, f = 0] = values.subarray(number * width);
-      let slot = hash(a, b, c, d, e, f) & last;
+      const [a = 0, b = 0, c = 0, d = 0, e = 0] = values.subarray(number * width);
+      let slot = hash(a, b, c, d, e) & last;
       while (slots[slot] !== 0) slot = (slot + 1) & last;
       slots[slot] = number + 1;
     }
@@ -59,13 +58,14 @@ export class Combinations {
   }
 }
 
-const width = 6;
+const width = 5;
 
-function hash(a: number, b: number, c: number, d: number, e: number, f: number): number {
-  let sum = Math.imul(a, 0x9e3779b1) ^ Math.imul(b, 0x85ebca6b);
-  sum = Math.imul(sum ^ (sum >>> 15), 0xc2b2ae35) ^ Math.imul(c, 0x27d4eb2f);
-  sum =
-    Math.imul(sum ^ (sum >>> 13), 0x165667b1) ^ Math.imul(d, 0x9e3779b1) ^ Math.imul(e, 0x85ebca6b);
-  sum = Math.imul(sum ^ (sum >>> 15), 0xc2b2ae35) ^ Math.imul(f, 0x27d4eb2f);
-  return (sum ^ (sum >>> 16)) >>> 0;
+function hash(a: number, b: number, c: number, d: number, e: number): number {
+  const sum =
+    Math.imul(a, 0x2c1b3c6d) ^
+    Math.imul(b, 0x297a2d39) ^
+    Math.imul(c, 0x27d4eb2f) ^
+    Math.imul(d, 0x165667b1) ^
+    Math.imul(e, 0x7feb352d);
+  return sum ^ (sum >>> 16);
 }

@@ -1,10 +1,9 @@
 import type { ShownEvent } from '../audit/decoded/decodedView';
 import type { Shape } from '../audit/scan/shape';
-import type { TablePiece } from '../audit/scan/tablePiece';
 import { eventIdentity } from '../audit/table/auditLog';
 import type { ExactNumber } from '../audit/text/exactNumber';
 import { lastNotAbove } from '../audit/record/numberList';
-import { type EventKind, EventKinds } from './eventKinds';
+import { type EventKind, EventKinds, type LogPiece } from './eventKinds';
 import type { ExploredLog } from './exploredLog';
 import { inParts } from '../audit/inParts';
 import { NamedKeys } from './namedKeys';
@@ -46,14 +45,6 @@ class Columns {
     this.kinds[to] = from.kinds[at] ?? 0;
     this.keys[to] = from.keys[at] ?? 0;
   }
-}
-
-/** A piece of a log's table, and the row at which it begins. */
-interface LogPiece {
-  readonly explored: ExploredLog;
-  readonly log: number;
-  readonly piece: TablePiece;
-  readonly first: number;
 }
 
 /**
@@ -135,7 +126,10 @@ export class EventColumns {
     for (const { piece, rows } of explored.table.parts()) {
       const part = { explored, log, piece, first };
       const read = (row: number, end: number): void => {
-        sorted.push(this.readPart(part, row, end, added, row - from));
+        const [at, last, place] = [row - first, end - first, row - from];
+        sorted.push(readTimes(part, at, last, added, place));
+        this.kinds.read(part, at, last, added.kinds, place);
+        this.readKeys(part, at, last, added.keys, place);
       };
       yield* inParts(Math.max(first, from), Math.min(first + rows, to), read, eventsOfStep);
       first += rows;
@@ -143,43 +137,27 @@ export class EventColumns {
     return sorted.includes(false) ? inOrder(added) : added;
   }
 
-  /**
-   * Writes the rows [from, to) of a log into columns, from the place `start` on.
-   *
-   * @returns whether they are in the order of time
-   */
-  private readPart(
-    { explored, log, piece, first }: LogPiece,
+  /** Writes the keys of the rows [from, to) of a piece into a column, from the place `start` on. */
+  private readKeys(
+    { explored, piece, first }: LogPiece,
     from: number,
     to: number,
-    { times, rows, keys, kinds: kindOf }: Columns,
+    column: Uint32Array,
     start: number,
-  ): boolean {
-    const { kinds } = this;
-    const { streamOf } = explored;
-    const { vocabulary, shapes, times: printed, extras, extrasAt } = piece;
-    let stream: string | undefined;
-    let source = kinds.source(log, vocabulary, stream);
-    let time = start === 0 ? -Infinity : (times[start - 1] ?? 0);
-    let isSorted = true;
-    for (let row = from, place = start; row < to; row++, place++) {
-      const at = row - first;
-      if (streamOf !== undefined) {
-        const own = streamOf(row);
-        if (own !== stream) source = kinds.source(log, vocabulary, (stream = own));
-      }
+  ): void {
+    const { vocabulary, shapes, extras, extrasAt } = piece;
+    // Events on one key often follow each other.
+    let lastHandle = 0;
+    let number = 0;
+    for (let at = from, place = start; at < to; at++, place++) {
       const shape = vocabulary.shape(shapes[at] ?? 0);
-      const own = printed[at] ?? NaN;
-      if (own < time) isSorted = false;
-      if (!Number.isNaN(own)) time = own;
-      times[place] = time;
-      rows[place] = row;
-      kindOf[place] = kinds.kindOf(source, piece, shape, at, log, explored, row);
       if (!hasKeys(shape)) continue;
       const handle = onlyKey(shape, extras, extrasAt[at] ?? 0);
-      keys[place] = handle === 0 ? this.keysOf(explored, row) : this.named.numberOf(handle);
+      if (handle === 0) number = this.keysOf(explored, first + at);
+      else if (handle !== lastHandle) number = this.named.numberOf(handle);
+      lastHandle = handle;
+      column[place] = number;
     }
-    return isSorted;
   }
 
   private keysOf({ table }: ExploredLog, row: number): number {
@@ -275,6 +253,31 @@ export class EventColumns {
     this.columns = merged;
     this.length = length + count;
   }
+}
+
+/**
+ * Writes the times and numbers of the rows [from, to) of a piece into columns, from the place `start` on.
+ *
+ * @returns whether they are in the order of time
+ */
+function readTimes(
+  { piece, first }: LogPiece,
+  from: number,
+  to: number,
+  { times, rows }: Columns,
+  start: number,
+): boolean {
+  const printed = piece.times;
+  let time = start === 0 ? -Infinity : (times[start - 1] ?? 0);
+  let isSorted = true;
+  for (let at = from, place = start; at < to; at++, place++) {
+    const own = printed[at] ?? NaN;
+    if (own < time) isSorted = false;
+    if (!Number.isNaN(own)) time = own;
+    times[place] = time;
+    rows[place] = first + at;
+  }
+  return isSorted;
 }
 
 function hasKeys(shape: Shape): boolean {

@@ -1,7 +1,7 @@
 import { printedActor, type Actor } from '../audit/record/actors';
 import { commandOf, type Command } from '../audit/record/commands';
 import { hsmOf } from '../audit/record/startEvents';
-import type { Shape, ShapeFacts } from '../audit/scan/shape';
+import type { ShapeFacts } from '../audit/scan/shape';
 import type { TablePiece } from '../audit/scan/tablePiece';
 import type { Vocabulary } from '../audit/scan/vocabulary';
 import { Combinations } from './combinations';
@@ -27,6 +27,14 @@ export interface EventKind {
   readonly alike: number;
 }
 
+/** A piece of a log's table, and the row at which it begins. */
+export interface LogPiece {
+  readonly explored: ExploredLog;
+  readonly log: number;
+  readonly piece: TablePiece;
+  readonly first: number;
+}
+
 /** Gives numbers to the kinds of events. */
 export class EventKinds {
   readonly all: EventKind[] = [];
@@ -41,7 +49,7 @@ export class EventKinds {
   private readonly sources = new Map<Vocabulary, Map<string, number>>();
 
   /** A number for where events come from whose numbers of words mean the same; an even one. */
-  source(log: number, vocabulary: Vocabulary, stream: string | undefined): number {
+  private source(log: number, vocabulary: Vocabulary, stream: string | undefined): number {
     const ofVocabulary = this.sources.get(vocabulary) ?? new Map<string, number>();
     this.sources.set(vocabulary, ofVocabulary);
     const key = `${log} ${stream ?? ''}`;
@@ -50,55 +58,50 @@ export class EventKinds {
     return source;
   }
 
-  /**
-   * The kind of an event.
-   *
-   * @param at its row in the piece
-   * @param row its row in the log
-   */
-  kindOf(
-    source: number,
-    piece: TablePiece,
-    shape: Shape,
-    at: number,
-    log: number,
-    explored: ExploredLog,
-    row: number,
-  ): number {
-    const { extras } = piece;
-    const from = piece.extrasAt[at] ?? 0;
-    const isTimed = !Number.isNaN(piece.times[at] ?? NaN);
-    const combination = this.combinations.numberOf(
-      isTimed ? source : source + 1,
-      piece.shapes[at] ?? 0,
-      piece.reboots[at] ?? 0,
-      shape.user < 0 ? none : (extras[from + shape.user] ?? none),
-      shape.target < 0 ? none : (extras[from + shape.target] ?? none),
-      shape.userId < 0 ? none : (extras[from + shape.userId] ?? none),
-    );
-    const known = this.kindOfCombination[combination];
-    if (known !== undefined) return known;
-    const { length } = this.all;
-    const kind = this.add(log, explored, row, shape.facts, isTimed);
-    if (kind === length) this.samples.add(kind, piece, at, shape);
-    this.kindOfCombination[combination] = kind;
-    return kind;
+  /** Writes the kinds of the rows [from, to) of a piece into a column, from the place `start` on. */
+  read(part: LogPiece, from: number, to: number, column: Uint32Array, start: number): void {
+    const { log, piece, first, explored } = part;
+    const { vocabulary, shapes, reboots, times, extras, extrasAt } = piece;
+    const { combinations, kindOfCombination } = this;
+    const { streamOf } = explored;
+    let stream: string | undefined;
+    let source = this.source(log, vocabulary, stream);
+    for (let at = from, place = start; at < to; at++, place++) {
+      if (streamOf !== undefined) {
+        const own = streamOf(first + at);
+        if (own !== stream) source = this.source(log, vocabulary, (stream = own));
+      }
+      const shape = shapes[at] ?? 0;
+      const { user, target } = vocabulary.shape(shape);
+      const extra = extrasAt[at] ?? 0;
+      const combination = combinations.numberOf(
+        Number.isNaN(times[at] ?? NaN) ? source + 1 : source,
+        shape,
+        reboots[at] ?? 0,
+        user < 0 ? none : (extras[extra + user] ?? 0) | 0,
+        target < 0 ? none : (extras[extra + target] ?? 0) | 0,
+      );
+      if (combination === kindOfCombination.length) kindOfCombination.push(this.add(part, at));
+      column[place] = kindOfCombination[combination] ?? 0;
+    }
   }
 
-  private add(
-    log: number,
-    explored: ExploredLog,
-    row: number,
-    facts: ShapeFacts,
-    isTimed: boolean,
-  ): number {
+  private add({ log, explored, piece, first }: LogPiece, at: number): number {
     const { table } = explored;
+    const row = first + at;
+    const shape = piece.vocabulary.shape(piece.shapes[at] ?? 0);
+    const { facts } = shape;
+    const isTimed = !Number.isNaN(piece.times[at] ?? NaN);
     const who = printedActor(table, row);
     const isInferred = false;
     const [user, target] = [table.user(row), table.targetUser(row)];
     const hsm = hsmOf(explored, row);
     const command = facts.isCertificate ? 'other' : commandOf(facts);
-    return this.numberOf({ log, facts, command, hsm, user, target, who, isInferred, isTimed });
+    const kind = { log, facts, command, hsm, user, target, who, isInferred, isTimed };
+    const { length } = this.all;
+    const number = this.numberOf(kind);
+    if (number === length) this.samples.add(number, piece, at, shape);
+    return number;
   }
 
   /** The kind of an event of which the record says who sent it, and on which HSM. */
@@ -154,4 +157,4 @@ export class EventKinds {
 }
 
 /** In the place of a name that an event does not have. */
-const none = 0xffffffff;
+const none = -1;
