@@ -1,12 +1,15 @@
 import { exactOf } from '../audit/text/exactNumber';
 import type { EventColumns } from './eventColumns';
-import { keepMarked } from './eventMarks';
+import { markedPlaces } from './eventMarks';
 import type { ExploredLog } from './exploredLog';
 import { inParts } from '../audit/inParts';
-import { matchingRows, matchingRowsInSteps } from '../audit/search/matchingRows';
+import { matchingRows, textsOfStep } from '../audit/search/matchingRows';
 import { numberIn } from '../audit/search/saidValues';
-import type { Search, Term } from '../audit/search/search';
+import type { Search, Term, Wanted } from '../audit/search/search';
 import { allTimes } from '../audit/search/searchTimes';
+import { numberFields } from '../audit/search/termTests';
+import { rowMarks } from './rowMarks';
+import { keepMatching, type TermMarks } from './termMarks';
 
 /**
  * Of each event, by its place, whether a search finds it: 1 where it does. What all events of a kind have in common is
@@ -17,29 +20,21 @@ export function* foundEvents(
   logs: readonly ExploredLog[],
   events: EventColumns,
 ): Generator<undefined, Uint8Array, undefined> {
-  const { columns, length } = events;
+  const { length } = events;
   const { from, to } = search.time;
   const found = new Uint8Array(length);
   const first = from === -Infinity ? 0 : events.placeAt(from);
   const answers = foundKinds(search, events);
   if (!answers.includes(1)) return found;
   const end = events.placeAt(to);
-  const keep = (numbers: Uint32Array, wanted: Uint8Array) =>
-    inParts(first, end, (one, last) => keepMarked(found, numbers, wanted, one, last));
   found.fill(1, first, end);
-  if (answers.includes(0)) yield* keep(columns.kinds, answers);
-  let needsRows = false;
+  const keep = (marks: TermMarks, isNot = false) =>
+    keepMatching(found, events, marks, isNot, first, end);
+  if (answers.includes(0)) yield* keep({ kinds: answers });
   for (const { wanted, isNot } of search.terms.filter((term) => !isOfKind(term))) {
-    if (
-      wanted.kind === 'key' &&
-      !isNot &&
-      !events.named.hasUnlisted &&
-      !wanted.numbers.includes(0n)
-    ) {
-      yield* keep(columns.keys, events.named.marksOf(wanted.numbers.map(exactOf)));
-    } else needsRows = true;
+    if (wanted.kind !== 'text') yield* keep(yield* marksOf(wanted, logs, events), isNot);
   }
-  if (needsRows) yield* keepRows(search, logs, events, found);
+  yield* keepTexts(search, logs, events, found);
   return found;
 }
 
@@ -80,60 +75,84 @@ function isOfKind({ wanted }: Term): boolean {
 }
 
 /** Of each kind whether its events may be found. */
-function foundKinds({ terms, time }: Search, { kinds }: EventColumns): Uint8Array {
-  const answers = new Uint8Array(kinds.all.length);
-  const isTimed = time.from !== -Infinity || time.to !== Infinity;
-  const search = { text: '', terms: terms.filter(isOfKind), time: allTimes, faults: [] };
-  if (search.terms.length === 0) answers.fill(1);
-  else {
-    for (const { table, kinds: numbers } of kinds.samples.all()) {
-      const kindOf = (row: number) => kinds.all[numbers[row] ?? 0];
-      const rows = matchingRows(search, {
-        table,
-        streamOf: (row) => kindOf(row)?.hsm,
-        by: (row) => kindOf(row)?.who,
-      });
-      for (const row of rows) answers[numbers[row] ?? 0] = 1;
-    }
-  }
-  if (isTimed) {
-    for (const [kind, { isTimed: hasTime }] of kinds.all.entries()) if (!hasTime) answers[kind] = 0;
+function foundKinds({ terms, time }: Search, events: EventColumns): Uint8Array {
+  const answers = kindMarks(terms.filter(isOfKind), events);
+  if (time.from !== -Infinity || time.to !== Infinity) {
+    for (const [kind, { isTimed }] of events.kinds.all.entries()) if (!isTimed) answers[kind] = 0;
   }
   return answers;
 }
 
-/** Takes out the events that do not have the numbers or the text that is asked for. */
-function* keepRows(
-  search: Search,
-  logs: readonly ExploredLog[],
-  { columns, kinds, length }: EventColumns,
-  found: Uint8Array,
-): Generator<undefined, void, undefined> {
-  // Who acted is not asked again: the log may not say it.
-  const terms = search.terms.filter(
-    (term) => !isOfKind(term) || !['word', 'user', 'by', 'hsm'].includes(term.wanted.kind),
-  );
-  const ofRows: Uint8Array[] = [];
-  for (const { log, table } of logs) {
-    const isFound = new Uint8Array(table.length);
-    const textOf = (row: number): string => log.eventText(row);
-    const rows = yield* matchingRowsInSteps({ ...search, terms }, { table, textOf });
-    rows.forEach((row) => (isFound[row] = 1));
-    ofRows.push(isFound);
-  }
-  const ofKinds = kinds.all.map(({ log }) => ofRows[log]);
-  yield* inParts(0, length, (from, to) => markRows(found, columns, ofKinds, from, to));
+function searchOf(terms: readonly Term[]): Search {
+  return { text: '', terms, time: allTimes, faults: [] };
 }
 
-/** @param ofKinds of each kind, which rows of its log are found */
-function markRows(
+/** 1 for the kinds that match all terms by what their events have in common. */
+function kindMarks(terms: readonly Term[], { kinds }: EventColumns): Uint8Array {
+  const marks = new Uint8Array(kinds.all.length);
+  if (terms.length === 0) return marks.fill(1);
+  const { table, kinds: numbers } = kinds.samples.all();
+  const kindOf = (row: number) => kinds.all[numbers[row] ?? 0];
+  const rows = matchingRows(searchOf(terms), {
+    table,
+    streamOf: (row) => kindOf(row)?.hsm,
+    by: (row) => kindOf(row)?.who,
+    skipsNumberFields: true,
+  });
+  for (const row of rows) marks[numbers[row] ?? 0] = 1;
+  return marks;
+}
+
+/** Whether the column of keys tells which events have these handles. */
+function areListed(handles: readonly bigint[], { named }: EventColumns): boolean {
+  return !named.hasUnlisted && !handles.includes(0n);
+}
+
+function termOf(wanted: Wanted, isNot = false): Term {
+  return { wanted, isNot, from: 0, to: 0 };
+}
+
+/** Where the numbers of a field occur, or a bare number. */
+function* marksOf(
+  wanted: Wanted,
+  logs: readonly ExploredLog[],
+  events: EventColumns,
+): Generator<undefined, TermMarks, undefined> {
+  if (wanted.kind === 'key' && areListed(wanted.numbers, events))
+    return { keys: events.named.marksOf(wanted.numbers.map(exactOf)) };
+  const word = wanted.kind === 'word' ? wanted.word.toLowerCase() : '';
+  const number = numberIn(word);
+  if (number === undefined) return { rows: yield* rowMarks([searchOf([termOf(wanted)])], logs) };
+  const numbers = [number];
+  // Rows that match by their kind are not looked for: nearly all have the response 0.
+  const searches = numberFields
+    .filter((kind) => kind !== 'key' || !areListed(numbers, events))
+    .map((kind) => searchOf([termOf({ kind, numbers }), termOf(wanted, true)]));
+  return {
+    kinds: kindMarks([termOf(wanted)], events),
+    keys: events.named.marksOf([exactOf(number)]),
+    rows: yield* rowMarks(searches, logs, word),
+  };
+}
+
+/** Takes out the events that lack the exact texts of a search. Only those that are still found are read. */
+function* keepTexts(
+  { terms }: Search,
+  logs: readonly ExploredLog[],
+  events: EventColumns,
   found: Uint8Array,
-  { rows, kinds }: EventColumns['columns'],
-  ofKinds: readonly (Uint8Array | undefined)[],
-  from: number,
-  to: number,
-): void {
-  for (let place = from; place < to; place++) {
-    if (found[place] === 1) found[place] = ofKinds[kinds[place] ?? 0]?.[rows[place] ?? 0] ?? 0;
-  }
+): Generator<undefined, void, undefined> {
+  const texts = terms.flatMap(({ wanted, isNot }) =>
+    wanted.kind === 'text' ? { ...wanted, isNot } : [],
+  );
+  if (texts.length === 0) return;
+  const places = yield* markedPlaces(found);
+  const read = (from: number, to: number): void => {
+    for (const place of places.subarray(from, to)) {
+      const { log, row } = events.eventAt(place);
+      const own = logs[log]?.log.eventText(row) ?? '';
+      if (texts.some(({ text, isNot }) => own.includes(text) === isNot)) found[place] = 0;
+    }
+  };
+  yield* inParts(0, places.length, read, textsOfStep);
 }

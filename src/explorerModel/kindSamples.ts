@@ -11,7 +11,7 @@ const mostExtras = 16;
 export interface Samples {
   readonly table: EventTable;
   /** The kind of each row. */
-  readonly kinds: Uint32Array;
+  readonly kinds: readonly number[];
 }
 
 interface Part {
@@ -21,7 +21,7 @@ interface Part {
   extras: number;
 }
 
-/** One event of each kind, as tables of their own: what all events of a kind have in common is asked of that one. */
+/** One event of each kind, as a table of their own: what all events of a kind have in common is asked of that one. */
 export class KindSamples {
   private readonly parts: Part[] = [];
   private readonly open = new Map<Vocabulary, Part>();
@@ -68,11 +68,13 @@ export class KindSamples {
     this.add(kind, piece, place.row, shape);
   }
 
-  *all(): Iterable<Samples> {
+  all(): Samples {
+    const table = new EventTable();
+    const numbers: number[] = [];
     for (const { piece, rows, kinds } of this.parts) {
-      const table = new EventTable();
       table.add(piece, rows);
-      yield { table, kinds };
+      numbers.push(...kinds.subarray(0, rows));
     }
+    return { table, kinds: numbers };
   }
 }

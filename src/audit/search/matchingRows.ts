@@ -2,6 +2,7 @@ import type { TablePiece } from '../scan/tablePiece';
 import type { Vocabulary } from '../scan/vocabulary';
 import { atOnce } from '../slices';
 import { inParts } from '../inParts';
+import { mayFindInPiece, neededSession } from './candidateRows';
 import type { Search, Wanted } from './search';
 import { termTest, type RowTest, type SearchedLog, type TermTest } from './termTests';
 
@@ -9,7 +10,7 @@ import { termTest, type RowTest, type SearchedLog, type TermTest } from './termT
 const Plan = { unknown: 0, none: 1, all: 2, some: 3 } as const;
 
 /** So many events are tested between two steps where their text is read, which may be on the disk. */
-const textsOfStep = 512;
+export const textsOfStep = 512;
 
 /** The rows of a log that a search finds, in its order: 10 ms for three million, as a rule. */
 export function matchingRows(search: Search, log: SearchedLog): Uint32Array {
@@ -23,7 +24,7 @@ export function* matchingRowsInSteps(
 ): Generator<undefined, Uint32Array, undefined> {
   const size = search.terms.some(({ wanted }) => wanted.kind === 'text') ? textsOfStep : undefined;
   const terms = [...search.terms].sort((one, other) => cost(one.wanted) - cost(other.wanted));
-  const found = new FoundRows(search.time, log.table.length);
+  const found = new FoundRows(search.time, neededSession(terms));
   let first = 0;
   /** Threads that indexed parts of the log have a vocabulary each. */
   const plansOf = new Map<Vocabulary, ShapePlans>();
@@ -37,30 +38,39 @@ export function* matchingRowsInSteps(
         terms.map((term) => termTest(term, log, vocabulary)),
       );
     plansOf.set(vocabulary, plans);
-    yield* inParts(0, rows, (from, to) => found.add(plans, piece, first, from, to), size);
+    if (terms.every((term) => mayFindInPiece(term, piece)))
+      yield* inParts(0, rows, (from, to) => found.add(plans, piece, first, from, to), size);
     first += rows;
   }
   return found.rows.slice(0, found.count);
 }
 
 class FoundRows {
-  readonly rows: Uint32Array;
+  rows = new Uint32Array(0);
   count = 0;
 
   constructor(
     private readonly time: Search['time'],
-    room: number,
-  ) {
-    this.rows = new Uint32Array(room);
+    private readonly session: number | undefined,
+  ) {}
+
+  private makeRoom(more: number): void {
+    const { rows, count } = this;
+    if (count + more <= rows.length) return;
+    this.rows = new Uint32Array(rows.length * 2 + more);
+    this.rows.set(rows);
   }
 
   /** Tests the rows [start, end) of a piece that begins at the row `first` of its table. */
   add(plans: ShapePlans, piece: TablePiece, first: number, start: number, end: number): void {
+    this.makeRoom(end - start);
     const { from, to } = this.time;
     const isTimed = from !== -Infinity || to !== Infinity;
-    const { shapes, times } = piece;
+    const { shapes, times, sessions } = piece;
+    const { session } = this;
     const { kinds, left } = plans;
     for (let at = start; at < end; at++) {
+      if (session !== undefined && sessions[at] !== session) continue;
       const shape = shapes[at] ?? 0;
       let kind = kinds[shape] ?? Plan.unknown;
       if (kind === Plan.unknown) kind = plans.make(shape);

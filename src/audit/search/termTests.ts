@@ -21,7 +21,12 @@ export interface SearchedLog {
   readonly textOf?: ((row: number) => string) | undefined;
   /** Who sent a command, where that is known; left out: only what events print counts. */
   readonly by?: ((row: number) => string | undefined) | undefined;
+  /** Leaves the `numberFields` and user ids out of what a bare number is compared with: the caller asks for those itself. */
+  readonly skipsNumberFields?: boolean;
 }
+
+/** The fields in which a bare number is looked for, besides user ids and what equal events have in common. */
+export const numberFields = ['key', 'session', 'seq', 'start'] as const;
 
 /** @param at the row's place in its piece, and `row` that in the table */
 export type RowTest = (piece: TablePiece, at: number, row: number) => boolean;
@@ -144,9 +149,9 @@ function wordTest(word: string, log: SearchedLog, vocabulary: Vocabulary): TermT
       either([
         names(shape),
         ...places,
-        start,
-        numberTest(table, shape, exact, allColumns),
-        ids(shape),
+        ...(log.skipsNumberFields === true
+          ? []
+          : [start, numberTest(table, shape, exact, allColumns), ids(shape)]),
       ])
     );
   };
@@ -224,7 +229,8 @@ function streamTest(
   };
 }
 
-function startTest(vocabulary: Vocabulary, counters: readonly bigint[]): false | RowTest {
+/** False where no start of a vocabulary has one of these reboot counters. */
+export function startTest(vocabulary: Vocabulary, counters: readonly bigint[]): false | RowTest {
   const answers = answersOf(vocabulary, vocabulary.startNumbers, (number) => {
     const counter = vocabulary.start(number)?.counter;
     return counter !== undefined && counters.includes(counter);

@@ -1,0 +1,26 @@
+/** Rules out rows by the numbers that a search asks for: searching a column is far quicker than testing its rows. */
+import type { TablePiece } from '../scan/tablePiece';
+import type { Term } from './search';
+import { startTest } from './termTests';
+
+/** Columns hold numbers up to this one whole. */
+const widest = 0xffffffffn;
+
+/** False where a piece surely lacks the numbers of a term. */
+export function mayFindInPiece({ isNot, wanted }: Term, piece: TablePiece): boolean {
+  if (isNot) return true;
+  if (wanted.kind === 'start') return startTest(piece.vocabulary, wanted.numbers) !== false;
+  if (wanted.kind !== 'key' && wanted.kind !== 'session' && wanted.kind !== 'seq') return true;
+  const column = { key: piece.extras, session: piece.sessions, seq: piece.sequences }[wanted.kind];
+  return wanted.numbers.some((number) => number > widest || column.includes(Number(number)));
+}
+
+/** The session handle that all rows must have, if any. An HSM uses handles again, so most pieces have each. */
+export function neededSession(terms: readonly Term[]): number | undefined {
+  for (const { isNot, wanted } of terms) {
+    if (isNot || wanted.kind !== 'session') continue;
+    const [handle, other] = wanted.numbers;
+    if (handle !== undefined && other === undefined && handle <= widest) return Number(handle);
+  }
+  return undefined;
+}
