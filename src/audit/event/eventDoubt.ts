@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { Has, type ShapeFacts } from '../scan/shape';
+import type { Vocabulary } from '../scan/vocabulary';
 import type { EventTable } from '../table/eventTable';
 import { tallyOf } from '../table/pieceTally';
 import { fieldOf, type AuditEvent } from './auditEvent';
@@ -60,10 +61,19 @@ function hasOddName({ commandType, opcode, logType, userType }: ShapeFacts): boo
   return [commandType, opcode, logType, userType].some((name) => name?.includes('(') === true);
 }
 
+/** Whether no event with these words can have a doubt. */
+function isBeyondDoubt(vocabulary: Vocabulary): boolean {
+  const hasDoubt = (shape: number): boolean => doubtOf(vocabulary.shape(shape).facts) !== undefined;
+  return vocabulary.lostNames.size === 0 && ![...vocabulary.shapeNumbers].some(hasDoubt);
+}
+
 /** The events of a table with a doubt, in their order. */
 export function* doubtfulEvents(
   table: EventTable,
 ): Generator<{ readonly row: number; readonly doubt: EventDoubt }, void, undefined> {
+  // A large log has far fewer shapes than events.
+  const vocabularies = new Set(Array.from(table.parts(), ({ piece }) => piece.vocabulary));
+  if ([...vocabularies].every((one) => one.room < table.length && isBeyondDoubt(one))) return;
   let first = 0;
   for (const { piece, rows } of table.parts()) {
     const doubts = new Map<number, EventDoubt | undefined>();

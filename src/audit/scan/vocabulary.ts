@@ -105,6 +105,11 @@ export class Vocabulary {
     return this.starts.numbers();
   }
 
+  /** The numbers of all shapes. */
+  get shapeNumbers(): Iterable<number> {
+    return this.shapes.numbers();
+  }
+
   /** The user name of a number. */
   name(number: number): string | undefined {
     return this.names.get(number);
