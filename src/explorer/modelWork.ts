@@ -1,3 +1,4 @@
+import { setTimeout } from 'node:timers/promises';
 import type { ExplorerState } from '../explorerModel/explored';
 import { exploredLog } from '../explorerModel/exploredLog';
 import type { ExplorerModel } from '../explorerModel/explorerModel';
@@ -20,6 +21,12 @@ export interface ModelInput {
 const readingMs = 2000;
 
 /**
+ * A message to the page takes many turns of the event loop to leave, and a slice would run in each. So work in the
+ * background rests for so many ms after an answer, on logs of so many events.
+ */
+const rest = { ms: 30, events: 100_000 };
+
+/**
  * Keeps a model up with its logs and its search. The model does one job at a time. A search goes first: explaining and
  * judging wait for it, and then go on where they were.
  */
@@ -39,6 +46,7 @@ export class ModelWork {
     private readonly model: ExplorerModel,
     private readonly input: ModelInput,
     private readonly slicing = { foreground: hostSlicing, background: backgroundSlicing },
+    private readonly sleep: (ms: number) => Promise<void> = setTimeout,
   ) {}
 
   search(text: string): void {
@@ -104,10 +112,16 @@ export class ModelWork {
   /** Runs steps, and between them the searches that are asked for. */
   private async inBackground(steps: Generator<undefined, unknown, undefined>): Promise<void> {
     const { background } = this.slicing;
+    const events = this.taken?.logs.reduce((sum, { log }) => sum + log.length, 0) ?? 0;
+    const isLong = events >= rest.events;
     const pause = async (): Promise<void> => {
       await background.pause();
-      while (this.wantedSearch !== undefined) await this.runSearch(this.wantedSearch);
+      while (this.wantedSearch !== undefined) {
+        await this.runSearch(this.wantedSearch);
+        if (isLong) await this.sleep(rest.ms);
+      }
     };
+    if (isLong) await this.sleep(rest.ms);
     await inSlices(steps, { ...background, pause }, this.lifetime.signal);
   }
 
