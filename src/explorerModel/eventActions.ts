@@ -193,6 +193,7 @@ export class EventActions {
     const first = Math.min(root, otherRoot);
     const last = Math.max(root, otherRoot);
     if (first === last || now - first > furthest) return;
+    this.events.hasJoined = true;
     for (let place = last; place <= now; place++) {
       if (place - (behind[place] ?? 0) === last) behind[place] = place - first;
     }

@@ -63,6 +63,8 @@ export class EventColumns {
   moves = 0;
   /** How many events were left out that are in it already: logs may overlap. */
   repeats = 0;
+  /** Whether any action has several events: none has until they are explained. */
+  hasJoined = false;
   /** Of each log how many rows are in it, and when the last one of them was. */
   private readonly taken: { readonly rows: number; readonly last: number }[] = [];
 

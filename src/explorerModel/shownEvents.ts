@@ -9,10 +9,11 @@ import { inParts } from '../audit/inParts';
  * @param found as `foundEvents` gives it
  */
 export function* shownEvents(
-  { columns }: EventColumns,
+  { columns, hasJoined }: EventColumns,
   found: Uint8Array,
 ): Generator<undefined, Uint32Array, undefined> {
   const shown = yield* markedPlaces(found);
+  if (!hasJoined) return shown;
   yield* inParts(0, shown.length, (from, to) => gatherActions(shown, columns.behind, from, to));
   return shown;
 }
