@@ -22,9 +22,9 @@ const readingMs = 2000;
 
 /**
  * A message to the page takes many turns of the event loop to leave, and a slice would run in each. So work in the
- * background rests for so many ms after an answer, on logs of so many events.
+ * background pauses after an answer, on logs of so many events.
  */
-const rest = { ms: 30, events: 100_000 };
+const hostRest = { events: 100_000, pause: (): Promise<void> => setTimeout(30) };
 
 /**
  * Keeps a model up with its logs and its search. The model does one job at a time. A search goes first: explaining and
@@ -46,7 +46,7 @@ export class ModelWork {
     private readonly model: ExplorerModel,
     private readonly input: ModelInput,
     private readonly slicing = { foreground: hostSlicing, background: backgroundSlicing },
-    private readonly sleep: (ms: number) => Promise<void> = setTimeout,
+    private readonly rest = hostRest,
   ) {}
 
   search(text: string): void {
@@ -113,15 +113,15 @@ export class ModelWork {
   private async inBackground(steps: Generator<undefined, unknown, undefined>): Promise<void> {
     const { background } = this.slicing;
     const events = this.taken?.logs.reduce((sum, { log }) => sum + log.length, 0) ?? 0;
-    const isLong = events >= rest.events;
+    const isLong = events >= this.rest.events;
     const pause = async (): Promise<void> => {
       await background.pause();
       while (this.wantedSearch !== undefined) {
         await this.runSearch(this.wantedSearch);
-        if (isLong) await this.sleep(rest.ms);
+        if (isLong) await this.rest.pause();
       }
     };
-    if (isLong) await this.sleep(rest.ms);
+    if (isLong) await this.rest.pause();
     await inSlices(steps, { ...background, pause }, this.lifetime.signal);
   }
 

@@ -11,7 +11,7 @@ describe("the work on an explorer's model", () => {
   const logs = recordLogs(cluster.events).map(({ log, name }) => ({ log, name, origin: name }));
 
   /** Work that pauses after every step, and is done by the next turn of the event loop. */
-  function stepwise(inBackground = (): void => undefined) {
+  function stepwise(inBackground = (): void => undefined, rest = () => Promise.resolve()) {
     const model = emptyExplorer(cluster);
     const given = { logs, isReading: false, now: 0 };
     const foreground = { now: () => given.now, pause: () => Promise.resolve(), sliceMs: 0 };
@@ -31,6 +31,7 @@ describe("the work on an explorer's model", () => {
         report: assert.ifError,
       },
       { foreground, background },
+      { events: 1, pause: rest },
     );
     const update = async (change: Partial<typeof given>): Promise<number> => {
       Object.assign(given, change);
@@ -56,6 +57,20 @@ describe("the work on an explorer's model", () => {
     const { findings } = atOnce(undisturbed.search(model.overview.search));
     assert.deepEqual(linesOf(model), linesOf(undisturbed));
     assert.deepEqual(model.overview.findings, findings);
+  });
+
+  it('lets the counts reach the page before it explains', async () => {
+    let steps = 0;
+    let goOn = (): void => undefined;
+    const { update } = stepwise(
+      () => steps++,
+      () => new Promise((resolve) => (goOn = resolve)),
+    );
+    assert.equal(await update({}), cluster.events.flat().length);
+    assert.equal(steps, 0);
+    goOn();
+    await setImmediate();
+    assert.notEqual(steps, 0);
   });
 
   it('takes the first events of files at once, then every two seconds, and the last ones at once', async () => {
