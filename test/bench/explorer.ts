@@ -213,6 +213,10 @@ async function measure(
     under('A typed letter', median(letters), 100),
     under(`A typed letter, slowest of ${letters.length}`, Math.max(...letters), 100),
     {
+      what: 'Letters that take over 100 ms',
+      measured: `${letters.filter((ms) => ms > 100).length} of ${letters.length}`,
+    },
+    {
       what: 'Frames a second, scrolling three rows in each',
       measured: rate.toFixed(1),
       goal: { words: '60', met: Math.round(rate) >= 60 },
