@@ -50,6 +50,10 @@ class Numbered<Value> {
   private readonly given: (Value | undefined)[] = [];
   private readonly own: (Value | undefined)[] = [];
 
+  get size(): number {
+    return this.given.length + this.own.length;
+  }
+
   /** All numbers are below it. */
   get room(): number {
     return firstOwn + this.own.length;
@@ -89,6 +93,11 @@ export class Vocabulary {
     starts: [number, Start][];
     shapes: [number, ShapeFacts][];
   } = { names: [], starts: [], shapes: [] };
+
+  /** How many names, starts and shapes it has. It grows while a log is indexed. */
+  get size(): number {
+    return this.names.size + this.starts.size + this.shapes.size;
+  }
 
   /** All numbers of names, starts and shapes are below it. */
   get room(): number {

@@ -26,7 +26,8 @@ function namesIn({ terms }: Search): readonly IsAsked[] {
  */
 export class NamesAsked {
   private readonly asked: readonly IsAsked[];
-  private readonly seen = new WeakSet<Vocabulary>();
+  /** The size that each vocabulary had: later parts of a log add to it. */
+  private readonly seen = new WeakMap<Vocabulary, number>();
   private isThere = false;
 
   constructor(search: Search) {
@@ -37,8 +38,8 @@ export class NamesAsked {
   areIn(table: EventTable): boolean {
     for (const { piece } of table.parts()) {
       const { vocabulary } = piece;
-      if (this.isThere || this.seen.has(vocabulary)) continue;
-      this.seen.add(vocabulary);
+      if (this.isThere || this.seen.get(vocabulary) === vocabulary.size) continue;
+      this.seen.set(vocabulary, vocabulary.size);
       for (const number of vocabulary.nameNumbers) {
         const name = vocabulary.name(number) ?? '';
         this.isThere ||= this.asked.some((isAsked) => isAsked(name));

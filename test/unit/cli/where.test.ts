@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { auditLogText } from '../../bench/fixtures/auditLog';
 import { clusterStory } from '../../fixtures/cluster/clusterStory';
 import { recordForms } from '../../fixtures/containers/recordForms';
 import { sampleEvents } from '../../fixtures/containers/storedEvents';
@@ -33,6 +34,14 @@ const where = (search: string, files: Files = { 'a.log': first }, ...more: reado
   runCommand(['decode', '--where', search, ...more, ...Object.keys(files)], files);
 
 describe('--where', () => {
+  it('finds the commands of a user who first logs in late in a long file', async () => {
+    const late = first.replace(/(User Name\s*: )\S+/g, '$1latecomer');
+    const alone = await lines({ 'a.log': late }, '--where', 'by:latecomer');
+    const files = { 'a.log': `${auditLogText(4000, 5)}\n${late}` };
+    assert.ok(alone.length > 0);
+    assert.equal((await lines(files, '--where', 'by:latecomer')).length, alone.length);
+  });
+
   it('prints the events that match as they are printed without it, in files of any form', async () => {
     const [json] = recordForms;
     assert.ok(json);
