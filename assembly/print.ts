@@ -13,6 +13,8 @@ import { noTime, printedTime } from './times';
 export const masks: usize = 1024;
 /** What stands in the holes of the event that is being printed: place and length, u32 each. */
 const holes: usize = 1088;
+/** Where the part behind each hole stands, counted from its template, u32 each. */
+const partPlaces: usize = holes + 8 * 64;
 /** The time that stands there in ISO 8601, as an event has it, and in Unix µs. */
 const moment: usize = 2048;
 let momentUsecs: u64 = 0;
@@ -28,14 +30,15 @@ export const lengths: usize = starts + 4 * 8192;
 export const groups: usize = lengths + 2 * 8192;
 export const lines: usize = groups + 2 * 8192;
 export const offsets: usize = lines + 4 * 8192;
-/**
- * Templates one behind the other. Each: the next one of its group, and where its output begins, counted from
- * itself; then the parts of the event, then those of the output. A part: its kind, how long its text is, the text,
- * filled up to 16 bytes.
- */
 /** How long the events are where they come from: there they may be escaped. */
 export const sizes: usize = offsets + 8 * 8192;
+/**
+ * Templates one behind the other. Each: the next one of its group; where its output begins, counted from itself; 64
+ * numbers, of which the nth is the same in templates whose first n parts are; then the parts of the event, then those of
+ * the output. A part: its kind, how long its text is, the text, filled up to 16 bytes.
+ */
 export const templates: usize = sizes + 4 * 8192;
+export const firstPart: usize = 8 + 4 * 64;
 export const templatesRoom: i32 = 1 << 21;
 export const source: usize = templates + (1 << 21) + 64;
 export const sourceRoom: i32 = 1 << 20;
@@ -220,26 +223,57 @@ function holeLength(kind: u32, at: usize): usize {
   return load<u8>(at) == 0x20 || load<u8>(at + length - 1) == 0x20 ? 0 : length;
 }
 
-/** Where a text ends that is as a template says; 0 where none is. What fills its holes is noted. */
-function endOf(template: usize, from: usize, to: usize): usize {
-  let part = template + 8;
+/** How many parts of the last template that was tried matched, and how many it takes to reach the last time in it. */
+let matched: usize = 0;
+let timeParts: usize = 0;
+
+/**
+ * Where a text ends that is as a template says; 0 where none is. What fills its holes is noted.
+ *
+ * @param known how many parts are known to match
+ */
+function endOf(template: usize, from: usize, to: usize, known: usize): usize {
+  let part = template + firstPart;
   let at = from;
-  let hole = holes;
-  isMomentLast = false;
-  while (true) {
+  let index = known;
+  if (known == 0) {
+    isMomentLast = false;
+    timeParts = 0;
+  } else {
+    const hole = holes + 8 * (known - 1);
+    part = template + <usize>load<u32>(partPlaces + 4 * (known - 1));
+    at = <usize>(load<u32>(hole) + load<u32>(hole, 4));
+  }
+  for (; ; index++) {
     const kind = load<u32>(part);
     const length = <usize>load<u32>(part, 4);
-    if (at + length > to || !isSame(at, part + 8, length)) return 0;
+    if (at + length > to || !isSame(at, part + 8, length)) break;
     at += length;
-    if (kind == partEnd) return at;
+    if (kind == partEnd) {
+      matched = index;
+      return at;
+    }
     part += 8 + filled(length);
+    if (kind == holeDate || kind == holeIso) timeParts = index + 1;
     const filling = holeLength(kind, at);
-    if (filling == 0) return 0;
-    store<u32>(hole, u32(at));
-    store<u32>(hole, u32(filling), 4);
-    hole += 8;
+    if (filling == 0) break;
+    store<u32>(holes + 8 * index, u32(at));
+    store<u32>(holes + 8 * index, u32(filling), 4);
+    store<u32>(partPlaces + 4 * index, u32(part - template));
     at += filling;
   }
+  matched = index;
+  return 0;
+}
+
+/** How many of the parts that matched in the last template the next one has too. Most differ only in their last lines. */
+// @ts-ignore: decorator
+@inline
+function sharedParts(last: usize, next: usize): usize {
+  let count = matched;
+  while (count > 0 && load<u32>(last + 4 * count, 4) != load<u32>(next + 4 * count, 4)) count--;
+  // A later part has overwritten what was noted of the time.
+  return count < timeParts ? 0 : count;
 }
 
 /** Writes a number in so many digits. */
@@ -343,7 +377,7 @@ function templateOf(slot: usize, from: usize, to: usize, isWhole: bool): usize {
   let template = <usize>load<u32>(slot);
   let before: usize = 0;
   while (template != 0) {
-    end = endOf(template, from, to);
+    end = endOf(template, from, to, before == 0 ? 0 : sharedParts(before, template));
     if (end != 0 && (!isWhole || end == to)) break;
     before = template;
     template = <usize>load<u32>(template);

@@ -22,6 +22,7 @@ type Place =
   | 'offsets'
   | 'sizes'
   | 'templates'
+  | 'firstPart'
   | 'templatesRoom'
   | 'source'
   | 'sourceRoom'
@@ -64,6 +65,8 @@ export class PrintMemory {
 
   /** Where the next template is put. */
   private free: number;
+  /** A number from 1 for each run of parts that a template begins with. */
+  private readonly beginnings = new Map<string, number>();
 
   constructor() {
     const exports = instanceOf((program ??= compiled(printModule))) as PrintExports;
@@ -99,14 +102,17 @@ export class PrintMemory {
    */
   addTemplate(group: number, { source, output }: TextTemplate): boolean {
     const { groupTemplates, words, free } = this;
-    const { templates, templatesRoom } = this.exports;
-    if (free + 2 * longestTemplate > templates.value + templatesRoom.value) return false;
-    const behindSource = this.lay(source, free + 8);
+    const { templates, templatesRoom, firstPart } = this.exports;
+    if (free + firstPart.value + 2 * longestTemplate > templates.value + templatesRoom.value)
+      return false;
+    const behindSource = this.lay(source, free + firstPart.value);
     if (behindSource === undefined) return false;
     const end = this.lay(output, behindSource);
     if (end === undefined) return false;
     words[free / 4] = groupTemplates[group] ?? 0;
     words[free / 4 + 1] = behindSource - free;
+    words.fill(0, free / 4 + 2, (free + firstPart.value) / 4);
+    words.set(this.beginningsOf(source), free / 4 + 2);
     groupTemplates[group] = free;
     this.free = end;
     return true;
@@ -115,6 +121,17 @@ export class PrintMemory {
   /** Takes the template away that was last added to a group. */
   dropTemplate(group: number): void {
     this.groupTemplates[group] = this.words[(this.groupTemplates[group] ?? 0) / 4] ?? 0;
+  }
+
+  private beginningsOf(parts: readonly TemplatePart[]): readonly number[] {
+    const { beginnings } = this;
+    let number = 0;
+    return parts.map(({ text, next }) => {
+      const key = `${number} ${next} ${text}`;
+      number = beginnings.get(key) ?? beginnings.size + 1;
+      beginnings.set(key, number);
+      return number;
+    });
   }
 
   /** @returns the place behind the parts; undefined where they are too long */

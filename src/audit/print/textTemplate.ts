@@ -194,10 +194,6 @@ function outputParts(
   });
   const written = write(marked, marks);
   if (written === undefined) return undefined;
-  const mark = new RegExp(
-    [...places.keys()].map((one) => one.replace(/[^\w ]/g, '\\$&')).join('|'),
-    'g',
-  );
   const parts: TemplatePart[] = [];
   let fixed = '';
   const add = (next: number): void => {
@@ -214,16 +210,35 @@ function outputParts(
       fixed += its;
       if (cell.width > 0) width += utf8Length(its) - textWidth(its);
     };
-    for (const found of cell.text.matchAll(mark)) {
-      addFixed(found.index);
-      add(places.get(found[0]) ?? Put.end);
-      from = found.index + found[0].length;
+    for (const { at, mark, put } of marksIn(cell.text, places)) {
+      if (at < from) continue;
+      addFixed(at);
+      add(put);
+      from = at + mark.length;
     }
     addFixed();
     if (cell.width > 0) add(numbered(Put.endCell, width));
   }
   add(Put.end);
   return parts;
+}
+
+/** Where marks stand in a text, in order. A regular expression of them would take longer to compile. */
+function marksIn(
+  text: string,
+  places: ReadonlyMap<string, number>,
+): readonly { readonly at: number; readonly mark: string; readonly put: number }[] {
+  const found: { at: number; mark: string; put: number }[] = [];
+  places.forEach((put, mark) => {
+    for (
+      let at = text.indexOf(mark);
+      at >= 0 && at < text.length;
+      at = text.indexOf(mark, at + 1)
+    ) {
+      found.push({ at, mark, put });
+    }
+  });
+  return found.sort((one, other) => one.at - other.at);
 }
 
 const encoder = new TextEncoder();

@@ -78,9 +78,6 @@ export interface OpenLogOptions {
  */
 const headMs = 100;
 
-/** So many bytes become text at a time. A string above 128 kB gets new pages from the kernel, which is slow. */
-const portion = 1 << 16;
-
 /** Gzip in gzip in gzip: nobody packs more often. */
 const deepest = 3;
 
@@ -121,10 +118,6 @@ export async function openLog(path: string, options: OpenLogOptions = {}): Promi
     gunzip: recordGunzip,
     asciiText,
   });
-  const push = (bytes: Uint8Array): void => {
-    for (let at = 0; at < bytes.length; at += portion)
-      unwrapper.push(bytes.subarray(at, at + portion));
-  };
   return {
     path,
     stream,
@@ -139,11 +132,11 @@ export async function openLog(path: string, options: OpenLogOptions = {}): Promi
     parts: isRaw ? () => indexedChunks(all(), again === undefined, mark) : undefined,
     async *batches() {
       signal?.throwIfAborted();
-      push(head);
+      unwrapper.push(head);
       yield reading.take();
       for await (const chunk of chunks) {
         signal?.throwIfAborted();
-        push(chunk);
+        unwrapper.push(chunk);
         yield reading.take();
       }
       signal?.throwIfAborted();

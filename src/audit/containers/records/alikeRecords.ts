@@ -1,5 +1,6 @@
 import { PrintMemory } from '../../print/printMemory';
 import { Hole, numbered, textTemplate, type TemplatePart } from '../../print/textTemplate';
+import { countLineEnds } from '../../text/linePlaces';
 import type { ContainerSink, EventRecord, UnwrapOptions, Unwrapper } from '../container';
 import type { RecordOutput } from './recordOutput';
 import type { WindowText } from './recordWindow';
@@ -8,6 +9,8 @@ import type { WindowText } from './recordWindow';
 interface AlikeEvents extends Pick<EventRecord, 'kind' | 'stream' | 'cluster'> {
   /** Where an event's place begins, from that of its record, and how far before the end of that it ends. */
   readonly place: { readonly from: number; readonly before: number } | undefined;
+  /** How many line ends the record has from that place on, or in all. */
+  readonly lineEnds: number;
 }
 
 /**
@@ -16,6 +19,7 @@ interface AlikeEvents extends Pick<EventRecord, 'kind' | 'stream' | 'cluster'> {
  */
 const triesOfRecord = 1 / 16;
 const triesAtFirst = -4;
+const costOfTried = 1 / 256;
 
 /** No record of one event is longer. */
 const longestRecord = 8192;
@@ -32,6 +36,7 @@ const decoder = new TextDecoder();
 export class AlikeRecords {
   private memory: PrintMemory | undefined;
   private readonly events = new Map<number, AlikeEvents>();
+  private tried = 0;
   private tries = triesAtFirst;
   /** What of a text is in the memory. */
   private loaded: { readonly bytes: Uint8Array; readonly from: number; readonly to: number } = {
@@ -51,7 +56,11 @@ export class AlikeRecords {
    *
    * @returns behind the last one
    */
-  give({ bytes: { bytes }, placeOf }: WindowText, from: number, output: RecordOutput): number {
+  give(
+    { bytes: { bytes }, lines, placeOf }: WindowText,
+    from: number,
+    output: RecordOutput,
+  ): number {
     const { memory } = this;
     if (memory === undefined) return from;
     let at = from;
@@ -67,18 +76,19 @@ export class AlikeRecords {
         this.loaded = { bytes, from: at, to: at };
         continue;
       }
-      const { starts, sizes, lines } = memory;
+      const { starts, sizes, lines: templates } = memory;
       const rewritten = memory.output.subarray(0, sizes[count - 1]);
       const text = this.options.asciiText?.(rewritten) ?? decoder.decode(rewritten);
       let written = 0;
       for (let number = 0; number < count; number++) {
-        const events = this.events.get(lines[number] ?? 0);
+        const events = this.events.get(templates[number] ?? 0);
         const start = (starts[number] ?? 0) + begin;
         const next = number + 1 < count ? (starts[number + 1] ?? 0) + begin : end;
         const size = sizes[number] ?? 0;
         if (events !== undefined) {
-          const { kind, place } = events;
+          const { kind, place, lineEnds } = events;
           const source = place && placeOf(start + place.from, next - place.before);
+          lines.skip(start + (place?.from ?? 0), next, lineEnds);
           output.event(kind, text.slice(written, size), source, events);
         }
         written = size;
@@ -111,14 +121,14 @@ export class AlikeRecords {
   learn(record: string): void {
     this.tries += triesOfRecord;
     if (this.tries < 1 || record.length > longestRecord || beyondAscii.test(record)) return;
-    this.tries--;
+    this.tries -= 1 + this.tried++ * costOfTried;
     const own = this.readAlone(record);
     if (own === undefined) return;
     const found: AlikeEvents[] = [];
     const template = textTemplate(recordParts(record), (marked) => {
       const event = this.readAlone(marked);
       if (event === undefined) return undefined;
-      found.push(alikeEvents(event, marked.length));
+      found.push(alikeEvents(event, marked));
       return [{ text: event.message, width: 0 }];
     });
     const [events, others] = found.map((one) => JSON.stringify(one));
@@ -131,9 +141,7 @@ export class AlikeRecords {
     const isRead = memory.exports.rewrite(0, record.length) === record.length;
     const message = decoder.decode(memory.output.subarray(0, memory.sizes[0]));
     const isSame =
-      isRead &&
-      message === own.message &&
-      JSON.stringify(alikeEvents(own, record.length)) === events;
+      isRead && message === own.message && JSON.stringify(alikeEvents(own, record)) === events;
     if (isSame && found[0] !== undefined) {
       this.events.set(memory.groupTemplates[group] ?? 0, found[0]);
     } else memory.dropTemplate(group);
@@ -151,12 +159,13 @@ export class AlikeRecords {
 
 const beyondAscii = /[^\0-\x7f]/;
 
-function alikeEvents({ kind, stream, cluster, source }: EventRecord, length: number): AlikeEvents {
+function alikeEvents({ kind, stream, cluster, source }: EventRecord, record: string): AlikeEvents {
   const place = source && {
     from: source.offset,
-    before: length - source.offset - source.length,
+    before: record.length - source.offset - source.length,
   };
-  return { kind, stream, cluster, place };
+  const lineEnds = countLineEnds(record, place?.from ?? 0, record.length);
+  return { kind, stream, cluster, place, lineEnds };
 }
 
 /** Values of records that may be others: times, words and numbers. */

@@ -27,6 +27,14 @@ export class LineCounter {
     return this.first + this.lines;
   }
 
+  /** Passes over [from, to), in which the number of line ends is known. */
+  skip(from: number, to: number, lineEnds: number): void {
+    this.at(from);
+    this.lines += lineEnds;
+    this.counted = to;
+    if (lineEnds > 0) this.nextEnd = this.lineEnd(to);
+  }
+
   private lineEnd(from: number): number {
     const end = this.text.indexOf('\n', from);
     return end < 0 ? Infinity : end;

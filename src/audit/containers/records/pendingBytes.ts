@@ -1,3 +1,6 @@
+/** So many bytes become text at a time. A string above 128 kB gets new pages from the kernel, which is slow. */
+const longestPortion = 1 << 16;
+
 /** Bytes that have arrived and are not read yet. They are joined when they are looked at, not before. */
 export class PendingBytes {
   private parts: Uint8Array[] = [];
@@ -8,14 +11,16 @@ export class PendingBytes {
   }
 
   /**
-   * Adds bytes, in portions where there would be more than `most` of them.
+   * Adds bytes, in portions, so that there are never more than `most` of them.
    *
    * @param look called after each portion; it drops some where there are so many
    */
   add(bytes: Uint8Array, most: number, look: () => void): void {
     for (let at = 0; at < bytes.length;) {
-      const portion = bytes.subarray(at, at + most - this.total);
-      this.parts.push(portion);
+      const portion = bytes.subarray(at, at + Math.min(longestPortion, most - this.total));
+      // What is left of the same bytes needs no copy to be joined.
+      if (this.total <= at) this.parts = [bytes.subarray(at - this.total, at + portion.length)];
+      else this.parts.push(portion);
       this.total += portion.length;
       at += portion.length;
       look();

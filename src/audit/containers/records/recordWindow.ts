@@ -7,6 +7,7 @@ import { PendingBytes } from './pendingBytes';
 export interface WindowText {
   readonly bytes: ByteText;
   readonly text: string;
+  readonly lines: LineCounter;
   /** Where a stretch of the text stands in the file; undefined where a place would mean nothing. */
   readonly placeOf: (start: number, end: number) => SourcePlace | undefined;
 }
@@ -50,6 +51,7 @@ export class RecordWindow {
     return {
       bytes,
       text,
+      lines,
       placeOf: (start, end) =>
         hasPlaces
           ? { offset: offset + start, length: end - start, line: lines.at(start) }
