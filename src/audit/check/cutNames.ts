@@ -22,7 +22,7 @@ interface NamesOfField {
   readonly field: NameField;
   readonly areUsuallyBare: boolean;
   /** Those with a number, and the public ones. */
-  readonly whole: WholeNames;
+  readonly whole: () => WholeNames;
 }
 
 /** Names that are looked up: a log may have very many of its own, so that each pair would take minutes. */
@@ -72,7 +72,7 @@ export class CutNames {
     return this.names.some(({ field, areUsuallyBare, whole }) => {
       const name = facts[field];
       if (name === undefined || areUsuallyBare || (facts.bare & Bare[field]) === 0) return false;
-      return name.includes('(') || whole.resemble(name);
+      return name.includes('(') || whole().resemble(name);
     });
   }
 }
@@ -80,14 +80,20 @@ export class CutNames {
 function namesOf(field: NameField, kinds: readonly EventKind[]): NamesOfField {
   let all = 0;
   let bare = 0;
-  const whole = new Set(publicNames[field].map(({ name }) => name));
+  const numbered: string[] = [];
   for (const { facts, count } of kinds) {
     const name = facts[field];
     if (name === undefined) continue;
     all += count;
     if ((facts.bare & Bare[field]) !== 0) bare += count;
-    else if (name !== '') whole.add(name);
+    else if (name !== '') numbered.push(name);
   }
+  // Few logs need it, and one file may hold many thousand streams.
+  let known: WholeNames | undefined;
+  const whole = (): WholeNames =>
+    (known ??= new WholeNames(
+      new Set([...publicNames[field].map(({ name }) => name), ...numbered]),
+    ));
   // A single one may be the only event, cut there.
-  return { field, areUsuallyBare: bare > 1 && bare * 2 > all, whole: new WholeNames(whole) };
+  return { field, areUsuallyBare: bare > 1 && bare * 2 > all, whole };
 }

@@ -39,6 +39,7 @@ export function* optionalLines(
   kinds: EventKinds,
   lineGroups: LineGroups,
 ): Generator<undefined, readonly AddedLine[], undefined> {
+  if (log.length < fewest) return [];
   const groups = lineGroups.all.slice(0, mostGroups);
   const labels = new Map<Group, ReadonlySet<FieldId>>();
   const shares = new Map<string, Share>();

@@ -1,4 +1,6 @@
 import type { EventTable } from '../table/eventTable';
+import { lastAtOrBefore } from '../text/chainedText';
+import type { TablePiece } from '../scan/tablePiece';
 import type { ExactNumber } from '../text/exactNumber';
 import { Has } from '../scan/shape';
 import { Part, type EventKinds } from './eventKinds';
@@ -23,19 +25,13 @@ export class TimesBack {
   }
 }
 
-function grown<List extends Int32Array | Float64Array>(room: List, list: List): List {
-  room.set(list);
-  return room;
-}
-
 /** The events of one start of an HSM (one reboot counter in one stream), by sequence number. */
 export class StartRows {
-  /**
-   * Typed, with room for more: of lists that grow by each event most of the check was spent on these. They begin
-   * small, as a damaged log may have a start for each event.
-   */
-  private rows = new Int32Array(8);
-  private numbers = new Float64Array(8);
+  /** Runs of events whose rows and numbers count up by one: the first index, row and number of each. Most starts are one. */
+  private readonly firsts: number[] = [];
+  private readonly rows: number[] = [];
+  private readonly numbers: number[] = [];
+  private nextRow = -1;
   private count = 0;
   /** How often the number of an event is higher or lower than that of the one before it in the text. */
   rises = 0;
@@ -56,15 +52,16 @@ export class StartRows {
   }
 
   add(row: number, sequence: ExactNumber, time: number): void {
-    const number = Number(sequence);
+    const number = typeof sequence === 'number' ? sequence : Number(sequence);
     const index = this.count++;
-    if (index === this.rows.length) {
-      this.rows = grown(new Int32Array(index * 2), this.rows);
-      this.numbers = grown(new Float64Array(index * 2), this.numbers);
+    const isNext = number === this.next && number <= Number.MAX_SAFE_INTEGER;
+    if (!isNext || row !== this.nextRow) {
+      this.firsts.push(index);
+      this.rows.push(row);
+      this.numbers.push(number);
     }
-    this.rows[index] = row;
-    this.numbers[index] = number;
-    if (number === this.next && number <= Number.MAX_SAFE_INTEGER) {
+    this.nextRow = row + 1;
+    if (isNext) {
       this.rises++;
     } else {
       this.jumps.push(index);
@@ -78,7 +75,12 @@ export class StartRows {
 
   /** The sequence number of the index-th event in the order of the text, exact below 2^53. */
   number(index: number): number {
-    return this.numbers[index] ?? 0;
+    return this.counted(this.numbers, index);
+  }
+
+  private counted(ofRuns: readonly number[], index: number): number {
+    const run = lastAtOrBefore(this.firsts, index);
+    return (ofRuns[run] ?? 0) + (index - (this.firsts[run] ?? 0));
   }
 
   /** How a number compares with the one of another index: negative where it is lower. */
@@ -92,7 +94,7 @@ export class StartRows {
   }
 
   row(index: number): number {
-    return this.rows[index] ?? 0;
+    return this.counted(this.rows, index);
   }
 
   sequence(index: number): bigint {
@@ -101,6 +103,7 @@ export class StartRows {
 
   /** The index of the event with the highest number. */
   get last(): number {
+    if (this.isAscending) return this.length - 1;
     let last = 0;
     for (let index = 1; index < this.length; index++)
       if (this.compare(index, last) > 0) last = index;
@@ -118,7 +121,10 @@ export class StartRows {
     for (let index = 0; index < order.length; index++) order[index] = index;
     if (this.falls === 0) return order;
     if (this.falls === this.length - 1) return order.reverse();
-    return order.sort((a, b) => this.compare(a, b) || a - b);
+    const numbers = new Float64Array(order).map((index) => this.number(index));
+    return order.sort(
+      (a, b) => (numbers[a] ?? 0) - (numbers[b] ?? 0) || this.compare(a, b) || a - b,
+    );
   }
 }
 
@@ -168,10 +174,11 @@ export function* streamRows(
     if (stream === undefined) streams.set(name, (stream = new Gathered()));
     return stream;
   };
-  let row = 0;
-  for (const { piece, rows } of table.parts()) {
-    yield;
-    const { reboots, sequences, times, vocabulary } = piece;
+  const add = (
+    { reboots, sequences, times, vocabulary }: TablePiece,
+    rows: number,
+    row: number,
+  ): void => {
     let number = -1;
     let stream: Gathered | undefined;
     let start: StartRows | undefined;
@@ -191,6 +198,12 @@ export function* streamRows(
       const sequence = counter === Counter.wide ? table.exactSequence(row) : sequences[at];
       start.add(row, sequence ?? 0, times[at] ?? NaN);
     }
+  };
+  let row = 0;
+  for (const { piece, rows } of table.parts()) {
+    yield;
+    add(piece, rows, row);
+    row += rows;
   }
   return Array.from(streams, ([name, gathered]) => gathered.of(name));
 }

@@ -17,20 +17,79 @@ export interface AlikeEvents {
   readonly events: number;
 }
 
-/** What is in the rows of a piece, each kind of thing in the order in which it occurs. */
-export interface PieceTally {
+/**
+ * What is in the rows of a piece, each kind of thing in the order in which it occurs. Names and times are counted when
+ * they are asked for. The loops are functions of their own, which keeps them fast.
+ */
+export class PieceTally {
   readonly kinds: readonly AlikeEvents[];
+  private range: TimeRange | undefined;
+
+  constructor(
+    private readonly piece: TablePiece,
+    private readonly rows: number,
+  ) {
+    const { shapes, vocabulary } = piece;
+    if (byShape.length < 4 * vocabulary.room) byShape = new Int32Array(8 * vocabulary.room);
+    this.kinds = countShapes(piece, rows, byShape).map((at) => {
+      const number = shapes[at] ?? 0;
+      const events = byShape[4 * number] ?? 0;
+      byShape[4 * number] = 0;
+      return { shape: vocabulary.shape(number), at, events };
+    });
+  }
+
   /** By the numbers of `Vocabulary.start`. */
-  readonly starts: readonly Tally[];
+  get starts(): readonly Pick<Tally, 'number' | 'events'>[] {
+    const { piece, rows } = this;
+    const { reboots } = piece;
+    counter.reserve(piece.vocabulary.room);
+    for (let from = 0, to = 0; from < rows; from = to) {
+      const start = reboots[from] ?? 0;
+      while (to < rows && reboots[to] === start) to++;
+      counter.add(start, to - from, 0);
+    }
+    return counter.take();
+  }
+
   /** By the numbers of `Vocabulary.name`: user and target user. */
-  readonly names: readonly Tally[];
+  get names(): readonly Tally[] {
+    const { piece, rows } = this;
+    for (const { shape, at } of this.kinds) {
+      const place = 4 * (piece.shapes[at] ?? 0);
+      byShape[place + 1] = shape.facts.ended === Ended.failure ? 1 : 0;
+      byShape[place + 2] = shape.user;
+      byShape[place + 3] = shape.target;
+    }
+    counter.reserve(piece.vocabulary.room);
+    countNames(piece, rows, byShape);
+    return counter.take();
+  }
+
   /** The length of all events. */
-  readonly length: number;
+  get length(): number {
+    return lengthOf(this.piece, this.rows);
+  }
+
   /** Unix µs; NaN where no event has a time. */
-  readonly first: number;
-  readonly last: number;
-  readonly withoutTime: number;
+  get first(): number {
+    return this.times.first;
+  }
+
+  get last(): number {
+    return this.times.last;
+  }
+
+  get withoutTime(): number {
+    return this.times.withoutTime;
+  }
+
+  private get times(): TimeRange {
+    return (this.range ??= timesOf(this.piece.times, this.rows));
+  }
 }
+
+type TimeRange = Pick<PieceTally, 'first' | 'last' | 'withoutTime'>;
 
 /** Counts by small numbers, in columns that are kept from piece to piece. */
 class Counter {
@@ -68,44 +127,20 @@ class Counter {
 
 /** Four numbers a shape: its events, whether they failed, and where their extras have the two names. */
 let byShape = new Int32Array(0);
-const byStart = new Counter();
-const byName = new Counter();
+const counter = new Counter();
 const known = new WeakMap<TablePiece, PieceTally>();
 
 /**
- * Counts what is in a piece, once through its columns.
+ * Counts what is in a piece.
  *
  * @param rows how many of its rows count
  */
 export function tallyOf(piece: TablePiece, rows: number): PieceTally {
   const before = rows === piece.rows ? known.get(piece) : undefined;
   if (before !== undefined) return before;
-  const tally = counted(piece, rows);
+  const tally = new PieceTally(piece, rows);
   if (rows === piece.rows) known.set(piece, tally);
   return tally;
-}
-
-/** The loops stand in functions of their own: so the engine keeps them fast. */
-function counted(piece: TablePiece, rows: number): PieceTally {
-  const { shapes, vocabulary } = piece;
-  const { room } = vocabulary;
-  byStart.reserve(room);
-  byName.reserve(room);
-  if (byShape.length < 4 * room) byShape = new Int32Array(8 * room);
-  const kinds = countShapes(piece, rows, byShape).map((at) => {
-    const number = shapes[at] ?? 0;
-    const shape = vocabulary.shape(number);
-    const events = byShape[4 * number] ?? 0;
-    byShape[4 * number] = 0;
-    byShape[4 * number + 1] = shape.facts.ended === Ended.failure ? 1 : 0;
-    byShape[4 * number + 2] = shape.user;
-    byShape[4 * number + 3] = shape.target;
-    return { shape, at, events };
-  });
-  for (let at = 0; at < rows;) at = countStart(piece, at, rows, byShape);
-  const { first, last, withoutTime } = timesOf(piece.times, rows);
-  const length = lengthOf(piece, rows);
-  return { kinds, starts: byStart.take(), names: byName.take(), length, first, last, withoutTime };
 }
 
 /** @returns where each shape stands first */
@@ -120,35 +155,23 @@ function countShapes({ shapes }: TablePiece, rows: number, ofShapes: Int32Array)
   return firsts;
 }
 
-/**
- * Counts rows and their names for as long as they are of one start.
- *
- * @returns the row behind them
- */
-function countStart(
-  { shapes, reboots, extras, extrasAt }: TablePiece,
-  from: number,
+function countNames(
+  { shapes, extras, extrasAt }: TablePiece,
   rows: number,
   ofShapes: Int32Array,
-): number {
-  const start = reboots[from] ?? 0;
-  let failures = 0;
-  let at = from;
-  for (; at < rows && reboots[at] === start; at++) {
+): void {
+  for (let at = 0; at < rows; at++) {
     const place = 4 * (shapes[at] ?? 0);
     const failed = ofShapes[place + 1] ?? 0;
     const user = ofShapes[place + 2] ?? -1;
     const target = ofShapes[place + 3] ?? -1;
-    failures += failed;
     if (user < 0 && target < 0) continue;
     const extra = extrasAt[at] ?? 0;
     const name = user < 0 ? -1 : (extras[extra + user] ?? -1);
     const other = target < 0 ? -1 : (extras[extra + target] ?? -1);
-    if (name >= 0) byName.add(name, 1, failed);
-    if (other >= 0 && other !== name) byName.add(other, 1, failed);
+    if (name >= 0) counter.add(name, 1, failed);
+    if (other >= 0 && other !== name) counter.add(other, 1, failed);
   }
-  byStart.add(start, at - from, failures);
-  return at;
 }
 
 function lengthOf(
@@ -164,10 +187,7 @@ function lengthOf(
   return sum;
 }
 
-function timesOf(
-  times: Float64Array,
-  rows: number,
-): Pick<PieceTally, 'first' | 'last' | 'withoutTime'> {
+function timesOf(times: Float64Array, rows: number): TimeRange {
   let first = Infinity;
   let last = -Infinity;
   let withoutTime = 0;
