@@ -21,6 +21,11 @@ export interface WritableEvents {
   readonly who?: ((row: number) => Who) | undefined;
 }
 
+interface KnownGroups {
+  readonly events: WritableEvents;
+  readonly known: Map<ShapeFacts, number>;
+}
+
 /** A template costs as much as a hundred events that are printed one at a time: so many are tried at once. */
 const firstTries = 500;
 const rowsOfTry = 100;
@@ -29,7 +34,7 @@ const triesOfGroup = 64;
 /** No event of an HSM is longer. */
 const longestText = 4096;
 /** Fewer rows that stand together are gathered with others. */
-const fewRows = 64;
+export const fewRows = 64;
 /** Events that take more bytes with what stands between them are gathered, too: others were left out. */
 const scattered = 1024;
 /** No event is longer in the columns. */
@@ -63,7 +68,8 @@ export class EventWriter {
   private readonly memory = new PrintMemory();
   private readonly tries = new Uint8Array(this.memory.groupTemplates.length);
   private readonly groupNumbers = new Map<string, number>();
-  private readonly groups = new WeakMap<WritableEvents, Map<ShapeFacts, number>>();
+  private readonly groups = new WeakMap<WritableEvents, KnownGroups>();
+  private last: KnownGroups | undefined;
   private leftTries = firstTries;
   /** How much is in the memory's output. */
   private at = 0;
@@ -136,8 +142,8 @@ export class EventWriter {
     }
   }
 
-  /** Puts a row behind those that wait. */
-  private gather(events: WritableEvents, row: number): void {
+  /** Writes one event: it waits in the memory until others have joined it. */
+  gather(events: WritableEvents, row: number): void {
     const { memory, gathered } = this;
     const start = events.table.start(row);
     const length = events.table.end(row) - start;
@@ -228,8 +234,12 @@ export class EventWriter {
   /** A number for events that may have templates in common; 0 for those that never have one. */
   private groupOf(events: WritableEvents, facts: ShapeFacts | undefined): number {
     if (facts === undefined) return 0;
-    let known = this.groups.get(events);
-    if (known === undefined) this.groups.set(events, (known = new Map<ShapeFacts, number>()));
+    if (this.last?.events !== events) {
+      this.last = this.groups.get(events);
+      if (this.last === undefined)
+        this.groups.set(events, (this.last = { events, known: new Map() }));
+    }
+    const { known } = this.last;
     let group = known.get(facts);
     if (group === undefined) known.set(facts, (group = this.newGroup(events, facts)));
     return group;

@@ -107,10 +107,12 @@ async function print(
       if (isMerged) all ??= complaints.events;
       output.begin(batch, from, to);
       const last = Math.min(to, from + limit - printed);
-      await output.write(batch, from, last, output.hasBegun && !isMerged, (row) => {
-        const sum = printed + row - from;
-        if (all !== undefined) printing.reached(sum, sum / all);
-      });
+      if (!isMerged || !output.tryWrite(batch, from, last)) {
+        await output.write(batch, from, last, output.hasBegun && !isMerged, (row) => {
+          const sum = printed + row - from;
+          if (all !== undefined) printing.reached(sum, sum / all);
+        });
+      }
       printed += last - from;
       if (printed >= limit) return output.flush();
     }

@@ -1,4 +1,4 @@
-import { EventWriter, printedText } from '../../audit/print/eventWriter';
+import { EventWriter, printedText, fewRows } from '../../audit/print/eventWriter';
 import { ClientBatch } from '../client/clientBatch';
 import { ClientWriter } from '../client/clientWriter';
 import type { EventBatch } from '../input/eventBatch';
@@ -56,6 +56,17 @@ export class FormattedOutput {
       await this.flush();
       reached?.(row);
     }
+  }
+
+  /**
+   * Writes a run of a few rows without waiting, as a merge has millions of them.
+   *
+   * @returns false if they are left to `write`
+   */
+  tryWrite({ own }: EventBatch, from: number, to: number): boolean {
+    if (own === undefined || to - from >= fewRows || this.writer.isFull) return false;
+    for (let row = from; row < to; row++) this.writer.gather(own, row);
+    return true;
   }
 
   async flush(): Promise<void> {
