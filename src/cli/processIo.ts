@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { statSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { createInterface } from 'node:readline/promises';
+import { LogSeries } from '../audit/table/indexLog';
 import { byteChunks } from '../sources/files/byteChunks';
 import { openRawFile } from '../sources/files/indexedFile';
 import { logFiles } from '../sources/files/logFiles';
@@ -15,6 +16,7 @@ export function processIo(
   { stdin, stdout, stderr }: Pick<NodeJS.Process, 'stdin' | 'stdout' | 'stderr'>,
   interrupts: Pick<Interrupts, 'take'>,
 ): Io {
+  const series = new LogSeries();
   let hasStatus = false;
   const status = (line: string): void => {
     if (!hasStatus && line === '') return;
@@ -25,7 +27,7 @@ export function processIo(
     read: (file) => (file === '-' ? stdin : byteChunks(file)),
     filesOf,
     identify,
-    openRaw: openRawFile,
+    openRaw: (file) => openRawFile(file, { series }),
     open: (file) => openLog(file, { isOtherLog: beginsClientLog }),
     sizeOf,
     isTerminal: stdout.isTTY,

@@ -74,7 +74,7 @@ export function placedText(bytes: Uint8Array, start: number): PlacedText {
 
 /** UTF-8 bytes that are in memory. */
 export class MemoryBytes implements LogBytes {
-  constructor(private readonly bytes: Uint8Array) {}
+  constructor(readonly bytes: Uint8Array) {}
 
   fill(target: Uint8Array, offset: number): number {
     const part = this.bytes.subarray(offset, offset + target.length);

@@ -27,7 +27,7 @@ const utf8 = new TextDecoder();
 
 /** What the scanner's numbers stand for: read once each, with the decoder's own readers, for a vocabulary. */
 export class ScannedWords {
-  private vocabulary: Vocabulary | undefined;
+  vocabulary: Vocabulary | undefined;
   private knownValues = 0;
   private knownShapes = 0;
   /** The values of each class by their number. */

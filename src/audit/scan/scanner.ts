@@ -47,6 +47,11 @@ export class Scanner {
     this.state[State.round] = this.round;
   }
 
+  /** The one that it fills. */
+  get vocabulary(): Vocabulary | undefined {
+    return this.words.vocabulary;
+  }
+
   get rows(): number {
     return this.state[State.rows] ?? 0;
   }

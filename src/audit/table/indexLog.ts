@@ -24,6 +24,29 @@ class IdleScanners {
 /** The only thing here that outlives a call. It holds nothing of a log. */
 const scanners = new IdleScanners();
 
+/** A series starts a new vocabulary at this size, long before the scanner runs out of numbers. */
+const mostWords = 2048;
+
+/**
+ * Logs that are indexed one after the other and share a vocabulary: the files of a folder, the parts of a pipe. In a
+ * small log, learning the opcodes and names takes longer than scanning.
+ */
+export class LogSeries {
+  private vocabulary: Vocabulary | undefined;
+
+  /** Prepares a scanner for the next log. */
+  vocabularyFor(scanner: Scanner): Vocabulary {
+    const { vocabulary } = this;
+    if (vocabulary && vocabulary === scanner.vocabulary && vocabulary.size < mostWords) {
+      scanner.clearRows();
+      return vocabulary;
+    }
+    this.vocabulary = new Vocabulary();
+    scanner.begin(this.vocabulary);
+    return this.vocabulary;
+  }
+}
+
 /** Indexes a text in one pass: a row an event, nothing kept of the text. */
 export function indexLog(text: string): EventTable {
   return indexBytes(new TextBytes(text), text.length);
@@ -36,10 +59,11 @@ export interface IndexFrom {
   /** The beginning of a line with no event open, and the number of that line. */
   readonly offset: number;
   readonly line: number;
+  readonly series?: LogSeries | undefined;
 }
 
 /** Indexes a log of so many units (bytes or code units). */
-export function indexBytes(log: LogBytes, length: number, from?: IndexFrom): EventTable {
+export function indexBytes(log: LogBytes, length: number, from?: Partial<IndexFrom>): EventTable {
   return atOnce(indexSteps(log, length, from));
 }
 
@@ -47,12 +71,16 @@ export function indexBytes(log: LogBytes, length: number, from?: IndexFrom): Eve
 export function* indexSteps(
   log: LogBytes,
   length: number,
-  { table, offset, line }: IndexFrom = { table: new EventTable(), offset: 0, line: 0 },
+  {
+    table = new EventTable(),
+    offset = 0,
+    line = 0,
+    series = new LogSeries(),
+  }: Partial<IndexFrom> = {},
 ): Generator<EventTable, EventTable, undefined> {
   const scanner = scanners.lend();
   try {
-    const vocabulary = new Vocabulary();
-    scanner.begin(vocabulary);
+    const vocabulary = series.vocabularyFor(scanner);
     const indexing = new Indexing(log, offset, length, scanner, vocabulary, line, (piece) => {
       table.add(piece);
     });

@@ -1,7 +1,8 @@
-import { atOnce } from '../slices';
+import { TextBytes } from '../scan/logBytes';
 import { ChainedText, lastAtOrBefore } from '../text/chainedText';
 import { contentStart, lineEnd } from '../text/fieldLine';
 import { AuditLog } from './auditLog';
+import { indexBytes, type LogSeries } from './indexLog';
 
 /** About so much is joined into one string: one above 128 kB gets new pages from the kernel, which is slow. */
 const joinedLength = 1 << 16;
@@ -12,7 +13,7 @@ export class JoinedTexts {
   /** Where each text begins in the log's. */
   private readonly starts: Float64Array;
 
-  constructor(texts: readonly string[]) {
+  constructor(texts: readonly string[], series?: LogSeries) {
     this.starts = new Float64Array(texts.length);
     const joined = new ChainedText();
     let parts: string[] = [];
@@ -27,7 +28,7 @@ export class JoinedTexts {
       joined.add(parts.join(''));
       parts = [];
     });
-    this.log = atOnce(AuditLog.inSteps(joined));
+    this.log = new AuditLog(joined, indexBytes(new TextBytes(joined), joined.length, { series }));
   }
 
   /** The number of the text that holds a row's event. */

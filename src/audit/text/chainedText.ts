@@ -3,7 +3,7 @@ import type { LogText } from './logText';
 /** Texts one behind the other, without a copy of them. */
 export class ChainedText implements LogText {
   length = 0;
-  private readonly texts: LogText[] = [];
+  private texts: LogText[] = [];
   private readonly starts: number[] = [];
   private whole: string | undefined;
 
@@ -12,6 +12,12 @@ export class ChainedText implements LogText {
     this.texts.push(text);
     this.starts.push(this.length);
     this.length += text.length;
+  }
+
+  /** @param replace gives the same text, kept in another place */
+  replaceEach(replace: (text: LogText) => LogText): void {
+    this.whole = undefined;
+    this.texts = this.texts.map(replace);
   }
 
   charCodeAt(at: number): number {

@@ -1,5 +1,8 @@
 import * as l10n from '@vscode/l10n';
 import type { CheckOptions } from '../../audit/check/findings';
+import { LogSeries } from '../../audit/table/indexLog';
+import { systemClock } from '../../sources/clock';
+import { TextSpill } from '../../sources/files/textSpill';
 import { stringValue, type Command } from '../command';
 import { Complaints, type FileAccount } from '../complaints';
 import { fileStreamOption, filesMistake, sampleOption } from '../fileWords';
@@ -7,7 +10,7 @@ import { exitCodes } from '../exitCodes';
 import type { FileBatch } from '../input/eventBatch';
 import { namedLogs } from '../input/logFile';
 import { writeAll, type Io } from '../io';
-import { readingProgress } from '../progress';
+import { eventWords, Progress, readingProgress } from '../progress';
 import { reportedRows } from '../where/reportedRows';
 import { whereOption } from '../where/whereOption';
 import { CheckedStream, type PlacedFinding } from './checkedStream';
@@ -56,6 +59,8 @@ export const check: Command = {
     const said = stringValue(words, 'stream');
     const logs = await namedLogs(words.words, io, said, complaints);
     const progress = await readingProgress(io, logs);
+    const spill = new TextSpill();
+    const series = new LogSeries();
     for (const log of logs) {
       const { name } = log;
       complaints.begin(name);
@@ -63,6 +68,7 @@ export const check: Command = {
         for await (const batch of log.batches()) {
           complaints.read(name, batch);
           progress(batch);
+          spill.add(batch.log.content);
           for (const stream of deal(batch, streams, name)) {
             stream.isKnown &&= batch.isNamed || (said !== undefined && stream.name === said);
           }
@@ -72,14 +78,20 @@ export const check: Command = {
       }
     }
     const isReported = reportedRows(words, [...streams.values()], io);
+    const checking = new Progress(io, systemClock, eventWords);
+    const { events } = complaints;
+    let checked = 0;
     const findings = [...streams.values()].flatMap((stream) => {
+      checking.reached(checked, checked / events);
+      checked += stream.length;
       try {
-        return stream.check(options, isReported);
+        return stream.check(options, series, isReported);
       } catch (error) {
         complaints.changed(error);
         return [];
       }
     });
+    spill.close();
     const files = complaints.accounts;
     await writeAll(io, report(stringValue(words, 'format'), findings, files, io));
     // Where text is no event, one may have been damaged until it was none any more.

@@ -9,6 +9,8 @@ import { assertMemory } from '../memory';
 import { joinedLog } from '../../audit/table/joinedLog';
 import { lastAtOrBefore } from '../../audit/text/chainedText';
 import { JoinedTexts } from '../../audit/table/joinedTexts';
+import type { LogSeries } from '../../audit/table/indexLog';
+import { TextSpill } from '../../sources/files/textSpill';
 
 /** A finding with the place of its event in the file that holds it. */
 export interface PlacedFinding {
@@ -18,6 +20,8 @@ export interface PlacedFinding {
   /** The number as printed, for a place that a person understands. */
   readonly sequence: bigint | undefined;
 }
+
+type ReportedRows = (log: AuditLog, stream: string | undefined) => ReadonlySet<number>;
 
 interface Piece {
   readonly batch: FileBatch;
@@ -44,6 +48,11 @@ export class CheckedStream {
     else this.pieces.push({ batch, rows: [row] });
   }
 
+  /** How many events it has. */
+  get length(): number {
+    return this.pieces.reduce((sum, { batch, rows }) => sum + (rows ?? batch).length, 0);
+  }
+
   /** Unix µs of its last event; -Infinity where none has a time. */
   get last(): number {
     let latest = -Infinity;
@@ -59,9 +68,22 @@ export class CheckedStream {
   /** @param reported the rows whose findings are told; left out: all */
   check(
     options: CheckOptions,
-    reported?: (log: AuditLog, stream: string | undefined) => ReadonlySet<number>,
+    series: LogSeries,
+    reported?: ReportedRows,
   ): readonly PlacedFinding[] {
-    const { log, originOf: origin } = this.joined();
+    const spill = new TextSpill();
+    try {
+      return this.findingsOf(this.joined(series, spill), options, reported);
+    } finally {
+      spill.close();
+    }
+  }
+
+  private findingsOf(
+    { log, originOf: origin }: PlacedLog,
+    options: CheckOptions,
+    reported: ReportedRows | undefined,
+  ): readonly PlacedFinding[] {
     const oneStream = this.isKnown ? 'known' : 'assumed';
     const found = checkLog(log, { ...options, oneStream });
     const rows = found.length === 0 ? undefined : reported?.(log, this.name);
@@ -82,8 +104,8 @@ export class CheckedStream {
   }
 
   /** All of it as one log. Batches are read in place, however large they are. */
-  private joined(): PlacedLog {
-    const parts = this.pieces.map(logOf);
+  private joined(series: LogSeries, spill: TextSpill): PlacedLog {
+    const parts = this.pieces.map((piece) => logOf(piece, series, spill));
     let length = 0;
     const firstRows = parts.map(({ log }) => (length += log.length) - log.length);
     return {
@@ -125,9 +147,13 @@ interface PlacedLog {
   readonly originOf: (row: number) => EventOrigin;
 }
 
-function logOf({ batch, rows }: Piece): PlacedLog {
+function logOf({ batch, rows }: Piece, series: LogSeries, spill: TextSpill): PlacedLog {
   if (rows === undefined) return { log: batch.log, originOf: (row) => batch.origin(row) };
   assertMemory();
-  const texts = new JoinedTexts(rows.map((row) => batch.eventText(row)));
+  const texts = new JoinedTexts(
+    rows.map((row) => batch.eventText(row)),
+    series,
+  );
+  spill.add(texts.log.content);
   return { log: texts.log, originOf: (row) => batch.origin(rows[texts.textOf(row)] ?? 0) };
 }

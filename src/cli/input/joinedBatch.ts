@@ -1,5 +1,6 @@
 import type { LogEvent } from '../../audit/event/auditEvent';
 import type { EventOrigin } from '../../audit/export/exportedEvent';
+import { lastAtOrBefore } from '../../audit/text/chainedText';
 import type { Between, EventBatch } from './eventBatch';
 
 /** Batches of one file as one, in an order of our own. */
@@ -58,15 +59,9 @@ export class JoinedBatch implements EventBatch {
 
   private at<Value>(row: number, value: (batch: EventBatch, row: number) => Value): Value {
     const joined = this.rows?.[row] ?? row;
-    let low = 0;
-    let high = this.firsts.length - 1;
-    while (low < high) {
-      const middle = (low + high + 1) >>> 1;
-      if ((this.firsts[middle] ?? 0) <= joined) low = middle;
-      else high = middle - 1;
-    }
-    const batch = this.batches[low];
+    const index = lastAtOrBefore(this.firsts, joined);
+    const batch = this.batches[index];
     if (batch === undefined) throw new RangeError(`no event ${row} of ${this.length}`);
-    return value(batch, joined - (this.firsts[low] ?? 0));
+    return value(batch, joined - (this.firsts[index] ?? 0));
   }
 }

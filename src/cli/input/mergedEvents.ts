@@ -1,4 +1,5 @@
 import { replaced } from '../../sources/files/fileBytes';
+import { TextSpill } from '../../sources/files/textSpill';
 import { Cursor, CursorHeap, type EventRun } from './cursor';
 import type { EventBatch, FileBatch } from './eventBatch';
 import { JoinedBatch } from './joinedBatch';
@@ -21,19 +22,27 @@ const mostRuns = 1000;
  * The events of several files by time, then stream, then sequence number; what is equal in all of them
  * stays in the order of the files. An event without a time stays behind the one before it.
  *
- * Each file is looked through once before, which tells whether it is in this order already. Of a log as an HSM writes
- * it columns are in memory, not text; of other forms that are not in order all of it.
+ * Each file is looked through once before, which tells whether it is in this order already. Of a pipe, and of a file
+ * that is not in order, the columns stay in memory, not the text.
  */
 export async function* mergedEvents(
   files: readonly LogFile[],
   watcher: MergeWatcher,
 ): AsyncGenerator<readonly EventRun[], void, undefined> {
-  const cursors: Cursor[] = [];
-  for (const file of files) {
-    const { least, open } = await lookThrough(file, watcher);
-    if (least !== undefined) cursors.push(new Cursor(least, cursors.length, open()));
+  const spill = new TextSpill();
+  try {
+    const cursors: Cursor[] = [];
+    for (const file of files) {
+      const { least, open } = await lookThrough(file, watcher, spill);
+      if (least !== undefined) cursors.push(new Cursor(least, cursors.length, open()));
+    }
+    yield* runsOf(new CursorHeap(cursors));
+  } finally {
+    spill.close();
   }
-  const heap = new CursorHeap(cursors);
+}
+
+async function* runsOf(heap: CursorHeap): AsyncGenerator<readonly EventRun[], void, undefined> {
   // Most runs are short: to wait for each would take longer than to print it.
   let runs: EventRun[] = [];
   for (let cursor = heap.least; cursor !== undefined; cursor = heap.least) {
@@ -56,8 +65,16 @@ interface Looked {
 }
 
 /** Finds out what is in a file and whether it is in order. */
-async function lookThrough(file: LogFile, watcher: MergeWatcher): Promise<Looked> {
+async function lookThrough(
+  file: LogFile,
+  watcher: MergeWatcher,
+  spill: TextSpill,
+): Promise<Looked> {
   const kept: EventBatch[] = [];
+  const keep = (batch: FileBatch): void => {
+    spill.add(batch.log.content);
+    kept.push(batch);
+  };
   let least: OrderKey | undefined;
   let key = beforeAll;
   let isOrdered = true;
@@ -67,7 +84,7 @@ async function lookThrough(file: LogFile, watcher: MergeWatcher): Promise<Looked
     for await (const batch of file.batches()) {
       watcher.looked(file, batch);
       length += batch.length;
-      if (file.isOnce) kept.push(batch);
+      if (file.isOnce) keep(batch);
       for (let row = 0; row < batch.length; row++) {
         const next = orderKey(batch, row, key);
         if (compareKeys(next, key) < 0) isOrdered = false;
@@ -80,9 +97,8 @@ async function lookThrough(file: LogFile, watcher: MergeWatcher): Promise<Looked
     watcher.failed(file, error);
   }
   async function* ordered(): AsyncGenerator<EventBatch, void, undefined> {
-    const batches = file.isOnce ? kept : [];
-    if (!file.isOnce) for await (const batch of file.batches()) batches.push(batch);
-    yield new JoinedBatch(batches, rowsByTime(new JoinedBatch(batches)));
+    if (!file.isOnce) for await (const batch of file.batches()) keep(batch);
+    yield new JoinedBatch(kept, rowsByTime(new JoinedBatch(kept)));
   }
   async function* open(): AsyncGenerator<EventBatch, void, undefined> {
     let left = length;
@@ -97,5 +113,9 @@ async function lookThrough(file: LogFile, watcher: MergeWatcher): Promise<Looked
       if (!isBroken) watcher.failed(file, error);
     }
   }
-  return { least, open };
+  // A copy, as the key of a row keeps its batch in memory.
+  return {
+    least: least && { time: least.time, stream: least.stream, sequence: least.sequence },
+    open,
+  };
 }

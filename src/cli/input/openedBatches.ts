@@ -2,10 +2,13 @@ import type { EventRecord } from '../../audit/containers/container';
 import type { Reading } from '../../audit/containers/account/reading';
 import { damageNotes } from '../../audit/containers/account/readingNotes';
 import type { EventOrigin } from '../../audit/export/exportedEvent';
+import { LogSeries } from '../../audit/table/indexLog';
+import { JoinedTexts } from '../../audit/table/joinedTexts';
 import type { OpenedLog } from '../../sources/files/openLog';
 import type { FileBatch } from './eventBatch';
 import { IndexedBatch } from './indexedBatch';
 import { RecordBatch } from './recordBatch';
+import { RecordColumns, StreamNames } from './recordColumns';
 
 /** Parts of a file that could not be read. All else of it was. */
 export class DamagedFile extends Error {
@@ -57,8 +60,10 @@ function tellDamage(reading: Reading): void {
   if (notes.length > 0) throw new DamagedFile(notes);
 }
 
-/** How much of what is no event has been passed on. */
+/** Makes the batches of a file, and knows how much of what is no event they have passed on. */
 class Account {
+  private readonly series = new LogSeries();
+  private readonly streams = new StreamNames();
   private bytes = 0;
   private texts = 0;
   private places = 0;
@@ -76,7 +81,11 @@ class Account {
     names: Pick<EventOrigin, 'stream' | 'cluster'>,
   ): RecordBatch {
     const { foreign, foreignCount, foreignBytes, skippedCount } = this.reading;
-    const batch = new RecordBatch(path, records, names, {
+    const texts = new JoinedTexts(
+      records.map(({ message }) => message),
+      this.series,
+    );
+    const batch = new RecordBatch(path, texts, new RecordColumns(records, this.streams), names, {
       foreign: foreign.slice(this.texts),
       places: foreignCount - this.places,
       bytes: foreignBytes - this.bytes,

@@ -1,11 +1,11 @@
-import type { EventRecord } from '../../audit/containers/container';
 import type { WritableEvents } from '../../audit/print/eventWriter';
 import { TextBytes } from '../../audit/scan/logBytes';
 import type { ForeignText } from '../../audit/containers/account/reading';
 import type { EventOrigin } from '../../audit/export/exportedEvent';
 import type { Between, FileBatch } from './eventBatch';
-import { JoinedTexts } from '../../audit/table/joinedTexts';
+import type { JoinedTexts } from '../../audit/table/joinedTexts';
 import { LogBatch } from './logBatch';
+import type { RecordColumns } from './recordColumns';
 
 /** What stands among the events of a batch and is none. */
 export interface AmongRecords {
@@ -29,32 +29,22 @@ export class RecordBatch extends LogBatch implements FileBatch {
   readonly isOneStream: boolean;
   readonly own: WritableEvents | undefined;
   readonly isNamed: boolean;
-  private readonly texts: JoinedTexts;
 
   constructor(
     private readonly file: string,
-    private readonly records: readonly EventRecord[],
+    private readonly texts: JoinedTexts,
+    private readonly records: RecordColumns,
     private readonly names: Pick<EventOrigin, 'stream' | 'cluster'>,
     among: AmongRecords,
   ) {
-    const texts = new JoinedTexts(records.map(({ message }) => message));
     super(texts.log);
-    this.texts = texts;
-    this.bytes = records.reduce(
-      (sum, { message, source }) => sum + (source?.length ?? Buffer.byteLength(message)),
-      among.bytes,
-    );
+    this.bytes = records.bytes + among.bytes;
     this.bytesBetween = among.bytes;
     this.placesBetween = among.places;
     this.skipped = among.skipped;
-    this.isOneStream = records.every(({ stream }) => stream === records[0]?.stream);
-    this.isNamed = records.every(({ stream }) => stream !== undefined);
-    const [first] = records;
-    const areAlike = records.every(
-      ({ cluster, source }) =>
-        cluster === first?.cluster && (source === undefined) === (first?.source === undefined),
-    );
-    if (this.isOneStream && areAlike) {
+    this.isOneStream = records.isOneStream;
+    this.isNamed = records.isNamed;
+    if (records.areAlike) {
       this.own = {
         table: this.log.table,
         bytes: new TextBytes(this.log.content),
@@ -75,31 +65,23 @@ export class RecordBatch extends LogBatch implements FileBatch {
     let high = this.length;
     while (low < high) {
       const middle = (low + high) >>> 1;
-      if ((this.record(middle)?.source?.offset ?? -1) > offset) high = middle;
+      if (this.records.offsetOf(this.texts.textOf(middle)) > offset) high = middle;
       else low = middle + 1;
     }
     return low;
   }
 
-  /** The record that holds the row's event: as a rule the one of the same number. */
-  private record(row: number): EventRecord | undefined {
-    return this.records[this.texts.textOf(row)];
-  }
-
   stream(row: number): string | undefined {
-    return this.record(row)?.stream ?? this.names.stream;
+    return this.records.namesOf(this.texts.textOf(row))?.stream ?? this.names.stream;
   }
 
   origin(row: number): EventOrigin {
-    const record = this.record(row);
-    const source = record?.source;
+    const record = this.texts.textOf(row);
+    const names = this.records.namesOf(record);
     return {
-      cluster: record?.cluster ?? this.names.cluster,
-      stream: this.stream(row),
-      source: {
-        file: this.file,
-        ...(source ?? { record: record?.record ?? row }),
-      },
+      cluster: names?.cluster ?? this.names.cluster,
+      stream: names?.stream ?? this.names.stream,
+      source: this.records.sourceOf(record, this.file),
     };
   }
 }

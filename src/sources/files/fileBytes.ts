@@ -90,7 +90,7 @@ export class ReopenedBytes extends FileBytes {
     const wanted = Math.min(length, this.size);
     const { length: known } = this.begin;
     if (known < wanted) {
-      const bytes = new Uint8Array(wanted);
+      const bytes = Buffer.allocUnsafe(wanted);
       bytes.set(this.begin);
       this.fill(bytes.subarray(known), known);
       this.begin = bytes;

@@ -3,14 +3,16 @@ import type { LogText } from '../../audit/text/logText';
 
 /** How much is read at once, at first and at most: events are mostly looked at in their order. */
 const firstBytes = 1 << 11;
-const windowBytes = 1 << 18;
+const windowBytes = 1 << 15;
 
 /** More than that is not read by way of it. */
 const fewBytes = 1 << 14;
 
+const noBytes = Buffer.alloc(0);
+
 /** A stretch of the file that is in memory. */
 class Window {
-  private buffer = Buffer.alloc(0);
+  private buffer = noBytes;
   private start = 0;
   private end = 0;
 
@@ -38,7 +40,8 @@ class Window {
 
   copy(target: Uint8Array, start: number): void {
     const from = start - this.start;
-    target.set(this.buffer.subarray(from, from + target.length));
+    // A plain view is made several times faster than a Buffer.
+    target.set(new Uint8Array(this.buffer.buffer, this.buffer.byteOffset + from, target.length));
   }
 
   text(start: number, end: number): string {
@@ -56,9 +59,19 @@ export class FileText implements LogText {
 
   /** @param length of the file in bytes */
   constructor(
-    private readonly bytes: LogBytes,
+    private source: LogBytes,
     readonly length: number,
   ) {}
+
+  get bytes(): LogBytes {
+    return this.source;
+  }
+
+  /** Reads the same bytes from another place from now on. */
+  readFrom(source: LogBytes): void {
+    this.source = source;
+    this.used = this.other = undefined;
+  }
 
   /** The byte at a place. Text is looked through for ASCII only. */
   charCodeAt(at: number): number {
@@ -70,7 +83,7 @@ export class FileText implements LogText {
     if (to <= start) return '';
     if (to - start <= windowBytes) return this.window(start, to).text(start, to);
     const long = Buffer.allocUnsafe(to - start);
-    this.bytes.fill(long, start);
+    this.source.fill(long, start);
     return long.toString();
   }
 
@@ -81,7 +94,7 @@ export class FileText implements LogText {
   /** The bytes of one event or of many. */
   fill(target: Uint8Array, offset: number): number {
     const end = offset + target.length;
-    if (target.length > fewBytes) return this.bytes.fill(target, offset);
+    if (target.length > fewBytes) return this.source.fill(target, offset);
     this.window(offset, end).copy(target, offset);
     return target.length;
   }
@@ -92,7 +105,7 @@ export class FileText implements LogText {
     const next = this.other ?? new Window();
     if (!next.has(start, end)) {
       const size = Math.max(end - start, next.sizeAt(start), used?.sizeAt(start) ?? 0);
-      next.moveTo(start, Math.min(this.length, start + size), this.bytes);
+      next.moveTo(start, Math.min(this.length, start + size), this.source);
     }
     this.other = used;
     return (this.used = next);

@@ -29,7 +29,9 @@ export const defaultLimits: GunzipLimits = {
 const inputBytes = 1 << 14;
 
 /** How much is unpacked at a time: more calls of the library for less take three times as long. */
-const outputBytes = 1 << 16;
+const outputBytes = 1 << 18;
+/** Less where the input comes only once: at a fault the library drops what it unpacked last. */
+const outputBytesOnce = 1 << 16;
 
 /** Called with damage and its place among the compressed bytes. */
 export type OnDamage = (damage: Damage, offset: number) => void;
@@ -165,7 +167,7 @@ class Member {
   /** What is unpacked. Afterwards `damage` says what was wrong with it. */
   async *chunks(): AsyncGenerator<Uint8Array, void, undefined> {
     this.dataStart = this.input.offset;
-    const inflating = new Inflating();
+    const inflating = new Inflating(this.again === undefined ? outputBytesOnce : outputBytes);
     try {
       for (;;) {
         const some = await this.input.some(inputBytes);
@@ -231,7 +233,7 @@ class Member {
   private async *upToFault(sound: number): AsyncGenerator<Uint8Array, number, undefined> {
     const data = this.again?.(this.dataStart) ?? inOrder(this.kept);
     const input = new ByteQueue(data);
-    const inflating = new Inflating();
+    const inflating = new Inflating(outputBytes);
     let rest = this.length;
     try {
       for (let state = 'more'; state === 'more';) {
@@ -268,15 +270,13 @@ interface Inflated {
 
 /** Inflates piece by piece, and says at each how it went. */
 class Inflating {
-  private readonly inflate: InflateRaw = createInflateRaw({
-    flush: constants.Z_SYNC_FLUSH,
-    finishFlush: constants.Z_SYNC_FLUSH,
-    chunkSize: outputBytes,
-  });
+  private readonly inflate: InflateRaw;
   private output: Uint8Array[] = [];
   private settle: ((state: Inflated['state']) => void) | undefined;
 
-  constructor() {
+  constructor(chunkSize: number) {
+    const flush = constants.Z_SYNC_FLUSH;
+    this.inflate = createInflateRaw({ flush, finishFlush: flush, chunkSize });
     this.inflate.on('data', (chunk: Uint8Array) => this.output.push(chunk));
     this.inflate.on('end', () => this.settle?.('ended'));
     this.inflate.on('error', () => this.settle?.('damaged'));

@@ -2,12 +2,11 @@ import { joined } from '../../audit/containers/records/byteText';
 import { lastCertainStart } from '../../audit/scan/certainStart';
 import { MemoryBytes } from '../../audit/scan/logBytes';
 import { AuditLog } from '../../audit/table/auditLog';
-import { EventTable } from '../../audit/table/eventTable';
-import { indexBytes } from '../../audit/table/indexLog';
+import { indexBytes, LogSeries } from '../../audit/table/indexLog';
 import { FileText } from './fileText';
 
 /** About so many bytes are indexed at a time. */
-const partSize = 1 << 22;
+const partSize = 1 << 20;
 
 /** A part of a log whose bytes are in memory. Its places count from its beginning. */
 export interface ChunkPart {
@@ -31,6 +30,7 @@ export async function* indexedChunks(
   begin: number,
 ): AsyncGenerator<ChunkPart, void, undefined> {
   const least = isLive ? 1 : partSize;
+  const series = new LogSeries();
   let held: Uint8Array[] = [];
   let length = 0;
   let wanted = least;
@@ -39,11 +39,12 @@ export async function* indexedChunks(
   const part = (content: Uint8Array): ChunkPart => {
     const bytes = new MemoryBytes(content);
     const size = content.length;
-    const table = indexBytes(bytes, size, { table: new EventTable(), offset: 0, line: 0 });
+    const table = indexBytes(bytes, size, { series });
     const text = new FileText(bytes, size);
     const its = { log: new AuditLog(text, table), bytes: text, size, from, line };
     from += size;
-    line += lineEnds(content);
+    const last = table.length - 1;
+    line += table.line(last) + lineEnds(content.subarray(table.start(last)));
     return its;
   };
   for await (const chunk of chunks) {

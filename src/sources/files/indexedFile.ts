@@ -6,12 +6,13 @@ import { MemoryBytes } from '../../audit/scan/logBytes';
 import { TablePiece } from '../../audit/scan/tablePiece';
 import { AuditLog } from '../../audit/table/auditLog';
 import { EventTable } from '../../audit/table/eventTable';
-import { indexBytes } from '../../audit/table/indexLog';
+import { indexBytes, type LogSeries } from '../../audit/table/indexLog';
 import { BytesFrom, ReopenedBytes } from './fileBytes';
 import { FileIndexing, type IndexingOptions } from './fileIndexing';
 import { FileText } from './fileText';
+import { isGzip } from './gunzip';
 import { isRawLog } from './rawLog';
-import { encodingSample, textEncoding, type TextEncoding } from './textEncoding';
+import { textEncoding, type TextEncoding } from './textEncoding';
 
 /**
  * A log file on disk, indexed: the columns of all its events, and their text where it is looked at. Places are bytes of
@@ -53,6 +54,8 @@ export interface IndexOptions {
   readonly workers?: number;
   /** About how many bytes a thread takes at a time; left out: what is fastest. */
   readonly partSize?: number;
+  /** For a caller that reads many small files. */
+  readonly series?: LogSeries;
 }
 
 /** So much of a file is kept in memory, where thousands of them are read together. */
@@ -99,14 +102,16 @@ export function openRawFile(
   // Thousands of small files are read one after the other: what waits for the file system's threads takes ten times as long.
   const bytes = new ReopenedBytes(openSync(path, 'r'), path);
   try {
-    // A small file is indexed once, to recognise it and to read it.
-    const small = bytes.size < headLength ? loaded(bytes, options) : undefined;
-    if (isRawLog(bytes.head(headLength), small?.log?.table)) {
-      return {
-        whole: (onProgress) =>
-          indexedWhole(bytes, { ...options, ...(onProgress && { onProgress }) }, small),
-        parts: () => indexedParts(bytes, options, small),
-      };
+    if (!isGzip(bytes.head(headLength))) {
+      // A small file is indexed once, to recognise it and to read it.
+      const small = bytes.size < headLength ? loaded(bytes, options) : undefined;
+      if (isRawLog(bytes.head(headLength), small?.log?.table)) {
+        return {
+          whole: (onProgress) =>
+            indexedWhole(bytes, { ...options, ...(onProgress && { onProgress }) }, small),
+          parts: () => indexedParts(bytes, options, small),
+        };
+      }
     }
   } catch (error) {
     bytes.close();
@@ -188,13 +193,13 @@ function indexingOptions({ workers, signal, partSize }: IndexOptions): IndexingO
 type Loaded =
   IndexedFile | { readonly size: number; readonly mark: number; readonly log?: undefined };
 
-function loaded(bytes: ReopenedBytes, { partSize }: IndexOptions): Loaded {
+function loaded(bytes: ReopenedBytes, { partSize, series }: IndexOptions): Loaded {
   const { path, size } = bytes;
-  const { name, mark } = textEncoding(bytes.head(encodingSample));
+  const { name, mark } = textEncoding(bytes.head(headLength));
   if (name === 'utf-8' && (size > mostInMemory || partSize !== undefined)) return { size, mark };
   const content = bytes.head(size);
   bytes.close();
-  return loadedFile({ path, size, mark, from: 0, line: 0 }, content, name);
+  return loadedFile({ path, size, mark, from: 0, line: 0 }, content, name, series);
 }
 
 type About = Pick<IndexedFile, 'path' | 'size' | 'mark' | 'from' | 'line'>;
@@ -226,13 +231,14 @@ function loadedFile(
   about: About,
   content: Uint8Array,
   encoding: TextEncoding['name'],
+  series: LogSeries | undefined,
 ): IndexedFile {
   const { size, mark } = about;
   if (encoding !== 'utf-8') {
     return indexedFile(about, AuditLog.of(new TextDecoder(encoding).decode(content)), closed);
   }
   const bytes = new MemoryBytes(content);
-  const table = indexBytes(bytes, size, { table: new EventTable(), offset: mark, line: 0 });
+  const table = indexBytes(bytes, size, { offset: mark, series });
   return indexedFile(about, new AuditLog(new FileText(bytes, size), table), closed);
 }
 

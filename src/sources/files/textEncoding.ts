@@ -26,7 +26,7 @@ export function textEncoding(head: Uint8Array): TextEncoding {
 /** ASCII in UTF-16: every second byte is 0, the others are not. */
 function unmarked(sample: Uint8Array): TextEncoding['name'] {
   const half = Math.floor(sample.length / 2);
-  if (half < 4) return 'utf-8';
+  if (half < 4 || !sample.includes(0)) return 'utf-8';
   const zeroes = (from: number): number =>
     sample.filter((byte, at) => at % 2 === from && byte === 0).length;
   const [even, odd] = [zeroes(0), zeroes(1)];

@@ -1,0 +1,94 @@
+import { closeSync, openSync, unlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { MemoryBytes, type LogBytes } from '../../audit/scan/logBytes';
+import { ChainedText } from '../../audit/text/chainedText';
+import type { LogText } from '../../audit/text/logText';
+import { BytesFrom, FileBytes } from './fileBytes';
+import { FileText } from './fileText';
+
+/** A shorter text takes less memory than the objects around it. */
+const shortest = 1024;
+
+/**
+ * Moves the text of logs out of memory into a temporary file, from which they read it on demand. Only this user can read
+ * the file, and it has no name by the time it is written, so nothing is left however the process ends.
+ */
+export class TextSpill {
+  private file: FileBytes | undefined;
+  private size = 0;
+
+  /** @param room how many bytes of text stay in memory before the file is made */
+  constructor(private room = 16 << 20) {}
+
+  /** Takes the text of a log that is kept. One that is read from a file stays as it is. */
+  add(text: LogText): void {
+    if (text instanceof FileText && text.bytes instanceof MemoryBytes) {
+      if (!this.stays(text)) text.readFrom(this.written(text.bytes.bytes) ?? text.bytes);
+    } else if (text instanceof ChainedText && !this.stays(text)) {
+      text.replaceEach((part) => (typeof part === 'string' ? this.writtenString(part) : part));
+    }
+  }
+
+  /** Frees the file. The texts in it cannot be read afterwards. */
+  close(): void {
+    if (this.file !== undefined) closeSync(this.file.descriptor);
+    this.file = undefined;
+  }
+
+  private stays({ length }: LogText): boolean {
+    this.room -= length;
+    return this.room >= 0 || length < shortest;
+  }
+
+  private writtenString(text: string): LogText {
+    const encoding = /[^\0-\xff]/.test(text) ? 'utf16le' : 'latin1';
+    const bytes = this.written(Buffer.from(text, encoding));
+    return bytes === undefined ? text : new SpilledString(bytes, text.length, encoding);
+  }
+
+  private written(bytes: Uint8Array): LogBytes | undefined {
+    if (this.room === Infinity) return undefined;
+    try {
+      this.file ??= namelessFile();
+      writeFileSync(this.file.descriptor, bytes);
+    } catch {
+      // The disk is full or read-only, as in many containers: the rest stays in memory.
+      this.room = Infinity;
+      return undefined;
+    }
+    this.size += bytes.length;
+    return new BytesFrom(this.file, this.size - bytes.length);
+  }
+}
+
+function namelessFile(): FileBytes {
+  const path = join(tmpdir(), `cloudhsm-logs-${crypto.randomUUID()}`);
+  const descriptor = openSync(path, 'wx+', 0o600);
+  unlinkSync(path);
+  return new FileBytes(descriptor);
+}
+
+/** A string in an encoding of fixed width, so that its offsets stay the same. */
+class SpilledString implements LogText {
+  constructor(
+    private readonly bytes: LogBytes,
+    readonly length: number,
+    private readonly encoding: 'latin1' | 'utf16le',
+  ) {}
+
+  charCodeAt(at: number): number {
+    return at < 0 ? NaN : this.slice(at, at + 1).charCodeAt(0);
+  }
+
+  slice(start = 0, end = this.length): string {
+    const width = this.encoding === 'latin1' ? 1 : 2;
+    const part = Buffer.allocUnsafe(width * Math.max(0, Math.min(end, this.length) - start));
+    this.bytes.fill(part, width * start);
+    return part.toString(this.encoding);
+  }
+
+  toString(): string {
+    return this.slice();
+  }
+}
