@@ -194,14 +194,16 @@ const beforeNumber = /(?:[^"] : |\\t: |\t: | \()(?:0x)?$/;
 function recordParts(record: string): readonly TemplatePart[] {
   const parts: TemplatePart[] = [];
   let fixed = 0;
-  const hasMessage = messageStart.test(record);
+  const message = record.search(messageStart);
   for (const { 0: value, index, ...found } of record.matchAll(anyValue)) {
     // A message is copied whatever its numbers are. Elsewhere 0 may mean success, or no key.
     const isCopied =
-      hasMessage && /^\d{1,8}$/.test(value) && beforeNumber.test(record.slice(fixed, index));
+      message >= 0 && /^\d{1,8}$/.test(value) && beforeNumber.test(record.slice(fixed, index));
     if (value === '0' && !isCopied) continue;
     const [hole] = values.find((_, at) => found[at + 1] !== undefined) ?? ['digits'];
-    const next = hole === 'digits' ? numbered(Hole.digits, value.length) : Hole[hole];
+    // The message has the same place in all records of a template.
+    const hasWidth = hole === 'digits' || (hole === 'decimal' && index < message);
+    const next = hasWidth ? numbered(Hole.digits, value.length) : Hole[hole];
     parts.push({ text: record.slice(fixed, index), next: isCopied ? Hole.hex : next });
     fixed = index + value.length;
   }

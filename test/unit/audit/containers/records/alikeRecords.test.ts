@@ -61,6 +61,13 @@ const forms: readonly Form[] = [
       : line;
   }),
   {
+    title: 'JSON lines with a short number before the message',
+    write: (events) =>
+      events
+        .map(({ message }, index) => `${JSON.stringify({ timestamp: 9900 + index, message })}\n`)
+        .join(''),
+  },
+  {
     title: 'flat JSON of a forwarder',
     write: (events) => events.map((event) => `${JSON.stringify(flatObject(event))}\n`).join(''),
   },
