@@ -6,7 +6,7 @@
  * AssemblyScript, compiled by scripts/assembly.mjs. Nothing is allocated; `src/audit/print/printMemory.ts` looks
  * at the same places.
  */
-import { digitCount, eightDigits } from './text';
+import { digitCount, eightDigits, putNumber } from './text';
 import { noTime, printedTime } from './times';
 
 /** 16 bytes of ones, then 16 of zeros. */
@@ -274,33 +274,6 @@ function sharedParts(last: usize, next: usize): usize {
   while (count > 0 && load<u32>(last + 4 * count, 4) != load<u32>(next + 4 * count, 4)) count--;
   // A later part has overwritten what was noted of the time.
   return count < timeParts ? 0 : count;
-}
-
-/** Writes a number in so many digits. */
-// @ts-ignore: decorator
-@inline
-function putDigits(at: usize, number: u32, count: usize): void {
-  for (let place = at + count; place > at; ) {
-    const less = number / 10;
-    store<u8>(--place, u8(0x30 + number - less * 10));
-    number = less;
-  }
-}
-
-/** Writes a number. @returns the place behind it */
-function putNumber(at: usize, number: u64): usize {
-  // Division of 64 bits is slow.
-  if (number >= 1_000_000_000) {
-    const high = number / 1_000_000_000;
-    at = putNumber(at, high);
-    putDigits(at, u32(number - high * 1_000_000_000), 9);
-    return at + 9;
-  }
-  const small = u32(number);
-  let count: usize = 1;
-  for (let more: u32 = 10; count < 9 && small >= more; more *= 10) count++;
-  putDigits(at, small, count);
-  return at + count;
 }
 
 /** `03/12/26 03:12:07.140812` as `2026-03-12T03:12:07.140812Z`. */

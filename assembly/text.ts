@@ -147,3 +147,28 @@ export function lineEnds(at: usize): u32 {
     (i8x16.bitmask(i8x16.eq(v128.load(at, 16), newLine)) << 16)
   );
 }
+
+/** The values of the eight digits of a number, the first one in the lowest byte. */
+// @ts-ignore: decorator
+@inline
+function digitsOf(number: u32): u64 {
+  const fours = u64(number / 10000) | (u64(number % 10000) << 32);
+  const hundreds = ((fours * 10486) >> 20) & 0x0000007f0000007f;
+  const twos = hundreds | ((fours - 100 * hundreds) << 16);
+  const tens = ((twos * 103) >> 10) & 0x000f000f000f000f;
+  return tens | ((twos - 10 * tens) << 8);
+}
+
+/** Writes a number below 10^16, and up to seven bytes behind it. @returns the place behind the number */
+export function putNumber(at: usize, number: u64): usize {
+  const zeros: u64 = 0x3030303030303030;
+  const high = number < 100_000_000 ? 0 : number / 100_000_000;
+  const low = u32(number - u64(high) * 100_000_000);
+  const first = digitsOf(high == 0 ? low : u32(high));
+  const leading = min<u64>(ctz(first) & ~7, 56);
+  store<u64>(at, (first | zeros) >> leading);
+  at += 8 - usize(leading >> 3);
+  if (high == 0) return at;
+  store<u64>(at, digitsOf(low) | zeros);
+  return at + 8;
+}

@@ -68,7 +68,7 @@ export class EventWriter {
   private readonly memory = new PrintMemory();
   private readonly tries = new Uint8Array(this.memory.groupTemplates.length);
   private readonly groupNumbers = new Map<string, number>();
-  private readonly groups = new WeakMap<WritableEvents, KnownGroups>();
+  private readonly groups = new WeakMap<WritableEvents, KnownGroups['known']>();
   private last: KnownGroups | undefined;
   private leftTries = firstTries;
   /** How much is in the memory's output. */
@@ -235,9 +235,9 @@ export class EventWriter {
   private groupOf(events: WritableEvents, facts: ShapeFacts | undefined): number {
     if (facts === undefined) return 0;
     if (this.last?.events !== events) {
-      this.last = this.groups.get(events);
-      if (this.last === undefined)
-        this.groups.set(events, (this.last = { events, known: new Map() }));
+      let known = this.groups.get(events);
+      if (known === undefined) this.groups.set(events, (known = new Map<ShapeFacts, number>()));
+      this.last = { events, known };
     }
     const { known } = this.last;
     let group = known.get(facts);

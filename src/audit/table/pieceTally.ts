@@ -22,22 +22,13 @@ export interface AlikeEvents {
  * they are asked for. The loops are functions of their own, which keeps them fast.
  */
 export class PieceTally {
-  readonly kinds: readonly AlikeEvents[];
   private range: TimeRange | undefined;
 
   constructor(
     private readonly piece: TablePiece,
     private readonly rows: number,
-  ) {
-    const { shapes, vocabulary } = piece;
-    if (byShape.length < 4 * vocabulary.room) byShape = new Int32Array(8 * vocabulary.room);
-    this.kinds = countShapes(piece, rows, byShape).map((at) => {
-      const number = shapes[at] ?? 0;
-      const events = byShape[4 * number] ?? 0;
-      byShape[4 * number] = 0;
-      return { shape: vocabulary.shape(number), at, events };
-    });
-  }
+    readonly kinds: readonly AlikeEvents[],
+  ) {}
 
   /** By the numbers of `Vocabulary.start`. */
   get starts(): readonly Pick<Tally, 'number' | 'events'>[] {
@@ -128,7 +119,7 @@ class Counter {
 /** Four numbers a shape: its events, whether they failed, and where their extras have the two names. */
 let byShape = new Int32Array(0);
 const counter = new Counter();
-const known = new WeakMap<TablePiece, PieceTally>();
+const known = new WeakMap<TablePiece, readonly AlikeEvents[]>();
 
 /**
  * Counts what is in a piece.
@@ -137,10 +128,20 @@ const known = new WeakMap<TablePiece, PieceTally>();
  */
 export function tallyOf(piece: TablePiece, rows: number): PieceTally {
   const before = rows === piece.rows ? known.get(piece) : undefined;
-  if (before !== undefined) return before;
-  const tally = new PieceTally(piece, rows);
-  if (rows === piece.rows) known.set(piece, tally);
-  return tally;
+  const kinds = before ?? kindsOf(piece, rows);
+  if (rows === piece.rows) known.set(piece, kinds);
+  return new PieceTally(piece, rows, kinds);
+}
+
+function kindsOf(piece: TablePiece, rows: number): readonly AlikeEvents[] {
+  const { shapes, vocabulary } = piece;
+  if (byShape.length < 4 * vocabulary.room) byShape = new Int32Array(8 * vocabulary.room);
+  return countShapes(piece, rows, byShape).map((at) => {
+    const number = shapes[at] ?? 0;
+    const events = byShape[4 * number] ?? 0;
+    byShape[4 * number] = 0;
+    return { shape: vocabulary.shape(number), at, events };
+  });
 }
 
 /** @returns where each shape stands first */
