@@ -35,33 +35,36 @@ import {
 } from './readableLogs';
 import { StreamLogs } from './streamLogs';
 
-/** So many characters of a searched time are read without asking: about 90,000 events. */
-const usualAllowance = 32_000_000;
-/** The first step back from the newest event, in ms: short, so that the first rows come at once. */
+/** Characters of a searched time range that are read without asking: about 90,000 events. */
+const defaultAllowance = 32_000_000;
+/**
+ * The first step back from the newest event, in ms. It is short so that the first rows appear
+ * quickly.
+ */
 const firstStep = 15 * 60_000;
-/** A step is at most so many times as long as the one before. */
+/** The largest factor by which a step grows. */
 const growth = 32;
-/** Events may reach CloudWatch so long after their time, in ms. */
+/** How late an event may reach CloudWatch, in ms. */
 const lateMs = 3_600_000;
-/** A search asks for new events where the last look is older than this, in ms. */
+/** A search fetches new events if the last read is older than this, in ms. */
 const freshMs = 60_000;
-/** Between two polls while no tab shows the tail, in ms. */
-const restingInterval = 30_000;
+/** The polling interval while no tab shows the tail, in ms. */
+const hiddenPollMs = 30_000;
 
-/** What outlasts a window. */
+/** State that survives a window reload. */
 export interface ClusterMemory {
-  /** The streams when they were last listed, by which the disk is read without a connection. */
+  /** The last listed streams, used to read the disk cache offline. */
   readonly streams?: readonly string[];
-  /** Characters of a searched time that are read. */
+  /** How many characters of a searched time range to read. */
   readonly allowance?: number;
-  /** The terms of searches that someone has asked CloudWatch for. */
+  /** The terms of searches that the user sent to CloudWatch. */
   readonly asked?: readonly string[];
 }
 
 export interface ClusterLogsHost {
   readonly cluster: Cluster;
   readonly source: () => LogSource;
-  /** Reads ranges by way of what is kept on disk. */
+  /** Reads ranges through the disk cache. */
   readonly read: (options: Omit<RangeReadOptions, 'key'>) => Promise<RangeRead>;
   readonly memory: { get(): ClusterMemory; update(change: ClusterMemory): void };
   readonly clock: Clock;
@@ -72,24 +75,26 @@ export interface ClusterLogsHost {
 /** One call of `read`. */
 interface Run {
   readonly streams: readonly LogStream[];
-  readonly tell: Tell;
+  readonly onRead: Tell;
   readonly signal: AbortSignal;
 }
 
 /**
- * The events of all streams of a cluster. The time of a search is read from its end backwards, up to an allowance;
- * CloudWatch searches the rest, and `notes` says what is left.
+ * The events of all streams of a cluster. A search's time range is read backwards from its end, up
+ * to an allowance. CloudWatch searches the rest, and `notes` reports what remains unread.
  */
 export class ClusterLogs implements ReadableLogs {
   readonly canFetch = true;
   private readonly logs = new StreamLogs();
-  /** What was read of all streams. An open end reaches to `readAt`. */
+  /** The ranges read from all streams. An open range ends at `readAt`. */
   private covered: readonly TimeRange[] = [];
   private readAt: number | undefined;
   private allowance: number;
-  /** What CloudWatch has searched, by the terms of the search. An entry also says that someone wants it. */
+  /**
+   * The ranges that CloudWatch has searched, by search terms. An empty entry is a pending request.
+   */
   private readonly searched = new Map<string, readonly TimeRange[]>();
-  /** Searches that found too much. */
+  /** Searches that hit the result limit. */
   private readonly capped = new Set<string>();
   private readonly gaps: (TimeRange & { readonly hsm: string })[] = [];
   private isGapEmpty = false;
@@ -97,7 +102,7 @@ export class ClusterLogs implements ReadableLogs {
   private following: Following | undefined;
 
   constructor(private readonly host: ClusterLogsHost) {
-    const { allowance = usualAllowance, asked = [] } = host.memory.get();
+    const { allowance = defaultAllowance, asked = [] } = host.memory.get();
     this.allowance = allowance;
     for (const terms of asked) this.searched.set(terms, []);
   }
@@ -107,7 +112,10 @@ export class ClusterLogs implements ReadableLogs {
     return uncovered(range, this.covered);
   }
 
-  /** A stream over the longest time around a range that was read without a break; undefined where the range has one. */
+  /**
+   * A stream's text for the contiguous read range that contains the given one; undefined if part of
+   * it is unread.
+   */
   unbroken(
     stream: string,
     { from, to }: TimeRange,
@@ -151,10 +159,10 @@ export class ClusterLogs implements ReadableLogs {
     ];
   }
 
-  async read(search: Search, tell: Tell, signal: AbortSignal): Promise<void> {
+  async read(search: Search, onRead: Tell, signal: AbortSignal): Promise<void> {
     this.isGapEmpty = false;
     try {
-      const run = { streams: await this.listStreams(search, signal), tell, signal };
+      const run = { streams: await this.listStreams(search, signal), onRead, signal };
       if (this.isStale) await this.readNewest(run);
       for (const { hsm, ...range } of [...this.gaps]) {
         const streams = run.streams.filter(({ name }) => name === hsm);
@@ -167,11 +175,11 @@ export class ClusterLogs implements ReadableLogs {
       await this.readBack(search, run);
       await this.searchUnread(search, run);
     } finally {
-      await this.publish(tell);
+      await this.publish(onRead);
     }
   }
 
-  async follow(audience: Audience, tell: Tell, signal: AbortSignal): Promise<void> {
+  async follow(audience: Audience, onRead: Tell, signal: AbortSignal): Promise<void> {
     const { cluster, source, clock, isActive } = this.host;
     const attention = new Attention(clock, () => audience.isShown() && isActive());
     const following: Following = (this.following = { audience });
@@ -181,14 +189,14 @@ export class ClusterLogs implements ReadableLogs {
         source: source(),
         cluster,
         since: (now) => (readAt ?? now) - lateMs,
-        interval: () => (audience.isShown() ? 0 : restingInterval),
+        interval: () => (audience.isShown() ? 0 : hiddenPollMs),
         whyNotLive: () => {
           attention.isAsked = audience.isAsked();
           return attention.whyNotLive;
         },
         onState: (state) => {
           following.state = state;
-          tell(this.soFar());
+          onRead(this.soFar());
         },
         clock,
         signal,
@@ -201,11 +209,11 @@ export class ClusterLogs implements ReadableLogs {
           if (isLate && fresh.has(event))
             following.late = { count: (following.late?.count ?? 0) + 1, last: event.timestamp };
         }
-        if (fresh.size > 0) await this.publish(tell);
+        if (fresh.size > 0) await this.publish(onRead);
       }
     } finally {
       if (this.following === following) this.following = undefined;
-      tell(this.soFar());
+      onRead(this.soFar());
     }
   }
 
@@ -215,7 +223,9 @@ export class ClusterLogs implements ReadableLogs {
     return this.isReloadWanted || (following === undefined && host.clock.now() - readAt > freshMs);
   }
 
-  /** What is read next: the time of the search, then the rest, which tells who was logged in. */
+  /**
+   * The next range to read: the searched time first, then the rest, which shows who was logged in.
+   */
   private nextPart({ time }: Search): TimeRange | undefined {
     for (const range of [searchedRange(time), allTime]) {
       const part = this.unread(range).at(-1);
@@ -236,7 +246,10 @@ export class ClusterLogs implements ReadableLogs {
     return this.unsearched(search).length === 0 ? 'all' : 'not yet';
   }
 
-  /** Without a filter pattern CloudWatch would send every event, so someone has to ask for that, unless the streams are quiet. */
+  /**
+   * Without a filter pattern CloudWatch returns every event, so the user must ask for that unless
+   * the streams are small.
+   */
   private partsToSearch(search: Search): readonly TimeRange[] {
     const { logs } = this.logs.indexed;
     const characters = logs.reduce(
@@ -250,7 +263,7 @@ export class ClusterLogs implements ReadableLogs {
     return isWanted && this.howSearched(search) === 'not yet' ? this.unsearched(search) : [];
   }
 
-  /** Where that fails, what is on the disk is shown with the error. */
+  /** If listing fails, loads the disk cache before it throws. */
   private async listStreams({ time }: Search, signal: AbortSignal): Promise<readonly LogStream[]> {
     const { cluster, memory, read } = this.host;
     const source = this.host.source();
@@ -282,7 +295,7 @@ export class ClusterLogs implements ReadableLogs {
     this.isReloadWanted = false;
   }
 
-  /** Reads in steps whose length follows how dense the log is. */
+  /** Reads in steps that adapt to the density of the log. */
   private async readBack(search: Search, run: Run): Promise<void> {
     let newest = run.streams.reduce(
       (last, { lastEventTime }) => Math.max(last, lastEventTime ?? this.host.clock.now()),
@@ -294,9 +307,9 @@ export class ClusterLogs implements ReadableLogs {
       const characters = await this.readRange({ from, to: part.to }, run);
       if (characters !== undefined) {
         step = Math.ceil(
-          step * Math.min(growth, Math.min(this.allowance, usualAllowance) / 2 / characters),
+          step * Math.min(growth, Math.min(this.allowance, defaultAllowance) / 2 / characters),
         );
-        await this.publish(run.tell);
+        await this.publish(run.onRead);
       } else if (step > 1) {
         step = Math.ceil(step / 8);
         newest = Math.max(newest, this.host.clock.now());
@@ -307,7 +320,7 @@ export class ClusterLogs implements ReadableLogs {
     }
   }
 
-  /** @returns how many characters came; undefined where the range holds too much for one step */
+  /** @returns the number of new characters; undefined if the range is too large for one step */
   private async readRange(range: TimeRange, run: Run): Promise<number | undefined> {
     const begun = this.host.clock.now();
     const read = await this.fetch({ range }, run);
@@ -329,7 +342,7 @@ export class ClusterLogs implements ReadableLogs {
 
   private async fetch(
     asked: Pick<RangeReadOptions, 'range' | 'again'>,
-    { streams, tell, signal }: Run,
+    { streams, onRead, signal }: Run,
   ): Promise<readonly StreamRead[]> {
     const { clock, read } = this.host;
     const source = this.host.source();
@@ -345,7 +358,7 @@ export class ClusterLogs implements ReadableLogs {
             sum.pages += pages - before.pages;
             before = { events, pages };
             const seconds = (clock.now() - begun) / 1000;
-            if (seconds > 1) tell(this.soFar(readingWords(sum, seconds, source.pace)));
+            if (seconds > 1) onRead(this.soFar(readingWords(sum, seconds, source.pace)));
           };
           return {
             name: stream.name,
@@ -357,12 +370,12 @@ export class ClusterLogs implements ReadableLogs {
     return all;
   }
 
-  private async searchUnread(search: Search, { streams, tell, signal }: Run): Promise<void> {
+  private async searchUnread(search: Search, { streams, onRead, signal }: Run): Promise<void> {
     const parts = this.partsToSearch(search);
     if (parts.length === 0) return;
     const { cluster, source, clock } = this.host;
     const onProgress = ({ found }: SearchProgress): void =>
-      tell(this.soFar(l10n.t('Searching CloudWatch: {0} found', found)));
+      onRead(this.soFar(l10n.t('Searching CloudWatch: {0} found', found)));
     const names = streams.flatMap(({ name }) => (mayFindIn(search, name) ? name : []));
     const { events, unread, failure, isCapped } = await searchLogs(
       source(),
@@ -386,7 +399,7 @@ export class ClusterLogs implements ReadableLogs {
     if (failure !== undefined) throw failure;
   }
 
-  /** @returns how many characters are new */
+  /** @returns the number of new characters */
   private take(read: readonly StreamRead[]): number {
     return read
       .flatMap(({ name, events }) => this.logs.add(name, events))
@@ -405,16 +418,16 @@ export class ClusterLogs implements ReadableLogs {
     );
   }
 
-  private async publish(tell: Tell): Promise<void> {
+  private async publish(onRead: Tell): Promise<void> {
     await this.logs.index();
-    tell(this.soFar());
+    onRead(this.soFar());
   }
 
-  private soFar(readTo = this.readToWords): ReadLogs {
+  private soFar(readTo = this.progressMessage): ReadLogs {
     return { ...this.logs.indexed, readTo, unread: this.unread().map(inUsecs) };
   }
 
-  private get readToWords(): string {
+  private get progressMessage(): string {
     if (this.covered.length === 0 && this.logs.indexed.logs.length > 0)
       return l10n.t('As fetched earlier');
     if (this.readAt === undefined || this.following !== undefined) return '';

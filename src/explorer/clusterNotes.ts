@@ -8,23 +8,24 @@ import type { TailState } from '../sources/tail/tail';
 import { type TimeRange, endOfTime } from '../sources/timeRange';
 import { type Audience, warning, Wish, remark } from './readableLogs';
 
-/** How a tail goes. */
+/** The status of a running tail. */
 export interface Following {
   readonly audience: Audience;
   state?: TailState;
-  /** How many events came late, and the time of the last one, Unix ms. They stand where nobody looks. */
+  /**
+   * The number of late events and the time of the last, Unix ms. They sort among older rows and are
+   * easy to miss.
+   */
   late?: { readonly count: number; readonly last: number };
 }
 
-/** What to know of a tail beside its events: cost, trouble, late events. */
+/** Notes on a tail's cost, errors and late events. */
 export function tailNotes({ audience, state, late }: Following): readonly Note[] {
   const notes: Note[] = [];
   if (state?.trouble !== undefined) {
     const { message } = state.trouble;
     notes.push(
-      warning(
-        l10n.t('{0} Retrying; events of the meantime are read then.', printable(message, 400)),
-      ),
+      warning(l10n.t('{0} Retrying; missed events will be fetched.', printable(message, 400))),
     );
   } else if (state?.way === 'polling') {
     const resume = audience.isAsked() ? undefined : { id: Wish.live, label: l10n.t('Resume') };
@@ -43,9 +44,9 @@ export function tailNotes({ audience, state, late }: Following): readonly Note[]
     notes.push(
       warning(
         late.count === 1
-          ? l10n.t('An event came late and stands at its own time, {0}.', time)
+          ? l10n.t('An event arrived late and is listed at its original time, {0}.', time)
           : l10n.t(
-              '{0} events came late and stand at their own times, the last at {1}.',
+              '{0} events arrived late and are listed at their original times, the last at {1}.',
               late.count,
               time,
             ),
@@ -55,10 +56,10 @@ export function tailNotes({ audience, state, late }: Following): readonly Note[]
   return notes;
 }
 
-/** How far CloudWatch has searched the times that were not read. */
+/** How far CloudWatch has searched the unread ranges. */
 export type Searched = 'no terms' | 'not yet' | 'capped' | 'all';
 
-/** Says which times of a search were not read, and offers them. */
+/** Lists the unread ranges of a search and offers to read them. */
 export function unreadNotes(unread: readonly TimeRange[], searched: Searched): readonly Note[] {
   if (unread.length === 0) return [];
   const more = { id: Wish.more, label: l10n.t('Read more') };
@@ -80,10 +81,7 @@ export function unreadNotes(unread: readonly TimeRange[], searched: Searched): r
       ];
     case 'all':
       return [
-        remark(
-          l10n.t('Searched by what events print, not read whole: {0}.', timesIn(unread)),
-          more,
-        ),
+        remark(l10n.t('Searched by event text only, not fully read: {0}.', timesIn(unread)), more),
       ];
   }
 }
@@ -92,7 +90,6 @@ export function unreadSentence(unread: readonly TimeRange[]): string {
   return l10n.t('Not read: {0}.', timesIn(unread));
 }
 
-/** So many times are named. */
 const mostNamed = 3;
 
 function timesIn(ranges: readonly TimeRange[]): string {

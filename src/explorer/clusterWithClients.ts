@@ -60,13 +60,13 @@ export class ClusterWithClients implements ReadableLogs {
   }
 
   /** If one side fails, the other is still read. */
-  async read(search: Search, tell: Tell, signal: AbortSignal): Promise<void> {
+  async read(search: Search, onRead: Tell, signal: AbortSignal): Promise<void> {
     try {
       if (this.files.needs(search))
-        await this.files.read(search, this.teller('ofFiles', tell), this.lifetime);
+        await this.files.read(search, this.listenerFor('ofFiles', onRead), this.lifetime);
     } finally {
       if (this.cluster.needs(search))
-        await this.cluster.read(search, this.teller('ofCluster', tell), signal);
+        await this.cluster.read(search, this.listenerFor('ofCluster', onRead), signal);
     }
     if (!this.needsHsms) return;
     try {
@@ -76,17 +76,17 @@ export class ClusterWithClients implements ReadableLogs {
       signal.throwIfAborted();
       this.whyNoHsms = asHumanError(error).message;
     }
-    tell(this.soFar);
+    onRead(this.soFar);
   }
 
-  follow(audience: Audience, tell: Tell, signal: AbortSignal): Promise<void> {
-    return this.cluster.follow(audience, this.teller('ofCluster', tell), signal);
+  follow(audience: Audience, onRead: Tell, signal: AbortSignal): Promise<void> {
+    return this.cluster.follow(audience, this.listenerFor('ofCluster', onRead), signal);
   }
 
-  private teller(side: 'ofCluster' | 'ofFiles', tell: Tell): Tell {
+  private listenerFor(side: 'ofCluster' | 'ofFiles', onRead: Tell): Tell {
     return (read) => {
       this[side] = read;
-      tell(this.soFar);
+      onRead(this.soFar);
     };
   }
 

@@ -25,25 +25,24 @@ import { FileLogs, type LogInput } from './fileLogs';
 import { LogReading } from './logReading';
 import { type ReadLog, Wish } from './readableLogs';
 
-/** What an address shows. */
+/** The logs opened for an explorer address. */
 export interface Explored {
   readonly reading: LogReading;
-  /** The present, Unix ms: the sample's stands still. */
+  /** The current time, Unix ms. It is fixed for the sample cluster. */
   readonly now: () => number;
-  /** A log with the address of its text, for exports and texts of a search. */
+  /** Adds a log's document URI, for exports and text views. */
   readonly sourceLog: (log: ReadLog, search: Search) => SourceLog;
   dispose(): void;
 }
 
 export interface ExploredHost {
   readonly sourceOf: FindSource;
-  /** Reads ranges of streams by way of what is kept on disk. */
+  /** Reads ranges of streams through the disk cache. */
   readonly readRange: ReadRange;
   readonly documents: Pick<SourceLogs, 'open'>;
   readonly streams: Pick<StreamDocuments, 'get'>;
-  /** Keeps what belongs to all windows. */
   readonly globalState: vscode.Memento;
-  /** Takes every error, for the log. */
+  /** Logs an error. */
   readonly report: (error: unknown) => void;
 }
 
@@ -110,7 +109,7 @@ async function exploredCluster(
         if (part !== undefined) return { ...of(part.range), log: AuditLog.of(part.text) };
         throw new HumanError(
           vscode.l10n.t(
-            '{0} This needs every event of its time: choose a shorter time in the explorer, or Read more there.',
+            '{0} This needs every event in the time range. In the explorer, choose a shorter range or click Read more.',
             missing ?? '',
           ),
         );
@@ -137,7 +136,7 @@ function exploredLogs(sources: readonly vscode.Uri[], host: ExploredHost): Explo
   };
 }
 
-/** A file is read from the disk, unless the editor has unsaved changes of it. */
+/** A file is read from disk unless it has unsaved changes. */
 function inputOf(source: vscode.Uri, { documents, streams }: ExploredHost): LogInput {
   const origin = source.toString();
   const isEdited = vscode.workspace.textDocuments.some(
@@ -158,7 +157,9 @@ function inputOf(source: vscode.Uri, { documents, streams }: ExploredHost): LogI
   };
 }
 
-/** Reads logs again when they are written to, the more seldom the longer that takes. */
+/**
+ * Reloads logs when they change. The longer a reload takes, the longer the delay before the next.
+ */
 function reloadOnChange(sources: readonly vscode.Uri[], reading: LogReading): vscode.Disposable {
   let timer: NodeJS.Timeout | undefined;
   let made: readonly MadeIn[] = [];

@@ -13,26 +13,25 @@ import { exploredAt, type Explored, type ExploredHost } from './exploredAt';
 import { ExplorerTab, type TabHost, type TabRequest } from './explorerTab';
 import type { Audience } from './readableLogs';
 
-/** What is explored in one tab or in several. */
+/** The document behind one or more explorer tabs. */
 export interface ExplorerDocument extends vscode.CustomDocument {
   readonly address: ExplorerAddress;
   readonly explored: Explored;
 }
 
-/** What the explorers need of the rest of the extension. */
 export interface ExplorerHost extends ExploredHost, TabHost {
   readonly extensionUri: vscode.Uri;
 }
 
-/** The explorers that are open: an editor for files, folders and clusters. */
+/** The custom editor for files, folders and clusters. */
 export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<ExplorerDocument> {
   private readonly tabs = new Map<vscode.WebviewPanel, ExplorerTab>();
-  /** What is read, and how many explorers and texts show it. */
+  /** Open logs by address, reference-counted across tabs and text views. */
   private readonly readings = new Map<
     string,
     { readonly explored: Promise<Explored>; users: number }
   >();
-  /** What tabs that are being opened are to show, by their addresses. */
+  /** Requests for tabs that are still opening, by URI. */
   private readonly requests = new Map<string, TabRequest>();
 
   constructor(private readonly host: ExplorerHost) {}
@@ -46,7 +45,7 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
       : undefined;
   }
 
-  /** Opens the explorer of an address, or goes to it where it is open. */
+  /** Opens the explorer for a URI, or reveals its existing tab. */
   async show(
     uri: vscode.Uri,
     request: TabRequest = {},
@@ -62,7 +61,7 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
     tab?.request(request);
   }
 
-  /** Keeps the logs of an address for a text. */
+  /** Keeps the logs of an address open for a text view. */
   async hold({ source, search: text, isTail, changed }: HoldRequest): Promise<HeldLogs> {
     const document = await this.openCustomDocument(source);
     const { reading, now, sourceLog } = document.explored;
@@ -135,7 +134,7 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
     );
   }
 
-  /** Of several tabs on an address, the one in a column. */
+  /** Finds a tab by URI, preferring the given column. */
   private find(
     uri: vscode.Uri,
     column: vscode.ViewColumn,

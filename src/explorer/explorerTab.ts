@@ -26,15 +26,14 @@ import { Wish } from './readableLogs';
 import { readingOverview } from './readingOverview';
 import { SearchHistory } from './searchHistory';
 
-/** So many lines are looked at for the one that is selected first. */
+/** The lines sent with an overview, and searched for the default selection. */
 const firstLines = 60;
-/** Typing rests so long before CloudWatch is asked, in ms. */
-const restMs = 500;
+/** The debounce delay between typing and a CloudWatch request, in ms. */
+const debounceMs = 500;
 /** More lines than this belong in a file. */
 const mostCopied = 10_000;
 const mostAsText = 100_000;
 
-/** What a tab needs of the rest of the extension. */
 export interface TabHost {
   readonly globalState: vscode.Memento;
   readonly columns: ColumnSetting;
@@ -47,24 +46,27 @@ export interface TabHost {
     error: HumanError,
     retry: () => void,
   ) => { readonly title: string; readonly run: () => unknown } | undefined;
-  /** Takes every error, for the log. */
+  /** Logs an error. */
   readonly report: (error: unknown) => void;
 }
 
-/** What a command wants a tab to show. What is left out stays as it is. */
+/** What a command wants a tab to show. Omitted members leave the tab unchanged. */
 export interface TabRequest {
   readonly search?: string | undefined;
-  /** Whether the tab keeps its own search where that shows the event. */
+  /** Keeps the tab's search if it already shows the event. */
   readonly mayKeepSearch?: boolean;
   /** The id of the event to select. */
   readonly event?: string | undefined;
   readonly live?: LiveMode;
-  /** For the reader of its logs. */
+  /** An action id for `ReadableLogs.want`. */
   readonly wish?: string;
   readonly focus?: PageCommand;
 }
 
-/** Passes messages between the page of a tab and the model of what it shows. */
+/**
+ * Passes messages between a tab's page and its model. The page holds no log: it receives only the
+ * visible lines.
+ */
 export class ExplorerTab implements vscode.Disposable {
   private readonly model: ExplorerModel;
   private readonly work: ModelWork;
@@ -73,16 +75,16 @@ export class ExplorerTab implements vscode.Disposable {
   private readonly subscriptions: vscode.Disposable;
   private readonly history: SearchHistory;
   private text: string;
-  /** Whether what the page kept in the window before is taken over: not after a command has set the search. */
+  /** Whether to restore the page's saved state. False once a command has set the search. */
   private mayRestore = true;
   /** VS Code unloads the page of a hidden tab. */
   private isReady = false;
-  /** While the page loads for the first time, VS Code keeps messages for it. */
+  /** VS Code queues messages while the page loads for the first time. */
   private isLoading = true;
   private focus: PageCommand | undefined;
   private covering = new AbortController();
-  private resting: NodeJS.Timeout | undefined;
-  /** The event that a person has selected, and whether it is still to be scrolled to. */
+  private debounce: NodeJS.Timeout | undefined;
+  /** The id of the event that the user selected. */
   private selected: string | undefined;
   private isRevealDue = false;
   private top: string | undefined;
@@ -130,24 +132,27 @@ export class ExplorerTab implements vscode.Disposable {
   }
 
   dispose(): void {
-    clearTimeout(this.resting);
+    clearTimeout(this.debounce);
     this.covering.abort();
     this.subscriptions.dispose();
   }
 
-  /** The search in force, or the one that is on its way. */
+  /** The latest search, which may still be running. */
   get search(): Search {
     return this.model.parse(this.text);
   }
 
-  /** The search that finds the same rows at any later time. In a pause it ends with the last of them. */
+  /**
+   * The search with absolute times, so that it finds the same rows later. While paused, it ends at
+   * the last row.
+   */
   get fixedSearch(): string {
     const { search, live } = this;
     const to = Math.min(search.time.to, live.pausedAt + 1);
     return withFixedTimes({ ...search, time: { ...search.time, to } });
   }
 
-  /** The logs that `events` counts in. */
+  /** The logs that the indexes in `events` refer to. */
   get logs(): readonly SourceLog[] {
     const { search, document, work } = this;
     return (work.taken?.logs ?? []).map((log) => document.explored.sourceLog(log, search));
@@ -293,7 +298,7 @@ export class ExplorerTab implements vscode.Disposable {
     else this.request({ search: searchedFor(id), wish: id });
   }
 
-  /** Shows every event on the key of the selected event, or else of its user. */
+  /** Shows all events for the selected event's key, or else its user. */
   private showLife(toOrigin: boolean): void {
     const client = this.selectedClientRow;
     const key = client?.log.line(client.row).key;
@@ -305,13 +310,13 @@ export class ExplorerTab implements vscode.Disposable {
     const event = events.at(at);
     const subject = event && (events.subject(event, 'key') ?? events.subject(event, 'user'));
     if (event === undefined || subject === undefined) {
-      this.say(vscode.l10n.t('This event names no key and no user.'));
+      this.say(vscode.l10n.t('This event has no key or user.'));
       return;
     }
     const target = toOrigin ? events.origin(subject, event) : event;
     const table = target && this.logs[target.log]?.log.table;
     if (table === undefined)
-      this.say(vscode.l10n.t('The event that made it is not in these logs.'));
+      this.say(vscode.l10n.t('The event that created it is not in these logs.'));
     this.request({
       search:
         subject.kind === 'user' ? termOf('user', subject.name) : termOf('key', subject.handle),
@@ -322,17 +327,17 @@ export class ExplorerTab implements vscode.Disposable {
   private setSearch(text: string): void {
     if (text !== this.text) {
       this.top = undefined;
-      // Whoever takes a filter off wants to see what stands around the selected event.
+      // After a filter is removed, keep the selected event in view.
       this.isRevealDue = this.text.startsWith(text);
     }
     this.text = text;
     this.work.search(text);
-    clearTimeout(this.resting);
-    this.resting = setTimeout(() => this.cover(), restMs);
+    clearTimeout(this.debounce);
+    this.debounce = setTimeout(() => this.cover(), debounceMs);
   }
 
   private cover(): void {
-    clearTimeout(this.resting);
+    clearTimeout(this.debounce);
     this.covering.abort();
     this.covering = new AbortController();
     void this.reading.cover(this.search, this.covering.signal);
@@ -346,11 +351,11 @@ export class ExplorerTab implements vscode.Disposable {
     const { document, live, model, reading, selectedLine: selected } = this;
     const notes = [...reading.source.notes(this.search), ...live.notes];
     const overview = readingOverview(model.overview, document, notes, this.remedy?.title ?? '');
-    if (overview.search !== this.text) return; // the newer one is on its way
+    if (overview.search !== this.text) return; // a newer search is running
     const top = this.lineOf(this.top) ?? 0;
     const { version } = overview;
     this.send({ type: 'overview', overview, top, selected });
-    // The first screen goes with it, so that the page need not ask.
+    // Sending the first screen saves a round trip.
     this.send({ type: 'lines', version, first: top, lines: model.lines(top, firstLines) });
     this.showDetails(selected);
     if (!this.isReady) return;
@@ -373,7 +378,10 @@ export class ExplorerTab implements vscode.Disposable {
     return id === undefined ? undefined : this.model.lineOf(id);
   }
 
-  /** The line that a person has selected; else what they see first: a failure where one is at hand, or the first event. */
+  /**
+   * The line that the user selected. Defaults to the first failure near the top, or else the first
+   * event.
+   */
   private get selectedLine(): number | undefined {
     const chosen = this.lineOf(this.selected);
     if (chosen !== undefined) return chosen;

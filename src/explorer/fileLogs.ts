@@ -33,22 +33,25 @@ import {
   isClientText,
 } from './readableLogs';
 
-/** Events that were taken out of JSON or CSV are one log up to so many characters: no text can hold those of any file. */
+/**
+ * Events from JSON or CSV are split into logs of this many characters, because a file may not fit
+ * in one string.
+ */
 const mostCharacters = 32 << 20;
 
-/** So many sentences on what was not understood are shown. The text of the explorer has all. */
+/** Further notes appear only in Open as Text. */
 const mostNotes = 3;
 
-/** The path of a file or a folder, or what gives the log of a document. */
+/** A file or folder path, or a function that returns a document's log. */
 export type LogInput = string | (() => Promise<ReadLog>);
 
-/** A part of a file, without what the file's name says. */
+/** Part of a file, without the names derived from its path. */
 type LogPart = Omit<NamedLog, 'name'>;
 
-/** Takes a log, and how many bytes of its file are read. */
+/** Receives a log, if there is a new one, and the bytes read from its file so far. */
 type Add = (log: LogPart | undefined, bytes: number) => void;
 
-/** Files of any size and form, all logs in folders, and documents of the editor. */
+/** Logs from files of any size and format, folders and editor documents. */
 export class FileLogs implements ReadableLogs {
   readonly canFetch = false;
   private isStale = true;
@@ -71,7 +74,7 @@ export class FileLogs implements ReadableLogs {
     return [...this.sentences.slice(0, mostNotes), ...more].map((text) => warning(text));
   }
 
-  async read(_search: Search, tell: Tell, signal: AbortSignal): Promise<void> {
+  async read(_search: Search, onRead: Tell, signal: AbortSignal): Promise<void> {
     this.isStale = false;
     const edition = this.edition++;
     const inputs = this.inputs();
@@ -109,15 +112,15 @@ export class FileLogs implements ReadableLogs {
       const add: Add = (log, bytes) => {
         if (log !== undefined) logs.push({ ...named, ...log });
         const readTo = l10n.t('{0} of {1} read', sizeWords(before + bytes), sizeWords(whole));
-        // On a reload the old rows stay until all new ones are there.
-        if (edition === 0) tell({ logs: [...logs], clients: [...clients], edition, readTo });
+        // On a reload the old rows stay until all new ones are read.
+        if (edition === 0) onRead({ logs: [...logs], clients: [...clients], edition, readTo });
       };
       const addClient = (log: ClientLog): void =>
         void clients.push({ log, name: fileName, origin: named.origin });
       const notes = await readFile(file, add, addClient, signal).catch((error: unknown) => {
         signal.throwIfAborted();
         const reason = unreadable(error, file);
-        // One that cannot be read hides none of the others.
+        // An unreadable file must not hide the others.
         if (isAlone) throw new HumanError(`${printable(file)}: ${reason}`, 'retry');
         return [reason];
       });
@@ -135,7 +138,7 @@ export class FileLogs implements ReadableLogs {
       before += sizes[index] ?? 0;
     }
     this.sentences = sentences;
-    tell({ logs, clients, edition, readTo: files.length === 0 ? '' : sizeWords(whole) });
+    onRead({ logs, clients, edition, readTo: files.length === 0 ? '' : sizeWords(whole) });
   }
 }
 
@@ -143,7 +146,10 @@ function unclear(log: NamedLog): readonly string[] {
   return unclearParts(log).map(({ sentence }) => sentence);
 }
 
-/** Files are named from here on, so that two of one name are not taken for one HSM. */
+/**
+ * File names are relative to this folder, so that two files with the same name are not treated as
+ * one HSM.
+ */
 function commonFolder(files: readonly string[]): string {
   let folder = path.dirname(files[0] ?? '');
   const isOutside = (file: string): boolean => !file.startsWith(folder + path.sep);
@@ -151,7 +157,7 @@ function commonFolder(files: readonly string[]): string {
   return folder;
 }
 
-/** In bytes; 0 for what is not there. */
+/** In bytes; 0 for a missing file. */
 function sizeOf(file: string): Promise<number> {
   return stat(file).then(
     ({ size }) => size,
@@ -159,7 +165,7 @@ function sizeOf(file: string): Promise<number> {
   );
 }
 
-/** @returns what its container holds besides events, a sentence each */
+/** @returns notes on content that could not be read */
 async function readFile(
   file: string,
   add: Add,
@@ -178,7 +184,7 @@ async function readFile(
       add(isAdded ? undefined : { log, isOnDisk: true }, bytes);
       isAdded = true;
     });
-    indexed.close(); // text that is looked at later is read from its path
+    indexed.close(); // later reads reopen the file by its path
     return [];
   }
   const opened = await openLog(file, { signal });
@@ -207,7 +213,7 @@ async function readFile(
   return readingNotes(opened.reading);
 }
 
-/** Says what of a log as an HSM writes it is no event. */
+/** Notes on text in raw logs that is not an event. */
 async function otherText(
   logs: readonly AuditLog[],
   signal: AbortSignal,
@@ -228,7 +234,7 @@ async function otherText(
     : [sentence, l10n.t('More text is no audit event, in {0} places.', places - 1)];
 }
 
-/** Events that were taken out of what wrapped them. */
+/** Builds a log from events extracted from a container. */
 function recordLog(records: readonly EventRecord[]): LogPart {
   const texts = new JoinedTexts(records.map(({ message }) => message));
   const places = records.map(({ stream, cluster, record, source }) => ({

@@ -6,16 +6,22 @@ import { liveCost } from '../sources/tail/attention';
 import type { LogReading } from './logReading';
 import { type ReadLogs, type Audience, warning, Wish } from './readableLogs';
 
-/** `restored` came back with its window: it polls, which is free, until someone asks for more. */
+/**
+ * `restored` follows a window reload: it polls, which is free, until the user resumes the live
+ * tail.
+ */
 export type LiveMode = 'on' | 'restored' | 'paused' | 'off';
 
-/** Whether one tab shows new events. In a pause they are kept, and its rows stay. */
+/**
+ * Controls whether a tab shows new events. While paused, events are buffered and the rows do not
+ * change.
+ */
 export class LiveSwitch {
   private mode: LiveMode = 'off';
   private isAsked = false;
   private frozen: ReadLogs | undefined;
   private readonly audience: Audience;
-  /** Reminds of a tail that costs while its tab is hidden. */
+  /** Reminds the user of a billed tail while its tab is hidden. */
   private readonly status = vscode.window.createStatusBarItem(vscode.StatusBarAlignment.Left, 50);
 
   constructor(
@@ -42,7 +48,7 @@ export class LiveSwitch {
     return (this.state === 'paused' ? this.frozen : undefined) ?? this.reading.soFar;
   }
 
-  /** In a pause the time of the last event that is shown, Unix µs; else Infinity. */
+  /** While paused, the time of the last event shown, Unix µs; otherwise Infinity. */
   get pausedAt(): number {
     if (this.state !== 'paused') return Infinity;
     return Math.max(
@@ -62,7 +68,7 @@ export class LiveSwitch {
     return [warning(text, { id: Wish.live, label: l10n.t('Resume') })];
   }
 
-  /** Tells the status bar, and the keys of a tail. */
+  /** Updates the status bar and the context key for the tail's keybindings. */
   showState(): void {
     const { panel, state, status } = this;
     if (this.isAsked && state !== 'off' && state !== 'unavailable' && !panel.visible) status.show();
@@ -77,7 +83,7 @@ export class LiveSwitch {
     this.status.dispose();
   }
 
-  /** @param mode left out: as before, to begin again after a failure */
+  /** @param mode omit to restart in the same mode after a failure */
   set(mode = this.mode): void {
     if (mode === 'paused' && this.mode === 'off') return;
     this.frozen = mode === 'paused' ? this.logs : undefined;

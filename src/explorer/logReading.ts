@@ -3,13 +3,13 @@ import type { Search } from '../audit/search/search';
 import { type HumanError, asHumanError } from '../sources/humanError';
 import type { ReadLogs, Audience, ReadableLogs, Tell } from './readableLogs';
 
-/** The logs of one address, read once for all explorers and texts that show them. */
+/** The logs of one address, read once for all tabs and text views that show them. */
 export class LogReading implements vscode.Disposable {
   private readonly changes = new vscode.EventEmitter<void>();
-  /** Fires when there is more, and when reading or following begins or ends. */
+  /** Fires on new data, and when reading or following starts or stops. */
   readonly onDidChange = this.changes.event;
   soFar: ReadLogs = { logs: [], edition: 0, readTo: '' };
-  /** Why not everything could be read. */
+  /** Why the last read was incomplete. */
   error: HumanError | undefined;
   private readonly lifetime = new AbortController();
   private queue = Promise.resolve();
@@ -17,7 +17,7 @@ export class LogReading implements vscode.Disposable {
   private following: AbortController | undefined;
   private readonly audiences = new Set<Audience>();
 
-  /** @param report takes every error, for the log */
+  /** @param report logs an error */
   constructor(
     readonly source: ReadableLogs,
     private readonly report: (error: unknown) => void,
@@ -32,9 +32,8 @@ export class LogReading implements vscode.Disposable {
   }
 
   /**
-   * Reads what a search needs, after what was asked for before. Never rejects: see `error`.
-   *
-   * @param outdated aborts what is fetched for this search alone
+   * Queues a read of what a search needs. Never rejects: see `error`.
+   * @param outdated aborts fetches that only this search needs
    */
   cover(search: Search, outdated?: AbortSignal): Promise<void> {
     const { source, lifetime } = this;
@@ -47,7 +46,7 @@ export class LogReading implements vscode.Disposable {
     this.queue = this.queue.then(async () => {
       if (!signal.aborted && source.needs(search)) {
         this.error = undefined;
-        await this.settle(source.read(search, this.tell, signal), signal);
+        await this.settle(source.read(search, this.onRead, signal), signal);
       }
       this.waiting--;
       this.changes.fire();
@@ -56,7 +55,7 @@ export class LogReading implements vscode.Disposable {
     return this.queue;
   }
 
-  /** Adds events as they come, until the last audience has left. */
+  /** Adds events as they arrive, until the last audience leaves. */
   follow(audience: Audience): void {
     const { audiences, source } = this;
     audiences.add(audience);
@@ -67,7 +66,7 @@ export class LogReading implements vscode.Disposable {
       isShown: () => [...audiences].some(({ isShown }) => isShown()),
     };
     this.error = undefined;
-    void this.settle(source.follow(all, this.tell, controller.signal), controller.signal).then(
+    void this.settle(source.follow(all, this.onRead, controller.signal), controller.signal).then(
       () => {
         if (this.following === controller) this.following = undefined;
         this.changes.fire();
@@ -88,7 +87,7 @@ export class LogReading implements vscode.Disposable {
     this.changes.dispose();
   }
 
-  private readonly tell: Tell = (read) => {
+  private readonly onRead: Tell = (read) => {
     this.soFar = read;
     this.changes.fire();
   };

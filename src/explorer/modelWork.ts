@@ -6,37 +6,39 @@ import type { RuleSet } from '../audit/findings/rule';
 import { hostSlicing, inSlices, backgroundSlicing } from '../audit/slices';
 import type { ReadLogs } from './readableLogs';
 
-/** What a model is kept up with. */
 export interface ModelInput {
   readonly logs: () => ReadLogs;
   readonly state: () => ExplorerState;
   readonly rules: () => Promise<RuleSet>;
-  /** Called whenever the model has another overview. */
+  /** Called when the model has a new overview. */
   readonly changed: () => void;
-  /** Takes every error, for the log. */
+  /** Receives every error. */
   readonly report: (error: unknown) => void;
 }
 
-/** While files are read, the model takes what is new no more often than this, in ms: each time it counts all again. */
+/**
+ * The minimum interval between model updates while files are read, in ms. Each update recounts
+ * everything.
+ */
 const readingMs = 2000;
 
 /**
  * A message to the page takes many turns of the event loop to leave, and a slice would run in each. So work in the
- * background pauses after an answer, on logs of so many events.
+ * background pauses after an answer, on logs with at least this many events.
  */
 const hostRest = { events: 100_000, pause: (): Promise<void> => setTimeout(30) };
 
 /**
- * Keeps a model up with its logs and its search. The model does one job at a time. A search goes first: explaining and
- * judging wait for it, and then go on where they were.
+ * Keeps a model in sync with its logs and search, one job at a time. A search has priority: it
+ * suspends explaining and judging, which then resume.
  */
 export class ModelWork {
-  /** The logs that the model's lines are of. */
+  /** The logs that the model currently shows. */
   taken: ReadLogs | undefined;
   private wantedSearch: string | undefined;
   private readonly due = { update: false, explain: false, judge: false };
   private working: Promise<void> | undefined;
-  /** Ends a search that gives way to the next one. */
+  /** Aborts a superseded search. */
   private searching = new AbortController();
   private readonly lifetime = new AbortController();
   /** When the model last took events. */
@@ -109,7 +111,7 @@ export class ModelWork {
     }
   }
 
-  /** Runs steps, and between them the searches that are asked for. */
+  /** Runs steps, with any pending searches between them. */
   private async inBackground(steps: Generator<undefined, unknown, undefined>): Promise<void> {
     const { background } = this.slicing;
     const events = this.taken?.logs.reduce((sum, { log }) => sum + log.length, 0) ?? 0;
@@ -128,7 +130,7 @@ export class ModelWork {
   private nextJob(): (() => Promise<void>) | undefined {
     const { due, input, model } = this;
     const { isReading, canFetch } = input.state();
-    // A file is soon read to its end; a cluster may take minutes, and a live one never rests.
+    // Wait for a file to be read, but not for a cluster: it may take minutes, or never end if live.
     if (due.explain && (canFetch || !(isReading || due.update))) {
       return async () => {
         await this.inBackground(model.explain());
@@ -152,7 +154,7 @@ export class ModelWork {
     due.update = false;
     const [read, state] = [input.logs(), input.state()];
     if (read.logs !== taken?.logs || !model.hasClients(read)) {
-      // What is half taken cannot be given up.
+      // Not abortable: a partial update would leave the model inconsistent.
       await inSlices(
         model.take(read.logs.map(exploredLog), read.edition !== taken?.edition, read),
         this.slicing.foreground,

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import type { PageWords } from '../webview/explorer/messages';
 
-/** The page's own words: it has no way to the translations itself. */
+/** The page's labels. The webview has no access to translations. */
 export function pageWords(): PageWords {
   return {
     searchHint: l10n.t('Search: payments_app, failed, key:262152, since:03:05'),
@@ -19,15 +19,15 @@ export function pageWords(): PageWords {
     matters: l10n.t('What matters'),
     chart: l10n.t('Events over time'),
     chartHelp: l10n.t(
-      'Left and right go from bar to bar, with Shift they choose several, Enter shows only these.',
+      'Left and Right move between bars. Hold Shift to select several, and press Enter to show only those.',
     ),
     events: l10n.t('Events'),
     who: l10n.t('Who'),
     inferred: l10n.t('Dotted names are inferred'),
     unread: l10n.t('not read'),
     what: l10n.t('What happened'),
-    newestFirst: l10n.t('The newest come first'),
-    oldestFirst: l10n.t('The oldest come first'),
+    newestFirst: l10n.t('Newest first'),
+    oldestFirst: l10n.t('Oldest first'),
     newEvents: l10n.t('{0} new', '{0}'),
     details: l10n.t('The selected event'),
   };

@@ -6,44 +6,47 @@ import { beginsClientLog } from '../client/looksLikeClientLog';
 import type { ClientInput } from '../explorerModel/client/clientSelection';
 import type { Note, Action } from '../explorerModel/shown';
 
-/** A log, and where it was read: a stream's name, or the address of a file or document. */
+/** A log and its origin: a stream name, or the URI of a file or document. */
 export interface ReadLog extends NamedLog {
   readonly origin: string;
 }
 
-/** Logs as far as they are read. */
+/** The logs read so far. */
 export interface ReadLogs extends ClientInput {
   readonly logs: readonly ReadLog[];
-  /** While this stays the same, logs keep their places and their rows, and only more are added. */
+  /** Within one edition, logs and rows are only appended. */
   readonly edition: number;
-  /** How much that is, in words: `1.0 GB`, `Read up to 03:14:20`. */
+  /** The progress as text: `1.0 GB`, `Read up to 03:14:20`. */
   readonly readTo: string;
   /** Times that were not read, oldest first. */
   readonly unread?: readonly SearchedTime[];
 }
 
-/** Called whenever there is more. */
+/** Called whenever more has been read. */
 export type Tell = (read: ReadLogs) => void;
 
-/** Whoever is shown new events. AWS charges for a live tail, so it runs only for someone who wants and sees it. */
+/**
+ * A viewer of new events. AWS charges for a live tail, so it runs only while one has asked for it
+ * and can see it.
+ */
 export interface Audience {
   readonly isAsked: () => boolean;
   readonly isShown: () => boolean;
 }
 
-/** What an explorer shows the events of. */
+/** The source of an explorer's events. */
 export interface ReadableLogs {
-  /** Whether it fetches what a search needs. Otherwise it is read whole, whatever the search. */
+  /** Whether it fetches per search. Otherwise everything is read up front. */
   readonly canFetch: boolean;
   /** Whether `read` has anything to do. */
   needs(search: Search): boolean;
-  /** @throws why not everything could be read; what was told stays */
-  read(search: Search, tell: Tell, signal: AbortSignal): Promise<void>;
-  /** Gives events as they come, until it is aborted; left out where none come. */
-  follow?(audience: Audience, tell: Tell, signal: AbortSignal): Promise<void>;
-  /** What to know of the events that a search finds: what was not read or not understood, how new ones arrive. */
+  /** @throws if the read is incomplete; logs already published remain valid */
+  read(search: Search, onRead: Tell, signal: AbortSignal): Promise<void>;
+  /** Publishes new events until aborted. Absent if the source cannot be tailed. */
+  follow?(audience: Audience, onRead: Tell, signal: AbortSignal): Promise<void>;
+  /** Notes for a search: what was not read or not understood, and the state of the tail. */
   notes(search: Search): readonly Note[];
-  /** Takes note of an action; `read` then carries it out. */
+  /** Records an action for the next `read`. */
   want(action: string, search: Search): void;
 }
 

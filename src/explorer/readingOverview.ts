@@ -6,9 +6,9 @@ import type { ExplorerDocument } from './explorerEditors';
 import { warning, remark } from './readableLogs';
 
 /**
- * An overview with what only the reader of the logs knows. An error stands above the rows, or in their place.
- *
- * @param remedyLabel of the button beside an error
+ * Adds the reader's notes and error to an overview. The error appears above the rows, or instead of
+ * them if there are none.
+ * @param remedyLabel the label of the button beside an error
  */
 export function readingOverview(
   overview: Overview,

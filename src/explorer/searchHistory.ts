@@ -7,7 +7,7 @@ const key = 'explorer searches';
 const mostKept = 20;
 const mostOffered = 3;
 
-/** The last searches of all explorers, the newest first. */
+/** Recent searches of all explorers, newest first. */
 export class SearchHistory {
   constructor(private readonly state: Pick<vscode.Memento, 'get' | 'update'>) {}
 
@@ -16,7 +16,7 @@ export class SearchHistory {
     await this.state.update(key, [...new Set([text.trim(), ...this.all])].slice(0, mostKept));
   }
 
-  /** Those that contain what is typed. */
+  /** Recent searches that contain the typed text. */
   suggestions(typed: string): readonly Suggestion[] {
     return this.all
       .filter((text) => text !== typed.trim() && text.includes(typed))

@@ -11,7 +11,7 @@ import type { StoredEvent } from '../sources/logSource';
 import type { TimeRange } from '../sources/timeRange';
 import { type ReadLogs, type ReadLog, isClientText } from './readableLogs';
 
-/** A stream is one string, and the engine's strings end a little above this many characters. */
+/** A stream is one string, and V8's limit on string length is a little above this. */
 const mostCharacters = 400_000_000;
 
 interface Stream {
@@ -19,7 +19,7 @@ interface Stream {
   text: string;
 }
 
-/** The events that were fetched of a cluster, however they came: one log a stream, in order, each event once. */
+/** The fetched events of a cluster: one log per stream, sorted and deduplicated. */
 export class StreamLogs {
   private readonly streams = new Map<string, Stream>();
   private readonly clients = new WeakMap<AuditLog, ClientLog>();
@@ -30,8 +30,8 @@ export class StreamLogs {
 
   /**
    * @param events in order
-   * @returns those that were not there yet
-   * @throws HumanError where the stream would get too long
+   * @returns the new events
+   * @throws HumanError if the stream would become too long
    */
   add(name: string, events: readonly StoredEvent[]): readonly StoredEvent[] {
     const stream = this.streams.get(name) ?? { events: [], text: '' };
@@ -65,7 +65,6 @@ export class StreamLogs {
     return eventTexts(events.filter(({ timestamp }) => timestamp >= from && timestamp < to));
   }
 
-  /** How much text of a range is here. */
   charactersIn({ from, to }: TimeRange): number {
     let sum = 0;
     for (const { events } of this.streams.values()) {
@@ -109,7 +108,7 @@ export class StreamLogs {
   }
 }
 
-/** Equal events are counted: one that CloudWatch stores twice stays there twice. */
+/** Compares counts of identical events, so that one that CloudWatch stores twice is kept twice. */
 function unknownEvents(
   known: readonly StoredEvent[],
   events: readonly StoredEvent[],

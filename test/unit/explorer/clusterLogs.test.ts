@@ -162,7 +162,7 @@ describe('the logs of a cluster in the explorer', function () {
       }
       const failures = (log: string) => log.match(/HSM Error/g)?.length;
       assert.equal(failures(storedText(await read(logs, search))), failures(eventTexts(stored)));
-      assert.match(said(logs, search), /^Searched by what events print/);
+      assert.match(said(logs, search), /^Searched by event text only/);
       const nextWindow = await read(logsOf(new OneHsm(stored)), search);
       assert.equal(failures(storedText(nextWindow)), failures(eventTexts(stored)));
       assert.equal(logs.unbroken(stream.name, allTime), undefined);
@@ -252,7 +252,7 @@ describe('the notes on a tail', () => {
       { state: { ...live, isSampled: true } },
       /Above 500 events/,
     ],
-    ['late events', { state: live, late: { count: 2, last: 0 } }, /2 events came late.*1970/],
+    ['late events', { state: live, late: { count: 2, last: 0 } }, /2 events arrived late.*1970/],
   ] as const) {
     it(`say ${what}`, () => {
       assert.match(
