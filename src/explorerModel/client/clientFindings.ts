@@ -2,55 +2,129 @@ import * as l10n from '@vscode/l10n';
 import { termOf, withTerm } from '../../audit/search/searchTerms';
 import { printable } from '../../audit/text/printable';
 import { clockSentence } from '../../client/auditLinks';
-import { clientOutcome } from '../../client/clientFailures';
+import { type ClientFailure, clientOutcome } from '../../client/clientFailures';
 import type { ClientLine } from '../../client/clientLine';
 import { explanationOf } from '../../client/describeClientLine';
+import type { Clock } from '../clock';
 import type { Finding, Note } from '../shown';
 import type { Explored } from '../explored';
+import { timeTerms } from '../timeTerms';
+import { isConnecting } from './clientFolds';
 import type { FoundClientRows, ExploredClients } from './clientSelection';
+import type { ClientTimeline } from './clientTimeline';
+
+/** The failures of all logs that have one title. */
+interface Group {
+  readonly title: string;
+  readonly line: ClientLine;
+  readonly failures: ClientFailure[];
+  /** The kinds of row with that title that the search finds. */
+  readonly kinds: number[];
+}
+
+/** The rows that a finding counts. */
+interface Counted {
+  readonly count: number;
+  /** The time of the first, Unix µs. */
+  readonly since: number;
+  /** Search terms that exclude the group's other rows. */
+  readonly terms: readonly string[];
+}
 
 /** What failed in the client rows that a search finds, the most frequent first. */
 export function clientFindings(
   { clients: { rows }, clock }: Explored,
-  { counts, firsts }: FoundClientRows,
+  found: FoundClientRows,
   search: string,
 ): readonly Finding[] {
-  // Leaves out a call's return code where the line above has the cause, and a single attempt to connect.
-  const failures = new Set(
-    rows.logs.flatMap(({ log }) => log.failures.map(({ first }) => titleOf(first.line))),
-  );
-  const groups = new Map<string, { line: ClientLine; count: number; first: number }>();
-  for (const [kind, line] of rows.samples.entries()) {
-    const [count = 0, first = 0] = [counts[kind], firsts[kind]];
-    const title = count === 0 ? undefined : titleOf(line);
-    if (title === undefined || !failures.has(title)) continue;
-    const known = groups.get(title) ?? { count: 0, first };
-    groups.set(title, { line, count: known.count + count, first: Math.min(known.first, first) });
+  // `failures` omits a return code whose cause is in the line above, and a single attempt to connect.
+  const groups = new Map<string | undefined, Group>();
+  for (const failure of rows.logs.flatMap(({ log }) => log.failures)) {
+    const { line } = failure.first;
+    const title = titleOf(line);
+    if (title === undefined) continue;
+    if (!groups.has(title)) groups.set(title, { title, line, failures: [], kinds: [] });
+    groups.get(title)?.failures.push(failure);
   }
-  return [...groups]
-    .sort(([, one], [, other]) => other.count - one.count)
-    .map(([title, { line, count, first }]) => {
-      const time = rows.times[first] ?? NaN;
+  for (const [kind, line] of rows.samples.entries())
+    if (found.counts[kind] !== 0) groups.get(titleOf(line))?.kinds.push(kind);
+
+  return [...groups.values()]
+    .flatMap((group) => {
+      const counted = countRows(group, rows, found);
+      if (counted.count === 0) return [];
+      // One failure may take several lines.
+      const failures = group.failures.reduce((sum, { count }) => sum + count, 0);
+      const isOver = group.failures.every(({ connected }) => connected !== undefined);
+      return { group, counted, weight: isOver ? 0 : Math.min(counted.count, failures) };
+    })
+    .sort((one, other) => other.weight - one.weight)
+    .map(({ group, counted, weight }) => {
+      const { title, line } = group;
       const fact = explanationOf(line)?.fact;
-      const when =
-        count === 1
-          ? l10n.t('1 client line {0}.', clock.at(time))
-          : l10n.t('{0} client lines since {1}.', clock.count(count), clock.moment(time));
       const terms = [
         termOf('what', 'client'),
         ...(fact?.name.toLowerCase().match(/\w{3,}/g) ?? [termOf('is', 'failed')]),
         ...(line.hsm === undefined ? [] : [termOf('hsm', line.hsm)]),
+        ...counted.terms,
       ];
       return {
         words: [
           { text: `${title}: `, look: 'strong' },
-          { text: fact === undefined ? when : `${when} ${l10n.t(fact.meaning)}` },
+          { text: `${countMessage(counted, clock)} ${meaningOf(group, clock)}`.trim() },
         ],
-        level: count === 1 ? 'medium' : 'high',
+        level: (['low', 'medium'] as const)[weight] ?? 'high',
         search: terms.reduce((text, term) => withTerm(text, term, 'only'), search),
-        link: l10n.t('Show only these'),
+        // No search term separates unknown failures from known ones.
+        link: fact === undefined ? l10n.t('Show all client failures') : l10n.t('Show only these'),
       };
     });
+}
+
+function countRows(
+  { line, failures, kinds }: Group,
+  rows: ClientTimeline,
+  { found, counts, firsts }: FoundClientRows,
+): Counted {
+  const all = kinds.reduce((sum, kind) => sum + (counts[kind] ?? 0), 0);
+  const timeAt = (place: number): number => rows.times[place] ?? NaN;
+  const first = Math.min(...kinds.map((kind) => firsts[kind] ?? 0));
+  if (all === 0 || !isConnecting(line)) return { count: all, since: timeAt(first), terms: [] };
+
+  // Attempts before and after the retries are normal starts.
+  const from = Math.min(...failures.map((one) => one.first.line.time ?? -Infinity)) * 1000;
+  const to = Math.max(...failures.map((one) => one.last.line.time ?? Infinity)) * 1000;
+  const isOwn = new Uint8Array(rows.samples.length);
+  for (const kind of kinds) isOwn[kind] = 1;
+  let [count, since, until] = [0, NaN, NaN];
+  for (let place = rows.placeAt(from), end = rows.placeAt(to + 1); place < end; place++) {
+    if (found[place] === 0 || isOwn[rows.kinds[place] ?? 0] === 0) continue;
+    until = timeAt(place);
+    if (count++ === 0) since = until;
+  }
+  return {
+    count,
+    since,
+    terms: count < all && Number.isFinite(since) ? timeTerms(since, until) : [],
+  };
+}
+
+function countMessage({ count, since }: Counted, clock: Clock): string {
+  if (!Number.isFinite(since))
+    return count === 1 ? l10n.t('1 client line.') : l10n.t('{0} client lines.', clock.count(count));
+  return count === 1
+    ? l10n.t('1 client line {0}.', clock.at(since))
+    : l10n.t('{0} client lines since {1}.', clock.count(count), clock.moment(since));
+}
+
+function meaningOf({ line, failures }: Group, clock: Clock): string {
+  const end = failures.reduce(
+    (last, { connected }) => Math.max(last, connected?.line.time ?? NaN),
+    0,
+  );
+  if (!Number.isNaN(end)) return l10n.t('It connected {0}.', clock.at(end * 1000));
+  const fact = explanationOf(line)?.fact;
+  return fact === undefined ? '' : l10n.t(fact.meaning);
 }
 
 function titleOf(line: ClientLine): string | undefined {

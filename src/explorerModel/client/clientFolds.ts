@@ -111,9 +111,18 @@ interface Repetition {
   count: number;
 }
 
-/** Unexplained rows of one kind may say different things, so they are never folded. */
+/**
+ * Unexplained rows of one kind may say different things, so they are never folded. Nor is a tool's answer, which
+ * belongs to the command above it.
+ */
 function isKnownTrouble(line: ClientLine): boolean {
+  if (line.kind === 'result' || line.kind === 'node') return false;
+  return (
+    isConnecting(line) || (explanationOf(line) !== undefined && clientOutcome(line) === 'failure')
+  );
+}
+
+export function isConnecting(line: ClientLine): boolean {
   const explanation = explanationOf(line);
-  if (explanation?.kind === 'message' && explanation.fact.tells === 'connecting') return true;
-  return explanation !== undefined && clientOutcome(line) === 'failure';
+  return explanation?.kind === 'message' && explanation.fact.tells === 'connecting';
 }

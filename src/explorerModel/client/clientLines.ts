@@ -28,7 +28,9 @@ export function clientLine(
   const { log, row, name } = rows.at(place);
   const line = log.line(row);
   const time = log.times[row] ?? NaN;
-  const what = messageWords(line);
+  // The message of a tool's line lacks the call, the node and the code.
+  const isTool = line.kind !== 'record' && line.kind !== 'other';
+  const what = messageWords(line, isTool ? log.text(row) : line.message);
   const who = printable(name.replace(/(?<=^|[\\/])cloudhsm[-_]/, ''), 128);
   return {
     kind: 'event',
@@ -52,11 +54,13 @@ export function clientLine(
 }
 
 /** The message as printed, with its key as a link, and the names of codes that it only gives as numbers. */
-function messageWords(line: ClientLine): Words {
-  const { context = [], messageCode, message, key, codes } = line;
+function messageWords(line: ClientLine, message: string): Words {
+  const { context = [], key, codes } = line;
+  const isDaemon = line.kind === 'record' && line.thread === undefined;
+  const prefix = isDaemon ? line.function : line.messageCode;
   const before =
     (context.join('') === '' ? '' : `[${context.join('][')}] `) +
-    (messageCode === undefined ? '' : `${messageCode}: `);
+    (prefix === undefined ? '' : `${prefix}: `);
   const names = codes.flatMap(({ name }) =>
     name === undefined || message.includes(name) ? [] : ` · ${name}`,
   );

@@ -3,7 +3,6 @@ import type { Search } from '../../audit/search/search';
 import type { AuditLinks } from '../../client/auditLinks';
 import { clientOutcome } from '../../client/clientFailures';
 import type { ClientLine } from '../../client/clientLine';
-import { matchingClientRows } from '../../client/clientSearch';
 import { type ListedHsm, hsmAt } from '../../client/hsmAddress';
 import type { FacetField } from '../facets';
 import type { NamedClientLog, ClientTimeline } from './clientTimeline';
@@ -37,19 +36,19 @@ export function* findClientRows(
   { rows, hsms = [] }: ExploredClients,
   { terms, time }: Pick<Search, 'terms' | 'time'>,
 ): Generator<undefined, FoundClientRows, undefined> {
-  const byRow = new Uint8Array(rows.length);
-  for (const [index, { log }] of rows.logs.entries())
-    byRow.set(
-      yield* matchingClientRows(log, terms, (address) => hsmAt(address, hsms)?.id),
-      rows.starts[index],
-    );
+  const texts = terms.filter(({ wanted: { kind } }) => kind === 'word' || kind === 'text');
+  const fields = terms.filter((term) => !texts.includes(term));
+  const byField = yield* rows.matching(fields, (address) => hsmAt(address, hsms)?.id);
+  const byText =
+    texts.length > 0 && byField.includes(1) ? yield* rows.matchingText(texts) : byField;
   const foundEver = new Uint8Array(rows.length);
   const counts = new Uint32Array(rows.samples.length);
   const firsts = new Uint32Array(rows.samples.length);
   const [start, end] = [rows.placeAt(time.from), rows.placeAt(time.to)];
   yield* inParts(0, rows.length, (from, to) => {
     for (let place = from; place < to; place++) {
-      if (byRow[rows.rows[place] ?? 0] === 0) continue;
+      const row = rows.rows[place] ?? 0;
+      if (byField[row] === 0 || byText[row] === 0) continue;
       foundEver[place] = 1;
       if (place < start || place >= end) continue;
       const kind = rows.kinds[place] ?? 0;

@@ -1,8 +1,10 @@
 import { inParts } from '../../audit/inParts';
 import { lastNotAbove } from '../../audit/record/numberList';
+import type { Term } from '../../audit/search/search';
 import { clientOutcome } from '../../client/clientFailures';
 import type { ClientLine } from '../../client/clientLine';
 import type { ClientLog } from '../../client/clientLog';
+import { matchingClientRows } from '../../client/clientSearch';
 
 export interface NamedClientLog {
   readonly log: ClientLog;
@@ -35,6 +37,7 @@ export class ClientTimeline {
   readonly isFailed: Uint8Array;
   /** Where each log starts in that count. */
   readonly starts: readonly number[];
+  private lastText: { readonly key: string; readonly found: Uint8Array } | undefined;
 
   private constructor(readonly logs: readonly NamedClientLog[]) {
     let length = 0;
@@ -83,6 +86,24 @@ export class ClientTimeline {
     return (
       logs.length === this.logs.length && logs.every(({ log }, at) => log === this.logs[at]?.log)
     );
+  }
+
+  /** By row, counted through all logs: 1 if it matches all terms. */
+  *matching(
+    terms: readonly Term[],
+    hsmAt?: (address: string) => string | undefined,
+  ): Generator<undefined, Uint8Array, undefined> {
+    const found = new Uint8Array(this.length);
+    for (const [index, { log }] of this.logs.entries())
+      found.set(yield* matchingClientRows(log, terms, hsmAt), this.starts[index]);
+    return found;
+  }
+
+  /** Matches words and quoted text. That reads the files and each facet repeats it, so the last result is cached. */
+  *matchingText(terms: readonly Term[]): Generator<undefined, Uint8Array, undefined> {
+    const key = JSON.stringify(terms.map(({ wanted, isNot }) => [wanted, isNot]));
+    if (this.lastText?.key !== key) this.lastText = { key, found: yield* this.matching(terms) };
+    return this.lastText.found;
   }
 
   at(place: number): ClientRow {

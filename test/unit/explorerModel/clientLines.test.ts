@@ -3,7 +3,7 @@ import { atOnce } from '../../../src/audit/slices';
 import { clientLogOf } from '../../../src/client/clientIndex';
 import type { ExplorerModel } from '../../../src/explorerModel/explorerModel';
 import { seededRandom } from '../../fixtures/sample/random';
-import { connecting, clientRecord } from '../../fixtures/clientLines';
+import { connected, connecting, clientRecord } from '../../fixtures/clientLines';
 import { SimulatedCluster } from '../../fixtures/cluster/simulatedCluster';
 import {
   textOf,
@@ -109,6 +109,66 @@ describe('client lines in the explorer', () => {
     assert.match(textOf(findings[0]?.words), /10\.0\.1\.10 is connecting: 15 client lines since/);
     atOnce(model.search(findings[0]!.search));
     assert.equal(model.overview.coverage.shown, 15);
+  });
+
+  it('count no normal start as a retry, and say when the retries ended', () => {
+    const cluster = smallCluster();
+    const start = (minute: number, attempts = 1): readonly string[] =>
+      Array.from({ length: attempts + 1 }, (_, at) =>
+        (at < attempts ? connecting : connected)('10.0.1.10', {
+          time: timeOf(cluster, 60 * minute + at),
+        }),
+      );
+    const model = explored(cluster, [start(1), start(2), start(3, 4), start(4)].flat());
+    const [finding] = atOnce(model.search('what:client')).findings;
+    assert.match(textOf(finding?.words), /: 4 client lines since .* It connected /);
+    assert.equal(finding?.level, 'low');
+    assert.equal(atOnce(model.search(finding.search)).coverage.shown, 4);
+    assert.deepEqual(
+      atOnce(model.search(`what:client until:${timeOf(cluster, 150)}`)).findings,
+      [],
+    );
+  });
+
+  it('rank a cause above the code that it makes calls return', () => {
+    const call = [clientRecord({ message: refusal }), clientRecord()];
+    const { findings } = explored(new SimulatedCluster(1), [
+      clientRecord(),
+      ...call,
+      ...call,
+    ]).overview;
+    assert.deepEqual(
+      findings.map(({ level, words }) => `${level} ${words[0]?.text}`),
+      [`high ${refusal}: `, 'medium CKR_FUNCTION_FAILED: '],
+    );
+  });
+
+  it('show each answer of a tool as printed, below its command', () => {
+    const failure = 'HSM Error: Invalid object handle is passed to this operation';
+    const lines = [7, 8].flatMap((key) => [
+      `Command: deleteKey -k ${key}`,
+      `Cfm3DeleteKey returned: 0xa8 : ${failure}`,
+      `Node id 1 and err state 0x000000a8 : ${failure}`,
+    ]);
+    const model = explored(new SimulatedCluster(1), lines);
+    model.sort('oldest');
+    assert.deepEqual(
+      eventLinesOf(model).map(({ what }) => textOf(what)),
+      lines,
+    );
+    assert.match(textOf(model.overview.findings[0]?.words), /: 4 client lines\. /);
+  });
+
+  it('are read once for a word, whatever filters are added', () => {
+    const log = atOnce(clientLogOf([clientRecord(), connecting('10.0.1.10'), 'done'].join('\n')));
+    const model = emptyExplorer(new SimulatedCluster(1));
+    let isGone = false;
+    const guarded = { ...log, text: (row: number) => (isGone ? assert.fail() : log.text(row)) };
+    atOnce(model.take([], false, { clients: [{ name: 'app.log', log: guarded }] }));
+    const count = (search: string): number => atOnce(model.search(search)).coverage.shown;
+    assert.deepEqual(['-4711', '4711'].map(count), [1, 2]);
+    isGone = true;
+    assert.equal(count('is:failed 4711'), 1);
   });
 
   it('lead from an address to the events of its HSM', () => {
