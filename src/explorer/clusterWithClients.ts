@@ -44,8 +44,8 @@ export class ClusterWithClients implements ReadableLogs {
     this.cluster.want(action, search);
   }
 
-  notes(search: Search): readonly Note[] {
-    const notes = [...this.cluster.notes(search), ...this.files.notes(search)];
+  notes(search: Search, isComplete?: boolean): readonly Note[] {
+    const notes = [...this.cluster.notes(search), ...this.files.notes(search, isComplete)];
     if (this.ofFiles.logs.some(({ log }) => log.length > 0))
       notes.push(
         warning(

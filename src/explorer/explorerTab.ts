@@ -1,12 +1,14 @@
 import * as vscode from 'vscode';
 import { addedColumns } from '../audit/decoded/decodedColumns';
 import { inSlices, hostSlicing } from '../audit/slices';
+import { printable } from '../audit/text/printable';
 import { explorerScheme } from '../documents/schemes';
 import type { ClientRow } from '../explorerModel/client/clientTimeline';
 import { searchedFor } from '../explorerModel/emptyWords';
 import { idOfRow } from '../explorerModel/eventIds';
 import type { ExplorerState } from '../explorerModel/explored';
 import { ExplorerModel } from '../explorerModel/explorerModel';
+import { textOf } from '../explorerModel/lineWords';
 import { withFixedTimes } from '../audit/search/filterSearch';
 import type { Search } from '../audit/search/search';
 import { termOf } from '../audit/search/searchTerms';
@@ -15,6 +17,7 @@ import type { RuleSet } from '../audit/findings/rule';
 import type { ColumnSetting } from '../documents/asText/decodedDocuments';
 import type { SourceLog } from '../documents/asText/sourceLogs';
 import { noLogsUri } from '../documents/noLogs/noLogsAddress';
+import { ChangedFile } from '../sources/files/fileBytes';
 import type { HumanError } from '../sources/humanError';
 import type { FromPage, PageCommand, PageState, ToPage } from '../webview/explorer/messages';
 import type { ExplorerDocument } from './explorerEditors';
@@ -115,12 +118,18 @@ export class ExplorerTab implements vscode.Disposable {
       state,
       rules: () => host.rules.current(),
       changed: () => this.show(),
-      report: host.report,
+      report: (error) => this.handleError(error),
     });
     this.subscriptions = vscode.Disposable.from(
       this.work,
       live,
-      panel.webview.onDidReceiveMessage((message: FromPage) => this.receive(message)),
+      panel.webview.onDidReceiveMessage((message: FromPage) => {
+        try {
+          this.receive(message);
+        } catch (error) {
+          this.handleError(error);
+        }
+      }),
       panel.onDidChangeViewState(() => {
         this.isReady &&= panel.visible;
         this.live.showState();
@@ -171,13 +180,23 @@ export class ExplorerTab implements vscode.Disposable {
     return this.model.clientRow(this.selectedLine ?? -1);
   }
 
-  /** The table as it is shown, as text. */
+  /** The table as text, below the warnings about it. */
   async tableText(): Promise<string> {
-    const left = this.model.overview.lines - mostAsText;
-    const text = await inSlices(this.model.text(mostAsText), hostSlicing);
-    return left > 0
-      ? `${vscode.l10n.t('The last {0} rows do not fit. Narrow the search in the explorer.', left)}\n${text}`
-      : text;
+    const { model, reading, search } = this;
+    const { coverage, lines } = model.overview;
+    const warnings = [...coverage.notes, ...reading.source.notes(search, true)].flatMap(
+      ({ isWarning, words }) => (isWarning ? textOf(words) : []),
+    );
+    if (reading.error !== undefined) warnings.push(printable(reading.error.message, 2048));
+    if (lines > mostAsText)
+      warnings.push(
+        vscode.l10n.t(
+          'The last {0} rows do not fit. Narrow the search in the explorer.',
+          lines - mostAsText,
+        ),
+      );
+    const text = await inSlices(model.text(mostAsText), hostSlicing);
+    return [...warnings.map((warning) => `! ${warning}`), text].join('\n');
   }
 
   request({ search, mayKeepSearch, event, live, wish, focus }: TabRequest): void {
@@ -196,6 +215,12 @@ export class ExplorerTab implements vscode.Disposable {
   reveal(event: string): void {
     [this.selected, this.isRevealDue] = [event, true];
     this.show();
+  }
+
+  /** Rows read their text from disk, and a file may be rotated without an event from its watcher. */
+  private handleError(error: unknown): void {
+    if (error instanceof ChangedFile) this.reading.reloadStale(this.work.taken, this.search);
+    this.host.report(error);
   }
 
   private receive(message: FromPage): void {

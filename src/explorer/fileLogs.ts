@@ -68,7 +68,8 @@ export class FileLogs implements ReadableLogs {
     if (action === Wish.reload || action === Wish.reloadFiles) this.isStale = true;
   }
 
-  notes(): readonly Note[] {
+  notes(_search?: Search, isComplete = false): readonly Note[] {
+    if (isComplete) return this.sentences.map((text) => warning(text));
     const rest = this.sentences.length - mostNotes;
     const more = rest > 0 ? [l10n.t('{0} more notes: Open as Text lists them.', rest)] : [];
     return [...this.sentences.slice(0, mostNotes), ...more].map((text) => warning(text));
@@ -121,8 +122,10 @@ export class FileLogs implements ReadableLogs {
         signal.throwIfAborted();
         const reason = unreadable(error, file);
         // An unreadable file must not hide the others.
-        if (isAlone) throw new HumanError(`${printable(file)}: ${reason}`, 'retry');
-        return [reason];
+        if (!isAlone) return [reason];
+        // The rows of the previous edition would read their text from this file.
+        if (edition > 0) onRead({ logs, edition, readTo: '' });
+        throw new HumanError(`${printable(file)}: ${reason}`, 'retry');
       });
       const own = logs.slice(first);
       const other = await otherText(

@@ -59,8 +59,8 @@ export class LiveSwitch {
 
   get notes(): readonly Note[] {
     if (this.state !== 'paused') return [];
-    const count = ({ logs }: ReadLogs): number =>
-      logs.reduce((sum, { log }) => sum + log.length, 0);
+    const count = ({ logs, clients = [] }: ReadLogs): number =>
+      [...logs, ...clients].reduce((sum, { log }) => sum + log.length, 0);
     const text = l10n.t(
       'Paused. Events waiting: {0}.',
       count(this.reading.soFar) - count(this.logs),

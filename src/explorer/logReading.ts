@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import type { Search } from '../audit/search/search';
 import { type HumanError, asHumanError } from '../sources/humanError';
-import type { ReadLogs, Audience, ReadableLogs, Tell } from './readableLogs';
+import { type ReadLogs, type Audience, type ReadableLogs, type Tell, Wish } from './readableLogs';
 
 /** The logs of one address, read once for all tabs and text views that show them. */
 export class LogReading implements vscode.Disposable {
@@ -13,6 +13,7 @@ export class LogReading implements vscode.Disposable {
   error: HumanError | undefined;
   private readonly lifetime = new AbortController();
   private queue = Promise.resolve();
+  private stale: ReadLogs | undefined;
   private waiting = 0;
   private following: AbortController | undefined;
   private readonly audiences = new Set<Audience>();
@@ -53,6 +54,14 @@ export class LogReading implements vscode.Disposable {
     });
     this.changes.fire();
     return this.queue;
+  }
+
+  /** Reloads the files behind logs whose text can no longer be read, once, unless newer logs are coming. */
+  reloadStale(logs: ReadLogs | undefined, search: Search): void {
+    if (this.isReading || logs !== this.soFar || logs === this.stale) return;
+    this.stale = logs;
+    this.source.want(Wish.reloadFiles, search);
+    void this.cover(search);
   }
 
   /** Adds events as they arrive, until the last audience leaves. */

@@ -36,6 +36,8 @@ export class ModelWork {
   /** The logs that the model currently shows. */
   taken: ReadLogs | undefined;
   private wantedSearch: string | undefined;
+  /** A search that threw, such as on a rotated file. It is retried after the next update. */
+  private failedSearch: string | undefined;
   private readonly due = { update: false, explain: false, judge: false };
   private working: Promise<void> | undefined;
   /** Aborts a superseded search. */
@@ -87,27 +89,36 @@ export class ModelWork {
         while (this.wantedSearch !== undefined) await this.runSearch(this.wantedSearch);
         const job = this.nextJob();
         if (job === undefined) return;
-        await job();
-        signal.throwIfAborted();
-        this.input.changed();
+        await this.runJob(job);
       }
-    } catch (error) {
-      if (!signal.aborted) throw error;
     } finally {
       this.working = undefined;
+    }
+  }
+
+  /** A failed job must not stop the next, which may replace the logs that caused the error. */
+  private async runJob(job: () => Promise<void>): Promise<void> {
+    const { signal } = this.lifetime;
+    try {
+      await job();
+      if (!signal.aborted) this.input.changed();
+    } catch (error) {
+      if (!signal.aborted) this.input.report(error);
     }
   }
 
   private async runSearch(text: string): Promise<void> {
     const { input, model } = this;
     const { signal } = (this.searching = new AbortController());
-    this.wantedSearch = undefined;
+    this.wantedSearch = this.failedSearch = undefined;
     try {
       model.tell(input.state());
       await inSlices(model.search(text), this.slicing.foreground, signal);
       input.changed();
     } catch (error) {
-      if (!signal.aborted) throw error;
+      if (signal.aborted) return;
+      this.failedSearch = text;
+      input.report(error);
     }
   }
 
@@ -133,8 +144,8 @@ export class ModelWork {
     // Wait for a file to be read, but not for a cluster: it may take minutes, or never end if live.
     if (due.explain && (canFetch || !(isReading || due.update))) {
       return async () => {
-        await this.inBackground(model.explain());
         due.explain = false;
+        await this.inBackground(model.explain());
         due.judge = true;
       };
     }
@@ -159,12 +170,14 @@ export class ModelWork {
         model.take(read.logs.map(exploredLog), read.edition !== taken?.edition, read),
         this.slicing.foreground,
       );
-      if (read.logs.length > 0) this.takenAt = this.slicing.foreground.now();
+      if (read.logs.length > 0 || read.clients?.length)
+        this.takenAt = this.slicing.foreground.now();
       due.explain = true;
     }
     // What counts as missing depends on what was read.
     if (JSON.stringify(read.unread) !== JSON.stringify(taken?.unread)) due.explain = true;
     this.taken = read;
+    this.wantedSearch ??= this.failedSearch;
     model.tell(state);
   }
 }

@@ -44,8 +44,12 @@ export interface ReadableLogs {
   read(search: Search, onRead: Tell, signal: AbortSignal): Promise<void>;
   /** Publishes new events until aborted. Absent if the source cannot be tailed. */
   follow?(audience: Audience, onRead: Tell, signal: AbortSignal): Promise<void>;
-  /** Notes for a search: what was not read or not understood, and the state of the tail. */
-  notes(search: Search): readonly Note[];
+  /**
+   * Notes for a search: what was not read or not understood, and the state of the tail.
+   *
+   * @param isComplete lists all notes, not only those that fit above the table
+   */
+  notes(search: Search, isComplete?: boolean): readonly Note[];
   /** Records an action for the next `read`. */
   want(action: string, search: Search): void;
 }

@@ -2,24 +2,32 @@ import assert from 'node:assert/strict';
 import { setImmediate } from 'node:timers/promises';
 import { bundledRules } from '../../../src/audit/findings/bundledRules';
 import { atOnce } from '../../../src/audit/slices';
+import { clientLogOf } from '../../../src/client/clientIndex';
 import { ModelWork } from '../../../src/explorer/modelWork';
+import type { NamedClientLog } from '../../../src/explorerModel/client/clientTimeline';
+import { clientRecord } from '../../fixtures/clientLines';
 import { clusterStory, recordLogs } from '../../fixtures/cluster/clusterStory';
 import { emptyExplorer, exploredCluster, linesOf } from '../../fixtures/exploredCluster';
 
 describe("the work on an explorer's model", () => {
   const cluster = clusterStory();
   const logs = recordLogs(cluster.events).map(({ log, name }) => ({ log, name, origin: name }));
+  const client = { name: 'app.log', log: atOnce(clientLogOf(clientRecord())) };
 
   /** Work that pauses after every step, and is done by the next turn of the event loop. */
-  function stepwise(inBackground = (): void => undefined, rest = () => Promise.resolve()) {
+  function stepwise(
+    inBackground = (): void => undefined,
+    rest = () => Promise.resolve(),
+    report: (error: unknown) => void = assert.ifError,
+  ) {
     const model = emptyExplorer(cluster);
-    const given = { logs, isReading: false, now: 0 };
+    const given = { logs, clients: [] as NamedClientLog[], isReading: false, now: 0 };
     const foreground = { now: () => given.now, pause: () => Promise.resolve(), sliceMs: 0 };
     const background = { ...foreground, pause: () => Promise.resolve().then(inBackground) };
     const work = new ModelWork(
       model,
       {
-        logs: () => ({ logs: given.logs, edition: 0, readTo: '' }),
+        logs: () => ({ logs: given.logs, clients: given.clients, edition: 0, readTo: '' }),
         state: () => ({
           isReading: given.isReading,
           canFetch: false,
@@ -28,7 +36,7 @@ describe("the work on an explorer's model", () => {
         }),
         rules: () => Promise.resolve({ rules: bundledRules, exceptions: [] }),
         changed: () => undefined,
-        report: assert.ifError,
+        report,
       },
       { foreground, background },
       { events: 1, pause: rest },
@@ -71,6 +79,23 @@ describe("the work on an explorer's model", () => {
     goOn();
     await setImmediate();
     assert.notEqual(steps, 0);
+  });
+
+  it('retries a search that failed once the file is reloaded', async () => {
+    const errors: unknown[] = [];
+    const { model, work, update } = stepwise(undefined, undefined, (error) => errors.push(error));
+    const log = { ...client.log, text: () => assert.fail('rotated') };
+    await update({ logs: [], clients: [{ ...client, log }] });
+    work.search('4711');
+    await update({ clients: [client] });
+    assert.deepEqual([errors.length, model.overview.search], [1, '4711']);
+  });
+
+  it('takes client logs only every two seconds while files are read', async () => {
+    const { update } = stepwise();
+    assert.equal(await update({ logs: [], clients: [client], isReading: true }), 1);
+    assert.equal(await update({ clients: [client, client], now: 1999 }), 1);
+    assert.equal(await update({ now: 2000 }), 2);
   });
 
   it('takes the first events of files at once, then every two seconds, and the last ones at once', async () => {

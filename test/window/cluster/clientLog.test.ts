@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict';
+import { rmSync, writeFileSync } from 'node:fs';
+import * as path from 'node:path';
 import { connecting, clientRecord } from '../../fixtures/clientLines';
 import { ExplorerPage } from '../explorerPage';
 import { picture } from '../pictures';
@@ -21,7 +23,7 @@ function clientLog(): string {
 
 describe('a client log in the explorer', () => {
   const window = useWindow(() => ({
-    files: { 'cloudhsm-pkcs11.log': clientLog() },
+    files: { 'cloudhsm-pkcs11.log': clientLog(), 'rotated.log': `${clientLog()}\n`.repeat(20) },
     size: { width: 1280, height: 800 },
   }));
   const explorer = new ExplorerPage(window);
@@ -48,5 +50,18 @@ describe('a client log in the explorer', () => {
   it('leads back to its line', async () => {
     await explorer.page.getByRole('button', { name: 'Open in the log' }).click();
     await window().page.getByRole('button', { name: 'Ln 123, Col 1' }).waitFor();
+  });
+
+  it('says that its file is gone, and goes on with the next one', async () => {
+    const file = path.join(window().folder!, 'rotated.log');
+    await window().closeAll();
+    await window().openFile('rotated.log');
+    await window().page.getByRole('button', { name: 'Explore…' }).click();
+    await explorer.covered('2,480 client lines');
+    rmSync(file);
+    await explorer.search.fill('returning 4711');
+    await explorer.page.getByRole('button', { name: 'Try Again' }).waitFor();
+    writeFileSync(file, clientLog());
+    await explorer.covered('41 of 124 client lines');
   });
 });
