@@ -4,7 +4,7 @@
  *
  * AssemblyScript, compiled by scripts/assembly.mjs. Nothing is allocated; `src/client/clientMemory.ts` has the views.
  */
-import { eightDigits } from './text';
+import { eightDigits, putNumber } from './text';
 
 /** What `match` found: the members of `Found` in src/client/lineMatcher.ts, f64 each. */
 export const found: usize = 1024;
@@ -148,33 +148,6 @@ function put(to: usize, from: usize, length: usize): usize {
   return to + length;
 }
 
-/** The eight digits of a number, the first one in the lowest byte. */
-// @ts-ignore: decorator
-@inline
-function digitsOf(number: u32): u64 {
-  const fours = u64(number / 10000) | (u64(number % 10000) << 32);
-  const hundreds = ((fours * 10486) >> 20) & 0x0000007f0000007f;
-  const twos = hundreds | ((fours - 100 * hundreds) << 16);
-  const tens = ((twos * 103) >> 10) & 0x000f000f000f000f;
-  return tens | ((twos - 10 * tens) << 8);
-}
-
-/** @returns the place behind the number */
-// @ts-ignore: decorator
-@inline
-function putNumber(at: usize, number: f64): usize {
-  const zeros: u64 = 0x3030303030303030;
-  const high = i32(number / 1e8);
-  const low = i32(number - 1e8 * high);
-  const first = digitsOf(high == 0 ? low : high);
-  const leading = min<u64>(ctz(first) & ~7, 56);
-  store<u64>(at, (first | zeros) >> leading);
-  at += 8 - usize(leading >> 3);
-  if (high == 0) return at;
-  store<u64>(at, digitsOf(low) | zeros);
-  return at + 8;
-}
-
 // What follows the fixed text of a part, if not bytes of the line. src/client/lineTemplate.ts has the same numbers.
 const putEnd: i32 = -1;
 const putLine: i32 = -2;
@@ -195,7 +168,7 @@ export function print(template: usize, start: usize, line: f64, offset: f64, to:
     at = put(at, part + 12, length);
     if (from >= 0) at = put(at, source + start + from, load<usize>(part, 8));
     else if (from == putEnd) return at - output;
-    else at = putNumber(at, from == putLine ? line : offset);
+    else at = putNumber(at, u64(from == putLine ? line : offset));
     part += 12 + length;
   }
 }
