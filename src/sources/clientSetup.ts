@@ -4,9 +4,9 @@ import type { ClusterFacts } from './clusterHealth/healthSource';
 import type { Connections } from './connections/connections';
 import { HumanError } from './humanError';
 
-/* What the configuration of a client is checked against: the clusters in AWS, and this machine's disk. */
+/* Inputs for checking a client configuration: the clusters in AWS and the local disk. */
 
-/** The clusters of all connections, and a sentence for each connection that could not be asked. */
+/** Lists the clusters of all connections, with an error message for each connection that failed. */
 export async function listClusters(
   connections: Pick<Connections, 'all' | 'source'>,
 ): Promise<{ readonly clusters: readonly ClusterFacts[]; readonly errors: readonly string[] }> {

@@ -1,9 +1,9 @@
-/** How many causes are told; more than that are a circle. */
+/** Guards against a cycle of causes. */
 const deepest = 8;
 
 /**
- * An error as the log has it: its stack and every cause under it, each with what a support case asks
- * for: the code, the HTTP status and the request id.
+ * Formats an error and its causes for the log, with what a support case needs: stack, code, HTTP
+ * status and request ID.
  */
 export function errorText(thrown: unknown): string {
   const parts: string[] = [];
@@ -21,7 +21,7 @@ function stackOf(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   const head = `${error.name}: ${error.message}`;
   const { stack = '' } = error;
-  // A stack is made with the error: it begins with the name that the error had then.
+  // The stack starts with the name that the error had at construction.
   return stack.startsWith(head) ? stack : [head, ...frames(stack)].join('\n');
 }
 

@@ -2,7 +2,7 @@ import type { StoredEvent } from './logSource';
 
 const usecsPart = /usecs?[ \t]*:[ \t]*(\d{1,19})(?!\d)/;
 const sequencePart = /Sequence No[ \t]*:[ \t]*0x([0-9a-fA-F]{1,16})(?![0-9a-fA-F])/i;
-/** Both stand in an event's first lines; no text, however long, is looked through. */
+/** Both fields are in an event's first lines, so long messages need no full scan. */
 const headLength = 400;
 
 interface ExactPlace {
@@ -10,7 +10,7 @@ interface ExactPlace {
   readonly sequence: bigint;
 }
 
-/** An event's own time and sequence number, where its text has them. */
+/** Parses the event's own time and sequence number, if present. */
 function exactPlace({ timestamp, message }: StoredEvent): ExactPlace {
   const head = message.slice(0, headLength);
   const usecs = usecsPart.exec(head)?.[1];
@@ -22,8 +22,8 @@ function exactPlace({ timestamp, message }: StoredEvent): ExactPlace {
 }
 
 /**
- * The order of events: by CloudWatch's time, and within one of its milliseconds by the time and the
- * sequence number that the events' own texts have. 0 leaves the order to the service.
+ * Orders by CloudWatch timestamp, then by the time and sequence number in the message. Ties keep
+ * the service's order.
  */
 export function compareEvents(one: StoredEvent, other: StoredEvent): number {
   if (one.timestamp !== other.timestamp) return one.timestamp - other.timestamp;
@@ -36,7 +36,7 @@ function compareNumbers(left: bigint, right: bigint): number {
   return left < right ? -1 : 1;
 }
 
-/** The events in their order. Those that are in order already, as nearly always, come back as they are. */
+/** Sorts events. Returns the same array if it is already sorted, as it nearly always is. */
 export function inOrder<Event extends StoredEvent>(events: readonly Event[]): readonly Event[] {
   const sorted = events.every((event, index) => {
     const before = events[index - 1];

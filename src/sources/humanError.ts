@@ -1,15 +1,15 @@
 import * as l10n from '@vscode/l10n';
 
-/** What a button beside an error may offer. The interface layers map it to a command. */
+/** The action offered with an error. The UI layers map it to a command. */
 export type Remedy =
   'retry' | 'signIn' | 'editConnection' | 'addConnection' | 'showLog' | 'openLargeLog' | 'query';
 
 /**
- * What an error means to a reader that could go on:
- * - `passing`: the same may work a moment later, without anybody's doing
- * - `placeLost`: the page's place is no longer known, but its time is
- * - `signIn`: another try helps once somebody has signed in
- * - `unavailable`: this way is closed here for good, but there is another one
+ * How a caller can recover:
+ * - `passing`: transient, so retry later
+ * - `placeLost`: the pagination token expired, so resume from a timestamp
+ * - `signIn`: retry after the user signs in
+ * - `unavailable`: permanent, but there is a fallback
  */
 export type ErrorNature = 'passing' | 'placeLost' | 'signIn' | 'unavailable';
 
@@ -19,20 +19,19 @@ interface HumanErrorOptions extends ErrorOptions {
 }
 
 /**
- * An error that a user reads: one sentence that says what went wrong and what to do about it.
- * Everything else that is thrown is a fault of ours and is shown with a link to the log.
+ * An error for users that says what went wrong and what to do. Any other error is a bug and is
+ * shown with a link to the log.
  */
 export class HumanError extends Error {
   override readonly name: string = 'HumanError';
-  /** For the remedy `signIn`: what to run in a terminal. */
+  /** The command to run for the `signIn` remedy. */
   readonly terminal: string | undefined;
-  /** Undefined for what stays as it is. */
+  /** Undefined if the caller cannot recover. */
   readonly nature: ErrorNature | undefined;
 
   /**
-   * @param message what happened and what to do, one or two plain sentences
-   * @param remedy what a button may offer
-   * @param options `cause`: the error underneath, for the log
+   * @param message what happened and what to do, in one or two plain sentences
+   * @param options `cause` goes to the log
    */
   constructor(
     message: string,
@@ -45,7 +44,7 @@ export class HumanError extends Error {
   }
 }
 
-/** An error as a person is shown it: itself, or for a fault of ours a sentence with the way to the log. */
+/** Wraps an unexpected error in a message that points to the log. */
 export function asHumanError(error: unknown): HumanError {
   if (error instanceof HumanError) return error;
   return new HumanError(

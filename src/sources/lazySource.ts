@@ -1,9 +1,9 @@
 import type { HealthSource } from './clusterHealth/healthSource';
 import type { Cluster, EventPage, ListPage, LogSource, LogStream, ReadOptions } from './logSource';
 
-/** A source whose code is loaded when it is first asked. */
+/** A source whose code is loaded on first use. */
 export class LazySource implements LogSource {
-  /** @param load gives the source; the same one each time */
+  /** @param load must return the same source each time */
   constructor(
     private readonly load: () => Promise<LogSource & Required<Pick<LogSource, 'health'>>>,
   ) {}

@@ -4,157 +4,156 @@ import type { InsightsSource } from './insights/insightsSource';
 import type { TimeRange } from './timeRange';
 
 /**
- * Where logs come from. CloudWatch, the bundled sample and the tests implement it; everything above
- * (sidebar, documents, commands, command line) knows only this.
+ * The interface between log providers (CloudWatch, the sample, test fakes) and the layers above.
  */
 
-/** A cluster, known by its log group. */
+/** A cluster, identified by its log group. */
 export interface Cluster {
-  /** The log group's name, whole: `/aws/cloudhsm/cluster-likphkxygsn`. */
+  /** The full name: `/aws/cloudhsm/cluster-likphkxygsn`. */
   readonly logGroup: string;
-  /** What is shown: the log group's name without the connection's prefix. */
+  /** Display name: the log group without the connection's prefix. */
   readonly name: string;
   /** Partition-correct, without a trailing `:*`. */
   readonly arn: string | undefined;
-  /** After how many days events are deleted. Left out: never, or not known. */
+  /** Omitted if unlimited or unknown. */
   readonly retentionDays?: number;
-  /** What the log group holds, compressed, in bytes. Left out: not known. */
+  /** Compressed size, if known. */
   readonly storedBytes?: number;
 }
 
 /** A log stream of a cluster: an HSM's audit log, or the cluster's certificate-storage log. */
 export interface LogStream {
   readonly cluster: Cluster;
-  /** As CloudWatch names it; may hold any character but `:` and `*`. */
+  /** May contain any character except `:` and `*`. */
   readonly name: string;
   readonly kind: 'hsm' | 'certificates' | 'other';
   readonly arn: string | undefined;
-  /** Unix ms. CloudWatch may be up to an hour late with it. Undefined for a stream without events. */
+  /** Unix ms. Can lag by up to an hour. Undefined for an empty stream. */
   readonly lastEventTime: number | undefined;
 }
 
-/** All that it takes to read a stream. */
+/** Identifies a stream. */
 export type StreamName = Pick<LogStream, 'cluster' | 'name'>;
 
 /** A page of a list of clusters or streams. May be empty. */
 export interface ListPage<Item> {
   readonly items: readonly Item[];
-  /** Whether the service has another page, so that nobody need ask to find that out. */
+  /** Whether there is another page. Saves a request to find out. */
   readonly hasMore: boolean;
 }
 
-/** One event as stored: its text is untouched. */
+/** An event with its unmodified text. */
 export interface StoredEvent {
-  /** Unix ms, as CloudWatch has it. The event's own text has the exact time. */
+  /** CloudWatch's timestamp, in Unix ms. The message has the exact time. */
   readonly timestamp: number;
   readonly message: string;
 }
 
-/** A page of a stream, its events in the order of the log (oldest first). May be empty. */
+/** A page of events, oldest first. May be empty. */
 export interface EventPage {
   readonly events: readonly StoredEvent[];
-  /** Where to go on in the same direction; undefined at that end of the stream. */
+  /** Token for the next page in the same direction. Undefined at the end. */
   readonly next: string | undefined;
 }
 
 export interface ReadOptions {
   /**
-   * `older` begins at the newest event and goes back page by page; `newer` begins at the oldest and
-   * goes on. Pages come in that direction; the events inside one are always oldest first.
+   * `older` pages back from the newest event, `newer` forward from the oldest. Within a page,
+   * events are always oldest first.
    */
   readonly direction: 'older' | 'newer';
-  /**
-   * Only events with a time in this range: `older` begins at its end, `newer` at its start. Left out:
-   * the whole stream.
-   */
+  /** `older` starts at the end of the range, `newer` at its start. Defaults to the whole stream. */
   readonly range?: TimeRange;
-  /** The `next` of an earlier page of the same direction. Left out: from that direction's start. */
+  /** Resumes at the `next` of an earlier page in the same direction. */
   readonly from?: string;
-  /** The most events of a page; left out: as many as the source likes to give at once. */
+  /** Maximum events per page. By default the source decides. */
   readonly pageEvents?: number;
   readonly signal?: AbortSignal;
 }
 
-/** An event that came live, and the name of its stream. */
 export interface LiveEvent {
   readonly streamName: string;
   readonly event: StoredEvent;
 }
 
-/** What came live since the last update. The first comes when the session begins, then one a second. */
+/** Events since the last update. Sent when the session starts, then once per second. */
 export interface LiveUpdate {
   /** May be empty. */
   readonly events: readonly LiveEvent[];
-  /** Whether there were too many, so that this is a part of them. */
+  /** Whether the service dropped events because there were too many. */
   readonly isSampled: boolean;
 }
 
 export interface LiveOptions {
-  /** Only these streams. Left out: all of the cluster, new ones too. */
+  /** Defaults to all streams in the cluster, including new ones. */
   readonly streams?: readonly string[];
-  /** Only what matches this filter pattern of CloudWatch Logs. Left out, or '': every event. */
+  /** A CloudWatch Logs filter pattern. Matches every event if empty or omitted. */
   readonly pattern?: string;
   readonly signal?: AbortSignal;
 }
 
-/** An event that a search found. */
 export interface FoundEvent extends StoredEvent {
   /** The name of its stream. */
   readonly stream: string;
-  /** Of no other event of the log group. */
+  /** Unique within the log group. */
   readonly id: string;
 }
 
-/** A page of what a search found. May be empty. */
+/** A page of search results. May be empty. */
 export interface FoundPage {
   readonly items: readonly FoundEvent[];
-  /** Where to go on; undefined on the last page. */
+  /** Pagination token. Undefined on the last page. */
   readonly next: string | undefined;
 }
 
-/** Ranges that begin here or later can be searched from their end. Source: CloudWatch Logs API Reference, FilterLogEvents. */
+/**
+ * Ranges that start at or after this time can be searched newest first. Source: CloudWatch Logs API
+ * Reference, FilterLogEvents.
+ */
 export const newestFirstSince = Date.UTC(2024, 0, 1);
 
 export interface SearchOptions {
-  /** A filter pattern of CloudWatch Logs; '' for every event. */
+  /** A CloudWatch Logs filter pattern. Matches every event if empty. */
   readonly pattern: string;
   readonly range: TimeRange;
-  /** The names of the streams to search. Left out: all of the cluster. */
+  /** Defaults to all streams in the cluster. */
   readonly streams?: readonly string[];
   /** The `next` of an earlier page of the same search. */
   readonly from?: string;
   readonly signal?: AbortSignal;
 }
 
-/** How fast events are asked for. */
 export interface ReadingPace {
-  /** The service's name of the call. */
+  /** The API operation. */
   readonly operation: string;
   readonly region: string;
-  /** Requests a second that may be sent now, of everything that reads in this account and region. */
+  /** The current request rate limit, shared by all readers of this account and region. */
   readonly perSecond: number;
-  /** Whether the service turned requests away a moment ago. */
+  /** Whether the service throttled recently. */
   readonly isThrottled: boolean;
-  /** Whether requests wait for their turn: one more that reads makes nothing faster. */
+  /** Whether requests are queued, in which case another reader adds no speed. */
   readonly isAwaited: boolean;
 }
 
-/** A place to read logs from. Every method throws `HumanError` for what a user can do something about. */
+/**
+ * Provides logs, fetching each page on demand. Methods throw `HumanError` for problems that a user
+ * can fix.
+ */
 export interface LogSource {
-  /** Gives what there is around the logs; the same one each time. Undefined where only logs are known. */
+  /** Returns the same instance each time. Omitted if the source has only logs. */
   health?(): Promise<HealthSource>;
-  /** Where requests go because of the environment or a profile. Left out where nothing is asked of AWS. */
+  /**
+   * Lists endpoints set by the environment or a profile. Omitted if the source does not call AWS.
+   */
   endpoints?(): Promise<readonly SetEndpoint[]>;
   /**
-   * Pages of clusters in the service's order. A page is fetched when it is asked for.
-   *
-   * @param start only clusters whose name begins so; a source of few may give all
+   * Lists clusters in the service's order.
+   * @param start a name prefix, which small sources may ignore
    */
   clusters(signal?: AbortSignal, start?: string): AsyncIterable<ListPage<Cluster>>;
   /**
-   * Pages of a cluster's streams, the one with the newest event first.
-   *
-   * @param start only streams whose name begins so, in the order of names; a source of few may give all
+   * Lists a cluster's streams, most recently active first.
+   * @param start a name prefix, which also sorts by name; small sources may ignore it
    */
   streams(
     cluster: Cluster,
@@ -162,25 +161,22 @@ export interface LogSource {
     start?: string,
   ): AsyncIterable<ListPage<LogStream>>;
   /**
-   * How far the service's clock is ahead of this machine's, in ms, by its last answer; negative where it is
-   * behind. Left out, or 0, where that is not known or little.
+   * Service clock minus local clock at the last response, in ms. Omitted or 0 if unknown or small.
    */
   readonly clockAhead?: number;
-  /** How fast `read` may go now. Left out where nothing holds it back. */
+  /** The current rate limit of `read`, if any. */
   readonly pace?: ReadingPace;
-  /** Pages of a stream, until its end or until the caller stops asking. */
   read(stream: StreamName, options: ReadOptions): AsyncIterable<EventPage>;
   /**
-   * A session in which the service sends the events of a cluster as they come, until it ends by itself.
-   * An error of the nature `unavailable` says that there is none to be had here. Undefined where there
-   * never is one.
+   * Streams a cluster's events until the service ends the session. Throws an `unavailable` error if
+   * live tail cannot be used here. Omitted if the source never supports it.
    */
   liveTail?(cluster: Cluster, options: LiveOptions): AsyncIterable<LiveUpdate>;
   /**
-   * Pages of the events that match a pattern, the newest first from `newestFirstSince` on. An endpoint other than
-   * AWS may give them in any order. Left out where the source reads no patterns.
+   * Yields matching events, newest first for ranges from `newestFirstSince` on. Emulators may use
+   * any order. Omitted if the source does not support filter patterns.
    */
   search?(cluster: Cluster, options: SearchOptions): AsyncIterable<FoundPage>;
-  /** Queries in the language of Logs Insights. Left out where there is no engine for them. */
+  /** Omitted if the source does not support Logs Insights. */
   readonly insights?: InsightsSource;
 }

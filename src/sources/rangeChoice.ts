@@ -2,17 +2,16 @@ import * as l10n from '@vscode/l10n';
 import { parseTimeRange } from '../audit/time/timeRange';
 import { allTime, type TimeRange } from './timeRange';
 
-/** A range of time that is offered by name. */
 export interface RangePreset {
   readonly label: string;
   readonly range: TimeRange;
 }
 
-/** What ranges are chosen against. */
+/** Reference times for relative ranges. */
 export interface RangeMoments {
   /** Unix ms. */
   readonly now: number;
-  /** Of the newest event, Unix ms; undefined where that is not known. */
+  /** Time of the newest event in Unix ms, if known. */
   readonly newest: number | undefined;
   /** See `TimeContext`. */
   readonly offsetMinutes?: (ms: number) => number;
@@ -22,19 +21,18 @@ const minute = 60_000;
 const hour = 60 * minute;
 const day = 24 * hour;
 
-/** Of a log that has been quiet for so long, in ms, ranges end at its newest event. */
+/** If a log has been idle this long (ms), ranges end at its newest event. */
 const quiet = day;
 
 /**
- * Where ranges end that have no other end, Unix ms, on a whole second: now, or where a log ended. The newest
- * event may be later than now by this machine's clock.
+ * Returns the default end of a range in Unix ms, rounded up to a second: now, or the end of an idle
+ * log. The newest event may be ahead of the local clock.
  */
 export function endOfChoice({ now, newest = now }: RangeMoments): number {
   const ended = newest + quiet < now;
   return Math.ceil(((ended ? newest : Math.max(now, newest)) + 1) / 1000) * 1000;
 }
 
-/** The ranges that are asked for most. */
 export function rangePresets(moments: RangeMoments): readonly RangePreset[] {
   const to = endOfChoice(moments);
   const last = (label: string, length: number): RangePreset => ({
@@ -53,9 +51,8 @@ export function rangePresets(moments: RangeMoments): readonly RangePreset[] {
 }
 
 /**
- * Reads a range as people type it: all forms of `parseTimeRange`. One time alone goes on to the end.
- *
- * @returns undefined for anything else
+ * Parses any form that `parseTimeRange` accepts. A single time means "since".
+ * @returns undefined if the text is invalid
  */
 export function typedRange(text: string, moments: RangeMoments): TimeRange | undefined {
   const end = endOfChoice(moments) * 1000;

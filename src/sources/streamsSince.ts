@@ -1,9 +1,9 @@
 import type { Cluster, LogSource, LogStream } from './logSource';
 
-/** How much later than the service says a stream's last event may be, in ms: a day is far more than it says. */
+/** Margin for a stale last event time, in ms. Far more than the documented lag. */
 const lateness = 86_400_000;
 
-/** The streams of a cluster that can have events since then (Unix ms), by name. */
+/** Lists the streams that may have events since a time (Unix ms), sorted by name. */
 export async function streamsSince(
   source: LogSource,
   cluster: Cluster,
@@ -17,7 +17,7 @@ export async function streamsSince(
     .sort((one, other) => (one.name < other.name ? -1 : 1));
 }
 
-/** Whether a stream can have events since then, Unix ms. */
+/** @param since Unix ms */
 export function mayHaveEventsSince(
   { lastEventTime }: Pick<LogStream, 'lastEventTime'>,
   since: number,

@@ -1,34 +1,33 @@
 import type { SearchedTime } from '../audit/search/searchTimes';
 
-/** From `from` on, up to but without `to`. Unix ms. */
+/** In Unix ms, `to` exclusive. */
 export interface TimeRange {
   readonly from: number;
   readonly to: number;
 }
 
-/** The end of a range that has none: no event is later. */
+/** The end of an open-ended range. */
 export const endOfTime = 8_640_000_000_000_000;
 
-/** The service takes no event that is later than this, in ms. Source: PutLogEvents. */
+/** How far in the future the service accepts events, in ms. Source: PutLogEvents. */
 export const latestAhead = 2 * 3_600_000;
 
-/** All that a stream can hold. */
 export const allTime: TimeRange = { from: 0, to: endOfTime };
 
-/** How much of its stream is shown around an event, in ms to each side. */
+/** Context shown on each side of an event. */
 const aroundMs = 15 * 60_000;
 
-/** What an event is shown among in its stream. @param time Unix ms */
+/** Returns the context range for an event at `time` (Unix ms). */
 export function rangeAround(time: number): TimeRange {
   return { from: Math.max(0, time - aroundMs), to: time + aroundMs };
 }
 
-/** A range as searches have it, in µs. */
+/** Converts to a search range, in µs. */
 export function inUsecs({ from, to }: TimeRange): SearchedTime {
   return { from: from * 1000, to: to === endOfTime ? Infinity : to * 1000 };
 }
 
-/** The range that holds the time of a search. */
+/** Converts a search range to ms, rounding outwards. */
 export function searchedRange({ from, to }: SearchedTime): TimeRange {
   return {
     from: Math.max(0, Math.floor(from / 1000)),
@@ -36,7 +35,7 @@ export function searchedRange({ from, to }: SearchedTime): TimeRange {
   };
 }
 
-/** What two ranges share; undefined where that is nothing. */
+/** Returns the intersection, or undefined if it is empty. */
 export function overlap(one: TimeRange, other: TimeRange): TimeRange | undefined {
   const from = Math.max(one.from, other.from);
   const to = Math.min(one.to, other.to);
@@ -57,7 +56,7 @@ export function uncovered(range: TimeRange, covered: readonly TimeRange[]): read
   return parts;
 }
 
-/** The same time in as few ranges as it takes, oldest first: what touches is one. */
+/** Merges overlapping and adjacent ranges, oldest first. */
 export function joined(ranges: readonly TimeRange[]): readonly TimeRange[] {
   const sorted = [...ranges].sort((one, other) => one.from - other.from);
   const parts: TimeRange[] = [];
@@ -72,7 +71,7 @@ export function joined(ranges: readonly TimeRange[]): readonly TimeRange[] {
   return parts;
 }
 
-/** A range in about so many parts of one length, a ms at least; oldest first. */
+/** Splits a range into about `count` equal parts of at least 1 ms, oldest first. */
 export function evenParts({ from, to }: TimeRange, count: number): TimeRange[] {
   const step = Math.max(1, Math.ceil((to - from) / count));
   const parts: TimeRange[] = [];

@@ -1,16 +1,15 @@
-/** ARNs are made from those that the service returns, so that their partition is always right. */
+/** ARNs are derived from those the service returns, so the partition is always right. */
 
-/** An ARN as the service returned it, without the `:*` that it puts behind some of a log group. */
+/** Strips the `:*` that the service appends to some log group ARNs. */
 export function withoutWildcard(arn: string): string {
   return arn.endsWith(':*') ? arn.slice(0, -2) : arn;
 }
 
-/** The ARN of a stream of the log group with that ARN. */
 export function logStreamArn(logGroupArn: string, stream: string): string {
   return `${withoutWildcard(logGroupArn)}:log-stream:${stream}`;
 }
 
-/** The account of an ARN; undefined for what is none. */
+/** Returns the account ID, or undefined if the text is not an ARN. */
 export function accountOf(arn: string): string | undefined {
   return /^arn:[\w-]+:\w+:[\w-]*:(\d+):/.exec(arn)?.[1];
 }

@@ -34,13 +34,13 @@ import { ServiceClient, type ServiceClientOptions } from './calls/serviceClient'
 import { openTrailApi, type TrailApi } from './trailApi';
 import type { TimeRange } from '../timeRange';
 
-/** CloudTrail takes two requests a second from an account and region. */
+/** CloudTrail allows two requests per second, per account and region. */
 const lookupSpacingMs = 500;
 const lookupPage = 50;
 const day = 24 * 60 * 60 * 1000;
 const trailDays = 90;
 
-/** How the calls are made. Left out: by way of the AWS SDK. */
+/** API factories. Each defaults to the AWS SDK. */
 export interface HealthApis {
   readonly metrics?: (connection: AwsConnection, options?: ClientOptions) => Promise<MetricsApi>;
   readonly trail?: (connection: AwsConnection, options?: ClientOptions) => Promise<TrailApi>;
@@ -52,9 +52,9 @@ export interface HealthOptions extends ServiceClientOptions {
   readonly apis?: HealthApis;
   /** Unix ms. */
   readonly clock?: () => number;
-  /** How fast requests may follow each other. Left out: those of this object alone count. */
+  /** Shared rate limiters. Defaults to limiters for this instance alone. */
   readonly rates?: ApiRates;
-  /** The HSMs that have logged an event in a cluster since then, Unix ms, also those that are gone. */
+  /** Lists the HSMs, including deleted ones, that have logged since a time (Unix ms). */
   readonly hsms: (
     cluster: Cluster,
     since: number,
@@ -62,7 +62,7 @@ export interface HealthOptions extends ServiceClientOptions {
   ) => Promise<readonly string[]>;
 }
 
-/** What CloudWatch, CloudTrail and CloudHSM tell about the clusters of an account and region. */
+/** Reads cluster health from CloudWatch, CloudTrail and CloudHSM for one account and region. */
 export class CloudWatchHealth implements HealthSource {
   private readonly clock: () => number;
   private readonly rates: ApiRates;
@@ -98,7 +98,7 @@ export class CloudWatchHealth implements HealthSource {
   async metrics(cluster: Cluster, range: TimeRange, signal?: AbortSignal): Promise<ClusterMetrics> {
     const [listed, hsms] = await Promise.all([
       this.listedMetrics(cluster, signal),
-      this.options.hsms(cluster, range.from, signal).catch(() => []), // only finds more: the list has what is alive
+      this.options.hsms(cluster, range.from, signal).catch(() => []), // optional: live HSMs are listed anyway
     ]);
     const ids = metricIds(listed, clusterId(cluster), hsms);
     const periodMs = periodFor(range, Math.min(ids.length, mostQueries), this.now());
@@ -107,7 +107,7 @@ export class CloudWatchHealth implements HealthSource {
       const part = ids.slice(start, start + mostQueries);
       const points = new MetricPoints(part, periodMs, this.linkedAccount(cluster));
       await this.readPoints(points, range, signal);
-      // What came in part, or failed at the service, may come when it is asked for again.
+      // Retry partial and failed results once.
       if (points.queries().length > 0) await this.readPoints(points, range, signal);
       parts.push(points);
     }
@@ -180,7 +180,7 @@ export class CloudWatchHealth implements HealthSource {
       );
     }
     const request = {
-      // The service takes one attribute.
+      // LookupEvents accepts only one attribute.
       LookupAttributes: [
         name === undefined
           ? { AttributeKey: 'EventSource' as const, AttributeValue: trailEventSource }
@@ -236,7 +236,7 @@ export class CloudWatchHealth implements HealthSource {
     );
   }
 
-  /** The account of a cluster where it may be another one than the connection's. */
+  /** Returns the cluster's account if the connection includes linked accounts. */
   private linkedAccount({ arn = '' }: Cluster): string | undefined {
     return this.connection.linkedAccounts === true ? accountOf(arn) : undefined;
   }

@@ -15,9 +15,9 @@ import { nextPlace } from './calls/answers';
 import type { AskedCall } from './calls/serviceClient';
 import { goneError, isQueryOver, queryError } from './errors/queryErrors';
 
-/** Logs Insights of one account and region. */
+/** Logs Insights for one account and region. */
 export class CloudWatchInsights implements InsightsSource {
-  /** @param ahead as the source's `clockAhead`, asked each time */
+  /** @param ahead returns the source's current `clockAhead` */
   constructor(
     private readonly call: CallLogs,
     private readonly lists: LogLists,
@@ -36,13 +36,13 @@ export class CloudWatchInsights implements InsightsSource {
       ...(await this.lists.queried(logGroups, signal)),
       queryString: text,
       startTime: Math.floor(range.from / 1000),
-      // The service makes ms of it as it is: the events of that second's first millisecond are the last.
+      // The service includes only the first millisecond of this second.
       endTime: Math.ceil(range.to / 1000),
       limit,
     };
     const what = { operation: 'StartQuery', logGroup: logGroups.join(', ') } as const;
     try {
-      // Not given up once it is sent: the query would go on, and nobody would know its id to stop it.
+      // Not abortable once sent: the query would keep running with no ID to stop it by.
       const { queryId = '' } = await this.call(what, signal, (api) => api.startQuery(request));
       return queryId;
     } catch (error) {
@@ -106,7 +106,7 @@ export class CloudWatchInsights implements InsightsSource {
     };
   }
 
-  /** @param gone says that what was asked for is not there any more */
+  /** @param gone the error message if the resource no longer exists */
   private async answer<Answer>(
     what: AskedCall,
     signal: AbortSignal | undefined,

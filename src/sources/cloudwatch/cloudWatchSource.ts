@@ -32,21 +32,23 @@ import { type ApiRates, RequestRates } from './calls/requestRates';
 import { type AskedCall, ServiceClient, type ServiceClientOptions } from './calls/serviceClient';
 import { setEndpoints } from './calls/setEndpoints';
 
-/** The names of streams that the service takes at most. Source: the service's model, InputLogStreamNames. */
+/** Stream names per request. Source: the service model, InputLogStreamNames. */
 const mostStreamNames = 100;
-/** Clocks that are less apart, in ms, are taken for the same: answers say whole seconds, and take a moment. */
+/**
+ * Smaller clock skew (ms) is ignored: the Date header has whole seconds and arrives with a delay.
+ */
 const leastAhead = 60_000;
 
 export interface CloudWatchOptions extends ServiceClientOptions {
-  /** Makes the calls. Left out: by way of the AWS SDK. */
+  /** Defaults to the AWS SDK. */
   readonly open?: OpenLogsApi;
-  /** How fast requests may follow each other. Those of a process share one. */
+  /** Rate limiters, shared by all sources in the process. */
   readonly rates?: RequestRates;
-  /** The one that the rates go by. */
+  /** Must be the clock that `rates` uses. */
   readonly clock?: Clock;
 }
 
-/** The clusters of one account and region, as CloudWatch Logs has them. Nothing is fetched before it is asked for. */
+/** Reads the clusters of one account and region from CloudWatch Logs, on demand. */
 export class CloudWatchSource implements LogSource {
   private readonly client: ServiceClient<LogsApi>;
   private readonly clock: Clock;
@@ -77,7 +79,7 @@ export class CloudWatchSource implements LogSource {
     );
     const call: CallLogs = (what, signal, send) => this.call(what, signal, send);
     this.lists = new LogLists(connection, call, (arn) => {
-      // What is counted against a quota is the account.
+      // Quotas are per account.
       const account = accountOf(arn);
       if (account !== undefined) this.rates.learnAccount(account);
     });
@@ -116,8 +118,8 @@ export class CloudWatchSource implements LogSource {
   }
 
   /**
-   * Pages as the service cuts them, up to 1 MB each. Empty ones on the way are followed through; the last
-   * page, whose `next` is undefined, may be empty. The service knows a `next` for 24 hours.
+   * Yields the service's pages, up to 1 MB each. Empty pages are skipped, except the last, whose
+   * `next` is undefined. A `next` token is valid for 24 hours.
    */
   async *read(stream: StreamName, { from, ...options }: ReadOptions): AsyncIterable<EventPage> {
     let place = from;
@@ -126,8 +128,8 @@ export class CloudWatchSource implements LogSource {
   }
 
   /**
-   * Gives the page at a place, and then the place of the next one. It is a generator of its own so that nothing holds the
-   * page while the next one is awaited.
+   * Yields one page and returns the next token. A separate generator, so that the page can be
+   * garbage-collected while the next one loads.
    */
   private async *pageAt(
     { cluster: { logGroup }, name }: StreamName,
@@ -165,9 +167,10 @@ export class CloudWatchSource implements LogSource {
     const unavailable = unavailableLiveTail(await this.client.connection());
     if (unavailable !== undefined) throw unavailable;
     const request = {
-      // It wants to know log groups by ARN. The answer to a name says what is wrong with that.
+      // StartLiveTail needs an ARN. Without one, send the name and let the service report the
+      // error.
       logGroupIdentifiers: [arn ?? (await this.lists.arnOf(logGroup, signal)) ?? logGroup],
-      // Of more, whoever asks sorts out the others.
+      // With more streams than the limit, the caller filters.
       ...(streams !== undefined &&
         streams.length <= mostStreamNames && { logStreamNames: [...streams] }),
       ...(pattern !== '' && { logEventFilterPattern: pattern }),
@@ -191,17 +194,17 @@ export class CloudWatchSource implements LogSource {
     }
   }
 
-  /** Pages as the service cuts them, also the empty ones that it gives while it looks. */
+  /** Yields the service's pages, including the empty ones it returns while scanning. */
   async *search(
     cluster: Cluster,
     { pattern, range, streams, from, signal }: SearchOptions,
   ): AsyncIterable<FoundPage> {
     const { logGroup } = cluster;
-    // Of more streams, whoever asks sorts out the others.
+    // With more streams than the limit, the caller filters.
     const named = streams !== undefined && streams.length <= mostStreamNames ? streams : undefined;
     const request = {
       ...(await this.lists.named(logGroup, signal)),
-      // Both ends belong to the service's range.
+      // The service's range is inclusive at both ends.
       startTime: range.from,
       ...(range.to < endOfTime && { endTime: range.to - 1 }),
       ...(range.from >= newestFirstSince && { startFromHead: false }),
@@ -234,7 +237,9 @@ export class CloudWatchSource implements LogSource {
     } while (nextToken !== undefined);
   }
 
-  /** The service does not say which of several streams does not exist: the same error with the names of those. */
+  /**
+   * Rewrites a "stream not found" error to name the missing streams, which the service does not.
+   */
   private async missingStream(
     error: unknown,
     cluster: Cluster,
@@ -249,7 +254,7 @@ export class CloudWatchSource implements LogSource {
       let isThere = false;
       for await (const { items } of this.streams(cluster, signal, name)) {
         isThere = items.some((stream) => stream.name === name);
-        break; // the name itself comes first of those that begin with it
+        break; // an exact match sorts first
       }
       if (!isThere) missing.push(name);
     }
@@ -276,7 +281,10 @@ export class CloudWatchSource implements LogSource {
     });
   }
 
-  /** The HSMs that have logged since then, as many as one request tells: those with the newest events come first. */
+  /**
+   * Lists the HSMs that have logged since a time. Reads only the first page, which has the most
+   * recently active streams.
+   */
   private async hsms(
     cluster: Cluster,
     since: number,
@@ -290,7 +298,10 @@ export class CloudWatchSource implements LogSource {
     return [];
   }
 
-  /** A page of events. @throws HumanError that offers a query where the log group has no pages */
+  /**
+   * Requests a page of events.
+   * @throws HumanError suggesting a query if the log class supports only Logs Insights
+   */
   private async page<Answer>(
     what: AskedCall & { readonly logGroup: string },
     signal: AbortSignal | undefined,
@@ -303,20 +314,20 @@ export class CloudWatchSource implements LogSource {
       return await this.call(what, signal, send);
     } catch (error) {
       if (!mayBeOfClass(error)) throw error;
-      await this.lists.group(logGroup, signal).catch(() => undefined); // what failed first is told
+      await this.lists.group(logGroup, signal).catch(() => undefined); // report the first error
       const found = this.lists.queriedClass(logGroup);
       throw found === undefined ? error : onlyQueried(logGroup, found, error.cause);
     }
   }
 
-  /** One call, when the rate lets it go. */
+  /** Makes one rate-limited call. */
   private async call<Answer>(
     what: AskedCall,
     signal: AbortSignal | undefined,
     send: (api: LogsApi) => Promise<Answer>,
   ): Promise<Answer> {
     signal?.throwIfAborted();
-    // Every request that waits or is under way listens: more than ten are no leak.
+    // Every pending request adds a listener, so more than ten is not a leak.
     if (signal !== undefined) setMaxListeners(0, signal);
     const rate = this.rates.of(what.operation);
     await rate.turn(signal);

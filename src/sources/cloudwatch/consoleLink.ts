@@ -1,4 +1,4 @@
-/** Where the console of a partition is. Source: AWS Management Console's own addresses, a partition each. */
+/** Console host by partition. Source: the AWS Management Console's own URLs. */
 const consoles: Readonly<Record<string, (region: string) => string>> = {
   aws: (region) => `${region}.console.aws.amazon.com`,
   'aws-us-gov': () => 'console.amazonaws-us-gov.com',
@@ -6,10 +6,8 @@ const consoles: Readonly<Record<string, (region: string) => string>> = {
 };
 
 /**
- * The page of a log group or stream in the console of CloudWatch.
- *
- * @param arn as the service gave it, which says the partition
- * @returns undefined for what is no such ARN, and for partitions whose console is not known
+ * Returns the CloudWatch console URL of a log group or stream, or undefined for other ARNs and
+ * unknown partitions.
  */
 export function consoleLink(arn: string): string | undefined {
   const [, partition = '', region = '', rest = ''] =
@@ -22,7 +20,7 @@ export function consoleLink(arn: string): string | undefined {
   return `https://${host}/cloudwatch/home?region=${region}#${page}${events}`;
 }
 
-/** Behind `#` the console takes names that are escaped twice, with `$` in the place of `%`. */
+/** The console expects names in the fragment to be escaped twice, with `$` instead of `%`. */
 function escaped(name: string): string {
   return encodeURIComponent(encodeURIComponent(name)).replaceAll('%', '$');
 }

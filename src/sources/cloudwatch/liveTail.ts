@@ -9,7 +9,7 @@ import { awsErrorOf } from './errors/awsErrorKind';
 /** Regions of the partitions without live tail. Source: CloudWatch Logs User Guide, Live Tail. */
 const withoutLiveTail = /^(?:cn|us-gov)-/;
 
-/** Why a connection cannot have a live tail, as far as that is known without asking. */
+/** Returns an error if the region is known to have no live tail. */
 export function unavailableLiveTail({ region, endpoint }: AwsConnection): HumanError | undefined {
   if ((endpoint !== undefined && !isOfLogs(endpoint)) || !withoutLiveTail.test(region))
     return undefined;
@@ -17,8 +17,8 @@ export function unavailableLiveTail({ region, endpoint }: AwsConnection): HumanE
 }
 
 /**
- * What a session that did not begin means: an endpoint may not know the call, a policy not allow it, a
- * log group be of a class without it, a network lead to the service's other host only.
+ * Explains why a session did not start: the endpoint lacks the operation, a policy denies it, the
+ * log class does not support it, or the network cannot reach the live tail host.
  */
 export function refusedLiveTail(error: unknown): unknown {
   if (!(error instanceof HumanError)) return error;
@@ -45,8 +45,8 @@ function unavailable(message: string, cause: unknown): HumanError {
 }
 
 /**
- * The updates of a session, until the service ends it, as it does after three hours.
- * @throws what the SDK throws when it breaks off
+ * Yields updates until the service ends the session, after three hours.
+ * @throws the SDK's error if the stream breaks
  */
 export async function* liveUpdates(
   stream: AsyncIterable<StartLiveTailResponseStream> | undefined,

@@ -6,7 +6,7 @@ import { pages } from './calls/answers';
 import type { CallLogs } from './logsApi';
 import { streamKind } from './streamKind';
 
-/** The most that the service gives a call. */
+/** The service's maximum. */
 const listPageSize = 50;
 
 /** Source: CloudWatch Logs User Guide, Log classes; the names are AWS's own. */
@@ -15,16 +15,16 @@ const queriedClassNames: ReadonlyMap<string | undefined, string> = new Map([
   ['ESSENTIALS', 'Essentials'],
 ]);
 
-/** The lists of an account and region: log groups, which are clusters, and their log streams. */
+/** Lists the log groups (clusters) and log streams of one account and region. */
 export class LogLists {
   private readonly prefix: string;
   private readonly isLinked: boolean;
-  /** The ARNs of log groups that are known, by name. */
+  /** Cache of log group ARNs, by name. */
   private readonly arns = new Map<string, string>();
-  /** The classes of log groups of which only queries read events, by their name, as far as they are known. */
+  /** Class names of the log groups known to support only Logs Insights, by log group. */
   private readonly queriedClasses = new Map<string, string>();
 
-  /** @param onArn hears of each ARN that comes */
+  /** @param onArn called with each ARN received */
   constructor(
     { logGroupPrefix = defaultLogGroupPrefix, linkedAccounts }: AwsConnection,
     private readonly call: CallLogs,
@@ -37,7 +37,7 @@ export class LogLists {
   clusters(signal?: AbortSignal, start = ''): AsyncIterable<ListPage<Cluster>> {
     const { prefix } = this;
     const request = {
-      // A whole name, as it can be copied, has the prefix already.
+      // A pasted full name already has the prefix.
       logGroupNamePrefix: start.startsWith(prefix) ? start : `${prefix}${start}`,
       limit: listPageSize,
       ...(this.isLinked && { includeLinkedAccounts: true }),
@@ -70,7 +70,7 @@ export class LogLists {
   streams(cluster: Cluster, signal?: AbortSignal, start = ''): AsyncIterable<ListPage<LogStream>> {
     const { logGroup } = cluster;
     const request = {
-      // The service orders by time only where it is not asked for names.
+      // The service cannot order by time when filtering by prefix.
       ...(start === ''
         ? { orderBy: 'LastEventTime' as const, descending: true }
         : { logStreamNamePrefix: start }),
@@ -102,13 +102,13 @@ export class LogLists {
     );
   }
 
-  /** The ARN of a log group; undefined where the account and region have none of that name. */
+  /** Returns undefined if the log group does not exist. */
   async arnOf(logGroup: string, signal?: AbortSignal): Promise<string | undefined> {
     const group = await this.group(logGroup, signal);
     return group && this.arnIn(group);
   }
 
-  /** A log group as a call names it. Of a linked account only the ARN is known to the service. */
+  /** Returns the request parameter for a log group. Linked accounts require the ARN. */
   async named(
     logGroup: string,
     signal?: AbortSignal,
@@ -118,7 +118,7 @@ export class LogLists {
       : { logGroupName: logGroup };
   }
 
-  /** Several log groups as a query names them. */
+  /** Returns the StartQuery parameter for several log groups. */
   async queried(
     logGroups: readonly string[],
     signal?: AbortSignal,
@@ -128,15 +128,12 @@ export class LogLists {
     return { logGroupIdentifiers: await Promise.all(identifiers) };
   }
 
-  /**
-   * The class of a log group, as people call it, where only queries read its events; undefined where pages give them,
-   * or where no list has told the class.
-   */
+  /** Returns the class name if the log group is known to support only Logs Insights. */
   queriedClass(logGroup: string): string | undefined {
     return this.queriedClasses.get(logGroup);
   }
 
-  /** Of all names that begin so, the name itself comes first. */
+  /** One page is enough: an exact match sorts first. */
   async group(logGroup: string, signal?: AbortSignal): Promise<LogGroup | undefined> {
     const request = {
       logGroupNamePrefix: logGroup,
@@ -157,7 +154,7 @@ export class LogLists {
     return this.arns.get(logGroup) ?? (await this.arnOf(logGroup, signal)) ?? logGroup;
   }
 
-  /** What is counted against a quota is the account that asks, which a linked one is not. */
+  /** Quotas apply to the calling account, not to a linked one. */
   private learn(arn: string): void {
     if (!this.isLinked) this.onArn(arn);
   }
@@ -175,7 +172,7 @@ export class LogLists {
   }
 }
 
-/** The log group's name without the prefix, or its last part where the prefix is the whole name. */
+/** Strips the prefix. If nothing is left, uses the last path segment. */
 function clusterName(logGroup: string, prefix: string): string {
   return logGroup.slice(prefix.length) || logGroup.slice(logGroup.lastIndexOf('/') + 1) || logGroup;
 }

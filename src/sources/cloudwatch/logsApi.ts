@@ -33,7 +33,7 @@ import {
   serviceConnection,
 } from './calls/serviceConnection';
 
-/** The calls that reading and searching logs takes. All of them only read. */
+/** The CloudWatch Logs operations we call. All are read-only. */
 export interface LogsApi extends ServiceApi {
   describeLogGroups(
     request: DescribeLogGroupsRequest,
@@ -61,29 +61,32 @@ export interface LogsApi extends ServiceApi {
   getLogRecord(request: GetLogRecordRequest, signal?: AbortSignal): Promise<GetLogRecordResponse>;
 }
 
-/** One call of the service, whose failure becomes a sentence. */
+/** Makes one call and converts a failure to `HumanError`. */
 export type CallLogs = <Answer>(
   what: AskedCall,
   signal: AbortSignal | undefined,
   send: (api: LogsApi) => Promise<Answer>,
 ) => Promise<Answer>;
 
-/** Hears what answers say beside their content. */
+/** Observes response metadata. */
 export interface LogsApiListener {
-  /** Of every request that the service turned away, also of those that are sent again by themselves. @param sentAt Unix ms */
+  /**
+   * Called for every throttled attempt, including those the SDK retries.
+   * @param sentAt Unix ms
+   */
   onThrottled(operation: string, sentAt: number): void;
-  /** @param ahead how far the service's clock is ahead of this machine's, in ms; a second less or more */
+  /** @param ahead service clock minus local clock, in ms, accurate to about a second */
   onClock(ahead: number): void;
 }
 
-/** Makes the calls of a connection possible. After a failure it is asked again. */
+/** Creates the API for a connection. Called again after a failure. */
 export type OpenLogsApi = (
   connection: AwsConnection,
   listener: LogsApiListener,
   options?: ClientOptions,
 ) => Promise<LogsApi>;
 
-/** The calls by way of the AWS SDK, which is loaded here and nowhere else. */
+/** The only place that loads the SDK's CloudWatch Logs client. */
 export const openAwsLogsApi: OpenLogsApi = async (given, listener, options) => {
   const {
     CloudWatchLogsClient,
@@ -105,11 +108,11 @@ export const openAwsLogsApi: OpenLogsApi = async (given, listener, options) => {
     const client = new CloudWatchLogsClient({
       ...(await clientSettings(reached, options)),
       protocol: TolerantJson1_1,
-      // AWS has another host for live tail. An endpoint of somebody's own has one.
+      // AWS serves live tail from a separate host. A custom endpoint has only one.
       disableHostPrefix: reached.endpoint !== undefined,
     });
     refuseEmptyAnswers(client.middlewareStack);
-    // Innermost: it sees every attempt, where the caller sees only the last.
+    // Innermost, so it sees every attempt. The caller sees only the last.
     client.middlewareStack.add(
       (next, { commandName = '' }) =>
         async (request) => {
@@ -138,7 +141,8 @@ export const openAwsLogsApi: OpenLogsApi = async (given, listener, options) => {
   };
   const client = await clientOf(connection);
   const { endpoint, ...atAws } = connection;
-  // A VPC endpoint of the service has no live tail. That has one of its own, to which AWS's own host leads.
+  // A Logs VPC endpoint does not serve live tail. That has its own endpoint, reached through the
+  // public host name.
   const liveClient = endpoint !== undefined && isOfLogs(endpoint) ? await clientOf(atAws) : client;
   return {
     connection,
@@ -154,7 +158,8 @@ export const openAwsLogsApi: OpenLogsApi = async (given, listener, options) => {
     },
     startLiveTail: (request, signal) => {
       const command = new StartLiveTailCommand(request);
-      // The SDK looks at the signal until the answer begins; this one goes on for hours, and costs.
+      // The SDK honors the signal only until the response starts, but this one streams for hours
+      // and is billed.
       command.middlewareStack.add(
         (next) => async (args) => {
           const result = await next(args);

@@ -1,4 +1,4 @@
-/** An AWS region, for a list to choose from. A region that is not here can be typed. */
+/** An entry in the region picker. Unlisted regions can be typed. */
 export interface Region {
   readonly name: string;
   readonly place: string;

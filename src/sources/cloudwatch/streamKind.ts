@@ -1,10 +1,9 @@
 import type { LogStream } from '../logSource';
 
 /**
- * What a stream holds, by its name: an HSM's audit log is named for the HSM (`hsm-…`), the
- * certificate-storage log for the cluster.
- *
- * @param clusterName the cluster's name, or its log group's
+ * Classifies a stream by name: an audit log is named after its HSM (`hsm-…`), the certificate
+ * storage log after the cluster.
+ * @param clusterName the cluster or log group name
  */
 export function streamKind(name: string, clusterName: string): LogStream['kind'] {
   if (name.startsWith('hsm-')) return 'hsm';

@@ -4,12 +4,12 @@ import { callOptions, type ClientOptions, clientSettings } from './calls/clientS
 import { refuseEmptyAnswers } from './calls/emptyAnswers';
 import { type ServiceApi, serviceConnection } from './calls/serviceConnection';
 
-/** The one call of CloudTrail that is made. It only reads. */
+/** The only CloudTrail operation we call. Read-only. */
 export interface TrailApi extends ServiceApi {
   lookupEvents(request: LookupEventsRequest, signal?: AbortSignal): Promise<LookupEventsResponse>;
 }
 
-/** The call by way of the AWS SDK, which is loaded on the first of them. */
+/** Loads the AWS SDK on first use. */
 export async function openTrailApi(
   given: AwsConnection,
   options?: ClientOptions,

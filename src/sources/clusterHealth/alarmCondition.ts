@@ -8,14 +8,14 @@ const signs: Readonly<Record<string, string>> = {
   LessThanThreshold: '<',
 };
 
-/** How an alarm compares with its threshold: `≥`; CloudWatch's own word where there is no sign for it. */
+/** Returns a sign such as `≥`, or CloudWatch's operator name if there is none. */
 export function comparisonSign({ comparison }: Pick<ClusterAlarm, 'comparison'>): string {
   return signs[comparison] ?? comparison;
 }
 
 /**
- * Where an alarm's threshold stands among the values of its metric as they are shown: of a counter that is its
- * rate. Undefined where the alarm compares something else, or with no fixed threshold.
+ * Returns the alarm's threshold if it is fixed and applies to the displayed value, which for a
+ * counter is its rate.
  */
 export function shownThreshold(
   { threshold, compares }: Pick<ClusterAlarm, 'threshold' | 'compares'>,

@@ -1,13 +1,12 @@
 import type { ClusterAlarm, MetricSeries } from './healthSource';
 import { joined, type TimeRange } from '../timeRange';
 
-/** A time in which an alarm was on, Unix ms. */
+/** A period in the ALARM state, in Unix ms. */
 export interface AlarmTime extends TimeRange {
   /** The alarm's name. */
   readonly alarm: string;
 }
 
-/** A change of an alarm's state. */
 export interface AlarmChange {
   /** Unix ms. */
   readonly time: number;
@@ -17,9 +16,8 @@ export interface AlarmChange {
 }
 
 /**
- * When an alarm was on, as its history says.
- *
- * @param changes those within the range, in any order
+ * Derives an alarm's ALARM periods from its history.
+ * @param changes the changes within the range, in any order
  */
 export function toldAlarmTimes(
   alarm: ClusterAlarm,
@@ -29,7 +27,7 @@ export function toldAlarmTimes(
   const ordered = [...changes].sort((one, other) => one.time - other.time);
   const times: AlarmTime[] = [];
   let isOn = (ordered[0]?.from ?? alarm.state) === 'ALARM';
-  // Without a history that can be read, the last change says since when the alarm is as it is.
+  // Without history, the current state has held since the last change.
   let since = ordered.length > 0 ? range.from : Math.max(range.from, alarm.changed ?? range.from);
   for (const { time, to } of ordered) {
     if (isOn) times.push({ alarm: alarm.name, from: since, to: time });
@@ -48,11 +46,10 @@ const beyond: Readonly<Record<string, (value: number, threshold: number) => bool
 };
 
 /**
- * When an alarm would have been on by its metric's points, and when it is on by its last change. An
- * alarm may wait for several points, or take missing ones for bad: its history alone is sure.
- *
+ * Estimates ALARM periods from data points and the last state change. Only the history is exact: an
+ * alarm may wait for several points or treat missing ones as breaching.
  * @param own the series of the alarm's metric
- * @param periodMs what a point stands for
+ * @param periodMs the period of one point
  */
 export function computedAlarmTimes(
   alarm: ClusterAlarm,
@@ -66,7 +63,7 @@ export function computedAlarmTimes(
   if (state === 'ALARM' && changed !== undefined && changed < range.to) {
     spans.push({ from: Math.max(changed, range.from), to: range.to });
   }
-  // Of an expression, a sum or a count of points the points say nothing.
+  // Expressions, sums and sample counts cannot be derived from the points.
   if (isBeyond !== undefined && threshold !== undefined && compares === 'value' && !expression) {
     for (const [time, value] of watchedPoints(alarm, own)) {
       if (isBeyond(value, threshold)) spans.push({ from: time, to: time + periodMs });
@@ -75,7 +72,7 @@ export function computedAlarmTimes(
   return joined(spans).map((span) => ({ alarm: name, ...span }));
 }
 
-/** The points of the HSM that an alarm is on, or those of the whole cluster. */
+/** Returns the points of the alarm's HSM, or the worst across the cluster. */
 function watchedPoints(
   { hsm, statistic }: ClusterAlarm,
   own: readonly Pick<MetricSeries, 'hsm' | 'times' | 'values'>[],

@@ -21,24 +21,26 @@ import {
 import type { Cluster } from '../logSource';
 
 /**
- * What a value says: `alarm`, an alarm of CloudWatch is on; `concern`, it wants attention; `fine`;
- * `unknown`, there is no point, or not all could be read; `unpublished`, the type of HSM has no such metric;
- * `gone`, the HSM is not in the cluster any more.
+ * - `alarm`: a CloudWatch alarm is firing
+ * - `concern`: needs attention
+ * - `unknown`: data is missing or incomplete
+ * - `unpublished`: the HSM type has no such metric
+ * - `gone`: the HSM has left the cluster
  */
 export type HealthState = 'alarm' | 'concern' | 'fine' | 'unknown' | 'unpublished' | 'gone';
 
-/** The newest value of one HSM. An HSM of the cluster has a reading without a point too. */
+/** The latest value for one HSM. Every HSM in the cluster has a reading, even without data. */
 export interface HsmReading {
   /** Undefined for the whole cluster. */
   readonly hsm: string | undefined;
-  /** Undefined without a point in the hours that are looked at. */
+  /** Undefined if there is no point within `lookBackMs`. */
   readonly value: number | undefined;
-  /** Unix ms; undefined as above. */
+  /** Unix ms. Undefined if `value` is. */
   readonly at: number | undefined;
   readonly state: HealthState;
-  /** CloudHSM's word for the HSM: `ACTIVE`, `DEGRADED`. Undefined where it is not known. */
+  /** The HSM's state in CloudHSM, if known: `ACTIVE`, `DEGRADED`. */
   readonly standing: string | undefined;
-  /** The service did not give all of its points. */
+  /** Whether the service returned incomplete data. */
   readonly isUnread: boolean;
 }
 
@@ -48,23 +50,23 @@ export interface HsmPoint extends HsmReading {
   readonly at: number;
 }
 
-/** A metric of a cluster as it is now. */
+/** The current state of one cluster metric. */
 export interface MetricReading {
   readonly metric: Metric;
   readonly state: HealthState;
-  /** The reading that is nearest to trouble; undefined without a point. */
+  /** Undefined if no HSM has data. */
   readonly worst: HsmPoint | undefined;
   readonly hsms: readonly HsmReading[];
-  /** HSMs of the cluster that should say how they are, and have been silent for long. */
+  /** HSMs in service that have no recent data. */
   readonly silent: readonly string[];
   readonly limit: number | undefined;
   readonly concern: Concern | undefined;
   readonly alarms: readonly ClusterAlarm[];
-  /** The service did not give all of its points. */
+  /** Whether the service returned incomplete data. */
   readonly isUnread: boolean;
 }
 
-/** What could be learned of a cluster's health. Each part that could not is an error of its own. */
+/** A cluster's health, with an error for each part that could not be read. */
 export interface ClusterHealth {
   readonly readings: readonly MetricReading[];
   readonly alarms: readonly ClusterAlarm[];
@@ -72,11 +74,11 @@ export interface ClusterHealth {
   /** Unix ms. */
   readonly now: number;
   readonly errors: readonly HumanError[];
-  /** The same, as they were thrown. */
+  /** The original errors. */
   readonly causes: readonly unknown[];
 }
 
-/** Points are published every minute; an HSM that has been silent for longer is not known to be well. */
+/** HSMs publish every minute. After this long without data, their health is unknown. */
 const freshMs = 20 * 60 * 1000;
 
 const otherKeys: ReadonlyMap<MetricName, MetricName> = new Map([
@@ -84,10 +86,10 @@ const otherKeys: ReadonlyMap<MetricName, MetricName> = new Map([
   ['HsmKeysTokenOccupied', 'HsmKeysSessionOccupied'],
 ]);
 
-/** How far back a newest value is looked for, in ms. */
+/** How far back to look for the latest value. */
 const lookBackMs = 3 * 60 * 60 * 1000;
 
-/** Asks for everything at once. Throws for a cancellation only. */
+/** Requests all parts in parallel. Throws only on cancellation. */
 export async function readHealth(
   health: HealthSource,
   cluster: Cluster,
@@ -121,15 +123,12 @@ export async function readHealth(
   };
 }
 
-/** Two parts that need the same thing say so once. */
+/** Several parts can fail for the same reason. */
 function distinct(errors: readonly HumanError[]): readonly HumanError[] {
   return [...new Map(errors.map((error) => [error.message, error])).values()];
 }
 
-/**
- * @param facts undefined where they are not known
- * @param now Unix ms
- */
+/** @param now Unix ms */
 export function metricReadings(
   { series, unread }: Pick<ClusterMetrics, 'series' | 'unread'>,
   alarms: readonly ClusterAlarm[],
@@ -156,7 +155,7 @@ export function metricReadings(
     };
     const reading = (hsm: string | undefined, point: Point | undefined, more = 0): HsmReading => {
       const standing = hsm === undefined ? undefined : standings?.get(hsm);
-      // A list without any HSM is no proof against one that publishes.
+      // An empty HSM list does not prove that an HSM which still publishes is gone.
       const isGone =
         hsm !== undefined &&
         standings?.has(hsm) === false &&
@@ -167,7 +166,7 @@ export function metricReadings(
         at: point?.at,
         standing,
         isUnread: missed.some((one) => one.hsm === hsm),
-        // What an HSM said before it was replaced says nothing of how the cluster is.
+        // A replaced HSM's data does not affect cluster health.
         state: isGone ? 'gone' : alarmed(hsm) ? 'alarm' : pointState(point, more, standing),
       };
     };
@@ -210,7 +209,7 @@ function stateOf(
   if (hsms.length === 0) {
     return hsmType === newerHsmType && !metric.onNewerType ? 'unpublished' : 'unknown';
   }
-  // One that has died says nothing any more: the others do not speak for it.
+  // A dead HSM publishes nothing, so every HSM in service must report.
   const expected = hsms.filter(({ standing }) => isInService(standing));
   return expected.length > 0 && expected.every(({ state }) => state === 'fine')
     ? 'fine'
@@ -240,7 +239,9 @@ function newestPoint(metric: Metric, series: MetricSeries): Point | undefined {
   return at === undefined || value === undefined ? undefined : { value, at };
 }
 
-/** Session keys and token keys of an HSM have one limit: the newest number of the other kind, else 0. */
+/**
+ * Session keys and token keys share one limit. Returns the latest count of the other kind, or 0.
+ */
 function countedWith({ metric, hsm }: MetricSeries, series: readonly MetricSeries[]): number {
   const other = otherKeys.get(metric);
   return series.find((one) => one.metric === other && one.hsm === hsm)?.values.at(-1) ?? 0;

@@ -6,27 +6,26 @@ import { isoTime } from '../../audit/time/moments';
 import type { TimeRange } from '../timeRange';
 import type { HealthSource, TrailOptions } from './healthSource';
 
-/** What was read of CloudTrail, the newest event first. */
+/** CloudTrail events, newest first. */
 export interface TrailReading {
   readonly events: readonly TrailEvent[];
   /**
-   * Unix ms: before it only what changed something was read, and of that the newest. Undefined where everything
+   * Before this time (Unix ms), only the newest mutating events were read. Undefined if everything
    * was read.
    */
   readonly cutAt: number | undefined;
-  /** Names of calls and events of which not all before `cutAt` was looked through; all where none was asked for. */
+  /** Event names that were not fully searched before `cutAt`. All of them if none was requested. */
   readonly partNames: readonly string[];
-  /** Why a part of it could not be read. */
+  /** The error that interrupted the read, if any. */
   readonly cause: unknown;
 }
 
 /**
- * Reads CloudTrail's events of CloudHSM. A monitor that lists clusters every minute fills every page: so after so
- * many pages, the rest of the time is asked for by the names of what changes something. Other services have calls of the same
- * names, so that it takes some pages to find those of CloudHSM.
- *
- * @param range left out: all that CloudTrail has
- * @param mostPages of fifty events, two a second
+ * Reads CloudHSM's CloudTrail events. A monitor that lists clusters every minute fills every page,
+ * so past the page limit only mutating events are requested, by name. Other services use the same
+ * names, so each name can take several pages.
+ * @param range defaults to the whole history
+ * @param mostPages 50 events each, at two pages per second
  */
 export async function readTrail(
   health: Pick<HealthSource, 'trail'>,
@@ -55,7 +54,7 @@ export async function readTrail(
   return { ...changes, events: [...events, ...changes.events], cutAt };
 }
 
-/** Says so where nothing was looked through before some time, not even what changes something. */
+/** Returns a warning if not even one kind of mutating event was fully read before `cutAt`. */
 export function nothingReadBefore({
   cutAt,
   partNames,
@@ -65,14 +64,13 @@ export function nothingReadBefore({
     : undefined;
 }
 
-/** Events of a name that are enough, and pages of it, of all services, that are looked through for them. */
+/** Limits per event name: CloudHSM events found, and pages scanned across all services. */
 const enoughOfName = 50;
 const mostPagesOfName = 4;
 
 /**
- * What came before a failure stays, as do the names that it left unread.
- *
- * @param known ids of events that are here already
+ * On failure, returns the events so far and the names still unread.
+ * @param known IDs of events to skip
  */
 async function changesIn(
   health: Pick<HealthSource, 'trail'>,

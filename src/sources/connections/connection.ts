@@ -1,24 +1,24 @@
-/** How to reach the log groups of one account and region. No secret is ever part of it. */
+/** How to reach the log groups of one account and region. Contains no secrets. */
 export interface AwsConnection {
-  /** Shown in the sidebar and part of a document's address; unique among the connections. */
+  /** Unique. Shown in the sidebar and used in document URIs. */
   readonly name: string;
   readonly region: string;
-  /** A profile of the AWS configuration files. Left out: the SDK's default chain. */
+  /** An AWS profile. Defaults to the SDK's credential chain. */
   readonly profile?: string;
-  /** Another endpoint than AWS's own for the region: `http://127.0.0.1:4566`. */
+  /** A custom endpoint: `http://127.0.0.1:4566`. */
   readonly endpoint?: string;
-  /** Log groups that begin with this are clusters. Left out: `/aws/cloudhsm/`. */
+  /** Log groups with this prefix are clusters. Defaults to `/aws/cloudhsm/`. */
   readonly logGroupPrefix?: string;
-  /** The account monitors others: their log groups are listed too. */
+  /** For a monitoring account: also list the log groups of linked accounts. */
   readonly linkedAccounts?: true;
-  /** Given by options of the command line: what a user has to correct is called as they are, for it has no name. */
+  /** Built from command-line options, so errors name the options instead of the connection. */
   readonly byOptions?: true;
 }
 
-/** An endpoint that nobody wrote into the connection: the environment or its profile sets it. */
+/** An endpoint set by the environment or the profile rather than the connection. */
 export interface SetEndpoint {
   readonly url: string;
-  /** In words: `AWS_ENDPOINT_URL`. */
+  /** The setting, for display: `AWS_ENDPOINT_URL`. */
   readonly setBy: string;
   /** The names of the services whose requests go there. */
   readonly services: readonly string[];
@@ -30,9 +30,8 @@ export const defaultLogGroupPrefix = '/aws/cloudhsm/';
 export const sampleConnectionName = 'sample';
 
 /**
- * What the events of a connection are kept under on disk. Its name is left out, as that may change. The version in it
- * is that of the format, so that an update finds what was fetched before; the sample changes with the extension.
- *
+ * Returns a connection's storage key. It omits the name, which may change, and uses the format
+ * version, so that cached events survive updates. The sample's key changes with the extension.
  * @param connection undefined for the sample
  */
 export function storagePlace(

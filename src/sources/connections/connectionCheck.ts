@@ -4,11 +4,11 @@ import { type AwsConnection, sampleConnectionName } from './connection';
 
 export interface CheckedConnections {
   readonly connections: readonly AwsConnection[];
-  /** One sentence for each entry that cannot be used. */
+  /** One message per invalid entry. */
   readonly problems: readonly string[];
 }
 
-/** Sorts what the setting holds into connections that can be used and problems to tell. */
+/** Validates the connections setting. */
 export function checkConnections(setting: unknown): CheckedConnections {
   if (setting === undefined || setting === null) return { connections: [], problems: [] };
   if (!Array.isArray(setting)) {
@@ -31,7 +31,7 @@ export function checkConnections(setting: unknown): CheckedConnections {
   return { connections, problems };
 }
 
-/** @param place the entry's, counted from 1, to name it where it has no name */
+/** @param place 1-based position, to identify an entry without a name */
 function checkConnection(
   entry: unknown,
   place: number,
@@ -44,7 +44,7 @@ function checkConnection(
     Record<string, unknown>
   >;
   if (!isText(name)) return l10n.t('Connection {0} has no name. Give it one.', place);
-  // The name is part of addresses.
+  // The name is used in URIs.
   if (/[\p{Cc}/\\]/u.test(name)) {
     return l10n.t('The name of connection {0} may not have a slash or a line end in it.', place);
   }
@@ -102,12 +102,11 @@ function isText(value: unknown): value is string {
   return typeof value === 'string' && value.trim() !== '';
 }
 
-/** What may be a region's name: it becomes part of a host name, so nothing else may hide in it. */
+/** A region becomes part of a host name, so it must be a single DNS label. */
 export function isRegion(name: string): boolean {
   return /^[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?$/.test(name);
 }
 
-/** An address that may be set as an endpoint. */
 export function isEndpoint(value: unknown): value is string {
   if (!isText(value) || !URL.canParse(value)) return false;
   const { protocol, username, password } = new URL(value);
@@ -120,7 +119,7 @@ export function isLogGroupPrefix(value: unknown): value is string {
   return typeof value === 'string' && /^[\w./#-]{1,512}$/.test(value);
 }
 
-/** Names that differ in case only would be one address in places. */
+/** Names that differ only in case could map to the same URI. */
 function caseless(name: string): string {
   return name.toLowerCase();
 }

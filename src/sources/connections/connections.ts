@@ -9,15 +9,17 @@ interface Disposable {
   dispose(): void;
 }
 
-/** Where the list of connections is kept. What it holds is written by hand and may be anything. */
+/**
+ * Stores the connection list, which is edited by hand and may contain anything. The setting has
+ * application scope, so a workspace cannot redirect signed requests.
+ */
 export interface ConnectionSettings {
   read(): unknown;
   write(list: readonly unknown[]): Promise<void>;
-  /** Also called for changes of our own. */
+  /** Also fires for our own writes. */
   onDidChange(listener: () => void): Disposable;
 }
 
-/** How a connection becomes a source. Tests give fakes. */
 export interface SourceFactory {
   sample(): LogSource;
   aws(connection: AwsConnection): LogSource;
@@ -28,13 +30,13 @@ interface OpenSource {
   readonly source: LogSource;
 }
 
-/** The connections that are set, and one source for each for as long as it stays the same. */
+/** The configured connections. Caches one source per connection until its settings change. */
 export class Connections implements Disposable {
   private readonly listeners = new Set<() => void>();
   private readonly subscription: Disposable;
   private readonly open = new Map<string, OpenSource>();
   private sample: LogSource | undefined;
-  /** Changes are made one after another: each reads what the last one wrote. */
+  /** Serializes edits, so that each reads the result of the previous one. */
   private changes: Promise<void> = Promise.resolve();
 
   constructor(
@@ -46,12 +48,12 @@ export class Connections implements Disposable {
     });
   }
 
-  /** The entries that can be used, in the order set. The sample is not one of them. */
+  /** Returns the valid entries in their configured order, without the sample. */
   all(): readonly AwsConnection[] {
     return checkConnections(this.settings.read()).connections;
   }
 
-  /** A sentence for each entry that cannot be used. */
+  /** Returns one message per invalid entry. */
   problems(): readonly string[] {
     return checkConnections(this.settings.read()).problems;
   }
@@ -60,7 +62,7 @@ export class Connections implements Disposable {
     return this.all().find((connection) => connection.name === name);
   }
 
-  /** Throws `HumanError` where the connection cannot be used beside the others. */
+  /** @throws HumanError if the connection is invalid or its name is taken */
   add(connection: AwsConnection): Promise<void> {
     return this.change((entries) => {
       const valid = checkConnections(entries).connections;
@@ -70,7 +72,7 @@ export class Connections implements Disposable {
     });
   }
 
-  /** Entries that cannot be used stay: they are somebody's typing. */
+  /** Preserves invalid entries, which the user may still want to fix. */
   remove(name: string): Promise<void> {
     return this.change((entries) =>
       entries.filter((entry) => (Object(entry) as { readonly name?: unknown }).name !== name),
@@ -115,7 +117,7 @@ export class Connections implements Disposable {
       }
       return this.settings.write(edit(entries));
     });
-    this.changes = changed.catch(() => undefined); // the caller sees the error; the next change goes on
+    this.changes = changed.catch(() => undefined); // only the caller sees the error
     return changed;
   }
 }

@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 
 import type { AwsConnection } from './connection';
 
-/** A part of a connection as a user finds it, to be corrected: `the region of connection "prod"`, `--region`. */
+/** Names a setting for an error message: `the region of connection "prod"`, `--region`. */
 export function settingWords(
   { byOptions, name }: Pick<AwsConnection, 'byOptions' | 'name'>,
   setting: 'profile' | 'region' | 'endpoint',

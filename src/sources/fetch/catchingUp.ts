@@ -1,19 +1,18 @@
 import type { StoredEvent } from '../logSource';
 
 /**
- * A page of so many events, or of so many bytes, may have been cut off: the service gives 10,000 events or
- * 1 MB at most, by its reference of GetLogEvents.
+ * A page this large may be truncated: GetLogEvents returns at most 10,000 events or 1 MB (API
+ * Reference).
  */
 const fullEvents = 9000;
 const fullBytes = 900_000;
-/** What the service counts for an event beside its text. */
+/** Overhead that the service counts per event. */
 const bytesBeside = 26;
 
 /**
- * Tells when a reader of newer and newer pages has caught up with a log that grows. To a busy stream there
- * is no end: with each page has come another event. Who has come to what is newer than the reading itself
- * has read all that was there; who reads no further into a stream than its time goes on meanwhile is as near
- * to its end as reading brings anybody, unless the pages are full: these are of what was there before.
+ * Detects when a forward read has caught up with a growing log. A busy stream never ends, as each
+ * request finds new events. The read is done when it reaches events newer than its own start, or
+ * when it stops gaining on the clock. Full pages are an exception to the latter: they are backlog.
  */
 export class CatchingUp {
   private readonly begun: number;
@@ -25,10 +24,9 @@ export class CatchingUp {
   }
 
   /**
-   * Whether a page, oldest event first, is the last that needs to be asked for.
-   *
-   * @param fresh how many of its events were not there before: pages of what is known end nothing
-   * @param clockAhead how much the service's clock is ahead of this one, in ms, as the page has shown
+   * Whether this page (oldest event first) is the last one needed.
+   * @param fresh the number of new events; a page without any never ends the read
+   * @param clockAhead service clock minus local clock, in ms
    */
   isDone(page: readonly StoredEvent[], fresh: number, clockAhead = 0): boolean {
     const { before } = this;
@@ -37,7 +35,7 @@ export class CatchingUp {
     const at = this.clock();
     this.before = { newest, at };
     if (before === undefined || fresh === 0) return false;
-    // Of the same millisecond there may be more.
+    // Strictly newer: more events may share the millisecond.
     if (newest > this.begun + clockAhead) return true;
     const passed = at - before.at;
     return passed > 0 && newest - before.newest <= passed && !isFull(page);
@@ -47,6 +45,6 @@ export class CatchingUp {
 function isFull(page: readonly StoredEvent[]): boolean {
   if (page.length >= fullEvents) return true;
   const beside = bytesBeside * page.length;
-  // Characters are fewer than bytes: to count these costs more, and logs of HSMs have hardly any others.
+  // Characters approximate bytes: they are cheaper to count, and HSM logs are almost all ASCII.
   return page.reduce((sum, { message }) => sum + message.length, beside) >= fullBytes;
 }

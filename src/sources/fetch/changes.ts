@@ -1,4 +1,4 @@
-/** Lets one waiter know that something has changed since it last looked. */
+/** Notifies a single waiter of changes. */
 export class Changes {
   private changed = false;
   private wake: (() => void) | undefined;
@@ -8,7 +8,7 @@ export class Changes {
     this.wake?.();
   }
 
-  /** Resolves at once where something changed since the last call. */
+  /** Resolves immediately if something changed since the last call. */
   async next(): Promise<void> {
     if (!this.changed) await new Promise<void>((resolve) => (this.wake = resolve));
     this.changed = false;

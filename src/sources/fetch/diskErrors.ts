@@ -23,7 +23,7 @@ export function diskFailed(cause: unknown): HumanError {
   );
 }
 
-/** What was there, or was read, is not there any more. */
+/** Part of the range was evicted from the spool. */
 export function givenUp(): HumanError {
   return new HumanError(
     l10n.t(

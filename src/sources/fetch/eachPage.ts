@@ -1,6 +1,6 @@
 /**
- * Gives page after page to a function, until that says that it wants no more. As `for await` does, but that holds the
- * last page while it waits for the next one: of many readers, most of the memory.
+ * Passes each page to `take` until it returns false. `for await` would retain the previous page
+ * while waiting, which dominates memory use with many lanes.
  */
 export async function eachPage<Page>(
   pages: AsyncIterable<Page>,

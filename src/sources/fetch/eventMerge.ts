@@ -3,13 +3,11 @@ import type { StoredEvent, StreamName } from '../logSource';
 import type { TimeRange } from '../timeRange';
 import type { FetchedInto } from './lanePlan';
 
-/** An event and the stream that it is of. */
 export interface StreamEvent {
   readonly stream: StreamName;
   readonly event: StoredEvent;
 }
 
-/** So many events are given at once, unless there are fewer. */
 const batchSize = 2000;
 
 interface Cursor {
@@ -19,7 +17,7 @@ interface Cursor {
   row: number;
 }
 
-/** The events of several spools in a range, in one order: that of a stream first for equals. */
+/** Merges the spooled events of several streams in time order. Ties go to the earlier stream. */
 export async function* mergedEvents(
   streams: readonly FetchedInto[],
   range: TimeRange,
@@ -44,7 +42,7 @@ export async function* mergedEvents(
   if (merged.length > 0) yield merged;
 }
 
-/** Those that have a next event. */
+/** Refills empty cursors and drops exhausted ones. */
 async function open(cursors: readonly Cursor[]): Promise<Cursor[]> {
   const left: Cursor[] = [];
   for (const cursor of cursors) {

@@ -2,36 +2,39 @@ import type { EventPage, StoredEvent } from '../logSource';
 import type { TimeRange } from '../timeRange';
 
 /**
- * What reads a gap from one of its ends towards the other. What an end has covered leaves the gap at
- * once, so that two that meet never give the same event.
+ * One end of a gap. The gap shrinks as soon as a page is read, so two lanes that meet never return
+ * the same event.
  */
 export interface GapEnd {
-  /** A reader is at this end. */
+  /** Whether a lane is reading at this end. */
   active: boolean;
-  /** Bytes a ms where it read last, or where the gap was cut; undefined while nothing is known. */
+  /** Bytes per ms at the last page or at the split, if known. */
   density: number | undefined;
-  /** Whether a page was read at this end, so that its density is no guess. */
+  /** Whether `density` was measured at this end rather than inherited. */
   hasRead: boolean;
-  /** The events of the last millisecond that was reached: more of it may come with the next page. */
+  /** Events of the last millisecond reached, held back because the next page may have more. */
   pending: readonly StoredEvent[];
 }
 
 export type GapSide = 'low' | 'high';
 
-/** A part of a stream that is not read yet. It is read from both ends until they meet. Unix ms. */
+/** An unread part of a stream, in Unix ms. It is read from both ends until they meet. */
 export interface Gap {
   from: number;
   to: number;
   readonly low: GapEnd;
   readonly high: GapEnd;
-  /** The part that was missing at first. Requests go as far, so that a page shows where the gap ends. */
+  /**
+   * The originally missing range. Requests extend this far, so that a page that crosses the other
+   * end proves the gap closed.
+   */
   readonly within: TimeRange;
 }
 
-/** Of a page: so much shorter a part is cut than its pages, as one that is a little longer takes another. */
+/** Margin when splitting, in pages: a part that is slightly too long costs an extra request. */
 const spare = 0.2;
 
-/** What a page gave: the events of the range that it covers, all of them. */
+/** The range that a page covers completely, and its events. */
 export interface Taken {
   readonly events: readonly StoredEvent[];
   readonly range: TimeRange;
@@ -46,8 +49,8 @@ export function isClosed({ from, to }: Gap): boolean {
 }
 
 /**
- * Takes a page that was read from one end, and makes the gap smaller by what it covers. The gap closes
- * where the page reached its other side, or where the service had nothing more.
+ * Shrinks the gap by what a page covers. The gap closes if the page reaches the other end or is the
+ * last page.
  */
 export function takePage(gap: Gap, side: GapSide, page: EventPage): Taken {
   return side === 'low' ? takeForward(gap, page) : takeBackward(gap, page);
@@ -58,7 +61,7 @@ function takeForward(gap: Gap, { events, next }: EventPage): Taken {
   const known = [...low.pending, ...events];
   const last = events.at(-1)?.timestamp ?? from;
   const closes = next === undefined || last >= to;
-  // Before the last millisecond everything is here: the service goes by time.
+  // Pages are in time order, so everything before the last millisecond is complete.
   const end = closes ? to : Math.max(from, last);
   low.pending = closes ? [] : known.filter(({ timestamp }) => timestamp >= end);
   gap.from = end;
@@ -80,19 +83,15 @@ function inside(events: readonly StoredEvent[], from: number, to: number): reado
   return events.filter(({ timestamp }) => timestamp >= from && timestamp < to);
 }
 
-/**
- * How many pages a gap may still have, by how dense it is at its ends; undefined while nothing is
- * known of one of its ends.
- */
+/** Estimates the remaining pages from the density at both ends, if known. */
 export function pagesLeft({ from, to, low, high }: Gap, pageBytes: number): number | undefined {
   if (low.density === undefined || high.density === undefined) return undefined;
   return ((to - from) * (low.density + high.density)) / 2 / pageBytes;
 }
 
 /**
- * Cuts a gap that turned out dense in two: it stays the older part, and the newer one comes back. The
- * cut lies near the middle, where the older part is whole pages as far as can be told: the last page of
- * a part is asked for whole, however little is left.
+ * Splits a dense gap, keeping the older part and returning the newer. Splits near the middle at an
+ * estimated page boundary, as a part's last page costs a full request however little is left.
  */
 export function cutGap(gap: Gap, pageBytes: number): Gap | undefined {
   const { from, to, low, high, within } = gap;
@@ -105,7 +104,10 @@ export function cutGap(gap: Gap, pageBytes: number): Gap | undefined {
   return newer;
 }
 
-/** How many ms from the older end of a gap so many bytes take, where its density changes steadily. */
+/**
+ * Returns the ms that `bytes` span from the gap's older end, assuming that density changes
+ * linearly.
+ */
 function timeOf(bytes: number, { from, to, low, high }: Gap): number {
   const { density: first = 0 } = low;
   const { density: last = first } = high;

@@ -15,7 +15,7 @@ import {
   takePage,
 } from './gap';
 
-/** A gap with fewer pages than that is not worth another cut. */
+/** Smaller gaps are not worth splitting. */
 const fewestPagesToCut = 3;
 
 /** A stream and where its events go. */
@@ -24,32 +24,31 @@ export interface FetchedInto {
   readonly spool: StreamSpool;
 }
 
-/** A stream while it is read. */
+/** A stream being fetched. */
 export interface Reading extends FetchedInto {
   readonly gaps: Gap[];
   failure: HumanError | undefined;
 }
 
-/** One reader at one end of a gap, with one request under way. */
+/** A reader at one end of a gap, with one request in flight. */
 export interface Lane {
   readonly reading: Reading;
   gap: Gap;
   readonly side: GapSide;
   writer: SegmentWriter | undefined;
-  /** When the request under way was sent, Unix ms. */
+  /** When the current request was sent, in Unix ms. */
   askedAt: number;
 }
 
-/** What is left to read of every stream, and who reads where. It knows nothing of requests. */
+/** Tracks the gaps of all streams and assigns lanes to them. Does no I/O. */
 export class LanePlan {
   private readonly lanes = new Set<Lane>();
   private readonly readings: Reading[] = [];
-  /** The largest page so far, in characters: how much another one may bring. */
+  /** The largest page so far, in characters. Used to estimate later pages. */
   private pageSize = 1;
 
   constructor(private readonly clock: Clock) {}
 
-  /** Adds the parts of a stream that are to be read. */
   add(into: FetchedInto, parts: readonly TimeRange[]): void {
     this.readings.push({ ...into, gaps: parts.map(gapOf), failure: undefined });
   }
@@ -58,12 +57,12 @@ export class LanePlan {
     return this.readings.find((reading) => reading.spool === spool);
   }
 
-  /** The first reason why a stream cannot be read to its end. */
+  /** The first failure of any stream. */
   get failure(): HumanError | undefined {
     return this.readings.find(({ failure }) => failure !== undefined)?.failure;
   }
 
-  /** How many more pages there may be; undefined while that cannot be told. */
+  /** An estimate, or undefined if there is none yet. */
   get pagesLeft(): number | undefined {
     let sum = 0;
     for (const { gap } of this.openGaps()) {
@@ -74,12 +73,11 @@ export class LanePlan {
     return sum;
   }
 
-  /** How many lanes are at work. */
   get busy(): number {
     return this.lanes.size;
   }
 
-  /** Puts a lane where it is of most use: at the newest end that nobody reads, else in a cut. */
+  /** Starts a lane at the newest idle end, or else splits the largest gap. */
   nextLane(): Lane | undefined {
     const open = this.openGaps().sort((one, other) => other.gap.to - one.gap.to);
     for (const side of ['high', 'low'] as const) {
@@ -93,13 +91,13 @@ export class LanePlan {
     return this.cutLargest(open);
   }
 
-  /** Whether the page under way at the gap's other end is likely to reach this lane's. */
+  /** Whether the request in flight at the other end is likely to close the gap. */
   otherWillClose({ gap, side }: Lane): boolean {
     const other = side === 'low' ? gap.high : gap.low;
     return other.active && this.isNearlyRead(gap);
   }
 
-  /** Takes a lane's page, and gives what it covers. */
+  /** Records a lane's page and returns what it covers. */
   take({ reading, gap, side }: Lane, page: EventPage): Taken {
     const characters = page.events.reduce((sum, { message }) => sum + message.length, 0);
     this.pageSize = Math.max(this.pageSize, characters);
@@ -112,7 +110,7 @@ export class LanePlan {
     return taken;
   }
 
-  /** The lane has ended; its end of the gap is free. */
+  /** Frees the lane's end of the gap. */
   release(lane: Lane): void {
     lane.gap[lane.side].active = false;
     this.lanes.delete(lane);
@@ -153,30 +151,30 @@ export class LanePlan {
     return this.laneAt(reading, gap, 'high');
   }
 
-  /** The page under way at the other end is likely to reach this one. */
+  /** Whether one more page is likely to close the gap. */
   private isNearlyRead(gap: Gap): boolean {
     const left = pagesLeft(gap, this.pageSize);
     return left !== undefined && left <= 1;
   }
 }
 
-/** One that is read in one go, as the edge of a page is. */
+/** A one-millisecond gap, such as the edge of a page, needs only one lane. */
 function isMoment({ from, to }: Gap): boolean {
   return to - from <= 1;
 }
 
-/** From the lane's end of the gap to the other side of what was missing. */
+/** From the lane's end of the gap to the far side of the originally missing range. */
 export function laneRange({ gap: { from, to, within }, side }: Lane): TimeRange {
   return side === 'low' ? { from, to: within.to } : { from: within.from, to };
 }
 
-/** Characters a ms. */
+/** Characters per ms. */
 function densityOf({ events }: EventPage, characters: number): number {
   const [first = 0, last = first] = [events[0]?.timestamp, events.at(-1)?.timestamp];
   return characters / Math.max(1, last - first);
 }
 
-/** What is expected behind a page: the time that a character took in it, and in what was read before. */
+/** The harmonic mean, which averages the time per character. */
 function expectedDensity(before: number | undefined, page: number): number {
   return before === undefined ? page : 2 / (1 / before + 1 / page);
 }

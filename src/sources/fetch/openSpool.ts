@@ -6,7 +6,7 @@ import { Spool } from '../spool/spool';
 import { nodeSpoolFiles } from '../spool/spoolFiles';
 import { RangeReader } from './rangeReader';
 
-/** What is kept on the disk, all of it under one limit. */
+/** The disk caches, which share one size limit. */
 export interface OpenSpool {
   readonly ranges: RangeReader;
   readonly searches: KeptSearches;
@@ -14,10 +14,8 @@ export interface OpenSpool {
 }
 
 /**
- * Opens the spool in a folder on the disk.
- *
- * @param folder absolute; made when something is written
- * @param limit the most bytes that it may take, asked whenever it counts
+ * @param folder an absolute path, created on first write
+ * @param limit returns the current size limit in bytes
  */
 export function openSpool(folder: string, limit: () => number): OpenSpool {
   const spool = new Spool({

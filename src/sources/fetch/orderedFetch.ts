@@ -3,13 +3,12 @@ import { mergedEvents, type StreamEvent } from './eventMerge';
 import type { FetchedInto } from './lanePlan';
 import type { FetchProgress, RangeFetch } from './rangeFetch';
 
-/** How many pages come between two looks at what is complete. */
+/** Pages between checks of the frontier. */
 const pagesALook = 6;
 
 /**
- * Runs a fetch and gives the events of all its streams in one order, oldest first, as soon as nothing
- * can come before them any more. In the end it gives what came behind a part that could not be read;
- * the fetch's `unread` tells where.
+ * Runs a fetch and yields the merged events, oldest first, as soon as nothing can precede them.
+ * Events after an unreadable part are yielded at the end; see `fetch.unread`.
  */
 export async function* orderedFetch(
   fetch: RangeFetch,

@@ -18,73 +18,74 @@ export interface FetchOptions {
   readonly source: LogSource;
   readonly streams: readonly FetchedInto[];
   readonly range: TimeRange;
-  /** A part of the range that is read though it is there: what came late is found so. */
+  /** A part to refetch even if cached, to pick up late events. */
   readonly again?: TimeRange;
   readonly spool: Pick<Spool, 'makeRoom' | 'freeAll'>;
   readonly clock: Clock;
   /** In [0, 1). */
   readonly random: () => number;
-  /** Aborting it ends the requests at once; what has come stays. */
+  /** Aborts requests immediately. Fetched events are kept. */
   readonly signal?: AbortSignal;
-  /** Requests at the same time. Left out: as many as a fast quota takes on a slow line. */
+  /** Concurrent requests. The default saturates a high quota on a slow network. */
   readonly lanes?: number;
   readonly onTrouble?: OnTrouble;
 }
 
 export interface FetchProgress {
-  /** Events that have come. */
+  /** Events received. */
   readonly events: number;
-  /** Characters of their texts. */
+  /** Total length of their messages. */
   readonly characters: number;
-  /** Requests that were answered. */
+  /** Completed requests. */
   readonly pages: number;
-  /** How many more pages there may be; undefined while nothing is known. */
+  /** An estimate, or undefined if there is none yet. */
   readonly pagesLeft: number | undefined;
 }
 
-/** A part that was asked for and is not here. */
+/** A requested range that is missing. */
 export interface Unread {
   readonly stream: StreamName;
   readonly range: TimeRange;
-  /** Undefined where somebody cancelled. */
+  /** Undefined if cancelled. */
   readonly reason: HumanError | undefined;
 }
 
 const defaultLanes = 12;
-/** So many of them are at work also where requests wait for their turn: others may be reading too. */
+/** Lanes that run even when requests are queued, as other fetches may share the rate limiter. */
 const fewestLanes = 4;
-/** A segment is written out when it has so many bytes. */
+/** A segment is committed at this size. */
 const segmentBytes = 4 << 20;
 
 /**
- * Fetches a time range of streams into their spools, as far as it is not there yet. Each gap is read
- * from both ends at once, the newest end first; while readers are free, gaps that turn out dense are
- * cut, and the cut is read in both directions. Where two readers meet, each event is one's or the
- * other's: nothing comes twice, nothing is left out. Nothing is kept in memory but the pages under way.
+ * Fetches the uncached parts of a time range into the streams' spools.
+ *
+ * Each gap is read from both ends at once, newest end first. While lanes are free, dense gaps are
+ * split and read outwards from the split. Where lanes meet, no event is duplicated or lost. Only
+ * pages in flight are held in memory.
  */
 export class RangeFetch {
   private readonly plan: LanePlan;
   private readonly changes = new Changes();
   private readonly abort = new AbortController();
   private fatal: HumanError | undefined;
-  /** Whether all was read that was asked for, as far as nothing failed. */
+  /** Whether the fetch ended without being aborted. */
   private isThrough = false;
   private events = 0;
   private characters = 0;
   private pages = 0;
-  /** The ids of the segments that it wrote. */
+  /** IDs of the segments that this fetch wrote. */
   private readonly written = new Set<string>();
-  /** Bytes written since the room was last looked at. */
+  /** Bytes written since the last `makeRoom`. */
   private uncounted = 0;
 
   constructor(private readonly options: FetchOptions) {
     this.plan = new LanePlan(options.clock);
-    setMaxListeners(0, this.abort.signal); // a request of each lane listens, and no more
+    setMaxListeners(0, this.abort.signal); // one listener per lane
   }
 
   /**
-   * Fetches, and says after each page how far it is. It ends when all is read, when the signal aborts
-   * or when nothing more can be read; `unread` then says what is missing. It throws nothing.
+   * Yields progress after each page, until the fetch completes, is aborted or fails. Never throws:
+   * `unread` reports what is missing and why.
    */
   async *run(): AsyncGenerator<FetchProgress> {
     const { signal } = this.options;
@@ -112,12 +113,12 @@ export class RangeFetch {
     return { events, characters, pages, pagesLeft: this.plan.pagesLeft };
   }
 
-  /** Why not all could be read; undefined where it was, or where somebody cancelled. */
+  /** Undefined after success or cancellation. */
   get failure(): HumanError | undefined {
     return this.fatal ?? this.plan.failure;
   }
 
-  /** What of the range is not here, oldest first. */
+  /** The missing parts of each stream, oldest first. */
   get unread(): readonly Unread[] {
     const gone = this.isThrough ? givenUp() : undefined;
     return this.options.streams.flatMap(({ stream, spool }) => {
@@ -126,7 +127,7 @@ export class RangeFetch {
     });
   }
 
-  /** Before this time, Unix ms, everything of every stream is here. */
+  /** All streams are complete before this time (Unix ms). */
   get frontier(): number {
     const { streams, range } = this.options;
     return Math.min(...streams.map(({ spool }) => this.missing(spool)[0]?.from ?? range.to));
@@ -153,8 +154,8 @@ export class RangeFetch {
   }
 
   /**
-   * Puts free lanes to work, as many as keep the rate busy: where two lanes meet, a page is read in part
-   * for nothing, so that more of them than that cost requests.
+   * Starts just enough lanes to saturate the rate. More would cost requests, as part of a page is
+   * wasted wherever two lanes meet.
    */
   private fill(): void {
     const { lanes = defaultLanes, source } = this.options;
@@ -230,7 +231,7 @@ export class RangeFetch {
     const taken = this.plan.take(lane, page);
     this.fill();
     await this.writing(() => {
-      // The answer has shown what time it is there.
+      // The response has updated the clock skew.
       const { clockAhead = 0 } = this.options.source;
       lane.writer ??= lane.reading.spool.writer(lane.askedAt + clockAhead);
       return lane.writer.add(inOrder(taken.events), taken.range);
@@ -252,9 +253,9 @@ export class RangeFetch {
     await this.options.spool.makeRoom();
   }
 
-  /** Writes; where the disk is full, once more after making room. What cannot be written ends it all. */
+  /** Runs a write. If the disk is full, frees space and retries once. Failure ends the fetch. */
   private async writing(write: () => Promise<void>): Promise<void> {
-    if (this.fatal !== undefined) return write().catch(() => undefined); // what fits still counts
+    if (this.fatal !== undefined) return write().catch(() => undefined); // keep what still fits
     try {
       await write();
     } catch (error) {
@@ -262,7 +263,7 @@ export class RangeFetch {
       else if (!isDiskFull(error)) this.fatal = diskFailed(error);
       else {
         await this.options.spool.freeAll().catch(() => undefined);
-        // Even where nothing was left to free: another lane may just have done it.
+        // Retry even if nothing was freed: another lane may just have freed it.
         await write().catch((again: unknown) => (this.fatal = diskFull(again)));
       }
       if (this.fatal !== undefined) this.abort.abort();

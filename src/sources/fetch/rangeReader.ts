@@ -10,42 +10,41 @@ import type { Taken } from './gap';
 import { isFileGone } from '../spool/spoolFiles';
 import { RangeFetch, type FetchProgress, type Unread } from './rangeFetch';
 
-/** More characters than that no editor shows to an extension (50 MB), so that no more is fetched. */
+/** VS Code does not expose documents over 50 MB to extensions. */
 const mostCharacters = 48_000_000;
 
 export interface RangeReadOptions {
   readonly source: LogSource;
   readonly stream: StreamName;
-  /** Says which stream of which account it is: what was fetched under the same key is used again. */
+  /** Cache key that identifies the account and stream. */
   readonly key: readonly string[];
   readonly range: TimeRange;
-  /** A part of it that is asked for though it is there. */
+  /** A part to refetch even if cached. */
   readonly again?: TimeRange;
-  /** Aborting it ends the requests at once; what has come stays. */
+  /** Aborts requests immediately. Fetched events are kept. */
   readonly signal?: AbortSignal;
   readonly onProgress?: (progress: FetchProgress) => void;
 }
 
-/** A page that somebody read, and what it covers: all events of that range. */
+/** A page read elsewhere, with all events of its range. */
 export interface KeptPage extends Taken {
   readonly stream: StreamName;
   readonly key: readonly string[];
-  /** When it was asked for by the service's clock, Unix ms. */
+  /** Request time by the service's clock, in Unix ms. */
   readonly readAt: number;
 }
 
-/** What a range holds, as far as it could be read. */
 export interface RangeRead {
-  /** In the order of time. */
+  /** Oldest first. */
   readonly events: readonly StoredEvent[];
   readonly unread: readonly Unread[];
-  /** Why not all that was asked for could be read, though older reading may cover it. */
+  /** Why the fetch failed, even if cached events cover the range. */
   readonly failure: HumanError | undefined;
-  /** Whether it was given up because it is too long for a document; `unread` says what is not here. */
+  /** Whether the range was too large for a document. `unread` lists what is missing. */
   readonly isTooLong: boolean;
 }
 
-/** Reads time ranges of streams by way of a spool: what is there already is not asked for again. */
+/** Reads time ranges of streams, using the spool as a cache. */
 export class RangeReader {
   /** @param random in [0, 1) */
   constructor(
@@ -54,7 +53,7 @@ export class RangeReader {
     private readonly random: () => number,
   ) {}
 
-  /** Keeps a page that was read elsewhere. Throws what goes wrong with the spool. */
+  /** Caches a page that was read elsewhere. Throws spool errors. */
   async keep({ events, key, range, readAt }: KeptPage): Promise<void> {
     const add = async (spool: StreamSpool): Promise<void> => {
       await spool.add(inOrder(events), range, readAt);
@@ -64,7 +63,7 @@ export class RangeReader {
     await this.spool.use(key, add, range);
   }
 
-  /** Reads a range. Throws nothing but what goes wrong with the spool: `unread` says what is missing. */
+  /** Throws only spool errors. Fetch errors are reported in `unread`. */
   async read(options: RangeReadOptions): Promise<RangeRead> {
     const { again, source, stream, key, range, signal, onProgress } = options;
     const { clock, random } = this;
@@ -92,13 +91,13 @@ export class RangeReader {
         abort();
       }
       const { unread: missing, events, cutAt } = await shown(fetching, spool, range);
-      // It tidies up, and writes for it: on a full disk, say. All that was asked for is in hand.
+      // Cleanup writes too and can fail on a full disk, but we already have the result.
       await this.spool.sweep(spool).catch(() => undefined);
       const { failure } = fetching;
       if (!isTooLong && cutAt === undefined) {
         return { events, unread: missing, failure, isTooLong: false };
       }
-      // It was read from both ends and in between: what is here has gaps, and each is named.
+      // The range was read at several points at once, so report each gap.
       const reason = tooLong();
       const end = cutAt ?? range.to;
       const unread = missing
@@ -116,11 +115,11 @@ export class RangeReader {
 
 interface Shown {
   readonly events: readonly StoredEvent[];
-  /** The time of the first event that a document cannot show any more, Unix ms. */
+  /** Time of the first event that does not fit in a document, in Unix ms. */
   readonly cutAt: number | undefined;
 }
 
-/** What is here and what is not, of one moment: others may write to the stream at the same time. */
+/** Takes a consistent snapshot of events and gaps, as others may be writing to the stream. */
 async function shown(
   fetching: RangeFetch,
   spool: StreamSpool,
@@ -134,7 +133,7 @@ async function shown(
     return await here();
   } catch (error) {
     if (!isFileGone(error)) throw error;
-    // Another window has made room.
+    // Another window evicted a segment.
     await spool.refresh();
     return here();
   }

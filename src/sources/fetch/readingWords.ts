@@ -1,14 +1,13 @@
 import * as l10n from '@vscode/l10n';
 import type { ReadingPace } from '../logSource';
 
-/** How far a reading is. */
 export interface ReadSoFar {
   readonly events: number;
-  /** Requests that were answered. */
+  /** Completed requests. */
   readonly pages: number;
 }
 
-/** In one line: `1,200 events, GetLogEvents in eu-central-1: 23.4 requests/s, throttled`. */
+/** `1,200 events, GetLogEvents in eu-central-1: 23.4 requests/s, throttled`. */
 export function readingWords(
   { events, pages }: ReadSoFar,
   seconds: number,

@@ -4,10 +4,10 @@ import type { StreamName } from '../logSource';
 import { endOfTime, type TimeRange } from '../timeRange';
 import type { Unread } from './rangeFetch';
 
-/** So many parts of a stream are named. */
+/** Missing ranges listed per stream. */
 const mostNamed = 5;
 
-/** A sentence for each stream of which something is missing. */
+/** Returns one message per incomplete stream. */
 export function unreadWords(unread: readonly Unread[]): readonly string[] {
   const byStream = new Map<StreamName, Unread[]>();
   for (const part of unread) {
@@ -27,7 +27,7 @@ export function unreadWords(unread: readonly Unread[]): readonly string[] {
   });
 }
 
-/** A range in words, UTC. */
+/** Formats a range in UTC. */
 export function rangeWords({ from, to }: TimeRange): string {
   const start = from === 0 ? l10n.t('the start') : new Date(from).toISOString();
   const end = to === endOfTime ? l10n.t('the end') : new Date(to).toISOString();

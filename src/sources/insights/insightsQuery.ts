@@ -1,20 +1,19 @@
 import type { TimeRange } from '../timeRange';
 
-/** The most rows of a query. Source: CloudWatch Logs API Reference, StartQuery. */
+/** Rows per query. Source: CloudWatch Logs API Reference, StartQuery. */
 export const mostRows = 100_000;
-/** Of which one answer has so many. Source: as above, GetQueryResults. */
+/** Source: CloudWatch Logs API Reference, GetQueryResults. */
 export const rowsOfPage = 10_000;
-/** The log groups of one query. Source: CloudWatch Logs API Reference, StartQuery. */
+/** Log groups per query. Source: CloudWatch Logs API Reference, StartQuery. */
 export const mostLogGroups = 50;
 
-/** What CloudWatch Logs Insights is asked. */
 export interface InsightsQuery {
   /** Names of log groups: 1 to `mostLogGroups`. */
   readonly logGroups: readonly string[];
-  /** In the query language of Logs Insights. */
+  /** In the Logs Insights query language. */
   readonly text: string;
-  /** By CloudWatch's times, Unix ms. */
+  /** Applies to CloudWatch timestamps. */
   readonly range: TimeRange;
-  /** The most rows that are wanted, 1 to `mostRows`. Left out: all of them, as far as the service gives them. */
+  /** From 1 to `mostRows`, which is the default. */
   readonly limit?: number;
 }

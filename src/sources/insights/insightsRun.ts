@@ -8,15 +8,15 @@ import { type InsightsSource, OutsideLogs, QueryMistake, type ResultPage } from 
 import { type InsightsTable, type QueryStatistics, tableRows } from './insightsTable';
 import { RangeQuery } from './rangeQuery';
 
-/** In ms, between looks at a query: most are done within the first seconds, some take minutes. */
+/** Polling interval in ms. Most queries finish in seconds; some take minutes. */
 const firstPause = 250;
 const longestPause = 4000;
 const pauseGrowth = 1.4;
-/** Between two looks whether somebody has signed in, in ms. */
+/** Polling interval while waiting for a sign-in, in ms. */
 const loginPause = 5000;
 /** In ms. */
 const usualLoginPatience = 15 * 60_000;
-/** How often a query is begun that the service could not finish. */
+/** Attempts for a query that fails at the service. */
 const mostTries = 2;
 
 export interface RunSurroundings {
@@ -25,26 +25,27 @@ export interface RunSurroundings {
   readonly random: () => number;
   /** Aborting it stops the query at the service. */
   readonly signal: AbortSignal;
-  /** How long a login is waited for that expires while a query runs, in ms. Left out: a quarter of an hour. */
+  /**
+   * How long to wait for a new sign-in if credentials expire mid-query, in ms. Defaults to 15
+   * minutes.
+   */
   readonly loginPatience?: number;
   readonly onTrouble?: OnTrouble;
 }
 
-/** How far a run is. */
 export interface InsightsProgress {
-  /** What the query has scanned so far; undefined where the service does not say. */
+  /** Totals so far, if the service reports them. */
   readonly statistics: QueryStatistics | undefined;
   /** Rows found so far; the query may still drop or group them. */
   readonly rows: number;
-  /** What is waited out now, while the query goes on at the service. */
+  /** The error being retried while the query keeps running. */
   readonly trouble: HumanError | undefined;
 }
 
 /**
- * Runs a query, and stops it at the service however the run ends. Stopped by its signal, it gives what has come
- * and says so in `unread`.
- *
- * @throws QueryMistake, or another HumanError where the query failed
+ * Runs a query and makes sure that it stops at the service, however the run ends. On abort, returns
+ * the rows so far and sets `unread`.
+ * @throws HumanError if the query is invalid or fails
  */
 export async function* runInsights(
   source: InsightsSource,
@@ -52,7 +53,7 @@ export async function* runInsights(
   surroundings: RunSurroundings,
 ): AsyncGenerator<InsightsProgress, InsightsTable> {
   const asked = new RangeQuery(query.text);
-  // An event may be ahead of the service's clock, and while that is not known, that of this machine.
+  // Events can be dated in the future. Use the local clock until the skew is known.
   const latest = surroundings.clock.now() + (source.clockAhead ?? 0) + latestAhead;
   const range = { from: query.range.from, to: Math.min(query.range.to, latest) };
   const run = new Run(source, { ...query, range, text: asked.textFor(range) }, surroundings);
@@ -76,7 +77,7 @@ export async function* runInsights(
   };
 }
 
-/** What is known of a query that was not asked yet. */
+/** The result before a query starts. */
 const nothing: Pick<ResultPage, 'rows' | 'state' | 'statistics'> = {
   rows: [],
   state: 'scheduled',
@@ -84,7 +85,7 @@ const nothing: Pick<ResultPage, 'rows' | 'state' | 'statistics'> = {
 };
 
 class Run {
-  /** What has come so far. */
+  /** The result so far. */
   found = nothing;
   private readonly retries: Retries;
 
@@ -97,7 +98,7 @@ class Run {
     this.retries = new Retries(clock, random, onTrouble);
   }
 
-  /** @throws HumanError where the query failed, and what the signal aborts with */
+  /** @throws HumanError if the query fails, or the abort reason */
   async *toItsEnd(): AsyncGenerator<InsightsProgress, void> {
     for (let tries = 1; ; tries++) {
       yield* this.once();
@@ -108,7 +109,7 @@ class Run {
     }
   }
 
-  /** Starts the query, looks how it goes until it has ended, and reads its rows. */
+  /** Starts the query, polls until it ends and reads its rows. */
   private async *once(): AsyncGenerator<InsightsProgress, void> {
     const { clock, signal } = this.surroundings;
     const id = await this.untilItWorks(() => this.source.start(this.query, signal));
@@ -131,7 +132,10 @@ class Run {
     }
   }
 
-  /** A page of the result. A login that has expired is waited for: the query goes on meanwhile, and costs. */
+  /**
+   * Reads a result page. Waits for a new sign-in if needed, as the query keeps running and is
+   * billed anyway.
+   */
   private async *page(id: string, from?: string): AsyncGenerator<InsightsProgress, ResultPage> {
     const { clock, signal, loginPatience = usualLoginPatience } = this.surroundings;
     const deadline = clock.now() + loginPatience;
@@ -167,7 +171,10 @@ class Run {
     }
   }
 
-  /** What ended the run is what a user wants to hear of; a query that cannot be stopped ends by itself. */
+  /**
+   * Ignores failures, which would hide the error that ended the run. The query ends by itself
+   * eventually.
+   */
   private async stop(id: string): Promise<void> {
     try {
       await this.source.stop(id);
@@ -179,7 +186,10 @@ class Run {
 
 const underWay: ReadonlySet<ResultPage['state']> = new Set(['scheduled', 'running', 'unknown']);
 
-/** The service gives up to ten full pages, some other one a single one: a result that ends with a full one may go on. */
+/**
+ * AWS returns up to ten full pages and some emulators just one, so a full last page may mean
+ * truncation.
+ */
 function mayBeCutOff(rows: number): boolean {
   return rows > 0 && rows % rowsOfPage === 0;
 }

@@ -3,58 +3,57 @@ import type { Cluster, StoredEvent } from '../logSource';
 import type { InsightsQuery } from './insightsQuery';
 import type { InsightsRow, QueryStatistics } from './insightsTable';
 
-/** Where a query stands at the service. `unknown` passes. */
+/** `unknown` is transient. */
 export type QueryState =
   'scheduled' | 'running' | 'complete' | 'failed' | 'cancelled' | 'timeout' | 'unknown';
 
-/** A page of a query's result. Before the query is complete, what has been found so far. */
+/** A page of results, which are partial until the query completes. */
 export interface ResultPage {
   readonly state: QueryState;
   readonly rows: readonly InsightsRow[];
-  /** Of the whole query, up to now; undefined where the service does not say. */
+  /** Totals so far, if the service reports them. */
   readonly statistics: QueryStatistics | undefined;
-  /** The place of the next page; undefined on the last. */
+  /** Pagination token. Undefined on the last page. */
   readonly next: string | undefined;
 }
 
-/** What a log group keeps: what it takes to estimate a query over it. */
+/** The inputs for estimating a query's cost. */
 export type StoredLogs = Pick<Cluster, 'storedBytes' | 'retentionDays'>;
 
-/** An event that a row leads to. */
+/** The event that a row points to. */
 export interface InsightsRecord {
-  /** Undefined where the service does not say. */
+  /** Undefined if the service omits it. */
   readonly logGroup: string | undefined;
   readonly stream: string;
   readonly event: StoredEvent;
 }
 
-/** Logs Insights, call by call. Every method throws `HumanError` for what a user can do something about. */
+/** The Logs Insights operations. Methods throw `HumanError` for problems that a user can fix. */
 export interface InsightsSource {
-  /** As `LogSource` has it. */
+  /** See `LogSource.clockAhead`. */
   readonly clockAhead?: number;
   /**
-   * Starts a query and gives its id. The service knows whole seconds only: the range is widened to them.
-   *
-   * @param signal keeps it from being started; one that has been sent is answered, so that it can be stopped
-   * @throws QueryMistake where the service does not understand the text
-   * @throws OutsideLogs where no log group keeps events of the range
+   * Starts a query and returns its ID. The range is widened to whole seconds.
+   * @param signal ignored once the request is sent, as the ID is needed to stop the query
+   * @throws QuerySyntaxError if the query is invalid
+   * @throws OutsideRetentionError if no log group retains events in the range
    */
   start(query: InsightsQuery, signal?: AbortSignal): Promise<string>;
   /** @param from the `next` of an earlier page */
   results(id: string, from?: string, signal?: AbortSignal): Promise<ResultPage>;
-  /** Stops a query; one that has ended already is left as it is. */
+  /** Does nothing if the query has already ended. */
   stop(id: string): Promise<void>;
-  /** How much a log group keeps, whether it is a cluster's or not; undefined where there is none of the name. */
+  /** Returns the size and retention of any log group, or undefined if it does not exist. */
   stored(logGroup: string, signal?: AbortSignal): Promise<StoredLogs | undefined>;
-  /** The whole event behind a row. */
+  /** Fetches the full event for a row. */
   record(pointer: string, signal?: AbortSignal): Promise<InsightsRecord>;
 }
 
-/** The service does not understand a query. */
+/** The service could not parse a query. */
 export class QueryMistake extends HumanError {
   override readonly name = 'QueryMistake';
 
-  /** @param place where in the text, in characters, `to` not included; undefined: the service does not say */
+  /** @param place character offsets (`to` exclusive), if the service reports them */
   constructor(
     message: string,
     readonly place: { readonly from: number; readonly to: number } | undefined,
@@ -64,7 +63,7 @@ export class QueryMistake extends HumanError {
   }
 }
 
-/** The whole range is older than the log groups or than what they keep. */
+/** The whole range is older than the log groups or their retention. */
 export class OutsideLogs extends HumanError {
   override readonly name = 'OutsideLogs';
 }

@@ -1,43 +1,40 @@
 import type { TimeRange } from '../timeRange';
 
-/** What a query cost the service. */
 export interface QueryStatistics {
-  /** Events that the query's filters let through. */
+  /** Events that passed the query's filters. */
   readonly recordsMatched: number;
   readonly recordsScanned: number;
-  /** What is paid for. */
+  /** The basis for billing. */
   readonly bytesScanned: number;
 }
 
-/** A part of a query's range whose rows are missing, all or some. */
+/** A range for which some or all rows are missing. */
 export interface UnreadPart {
   readonly range: TimeRange;
-  /** A sentence: why, and what to do. */
+  /** A message that says why and what to do. */
   readonly reason: string;
 }
 
-/** A row as the service gives it: what is empty is left out. */
+/** A row as the service returns it, without empty fields. */
 export interface InsightsRow {
   readonly fields: readonly (readonly [name: string, value: string])[];
-  /** Leads to the event (`InsightsSource.record`); undefined for a row that stands for many. */
+  /** For `InsightsSource.record`. Undefined for an aggregated row. */
   readonly pointer: string | undefined;
 }
 
-/** What a query gave. */
 export interface InsightsTable {
   /** Without `@ptr`, in the order of the query. */
   readonly columns: readonly string[];
-  /** A cell for each column; undefined where the row has no such field. */
+  /** One cell per column, undefined if the row lacks the field. */
   readonly rows: readonly (readonly (string | undefined)[])[];
-  /** One a row: where its event is. */
+  /** One event pointer per row. */
   readonly pointers: readonly (string | undefined)[];
-  /** Undefined where the service does not say. */
+  /** Undefined if the service omits them. */
   readonly statistics: QueryStatistics | undefined;
-  /** Oldest first. Empty: the table is whole. */
+  /** Oldest first. Empty if the table is complete. */
   readonly unread: readonly UnreadPart[];
 }
 
-/** The parts of a table, made from rows in their order. */
 export function tableRows(
   rows: readonly InsightsRow[],
 ): Pick<InsightsTable, 'columns' | 'rows' | 'pointers'> {
@@ -55,8 +52,8 @@ export function tableRows(
 }
 
 /**
- * A row leaves out what is empty, so that no single one may have all columns. Two columns stand as they
- * do in the rows that have both; what no row decides stands in the order in which it came.
+ * Rows omit empty fields, so no single row need have all columns. Sorts columns topologically by
+ * their order within rows, then by first appearance.
  */
 function columnsOf(rows: readonly InsightsRow[]): readonly string[] {
   const before = new Map<string, Set<string>>();
@@ -77,7 +74,7 @@ function columnsOf(rows: readonly InsightsRow[]): readonly string[] {
   while (left.size > 0) {
     const isFree = (name: string): boolean =>
       [...(before.get(name) ?? [])].every((earlier) => !left.has(earlier));
-    // Rows may disagree, where a query gives one name twice.
+    // A query that repeats a name can cause a cycle.
     const next = [...left].find(isFree) ?? [...left][0] ?? '';
     columns.push(next);
     left.delete(next);

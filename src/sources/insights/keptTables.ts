@@ -3,12 +3,11 @@ import type { Spool } from '../spool/spool';
 import type { RunnableQuery } from './queryDocument';
 import type { InsightsTable } from './insightsTable';
 
-/** What a query gave, and what it was. */
+/** A query and its result. */
 export interface QueryResult {
-  /** What the query is called. */
   readonly title: string;
   readonly query: RunnableQuery;
-  /** When it was asked, Unix ms. */
+  /** When the query ran, in Unix ms. */
   readonly asked: number;
   readonly table: InsightsTable;
 }
@@ -18,11 +17,11 @@ type Head = Omit<QueryResult, 'table'> & {
   readonly table: Omit<InsightsTable, 'rows' | 'pointers'>;
 };
 
-/** Keeps in a spool what queries gave, each in a folder of its own: its head, then row by row. */
+/** Stores query results in the spool, one folder each: a header, then the rows. */
 export class KeptTables {
   constructor(private readonly spool: Spool) {}
 
-  /** @param id of no other result */
+  /** @param id must be unique */
   async keep(id: string, { table, ...rest }: QueryResult): Promise<void> {
     const { rows, pointers, ...tableHead } = table;
     const head: Head = { ...rest, table: tableHead };
@@ -37,7 +36,7 @@ export class KeptTables {
     );
   }
 
-  /** @returns undefined where it is not kept, or no longer */
+  /** Returns undefined if the result was never stored or has been evicted. */
   async result(id: string): Promise<QueryResult | undefined> {
     return this.spool.use(keyOf(id), async (spool) => {
       let head: Head | undefined;
@@ -49,7 +48,7 @@ export class KeptTables {
             head = JSON.parse(message) as Head;
             continue;
           }
-          // What is undefined is null in JSON.
+          // JSON turns undefined into null.
           const [pointer, ...cells] = JSON.parse(message) as (string | null)[];
           pointers.push(pointer ?? undefined);
           rows.push(cells.map((cell) => cell ?? undefined));

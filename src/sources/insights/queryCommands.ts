@@ -1,16 +1,16 @@
-/** A command of a query: what stands between two pipes. */
+/** The part of a query between two pipes. */
 export interface QueryCommand {
-  /** Its first word in lower case: `filter`. Empty where it does not begin with one. */
+  /** The first word in lowercase (`filter`), or empty if there is none. */
   readonly word: string;
-  /** With the word; without blanks and comments around it. */
+  /** The whole command, without surrounding whitespace and comments. */
   readonly text: string;
-  /** Where it begins in the query, in characters. */
+  /** Character offset in the query. */
   readonly at: number;
 }
 
 /**
- * The commands of a query, which pipes part. A pipe in a text, in a name between backticks, in a regular
- * expression or in a comment parts nothing. Source: CloudWatch Logs User Guide, query syntax.
+ * Splits a query at pipes, except those in strings, backticks, regular expressions and comments.
+ * Source: CloudWatch Logs User Guide, query syntax.
  */
 export function queryCommands(query: string): readonly QueryCommand[] {
   const commands: QueryCommand[] = [];
@@ -37,17 +37,17 @@ interface Piece {
   readonly end: number;
 }
 
-/** A text, a name between backticks, a comment, a word, blanks, or a single mark. */
+/** A string, a name in backticks, a comment, a word, whitespace or an operator. */
 const pieceAt = /"(?:[^"\\]|\\[^])*"|'(?:[^'\\]|\\[^])*'|`[^`]*`|#[^\n]*|[\w@.]+|\s+|=~|[^]/y;
-/** A regular expression, up to the next slash that no backslash stands before. */
+/** A regular expression, up to the next unescaped slash. */
 const expressionAt = /\/(?:[^/\\\n]|\\.)+\//y;
 
-/** The query cut into pieces; each character is in one. */
+/** Tokenizes a query. Every character belongs to a token. */
 function* pieces(query: string): Generator<Piece> {
-  /** The last two pieces that say something, in lower case. */
+  /** The last two significant tokens, in lowercase. */
   let [last, beforeLast] = ['', ''];
   for (let at = 0; at < query.length;) {
-    // Elsewhere a slash divides.
+    // Anywhere else, a slash means division.
     const isExpression = last === 'like' || last === '=~' || beforeLast === 'parse';
     const text = (isExpression && matchAt(expressionAt, query, at)) || matchAt(pieceAt, query, at);
     const end = at + Math.max(1, text.length);

@@ -1,38 +1,37 @@
 import { overlap, type TimeRange } from '../timeRange';
 import type { StoredLogs } from './insightsSource';
 
-/** US dollars for each `billedBytes` that queries scan. */
+/** US dollars per `billedBytes` scanned. */
 export interface QueryPrice {
   readonly dollars: number;
-  /** The region whose price it is. Those of others differ, up to about twice as much. */
+  /** Other regions cost up to about twice as much. */
   readonly region: string;
   /** When it was looked up. */
   readonly date: string;
 }
 
-/** Source: Amazon CloudWatch pricing, Logs Insights queries, as pages of June 2026 have it. */
+/** Source: Amazon CloudWatch pricing, Logs Insights queries, June 2026. */
 export const queryPrice: QueryPrice = { dollars: 0.005, region: 'us-east-1', date: '2026-06' };
 /** What AWS bills as a gigabyte. */
 const billedBytes = 2 ** 30;
 const dayMs = 86_400_000;
 
-/** What scanning so many bytes costs, in US dollars, by `queryPrice`. */
+/** Returns the cost of a scan in US dollars. */
 export function queryCost(bytes: number): number {
   return (bytes / billedBytes) * queryPrice.dollars;
 }
 
 /**
- * A byte of a log takes so much of a byte where it is kept.
- * Source: the assumption in the examples of Amazon CloudWatch pricing. Audit logs may come out smaller.
+ * Stored bytes per ingested byte. Source: the examples in Amazon CloudWatch pricing. Audit logs may
+ * compress better.
  */
 const compression = 0.15;
 
 /**
- * The bytes that a query over a range scans at most, about: all that the log groups keep, or the range's
- * share of it where they keep events for a limited time only. A query that has to be cut scans more.
- *
+ * Estimates an upper bound on the bytes scanned: everything stored, or the range's share of the
+ * retention period if there is one.
  * @param now Unix ms
- * @returns undefined where the service does not say how much is kept
+ * @returns undefined if a log group's size is unknown
  */
 export function estimateBytes(
   logs: readonly StoredLogs[],

@@ -20,37 +20,33 @@ import { mostLogGroups, mostRows, type InsightsQuery } from './insightsQuery';
 export const headerKeys = ['connection', 'log groups', 'range', 'limit'] as const;
 export type HeaderKey = (typeof headerKeys)[number];
 
-/** A part of a document's text, in characters, `to` not included. */
+/** Character offsets in a document, `to` exclusive. */
 export interface Place {
   readonly from: number;
   readonly to: number;
 }
 
-/** What the header says of a key, blanks around it cut off. */
+/** A trimmed header value. */
 export interface HeaderValue {
   readonly value: string;
-  /** Where the value stands. */
   readonly place: Place;
 }
 
-/** A sentence about a place of the document. */
 export interface DocumentMistake {
   readonly message: string;
   readonly place: Place;
 }
 
-/** What a query document says. */
 export interface QueryDocument {
-  /** The first comment above the query that is not of the header. */
+  /** The first comment above the query that is not a header line. */
   readonly title: string | undefined;
   readonly header: ReadonlyMap<HeaderKey, HeaderValue>;
   /** The query without the header. */
   readonly text: string;
-  /** Where it begins. */
+  /** Offset of `text` in the document. */
   readonly textAt: number;
 }
 
-/** Everything that it takes to run one. */
 export interface RunnableQuery extends InsightsQuery {
   /** The connection's name. */
   readonly connection: string;
@@ -58,7 +54,7 @@ export interface RunnableQuery extends InsightsQuery {
 
 const headerLine = /^#\s*(connection|log\s+groups?|range|limit)\s*[:：](.*)$/i;
 
-/** Reads a document: the header is in the comments before the first line of the query. */
+/** Parses a document. The header is in the comments above the query. */
 export function readQueryDocument(document: string): QueryDocument {
   const header = new Map<HeaderKey, HeaderValue>();
   let title: string | undefined;
@@ -82,7 +78,7 @@ export function readQueryDocument(document: string): QueryDocument {
     }
     textAt = at;
     isList = key === 'log groups';
-    // Log groups add up. Of another key that is there twice, the last one counts, as what stands nearest to the query.
+    // Log groups accumulate. For other repeated keys, the last one wins.
     const before = isList ? list : undefined;
     header.set(key, {
       value: before === undefined ? value : `${before.value}, ${value}`,
@@ -93,8 +89,8 @@ export function readQueryDocument(document: string): QueryDocument {
 }
 
 /**
- * What a comment adds to the list of log groups above it: anything behind a comma at its end, and names alone that are
- * indented, behind a dash or begin with a slash. Undefined for other comments.
+ * Returns the names if a comment continues the log group list: it follows a trailing comma, or it
+ * has only names that are indented, bulleted or start with a slash.
  */
 function moreGroups(comment: string, list = ''): string | undefined {
   const [, names = ''] = /^#+\s*(?:[-*]\s+)?(.*)$/.exec(comment) ?? [];
@@ -110,10 +106,8 @@ function keyOf(name: string | undefined): HeaderKey | undefined {
 }
 
 /**
- * What a document asks for.
- *
- * @param given what is known without its header, and counts
- * @returns what is wrong with its header instead, where something is
+ * Builds a query from a document, or returns the errors in its header.
+ * @param given overrides the header
  */
 export function runnableQuery(
   { header, text, textAt }: QueryDocument,
@@ -149,7 +143,7 @@ function namesOf(value: string): readonly string[] {
   return [...new Set(names.filter((name) => name !== ''))];
 }
 
-/** What is wrong with the names of log groups; undefined where nothing is. */
+/** Returns an error message if the names are invalid. */
 function logGroupMistake(names: readonly string[]): string | undefined {
   if (names.length === 0) {
     return l10n.t(
@@ -178,7 +172,7 @@ function rangeAdvice(): string {
   );
 }
 
-/** Documents that were written when a query gave no more say so where they mean all rows. */
+/** The service's former maximum. Older documents use it to mean all rows. */
 const formerMost = '10000';
 
 function limitOf(value: string): number | undefined {
@@ -192,18 +186,17 @@ function limitAdvice(): string {
   return l10n.t('The limit is a number of rows from 1 to {0}.', mostRows);
 }
 
-/** What a new document is made of. */
 export interface NewQueryDocument {
   readonly connection: string;
   readonly logGroups: readonly string[];
-  /** As people type it: `7d`. */
+  /** As typed: `7d`. */
   readonly range: string;
-  /** What the query is for, a line each. */
+  /** Lines that describe the query. */
   readonly comments: readonly string[];
   readonly text: string;
 }
 
-/** A new document. Names come from outside: none of them ends its line. */
+/** Formats a new document. Names are untrusted and cannot inject line breaks. */
 export function writeQueryDocument(made: NewQueryDocument): string {
   const { connection, logGroups, range, comments, text } = made;
   const lines = [

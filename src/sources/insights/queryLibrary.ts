@@ -3,19 +3,19 @@ import type { OpcodeCategory } from '../../audit/reference/opcode';
 import { opcodes } from '../../audit/reference/opcodes';
 import { auditParse } from '../../audit/cloudwatchSearch/auditParse';
 
-/** A query that is there to be taken. */
+/** A built-in query. */
 export interface LibraryQuery {
-  /** As the command line names it. */
+  /** The name on the command line. */
   readonly id: string;
   readonly title: string;
   readonly description: string;
-  /** In the language of Logs Insights; a query over any number of clusters. */
+  /** A Logs Insights query that works on any number of clusters. */
   readonly text: string;
-  /** Whether its answer is wrong where it begins later than the log: a key may be of its first day. */
+  /** Whether the result is correct only over the whole log: a key may date from its first day. */
   readonly needsAllTime?: true;
 }
 
-/** The queries of the library, in the order in which they are shown. */
+/** Returns the built-in queries in display order. All begin with `auditParse`. */
 export function queryLibrary(): readonly LibraryQuery[] {
   return [
     {

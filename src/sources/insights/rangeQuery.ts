@@ -4,17 +4,17 @@ import type { TimeRange } from '../timeRange';
 import { QueryMistake } from './insightsSource';
 import { type QueryCommand, queryCommands } from './queryCommands';
 
-/** Commands that look at no other events than those of the range and the log groups that are asked for. */
+/** Commands that read only the requested range and log groups. */
 const plainCommands: ReadonlySet<string> = new Set([
   ...['fields', 'display', 'parse', 'filter'],
   ...['stats', 'sort', 'limit', 'dedup'],
 ]);
 
-/** The text of a query, asked for a range of time. */
+/** Restricts a query to an exact time range. */
 export class RangeQuery {
   private readonly commands: readonly QueryCommand[];
 
-  /** @throws HumanError where there is no command in the text */
+  /** @throws HumanError if the query has no command */
   constructor(private readonly text: string) {
     this.commands = queryCommands(text);
     if (this.commands.length === 0) {
@@ -24,14 +24,13 @@ export class RangeQuery {
     }
   }
 
-  /** Whether the text itself says how many rows it wants. */
   get hasLimit(): boolean {
     return this.commands.some(({ word }) => word === 'limit');
   }
 
   /**
-   * The text for a range. The service takes whole seconds and both ends belong to its range, so that the
-   * text itself says which milliseconds are meant.
+   * Adds a millisecond filter, because the service's range is in whole seconds and inclusive at
+   * both ends.
    */
   textFor({ from, to }: TimeRange): string {
     const at = this.filterPlace;
@@ -39,7 +38,7 @@ export class RangeQuery {
     return `${this.text.slice(0, at)}${rangeFilter(from, to)}${this.text.slice(at)}`;
   }
 
-  /** A mistake in the text for a range, with its place in the text of the query. */
+  /** Maps an error position from `textFor` back to the original query. */
   inQuery(mistake: QueryMistake, { from, to }: TimeRange): QueryMistake {
     const at = this.filterPlace;
     if (at === undefined || mistake.place === undefined) return mistake;

@@ -2,20 +2,20 @@ import { csvCell } from '../../audit/export/csv';
 import { jsonString } from '../../audit/export/jsonText';
 import type { InsightsTable } from './insightsTable';
 
-/** The whole table as CSV (RFC 4180): a header, a line a row; nothing in it runs as a formula. */
+/** Formats the table as CSV (RFC 4180), escaping spreadsheet formulas. */
 export function resultCsv({ columns, rows }: InsightsTable): string {
   const line = (cells: readonly (string | undefined)[]): string =>
     `${columns.map((_, index) => csvCell(cells[index] ?? '')).join(',')}\r\n`;
   return [line(columns.map((column) => header(column, columns))), ...rows.map(line)].join('');
 }
 
-/** `@timestamp` as `timestamp`, for a spreadsheet takes what begins with `@` for a formula. */
+/** Drops a leading `@`, which spreadsheets treat as a formula. */
 function header(column: string, columns: readonly string[]): string {
   const name = column.replace(/^@/, '');
   return columns.includes(name) ? column : name;
 }
 
-/** The whole table as JSON lines: an object a row, every value a string as the service gave it. */
+/** Formats the table as JSON lines. Values stay strings, as the service returned them. */
 export function resultNdjson({ columns, rows, pointers }: InsightsTable): string {
   return rows
     .map((cells, index) => {

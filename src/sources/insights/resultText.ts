@@ -6,21 +6,21 @@ import type { QueryResult } from './keptTables';
 import { scannedWords } from './scanWords';
 import { tableLines } from './tableLines';
 
-/** More characters than that no editor shows to an extension (50 MB). */
+/** VS Code does not expose documents over 50 MB to extensions. */
 const mostCharacters = 48_000_000;
-/** So many missing parts are named. */
+/** Missing ranges to list. */
 const mostNamed = 5;
 
-/** A result to read: a header, notes, which begin with `!`, then a line a row. */
+/** A rendered result: a header, notes that start with `!`, then one line per row. */
 export interface ResultText {
   readonly text: string;
-  /** The line of the first row, from 0. */
+  /** Zero-based line of the first row. */
   readonly firstRow: number;
   /** How many rows are shown. */
   readonly rows: number;
 }
 
-/** @param locale of the numbers in the notes */
+/** @param locale formats the numbers in the notes */
 export function resultText(result: QueryResult, locale: string): ResultText {
   const { columns, rows } = result.table;
   const lines: string[] = [];
@@ -51,7 +51,7 @@ export function resultText(result: QueryResult, locale: string): ResultText {
   };
 }
 
-/** An end that is typed belongs to its range, which ends a ms behind it: the words are those typed. */
+/** A typed end time is inclusive and stored as 1 ms later. Show it as typed. */
 function asked({ from, to }: TimeRange): TimeRange {
   return { from, to: to % 1000 === 0 ? to : to - 1 };
 }
@@ -59,7 +59,7 @@ function asked({ from, to }: TimeRange): TimeRange {
 function* notesOf({ title, query, table }: QueryResult, locale: string): Generator<string> {
   const { statistics, rows, unread } = table;
   const count = (number: number): string => number.toLocaleString(locale);
-  // Each on a line of its own, that a narrow window shows the range too.
+  // Separate lines keep the range visible in a narrow window.
   yield l10n.t('{0}, of {1}', title, printable(query.logGroups.join(', '), 500));
   yield rangeWords(asked(query.range));
   const found = rows.length === 1 ? l10n.t('1 row.') : l10n.t('{0} rows.', count(rows.length));

@@ -3,21 +3,21 @@ import { sizeWords } from '../../audit/figures/sizeWords';
 import type { QueryStatistics } from './insightsTable';
 import { queryCost, queryPrice } from './queryCost';
 
-/** What scanning so many bytes costs, in words: `about $0.12`. */
+/** Formats the cost of a scan: `about $0.12`. */
 export function costWords(bytes: number): string {
   const dollars = queryCost(bytes);
   if (dollars < 0.01) return l10n.t('less than $0.01');
   return l10n.t('about ${0}', dollars.toFixed(2));
 }
 
-/** What a query may scan at most, and what that costs; or that nobody says how much there is. */
+/** Formats the estimated scan size and cost. */
 export function estimateWords(bytes: number | undefined): string {
   return bytes === undefined
     ? l10n.t('not known how much it scans')
     : l10n.t('scans at most about {0}, {1}', sizeWords(bytes), costWords(bytes));
 }
 
-/** What a query scanned, and what that costs, in a sentence. */
+/** Reports the actual scan size and cost. */
 export function scannedWords(statistics: QueryStatistics | undefined): string {
   if (statistics === undefined) {
     return l10n.t('What the query scanned and costs is not known: the service does not say.');
@@ -27,7 +27,7 @@ export function scannedWords(statistics: QueryStatistics | undefined): string {
   return l10n.t('Scanned {0}: {1} ({2}).', size, costWords(bytesScanned), priceWords());
 }
 
-/** Whose price it is: those of other regions differ. */
+/** Names the region and date of the price. */
 export function priceWords(): string {
   return l10n.t(
     'at the price of {0} in {1}; that of your region may differ',

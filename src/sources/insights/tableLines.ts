@@ -1,10 +1,10 @@
 import { cell } from '../../audit/decoded/decodedCell';
 import type { InsightsTable } from './insightsTable';
 
-/** Cells are padded up to this width; a longer one pushes the rest of its own line to the right. */
+/** Maximum padded width. A longer cell shifts the rest of its own line. */
 const widest = 48;
 
-/** A table to read: a line of the column names, then a line a row, its cells under each other. */
+/** Renders a header line and one line per row, with aligned columns. */
 export function* tableLines({
   columns,
   rows,

@@ -7,9 +7,8 @@ import { HumanError } from '../humanError';
 import { wroteLately, type ClusterFacts, type HealthSource } from '../clusterHealth/healthSource';
 import type { Cluster, LogSource, LogStream, StreamName } from '../logSource';
 
-/** Why a cluster has no logs: walks from the cluster to its newest event. */
+/** Diagnoses missing logs, step by step from the cluster to its newest event. */
 
-/** The cluster in question and where it is looked for. */
 export interface CheckedCluster {
   readonly cluster: Cluster;
   readonly source: LogSource;
@@ -19,13 +18,13 @@ export interface CheckedCluster {
   readonly now: number;
 }
 
-/** Streams that are looked at for the newest event: those with the newest come first. */
+/** Streams to inspect. The most recently active are listed first. */
 const mostStreams = 200;
 
-/** How far around the newest event a search looks, in ms. */
+/** Search window on each side of the newest event. */
 const searchedMs = 60_000;
 
-/** Walks the whole chain; a step that fails does not end it. Throws for a cancellation only. */
+/** Runs every step, even after a failure. Throws only on cancellation. */
 export async function checkLogs(
   { cluster, source, region, profile, now }: CheckedCluster,
   signal?: AbortSignal,
@@ -52,14 +51,14 @@ export async function checkLogs(
     retentionStep(cluster, group, hasGroup, aws),
     newestStep(facts, streams, group, now),
     readStep(newest, newest && (await attempt(firstPage(source, newest, signal), signal))),
-    // A source that reads no patterns is searched by reading.
+    // Without filter patterns, searching needs only read access.
     ...(source.search === undefined
       ? []
       : [searchStep(newest && (await attempt(firstFound(source, newest, now, signal), signal)))]),
   ];
 }
 
-/** What the steps say together, in a sentence. */
+/** Summarizes the steps in one sentence. */
 export function verdict(steps: readonly CheckStep[]): string {
   const has = (wanted: CheckStep['outcome']): boolean =>
     steps.some(({ outcome }) => outcome === wanted);
@@ -128,7 +127,7 @@ async function streamsOf(
   return streams;
 }
 
-/** Searches around the newest event, so that little is looked through. */
+/** Searches around the newest event to keep the scan small. */
 async function firstFound(
   source: LogSource,
   { cluster, name, lastEventTime }: LogStream,
@@ -139,7 +138,7 @@ async function firstFound(
   const range = { from: time - searchedMs, to: time + searchedMs };
   const options = { pattern: '', streams: [name], range, ...(signal !== undefined && { signal }) };
   const pages = source.search?.(cluster, options)[Symbol.asyncIterator]();
-  await pages?.next(); // an answer says that it is allowed, whatever is in it
+  await pages?.next(); // any response proves the permission
   await pages?.return?.();
 }
 

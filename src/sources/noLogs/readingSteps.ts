@@ -4,10 +4,10 @@ import type { HumanError } from '../humanError';
 import type { Cluster, LogStream, StreamName } from '../logSource';
 import { untaken, type Attempt, type CheckStep, type Command } from './checkStep';
 
-/** Whether a cluster's events are there and may be read: what was found becomes an outcome, a sentence and a remedy. */
+/** Checks that a cluster's events exist and can be read. */
 
 const dayMs = 24 * 60 * 60 * 1000;
-/** HSMs that are used have a login more often than that. */
+/** An HSM in use sees a login at least this often. */
 const quietDays = 7;
 
 export function retentionStep(
@@ -34,7 +34,7 @@ export function retentionStep(
   };
 }
 
-/** A stream of an HSM that is in the cluster, or may be: not of certificates, nor of an HSM that is gone. */
+/** Returns the streams of HSMs that are, or may be, in service. */
 function livingStreams(
   facts: Attempt<ClusterFacts | undefined>,
   streams: readonly LogStream[],
@@ -82,12 +82,12 @@ export function newestStep(
   const quiet = living.filter(
     ({ lastEventTime }) => now - (lastEventTime ?? -Infinity) > (quietDays + 1) * dayMs,
   );
-  // Where the HSMs are not known, a quiet one beside others is most likely gone.
+  // Without an HSM list, a quiet HSM among active ones was most likely deleted.
   const isKnown = !('error' in facts) && facts.value !== undefined;
   if (quiet.length === 0 || (!isKnown && quiet.length < living.length)) {
     return { title, outcome: 'passed', finding };
   }
-  // Nobody may have used it, so that this is no failure; nor is it known that logs are written.
+  // The HSM may just be idle, so this is neither a pass nor a failure.
   return {
     title,
     outcome: 'unknown',
@@ -106,7 +106,7 @@ function ago(days: number): string {
   return days === 1 ? l10n.t('1 day ago') : l10n.t('{0} days ago', days);
 }
 
-/** What else the extension asks of logs. Trying most of it would start a session or a query that is paid for. */
+/** Permissions that are not tested, as that would start a billed session or query. */
 const untriedActions = [
   'logs:StartLiveTail',
   'logs:StartQuery',
@@ -115,7 +115,7 @@ const untriedActions = [
   'logs:GetLogRecord',
 ];
 
-/** @param read undefined without a stream to try it with; likewise `newest` */
+/** Both arguments are undefined if there is no stream to test. */
 export function readStep(
   newest: StreamName | undefined,
   read: Attempt<void> | undefined,
@@ -130,7 +130,7 @@ export function readStep(
   };
 }
 
-/** @param searched undefined without a stream to try it with */
+/** @param searched undefined if there is no stream to test */
 export function searchStep(searched: Attempt<void> | undefined): CheckStep {
   const title = l10n.t('You may search the events');
   if (searched === undefined) return untried(title);
@@ -155,7 +155,7 @@ function untried(title: string): CheckStep {
 
 function denied(title: string, error: HumanError): CheckStep {
   const taken = untaken(title, error);
-  // Too many requests or no network say nothing of what is allowed.
+  // Throttling and network errors say nothing about permissions.
   return error.nature === 'passing'
     ? { ...taken, remedy: l10n.t('Run the check again in a minute.') }
     : { ...taken, outcome: 'failed' };

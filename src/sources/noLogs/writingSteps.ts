@@ -9,8 +9,8 @@ import type { Cluster, LogStream } from '../logSource';
 import { untaken, type Attempt, type CheckStep, type Command } from './checkStep';
 
 /**
- * Whether a cluster's logs are written: what was found becomes an outcome, a sentence and a remedy. Facts: AWS
- * CloudHSM User Guide, "Viewing audit logs" and "Troubleshooting: audit logs do not appear"; "Service-linked roles".
+ * Checks that a cluster writes logs. Source: AWS CloudHSM User Guide, "Viewing audit logs",
+ * "Troubleshooting: audit logs do not appear" and "Service-linked roles".
  */
 
 /** Source: AWS CloudHSM API Reference, Cluster, State. */
@@ -20,7 +20,7 @@ const notYetInitialized = new Set([
   'INITIALIZE_IN_PROGRESS',
 ]);
 
-/** @param lives that it has written events in the last hour */
+/** @param lives whether the cluster has logged in the last hour */
 export function clusterStep(
   cluster: Cluster,
   facts: Attempt<ClusterFacts | undefined>,
@@ -124,7 +124,7 @@ export function groupStep(
   };
 }
 
-/** @param role the ARN of the service-linked role; undefined where the account has none */
+/** @param role the ARN of the service-linked role, if the account has it */
 export function roleStep(
   role: Attempt<string | undefined>,
   hasGroup: boolean | undefined,
@@ -133,7 +133,7 @@ export function roleStep(
   const title = l10n.t('CloudHSM may write logs (service-linked role)');
   if ('error' in role) {
     const taken = untaken(title, role.error);
-    // Only CloudHSM makes that log group, by that role.
+    // Only CloudHSM creates this log group, and it needs the role to do so.
     const made = l10n.t('The log group shows that CloudHSM has had the role {0}.', serviceRoleName);
     return {
       ...taken,

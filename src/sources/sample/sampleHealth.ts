@@ -27,7 +27,7 @@ import type { TimeRange } from '../timeRange';
 
 const minute = 60_000;
 
-/** The evening of the story's last day: the sample's time stands still there. */
+/** The sample's fixed current time: the evening of its last day. */
 export const sampleNow = Date.UTC(2026, 3, 17, 18, 40);
 
 const trailPageSize = 50;
@@ -57,7 +57,7 @@ const alarms: readonly ClusterAlarm[] = [
   alarm('payments-hsm-unhealthy', 'HsmUnhealthy', 1, Date.UTC(2026, 2, 26, 7, 26)),
   alarm('payments-hsm-temperature', 'HsmTemperature', 90, Date.UTC(2026, 2, 26, 6, 50)),
   {
-    // A low number of connections of the daytime: it wakes somebody up every evening.
+    // The threshold suits daytime traffic, so this alarm fires every evening.
     ...alarm('payments-hsm-no-clients', 'HsmSessionCount', 3, Date.UTC(2026, 3, 17, 18, 25)),
     state: 'ALARM',
     comparison: 'LessThanThreshold',
@@ -80,7 +80,7 @@ function alarm(name: string, metric: MetricName, threshold: number, changed: num
   };
 }
 
-/** What there is around the sample's logs. All of it agrees with them. */
+/** Health data consistent with the sample's logs. */
 export class SampleHealth implements HealthSource {
   private series: readonly StoredSeries[] | undefined;
 
@@ -173,7 +173,7 @@ export class SampleHealth implements HealthSource {
 
 const alarmPeriod = 5 * minute;
 
-/** The last time of an alarm that is over ends with its last change. */
+/** Extends a resolved alarm's last period to its last state change. */
 function endOf(
   { state, changed }: ClusterAlarm,
   time: AlarmTime,

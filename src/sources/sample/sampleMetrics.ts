@@ -4,7 +4,7 @@ import type { StoredSeries } from './sampleFiles';
 
 const minute = 60_000;
 
-/** @param periodMs what one point stands for, in whole minutes; it has the period's worst value */
+/** @param periodMs a whole number of minutes; each point is the worst value in its period */
 export function sampleMetrics(
   stored: readonly StoredSeries[],
   range: TimeRange,
@@ -23,7 +23,7 @@ function seriesIn(
 ): MetricSeries {
   const worst = metric === 'HsmUsersAvailable' ? Math.min : Math.max;
   const start = Math.floor(range.from / periodMs) * periodMs;
-  // Long periods are sampled as the sample's alarms are.
+  // Long periods use the same sampling interval as the alarms.
   const step = Math.min(periodMs, 5 * minute);
   const times: number[] = [];
   const values: number[] = [];

@@ -15,7 +15,7 @@ import { clusterName, readStreams, type SampleStream } from './sampleFiles';
 import { SampleHealth } from './sampleHealth';
 
 export interface SampleOptions {
-  /** Events a page. */
+  /** Events per page. */
   readonly pageSize?: number;
 }
 
@@ -27,7 +27,10 @@ const cluster: Cluster = {
   arn: undefined,
 };
 
-/** The bundled sample: one cluster whose files are read on first use. */
+/**
+ * The bundled sample cluster, read on first use. `npm run sample` generates its files from
+ * `test/fixtures/sample/`.
+ */
 export class SampleSource implements LogSource {
   private readonly pageSize: number;
   private loaded: readonly SampleStream[] | undefined;

@@ -2,9 +2,9 @@ import type { StoredEvent } from '../logSource';
 import type { Spool } from '../spool/spool';
 import type { TimeRange } from '../timeRange';
 
-/** What a search found in one stream. */
+/** Search results for one stream. */
 export interface KeptSearch {
-  /** In the order of events. */
+  /** Oldest first. */
   readonly events: readonly StoredEvent[];
   readonly missing: string | undefined;
 }
@@ -20,8 +20,8 @@ export class KeptSearches {
   constructor(private readonly spool: Spool) {}
 
   /**
-   * @param key says which search of which account it was
-   * @returns undefined where it is not kept whole, or no longer
+   * @param key identifies the account and search
+   * @returns undefined if the result is missing or incomplete
    */
   async found(
     key: readonly string[],

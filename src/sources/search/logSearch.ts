@@ -15,19 +15,19 @@ import { endOfTime, evenParts, joined, latestAhead, overlap, type TimeRange } fr
 import { SliceQueue } from './sliceQueue';
 
 /**
- * How many slices of a range are read at the same time: each costs a request, of which CloudWatch allows five a
- * second in some regions. The rate is the source's.
+ * Slices read concurrently. Each costs a request, and some regions allow only five per second. The
+ * source enforces the rate.
  */
 const readers = 8;
-/** A search keeps so many events in memory, about 40 MB. */
+/** Results are held in memory: about 40 MB at this limit. */
 export const mostFound = 100_000;
 
 /** CloudHSM has written audit logs since August 2018. Source: CloudHSM User Guide, document history. */
 const firstLogs = Date.UTC(2018, 7, 1);
 
 /**
- * The part of a range that can have audit logs: of all time, hardly a slice would have an event. An open
- * end stays open, as this machine's clock may be behind the service's.
+ * Clips a range to when audit logs can exist; otherwise most slices of "all time" would be empty.
+ * An open end stays open, as the local clock may be behind.
  */
 export function searchableRange(range: TimeRange): TimeRange {
   return overlap(range, { from: firstLogs, to: endOfTime }) ?? range;
@@ -35,35 +35,32 @@ export function searchableRange(range: TimeRange): TimeRange {
 
 export interface Search {
   readonly cluster: Cluster;
-  /** The names of the streams to search. Left out: all of the cluster. */
+  /** Defaults to all streams in the cluster. */
   readonly streams?: readonly string[] | undefined;
   readonly query: SearchQuery;
-  /** By CloudWatch's times. */
+  /** Applies to CloudWatch timestamps. */
   readonly range: TimeRange;
-  /** Only these parts of the range, oldest first. Left out: all of it. */
+  /** Restricts the search to these parts of the range, oldest first. */
   readonly parts?: readonly TimeRange[];
-  /** How many events of it are known from before: they count for `mostFound`. */
+  /** Events found earlier, which count towards `mostFound`. */
   readonly known?: number;
 }
 
 export interface SearchResult {
-  /** In the order of events; each once. */
+  /** Oldest first, without duplicates. */
   readonly events: readonly FoundEvent[];
-  /** What was not searched to its end, oldest first. */
+  /** Ranges not fully searched, oldest first. */
   readonly unread: readonly TimeRange[];
-  /** Why, where a failure is the reason. */
   readonly failure: HumanError | undefined;
   readonly isCancelled: boolean;
   /** Whether there are more than `mostFound`. */
   readonly isCapped: boolean;
 }
 
-/** How far a search is. */
 export interface SearchProgress {
-  /** Part of the range that has been searched, up to 1. */
+  /** Fraction of the range searched, from 0 to 1. */
   readonly part: number;
   readonly found: number;
-  /** The latest event that was found. */
   readonly latest: FoundEvent | undefined;
 }
 
@@ -77,12 +74,13 @@ export interface SearchSurroundings {
 }
 
 /**
- * Searches a cluster or some streams, the newest events first where the source can. A range that does not fit into a
- * page is cut, and its slices are read side by side. In which order pages give events, also over streams, says
- * nothing: what a slice has is known when its last page has come. Cancelled or failed, it gives what has
- * come and says what it did not search.
+ * Searches a cluster or some streams, newest first if the source can, so that one request finds the
+ * latest failure. A range that needs several pages is split into slices that are read in parallel.
  *
- * @throws HumanError where the source cannot search so at all
+ * Page order is not reliable (some emulators return one stream after another), so a slice is
+ * complete only after its last page. On cancellation or failure, returns the events so far and the
+ * unsearched ranges.
+ * @throws HumanError if the source does not support the query
  */
 export async function searchLogs(
   source: LogSource,
@@ -108,9 +106,9 @@ class Searching {
   private readonly stop = new AbortController();
   private readonly signal: AbortSignal;
   private readonly queue: SliceQueue;
-  /** Hardly an event is later, Unix ms. */
+  /** The latest plausible event time, in Unix ms. */
   private readonly usualEnd: number;
-  /** In ms, up to the usual end. */
+  /** Total ms to search, up to `usualEnd`. */
   private readonly whole: number;
   private searched = 0;
 
@@ -144,7 +142,7 @@ class Searching {
     };
   }
 
-  /** Reads slice after slice, as long as there are any. */
+  /** Reads slices until the queue is drained. */
   private async read(): Promise<void> {
     const { queue, signal, stop } = this;
     for (let slice = await queue.take(); slice !== undefined; slice = await queue.take()) {
@@ -163,7 +161,7 @@ class Searching {
     }
   }
 
-  /** Reads a slice to its end, or leaves it to all who have nothing to do. */
+  /** Reads a slice to its end, or splits it among idle readers. */
   private async readSlice(slice: TimeRange): Promise<void> {
     const { clock, random, onTrouble } = this.surroundings;
     const retries = new Retries(clock, random, onTrouble);
@@ -176,7 +174,8 @@ class Searching {
           this.add(items);
           from = next;
           pages++;
-          // They begin anew, and have read what was read in the time of a page.
+          // Split slices start over, so split only if the idle readers can redo these pages in one
+          // round.
           if (next !== undefined && this.queue.waiting >= pages && this.share(slice)) return;
         }
         this.searched += this.lengthOf(slice);
@@ -206,9 +205,9 @@ class Searching {
     this.stop.abort();
   }
 
-  /** Cuts a slice for all who wait. @returns whether it could be cut */
+  /** Splits a slice among idle readers. Returns false if it is too short. */
   private share({ from, to }: TimeRange): boolean {
-    // Of a range without an end, the last part has none.
+    // The last part of an open-ended range stays open.
     const end = from < this.usualEnd ? this.usualEnd : from + latestAhead;
     const parts = evenParts({ from, to: Math.min(to, end) }, this.queue.waiting + 1);
     const last = parts.pop();
@@ -227,7 +226,7 @@ class Searching {
     return Math.min(to, this.usualEnd) - Math.min(from, this.usualEnd);
   }
 
-  /** Pages of what matches, or of all events where the source reads no patterns. */
+  /** Yields matching events, or all events if the source does not support filter patterns. */
   private async *pages(range: TimeRange, from: string | undefined): AsyncIterable<FoundPage> {
     const { search, signal, source } = this;
     const { cluster, query, streams } = search;

@@ -3,10 +3,10 @@ import { printable } from '../../audit/text/printable';
 import { rangeWords } from '../fetch/unreadWords';
 import { mostFound, type SearchResult } from './logSearch';
 
-/** So many parts of the range are named. */
+/** Missing ranges to list. */
 const mostNamed = 3;
 
-/** What a search did not search, and why, in a sentence; undefined where it searched all of its range. */
+/** Explains which ranges were not searched and why. Returns undefined for a complete search. */
 export function missingWords({
   events,
   unread,
@@ -21,7 +21,7 @@ export function missingWords({
   if (rest > 0) times.push(l10n.t('{0} more parts', rest));
   const missing = times.join(', ');
   const count = events.length.toLocaleString(undefined);
-  // What is missing stands first: a narrow window cuts off the rest of the line.
+  // Put the missing ranges first, as a narrow window cuts off the line.
   if (failure !== undefined) {
     const reason = printable(failure.message, 1024);
     return events.length === 0

@@ -1,19 +1,19 @@
 import type { TimeRange } from '../timeRange';
 
-/** The time slices of a search, shared by its readers: who finds none left waits for those that others cut. */
+/** A search's work queue. Idle readers wait for others to split their slices. */
 export class SliceQueue {
   private readonly idle: ((slice: TimeRange | undefined) => void)[] = [];
   private reading = 0;
 
-  /** @param slices the one to be read first stands last */
+  /** @param slices taken from the end */
   constructor(private readonly slices: TimeRange[]) {}
 
-  /** How many readers have nothing to do. */
+  /** The number of idle readers. */
   get waiting(): number {
     return this.idle.length;
   }
 
-  /** The next slice, which `done` ends; undefined when the last one is done. */
+  /** Returns the next slice, or undefined when all are done. Call `done` after reading it. */
   take(): Promise<TimeRange | undefined> {
     const next = this.slices.pop();
     if (next !== undefined) this.reading++;
@@ -21,7 +21,7 @@ export class SliceQueue {
     return new Promise((resolve) => this.idle.push(resolve));
   }
 
-  /** Adds slices, of which those who wait take the last ones. */
+  /** Adds slices and hands the last ones to idle readers. */
   add(slices: readonly TimeRange[]): void {
     this.slices.push(...slices);
     while (this.idle.length > 0 && this.slices.length > 0) {
@@ -30,7 +30,6 @@ export class SliceQueue {
     }
   }
 
-  /** Ends what was taken. */
   done(): void {
     if (--this.reading > 0 || this.slices.length > 0) return;
     for (const resolve of this.idle.splice(0)) resolve(undefined);

@@ -1,4 +1,4 @@
-/** Where each event of a segment is, in the order of the log. Row for row. */
+/** Locates each event of a segment. Parallel arrays, in log order. */
 export interface SegmentIndex {
   /** Unix ms. */
   readonly timestamps: Float64Array;
@@ -16,9 +16,8 @@ export function encodeIndex({ timestamps, offsets, lengths }: SegmentIndex): Uin
   );
 }
 
-/** @param bytes of a whole index of so many events */
 export function decodeIndex(bytes: Uint8Array, events: number): SegmentIndex {
-  // A copy, so that it begins at a multiple of eight.
+  // Copy to get 8-byte alignment.
   const { buffer } = Uint8Array.from(bytes);
   return {
     timestamps: new Float64Array(buffer, 0, events),
@@ -27,7 +26,7 @@ export function decodeIndex(bytes: Uint8Array, events: number): SegmentIndex {
   };
 }
 
-/** The row of the first event at or after a time; the count of events where there is none. */
+/** Returns the first row at or after a time, or the row count if there is none. */
 export function rowAtTime({ timestamps }: SegmentIndex, time: number): number {
   let low = 0;
   let high = timestamps.length;

@@ -1,13 +1,13 @@
 import type { TimeRange } from '../timeRange';
 
-/** What a segment's name says: which part of the stream it is, as of when. Its files never change. */
+/** Metadata encoded in a segment's file name. Segments are immutable. */
 export interface SegmentName extends TimeRange {
-  /** When the first of its requests was sent, Unix ms: later events of its range are not in it. */
+  /** When the first request was sent, in Unix ms. Events ingested later may be missing. */
   readonly readAt: number;
   readonly events: number;
-  /** Of its texts. */
+  /** Size of the text file. */
   readonly bytes: number;
-  /** Tells segments of the same moment apart, also those of another window. */
+  /** Unique across windows. */
   readonly id: string;
 }
 
@@ -22,7 +22,7 @@ export function textFileName({ id }: Pick<SegmentName, 'id'>): string {
   return `${id}.text`;
 }
 
-/** Undefined for the name of anything but an index. */
+/** Returns undefined if the file is not an index. */
 export function parseIndexFileName(name: string): SegmentName | undefined {
   const parts = pattern.exec(name);
   if (parts === null) return undefined;

@@ -5,12 +5,12 @@ import { bytesAnEvent, decodeIndex, rowAtTime, type SegmentIndex } from './segme
 import { indexFileName, textFileName, type SegmentName } from './segmentName';
 import type { SpoolFiles } from './spoolFiles';
 
-/** How many bytes of text are read at once, unless one event has more. */
+/** Bytes per read, unless a single event is larger. */
 const batchBytes = 1 << 18;
 
 /**
- * The events of a segment in a range, batch by batch. Rejects where the segment is not there any
- * more: another window may have made room.
+ * Yields a segment's events in a range, in batches. Rejects if another window has evicted the
+ * segment.
  */
 export async function* segmentEvents(
   files: SpoolFiles,
@@ -40,7 +40,7 @@ export async function* segmentEvents(
   }
 }
 
-/** Behind the last row whose text follows on from the row's in the file and that fits a batch. */
+/** Returns the exclusive end of the rows that are contiguous in the file and fit in a batch. */
 function batchEnd({ offsets, lengths }: SegmentIndex, row: number, end: number): number {
   const start = offsets[row] ?? 0;
   let next = start + (lengths[row] ?? 0);

@@ -13,8 +13,8 @@ interface Rows {
 }
 
 /**
- * Writes a piece of a stream, page by page in either direction. Nobody sees the segment before
- * `commit` has written its index; without it the text file is rubbish that is swept away later.
+ * Writes a segment page by page, in either direction. It is invisible until `commit` writes its
+ * index. Text files without an index are cleaned up later.
  */
 export class SegmentWriter {
   private readonly pages: Rows[] = [];
@@ -30,16 +30,15 @@ export class SegmentWriter {
     private readonly readAt: number,
   ) {}
 
-  /** Bytes of the texts so far. */
+  /** Bytes of text written so far. */
   get bytes(): number {
     return this.length;
   }
 
   /**
-   * Adds a page before or behind the others.
-   *
-   * @param events in their order; every event of the range
-   * @param range touches the range so far
+   * Prepends or appends a page.
+   * @param events all events in the range, in order
+   * @param range must be adjacent to the range written so far
    */
   async add(events: readonly StoredEvent[], range: TimeRange): Promise<void> {
     if (events.length > 0) {
@@ -59,12 +58,12 @@ export class SegmentWriter {
     this.covered = { from: Math.min(from, range.from), to: Math.max(to, range.to) };
   }
 
-  /** @returns undefined where nothing was covered */
+  /** Returns undefined if no range was added. */
   async commit(): Promise<SegmentName | undefined> {
     if (this.covered === undefined) return undefined;
     const name: SegmentName = {
       ...this.covered,
-      readAt: Math.floor(this.readAt), // a name has no fractions
+      readAt: Math.floor(this.readAt), // file names hold integers
       events: this.count,
       bytes: this.length,
       id: this.id,
@@ -95,20 +94,20 @@ export class SegmentWriter {
       if (this.length === 0) await this.files.makeFolder(this.folder);
       await this.files.append(file, bytes);
     } catch (error) {
-      // What was written of this page is of no use, and its room may be needed for the index.
+      // Drop the partial page: the index may need the space.
       await this.files.truncate(file, this.length).catch(() => undefined);
       throw error;
     }
   }
 }
 
-/** The texts one after the other as UTF-8, and how long each is, in bytes. */
+/** Concatenates the messages as UTF-8 and returns their byte lengths. */
 function encoded(events: readonly StoredEvent[]): {
   readonly bytes: Uint8Array;
   readonly lengths: readonly number[];
 } {
   const lengths = events.map(({ message }) => Buffer.byteLength(message));
-  // Memory of its own: a part of Node's pool would keep all of that.
+  // Unpooled: a slice of Node's pool would retain the whole pool.
   const bytes = Buffer.allocUnsafeSlow(lengths.reduce((sum, length) => sum + length, 0));
   let at = 0;
   for (const { message } of events) at += bytes.write(message, at);

@@ -10,28 +10,26 @@ import { allTime, type TimeRange } from '../timeRange';
 import { StreamSpool, usedFile } from './streamSpool';
 
 export interface SpoolOptions {
-  /** Where everything is kept. */
   readonly folder: string;
   readonly files: SpoolFiles;
   readonly clock: Clock;
-  /** The most bytes that streams together may take, those in use aside. It may change. */
+  /** Returns the current size limit in bytes. */
   readonly limit: () => number;
-  /** Gives a name that nothing else has, here or in any other window. */
+  /** Returns an ID that is unique across windows. */
   readonly newId: () => string;
 }
 
-/** Text without an index that is older than this, in ms, is nobody's any more. */
+/** A text file without an index is considered orphaned after this long. */
 const leftoverMs = 86_400_000;
-/** What was used so short a time ago, in ms, another window may be writing to. */
+/** Another window may still be writing to a stream used this recently. */
 const inUseMs = 600_000;
 
-/** A stream that is used here, and what of it: each range as often as it is. */
+/** A stream in use in this window, with one range per `open` call. */
 interface OpenStream {
   readonly spool: StreamSpool;
   readonly ranges: TimeRange[];
 }
 
-/** Something that can be given up. */
 interface Removable {
   readonly bytes: number;
   readonly remove: () => Promise<void>;
@@ -42,17 +40,20 @@ interface MeasuredStream {
   readonly bytes: number;
   /** Unix ms. */
   readonly used: number;
-  /** Whether text has come a moment ago that has no index yet: a window that begins a stream says no more of its use. */
+  /**
+   * Whether it has recent text without an index, the only sign that another window has started
+   * writing it.
+   */
   readonly isWritten: boolean;
 }
 
 /**
- * Fetched streams on disk, each in a folder of its own. Where they take more room than they may, those
- * go that have not been used for longest; then, of those in use, what lies outside the used ranges.
+ * Disk cache of fetched streams, one folder each. Over the size limit, it evicts the least recently
+ * used streams, then the segments of open streams that are outside the ranges in use.
  */
 export class Spool {
   private readonly streams = new Map<string, OpenStream>();
-  /** When streams were used last that this window has given back, Unix ms. */
+  /** Last use of the streams that this window has released, in Unix ms. */
   private readonly givenBack = new Map<string, number>();
 
   private freeing: Promise<void> | undefined;
@@ -60,10 +61,9 @@ export class Spool {
   constructor(private readonly options: SpoolOptions) {}
 
   /**
-   * A stream, which stays until it is released as often as it was asked for.
-   *
-   * @param key says which stream of which account: the same key gives the same stream
-   * @param range the part that is used, and stays; left out: all of it
+   * Opens a stream and pins it until the matching `release`.
+   * @param key identifies the account and stream
+   * @param range the part to protect from eviction
    */
   async open(key: readonly string[], range: TimeRange = allTime): Promise<StreamSpool> {
     const { folder, files, clock, newId } = this.options;
@@ -82,7 +82,7 @@ export class Spool {
     return entry.spool;
   }
 
-  /** Does something with a stream, which stays until that is done. */
+  /** Keeps a stream open while `work` runs. */
   async use<Result>(
     key: readonly string[],
     work: (spool: StreamSpool) => Promise<Result>,
@@ -96,7 +96,7 @@ export class Spool {
     }
   }
 
-  /** @param range as it was opened with */
+  /** @param range the object passed to `open` */
   release(spool: StreamSpool, range: TimeRange = allTime): void {
     const name = path.basename(spool.folder);
     const { ranges = [] } = this.streams.get(name) ?? {};
@@ -106,7 +106,7 @@ export class Spool {
     if (spool.usedAt !== undefined) this.givenBack.set(name, spool.usedAt);
   }
 
-  /** Gives up what newer segments of a stream have replaced, where nobody may be reading from it. */
+  /** Removes superseded segments, unless someone else may be reading them. */
   async sweep(spool: StreamSpool): Promise<void> {
     const { ranges = [] } = this.streams.get(path.basename(spool.folder)) ?? {};
     if (ranges.length !== 1) return;
@@ -115,10 +115,9 @@ export class Spool {
   }
 
   /**
-   * Removes what nobody uses until the rest keeps to the limit.
-   *
-   * @param extra bytes that are to come
-   * @throws HumanError where what is in use alone is more than that
+   * Evicts unused data until the spool is within its limit.
+   * @param extra bytes about to be written
+   * @throws HumanError if the data in use exceeds the limit
    */
   async makeRoom(extra = 0): Promise<void> {
     const limit = this.options.limit();
@@ -132,7 +131,7 @@ export class Spool {
     if (total > limit) throw tooMuch(total, limit);
   }
 
-  /** Frees what can be freed, when the disk is full. Who asks while that goes on waits for the same. */
+  /** Evicts all it can, for a full disk. Concurrent calls share one run. */
   freeAll(): Promise<void> {
     this.freeing ??= this.free().finally(() => (this.freeing = undefined));
     return this.freeing;
@@ -144,7 +143,7 @@ export class Spool {
     }
   }
 
-  /** What can be given up, the dearest last. */
+  /** Yields eviction candidates, least valuable first. */
   private *removable(streams: readonly MeasuredStream[]): Generator<Removable> {
     const { folder, files } = this.options;
     for (const { name, bytes } of this.idle(streams)) {
@@ -157,7 +156,7 @@ export class Spool {
     }
   }
 
-  /** The streams that no window uses, the one first that has not been used for longest. */
+  /** Returns the streams that no window is using, least recently used first. */
   private idle(streams: readonly MeasuredStream[]): readonly MeasuredStream[] {
     const since = this.options.clock.now() - inUseMs;
     return streams
@@ -166,10 +165,10 @@ export class Spool {
       .sort((one, other) => one.used - other.used);
   }
 
-  /** Whether it was this window that used a stream last: others may be in the middle of it. */
+  /** Whether this window was the last to use a stream. If not, another may still be using it. */
   private isGivenBack(name: string, used: number): boolean {
     const own = this.givenBack.get(name);
-    return own !== undefined && Math.abs(own - used) < 2; // a file's time is not that exact
+    return own !== undefined && Math.abs(own - used) < 2; // file times are imprecise
   }
 
   private async measure(): Promise<readonly MeasuredStream[]> {
@@ -190,9 +189,8 @@ export class Spool {
   }
 
   /**
-   * What a window that was killed left behind. One that still runs is given time.
-   *
-   * @returns when the last of what stays was written, Unix ms; 0 where nothing does
+   * Removes files orphaned by a killed window, sparing recent ones.
+   * @returns the latest write time of the spared files in Unix ms, or 0
    */
   private async sweepLeftovers(folder: string, names: readonly string[]): Promise<number> {
     const { files, clock } = this.options;
@@ -211,12 +209,12 @@ export class Spool {
   }
 }
 
-/** In bytes, with the index. */
+/** In bytes, including the index. */
 function sizeOf({ bytes, events }: SegmentName): number {
   return bytes + events * bytesAnEvent;
 }
 
-/** @param total bytes that are in use or come next */
+/** @param total bytes in use or about to be written */
 function tooMuch(total: number, limit: number): HumanError {
   const megabytes = Math.ceil(total / 1e6);
   return new HumanError(

@@ -13,29 +13,29 @@ import {
   writeFile,
 } from 'node:fs/promises';
 
-/** What a spool needs of a file system; a test gives one that is full. Paths are whole. */
+/**
+ * The spool's file system, replaceable so that tests can simulate a full disk. Paths are absolute.
+ */
 export interface SpoolFiles {
-  /** The names in a folder; none where there is no such folder. */
+  /** Returns an empty list if the folder does not exist. */
   list(folder: string): Promise<readonly string[]>;
   makeFolder(folder: string): Promise<void>;
   append(file: string, bytes: Uint8Array): Promise<void>;
-  /** Cuts a file off behind so many bytes. */
   truncate(file: string, length: number): Promise<void>;
-  /** Writes a whole file beside its name and renames it, so that nobody sees half of it. */
+  /** Writes atomically, by renaming a temporary file. */
   write(file: string, bytes: Uint8Array): Promise<void>;
-  /** Rejects where the file has fewer bytes than that. */
+  /** Rejects if the file is too short. */
   read(file: string, position: number, length: number): Promise<Buffer>;
-  /** In bytes; rejects where there is no such file. */
+  /** In bytes. Rejects if the file does not exist. */
   size(file: string): Promise<number>;
-  /** When a file was last written or touched, Unix ms; 0 where there is no such file. */
+  /** Returns the modification time in Unix ms, or 0 if the file does not exist. */
   touched(file: string): Promise<number>;
-  /** Makes the file where it is missing, and its time the one given (Unix ms). */
+  /** Sets the modification time (Unix ms), creating the file if needed. */
   touch(file: string, time: number): Promise<void>;
-  /** Removes a file or a whole folder, if it is there. */
+  /** Removes a file or folder, if it exists. */
   remove(path: string): Promise<void>;
 }
 
-/** The file system of the machine. */
 export const nodeSpoolFiles: SpoolFiles = {
   list: (folder) => readdir(folder).catch(ifMissing([])),
   makeFolder: async (folder) => {
@@ -79,12 +79,10 @@ function ifMissing<Value>(value: Value): (error: NodeJS.ErrnoException) => Value
   };
 }
 
-/** Whether an error says that there is no such file. */
 export function isFileGone(error: unknown): boolean {
   return (Object(error) as { readonly code?: unknown }).code === 'ENOENT';
 }
 
-/** Whether an error says that there is no room left to write to. */
 export function isDiskFull(error: unknown): boolean {
   const { code } = Object(error) as { readonly code?: unknown };
   return code === 'ENOSPC' || code === 'EDQUOT' || code === 'EFBIG';

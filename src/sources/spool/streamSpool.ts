@@ -8,24 +8,24 @@ import { SegmentWriter } from './segmentWriter';
 import type { SpoolFiles } from './spoolFiles';
 
 /**
- * How long after an event's time the service may still take it in, in ms. What was read sooner is
- * shown, and read again when the range is asked for again. CloudHSM does not say how late it delivers.
+ * How late an event may be ingested. A range read sooner than this is shown, but refetched on the
+ * next request. CloudHSM does not document its delivery delay.
  */
 export const settleMs = 3_600_000;
 
-/** Written anew whenever somebody uses the folder: the least recently used goes first. */
+/** Touched on every use, for LRU eviction. */
 export const usedFile = 'used';
 
-/** So many segments may be there of which only a part is used. */
+/** The number of partly superseded segments that triggers compaction. */
 const mostLeft = 16;
-/** So little text is put together with what is left of others. */
+/** Smaller segments are compacted too. */
 const smallBytes = 1 << 18;
 
 interface Piece extends TimeRange {
   readonly segment: SegmentName;
 }
 
-/** Pieces in their order, those together of which one begins where the one before ends. */
+/** Groups sorted pieces into contiguous runs. */
 function touching(pieces: readonly Piece[]): readonly (readonly Piece[])[] {
   const runs: Piece[][] = [];
   for (const piece of pieces) {
@@ -37,19 +37,19 @@ function touching(pieces: readonly Piece[]): readonly (readonly Piece[])[] {
 }
 
 /**
- * What has been fetched of one stream: segments that never change once they are written, so that two
- * windows may read and write beside each other. Where segments overlap, the one read last counts.
+ * The cached segments of one stream. Segments are immutable, so several windows can read and write
+ * concurrently. Where they overlap, the most recently read one wins.
  */
 export class StreamSpool {
   private segments: readonly SegmentName[] = [];
-  /** The ids of segments that were given up here: a look that had begun before still saw them. */
+  /** IDs of removed segments, which a concurrent `refresh` may still have listed. */
   private readonly removed = new Set<string>();
   /** When this window used it last, Unix ms. */
   usedAt: number | undefined;
 
   /**
-   * @param newId gives a name that no other segment has, in any window
-   * @param now Unix ms
+   * @param newId returns an ID that is unique across windows
+   * @param now returns Unix ms
    */
   constructor(
     private readonly files: SpoolFiles,
@@ -58,19 +58,19 @@ export class StreamSpool {
     private readonly now: () => number,
   ) {}
 
-  /** Says that the stream is in use. */
+  /** Marks the stream as in use. */
   touch(): Promise<void> {
     this.usedAt = this.now();
     return this.files.touch(path.join(this.folder, usedFile), this.usedAt);
   }
 
-  /** Looks what is there now, also from other windows. What is committed meanwhile stays. */
+  /** Rescans the folder for other windows' changes. Keeps segments committed during the scan. */
   async refresh(): Promise<void> {
     const before = new Set(this.segments.map(({ id }) => id));
     const names = await this.files.list(this.folder);
     const found: SegmentName[] = [];
     for (const segment of names.flatMap((name) => parseIndexFileName(name) ?? [])) {
-      // A segment never changes: one look is enough.
+      // Segments are immutable, so one check is enough.
       if (before.has(segment.id) || (await this.isWhole(segment))) found.push(segment);
     }
     const ids = new Set(found.map(({ id }) => id));
@@ -84,10 +84,9 @@ export class StreamSpool {
   }
 
   /**
-   * The parts of a range that are here, oldest first and joined.
-   *
-   * @param now ids of segments of now: all others cover nothing that lay in their future when they were
-   *   read. Left out: all are of now
+   * Returns the cached parts of a range, merged and oldest first.
+   * @param now IDs of the current fetch's segments; others count only up to their `readAt`.
+   * Defaults to all segments.
    */
   covered(range: TimeRange, now?: ReadonlySet<string>): readonly TimeRange[] {
     const parts = this.segments
@@ -99,7 +98,7 @@ export class StreamSpool {
     return uncovered(range, uncovered(range, parts));
   }
 
-  /** The parts of a range that have to be asked for: not here, or so fresh that more may have come. */
+  /** Returns the parts of a range to fetch: uncached, or read too soon to include late events. */
   wanted(range: TimeRange): readonly TimeRange[] {
     const settled = this.segments.map(({ from, to, readAt }) => ({
       from,
@@ -111,7 +110,7 @@ export class StreamSpool {
     );
   }
 
-  /** How many events of a range are here, found from the names alone where segments are in it whole. */
+  /** Counts cached events. Segments fully inside the range need no I/O. */
   async count(range: TimeRange): Promise<number> {
     let count = 0;
     for (const { segment, from, to } of this.pieces(range)) {
@@ -121,14 +120,14 @@ export class StreamSpool {
     return count;
   }
 
-  /** The events of a range that are here, in their order, batch by batch. */
+  /** Yields the cached events of a range in order, in batches. */
   async *events(range: TimeRange): AsyncGenerator<readonly StoredEvent[]> {
     for (const { segment, from, to } of this.pieces(range)) {
       yield* this.piece(segment, { from, to });
     }
   }
 
-  /** The segments that lie outside some ranges, the one first that was read longest ago. */
+  /** Returns the segments outside all the ranges, least recently read first. */
   outside(ranges: readonly TimeRange[]): readonly SegmentName[] {
     return this.segments
       .filter((segment) => ranges.every((range) => overlap(segment, range) === undefined))
@@ -141,11 +140,9 @@ export class StreamSpool {
   }
 
   /**
-   * Adds what was read at once.
-   *
-   * @param events in their order
-   * @param range what they cover: all events of it
-   * @param readAt when they were asked for, by the service's clock, Unix ms
+   * Writes and commits one segment.
+   * @param events all events in the range, in order
+   * @param readAt request time by the service's clock, in Unix ms
    */
   async add(events: readonly StoredEvent[], range: TimeRange, readAt: number): Promise<void> {
     const writer = this.writer(readAt);
@@ -153,7 +150,7 @@ export class StreamSpool {
     await this.commit(writer);
   }
 
-  /** Makes what a writer wrote part of the stream. @returns its bytes, with its index */
+  /** Adds a writer's segment to the stream. Returns its size in bytes, including the index. */
   async commit(writer: SegmentWriter): Promise<number> {
     const segment = await writer.commit();
     if (segment === undefined) return 0;
@@ -163,9 +160,8 @@ export class StreamSpool {
   }
 
   /**
-   * Removes the files of segments that others have replaced whole.
-   *
-   * @param before Unix ms: those that were read later stay, as another window may be reading from them
+   * Removes fully superseded segments.
+   * @param before spares segments read after this time (Unix ms), which another window may be using
    */
   async sweep(before = Infinity): Promise<void> {
     const used = new Set(this.pieces(allTime).map(({ segment }) => segment.id));
@@ -174,8 +170,8 @@ export class StreamSpool {
   }
 
   /**
-   * Puts what little is left of older segments into new ones, where that is much in files: whoever looks at
-   * a log again and again leaves an hour of it each time, of which the next look replaces all but the start.
+   * Merges the remnants of partly superseded segments. Each reload of a log writes its last hour
+   * again, and the next reload supersedes all but the start of it.
    */
   async compact(): Promise<void> {
     const isPart = ({ segment, from, to }: Piece): boolean =>
@@ -187,7 +183,7 @@ export class StreamSpool {
     const left = settled.filter((piece) => isPart(piece) || piece.segment.bytes < smallBytes);
     for (const run of touching(left)) {
       if (run.length < 2) continue;
-      // What was read last counts: nothing of what it replaces was read later.
+      // Use the latest `readAt`, so that the new segment supersedes its sources.
       const writer = this.writer(Math.max(...run.map(({ segment: { readAt } }) => readAt)));
       for (const { segment, from, to } of run) {
         const events: StoredEvent[] = [];
@@ -198,7 +194,6 @@ export class StreamSpool {
     }
   }
 
-  /** Gives a segment up. */
   async remove(segment: SegmentName): Promise<void> {
     this.removed.add(segment.id);
     this.segments = this.segments.filter(({ id }) => id !== segment.id);
@@ -213,7 +208,7 @@ export class StreamSpool {
   private pieces(range: TimeRange): readonly Piece[] {
     const taken: TimeRange[] = [];
     const pieces: Piece[] = [];
-    // Of the same moment, the one that was written last.
+    // On a tie, the segment written last wins.
     const newestFirst = [...this.segments]
       .reverse()
       .sort((one, other) => other.readAt - one.readAt);
@@ -226,7 +221,7 @@ export class StreamSpool {
     return pieces.sort((one, other) => one.from - other.from);
   }
 
-  /** Half of a text is what a machine leaves behind that lost its power. */
+  /** A power failure can leave a truncated text file. */
   private async isWhole(segment: SegmentName): Promise<boolean> {
     if (segment.bytes === 0) return true;
     try {

@@ -1,20 +1,20 @@
 import * as l10n from '@vscode/l10n';
 import type { Clock } from '../clock';
 
-/** A live session is kept for so long for somebody who has turned away, in ms. */
+/** How long an unwatched live session keeps running, in ms. */
 const patience = 15 * 60_000;
 
 /**
- * Says when a tail may be live. AWS charges for each minute of it, day and night, so that a person has to
- * have asked for it, and to look at it from time to time.
+ * Decides whether a tail may be live or must poll. AWS bills live tail by the minute, so the user
+ * must have requested it in this window and viewed it recently.
  */
 export class Attention {
-  /** Whether somebody has asked for the tail: one that a window shows again when it is reloaded began by itself. */
+  /** False for a tail that was restored by a window reload. */
   isAsked = false;
-  /** When somebody last looked, Unix ms. */
+  /** When the tail was last viewed, in Unix ms. */
   private seenAt: number;
 
-  /** @param isLookedAt whether somebody may be reading the tail now */
+  /** @param isLookedAt whether the user may be viewing the tail now */
   constructor(
     private readonly clock: Clock,
     private readonly isLookedAt: () => boolean,
@@ -22,7 +22,7 @@ export class Attention {
     this.seenAt = clock.now();
   }
 
-  /** Why the tail may not be live now, in a sentence; undefined where it may. */
+  /** A message if the tail must poll, otherwise undefined. */
   get whyNotLive(): string | undefined {
     const now = this.clock.now();
     if (this.isLookedAt()) this.seenAt = now;
@@ -37,12 +37,12 @@ export class Attention {
   }
 }
 
-/** How long a session of CloudWatch lasts, in ms. Source: CloudWatch Logs API Reference, StartLiveTail. */
+/** The length of a live tail session. Source: CloudWatch Logs API Reference, StartLiveTail. */
 const sessionMs = 3 * 3_600_000;
 
 /**
- * Says why a tail may not be live now where nobody can be seen to look at it, as in a terminal: it may be from now on
- * as long as one session lasts, so that a forgotten one ends to cost.
+ * A `whyNotLive` for terminals, where we cannot tell if anyone is watching. Allows one session's
+ * length, so that a forgotten tail stops incurring charges.
  */
 export function liveForOneSession(clock: Clock): () => string | undefined {
   const end = clock.now() + sessionMs;
@@ -52,7 +52,7 @@ export function liveForOneSession(clock: Clock): () => string | undefined {
       : l10n.t('After three hours a tail is live no more. {0}', liveCost());
 }
 
-/** What a live tail costs, in a sentence. Source: Amazon CloudWatch pricing, Logs. */
+/** Source: Amazon CloudWatch pricing, Logs. */
 export function liveCost(): string {
   return l10n.t('AWS charges for each minute of a live tail; 1,800 a month are free.');
 }

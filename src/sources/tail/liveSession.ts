@@ -3,12 +3,12 @@ import type { Clock } from '../clock';
 import { HumanError } from '../humanError';
 import type { LiveUpdate } from '../logSource';
 
-/** A session says something every second; after so long without a word it is dead, in ms. */
+/** A session sends an update every second and is considered dead after this many ms without one. */
 const longestSilence = 15_000;
-/** So many updates are kept for who has not taken them; then the service has to wait. */
+/** Updates to buffer before applying backpressure. */
 const mostKept = 30;
 
-/** A live session whose updates are taken in as they come, whatever else is waited for meanwhile. */
+/** Buffers a live session's updates while the consumer is busy. */
 export class LiveSession {
   private readonly kept: LiveUpdate[] = [];
   private isAsking = false;
@@ -21,7 +21,7 @@ export class LiveSession {
     private readonly signal: AbortSignal,
   ) {}
 
-  /** What has come and was not taken; waits for nothing. */
+  /** Drains the buffer without waiting. */
   arrived(): readonly LiveUpdate[] {
     const updates = this.kept.splice(0);
     this.ask();
@@ -30,9 +30,8 @@ export class LiveSession {
 
   /**
    * Waits for the next update.
-   *
    * @returns undefined when the service has ended the session
-   * @throws why it broke
+   * @throws if the session broke
    */
   async next(): Promise<LiveUpdate | undefined> {
     this.ask();
@@ -78,7 +77,7 @@ export class LiveSession {
       else this.kept.push(next.value);
     } finally {
       timer.abort();
-      silence.catch(() => undefined); // nobody waits for it any more
+      silence.catch(() => undefined); // no longer awaited
     }
   }
 }

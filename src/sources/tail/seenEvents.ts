@@ -1,68 +1,67 @@
 import type { StoredEvent } from '../logSource';
 
-/** How late an event may come that is looked for, in ms. */
+/** How far back to look for late events, in ms. */
 export const longestDelay = 3_600_000;
-/** So many events are known again at most: of a stream that has more in an hour, late ones are found less far back. */
+/** Events to remember. A stream with more per hour gets a shorter look-back. */
 const mostKnown = 50_000;
-/** So many are known again however old they are: one that comes live much too late may be among them. */
+/** Events to remember regardless of age, to deduplicate very late live events. */
 const leastKnown = 2000;
-/** How often what is not looked at any more is forgotten, in ms of the log. */
+/** Interval between sweeps, in ms of log time. */
 const sweepEvery = 15_000;
 
 interface Known {
   readonly timestamp: number;
   count: number;
-  /** Nobody was given it: it was there before, or has just come late and may come live yet. */
+  /** Not yet emitted: it predates the tail, or arrived late and may still be sent live. */
   isLearned?: boolean;
 }
 
 /**
- * Knows the events of a stream again, read or live. Pages can hold the same text more than once, and each
- * counts; what comes live again does not: an event that really is there twice comes with the pages.
+ * Deduplicates a stream's events across pages and live updates. Identical events within one read
+ * all count. Live repeats do not, as a real duplicate also shows up in the pages.
  */
 export class SeenEvents {
-  /** Unix ms: up to here pages have been read, so that nothing is missing but what comes late. */
+  /** Pages have been read up to this time (Unix ms). Only late events can be missing before it. */
   private confirmed: number;
   private readonly known = new Map<string, Known>();
-  /** How often each came in the reading of now. */
+  /** Occurrences of each event in the current read. */
   private reading = new Map<string, number>();
   private sweptAt = -Infinity;
 
-  /** @param since Unix ms: where it begins */
+  /** @param since the start time, in Unix ms */
   constructor(private since: number) {
     this.confirmed = since;
   }
 
-  /** From where on everything that was there is known again, Unix ms. */
+  /** All events seen from this time on are remembered (Unix ms). */
   get start(): number {
     return this.since;
   }
 
-  /** Where to read on, Unix ms. */
+  /** Where to resume reading, in Unix ms. */
   get place(): number {
     return this.confirmed;
   }
 
-  /** Where to read on to find again what has come late within so many ms, Unix ms. */
+  /** Where to resume (Unix ms) to find events up to `back` ms late. */
   horizon(back: number): number {
     return Math.max(this.since, this.confirmed - back);
   }
 
-  /** Begins elsewhere, as long as no page was taken. What came live is known all the same. @param since Unix ms */
+  /** Moves the start time (Unix ms). Valid only before the first page. Live events stay known. */
   beginAt(since: number): void {
     this.since = since;
     this.confirmed = since;
   }
 
-  /** Pages are going to be read, from some time on. */
+  /** Call before each pass over the pages. */
   beginReading(): void {
     this.reading = new Map();
   }
 
   /**
-   * Those of a page that were not there before.
-   *
-   * @param now Unix ms: an event of the future says nothing about how far the log was read
+   * Returns a page's new events.
+   * @param now Unix ms; keeps future-dated events from advancing the read position
    */
   ofPage(events: readonly StoredEvent[], now: number): readonly StoredEvent[] {
     const fresh = events.filter((event) => this.isFresh(event));
@@ -74,10 +73,9 @@ export class SeenEvents {
   }
 
   /**
-   * Takes for known what was there before everything else that is, the newest page first.
-   *
-   * @param from Unix ms: the time from which the page has everything
-   * @returns whether more can be known
+   * Records events that predate the tail, newest page first.
+   * @param from the page is complete from this time on (Unix ms)
+   * @returns whether there is room for more
    */
   learn(events: readonly StoredEvent[], from: number): boolean {
     for (const event of events) {
@@ -90,8 +88,8 @@ export class SeenEvents {
   }
 
   /**
-   * Whether a live event was not there before. A session sends only what has just been taken in, so that
-   * one is new though its time has long been read.
+   * A session sends only newly ingested events, so one can be new even if its time was read long
+   * ago.
    */
   isNewLive(event: StoredEvent): boolean {
     const key = keyOf(event);
@@ -112,7 +110,7 @@ export class SeenEvents {
     return true;
   }
 
-  /** Forgets what is not looked at any more, and what is too much. */
+  /** Forgets events that are too old or exceed the limit. */
   private sweep(): void {
     const isFull = this.known.size > mostKnown * 1.2;
     if (!isFull && this.confirmed - this.sweptAt < sweepEvery) return;

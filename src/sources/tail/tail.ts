@@ -12,66 +12,60 @@ import { TailedStreams } from './tailedStreams';
 export interface TailOptions {
   readonly source: LogSource;
   readonly cluster: Cluster;
-  /** Only these streams. Left out: all, new ones too. */
+  /** Defaults to all streams, including new ones. */
   readonly streams?: readonly string[];
-  /** Only these events, by filter and text. The service sends live what matches, so that it leaves nothing out of that. */
+  /** Filters events. Also sent to the service, so that a busy log is less likely to be sampled. */
   readonly query?: Omit<SearchQuery, 'pattern'>;
   /**
-   * The time of the first events to give, Unix ms.
-   *
-   * @param now when the tail began, by the service's clock: what goes back from now goes back from there
+   * Returns the start time in Unix ms.
+   * @param now when the tail started, by the service's clock
    */
   readonly since: (now: number) => number;
   readonly clock: Clock;
   readonly signal: AbortSignal;
-  /** Whether what is there already comes in one order over all streams, which takes a page of each. */
+  /** Whether to sort the backlog across streams, which means waiting for a page of each. */
   readonly ordersBacklog?: boolean;
-  /** Between two looks at the ends of the streams, in ms; asked again meanwhile. */
+  /** Returns the polling interval in ms. Rechecked while waiting. */
   readonly interval?: () => number;
-  /**
-   * Why no live session may run now, for each minute of which AWS charges: asked again and again. Undefined, or left
-   * out: one may.
-   */
+  /** Returns a reason if no live session, billed by the minute, may run now. Called repeatedly. */
   readonly whyNotLive?: () => string | undefined;
-  /** Hears of every change of how it goes. */
   readonly onState?: (state: TailState) => void;
 }
 
-/** How a tail goes. */
 export interface TailState {
-  /** `live`: the service sends events. `polling`: the streams are asked again and again. */
+  /** `live`: the service pushes events. `polling`: the streams are read at intervals. */
   readonly way: 'starting' | 'live' | 'polling';
-  /** Why it polls; undefined otherwise. */
+  /** Why the tail is polling, if it is. */
   readonly reason: string | undefined;
-  /** What is waited out now. */
+  /** The error being retried. */
   readonly trouble: HumanError | undefined;
-  /** Whether the service sent only a part lately: more than 500 events a second came. The rest is read. */
+  /** Whether the service recently sampled events (over 500 per second). Pages fill in the rest. */
   readonly isSampled: boolean;
 }
 
-/** How the streams are read. */
 interface Reading extends StreamReading {
-  /** `unconfirmed`: only those of which a session may have left something out. */
+  /** `unconfirmed`: only streams for which the session may have missed events. */
   readonly which?: 'all' | 'unconfirmed';
-  /** What sends events meanwhile. */
+  /** The session to drain between pages. */
   readonly session?: LiveSession;
 }
 
 const usualInterval = 2000;
-/** How often what came live is confirmed by reading, in ms. */
+/** How often live events are confirmed against pages, in ms. */
 const confirmEvery = 20_000;
 /** In ms. */
 const longestPause = 30_000;
-/** So many sessions may fail to begin, while reading works, before it polls for good. */
+/** Failed session starts, while reads succeed, before switching to polling permanently. */
 const patience = 3;
 
 /**
- * The events of a cluster from a time on, and then those that come, until the signal aborts: live where
- * the source has that, else by polling. What a session does not give (because it broke, ended, or gave a
- * part only) is read, so that nothing is missing and nothing comes twice. A batch is in order; an event
- * that is found late comes in a later batch.
+ * Yields a cluster's events from a start time until the signal aborts, live if possible, otherwise
+ * by polling.
  *
- * @throws HumanError where the log cannot be read any more
+ * Live events give low latency and pages give completeness: streams are read during a session too,
+ * so one that breaks, ends or samples causes no gaps or duplicates. Each batch is sorted. Late
+ * events come in a later batch.
+ * @throws HumanError if the log can no longer be read
  */
 export function tail(options: TailOptions): AsyncGenerator<readonly TailedEvent[]> {
   return new Tail(options).events();
@@ -83,12 +77,11 @@ class Tail {
   private hasRead = false;
   private failures = 0;
   private sessionFailures = 0;
-  /** Whether the session gave a part only since its streams were read. */
+  /** Whether the session has sampled since the streams were last read. */
   private wasSampled = false;
   private state: TailState;
-  /** Why there is no use in a live session; undefined while there may be. */
+  /** Why live tail is permanently unavailable, if it is. */
   private refusal: string | undefined;
-  /** Why it polls now. */
   private pollingReason: string | undefined;
 
   constructor(private readonly options: TailOptions) {
@@ -116,7 +109,9 @@ class Tail {
     return this.refusal ?? this.options.whyNotLive?.();
   }
 
-  /** Reads, and says why it polls once that works: where it does not, the reason is another one. */
+  /**
+   * Reports the polling reason only after a successful read, as a failure points to another cause.
+   */
   private async *poll(reason: string): AsyncGenerator<readonly TailedEvent[]> {
     this.pollingReason = reason;
     try {
@@ -134,7 +129,7 @@ class Tail {
     while (clock.now() - begun < (interval?.() ?? usualInterval));
   }
 
-  /** A session, or else one reading. */
+  /** Runs one session, or reads once if it fails to start. */
   private async *live(): AsyncGenerator<readonly TailedEvent[]> {
     const { clock, signal } = this.options;
     const ending = new AbortController();
@@ -155,7 +150,7 @@ class Tail {
       if (first !== undefined) yield* this.follow(first, session);
     } finally {
       ending.abort();
-      // One that never answers must hold nobody up.
+      // Not awaited: a hung session must not block the tail.
       void Promise.resolve(updates.return?.()).catch(() => undefined);
     }
   }
@@ -166,8 +161,9 @@ class Tail {
   ): AsyncGenerator<readonly TailedEvent[]> {
     const { clock } = this.options;
     yield* this.taken([first]);
-    // What comes from now on comes live; all before it is read. A stream that is far behind gives what
-    // comes meanwhile with its pages, in order; what came behind the last of them is asked for then.
+    // Read everything that precedes the session. A stream that is far behind ignores live events
+    // and gets them from its pages, in order. The second pass picks up what arrived after its last
+    // page.
     for (const which of ['all', 'unconfirmed'] as const) {
       yield* this.read({ which, lookBack: true, isFirst: which === 'all', session });
     }
@@ -184,7 +180,7 @@ class Tail {
     }
   }
 
-  /** What is new in updates of a session. */
+  /** Yields the new events in live updates. */
   private *taken(updates: readonly LiveUpdate[]): Generator<readonly TailedEvent[]> {
     for (const update of updates) {
       const fresh = this.freshLive(update);
@@ -195,7 +191,7 @@ class Tail {
     }
   }
 
-  /** Where no session began: reads, and polls from now on where there is no use in another try. */
+  /** Handles a failed session start. Switches to polling if a retry cannot help. */
   private async *withoutSession(error: unknown): AsyncGenerator<readonly TailedEvent[]> {
     if (!(error instanceof HumanError)) throw error;
     if (error.nature === 'signIn') throw error;
@@ -203,7 +199,7 @@ class Tail {
       this.refusal = error.message;
       return;
     }
-    // When this fails, too, it is not for the session.
+    // If this throws too, the problem is not specific to live tail.
     yield* this.read();
     if (++this.sessionFailures >= patience) this.refusal = error.message;
   }
@@ -241,9 +237,9 @@ class Tail {
   }
 
   /**
-   * What is there of the streams and has not come: a page of each in turn, so that a busy one holds up
-   * none of the others, and with each what a session has sent meanwhile. The first time, when most is there,
-   * the pages of a turn come as one batch where their order is asked for.
+   * Reads new events round-robin, a page per stream, so that a busy stream cannot block the others.
+   * Drains the session after each page. With `ordersBacklog`, each round of the first read is one
+   * sorted batch.
    */
   private async *read({ which = 'all', session, ...how }: Reading = {}): AsyncGenerator<
     readonly TailedEvent[]
@@ -273,7 +269,7 @@ class Tail {
         turn = [];
       }
     } catch (error) {
-      // They do not come again.
+      // These events are already marked as seen.
       if (turn.length > 0) yield turn.sort(compareStreamEvents);
       throw error;
     } finally {
@@ -290,11 +286,11 @@ class Tail {
     this.change({ way: 'polling', reason, isSampled: false });
   }
 
-  /** @throws the error where waiting is of no use */
+  /** Backs off, or rethrows if a retry cannot help. */
   private async waitOut(error: unknown): Promise<void> {
     const { clock, signal } = this.options;
     const nature = error instanceof HumanError ? error.nature : undefined;
-    // Who has signed in once can do so again: the next try reads the credentials anew.
+    // The user can sign in again, and the next attempt reloads credentials.
     const canPass = nature === 'passing' || (nature === 'signIn' && this.hasWorked);
     if (!canPass || !(error instanceof HumanError)) throw error;
     this.failures++;
@@ -313,7 +309,7 @@ function compareStreamEvents(one: StreamEvent, other: StreamEvent): number {
   return compareEvents(one.event, other.event);
 }
 
-/** Asked again after something was waited for. */
+/** Avoids TypeScript's narrowing of `aborted` across an await. */
 function isAborted(signal: AbortSignal): boolean {
   return signal.aborted;
 }

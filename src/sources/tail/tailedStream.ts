@@ -6,43 +6,44 @@ import type { LogSource, StoredEvent, StreamName } from '../logSource';
 import { endOfTime } from '../timeRange';
 import { longestDelay, SeenEvents } from './seenEvents';
 
-/** An event that came while its stream is tailed. */
 export interface TailedEvent extends StreamEvent {
-  /** Whether it came so late that it was not there when its time was read. */
+  /** Whether the event arrived after its time had already been read. */
   readonly isLate: boolean;
 }
 
-/** How often late events are looked for, in ms: of the last minute, and further back where that is a single page. */
+/**
+ * How often to look for late events, in ms. Covers the last minute, or the last hour if that fits
+ * in one page.
+ */
 const lookBackEvery = 20_000;
 const lastMinute = 60_000;
-/** What comes so long after its time is late, in ms: CloudWatch itself takes some seconds. */
+/** The delay that counts as late, in ms. CloudWatch normally takes a few seconds. */
 const lateAfter = 60_000;
 
-/** How a stream is read once. */
 export interface StreamReading {
-  /** Whether late events of the last minute are looked for in any case. */
+  /** Forces a check of the last minute for late events. */
   readonly lookBack?: boolean;
-  /** Whether what comes live meanwhile is left to its pages, as far as they have not come to it. */
+  /** Ignores live events ahead of the read position, as the pages will include them. */
   readonly isFirst?: boolean;
 }
 
-/** A stream that is tailed. What has come, live or read, does not come again. */
+/** One stream of a tail. Emits each event once, whether it arrives live or in a page. */
 export class TailedStream {
   private readonly seen: SeenEvents;
   private hasBegun = false;
   private hasLearned = false;
-  /** When late events are looked for again, Unix ms. */
+  /** When the next checks for late events are due, in Unix ms. */
   private next: { readonly minute: number; readonly all: number };
-  /** Until when everything that was there has come, by the service's clock, Unix ms. */
+  /** Everything ingested before this time has been emitted (service clock, Unix ms). */
   private readUntil = -Infinity;
   /**
-   * Whether something may be there that has not come: a live session gave events that no page has
-   * confirmed, or the reading ended before it had caught up.
+   * Whether events may be missing: no page has confirmed the live events yet, or the last read
+   * stopped early.
    */
   isUnconfirmed = false;
   private isBehind = false;
 
-  /** @param begin the time of the first events to give, Unix ms, as far as the service's clock is known */
+  /** @param begin returns the start time in Unix ms, corrected for any known clock skew */
   constructor(
     private readonly stream: StreamName,
     private readonly begin: () => number,
@@ -54,8 +55,8 @@ export class TailedStream {
   }
 
   /**
-   * What is there and has not come, page by page; a page of what has come already is empty. Asks by time,
-   * so that nothing is left out after a break however long. Ends where it has caught up.
+   * Yields each page's new events, possibly none, until caught up. Resumes by time rather than by
+   * token, so nothing is lost after a long interruption.
    */
   read(
     source: LogSource,
@@ -73,7 +74,7 @@ export class TailedStream {
   ): AsyncGenerator<readonly TailedEvent[]> {
     const { clock, seen, stream } = this;
     const begun = clock.now();
-    // A session says nothing of what came late before it.
+    // A session does not send late events that were ingested before it started.
     const isAll = this.isBehind || begun >= this.next.all;
     const isMinute = isAll || looksBack || begun >= this.next.minute;
     const range = {
@@ -95,7 +96,7 @@ export class TailedStream {
         isWhole = catchingUp.isDone(events, fresh.length, source.clockAhead);
         yield fresh.map((event) => this.came(event, this.readUntil));
         if (!isWhole) continue;
-        // There may be more: it is read on with the next round, so that it holds up none of the others.
+        // Leave any remainder for the next round, so that other streams are not blocked.
         this.isUnconfirmed = true;
         break;
       }
@@ -104,7 +105,7 @@ export class TailedStream {
       this.isBehind &&= isTooLate;
       if (isWhole) {
         this.readUntil = begun + (source.clockAhead ?? 0);
-        // What takes many pages is done as much more seldom.
+        // The more pages a full look-back takes, the less often it runs.
         if (isAll) this.next = { ...this.next, all: begun + lookBackEvery * Math.max(1, count) };
         if (isMinute) this.next = { ...this.next, minute: begun + lookBackEvery };
       } else this.isUnconfirmed = true;
@@ -113,7 +114,7 @@ export class TailedStream {
     else if (!this.hasLearned) await this.learn(source, signal);
   }
 
-  /** Finds out what was there before the tail begins: all else of that time that is found later has come late. */
+  /** Records the events that predate the tail. Any found in that period afterwards are late. */
   private async learn(source: LogSource, signal: AbortSignal): Promise<void> {
     const { seen, stream } = this;
     const range = { from: Math.min(seen.start, seen.place - longestDelay), to: seen.start };
@@ -121,7 +122,7 @@ export class TailedStream {
     if (range.from < range.to) {
       const pages = source.read(stream, { direction: 'older', range, signal });
       for await (const { events, next } of pages) {
-        // Of the oldest ms there may be more on the next page.
+        // The next page may have more events from the oldest millisecond.
         const start = next === undefined ? range.from : (events[0]?.timestamp ?? range.to) + 1;
         if (!seen.learn(events, start)) break;
       }
@@ -129,7 +130,10 @@ export class TailedStream {
     this.hasLearned = true;
   }
 
-  /** Whether the first answer says that it is earlier there than the start was taken from; then that is put right. */
+  /**
+   * Moves the start back and returns true if the first response shows that the service's clock is
+   * behind.
+   */
   private beganTooLate(): boolean {
     if (this.hasBegun) return false;
     this.hasBegun = true;
@@ -139,14 +143,17 @@ export class TailedStream {
     return true;
   }
 
-  /** A live event, unless it has come already or is going to. @param now by the service's clock, Unix ms */
+  /**
+   * Returns a live event unless it was already emitted or a page will include it.
+   * @param now by the service's clock, in Unix ms
+   */
   live(event: StoredEvent, now: number): TailedEvent | undefined {
     this.isUnconfirmed = true;
     if (this.isBehind && event.timestamp > this.seen.place) return undefined;
     return this.seen.isNewLive(event) ? this.came(event, now) : undefined;
   }
 
-  /** @param known when everything of its time would have been there, Unix ms */
+  /** @param known the time to measure lateness against, in Unix ms */
   private came(event: StoredEvent, known: number): TailedEvent {
     return { stream: this.stream, event, isLate: event.timestamp < known - lateAfter };
   }

@@ -3,10 +3,13 @@ import { mayHaveEventsSince, streamsSince } from '../streamsSince';
 import type { TailOptions } from './tail';
 import { TailedStream } from './tailedStream';
 
-/** How often new streams are looked for, in ms. */
+/** How often to look for new streams, in ms. */
 const listEvery = 60_000;
 
-/** The streams of a tail: those that are named, or else all that can have events since it begins, new ones too. */
+/**
+ * A tail's streams: the named ones, or all that may have events since its start, including new
+ * ones.
+ */
 export class TailedStreams {
   private readonly streams = new Map<string, TailedStream>();
   private listedAt = -Infinity;
@@ -21,14 +24,14 @@ export class TailedStreams {
     return [...this.streams.values()];
   }
 
-  /** Finds the streams. When the list fails in mid-tail, the known ones go on. */
+  /** Refreshes the list. After a transient failure, continues with the known streams. */
   async list(): Promise<void> {
     const { cluster, clock, signal, source, streams } = this.options;
     if (clock.now() - this.listedAt < listEvery) return;
     try {
       const names =
         streams ??
-        // Only the answer says what time it is there.
+        // Filter afterwards: `begin` depends on the clock skew from this response.
         (await streamsSince(source, cluster, 0, signal))
           .filter((stream) => mayHaveEventsSince(stream, this.begin))
           .map(({ name }) => name);
@@ -40,7 +43,7 @@ export class TailedStreams {
     }
   }
 
-  /** The stream of a name, which may be a new one. */
+  /** Gets or creates a stream. */
   named(name: string): TailedStream {
     const { cluster, clock } = this.options;
     let stream = this.streams.get(name);
@@ -51,7 +54,7 @@ export class TailedStreams {
     return stream;
   }
 
-  /** Unix ms. Never later than now by the service's clock: nothing would come until then. */
+  /** Unix ms. Capped at the service's current time, as a future start would show nothing. */
   private get begin(): number {
     const { since, source } = this.options;
     const now = this.begun + (source.clockAhead ?? 0);

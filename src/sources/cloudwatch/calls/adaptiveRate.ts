@@ -1,34 +1,39 @@
 import type { Clock } from '../../clock';
 
-/** Requests a second at first, where no quota is known: what nearly every region and account takes of most calls. */
+/**
+ * Initial requests per second if the quota is unknown. Nearly every region and account allows this
+ * for most calls.
+ */
 const usualStart = 10;
-/** Where one is known, this share of it: the rest is for others, until answers show that it is free. */
+/** Initial share of a known quota. The rest is left to other callers until it proves to be free. */
 const startShare = 0.8;
-/** However busy others are, this much is asked for. */
+/** The floor, however busy other callers are. */
 const leastRate = 1;
 /**
- * How long a pause may be made up for by requests at once, in ms: at first, and once a limit is known.
- * Little, because a service that refuses a burst has said nothing about its rate.
+ * Idle time that a burst may make up for, in ms, before and after a limit is known. Kept small
+ * because a throttled burst reveals nothing about the sustained rate.
  */
 const firstBurst = 200;
 const laterBurst = 120;
-/** Before the first throttling, each answer makes the rate so much higher. */
+/** Rate increase per response while no limit is known. */
 const quickStep = 3;
-/** It is never more than so many times what the service answers. */
+/** Caps the rate at this multiple of the measured response rate. */
 const mostLead = 1.5;
-/** Afterwards it grows by this share of the known limit a second, up to the limit's safe part. */
+/** Growth per second up to `safeShare`, as a share of the known limit. */
 const recoveryShare = 1;
-/** Of the known limit, the rest is left to others. */
+/** The rest of the known limit is left to other callers. */
 const safeShare = 0.95;
-/** Beyond that it feels its way, by this share a second for each second that nothing was refused. */
+/** Growth per second above `safeShare`, multiplied by the seconds since the last throttling. */
 const probeShare = 0.05;
-/** A limit is never taken to be under this share of the rate that met it: it may have been a moment. */
+/**
+ * The estimated limit is at least this share of the throttled rate, as throttling may be momentary.
+ */
 const leastLimitShare = 0.7;
-/** After so few answers a refusal shows no limit: it may have been the burst. */
+/** Throttling within this many responses sets no limit: the initial burst may have caused it. */
 const fewAnswers = 8;
-/** How long a throttling shows, in ms. */
+/** How long `isThrottled` stays true, in ms. */
 const heldDown = 3000;
-/** In ms, for measuring how many requests the service takes. */
+/** Window for measuring the response rate, in ms. */
 const measured = 2000;
 
 interface Waiter {
@@ -36,17 +41,16 @@ interface Waiter {
 }
 
 /**
- * How fast requests of one kind may follow each other: faster while the service takes them, half as
- * fast when it throttles. What limit the service has, and who else uses it up, is not known; it is
- * found out.
+ * Rate limiter for one operation: speeds up while requests succeed and halves the rate on
+ * throttling. The real quota, and how much of it other callers use, can only be discovered.
  */
 export class AdaptiveRate {
   private rate: number;
-  /** Where the service throttled, or is said to; undefined while nothing is known of that. */
+  /** The observed or documented limit, if any. */
   private limit: number | undefined;
   private nextAt = 0;
   private halvedAt = -Infinity;
-  /** Since when nothing was refused. */
+  /** Start of the current period without throttling. */
   private calmSince: number;
   private grownAt: number;
   private readonly answers: number[] = [];
@@ -54,7 +58,7 @@ export class AdaptiveRate {
   private readonly waiters: Waiter[] = [];
   private pumping = false;
 
-  /** @param quota what the service is said to take, requests a second; left out: not known */
+  /** @param quota documented requests per second, if known */
   constructor(
     private readonly clock: Clock,
     quota?: number,
@@ -65,22 +69,22 @@ export class AdaptiveRate {
     this.grownAt = this.calmSince;
   }
 
-  /** Requests a second that may be sent now. */
+  /** The current rate, in requests per second. */
   get perSecond(): number {
     return this.rate;
   }
 
-  /** Whether the service has throttled a moment ago, so that the rate is still held down. */
+  /** Whether the service throttled recently. */
   get isThrottled(): boolean {
     return this.clock.now() - this.halvedAt < heldDown;
   }
 
-  /** Whether requests are waiting for their turn. */
+  /** Whether requests are queued. */
   get isAwaited(): boolean {
     return this.waiters.length > 0;
   }
 
-  /** Resolves when the next request may go, first come first served; rejects when the signal aborts. */
+  /** Resolves when the next request may be sent, in FIFO order. Rejects on abort. */
   async turn(signal?: AbortSignal): Promise<void> {
     signal?.throwIfAborted();
     if (this.waiters.length === 0 && this.take()) return;
@@ -101,7 +105,6 @@ export class AdaptiveRate {
     });
   }
 
-  /** The service answered. */
   succeeded(): void {
     const now = this.clock.now();
     this.answered++;
@@ -109,7 +112,7 @@ export class AdaptiveRate {
     while ((this.answers[0] ?? now) < now - measured) this.answers.shift();
     const seconds = Math.max(0, now - this.grownAt) / 1000;
     this.grownAt = now;
-    // A rate that nobody uses shows nothing, however long it is not refused.
+    // An unused rate proves nothing, however long it goes unthrottled.
     const most = Math.max(this.limit ?? usualStart, mostLead * this.answersASecond(now));
     if (this.limit === undefined) {
       this.rate = Math.min(this.rate + quickStep, most);
@@ -124,12 +127,12 @@ export class AdaptiveRate {
     }
   }
 
-  /** The service turned a request away. @param sentAt when that was sent, Unix ms */
+  /** @param sentAt when the throttled request was sent, in Unix ms */
   throttled(sentAt: number): void {
-    // Those that were under way when the rate was halved say nothing about the new one.
+    // Requests in flight when the rate was halved say nothing about the new rate.
     if (sentAt <= this.halvedAt) return;
     const now = this.clock.now();
-    // A rate that was halved a moment ago did not meet a limit: what is refused now is its backlog.
+    // Throttling right after a halving comes from the backlog, not from a lower limit.
     const isBacklog = now - this.halvedAt < measured;
     const met = isBacklog ? (this.limit ?? this.rate) : this.rate;
     const taken = Math.max(this.answersASecond(now), this.rate * leastLimitShare);

@@ -1,19 +1,18 @@
 import type { ListPage } from '../../logSource';
 
-/** The member that says where the next page begins. */
+/** Name of the pagination token. */
 type Token = 'nextToken' | 'NextToken';
 
 type Place<Name extends Token> = Partial<Readonly<Record<Name, string>>>;
 
-/** An answer and whether there is another one. */
 interface PagedAnswer<Answer> {
   readonly answer: Answer;
   readonly hasMore: boolean;
 }
 
 /**
- * Where a list goes on; undefined at its end. Other implementations of AWS's services end one with an empty token,
- * or with the one that was asked with.
+ * Returns the next pagination token, or undefined on the last page. AWS emulators end a list with
+ * an empty token or by repeating the one they were sent.
  */
 export function nextPlace(
   given: string | undefined,
@@ -23,9 +22,8 @@ export function nextPlace(
 }
 
 /**
- * The answers of a call that gives its list in pages.
- *
- * @param ask asks for a page: the one at a place, or the first
+ * Yields each response of a paginated call.
+ * @param ask requests the page for a token, or the first page
  */
 export async function* answers<
   Name extends Token,
@@ -44,7 +42,7 @@ export async function* answers<
   }
 }
 
-/** The items of such answers; empty pages on the way are followed through. */
+/** Yields the items of each response, skipping empty pages other than the last. */
 export async function* pages<
   Name extends Token,
   Answer extends Partial<Readonly<Record<Name, string | undefined>>>,
@@ -60,7 +58,7 @@ export async function* pages<
   }
 }
 
-/** The items of all pages. */
+/** Collects the items of all pages. */
 export async function everything<Item>(
   pages: AsyncIterable<ListPage<Item>>,
 ): Promise<readonly Item[]> {

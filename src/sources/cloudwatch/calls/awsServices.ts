@@ -1,4 +1,4 @@
-/** The calls that are made, by the service that answers them. All of them only read. */
+/** Every operation we call, and its service. All are read-only. */
 const operations = {
   DescribeLogGroups: 'logs',
   DescribeLogStreams: 'logs',
@@ -20,10 +20,10 @@ const operations = {
 
 export type AwsOperation = keyof typeof operations;
 
-/** What stands before an action in a policy. */
+/** The service prefix of an IAM action. */
 export type AwsServicePrefix = (typeof operations)[AwsOperation];
 
-/** Names are AWS's own and not translated. */
+/** AWS product names, not translated. */
 const names: Readonly<Record<AwsServicePrefix, string>> = {
   logs: 'CloudWatch Logs',
   cloudwatch: 'CloudWatch',
@@ -32,7 +32,10 @@ const names: Readonly<Record<AwsServicePrefix, string>> = {
   iam: 'IAM',
 };
 
-/** What variables and configuration files name a service by. Source: the service models' `serviceId`. */
+/**
+ * Service names in environment variables and configuration files. Source: the service models'
+ * `serviceId`.
+ */
 export const serviceIds: Readonly<Record<AwsServicePrefix, string>> = {
   logs: 'CloudWatch Logs',
   cloudwatch: 'CloudWatch',
@@ -41,7 +44,6 @@ export const serviceIds: Readonly<Record<AwsServicePrefix, string>> = {
   iam: 'IAM',
 };
 
-/** The services, each with its name. */
 export const serviceTitles = Object.entries(names) as readonly (readonly [
   AwsServicePrefix,
   string,
@@ -55,7 +57,7 @@ export function serviceTitle(operation: AwsOperation): string {
   return names[operations[operation]];
 }
 
-/** The action as a policy names it: `cloudhsm:DescribeClusters`. */
+/** Returns the IAM action: `cloudhsm:DescribeClusters`. */
 export function awsAction(operation: AwsOperation): string {
   return `${operations[operation]}:${operation}`;
 }

@@ -17,23 +17,24 @@ interface SignedFor {
   readonly signingRegion: string;
 }
 
-/** A service whose own SDK client is not taken (ARCHITECTURE.md, Decisions), as its service model has it. */
+/** A service that we call without its own SDK client. Values come from its service model. */
 export interface BorrowedService {
   readonly prefix: AwsServicePrefix;
-  /** What its requests are signed for. */
+  /** SigV4 signing name and region. */
   readonly signedFor: (region: string) => SignedFor;
-  /** Its address, where no endpoint is set. @param trail CloudTrail's in the region */
+  /**
+   * Returns the default endpoint.
+   * @param trail CloudTrail's endpoint in the region
+   */
   readonly address: (trail: URL, region: string) => URL;
   readonly protocol: (protocols: typeof Protocols) => $ClientProtocol<HttpRequest, HttpResponse>;
 }
 
-/** Calls of a service by way of another one's client. */
 export interface BorrowedClient {
-  /** As it holds for the service. */
+  /** The connection with this service's endpoint resolved. */
   readonly connection: ServiceConnection;
-  /** The host that answers. */
   readonly host: () => string;
-  /** Makes a call of an operation possible. */
+  /** Returns a function that calls the operation. */
   readonly call: <Answer>(
     operation: StaticOperationSchema,
   ) => (request: object, signal?: AbortSignal) => Promise<Answer>;
@@ -41,14 +42,15 @@ export interface BorrowedClient {
 
 type EndpointConfig = Parameters<typeof getEndpointPluginOf>[0];
 
-/** What a made command tells of the parameters that decide its endpoint. */
+/** The static side of a command class that lists its endpoint parameters. */
 interface EndpointInstructions {
   getEndpointParameterInstructions(): Parameters<typeof getEndpointPluginOf>[1];
 }
 
 /**
- * Calls by way of CloudTrail's SDK client: credentials, retries and signing are the same for every
- * service. Only protocol, address and the names in the request are the service's own.
+ * Calls another service through CloudTrail's SDK client. Credentials, retries and signing are the
+ * same for all services; only the protocol, endpoint and names differ. The newest CloudHSM client
+ * in the registry dates from 2023 and would add 112 packages of an older SDK.
  */
 export async function borrowedClient(
   given: AwsConnection,

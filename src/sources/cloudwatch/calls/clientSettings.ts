@@ -3,7 +3,7 @@ import type { MfaSessions } from '../login/mfaSessions';
 import type { ProxyChoice } from './proxyChoice';
 import type { ServiceConnection } from './serviceConnection';
 
-/** In ms. A page is a megabyte at most, so a healthy line is done long before. */
+/** In ms. A page is at most 1 MB, so a healthy connection finishes long before. */
 const timeouts = {
   connectionTimeout: 4_000,
   requestTimeout: 20_000,
@@ -14,23 +14,26 @@ const timeouts = {
 const nothing = (): void => undefined;
 
 /**
- * Without a logger of its own the SDK makes a printable copy of every answer and throws it away. One
- * that takes no answers spares that: an eighth of the time that a page takes here.
+ * The SDK's default logger makes a printable copy of every response and discards it. A logger
+ * without `info` avoids that, saving an eighth of the processing time per page.
  */
 const quietLogger = { debug: nothing, warn: nothing, error: nothing } as unknown as Logger;
 
-/** What the clients of all connections have in common. */
+/** Options shared by the clients of all connections. */
 export interface ClientOptions {
-  /** Left out: nobody can be asked for the code of an MFA device. */
+  /** Omit if there is no way to prompt for an MFA code. */
   readonly mfa?: MfaSessions | undefined;
   /**
-   * Asked when a client is made. Left out, or where it gives undefined: the SDK's own agents, to which
-   * the editor puts its proxy by itself.
+   * Called when a client is created. Without a result the SDK's default agents are used, which VS
+   * Code patches with its own proxy.
    */
   readonly proxy?: (() => ProxyChoice | undefined) | undefined;
 }
 
-/** What every SDK client of a connection is made with: four attempts, with the SDK's pauses between. */
+/**
+ * Returns the configuration for every SDK client of a connection. Certificates are always verified,
+ * even with `http.proxyStrictSSL` off: otherwise any server could read the session token.
+ */
 export async function clientSettings(
   connection: ServiceConnection,
   { mfa, proxy }: ClientOptions = {},
@@ -49,11 +52,10 @@ export async function clientSettings(
     ...(profile !== undefined && { profile }),
     ...(credentials !== undefined && { credentials }),
     ...(endpoint !== undefined && { endpoint }),
-    ignoreConfiguredEndpointUrls: true, // `serviceConnection` has looked for them
+    ignoreConfiguredEndpointUrls: true, // `serviceConnection` resolved them
   };
 }
 
-/** The options of one call. */
 export function callOptions(abortSignal: AbortSignal | undefined) {
   return abortSignal === undefined ? {} : { abortSignal };
 }
@@ -65,7 +67,7 @@ async function proxyAgents(choice: ProxyChoice | undefined) {
   return { httpAgent: agent, httpsAgent: agent };
 }
 
-/** The SDK's chain. By itself it would sign in to SSO past the proxy. */
+/** The SDK's default credential chain, which would otherwise bypass the proxy for SSO. */
 async function credentialsByWayOf(requestHandler: object, profile: string | undefined) {
   const { defaultProvider } = await import(
     /* webpackChunkName: "aws-logs" */ '@aws-sdk/credential-provider-node'

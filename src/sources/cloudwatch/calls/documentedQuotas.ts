@@ -1,13 +1,13 @@
-/** Requests a second that the service takes of an account in a region. */
+/** Requests per second, per account and region. */
 interface RegionalQuota {
   readonly usual: number;
-  /** Where it is another, by region. */
+  /** Regional exceptions. */
   readonly regions: Readonly<Record<string, number>>;
 }
 
 /**
- * Of the calls that read events. AWS raises none of them on request.
- * Source: CloudWatch Logs User Guide, CloudWatch Logs quotas, April 2026.
+ * Quotas of the operations that read events. None is adjustable. Source: CloudWatch Logs User
+ * Guide, CloudWatch Logs quotas, April 2026.
  */
 const quotas: ReadonlyMap<string, RegionalQuota> = new Map([
   [
@@ -42,7 +42,7 @@ const quotas: ReadonlyMap<string, RegionalQuota> = new Map([
   ],
 ]);
 
-/** What the documentation says, in requests a second; undefined for calls that it is not asked about. */
+/** Returns requests per second, or undefined if the operation is not in the table. */
 export function documentedQuota(operation: string, region: string): number | undefined {
   const quota = quotas.get(operation);
   return quota && (quota.regions[region] ?? quota.usual);

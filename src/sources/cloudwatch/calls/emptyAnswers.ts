@@ -1,8 +1,8 @@
 import type { MetadataBearer, MiddlewareStack } from '@smithy/types';
 
 /**
- * Lets answers fail that hold nothing: a service names its lists though they are empty. What has nothing to say, as
- * a proxy or the sign-in page of a network, would pass for an account without logs.
+ * Rejects responses with no members. AWS includes its lists even when they are empty, and a blank
+ * response from a proxy or captive portal would look like an account without logs.
  */
 export function refuseEmptyAnswers<Input extends object, Output extends MetadataBearer>(
   stack: MiddlewareStack<Input, Output>,

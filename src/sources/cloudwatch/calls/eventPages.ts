@@ -5,17 +5,16 @@ import type {
   OutputLogEvent,
 } from '@aws-sdk/client-cloudwatch-logs';
 
-/** An answer with a body, as the SDK hands it on to be read. */
+/** An HTTP response before the SDK deserializes it. */
 interface Answer {
   readonly statusCode: number;
   body: Readable | Uint8Array;
 }
 
 /**
- * Reads the events of a page before the SDK does, which copies each of them member by member: with what the spool
- * did a text at a time, a sixth of the processor time of a fetch. The SDK gets the rest of the answer, and every answer that is a failure.
- *
- * @returns gives the events once the command has been answered
+ * Extracts a page's events before the SDK copies each one member by member, the costliest step of a
+ * fetch. The SDK still gets the rest of the response and all error responses.
+ * @returns a getter for the events, valid once the command has resolved
  */
 export function takeEvents(command: GetLogEventsCommand): () => OutputLogEvent[] | undefined {
   let events: OutputLogEvent[] | undefined;
@@ -27,7 +26,7 @@ export function takeEvents(command: GetLogEventsCommand): () => OutputLogEvent[]
         const text = await textOf(answer.body);
         const page = pageOf(text);
         events = page?.events;
-        // The SDK says what is wrong with what is none; an empty body alone it takes for an empty answer.
+        // Let the SDK report invalid JSON. It would accept an empty body, hence the space.
         const rest = page === undefined ? text || ' ' : JSON.stringify({ ...page, events: [] });
         answer.body = Buffer.from(rest);
       }
@@ -38,7 +37,7 @@ export function takeEvents(command: GetLogEventsCommand): () => OutputLogEvent[]
   return () => events;
 }
 
-/** Undefined where it is none: a sign-in page of the network, say. */
+/** Returns undefined if the text is not JSON, such as a captive portal's page. */
 function pageOf(text: string): GetLogEventsResponse | undefined {
   try {
     return JSON.parse(text) as GetLogEventsResponse;
@@ -47,7 +46,7 @@ function pageOf(text: string): GetLogEventsResponse | undefined {
   }
 }
 
-/** @throws what the connection broke with */
+/** @throws if the connection breaks */
 async function textOf(body: Readable | Uint8Array): Promise<string> {
   if (body instanceof Uint8Array) return Buffer.from(body).toString();
   const chunks: Uint8Array[] = [];

@@ -7,16 +7,19 @@ import * as https from 'node:https';
 import { HumanError } from '../../humanError';
 import type { ProxyChoice } from './proxyChoice';
 
-/** As the SDK makes its own. */
+/** Same as the SDK's default agents. */
 const options = { keepAlive: true, maxSockets: 50 };
 
-/** The agent of an SDK client that reaches some addresses by way of a proxy. Its connections are kept. */
+/**
+ * A keep-alive agent that routes each request directly or through a proxy. The `proxy-agent`
+ * package does this too, but would add SOCKS and a script interpreter.
+ */
 export class ProxyAgent extends Agent {
   private readonly direct = { http: new http.Agent(options), https: new https.Agent(options) };
   private readonly proxies = new Map<string, http.Agent>();
 
   constructor(private readonly proxyFor: ProxyChoice) {
-    super(); // it only chooses: the agents that it chooses from keep the connections
+    super(); // only routes: the delegate agents pool the connections
   }
 
   override connect(_request: http.ClientRequest, to: AgentConnectOpts): Promise<http.Agent> {

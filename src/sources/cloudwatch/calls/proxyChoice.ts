@@ -1,18 +1,18 @@
 import { set, type Environment } from '../login/profiles';
 
-/** The address of the proxy for a request; undefined for the direct way. */
+/** Returns the proxy URL for a request, or undefined to connect directly. */
 export type ProxyChoice = (url: URL) => string | undefined;
 
 export interface ProxySettings {
-  /** The proxy for addresses that begin with https://. */
+  /** The proxy for https:// URLs. */
   readonly https: string | undefined;
-  /** The proxy for addresses that begin with http://. */
+  /** The proxy for http:// URLs. */
   readonly http: string | undefined;
-  /** Hosts that are reached without it, as `NO_PROXY` has them: names stand for what is below them too. */
+  /** Hosts that bypass the proxy, in `NO_PROXY` format. A name also matches its subdomains. */
   readonly except: readonly string[];
 }
 
-/** The variables that the AWS CLI goes by, in small letters first, as it does. */
+/** Reads the same variables as the AWS CLI. Lowercase names take precedence. */
 export function environmentProxy(environment: Environment = process.env): ProxySettings {
   const of = (name: string): string | undefined =>
     set(environment[name.toLowerCase()]) ?? set(environment[name]);
@@ -24,8 +24,8 @@ export function environmentProxy(environment: Environment = process.env): ProxyS
 }
 
 /**
- * Chooses by settings, which are asked for anew for each request. This computer is always reached
- * directly: no proxy leads back to it.
+ * Reads the settings for each request. Loopback addresses are always direct, as a proxy cannot
+ * reach them.
  */
 export function proxyChoice(settings: () => ProxySettings): ProxyChoice {
   return (url) => {
@@ -37,7 +37,6 @@ export function proxyChoice(settings: () => ProxySettings): ProxyChoice {
   };
 }
 
-/** Whether there is a proxy for any address. */
 export function hasProxy({ https, http }: ProxySettings): boolean {
   return https !== undefined || http !== undefined;
 }

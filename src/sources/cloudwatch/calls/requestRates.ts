@@ -4,18 +4,18 @@ import { AdaptiveRate } from './adaptiveRate';
 import { documentedQuota } from './documentedQuotas';
 import { Spacing } from './spacing';
 
-/** The rates of one connection, by what is called. */
+/** The rate limiters of one connection, by operation. */
 export interface ApiRates {
   of(operation: string): AdaptiveRate;
-  /** For a call with a small quota of its own: keeps its requests so many ms apart. */
+  /** Spaces requests at a fixed interval, for an operation with a small quota. */
   apart(operation: string, milliseconds: number): Spacing;
-  /** Tells whose account it is: from then on its rates are those of all connections to that account and region. */
+  /** Switches to the limiters shared by all connections to this account and region. */
   learnAccount(id: string): void;
 }
 
 /**
- * The rates at which requests are sent, one an operation, account and region: the service counts so,
- * and every reader of this process shares them.
+ * One rate limiter per operation, account and region, which is how AWS counts quotas. Shared by the
+ * whole process.
  */
 export class RequestRates {
   private readonly rates = new Map<string, AdaptiveRate>();
@@ -23,7 +23,7 @@ export class RequestRates {
 
   constructor(private readonly clock: Clock) {}
 
-  /** Before the account is known, the profile stands for it. */
+  /** Keyed by profile until the account is known. */
   for({ region, profile, endpoint }: Omit<AwsConnection, 'name'>): ApiRates {
     const place = JSON.stringify([region, endpoint]);
     let account = JSON.stringify(['profile', profile]);
@@ -61,7 +61,7 @@ function shared<Value>(values: Map<string, Value>, key: string, make: () => Valu
   return value;
 }
 
-/** Where no other connection has, what this one has found out begins the account's. */
+/** Hands this connection's limiter over to the account, unless the account already has one. */
 function begin<Value>(values: Map<string, Value>, account: string, before: string): void {
   const found = values.get(before);
   if (found !== undefined && !values.has(account)) values.set(account, found);

@@ -6,28 +6,29 @@ import type { ClientOptions } from './clientSettings';
 import { profileInUse, type ProfileInUse } from '../login/profiles';
 import type { ServiceApi, ServiceConnection } from './serviceConnection';
 
-/** What was asked for, without by which connection. */
 export type AskedCall = Omit<AwsCall, 'connection'>;
 
 export interface ServiceClientOptions extends ClientOptions {
-  /** Tells about the profile in use when credentials are missing. */
+  /** Looks up the active profile, to explain credential errors. */
   readonly findProfile?: (name?: string) => Promise<ProfileInUse>;
 }
 
-/** The calls of one service for a connection. It is opened on the first of them; their failures become sentences. */
+/**
+ * A connection's client for one service. Opens on first use and converts failures to `HumanError`.
+ */
 export class ServiceClient<Api extends ServiceApi> {
   private api: Promise<Api> | undefined;
-  /** The number of its MFA session. */
+  /** Generation of the MFA session that `api` uses. */
   private session = 0;
 
-  /** @param open makes the calls possible; asked again after one that failed */
+  /** @param open creates the API; called again after a failure */
   constructor(
     private readonly given: AwsConnection,
     private readonly open: () => Promise<Api>,
     private readonly options: ServiceClientOptions,
   ) {}
 
-  /** @param onThrottled hears that the service turned the call away, before it fails */
+  /** @param onThrottled called before a throttling error is thrown */
   async call<Answer>(
     what: AskedCall,
     signal: AbortSignal | undefined,
@@ -47,7 +48,7 @@ export class ServiceClient<Api extends ServiceApi> {
         onThrottled?.();
         throw humanAwsError(error, call);
       }
-      // A client keeps its credentials. The next try gets a new one: somebody may have signed in.
+      // A client caches its credentials. Retry with a new one, in case the user has signed in.
       if (this.api === opened) this.api = undefined;
       const human = humanAwsError(error, call, await this.profile());
       if (asksForSignIn(human)) await this.options.mfa?.forget(this.given, session);
@@ -55,7 +56,7 @@ export class ServiceClient<Api extends ServiceApi> {
     }
   }
 
-  /** The sentence for what failed after its call was answered. */
+  /** Converts an error that occurred after the call returned. */
   async failure(error: unknown, what: AskedCall): Promise<unknown> {
     return humanAwsError(
       error,
@@ -64,7 +65,7 @@ export class ServiceClient<Api extends ServiceApi> {
     );
   }
 
-  /** The connection with the endpoint that is in force, where it could be found out. */
+  /** Returns the connection with its effective endpoint, if that can be resolved. */
   connection(): Promise<ServiceConnection> {
     return this.connectionOf(this.opened());
   }
@@ -78,10 +79,10 @@ export class ServiceClient<Api extends ServiceApi> {
   }
 
   private async connectionOf(opened: Promise<Api>): Promise<ServiceConnection> {
-    return (await opened.catch(() => undefined))?.connection ?? this.given; // the call tells why
+    return (await opened.catch(() => undefined))?.connection ?? this.given; // `call` reports it
   }
 
-  /** The profile in use, or undefined where it cannot be known: it only makes the sentence better. */
+  /** Ignores failures: the profile only improves the error message. */
   private async profile(): Promise<ProfileInUse | undefined> {
     try {
       return await (this.options.findProfile ?? profileInUse)(this.given.profile);

@@ -5,33 +5,34 @@ import { HumanError } from '../../humanError';
 import { type AwsServicePrefix, serviceIds } from './awsServices';
 import { type Environment, profileSettings, set } from '../login/profiles';
 
-/** A connection as it holds for one service: its endpoint may be set by the environment or the profile. */
+/**
+ * A connection with the endpoint for one service, which may come from the environment or the
+ * profile.
+ */
 export interface ServiceConnection extends AwsConnection {
-  /** What a user has to correct, in words, where that is not the connection's own endpoint. */
+  /** Names the setting that the endpoint came from, if not the connection itself. */
   readonly endpointSetBy?: string;
 }
 
-/** What the calls of one service are made by. */
 export interface ServiceApi {
-  /** The connection as it holds for this service. Left out: as it is. */
+  /** The resolved connection. Defaults to the configured one. */
   readonly connection?: ServiceConnection;
 }
 
 /**
- * Finds the endpoint of a service as the AWS CLI does: the connection's own, then the environment's, then
- * the profile's; each for the service before the one for all. The SDK asks the environment's profile even
- * where a client is made with another one, so that it is not left to it.
- *
- * Source: AWS SDKs and Tools Reference Guide, "Service-specific endpoints".
- * @throws HumanError for what is set and is no address
+ * Resolves a service's endpoint as the AWS CLI does: connection, environment, then profile, with
+ * service-specific settings before global ones. The SDK cannot do this for us, as it reads the
+ * environment's profile even if the client uses another. Source: AWS SDKs and Tools Reference
+ * Guide, "Service-specific endpoints".
+ * @throws HumanError if the configured value is not a valid URL
  */
 export async function serviceConnection(
   given: AwsConnection,
   service: AwsServicePrefix,
   environment: Environment = process.env,
 ): Promise<ServiceConnection> {
-  // Also where nothing of it is needed: the SDK keeps its first reading of the files for good, and a new
-  // client is often asked for because somebody has just signed in.
+  // Always reload the files: the SDK caches them forever, and a new client often means that the
+  // user has just signed in.
   const settings = await profileSettings(given.profile, environment);
   const { endpoint, ...connection } = given;
   if (endpoint !== undefined && (service === 'logs' || !isOfLogs(endpoint))) return given;
@@ -68,8 +69,9 @@ export async function serviceConnection(
 }
 
 /**
- * Whether an address is CloudWatch Logs' alone, as AWS names them: `vpce-1.logs.eu-central-1.vpce.amazonaws.com`.
- * Any other one stands for all services, as those that run on a machine of one's own do.
+ * Whether an endpoint serves only CloudWatch Logs, like
+ * `vpce-1.logs.eu-central-1.vpce.amazonaws.com`. Any other endpoint, such as a local emulator, is
+ * used for all services.
  */
 export function isOfLogs(endpoint: string): boolean {
   return URL.canParse(endpoint) && /(^|\.)logs(-fips)?\./.test(new URL(endpoint).hostname);

@@ -4,7 +4,7 @@ import { serviceTitles } from './awsServices';
 import type { Environment } from '../login/profiles';
 import { serviceConnection } from './serviceConnection';
 
-/** The endpoints that the environment or the profile of a connection sets, each with its services. */
+/** Lists the endpoints set by the environment or the profile, each with its services. */
 export async function setEndpoints(
   connection: AwsConnection,
   environment: Environment = process.env,
@@ -19,7 +19,7 @@ export async function setEndpoints(
       one.services.push(title);
       found.set(key, one);
     } catch (error) {
-      // What is set and is no address: each call of the service says so.
+      // An invalid endpoint is reported when the service is called.
       if (!(error instanceof HumanError)) throw error;
     }
   }

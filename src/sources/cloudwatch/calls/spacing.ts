@@ -1,6 +1,6 @@
 import type { Clock } from '../../clock';
 
-/** Keeps requests apart, so that a service with a small quota never has to turn one away. */
+/** Spaces requests evenly, so that a service with a small quota never throttles. */
 export class Spacing {
   private free = -Infinity;
 
@@ -10,7 +10,6 @@ export class Spacing {
     private readonly clock: Clock,
   ) {}
 
-  /** Waits for the turn of the next request. */
   async next(signal?: AbortSignal): Promise<void> {
     const now = this.clock.now();
     const turn = Math.max(now, this.free);

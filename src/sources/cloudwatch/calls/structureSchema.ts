@@ -1,9 +1,6 @@
 import type { StaticListSchema, StaticOperationSchema, StaticStructureSchema } from '@smithy/types';
 
-/*
- * Shapes of a service model as the SDK's protocols read them: a kind as a number, the name space, the
- * name, traits, then what is in it.
- */
+/* Builders for the SDK's static schemas: [type code, namespace, name, traits, ...contents]. */
 export const text = 0;
 export const whole = 1;
 export const moment = 4;

@@ -4,11 +4,11 @@ import { NormalizedSchema } from '@smithy/core/schema';
 import type { $Schema } from '@smithy/types';
 
 /*
- * The protocols of the AWS SDK, but a member of another type than the service model says is left out. The SDK gives
- * such an answer up, or hands the member on as if it were right. Endpoints other than AWS's have some.
+ * The SDK's JSON protocols, except that members of the wrong type are dropped. AWS emulators send
+ * such members, and the SDK either rejects the response or passes them on unchecked.
  */
 
-/** As the SDK's protocols have it: times are Unix seconds. */
+/** Same as the SDK's protocols: timestamps are Unix seconds. */
 const settings = { timestampFormat: { useTrait: true, default: 7 }, jsonName: false } as const;
 
 class TolerantDeserializer extends JsonShapeDeserializer2 {

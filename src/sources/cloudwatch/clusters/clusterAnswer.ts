@@ -1,7 +1,7 @@
 import type { ClusterFacts } from '../../clusterHealth/healthSource';
 import type { ClusterAnswer } from './clustersApi';
 
-/** A cluster of the answer; none for one without an id. */
+/** Converts a cluster from the response. Returns nothing if it has no ID. */
 export function clusterFacts(answer: ClusterAnswer): readonly ClusterFacts[] {
   const { ClusterId, BackupRetentionPolicy, Hsms = [] } = answer;
   if (ClusterId === undefined) return [];

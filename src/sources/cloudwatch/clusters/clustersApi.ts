@@ -4,7 +4,7 @@ import type { ClientOptions } from '../calls/clientSettings';
 import type { ServiceApi } from '../calls/serviceConnection';
 import { list, moment, operation, structure, text, texts, whole } from '../calls/structureSchema';
 
-/** An HSM as `DescribeClusters` gives it, as far as it is read here. */
+/** The HSM fields that we read from `DescribeClusters`. */
 export interface HsmAnswer {
   readonly HsmId?: string;
   readonly State?: string;
@@ -14,7 +14,7 @@ export interface HsmAnswer {
   readonly EniIpV6?: string;
 }
 
-/** A cluster as `DescribeClusters` gives it, as far as it is read here. */
+/** The cluster fields that we read from `DescribeClusters`. */
 export interface ClusterAnswer {
   readonly ClusterId?: string;
   readonly State?: string;
@@ -40,7 +40,7 @@ export interface DescribeClustersRequest {
   readonly MaxResults?: number;
 }
 
-/** The one call of CloudHSM that is made. It only reads. */
+/** The only CloudHSM operation we call. Read-only. */
 export interface ClustersApi extends ServiceApi {
   describeClusters(
     request: DescribeClustersRequest,
@@ -48,12 +48,11 @@ export interface ClustersApi extends ServiceApi {
   ): Promise<DescribeClustersAnswer>;
 }
 
-/** The calls, and the host that answers them. */
 export interface OpenClustersApi extends ClustersApi {
   host(): string;
 }
 
-/* The call as the service model 2017-04-28 has it. */
+/* Schema from service model 2017-04-28. */
 const namespace = 'com.amazonaws.cloudhsmv2';
 const textsByName: unknown = [2, namespace, 'Filters', 0, text, texts];
 const hsm = structure(namespace, 'Hsm', {
@@ -91,7 +90,7 @@ const describeClusters = operation(
   structure(namespace, 'DescribeClustersResponse', { Clusters: () => clusters, NextToken: text }),
 );
 
-/** The call by way of the AWS SDK, which is loaded on the first of them. */
+/** Loads the AWS SDK on first use. */
 export async function openClustersApi(
   given: AwsConnection,
   options?: ClientOptions,

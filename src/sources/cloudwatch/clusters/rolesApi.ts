@@ -4,21 +4,20 @@ import type { ClientOptions } from '../calls/clientSettings';
 import type { ServiceApi } from '../calls/serviceConnection';
 import { operation, structure, text } from '../calls/structureSchema';
 
-/** The one call of IAM that is made. It only reads. */
+/** The only IAM operation we call. Read-only. */
 export interface RolesApi extends ServiceApi {
-  /** @throws an error with the name `NoSuchEntity` where the account has no such role */
+  /** @throws `NoSuchEntity` if the account has no such role */
   getRole(
     request: { readonly RoleName: string },
     signal?: AbortSignal,
   ): Promise<{ readonly Role?: { readonly Arn?: string } }>;
 }
 
-/** The call, and the host that answers it. */
 export interface OpenRolesApi extends RolesApi {
   host(): string;
 }
 
-/* The call as the service model 2010-05-08 has it. */
+/* Schema from service model 2010-05-08. */
 const namespace = 'com.amazonaws.iam';
 const role = structure(namespace, 'Role', { Arn: text });
 const getRole = operation(
@@ -29,9 +28,9 @@ const getRole = operation(
 );
 
 /**
- * IAM has one address in each partition, and another one that is reached by IPv6 too where CloudTrail has one. It is
- * signed for in one region of the partition. Source: AWS General Reference, "IAM endpoints and quotas"; the SDKs'
- * endpoint rules of IAM (botocore 1.43.11, `iam/2010-05-08/endpoint-rule-set-1.json`).
+ * IAM has one endpoint and one signing region per partition, plus a dual-stack endpoint wherever
+ * CloudTrail has one. Source: AWS General Reference, "IAM endpoints and quotas"; botocore 1.43.11,
+ * `iam/2010-05-08/endpoint-rule-set-1.json`.
  */
 const homes: readonly (readonly [
   regions: RegExp,
@@ -61,7 +60,7 @@ function homeOf(region: string) {
   return { region: home, host, dualStack };
 }
 
-/** The call by way of the AWS SDK, which is loaded on the first of them. */
+/** Loads the AWS SDK on first use. */
 export async function openRolesApi(
   given: AwsConnection,
   options?: ClientOptions,
@@ -72,7 +71,7 @@ export async function openRolesApi(
     address: (trail, region) => {
       const { region: home, host, dualStack } = homeOf(region);
       const chosen = trail.host.includes('.api.') ? dualStack : host;
-      // Only the usual partition has other hosts for FIPS.
+      // Only the commercial partition has separate FIPS hosts.
       const isFips = home === 'us-east-1' && trail.host.includes('-fips');
       return new URL(`https://${isFips ? chosen.replace('iam', 'iam-fips') : chosen}`);
     },

@@ -8,10 +8,10 @@ import type { AwsCall } from './awsCall';
 import type { AwsError } from './awsErrorKind';
 import type { Advice } from './credentialsAdvice';
 
-/** Nothing listens where the service, an endpoint or a proxy should. */
+/** The service, endpoint or proxy refused the connection. */
 export function refused(error: AwsError, connection: ServiceConnection, service: string): Advice {
   const address = error.address ?? service;
-  // Where another port refuses than the endpoint's, a proxy stands before it.
+  // If the refusing port is not the endpoint's, it belongs to a proxy.
   if (connection.endpoint === undefined || !address.endsWith(`:${portOf(connection.endpoint)}`)) {
     return {
       message: l10n.t(
@@ -38,7 +38,7 @@ function portOf(endpoint: string): string {
   return port || (protocol === 'https:' ? '443' : '80');
 }
 
-/** Whether the service's own address in the region is unknown, which can be for good. */
+/** Whether CloudHSM's regional host does not resolve, which may be permanent. */
 export function isMissingAddress({ code }: AwsError, { operation, connection }: AwsCall): boolean {
   return (
     code === 'ENOTFOUND' &&
@@ -47,7 +47,7 @@ export function isMissingAddress({ code }: AwsError, { operation, connection }: 
   );
 }
 
-/** A region that may not have the service. */
+/** The service may not be available in the region. */
 export function noService({ operation, connection }: AwsCall): Advice {
   return {
     message: l10n.t(
@@ -60,17 +60,17 @@ export function noService({ operation, connection }: AwsCall): Advice {
   };
 }
 
-/** What sets the endpoint, to be corrected by a user. */
+/** Names the setting that the endpoint came from. */
 export function endpointWords(connection: ServiceConnection): string {
   return connection.endpointSetBy ?? settingWords(connection, 'endpoint');
 }
 
-/** A connection can be edited; what else sets an endpoint cannot be from here. */
+/** Offers to edit the connection, unless the endpoint is set elsewhere. */
 export function endpointRemedy({ endpointSetBy }: ServiceConnection): Remedy {
   return endpointSetBy === undefined ? 'editConnection' : 'retry';
 }
 
-/** The service, or the endpoint that stands for it, as a sentence calls it. */
+/** Names the service, or its custom endpoint, for a message. */
 export function serviceName({ operation, connection: { endpoint, region } }: AwsCall): string {
   if (endpoint === undefined) return l10n.t('{0} in {1}', serviceTitle(operation), region);
   return URL.canParse(endpoint) ? new URL(endpoint).host : endpoint;

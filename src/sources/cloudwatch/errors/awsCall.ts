@@ -1,7 +1,7 @@
 import type { AwsOperation } from '../calls/awsServices';
 import type { ServiceConnection } from '../calls/serviceConnection';
 
-/** What was being done when an error came. */
+/** The call during which an error occurred. */
 export interface AwsCall {
   readonly operation: AwsOperation;
   readonly connection: ServiceConnection;

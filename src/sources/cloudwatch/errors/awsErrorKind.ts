@@ -1,6 +1,6 @@
 import { isKnownRegion } from '../regions';
 
-/** What went wrong in a call, as far as it makes a difference to the one who has to put it right. */
+/** Failures, grouped by what the user has to do about them. */
 export type AwsErrorKind =
   | 'noCredentials'
   | 'signedOut'
@@ -30,19 +30,19 @@ export type AwsErrorKind =
   | 'notCloudWatch'
   | 'other';
 
-/** The parts of a thrown thing that tell its kind. */
+/** The fields needed to classify an error. */
 export interface AwsError {
   readonly name: string;
-  /** Node's code of a failed connection. */
+  /** Node's error code. */
   readonly code: string | undefined;
   readonly message: string;
-  /** The HTTP status, where there was an answer. */
+  /** The HTTP status, if there was a response. */
   readonly status: number | undefined;
-  /** `127.0.0.1:4566`, where a connection to it failed. */
+  /** The target of a failed connection: `127.0.0.1:4566`. */
   readonly address: string | undefined;
 }
 
-/** Reads the parts of anything that was thrown. */
+/** Accepts any thrown value. */
 export function awsErrorOf(thrown: unknown): AwsError {
   const { name, code, message, $metadata, address, port } = Object(thrown) as Readonly<
     Record<string, unknown>
@@ -62,7 +62,7 @@ export function awsErrorOf(thrown: unknown): AwsError {
   };
 }
 
-/** Kinds by the error names of the services that are asked, STS and the common ones of all services. */
+/** Error names of the services we call, of STS, and those common to all services. */
 const kindByName: ReadonlyMap<string, AwsErrorKind> = new Map<string, AwsErrorKind>([
   ['ExpiredToken', 'expiredCredentials'],
   ['ExpiredTokenException', 'expiredCredentials'],
@@ -96,7 +96,7 @@ const kindByName: ReadonlyMap<string, AwsErrorKind> = new Map<string, AwsErrorKi
   ['UnknownOperationException', 'unknownCall'],
 ]);
 
-/** Kinds by Node's code of a connection that could not be made, or of a file that could not be read. */
+/** Node's network and file error codes. */
 const kindByCode: ReadonlyMap<string, AwsErrorKind> = new Map<string, AwsErrorKind>([
   ['EAI_AGAIN', 'noNetwork'],
   ['ENETUNREACH', 'noNetwork'],
@@ -109,18 +109,15 @@ const kindByCode: ReadonlyMap<string, AwsErrorKind> = new Map<string, AwsErrorKi
   ['ECONNABORTED', 'noAnswer'],
   ['EPIPE', 'noAnswer'],
   ['EPROTO', 'noTls'],
-  // The only files that a call reads hold tokens to get credentials with.
+  // The only files a call reads are credential tokens.
   ['ENOENT', 'noCredentials'],
   ['EACCES', 'noCredentials'],
 ]);
 
-/** Codes of Node's TLS for a certificate that it does not accept. */
+/** Node's TLS codes for a rejected certificate. */
 const certificateCode = /CERT|SELF_SIGNED|UNABLE_TO_(GET_ISSUER|VERIFY)/;
 
-/**
- * @param region the connection's, which decides what an unknown host means
- * @param endpoint the connection's own, where it has one
- */
+/** Classifies an error. The connection's region and endpoint decide what an unknown host means. */
 export function awsErrorKind(
   error: AwsError,
   { region, endpoint }: { readonly region: string; readonly endpoint?: string },
@@ -150,29 +147,28 @@ export function awsErrorKind(
     return isKnownRegion(region) ? 'noNetwork' : 'noSuchRegion';
   }
   if (code !== undefined && certificateCode.test(code)) return 'untrustedCertificate';
-  // Also behind an HTTP status: an answer can break off.
+  // Check even if there is an HTTP status: a response can be cut off.
   const broken = code === undefined ? undefined : kindByCode.get(code);
   if (broken) return broken;
   if (name === 'TimeoutError') return 'noAnswer';
 
   if (status === undefined) return 'other';
-  // An answer without the name of an error, or one that is not JSON, comes from something in between.
+  // A response that is not JSON, or has no error name, comes from an intermediary.
   const isOfAws = name !== 'SyntaxError' && !name.startsWith('Unknown');
-  // Other implementations answer so to a call that they do not have: asking again is of no use.
+  // Emulators respond this way to operations they lack, so retrying is pointless.
   if (status === 500 && !isOfAws && endpoint !== undefined) return 'unknownCall';
-  // What does not get through says so with a status of its own: 500 is what failed by itself.
+  // Gateways have their own status codes. 500 means that the server itself failed.
   if (status >= 500) return isOfAws || status === 500 ? 'serviceFailure' : 'gatewayFailure';
   if (status === 429) return 'throttled';
   if (status === 407) return 'proxyLogin';
   return isOfAws ? 'other' : 'notCloudWatch';
 }
 
-/** Whether the service turned a request away because there are too many. */
 export function isThrottling({ name, status }: AwsError): boolean {
   return kindByName.get(name) === 'throttled' || status === 429;
 }
 
-/** Kinds by the error names of the services that sign people in. */
+/** Error names of the sign-in services. */
 const kindBySignInError: ReadonlyMap<string, AwsErrorKind> = new Map<string, AwsErrorKind>([
   ['UnauthorizedException', 'signedOut'],
   ['InvalidGrantException', 'signedOut'],
@@ -182,8 +178,8 @@ const kindBySignInError: ReadonlyMap<string, AwsErrorKind> = new Map<string, Aws
 ]);
 
 /**
- * The SDK gives all trouble with credentials one name. The name of the error underneath stands in its text, or
- * only words do. Where those say nothing, the profile tells what to do.
+ * The SDK gives all credential errors one name, so look for the cause in the message. The fallback
+ * is `noCredentials`, whose advice depends on the profile.
  */
 function credentialsErrorKind({ message }: AwsError): AwsErrorKind {
   const name = /\b[A-Z]\w+Exception\b/.exec(message)?.[0] ?? '';

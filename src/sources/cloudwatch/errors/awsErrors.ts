@@ -26,32 +26,29 @@ import { gatewayFailure, serviceFailure, unknownCall } from './missingData';
 import { awsAction, servicePrefix, serviceTitle } from '../calls/awsServices';
 import type { ProfileInUse } from '../login/profiles';
 
-/** In characters; more than any sentence here has with ordinary names. */
+/** In characters. No message with ordinary names is this long. */
 const longestSentence = 1000;
 
-/** Whether the caller gave the call up. */
 export function isAbort(thrown: unknown): boolean {
   return awsErrorOf(thrown).name === 'AbortError';
 }
 
-/** Whether an error of `humanAwsError` says that the credentials in use are not taken any more. */
+/** Whether an error from `humanAwsError` means that the credentials are no longer accepted. */
 export function asksForSignIn(error: unknown): boolean {
   return error instanceof HumanError && error.nature === 'signIn';
 }
 
 /**
- * Says in a sentence what was thrown and what to do. The service's own text stays out of it, since it can
- * hold tokens and account numbers; the log has it through `cause`.
- *
- * @param profile the one that the SDK took for the call; left out: not looked up
- * @returns the same for an abort and for what is a `HumanError` already
+ * Converts an SDK error to a `HumanError`. The service's own message can contain tokens and account
+ * IDs, so it goes only to the log, through `cause`. Aborts and `HumanError`s pass through.
+ * @param profile the profile used for the call, if known
  */
 export function humanAwsError(thrown: unknown, call: AwsCall, profile?: ProfileInUse): unknown {
   if (thrown instanceof HumanError || isAbort(thrown)) return thrown;
   const error = awsErrorOf(thrown);
   const kind = awsErrorKind(error, call.connection);
   const { message, remedy, terminal } = advice(kind, error, call, profile);
-  // Names in it come from files and settings, and may hold anything.
+  // Names come from files and settings and may contain anything.
   return new HumanError(printable(message, longestSentence), remedy, {
     cause: thrown,
     terminal,
@@ -277,7 +274,7 @@ function advice(
 }
 
 function accessDenied(error: AwsError, { operation, connection, logGroup }: AwsCall): Advice {
-  // The service names the action that a policy lacks; that of a role to be assumed is another one.
+  // Prefer the action the service names: it may be AssumeRole rather than our operation.
   const action = /perform: ([\w-]+:\w+)/.exec(error.message)?.[1] ?? awsAction(operation);
   const everything =
     servicePrefix(operation) === 'logs'
@@ -303,7 +300,7 @@ function accessDenied(error: AwsError, { operation, connection, logGroup }: AwsC
   };
 }
 
-/** An error's name as far as it is one: what a service sends may be anything. */
+/** Returns the error's name or code if it looks like one. A server can send anything. */
 function plainName({ name, code }: AwsError): string {
   const named = [name, code].find((one) => one !== undefined && /^\w[\w.]{2,63}$/.test(one));
   return named ?? l10n.t('unknown error');

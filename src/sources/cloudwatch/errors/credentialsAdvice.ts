@@ -7,11 +7,11 @@ import type { Remedy } from '../../humanError';
 import type { AwsError } from './awsErrorKind';
 import type { ProfileInUse } from '../login/profiles';
 
-/** What to say and which button to offer. */
+/** An error message and the button to offer with it. */
 export interface Advice {
   readonly message: string;
   readonly remedy: Remedy;
-  /** What to run in a terminal. */
+  /** A command to run in a terminal. */
   readonly terminal?: string;
 }
 
@@ -214,7 +214,7 @@ export function roleRefused(connection: AwsConnection, profile: ProfileInUse | u
   };
 }
 
-/** The profile that has the credentials: for a role it may be another one. */
+/** The profile that holds the credentials. For a role, this is its source profile. */
 function sourceOf({ found, name }: ProfileInUse): string {
   return found?.signInProfile ?? name;
 }
@@ -224,9 +224,9 @@ function profileName(connection: AwsConnection, profile: ProfileInUse | undefine
 }
 
 /**
- * A profile's name as one word of a command line, of which no shell runs a part: PowerShell ends the word at
- * any double quote, typographic ones too, and cmd.exe puts variables in for `%NAME%`. A line end in it would
- * press Enter in the terminal, and a mark of direction would show another command than the one that runs.
+ * Quotes a profile name safely for any shell. PowerShell ends a string at typographic quotes too,
+ * and cmd.exe expands `%NAME%`. A line break would run the command, and a bidi mark would disguise
+ * it.
  */
 function argument(profile: string): string {
   if (/^\w[\w.@+-]*$/.test(profile)) return profile;

@@ -6,7 +6,7 @@ import type { AwsCall } from './awsCall';
 import type { AwsError } from './awsErrorKind';
 import type { Advice } from './credentialsAdvice';
 
-/** The service answered, and could not do what it was asked for. */
+/** The service reported an internal error. */
 export function serviceFailure(call: AwsCall): Advice {
   const sentence = l10n.t(
     '{0} has a failure of its own. Try again in a minute; until then this is missing: {1}.',
@@ -18,7 +18,7 @@ export function serviceFailure(call: AwsCall): Advice {
   return { message: isAws ? `${sentence} ${dashboard}` : sentence, remedy: 'retry' };
 }
 
-/** What answers does not have the call, or fails at it, as other implementations of AWS's services. */
+/** The endpoint, typically an emulator, does not implement the operation. */
 export function unknownCall(call: AwsCall): Advice {
   return {
     message: l10n.t(
@@ -32,7 +32,7 @@ export function unknownCall(call: AwsCall): Advice {
   };
 }
 
-/** Something between here and the service says that it does not get through. */
+/** A proxy or gateway could not reach the service. */
 export function gatewayFailure(call: AwsCall, { status }: AwsError): Advice {
   return {
     message: l10n.t(
@@ -44,7 +44,7 @@ export function gatewayFailure(call: AwsCall, { status }: AwsError): Advice {
   };
 }
 
-/** What a call is made for. */
+/** Describes what an operation provides. */
 function dataOf(operation: AwsOperation): string {
   switch (operation) {
     case 'DescribeLogGroups':

@@ -4,18 +4,16 @@ import { HumanError } from '../../humanError';
 import { OutsideLogs, QueryMistake } from '../../insights/insightsSource';
 import { awsErrorOf } from './awsErrorKind';
 
-/** In characters. The service says what it does not understand; a query may be long. */
+/** In characters. The service quotes the query, which can be long. */
 const longestReason = 500;
 
-/** How the service words a place in the text. */
+/** A position in the service's error message. */
 const placeWords = / at line (\d+) and position (\d+)\b/;
 
 /**
- * What a query that did not start means. The service says `MalformedQueryException` of a text that it
- * does not understand, and of a range before the log groups or before what they keep.
- *
- * @param text as it was sent
- * @returns the same for any other error
+ * Explains why a query did not start. `MalformedQueryException` covers both syntax errors and
+ * ranges older than the log groups or their retention. Other errors pass through.
+ * @param text the query as sent
  */
 export function queryError(error: unknown, text: string): unknown {
   if (!(error instanceof HumanError)) return error;
@@ -29,7 +27,7 @@ export function queryError(error: unknown, text: string): unknown {
       { cause: error.cause },
     );
   }
-  // The text that was sent is not quite the one that somebody wrote: its lines are not theirs.
+  // The query as sent differs from the user's document, so its position would mislead.
   const words = message.replace(placeWords, '');
   const reason = printable(words || l10n.t('it does not say why'), longestReason);
   return new QueryMistake(
@@ -40,8 +38,8 @@ export function queryError(error: unknown, text: string): unknown {
 }
 
 /**
- * Whether a service that was asked for pages of events may say so of a class of log groups without them. Which error
- * that is, its reference does not tell.
+ * Whether the error could be due to a log class that supports only Logs Insights. The API reference
+ * does not say which error that is.
  */
 export function mayBeOfClass(error: unknown): error is HumanError {
   if (!(error instanceof HumanError) || error.nature !== undefined) return false;
@@ -49,7 +47,10 @@ export function mayBeOfClass(error: unknown): error is HumanError {
   return status === 400 && name !== 'ResourceNotFoundException';
 }
 
-/** Of a log group whose class has no pages of events. Source: CloudWatch Logs User Guide, Log classes. */
+/**
+ * The error for a log class that supports only Logs Insights. Source: CloudWatch Logs User Guide,
+ * Log classes.
+ */
 export function onlyQueried(logGroup: string, className: string, cause?: unknown): HumanError {
   return new HumanError(
     l10n.t(
@@ -62,14 +63,14 @@ export function onlyQueried(logGroup: string, className: string, cause?: unknown
   );
 }
 
-/** Whether a query that was to be stopped had ended by itself: `InvalidParameterException` says so. */
+/** Whether StopQuery failed because the query had already ended. */
 export function isQueryOver(error: unknown): boolean {
   if (!(error instanceof HumanError)) return false;
   const { name } = awsErrorOf(error.cause);
   return name === 'InvalidParameterException' || name === 'ResourceNotFoundException';
 }
 
-/** A query or an event of an earlier answer that the service has no longer; the same for any other error. */
+/** Uses `message` if the query or event no longer exists. Other errors pass through. */
 export function goneError(error: unknown, message: string): unknown {
   if (!(error instanceof HumanError)) return error;
   const { name } = awsErrorOf(error.cause);

@@ -6,34 +6,33 @@ import { HumanError } from '../../humanError';
 import { profileInUse } from './profiles';
 
 /**
- * Asks a person for the code that an MFA device shows.
- *
- * @param device its serial number or ARN, as the profile has it
- * @returns undefined where none is given
+ * Prompts for an MFA code.
+ * @param device serial number or ARN, from the profile
+ * @returns undefined if none is entered
  */
 export type AskForMfaCode = (profile: string, device: string) => Promise<string | undefined>;
 
-/** The code in what somebody typed, blanks or not; undefined where it is none. */
+/** Parses a six-digit code, ignoring whitespace. */
 export function mfaCode(typed: string): string | undefined {
   return /^\d{6}$/.exec(typed.replace(/\s/g, ''))?.[0];
 }
 
 /**
- * The sessions of profiles that assume a role with MFA. A code is good once, so that all clients of a
- * profile, in every region, share one session; the SDK keeps it in memory until shortly before it ends.
+ * Sessions of profiles that assume a role with MFA. A code works only once, so all clients of a
+ * profile share one session across regions. The SDK caches it in memory until shortly before it
+ * expires.
  */
 export class MfaSessions {
   private readonly sessions = new Map<string, AwsCredentialIdentityProvider>();
-  /** How many sessions have ended, by the profile of their connection. */
+  /** Number of ended sessions, by profile. */
   private readonly ended = new Map<string | undefined, number>();
 
   constructor(private readonly ask: AskForMfaCode) {}
 
   /**
-   * The credentials of a connection whose profile asks for MFA. Undefined for all others: the SDK's chain
-   * finds them.
-   *
-   * @param requestHandler how the services that give credentials are reached
+   * Returns credentials if the profile requires MFA. Otherwise each client runs the SDK's default
+   * chain.
+   * @param requestHandler used to reach the credential services
    */
   async credentials(
     { profile }: AwsConnection,
@@ -55,15 +54,14 @@ export class MfaSessions {
     return session;
   }
 
-  /** Which session a connection has now: another number once that has ended. */
+  /** Identifies the connection's current session. Increments when the session ends. */
   number({ profile }: AwsConnection): number {
     return this.ended.get(profile) ?? 0;
   }
 
   /**
-   * Ends the session of a connection whose credentials were refused: the next call asks for a code.
-   *
-   * @param number of the session that was refused: another one has taken its place already
+   * Ends a rejected session, so that the next call prompts for a code.
+   * @param number the rejected session's generation; does nothing if it was already replaced
    */
   async forget(connection: AwsConnection, number: number): Promise<void> {
     const { profile } = connection;

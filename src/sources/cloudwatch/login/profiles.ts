@@ -1,31 +1,29 @@
-/** Where the SDK's chain finds credentials, which decides what to tell a user when there are none. */
+/** Where the SDK gets credentials. Determines the advice when they are missing. */
 export type SignIn =
   'keys' | 'webIdentity' | 'process' | 'sso' | 'login' | 'environment' | 'container' | 'instance';
 
-/** A profile of the AWS configuration files. No secret is part of it. */
+/** A profile from the AWS configuration files. Contains no secrets. */
 export interface AwsProfile {
   readonly name: string;
   readonly region: string | undefined;
-  /** For a role: of the credentials that it is assumed with. */
+  /** For a role, refers to the source credentials. */
   readonly signIn: SignIn | undefined;
-  /** The profile that has those, where it is another one. */
+  /** The source profile that holds the credentials, if different. */
   readonly signInProfile?: string;
-  /** That it, or a profile that it builds on, assumes a role with the code of an MFA device. */
+  /** Whether this profile or one of its source profiles assumes a role with MFA. */
   readonly asksForMfa?: true;
 }
 
-/** Variables, or the settings of a profile. */
+/** Environment variables or profile settings. */
 export type Environment = Readonly<Record<string, string | undefined>>;
 
 /**
- * The profiles of the usual configuration files, by name. They are read afresh each time: people edit them
- * while the editor runs, and the SDK's own copy is renewed by it.
- *
- * @returns none when there are no files
+ * Lists the profiles, sorted by name. Rereads the files each time, as users edit them while the
+ * editor runs. This also refreshes the SDK's cache.
  */
 export async function profiles(): Promise<readonly AwsProfile[]> {
   const { configFile, credentialsFile } = await configurationFiles();
-  // Other sections (`sso-session.x`, `services.x`) keep their prefix in what the loader gives.
+  // The loader also returns other sections, with their prefix (`sso-session.x`, `services.x`).
   const inConfig = Object.keys(configFile).filter(
     (name) => !/^(sso-session|services)\./.test(name),
   );
@@ -51,7 +49,7 @@ export async function profiles(): Promise<readonly AwsProfile[]> {
   });
 }
 
-/** The region that a command without one would use: the environment's, else the profile's. */
+/** Returns the environment's region, else the profile's. An explicit profile takes precedence. */
 export async function defaultRegion(
   profileName?: string,
   environment: Environment = process.env,
@@ -63,18 +61,18 @@ export async function defaultRegion(
   return profile?.region ?? fromEnvironment;
 }
 
-/** The profile that the SDK takes for a connection. */
+/** The profile that the SDK uses for a connection. */
 export interface ProfileInUse {
   readonly name: string;
-  /** False for `default` when nothing names a profile: then there need not be one. */
+  /** False for the implicit `default`, which need not exist. */
   readonly named: boolean;
   /** Undefined when no configuration file has it. */
   readonly found: AwsProfile | undefined;
-  /** Where its credentials come from: what no profile says, the environment may. */
+  /** From the profile or the environment. */
   readonly signIn: SignIn | undefined;
 }
 
-/** @param profileName the connection's; left out: the environment's, else `default` */
+/** @param profileName defaults to `AWS_PROFILE`, then `default` */
 export async function profileInUse(
   profileName?: string,
   environment: Environment = process.env,
@@ -89,7 +87,7 @@ export async function profileInUse(
   return { name, named, found, signIn };
 }
 
-/** What the SDK turns to after the profiles. */
+/** The SDK's fallbacks after profiles. */
 function environmentSignIn(environment: Environment): SignIn | undefined {
   if (set(environment.AWS_WEB_IDENTITY_TOKEN_FILE)) return 'webIdentity';
   const container =
@@ -98,15 +96,15 @@ function environmentSignIn(environment: Environment): SignIn | undefined {
   return container === undefined ? undefined : 'container';
 }
 
-/** What the configuration files say about one profile. It may hold secrets: it is never kept or shown. */
+/** A profile's raw settings. May contain secrets: never store or display them. */
 export interface ProfileSettings {
   readonly name: string;
   readonly own: Environment;
-  /** Another section of the configuration file, by its kind and name: `services.local`. */
+  /** Returns another section of the configuration file, such as `services.local`. */
   section(name: string): Environment | undefined;
 }
 
-/** @param profileName left out: the environment's, else `default` */
+/** @param profileName defaults to `AWS_PROFILE`, then `default` */
 export async function profileSettings(
   profileName?: string,
   environment: Environment = process.env,
@@ -122,15 +120,12 @@ async function configurationFiles() {
   return loader.loadSharedConfigFiles({ ignoreCache: true });
 }
 
-/** A variable that is empty counts as unset, as it does for the SDK. */
+/** Treats an empty variable as unset, as the SDK does. */
 export function set(variable: string | undefined): string | undefined {
   return variable === '' ? undefined : variable;
 }
 
-/**
- * A profile and those that its role is assumed with, up to the one that has credentials; once around where
- * profiles name each other.
- */
+/** Follows `source_profile` to the profile that has credentials. Stops at a cycle. */
 function sourceProfiles(
   name: string,
   settingsOf: (profile: string) => Environment,
@@ -145,14 +140,14 @@ function sourceProfiles(
   return [...chain];
 }
 
-/** What a role may be assumed with in place of a profile. */
+/** Values of `credential_source`. */
 const credentialSources: Readonly<Record<string, SignIn>> = {
   Environment: 'environment',
   EcsContainer: 'container',
   Ec2InstanceMetadata: 'instance',
 };
 
-/** In the order in which the SDK looks for them: keys in a profile go before its SSO session. */
+/** Follows the SDK's precedence: keys in a profile win over its SSO session. */
 function signInOf(settings: Environment): SignIn | undefined {
   const { role_arn, credential_source } = settings;
   if (role_arn && credential_source) return credentialSources[credential_source];

@@ -6,7 +6,7 @@ import {
 } from '../../../audit/reference/metrics';
 import type { ClusterAlarm } from '../../clusterHealth/healthSource';
 
-/** The metrics of an alarm: its own one, or those that its expression is made of. */
+/** Returns the alarm's metric, or the inputs of its expression. */
 function metricsOf(
   alarm: Answer,
 ): readonly Pick<Answer, 'Namespace' | 'MetricName' | 'Dimensions'>[] {
@@ -14,10 +14,10 @@ function metricsOf(
   return (alarm.Metrics ?? []).flatMap(({ MetricStat }) => MetricStat?.Metric ?? []);
 }
 
-/** Made of points by these, a number is none of the metric's own values. */
+/** Statistics whose result is not on the scale of the metric's values. */
 const countingStatistics = new Set<string | undefined>(['Sum', 'SampleCount']);
 
-/** Expressions whose result is one of the values that they are given. */
+/** Expressions whose result is on the scale of their inputs. */
 const choosing =
   /^(?:(?:MAX|MIN|AVG)\((?:METRICS\(\)|\[[\w\s,]+\])\)|FILL\(\w+,\s*(?:-?\d+|REPEAT|LINEAR)\))$/;
 const rate = /^RATE\(\w+\)$/;
@@ -35,15 +35,21 @@ function comparesOf(
   return rate.test(expression.trim()) ? 'rate' : 'other';
 }
 
-/** A query of Metrics Insights over the metrics of CloudHSM: `SELECT MAX(HsmUnhealthy) FROM SCHEMA("AWS/CloudHSM", ClusterId, HsmId)`. */
+/**
+ * A Metrics Insights query on CloudHSM metrics: `SELECT MAX(HsmUnhealthy) FROM
+ * SCHEMA("AWS/CloudHSM", ClusterId, HsmId)`.
+ */
 const insightsQuery =
   /^\s*SELECT\s+\w+\(\s*"?(\w+)"?\s*\)\s+FROM\s+(?:SCHEMA\(\s*)?"AWS\/CloudHSM"/i;
 const insightsWhere = /\bWHERE\b/i;
-/** The one condition that is understood; of others it is not known which clusters they leave. */
+/** The only supported WHERE clause. With any other, we cannot tell which clusters match. */
 const insightsCluster =
   /\bWHERE\s+"?ClusterId"?\s*=\s*'([^']*)'\s*(?:$|(?:GROUP\s+BY|ORDER\s+BY|LIMIT)\b)/i;
 
-/** The metric that such an alarm watches, over all clusters where it has no condition. */
+/**
+ * Returns the metrics that a Metrics Insights alarm watches in the cluster. A query without WHERE
+ * covers all clusters.
+ */
 function queriedMetrics({ Metrics = [] }: Answer, cluster: string): readonly string[] {
   return Metrics.flatMap(({ Expression = '' }) => {
     const concerns =
@@ -53,8 +59,8 @@ function queriedMetrics({ Metrics = [] }: Answer, cluster: string): readonly str
 }
 
 /**
- * An alarm as it concerns a cluster: one for each metric of the cluster that it watches, or one on what a metric
- * filter of ours counts in its audit log.
+ * Returns one entry per cluster metric that the alarm watches, including those from our audit log
+ * metric filters.
  */
 export function alarmOf(alarm: Answer, cluster: string): readonly ClusterAlarm[] {
   const { StateValue, StateTransitionedTimestamp, StateUpdatedTimestamp } = alarm;
@@ -80,7 +86,7 @@ export function alarmOf(alarm: Answer, cluster: string): readonly ClusterAlarm[]
   const [stat] = (alarm.Metrics ?? []).flatMap(({ MetricStat }) => MetricStat?.Stat ?? []);
   const statistic = alarm.Statistic ?? alarm.ExtendedStatistic ?? stat;
   const expression = alarm.Metrics?.findLast((one) => one.Expression !== undefined)?.Expression;
-  // An expression over a metric of several HSMs is one alarm, on none of them.
+  // An expression over several HSMs is one alarm, attributed to no single HSM.
   const distinct = new Map(watched.map((one) => [one.metricName, one]));
   const isOne = distinct.size === 1 && watched.length === all.length;
   const compares = comparesOf(alarm, isOne, statistic);

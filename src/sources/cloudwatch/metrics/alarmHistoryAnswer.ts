@@ -1,7 +1,7 @@
 import type { AlarmHistoryItem } from '@aws-sdk/client-cloudwatch';
 import type { AlarmChange } from '../../clusterHealth/alarmTimes';
 
-/** An item of an alarm's history as the change of state that it tells; none where it tells another thing. */
+/** Converts a history item to a state change. Returns nothing for other item types. */
 export function alarmChange({
   Timestamp,
   HistoryData = '',
@@ -18,7 +18,6 @@ interface Told {
   readonly newState?: { readonly stateValue?: string };
 }
 
-/** What is told is a JSON text in the answer. */
 function told(text: string): Told {
   try {
     return Object(JSON.parse(text)) as Told;

@@ -12,12 +12,12 @@ import { alarmChange } from './alarmHistoryAnswer';
 import type { MetricsApi } from './metricsApi';
 import { compositeAlarmsOf, logAlarmOf } from './otherAlarms';
 
-/** Alarms whose history is read side by side: well below the quota, which is twenty requests a second. */
+/** Concurrent history requests, well below the quota of 20 per second. */
 const historiesAtOnce = 6;
-/** The most alarms, or changes of one, that CloudWatch gives a call. */
+/** CloudWatch's maximum page size for alarms and history items. */
 const mostRecords = 100;
 
-/** The alarms of an account and region that concern a cluster, and when they were on. */
+/** Reads a cluster's alarms and their history. */
 export class ClusterAlarms {
   constructor(private readonly cloudWatch: ServiceClient<MetricsApi>) {}
 
@@ -26,7 +26,7 @@ export class ClusterAlarms {
     try {
       return await this.ofTypes(cluster, [...types, 'LogAlarm'], signal);
     } catch (error) {
-      // A region may not have alarms on log queries yet.
+      // The region may not support log alarms yet.
       const isUnknownType =
         error instanceof HumanError && awsErrorOf(error.cause).name.startsWith('Validation');
       if (!isUnknownType) throw error;
@@ -39,13 +39,13 @@ export class ClusterAlarms {
     range: TimeRange,
     signal?: AbortSignal,
   ): Promise<readonly AlarmTime[]> {
-    // An alarm on several metrics is there for each of them.
+    // An alarm on several metrics is listed once per metric.
     const distinct = [...new Map(alarms.map((one) => [one.name, one])).values()];
     const times: (readonly AlarmTime[])[] = [];
     const left = distinct.entries();
     const read = async (): Promise<void> => {
       for (const [index, alarm] of left) {
-        // What has not changed in the range was all the time as it is.
+        // No history is needed if the last change precedes the range.
         const isAsked = alarm.changed === undefined || alarm.changed >= range.from;
         const changes = isAsked ? await this.changes(alarm, range, signal) : [];
         times[index] = toldAlarmTimes(alarm, changes, range);

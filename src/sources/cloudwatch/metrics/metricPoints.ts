@@ -3,26 +3,27 @@ import type { ClusterMetrics, MetricSeries } from '../../clusterHealth/healthSou
 import { metricQueries, type MetricId } from './metricQueries';
 import { unreadNotes } from './unreadNotes';
 
-/** What the service has given of one metric so far. */
+/** The data received so far for one metric. */
 interface Points {
   readonly values: Map<number, number>;
-  /** As the last page that has the metric says; undefined where none has. */
+  /** From the last page that included the metric, if any. */
   status: MetricDataResult['StatusCode'];
-  /** What it says with that. */
+  /** Messages that came with the status. */
   messages: readonly string[];
 }
 
 /**
- * Collects the points of pages of answers into a series each, and what the service did not give. A metric without
- * a point has no series. Source of what the status of a result means: CloudWatch API Reference, MetricDataResult.
+ * Collects GetMetricData pages into one series per metric and tracks what is missing. A metric
+ * without points has no series. Source for status codes: CloudWatch API Reference,
+ * MetricDataResult.
  */
 export class MetricPoints {
   private readonly points: readonly Points[];
   private readonly messages = new Set<string>();
 
   /**
-   * @param ids no more than one call takes
-   * @param account whose metrics they are, where that is another one than that of the caller
+   * @param ids must fit in one request
+   * @param account the owning account, if not the caller's
    */
   constructor(
     private readonly ids: readonly MetricId[],
@@ -32,7 +33,7 @@ export class MetricPoints {
     this.points = ids.map(() => ({ values: new Map(), status: undefined, messages: [] }));
   }
 
-  /** The queries for what is not complete yet, and that another request may bring. */
+  /** Returns queries for the incomplete metrics that are worth requesting. */
   queries(): ReturnType<typeof metricQueries> {
     return metricQueries(this.ids, this.periodMs, this.account).filter((_, index) => {
       const status = this.points[index]?.status;
@@ -74,7 +75,7 @@ export class MetricPoints {
     });
   }
 
-  /** What has not come, and the sentences for it. */
+  /** Returns the incomplete metrics and messages that explain why. */
   unread(): Pick<ClusterMetrics, 'unread' | 'notes'> {
     const having = (wanted: (status: Points['status']) => boolean): readonly MetricId[] =>
       this.ids.filter((_, index) => wanted(this.points[index]?.status));

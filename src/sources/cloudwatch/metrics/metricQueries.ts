@@ -8,8 +8,8 @@ import {
 import type { TimeRange } from '../../timeRange';
 
 /**
- * The most that the service takes in a call. Source: CloudWatch API Reference, GetMetricData. A cluster
- * with all its 28 HSMs has 280 metrics.
+ * Limit per request. Source: CloudWatch API Reference, GetMetricData. A full cluster of 28 HSMs has
+ * 280 metrics.
  */
 export const mostQueries = 500;
 const mostPoints = 100_800;
@@ -17,7 +17,7 @@ const mostPoints = 100_800;
 const minute = 60_000;
 const day = 24 * 60 * minute;
 
-/** Periods to choose from, in ms, and how long CloudWatch keeps points that are as close together. */
+/** Candidate periods, and CloudWatch's retention at each resolution. */
 const periods: readonly { readonly ms: number; readonly keptMs: number }[] = [
   { ms: minute, keptMs: 15 * day },
   { ms: 5 * minute, keptMs: 63 * day },
@@ -25,10 +25,9 @@ const periods: readonly { readonly ms: number; readonly keptMs: number }[] = [
   ...[1, 2, 3, 6, 12, 24].map((hours) => ({ ms: hours * 60 * minute, keptMs: 455 * day })),
 ];
 
-/** More points than a chart is wide are nothing to see. */
+/** A chart is too narrow to show more. */
 const mostPointsOfSeries = 400;
 
-/** One metric to ask for. */
 export interface MetricId {
   readonly metric: MetricName;
   readonly hsm: string | undefined;
@@ -36,11 +35,10 @@ export interface MetricId {
 }
 
 /**
- * The metrics of a cluster among those that CloudWatch lists, a counter of its HSMs only. It lists what
- * had a point in the last two weeks; HSMs that are known from their log streams are asked for too, by the
- * same dimensions.
- *
- * @param hsms ids of HSMs that had a log stream; each takes ten more metrics
+ * Selects the cluster's metrics from a listing, counters per HSM only. CloudWatch lists only
+ * metrics with data in the last two weeks, so HSMs known from log streams are added with the same
+ * dimensions.
+ * @param hsms IDs of HSMs with a log stream; each adds ten metrics
  */
 export function metricIds(
   listed: readonly Metric[],
@@ -56,7 +54,7 @@ export function metricIds(
     const metric = metricByName(MetricName ?? '');
     if (metric === undefined || valueOf(Dimensions, 'ClusterId') !== cluster) continue;
     const hsm = valueOf(Dimensions, 'HsmId');
-    // The largest of several counters is no counter: from one HSM's to another's it jumps.
+    // The maximum of several counters is not a counter: it jumps between HSMs.
     if (metric.isCounter && hsm === undefined) continue;
     add(metric.name, hsm, Dimensions);
   }
@@ -78,9 +76,8 @@ function valueOf(dimensions: readonly Dimension[], name: string): string | undef
 }
 
 /**
- * The closest period that the range has in store and whose points fit one call.
- *
- * @param count of metrics in the call
+ * Returns the finest period that is still retained for the range and fits in one request.
+ * @param count metrics in the request
  * @param now Unix ms
  */
 export function periodFor({ from, to }: TimeRange, count: number, now: number): number {
@@ -94,7 +91,7 @@ export function periodFor({ from, to }: TimeRange, count: number, now: number): 
   return fits?.ms ?? day;
 }
 
-/** @param account whose metrics they are, where that is another one than that of the caller */
+/** @param account the owning account, if not the caller's */
 export function metricQueries(
   ids: readonly MetricId[],
   periodMs: number,

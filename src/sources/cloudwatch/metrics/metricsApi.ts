@@ -12,7 +12,7 @@ import type { AwsConnection } from '../../connections/connection';
 import { callOptions, type ClientOptions, clientSettings } from '../calls/clientSettings';
 import { type ServiceApi, serviceConnection } from '../calls/serviceConnection';
 
-/** The calls of CloudWatch that the health of a cluster takes. All of them only read. */
+/** The CloudWatch operations for cluster health. All are read-only. */
 export interface MetricsApi extends ServiceApi {
   listMetrics(request: ListMetricsInput, signal?: AbortSignal): Promise<ListMetricsOutput>;
   getMetricData(request: GetMetricDataInput, signal?: AbortSignal): Promise<GetMetricDataOutput>;
@@ -23,7 +23,7 @@ export interface MetricsApi extends ServiceApi {
   ): Promise<DescribeAlarmHistoryOutput>;
 }
 
-/** The calls by way of the AWS SDK, which is loaded on the first of them. */
+/** Loads the AWS SDK on first use. */
 export async function openMetricsApi(
   given: AwsConnection,
   options?: ClientOptions,

@@ -2,11 +2,11 @@ import type { CompositeAlarm, LogAlarm } from '@aws-sdk/client-cloudwatch';
 import type { ClusterAlarm } from '../../clusterHealth/healthSource';
 
 /*
- * Alarms that watch no metric: on a query of the cluster's log, and on what other alarms say.
- * Source: CloudWatch API Reference, LogAlarm and PutCompositeAlarm.
+ * Log alarms and composite alarms. Source: CloudWatch API Reference, LogAlarm and
+ * PutCompositeAlarm.
  */
 
-/** An alarm on a log query as it concerns the cluster of a log group; none for one that reads others. */
+/** Converts a log alarm. Returns nothing if it does not query the log group. */
 export function logAlarmOf(alarm: LogAlarm, logGroup: string): readonly ClusterAlarm[] {
   const { LogGroupIdentifiers = [], AggregationExpression } =
     alarm.ScheduledQueryConfiguration ?? {};
@@ -24,9 +24,8 @@ export function logAlarmOf(alarm: LogAlarm, logGroup: string): readonly ClusterA
 }
 
 /**
- * The composite alarms that concern a cluster: their rule names one of its alarms, or a composite alarm that does.
- *
- * @param known the other alarms of the cluster
+ * Returns the composite alarms that depend, directly or indirectly, on a cluster's alarms.
+ * @param known the cluster's other alarms
  */
 export function compositeAlarmsOf(
   alarms: readonly CompositeAlarm[],
@@ -52,7 +51,9 @@ export function compositeAlarmsOf(
   }));
 }
 
-/** Whether a rule has the name as a whole: `ALARM(name)`, `ALARM("name")`, or at the end of an ARN. */
+/**
+ * Whether a rule contains the exact name: `ALARM(name)`, `ALARM("name")`, or at the end of an ARN.
+ */
 function isNamed(rule: string, name: string): boolean {
   for (let at = rule.indexOf(name); at >= 0 && name !== ''; at = rule.indexOf(name, at + 1)) {
     if (/[\s(,":]/.test(rule.charAt(at - 1)) && /[\s),"]/.test(rule.charAt(at + name.length))) {

@@ -3,13 +3,12 @@ import { metrics } from '../../../audit/reference/metrics';
 import { printable } from '../../../audit/text/printable';
 import type { MetricId } from './metricQueries';
 
-/** More names than these are counted. */
+/** Further metrics are only counted. */
 const mostNamed = 3;
 
 /**
- * What CloudWatch did not give of the metrics that it was asked for, in sentences.
- *
- * @param messages of the service itself
+ * Explains which metrics CloudWatch did not return.
+ * @param messages the service's own messages
  */
 export function unreadNotes(
   forbidden: readonly MetricId[],
