@@ -48,7 +48,7 @@ export class HumanError extends Error {
 export function asHumanError(error: unknown): HumanError {
   if (error instanceof HumanError) return error;
   return new HumanError(
-    l10n.t('Something went wrong here that should not have. The log has the details.'),
+    l10n.t('Something went wrong unexpectedly. The log has the details.'),
     'showLog',
     { cause: error },
   );

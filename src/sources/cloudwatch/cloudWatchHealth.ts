@@ -174,7 +174,7 @@ export class CloudWatchHealth implements HealthSource {
     if (range !== undefined && range.to <= from) {
       throw new HumanError(
         l10n.t(
-          'The event history of CloudTrail goes back {0} days, and this time is before them. Open the files of a trail, where there is one.',
+          'CloudTrail event history goes back {0} days, and this range is older. If you have a trail, open its files.',
           trailDays,
         ),
       );

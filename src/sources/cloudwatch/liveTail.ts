@@ -26,7 +26,7 @@ export function refusedLiveTail(error: unknown): unknown {
   if (cause.code === 'ENOTFOUND') {
     return unavailable(
       l10n.t(
-        'The host for live tail cannot be found from here. In a VPC it takes an endpoint of its own: {0}.',
+        'The host for live tail cannot be found from here. In a VPC it needs its own endpoint: {0}.',
         'stream-logs',
       ),
       error.cause,

@@ -1,5 +1,4 @@
 import * as l10n from '@vscode/l10n';
-
 import { type AwsConnection, sampleConnectionName } from './connection';
 
 export interface CheckedConnections {
@@ -14,7 +13,7 @@ export function checkConnections(setting: unknown): CheckedConnections {
   if (!Array.isArray(setting)) {
     return {
       connections: [],
-      problems: [l10n.t('The setting of the connections is not a list. Make it a list.')],
+      problems: [l10n.t('The connections setting is not a list. Make it a list.')],
     };
   }
   const connections: AwsConnection[] = [];
@@ -46,11 +45,11 @@ function checkConnection(
   if (!isText(name)) return l10n.t('Connection {0} has no name. Give it one.', place);
   // The name is used in URIs.
   if (/[\p{Cc}/\\]/u.test(name)) {
-    return l10n.t('The name of connection {0} may not have a slash or a line end in it.', place);
+    return l10n.t('The name of connection {0} must not contain a slash or a line break.', place);
   }
   if (caseless(name) === sampleConnectionName) {
     return l10n.t(
-      'Connection {0} cannot be called "{1}", as the bundled sample is. Give it another name.',
+      'Connection {0} cannot be called "{1}": the bundled sample has that name. Give it another name.',
       place,
       name,
     );
@@ -63,7 +62,7 @@ function checkConnection(
   }
   if (!isRegion(region)) {
     return l10n.t(
-      'The region of connection "{0}" does not look like one. Write it as in eu-central-1.',
+      'The region of connection "{0}" is not valid. Use a name such as eu-central-1.',
       name,
     );
   }
@@ -72,13 +71,13 @@ function checkConnection(
   }
   if (endpoint !== undefined && !isEndpoint(endpoint)) {
     return l10n.t(
-      'The endpoint of connection "{0}" is not an address that begins with http:// or https:// and has no user name in it. Correct or remove it.',
+      'The endpoint of connection "{0}" must be an http:// or https:// URL without a user name. Correct or remove it.',
       name,
     );
   }
   if (logGroupPrefix !== undefined && !isLogGroupPrefix(logGroupPrefix)) {
     return l10n.t(
-      'The log group prefix of connection "{0}" cannot begin a log group\'s name. Write it as in /aws/cloudhsm/.',
+      'The log group prefix of connection "{0}" is not valid. Use a prefix such as /aws/cloudhsm/.',
       name,
     );
   }

@@ -4,7 +4,7 @@ import { HumanError } from '../humanError';
 export function diskFull(cause: unknown): HumanError {
   return new HumanError(
     l10n.t(
-      'The disk is full, so that the log cannot be kept. What has come so far stays. Make room, then fetch again: only the rest is asked for.',
+      'The disk is full. Events fetched so far are kept. Free up space, then fetch again to get the rest.',
     ),
     'retry',
     { cause },
@@ -15,7 +15,7 @@ export function diskFailed(cause: unknown): HumanError {
   const { code } = Object(cause) as { readonly code?: unknown };
   return new HumanError(
     l10n.t(
-      'What was fetched could not be written to disk ({0}). Check the disk, then fetch again.',
+      'Fetched events could not be written to disk ({0}). Check the disk, then fetch again.',
       typeof code === 'string' ? code : l10n.t('no reason given'),
     ),
     'retry',
@@ -27,7 +27,7 @@ export function diskFailed(cause: unknown): HumanError {
 export function givenUp(): HumanError {
   return new HumanError(
     l10n.t(
-      'Another window has given up a part of it to make room for other logs. Read it again, or raise the limit of what is kept.',
+      'Another window removed part of this log from the cache to make room. Reload it, or raise cloudhsm.storage.limit.',
     ),
     'retry',
   );

@@ -203,20 +203,20 @@ function notFinished(): HumanError {
 
 function stoppedElsewhere(): HumanError {
   return new HumanError(
-    l10n.t('The query was stopped at the service, by somebody or something else. Run it again.'),
+    l10n.t('The query was stopped at the service by another user or program. Run it again.'),
     'retry',
   );
 }
 
 function tooMany(rows: number): string {
   return l10n.t(
-    'These are {0} rows, and there may be more. Ask for a shorter time, or filter more out.',
+    'The query returned {0} rows, and there may be more. Choose a shorter time range or a narrower filter.',
     rows.toLocaleString('en-US'),
   );
 }
 
 function timedOut(): string {
   return l10n.t(
-    'CloudWatch Logs gave the query up after an hour. Ask for a shorter time, or filter more out.',
+    'The query timed out after an hour. Choose a shorter time range or a narrower filter.',
   );
 }

@@ -5,8 +5,8 @@ import { typedRange, type RangeMoments } from '../rangeChoice';
 import { mostLogGroups, mostRows, type InsightsQuery } from './insightsQuery';
 
 /**
- * A query as a document of its own: comment lines that say where and when it is asked, then the query. To
- * the service all of it is a query too, which the console takes as it is.
+ * A query document: header comments that give the connection, log groups and range, then the query.
+ * The whole document is a valid query and can be pasted into the console.
  *
  *     # Failed logins by user
  *     #
@@ -135,7 +135,7 @@ export function runnableQuery(
 }
 
 function connectionAdvice(): string {
-  return l10n.t('Say by which connection to ask, in a line above the query: # connection: NAME');
+  return l10n.t('Specify the connection in a line above the query: # connection: NAME');
 }
 
 function namesOf(value: string): readonly string[] {
@@ -147,12 +147,12 @@ function namesOf(value: string): readonly string[] {
 function logGroupMistake(names: readonly string[]): string | undefined {
   if (names.length === 0) {
     return l10n.t(
-      'Say which log groups to ask, in a line above the query: # log groups: /aws/cloudhsm/cluster-…',
+      'Specify the log groups in a line above the query: # log groups: /aws/cloudhsm/cluster-…',
     );
   }
   if (names.length > mostLogGroups) {
     return l10n.t(
-      'A query takes {0} log groups at most; these are {1}.',
+      'A query takes {0} log groups at most; this one has {1}.',
       mostLogGroups,
       names.length,
     );
@@ -161,14 +161,14 @@ function logGroupMistake(names: readonly string[]): string | undefined {
   const odd = names.find((name) => !/^[\w./#-]{1,512}$/.test(name));
   if (odd === undefined) return undefined;
   return l10n.t(
-    '“{0}” is no name of a log group: it has letters, digits and . - _ / # only. A comma parts one name from the next.',
+    '“{0}” is not a valid log group name. Use only letters, digits and . - _ / #, and separate names with commas.',
     printable(odd, 60),
   );
 }
 
 function rangeAdvice(): string {
   return l10n.t(
-    'Say which time to ask for, in a line above the query: # range: 7d (the last week), or # range: 2026-03-12 03:00 to 04:00 (UTC).',
+    'Specify the time range in a line above the query: # range: 7d (the last week), or # range: 2026-03-12 03:00 to 04:00 (UTC).',
   );
 }
 

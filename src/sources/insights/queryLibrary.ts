@@ -53,7 +53,9 @@ export function queryLibrary(): readonly LibraryQuery[] {
     {
       id: 'quorum',
       title: l10n.t('Quorum'),
-      description: l10n.t('Quorum tokens and approvals, and changes of how many must approve.'),
+      description: l10n.t(
+        'Quorum tokens and approvals, and changes to the number of required approvers.',
+      ),
       text: query(
         `filter ${opcodeIn('quorum')}`,
         newestFirst,
@@ -73,12 +75,12 @@ export function queryLibrary(): readonly LibraryQuery[] {
     {
       id: 'key-history',
       title: l10n.t('Key history'),
-      description: l10n.t('Every command on keys: made, copied, shared, exported, deleted.'),
+      description: l10n.t('Every command on keys: created, copied, shared, exported, deleted.'),
       needsAllTime: true,
       text: query(
         [
           'filter ispresent(privateKey) or ispresent(publicKey) or ispresent(key)',
-          `# ${l10n.t('For one key only, put its handle into the next line and take the # away.')}`,
+          `# ${l10n.t('For one key only, enter its handle in the next line and remove the #.')}`,
           '# | filter privateKey = "262177" or publicKey = "262177" or key = "262177"',
         ].join('\n'),
         newestFirst,

@@ -19,7 +19,7 @@ export class RangeQuery {
     this.commands = queryCommands(text);
     if (this.commands.length === 0) {
       throw new HumanError(
-        l10n.t('The query is empty. Write a command into it, such as: fields @timestamp, @message'),
+        l10n.t('The query is empty. Enter a command, such as: fields @timestamp, @message'),
       );
     }
   }

@@ -35,7 +35,7 @@ export function resultText(result: QueryResult, locale: string): ResultText {
   if (shown.length < rows.length) {
     notes.push(
       l10n.t(
-        '{0} more rows do not fit into one tab. Export the result to have them all.',
+        '{0} more rows do not fit into one tab. Export the result to get all rows.',
         (rows.length - shown.length).toLocaleString(locale),
       ),
     );
@@ -73,7 +73,7 @@ function* notesOf({ title, query, table }: QueryResult, locale: string): Generat
       );
   yield scannedWords(statistics);
   if (rows.length === 0 && unread.length === 0) {
-    yield l10n.t('Nothing matches. Ask for a longer time, or for less, and run the query again.');
+    yield l10n.t('Nothing matches. Widen the time range or the filter and run the query again.');
   }
   for (const { range, reason } of unread.slice(0, mostNamed)) {
     yield l10n.t('Not read whole: {0}. {1}', rangeWords(range), reason);

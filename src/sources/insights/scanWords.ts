@@ -13,14 +13,14 @@ export function costWords(bytes: number): string {
 /** Formats the estimated scan size and cost. */
 export function estimateWords(bytes: number | undefined): string {
   return bytes === undefined
-    ? l10n.t('not known how much it scans')
+    ? l10n.t('scan size unknown')
     : l10n.t('scans at most about {0}, {1}', sizeWords(bytes), costWords(bytes));
 }
 
 /** Reports the actual scan size and cost. */
 export function scannedWords(statistics: QueryStatistics | undefined): string {
   if (statistics === undefined) {
-    return l10n.t('What the query scanned and costs is not known: the service does not say.');
+    return l10n.t('Scan size and cost are unknown: the service did not report them.');
   }
   const { bytesScanned } = statistics;
   const size = sizeWords(bytesScanned);
@@ -30,7 +30,7 @@ export function scannedWords(statistics: QueryStatistics | undefined): string {
 /** Names the region and date of the price. */
 export function priceWords(): string {
   return l10n.t(
-    'at the price of {0} in {1}; that of your region may differ',
+    'at the price of {0} in {1}; your region may differ',
     queryPrice.region,
     queryPrice.date,
   );

@@ -62,9 +62,9 @@ export async function checkLogs(
 export function verdict(steps: readonly CheckStep[]): string {
   const has = (wanted: CheckStep['outcome']): boolean =>
     steps.some(({ outcome }) => outcome === wanted);
-  if (has('failed')) return l10n.t('The first step that failed is where to begin.');
+  if (has('failed')) return l10n.t('Start with the first step that failed.');
   return has('unknown')
-    ? l10n.t('Nothing failed; of some steps it is not known.')
+    ? l10n.t('Nothing failed, but some steps could not be checked.')
     : l10n.t('Nothing is wrong: logs are written and can be read.');
 }
 

@@ -19,7 +19,11 @@ export function retentionStep(
   const title = l10n.t('Events are kept');
   if ('error' in group) return untaken(title, group.error);
   if (hasGroup !== true) {
-    return { title, outcome: 'unknown', finding: l10n.t('Without the log group it is not known.') };
+    return {
+      title,
+      outcome: 'unknown',
+      finding: l10n.t('Cannot be checked without the log group.'),
+    };
   }
   const days = group.value?.retentionDays;
   if (days === undefined) {
@@ -29,7 +33,7 @@ export function retentionStep(
     title,
     outcome: 'passed',
     finding: l10n.t('Events expire after {0} days: older ones are gone.', days),
-    remedy: l10n.t('Audit logs are often to be kept for years. This keeps new ones for ever:'),
+    remedy: l10n.t('Audit logs often must be kept for years. To keep new events indefinitely:'),
     command: aws('logs', 'delete-retention-policy', '--log-group-name', logGroup),
   };
 }
@@ -60,9 +64,9 @@ export function newestStep(
     return {
       title,
       outcome: 'failed',
-      finding: l10n.t('No log stream of an HSM of the cluster has an event.'),
+      finding: l10n.t('No HSM in the cluster has logged an event.'),
       remedy: l10n.t(
-        'Only management commands are logged. Log in to an HSM with cloudhsm-cli: a minute later that login is an event.',
+        'Only management commands are logged. Log in to an HSM with cloudhsm-cli: the login appears in the log about a minute later.',
       ),
     };
   }
@@ -78,7 +82,7 @@ export function newestStep(
       remedy: l10n.t('Keep events longer. Those that have expired cannot be brought back.'),
     };
   }
-  const finding = l10n.t('The newest event is of {0} UTC, {1}.', time, ago(days));
+  const finding = l10n.t('The newest event is from {0} UTC, {1}.', time, ago(days));
   const quiet = living.filter(
     ({ lastEventTime }) => now - (lastEventTime ?? -Infinity) > (quietDays + 1) * dayMs,
   );
@@ -96,7 +100,7 @@ export function newestStep(
       quiet.map(({ name }) => name).join(', '),
     )}`,
     remedy: l10n.t(
-      'Log in to it with cloudhsm-cli: a minute later that login is an event. If somebody has logged in since its newest event, that login is missing; ask AWS Support.',
+      'Log in to it with cloudhsm-cli: the login appears in the log about a minute later. If somebody has logged in since its newest event, that login is missing; ask AWS Support.',
     ),
   };
 }
@@ -139,7 +143,7 @@ export function searchStep(searched: Attempt<void> | undefined): CheckStep {
     title,
     outcome: 'passed',
     finding: l10n.t(
-      'A search was answered. Live tail and queries need more, which was not tried: {0}.',
+      'A search succeeded. Live tail and queries need these permissions, which were not tested: {0}.',
       untriedActions.join(', '),
     ),
   };
@@ -149,7 +153,7 @@ function untried(title: string): CheckStep {
   return {
     title,
     outcome: 'unknown',
-    finding: l10n.t('Without a log stream it cannot be tried.'),
+    finding: l10n.t('Cannot be checked without a log stream.'),
   };
 }
 

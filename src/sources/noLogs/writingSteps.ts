@@ -57,7 +57,7 @@ export function clusterStep(
       command: aws('cloudhsmv2', 'describe-clusters'),
     };
   }
-  const state = found.state ?? l10n.t('in a state that is not said');
+  const state = found.state ?? l10n.t('in an unknown state');
   if (found.state === 'DELETED' || found.state === 'DELETE_IN_PROGRESS') {
     return {
       title,
@@ -79,7 +79,7 @@ export function clusterStep(
     return {
       title,
       outcome: 'failed',
-      finding: l10n.t('Cluster {0} is {1}: it has no users yet that could do anything.', id, state),
+      finding: l10n.t('Cluster {0} is {1}: it has no users yet.', id, state),
       remedy: l10n.t('Initialize and activate the cluster.'),
     };
   }
@@ -118,7 +118,7 @@ export function groupStep(
     outcome: 'failed',
     finding: l10n.t('There is no log group {0} in {1}.', logGroup, place),
     remedy: l10n.t(
-      'CloudHSM makes it with the first audit event of the cluster. Check the region, then the service-linked role below; a cluster that is minutes old may have to wait.',
+      'CloudHSM creates it with the first audit event of the cluster. Check the region, then the service-linked role below; a cluster that is minutes old may have to wait.',
     ),
     command: aws('logs', 'describe-log-groups', '--log-group-name-prefix', logGroup),
   };
@@ -138,7 +138,7 @@ export function roleStep(
     return {
       ...taken,
       ...(hasGroup === true && { finding: `${taken.finding} ${made}` }),
-      remedy: l10n.t('Look for the role, or let somebody do so who may.'),
+      remedy: l10n.t('Check that the role exists, or ask an administrator to check.'),
       command: aws('iam', 'get-role', '--role-name', serviceRoleName),
     };
   }
@@ -149,7 +149,7 @@ export function roleStep(
     title,
     outcome: 'failed',
     finding: l10n.t(
-      'The account has no role {0}: without it CloudHSM writes no logs. Clusters from before 20 January 2018 do not have it by themselves.',
+      'The account has no role {0}: without it CloudHSM writes no logs. Clusters from before 20 January 2018 did not get it automatically.',
       serviceRoleName,
     ),
     remedy: l10n.t('Create the role. It needs the permission iam:CreateServiceLinkedRole.'),
@@ -178,7 +178,10 @@ export function streamStep(
     return {
       title,
       outcome: 'unknown',
-      finding: l10n.t('There are streams of {0} HSMs; which HSMs there are is not known.', count),
+      finding: l10n.t(
+        'There are streams for {0} HSMs, but the list of HSMs is not available.',
+        count,
+      ),
     };
   }
   if (facts.value.hsms.length === 0) {

@@ -219,7 +219,7 @@ function tooMuch(total: number, limit: number): HumanError {
   const megabytes = Math.ceil(total / 1e6);
   return new HumanError(
     l10n.t(
-      'The logs in use take {0} MB on disk, and the setting {1} allows {2} MB. What has come stays. Set it to {3}, say, or close other logs, and fetch again: only the rest is asked for.',
+      'The logs in use take {0} MB on disk, and the setting {1} allows {2} MB. Events fetched so far are kept. Raise it (to {3}, for example) or close other logs, then fetch again to get the rest.',
       megabytes,
       'cloudhsm.storage.limit',
       Math.round(limit / 1e6),

@@ -28,12 +28,12 @@ export class Attention {
     if (this.isLookedAt()) this.seenAt = now;
     if (!this.isAsked) {
       return l10n.t(
-        'This tail came back with its window, and asks every two seconds. Resume it to have it live. {0}',
+        'This tail was restored with its window and polls every two seconds. Resume it to go live. {0}',
         liveCost(),
       );
     }
     if (now - this.seenAt < patience) return undefined;
-    return l10n.t('The tail is live again once somebody looks at it. {0}', liveCost());
+    return l10n.t('The tail goes live again when you view it. {0}', liveCost());
   }
 }
 
@@ -49,7 +49,7 @@ export function liveForOneSession(clock: Clock): () => string | undefined {
   return () =>
     clock.now() < end
       ? undefined
-      : l10n.t('After three hours a tail is live no more. {0}', liveCost());
+      : l10n.t('Live tail switches to polling after three hours. {0}', liveCost());
 }
 
 /** Source: Amazon CloudWatch pricing, Logs. */

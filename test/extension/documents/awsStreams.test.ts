@@ -115,7 +115,7 @@ describe('a stream of CloudWatch Logs', () => {
     ['accessDenied', /do not allow logs:GetLogEvents on \/aws\/cloudhsm\/cluster-\w+\. Ask for/],
     ['expiredToken', /The AWS credentials of the environment have expired\. Put new ones into/],
     ['unrecognizedClient', /AWS does not accept the access key of connection "local"/],
-    ['serviceUnavailable', /has a failure of its own\. Try again in a minute/],
+    ['serviceUnavailable', /reported an internal error\. Try again in a minute/],
   ] as const) {
     it(`that cannot be read (${fault}) is an error whose text is the sentence`, async () => {
       endpoint.faults.add({ kind: fault });

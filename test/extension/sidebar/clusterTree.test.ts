@@ -249,7 +249,7 @@ describe('the tree of clusters', () => {
     const error = new TypeError("Cannot read properties of undefined (reading 'x')");
     source.failure = error;
     const [message] = await rows(await row('prod'));
-    assert.match(message!.label, /^Something went wrong here .* The log has the details\.$/);
+    assert.match(message!.label, /^Something went wrong unexpectedly\. The log has the details\.$/);
     assert.equal(message!.item.contextValue, 'error.showLog');
     assert.deepEqual(reported, [error]);
   });
@@ -294,8 +294,8 @@ describe('the tree of clusters', () => {
       ],
       ['unrecognizedClient', /^AWS does not accept the access key/, 'error.editConnection'],
       ['throttling', /sends too many .* Wait a minute, then try again\.$/, 'error.retry'],
-      ['internalFailure', /failure of its own\. Try again in a minute/, 'error.retry'],
-      ['serviceUnavailable', /failure of its own\. Try again in a minute/, 'error.retry'],
+      ['internalFailure', /internal error\. Try again in a minute/, 'error.retry'],
+      ['serviceUnavailable', /internal error\. Try again in a minute/, 'error.retry'],
       ['dropBeforeAnswer', /then try again\.$/, 'error.retry'],
     ] as const) {
       it(`says in a sentence what is wrong and what to do: ${kind}`, async () => {
@@ -316,7 +316,10 @@ describe('the tree of clusters', () => {
     it('says where nothing answers', async () => {
       const port = await freePort();
       const { label, contextValue } = await failureOf(at(`http://127.0.0.1:${port}`));
-      assert.match(label, new RegExp(`^Nothing answers at 127\\.0\\.0\\.1:${port}\\. Start what`));
+      assert.match(
+        label,
+        new RegExp(`^Nothing answers at 127\\.0\\.0\\.1:${port}\\. Start the server`),
+      );
       assert.equal(contextValue, 'error.editConnection');
     });
 

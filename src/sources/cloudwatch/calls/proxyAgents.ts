@@ -47,7 +47,7 @@ function proxyAgent(scheme: 'http' | 'https', proxy: string): http.Agent {
   if (!URL.canParse(proxy) || !/^https?:$/.test(new URL(proxy).protocol)) {
     throw new HumanError(
       l10n.t(
-        'The proxy that is set is not an address that begins with http:// or https://. Correct HTTPS_PROXY, or http.proxy in the settings of VS Code.',
+        'The proxy address must begin with http:// or https://. Correct HTTPS_PROXY, or the VS Code setting http.proxy.',
       ),
       'retry',
     );

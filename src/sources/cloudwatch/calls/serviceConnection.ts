@@ -52,7 +52,7 @@ export async function serviceConnection(
     if (section === undefined) {
       throw new HumanError(
         l10n.t(
-          'Profile "{0}" names the services section "{1}", which the AWS configuration file does not have. Add [services {1}], or take the name out of the profile.',
+          'Profile "{0}" names the services section "{1}", which the AWS configuration file does not have. Add [services {1}], or remove the name from the profile.',
           settings.name,
           services,
         ),
@@ -85,7 +85,7 @@ function withEndpoint(
   if (isEndpoint(endpoint)) return { ...connection, endpoint, endpointSetBy };
   throw new HumanError(
     l10n.t(
-      'What {0} says is not an address that begins with http:// or https:// and has no user name in it. Correct or remove it.',
+      'The value of {0} must be an http:// or https:// URL without a user name. Correct or remove it.',
       endpointSetBy,
     ),
     'retry',

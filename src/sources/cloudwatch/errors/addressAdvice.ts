@@ -1,5 +1,4 @@
 import * as l10n from '@vscode/l10n';
-
 import { settingWords } from '../../connections/settingWords';
 import type { Remedy } from '../../humanError';
 import { servicePrefix, serviceTitle } from '../calls/awsServices';
@@ -15,7 +14,7 @@ export function refused(error: AwsError, connection: ServiceConnection, service:
   if (connection.endpoint === undefined || !address.endsWith(`:${portOf(connection.endpoint)}`)) {
     return {
       message: l10n.t(
-        'The way to {0} is closed: {1} refuses the connection. Check the proxy and the firewall, then try again.',
+        'Cannot reach {0}: {1} refuses the connection. Check the proxy and the firewall, then try again.',
         service,
         address,
       ),
@@ -24,7 +23,7 @@ export function refused(error: AwsError, connection: ServiceConnection, service:
   }
   return {
     message: l10n.t(
-      'Nothing answers at {0}. Start what should answer there, or correct {1}.',
+      'Nothing answers at {0}. Start the server, or correct {1}.',
       address,
       endpointWords(connection),
     ),
@@ -51,7 +50,7 @@ export function isMissingAddress({ code }: AwsError, { operation, connection }: 
 export function noService({ operation, connection }: AwsCall): Advice {
   return {
     message: l10n.t(
-      '{0} has no address in region {1}: the service may not be there. Check {2}, then the network.',
+      '{0} has no address in region {1}: the service may not be available there. Check {2}, then the network.',
       serviceTitle(operation),
       connection.region,
       settingWords(connection, 'region'),

@@ -1,5 +1,4 @@
 import * as l10n from '@vscode/l10n';
-
 import { printable } from '../../../audit/text/printable';
 import { settingWords } from '../../connections/settingWords';
 import { type ErrorNature, HumanError } from '../../humanError';
@@ -166,7 +165,7 @@ function advice(
     case 'untrustedCertificate':
       return {
         message: l10n.t(
-          'The TLS certificate of {0} is not trusted ({1}). If a proxy of your company signs it, set NODE_EXTRA_CA_CERTS to the file of its root certificate, as AWS_CA_BUNDLE is for the AWS CLI, and start again.',
+          'The TLS certificate of {0} is not trusted ({1}). If your company proxy signs it, set NODE_EXTRA_CA_CERTS to its root certificate file (like AWS_CA_BUNDLE for the AWS CLI) and restart.',
           service,
           error.code ?? '',
         ),
@@ -175,7 +174,7 @@ function advice(
     case 'noTls':
       return {
         message: l10n.t(
-          '{0} does not speak TLS. If it is a local endpoint, let its address begin with http:// in {1}.',
+          '{0} does not speak TLS. If it is a local endpoint, use http:// in {1}.',
           service,
           endpointWords(connection),
         ),
@@ -184,7 +183,7 @@ function advice(
     case 'throttled':
       return {
         message: l10n.t(
-          '{0} turns requests away because this account sends too many in region {1}. Wait a minute, then try again.',
+          '{0} is throttling requests because this account sends too many in region {1}. Wait a minute, then try again.',
           title,
           connection.region,
         ),
@@ -214,7 +213,7 @@ function advice(
     case 'placeExpired':
       return {
         message: l10n.t(
-          'CloudWatch Logs keeps a place in a log for 24 hours, and this one is older. Open the log again.',
+          'CloudWatch Logs page tokens last 24 hours, and this one has expired. Open the log again.',
         ),
         remedy: 'retry',
       };
@@ -227,7 +226,7 @@ function advice(
     case 'proxyLogin':
       return {
         message: l10n.t(
-          'The proxy on the way to {0} asks for a user name and a password (HTTP status 407). Write them into the address in {1}: http://NAME:PASSWORD@HOST:PORT',
+          'The proxy for {0} asks for a user name and a password (HTTP status 407). Add them to the address in {1}: http://NAME:PASSWORD@HOST:PORT',
           service,
           connection.byOptions === true
             ? 'HTTPS_PROXY'
@@ -238,7 +237,7 @@ function advice(
     case 'notCloudWatch':
       return {
         message: l10n.t(
-          'What answers in place of {0} is not {1} (HTTP status {2}). Check the proxy, the sign-in page of the network and {3}.',
+          'The server answering for {0} is not {1} (HTTP status {2}). Check the proxy, the sign-in page of the network and {3}.',
           service,
           title,
           error.status ?? '',
@@ -250,7 +249,7 @@ function advice(
       if (error.name === 'InvalidParameterException' && call.operation === 'FilterLogEvents') {
         return {
           message: l10n.t(
-            'CloudWatch Logs does not take this filter pattern. Put a term of other characters than letters, digits and _ into double quotes: "HSM Error".',
+            'CloudWatch Logs rejected this filter pattern. Put terms with characters other than letters, digits and _ in double quotes: "HSM Error".',
           ),
           remedy: 'retry',
         };
@@ -259,7 +258,7 @@ function advice(
         message:
           connection.byOptions === true
             ? l10n.t(
-                'Reading from {0} failed ({1}). The AWS CLI may say more of the same call.',
+                'Reading from {0} failed ({1}). Try the same call with the AWS CLI for details.',
                 service,
                 plainName(error),
               )
@@ -285,7 +284,7 @@ function accessDenied(error: AwsError, { operation, connection, logGroup }: AwsC
   return {
     message: denied
       ? l10n.t(
-          'A policy denies {0} on {1}. Ask who keeps the policies of the account, or change {2}.',
+          'A policy denies {0} on {1}. Ask the account administrator, or change {2}.',
           action,
           place,
           settingWords(connection, 'profile'),

@@ -1,5 +1,4 @@
 import * as l10n from '@vscode/l10n';
-
 import { unprintable } from '../../../audit/text/printable';
 import type { AwsConnection } from '../../connections/connection';
 import { settingWords } from '../../connections/settingWords';
@@ -43,7 +42,7 @@ export function missingCredentials(
     case 'sso':
       return {
         message: l10n.t(
-          'Profile "{0}" does not say all that IAM Identity Center needs. Complete it with: aws configure sso --profile {1}',
+          'Profile "{0}" is missing IAM Identity Center settings. Complete it with: aws configure sso --profile {1}',
           named,
           argument(named),
         ),
@@ -52,7 +51,7 @@ export function missingCredentials(
     case 'process':
       return {
         message: l10n.t(
-          'The credential process of profile "{0}" gave no credentials. Run it in a terminal to see why, then try again.',
+          'The credential process of profile "{0}" returned no credentials. Run it in a terminal to see why, then try again.',
           named,
         ),
         remedy: 'retry',
@@ -60,21 +59,21 @@ export function missingCredentials(
     case 'webIdentity':
       return {
         message: l10n.t(
-          'The web identity gives no credentials. Check the file that AWS_WEB_IDENTITY_TOKEN_FILE or web_identity_token_file names, then try again.',
+          'The web identity provides no credentials. Check the file that AWS_WEB_IDENTITY_TOKEN_FILE or web_identity_token_file names, then try again.',
         ),
         remedy: 'retry',
       };
     case 'container':
       return {
         message: l10n.t(
-          'The container gives no credentials. Check that its task or pod has a role, then try again.',
+          'The container provides no credentials. Check that its task or pod has a role, then try again.',
         ),
         remedy: 'retry',
       };
     case 'instance':
       return {
         message: l10n.t(
-          'The instance gives no credentials. Check that it has a role and that its metadata service is on, then try again.',
+          'The instance provides no credentials. Check that it has a role and that its metadata service is on, then try again.',
         ),
         remedy: 'retry',
       };
@@ -85,7 +84,7 @@ export function missingCredentials(
   if (profile?.named) {
     return {
       message: l10n.t(
-        'Profile "{0}" gives no credentials. Complete it with: aws configure --profile {1}',
+        'Profile "{0}" provides no credentials. Complete it with: aws configure --profile {1}',
         named,
         argument(named),
       ),
@@ -196,7 +195,7 @@ export function mfaNeeded(connection: AwsConnection, profile: ProfileInUse | und
 export function mfaRefused(connection: AwsConnection, profile: ProfileInUse | undefined): Advice {
   return {
     message: l10n.t(
-      'AWS does not take the MFA code of profile "{0}". A code is good once: wait for the next one, then try again.',
+      'AWS rejected the MFA code of profile "{0}". A code works only once: wait for the next one, then try again.',
       profileName(connection, profile),
     ),
     remedy: 'retry',
@@ -206,7 +205,7 @@ export function mfaRefused(connection: AwsConnection, profile: ProfileInUse | un
 export function roleRefused(connection: AwsConnection, profile: ProfileInUse | undefined): Advice {
   return {
     message: l10n.t(
-      'You are signed in, but AWS does not give you the role of profile "{0}". Ask for the role, or change {1}.',
+      'You are signed in, but you have no access to the role of profile "{0}". Ask for the role, or change {1}.',
       profileName(connection, profile),
       settingWords(connection, 'profile'),
     ),

@@ -1,5 +1,4 @@
 import * as l10n from '@vscode/l10n';
-
 import type { AwsOperation } from '../calls/awsServices';
 import { endpointRemedy, endpointWords, serviceName } from './addressAdvice';
 import type { AwsCall } from './awsCall';
@@ -9,11 +8,11 @@ import type { Advice } from './credentialsAdvice';
 /** The service reported an internal error. */
 export function serviceFailure(call: AwsCall): Advice {
   const sentence = l10n.t(
-    '{0} has a failure of its own. Try again in a minute; until then this is missing: {1}.',
+    '{0} reported an internal error. Try again in a minute. Not available: {1}.',
     serviceName(call),
     dataOf(call.operation),
   );
-  const dashboard = l10n.t('The AWS Health Dashboard tells whether a region is affected.');
+  const dashboard = l10n.t('The AWS Health Dashboard shows whether a region is affected.');
   const isAws = call.connection.endpoint === undefined;
   return { message: isAws ? `${sentence} ${dashboard}` : sentence, remedy: 'retry' };
 }
@@ -22,7 +21,7 @@ export function serviceFailure(call: AwsCall): Advice {
 export function unknownCall(call: AwsCall): Advice {
   return {
     message: l10n.t(
-      '{0} does not carry out the call {1}, so that this is missing: {2}. For an endpoint that does, change {3}.',
+      '{0} does not support {1}. Not available: {2}. To use another endpoint, change {3}.',
       serviceName(call),
       call.operation,
       dataOf(call.operation),
@@ -36,7 +35,7 @@ export function unknownCall(call: AwsCall): Advice {
 export function gatewayFailure(call: AwsCall, { status }: AwsError): Advice {
   return {
     message: l10n.t(
-      'Something on the way to {0} says that it is not to be had (HTTP status {1}). Try again in a minute; if that stays so, check the proxy, and whether it finds that address.',
+      'A proxy or gateway could not reach {0} (HTTP status {1}). Try again in a minute. If it still fails, check the proxy and its access to that address.',
       serviceName(call),
       status ?? '',
     ),
@@ -57,7 +56,7 @@ function dataOf(operation: AwsOperation): string {
     case 'StartLiveTail':
       return l10n.t('the live tail');
     case 'FilterLogEvents':
-      return l10n.t('what the search finds');
+      return l10n.t('search results');
     case 'StartQuery':
     case 'GetQueryResults':
     case 'StopQuery':
@@ -70,7 +69,7 @@ function dataOf(operation: AwsOperation): string {
     case 'DescribeAlarmHistory':
       return l10n.t('the history of alarms');
     case 'LookupEvents':
-      return l10n.t('the events of CloudTrail');
+      return l10n.t('CloudTrail events');
     case 'DescribeClusters':
       return l10n.t('the state of clusters and their HSMs');
     case 'GetRole':

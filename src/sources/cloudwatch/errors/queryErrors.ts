@@ -22,14 +22,14 @@ export function queryError(error: unknown, text: string): unknown {
   if (name !== 'MalformedQueryException') return error;
   if (/creation time|retention settings/.test(message)) {
     return new OutsideLogs(
-      l10n.t('The log groups keep no events of this time. Ask for a later one.'),
+      l10n.t('The log groups retain no events from this time. Choose a later range.'),
       undefined,
       { cause: error.cause },
     );
   }
   // The query as sent differs from the user's document, so its position would mislead.
   const words = message.replace(placeWords, '');
-  const reason = printable(words || l10n.t('it does not say why'), longestReason);
+  const reason = printable(words || l10n.t('no reason given'), longestReason);
   return new QueryMistake(
     l10n.t('CloudWatch Logs does not understand the query: {0}', reason),
     placeOf(error.cause) ?? placeInWords(message, text),
@@ -54,7 +54,7 @@ export function mayBeOfClass(error: unknown): error is HumanError {
 export function onlyQueried(logGroup: string, className: string, cause?: unknown): HumanError {
   return new HumanError(
     l10n.t(
-      'Log group {0} is of the class {1}, of which only Logs Insights reads events. Query it instead.',
+      'Log group {0} has the class {1}, which only Logs Insights can read. Query it instead.',
       logGroup,
       className,
     ),
@@ -81,7 +81,7 @@ export function goneError(error: unknown, message: string): unknown {
 function tooManyQueries({ cause }: HumanError): HumanError {
   return new HumanError(
     l10n.t(
-      'This account runs as many Logs Insights queries as it may, dashboards included. Wait until some are done, then try again.',
+      'This account has reached its limit of concurrent Logs Insights queries, dashboards included. Wait until some are done, then try again.',
     ),
     'retry',
     { cause, nature: 'passing' },

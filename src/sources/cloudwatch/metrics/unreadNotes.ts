@@ -27,13 +27,13 @@ export function unreadNotes(
   if (partial.length > 0) {
     notes.push(
       l10n.t(
-        'CloudWatch gave only a part of the points of {0}, also when it was asked again. Refresh in a minute.',
+        'CloudWatch returned incomplete data for {0}, even after a retry. Refresh in a minute.',
         named(partial),
       ),
     );
   }
   for (const message of messages) {
-    notes.push(l10n.t('CloudWatch says of the metrics: {0}', printable(message)));
+    notes.push(l10n.t('Message from CloudWatch metrics: {0}', printable(message)));
   }
   return notes;
 }

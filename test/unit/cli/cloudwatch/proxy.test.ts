@@ -71,7 +71,7 @@ describe('the CloudWatch commands behind a proxy', function () {
     assert.deepEqual(proxy.asked, ['CONNECT logs.eu-central-1.amazonaws.com:443']);
     assert.match(
       complaints,
-      /What answers in place of CloudWatch Logs .* \(HTTP status 403\)\. Check the proxy/,
+      /The server answering for CloudWatch Logs .* \(HTTP status 403\)\. Check the proxy/,
     );
   });
 
@@ -116,7 +116,7 @@ describe('the CloudWatch commands behind a proxy', function () {
     files.setEnvironment({ HTTP_PROXY: 'socks5://127.0.0.1:1080' });
     const { code, complaints } = await run('clusters', ...far);
     assert.equal(code, 1);
-    assert.match(complaints, /The proxy that is set is not an address .* Correct HTTPS_PROXY/);
+    assert.match(complaints, /The proxy address must begin with .* Correct HTTPS_PROXY/);
   });
 
   it('end when they are interrupted, though it never answers', async () => {

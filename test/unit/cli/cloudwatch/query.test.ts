@@ -86,7 +86,7 @@ describe('the command that asks Logs Insights', function () {
     assert.equal(end, '');
     assert.match(
       complaints,
-      /^cloudhsm-logs: Time: .*\ncloudhsm-logs: 2 rows from 4 events\. Scanned 1\.\d KB: less than \$0\.01 \(at the price of us-east-1 in [\d-]+; that of your region may differ\)\.\n$/,
+      /^cloudhsm-logs: Time: .*\ncloudhsm-logs: 2 rows from 4 events\. Scanned 1\.\d KB: less than \$0\.01 \(at the price of us-east-1 in [\d-]+; your region may differ\)\.\n$/,
     );
   });
 
@@ -94,10 +94,7 @@ describe('the command that asks Logs Insights', function () {
     await serve({ insights: { hasStatistics: false } });
     const { code, complaints } = await query([...groups, '--query', 'failed-logins', ...range]);
     assert.equal(code, 0);
-    assert.match(
-      complaints,
-      /^cloudhsm-logs: 2 rows\. What the query scanned and costs is not known/m,
-    );
+    assert.match(complaints, /^cloudhsm-logs: 2 rows\. Scan size and cost are unknown/m);
   });
 
   it('prints JSON lines and CSV, with nothing in them that a terminal or a spreadsheet obeys', async () => {
@@ -196,7 +193,7 @@ describe('the command that asks Logs Insights', function () {
     assert.equal(code, 1);
     assert.match(
       complaints,
-      /Not read whole: 2026-03-12T00:00:00\.000Z to 2026-03-13T00:00:00\.000Z\. CloudWatch Logs gave the query up/,
+      /Not read whole: 2026-03-12T00:00:00\.000Z to 2026-03-13T00:00:00\.000Z\. The query timed out/,
     );
   });
 

@@ -129,7 +129,7 @@ describe('the command that searches', function () {
     endpoint.faults.add({ kind: 'serviceUnavailable' }, { next: tries });
     const { code, complaints } = await search('--failed', ...range);
     assert.equal(code, 0);
-    assert.match(complaints, /^cloudhsm-logs: Still trying: .* has a failure of its own\./m);
+    assert.match(complaints, /^cloudhsm-logs: Still trying: .* reported an internal error\./m);
   });
 
   it('says which time it looked through where it found nothing', async () => {

@@ -141,7 +141,7 @@ describe('the health of a cluster by way of CloudWatch', function () {
     const pages = served.source().trail({ range: { from: 0, to: sampleNow - 91 * 24 * hour } });
     await assert.rejects(
       pages[Symbol.asyncIterator]().next(),
-      /goes back 90 days, and this time is before them/,
+      /goes back 90 days, and this range is older/,
     );
     assert.equal(served.endpoint.requests.length, 0);
   });
@@ -210,7 +210,7 @@ describe('the health of a cluster by way of CloudWatch', function () {
       served.endpoint.faults.add({ kind: 'throttling' }, { operation, next: 1 });
       await ask();
       served.endpoint.faults.add({ kind: 'throttling' }, { operation });
-      await assert.rejects(ask(), /turns requests away because this account sends too many/);
+      await assert.rejects(ask(), /is throttling requests because this account sends too many/);
     });
   }
 

@@ -168,7 +168,7 @@ describe('Logs Insights of a CloudWatch source', function () {
     await begin({ insights: { concurrent: 0 } }, false);
     await assert.rejects(run(), (error) => {
       assert.ok(error instanceof HumanError);
-      assert.match(error.message, /runs as many Logs Insights queries as it may/);
+      assert.match(error.message, /has reached its limit of concurrent Logs Insights queries/);
       return true;
     });
   });
@@ -177,7 +177,7 @@ describe('Logs Insights of a CloudWatch source', function () {
     await begin();
     endpoint.faults.add({ kind: 'queryTimesOut' });
     const table = await run({ text: 'stats count(*) as c by @logStream' });
-    assert.match(table.unread[0]?.reason ?? '', /gave the query up after an hour/);
+    assert.match(table.unread[0]?.reason ?? '', /timed out after an hour/);
     assert.ok(table.rows.length > 0);
   });
 

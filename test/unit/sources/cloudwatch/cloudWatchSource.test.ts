@@ -292,7 +292,7 @@ describe('CloudWatch source', () => {
       assert.equal(api.opened, 1);
     });
 
-    it('become sentences when they fail, and open the connection anew', async () => {
+    it('become sentences when they fail, and reopen the connection', async () => {
       const api = new FakeApi([failure('ExpiredTokenException'), { logGroups: [] }]);
       const clusters = source(api);
       await assert.rejects(all(clusters.clusters()), (error) => {

@@ -20,7 +20,7 @@ interface Place {
 interface Way {
   readonly name: string;
   readonly profile?: string;
-  /** Prepares it so that it gives no credentials yet. */
+  /** Prepares it so that it provides no credentials yet. */
   readonly prepare: (place: Place) => Promise<void>;
   /** What a person does to get credentials with that access key. */
   readonly renew: (place: Place, key: string) => Promise<void>;
@@ -97,7 +97,7 @@ const ways: readonly Way[] = [
         place,
         JSON.stringify({ Version: 1, AccessKeyId: key, SecretAccessKey: 'not-shown' }),
       ),
-    says: /^The credential process of profile "worker" gave no credentials\. Run it in a terminal/,
+    says: /^The credential process of profile "worker" returned no credentials\. Run it in a terminal/,
     remedy: 'retry',
   },
   {
@@ -192,7 +192,7 @@ const ways: readonly Way[] = [
       return Promise.resolve();
     },
     renew: answer,
-    says: /^The container gives no credentials\. Check that its task or pod has a role/,
+    says: /^The container provides no credentials\. Check that its task or pod has a role/,
     remedy: 'retry',
   },
   {

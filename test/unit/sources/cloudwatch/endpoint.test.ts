@@ -168,7 +168,7 @@ describe('CloudWatch source at an endpoint', function () {
       for (const read of reads) {
         await assert.rejects(read, (error) => {
           assert.ok(error instanceof HumanError);
-          assert.match(error.message, /cluster-a is of the class Infrequent Access, .* Query it/);
+          assert.match(error.message, /cluster-a has the class Infrequent Access, .* Query it/);
           assert.equal(error.remedy, 'query');
           return true;
         });
@@ -318,7 +318,7 @@ describe('CloudWatch source at an endpoint', function () {
   }
 
   for (const [kind, says] of [
-    ['serviceUnavailable', /failure of its own/],
+    ['serviceUnavailable', /internal error/],
     ['accessDenied', /do not allow logs:DescribeLogGroups on/],
     ['expiredToken', /credentials of profile "auditor" have expired/],
     ['unrecognizedClient', /does not accept the access key/],
@@ -354,7 +354,7 @@ describe('CloudWatch source at an endpoint', function () {
       ]) {
         await assert.rejects(
           all<unknown>(asked),
-          /^HumanError: What answers in place of 127\.0\.0\.1:\d+ is not CloudWatch Logs \(HTTP status 200\)\. Check the proxy/,
+          /^HumanError: The server answering for 127\.0\.0\.1:\d+ is not CloudWatch Logs \(HTTP status 200\)\. Check the proxy/,
         );
       }
     } finally {
@@ -396,7 +396,7 @@ describe('CloudWatch source at an endpoint', function () {
     await assert.rejects(all(source.clusters(stopping.signal)), { name: 'AbortError' });
   });
 
-  it('works once somebody has signed in, without being made anew', async () => {
+  it('works once somebody has signed in, without being recreated', async () => {
     const source = await start();
     await fillWithSample(endpoint, new SampleSource());
     await files.writeCredentials('');

@@ -68,8 +68,8 @@ describe('an endpoint that is not quite as AWS', function () {
     assert.deepEqual(
       errors.map(({ message }) => message.replace(/127\.0\.0\.1:\d+/, 'HOST')),
       [
-        'HOST does not carry out the call ListMetrics, so that this is missing: metrics. For an endpoint that does, change the endpoint of connection "local".',
-        'HOST does not carry out the call DescribeAlarms, so that this is missing: alarms. For an endpoint that does, change the endpoint of connection "local".',
+        'HOST does not support ListMetrics. Not available: metrics. To use another endpoint, change the endpoint of connection "local".',
+        'HOST does not support DescribeAlarms. Not available: alarms. To use another endpoint, change the endpoint of connection "local".',
       ],
     );
   });

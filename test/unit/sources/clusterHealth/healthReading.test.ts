@@ -277,7 +277,7 @@ describe('the readings of a cluster', () => {
     assert.equal(newer.concern?.from, 'project', 'AWS advises no number for that type');
   });
 
-  it('show a counter as its rate, and nothing where it began anew', () => {
+  it('show a counter as its rate, and nothing after a reset', () => {
     const { worst } = readingOf('InterfaceEth2OctetsInput', [
       series('InterfaceEth2OctetsInput', 'hsm-a', [600, 1200, 2400]),
     ]);

@@ -83,7 +83,7 @@ describe('checking connections', () => {
     ['a name twice', { name: 'Production', region: 'eu-west-1' }, /more than one .*"Production"/],
     ['no region', { name: 'x' }, /"x" has no region/],
     ['a region that is a number', { name: 'x', region: 1 }, /"x" has no region/],
-    ['a region with a host in it', { name: 'x', region: 'evil.test/' }, /does not look like one/],
+    ['a region with a host in it', { name: 'x', region: 'evil.test/' }, /region .* is not valid/],
     ['a profile that is no text', { name: 'x', region: 'r', profile: 1 }, /profile of .*"x"/],
     ['an empty profile', { name: 'x', region: 'r', profile: '' }, /profile of .*"x"/],
     ['an endpoint without a scheme', { name: 'x', region: 'r', endpoint: 'localhost' }, /http:/],
@@ -91,7 +91,7 @@ describe('checking connections', () => {
     [
       'a password in the endpoint',
       { name: 'x', region: 'r', endpoint: 'http://me:secret@host' },
-      /no user name/,
+      /without a user name/,
     ],
     ['a bad prefix', { name: 'x', region: 'r', logGroupPrefix: 'a b' }, /log group prefix/],
     ['an empty prefix', { name: 'x', region: 'r', logGroupPrefix: '' }, /log group prefix/],

@@ -265,7 +265,7 @@ describe('a fetch from an endpoint', function () {
 
       assert.equal(
         fetch.unread[0]?.reason?.message,
-        'The logs in use take 2 MB on disk, and the setting cloudhsm.storage.limit allows 0 MB. What has come stays. Set it to 4, say, or close other logs, and fetch again: only the rest is asked for.',
+        'The logs in use take 2 MB on disk, and the setting cloudhsm.storage.limit allows 0 MB. Events fetched so far are kept. Raise it (to 4, for example) or close other logs, then fetch again to get the rest.',
       );
       assert.equal((await spooled(spool)).length, 1);
 

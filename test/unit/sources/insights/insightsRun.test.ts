@@ -98,7 +98,7 @@ describe('a run of Logs Insights', () => {
       assert.deepEqual(table.unread, [
         {
           range: plain.range,
-          reason: `These are ${count} rows, and there may be more. Ask for a shorter time, or filter more out.`,
+          reason: `The query returned ${count} rows, and there may be more. Choose a shorter time range or a narrower filter.`,
         },
       ]);
     }
@@ -200,7 +200,7 @@ describe('a run of Logs Insights', () => {
     source.end = 'timeout';
     const { table } = await ran(source);
     assert.equal(table.rows.length, 2);
-    assert.match(table.unread[0]?.reason ?? '', /gave the query up after an hour/);
+    assert.match(table.unread[0]?.reason ?? '', /timed out after an hour/);
   });
 
   it('that is stopped ends the query at the service, and keeps what has come and what it cost', async () => {

@@ -107,8 +107,8 @@ describe('a query document', () => {
     ['limit', '0', '0', /from 1 to 100000/],
     ['limit', '100001', '100001', /from 1 to 100000/],
     ['limit', '1e3', '1e3', /from 1 to 100000/],
-    ['log groups', '/a b', '/a b', /no name of a log group/],
-    ['log groups', ',', ',', /Say which log groups/],
+    ['log groups', '/a b', '/a b', /not a valid log group name/],
+    ['log groups', ',', ',', /Specify the log groups/],
     ['log groups', Array.from({ length: 51 }, (_, n) => `/${n}`).join(), '', /50 log groups/],
   ];
   for (const [key, value, about, says] of wrong) {

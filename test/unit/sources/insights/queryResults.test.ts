@@ -57,7 +57,7 @@ describe('the result of a query as text', () => {
   it('says that the cost is not known where the service does not say what was scanned', () => {
     const { text } = shown({ statistics: undefined });
     assert.match(text, /^! 3 rows\.$/m);
-    assert.match(text, /^! What the query scanned and costs is not known/m);
+    assert.match(text, /^! Scan size and cost are unknown/m);
     assert.ok(!text.includes('$'));
   });
 
@@ -88,7 +88,7 @@ describe('the result of a query as text', () => {
     assert.equal(missing.match(/^! Not read whole: .* It was stopped\.$/gm)?.length, 5);
     assert.match(missing, /^! 2 more parts/m);
     const empty = shown({ columns: [], rows: [], pointers: [] });
-    assert.match(empty.text, /^! Nothing matches\. Ask for a longer time/m);
+    assert.match(empty.text, /^! Nothing matches\. Widen the time range/m);
     assert.equal(empty.rows, 0);
   });
 });
@@ -152,6 +152,6 @@ describe('what a query scans, in words', () => {
     assert.equal(costWords(1000), 'less than $0.01');
     assert.equal(costWords(100 * 2 ** 30), 'about $0.50');
     assert.match(estimateWords(100 * 2 ** 30), /at most about 107 GB, about \$0\.50/);
-    assert.match(estimateWords(undefined), /not known/);
+    assert.match(estimateWords(undefined), /unknown/);
   });
 });

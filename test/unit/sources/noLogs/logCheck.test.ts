@@ -129,7 +129,7 @@ describe('the check of why there are no logs', () => {
   it('says what failed first, what to do, and with which command', async () => {
     const gone = await check({ facts: undefined, role: undefined, groups: [], streams: [] });
     assert.equal(outcomes(gone), 'fffuuuu');
-    assert.match(verdict(gone), /^The first step that failed/);
+    assert.match(verdict(gone), /^Start with the first step that failed/);
     assert.match(gone[0]!.finding, /no cluster cluster-abcdefghij2 in eu-central-1/);
     assert.equal(
       gone[0]!.command,
@@ -183,7 +183,7 @@ describe('the check of why there are no logs', () => {
       streams: [stream('hsm-a', undefined), stream('hsm-b', undefined)],
     });
     assert.equal(outcomes(silent), 'pppppfp');
-    assert.match(silent[5]!.finding, /No log stream of an HSM of the cluster has an event/);
+    assert.match(silent[5]!.finding, /No HSM in the cluster has logged an event/);
     const old = now - 40 * 86_400_000;
     const expired = await check({
       groups: [{ ...cluster, retentionDays: 30 }],
@@ -229,12 +229,12 @@ describe('the check of why there are no logs', () => {
     assert.equal(outcomes(silent), 'pppppup');
     assert.match(
       silent[5]!.finding,
-      /^The newest event is of .* Silent for more than a week: hsm-b\.$/,
+      /^The newest event is from .* Silent for more than a week: hsm-b\.$/,
     );
     const both = await check({
       streams: [stream('hsm-a', now - 200 * day), stream('hsm-b', now - 201 * day)],
     });
-    assert.match(verdict(both), /^Nothing failed; of some steps it is not known/);
+    assert.match(verdict(both), /^Nothing failed, but some steps could not be checked/);
     assert.match(both[5]!.finding, /200 days ago\. Silent for more than a week: hsm-a, hsm-b\.$/);
     const never = await check({ streams: [stream('hsm-a', now), stream('hsm-b', undefined)] });
     assert.equal(outcomes(never), 'pppppup');
@@ -253,7 +253,7 @@ describe('the check of why there are no logs', () => {
     const living = [stream('hsm-a', undefined), stream('hsm-b', undefined)];
     const steps = await check({ streams: [...others, ...living] });
     assert.equal(outcomes(steps), 'pppppfp');
-    assert.match(steps[5]!.finding, /No log stream of an HSM of the cluster has an event/);
+    assert.match(steps[5]!.finding, /No HSM in the cluster has logged an event/);
     const unsure = await check({ denied: ['cloudhsm:DescribeClusters'], streams: others });
     assert.equal(outcomes(unsure), 'uppuppp', 'which HSMs there are is not known');
   });

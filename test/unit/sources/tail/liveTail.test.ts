@@ -110,7 +110,7 @@ describe('a live tail', () => {
     ['the network breaks', passing('No network.')],
     ['nothing comes any more', 'silent'],
   ] as const) {
-    it(`begins anew when ${what}, and fills the gap`, async () => {
+    it(`reconnects when ${what}, and fills the gap`, async () => {
       source.add('hsm-a');
       source.sessions = [
         (second) => {
@@ -285,7 +285,7 @@ describe('a live tail', () => {
       states.map(({ way }) => way),
       ['live', 'polling'],
     );
-    assert.match(states.at(-1)?.reason ?? '', /^After three hours .* AWS charges for each minute/);
+    assert.match(states.at(-1)?.reason ?? '', /after three hours\. AWS charges for each minute/);
     assert.equal(source.begun, 1);
   });
 

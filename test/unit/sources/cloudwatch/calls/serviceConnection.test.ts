@@ -165,7 +165,7 @@ describe('the endpoint of a service', function () {
       'is no address',
       '',
       { AWS_ENDPOINT_URL: 'localhost:4566' },
-      /^What AWS_ENDPOINT_URL says is not an address that begins with http/,
+      /^The value of AWS_ENDPOINT_URL must be an http/,
     ],
     [
       'is in a section that is missing',

@@ -94,7 +94,7 @@ const cases: readonly Case[] = [
     when: 'a firewall refuses the way to AWS',
     thrown: network('ECONNREFUSED', { address: '::1', port: 443 }),
     kind: 'refused',
-    says: /^The way to CloudWatch Logs in eu-central-1 is closed: \[::1\]:443 refuses/,
+    says: /^Cannot reach CloudWatch Logs in eu-central-1: \[::1\]:443 refuses/,
     remedy: 'retry',
   },
   ...['ETIMEDOUT', 'ECONNRESET', 'EPIPE'].map((code): Case => ({
@@ -176,7 +176,7 @@ const cases: readonly Case[] = [
       when: `the service fails with ${thrown.name}`,
       thrown,
       kind: 'serviceFailure',
-      says: /^CloudWatch Logs in eu-central-1 has a failure of its own/,
+      says: /^CloudWatch Logs in eu-central-1 reported an internal error/,
       remedy: 'retry',
     }),
   ),
@@ -185,7 +185,7 @@ const cases: readonly Case[] = [
     thrown: service('Unknown', 'UnknownError', 500),
     call: { operation: 'DescribeAlarms' },
     kind: 'serviceFailure',
-    says: /^CloudWatch in eu-central-1 has a failure of its own\. .* this is missing: alarms\./,
+    says: /^CloudWatch in eu-central-1 reported an internal error\. .* Not available: alarms\./,
     remedy: 'retry',
   },
   ...[
@@ -198,7 +198,7 @@ const cases: readonly Case[] = [
     connection: local,
     call: { operation: 'GetMetricData' },
     kind: 'unknownCall',
-    says: /^127\.0\.0\.1:4566 does not carry out the call GetMetricData, .* missing: metrics\./,
+    says: /^127\.0\.0\.1:4566 does not support GetMetricData\. Not available: metrics\./,
     remedy: 'editConnection',
   })),
   ...[
@@ -218,7 +218,7 @@ const cases: readonly Case[] = [
     when: `a proxy does not get through (${thrown.name})`,
     thrown,
     kind: 'gatewayFailure',
-    says: /^Something on the way to CloudWatch Logs in eu-central-1 .* \(HTTP status 50\d\)\. Try again .* check the proxy/,
+    says: /^A proxy or gateway could not reach CloudWatch Logs in eu-central-1 \(HTTP status 50\d\)\. Try again .* check the proxy/,
     remedy: 'retry',
   })),
   {
@@ -249,7 +249,7 @@ const cases: readonly Case[] = [
     thrown: service('InvalidParameterException', `${secret} is bad`),
     connection: { ...plain, byOptions: true },
     kind: 'other',
-    says: /failed \(InvalidParameterException\)\. The AWS CLI may say more of the same call\.$/,
+    says: /failed \(InvalidParameterException\)\. Try the same call with the AWS CLI for details\.$/,
     remedy: 'showLog',
   },
   {

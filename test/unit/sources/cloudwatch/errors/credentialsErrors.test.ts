@@ -36,7 +36,7 @@ const cases: readonly Case[] = [
     connection: withProfile,
     profile: profile(),
     kind: 'noCredentials',
-    says: /Profile "auditor" gives no credentials\. .*aws configure --profile auditor$/,
+    says: /Profile "auditor" provides no credentials\. .*aws configure --profile auditor$/,
     remedy: 'editConnection',
   },
   {
@@ -45,7 +45,7 @@ const cases: readonly Case[] = [
     connection: withProfile,
     profile: profile('process'),
     kind: 'noCredentials',
-    says: /The credential process of profile "auditor" gave no credentials/,
+    says: /The credential process of profile "auditor" returned no credentials/,
     remedy: 'retry',
   },
   {
@@ -54,7 +54,7 @@ const cases: readonly Case[] = [
     connection: withProfile,
     profile: profile('process', 'corp'),
     kind: 'noCredentials',
-    says: /The credential process of profile "corp" gave no credentials/,
+    says: /The credential process of profile "corp" returned no credentials/,
     remedy: 'retry',
   },
   {
@@ -118,7 +118,7 @@ const cases: readonly Case[] = [
     connection: withProfile,
     profile: profile('webIdentity'),
     kind: 'noCredentials',
-    says: /^The web identity gives no credentials\. Check the file that AWS_WEB_IDENTITY_TOKEN_FILE/,
+    says: /^The web identity provides no credentials\. Check the file that AWS_WEB_IDENTITY_TOKEN_FILE/,
     remedy: 'retry',
   },
   {
@@ -186,7 +186,7 @@ const cases: readonly Case[] = [
     thrown: noProviders,
     profile: unnamed('container'),
     kind: 'noCredentials',
-    says: /^The container gives no credentials\. Check that its task or pod has a role/,
+    says: /^The container provides no credentials\. Check that its task or pod has a role/,
     remedy: 'retry',
   },
   {
@@ -195,7 +195,7 @@ const cases: readonly Case[] = [
     connection: withProfile,
     profile: profile('instance'),
     kind: 'noCredentials',
-    says: /^The instance gives no credentials\. Check that it has a role/,
+    says: /^The instance provides no credentials\. Check that it has a role/,
     remedy: 'retry',
   },
   {
@@ -203,7 +203,7 @@ const cases: readonly Case[] = [
     thrown: noProviders,
     profile: unnamed('webIdentity'),
     kind: 'noCredentials',
-    says: /^The web identity gives no credentials\. Check the file/,
+    says: /^The web identity provides no credentials\. Check the file/,
     remedy: 'retry',
   },
   {
@@ -271,7 +271,7 @@ const cases: readonly Case[] = [
     connection: withProfile,
     profile: profile('keys'),
     kind: 'mfaRefused',
-    says: /^AWS does not take the MFA code of profile "auditor".* wait for the next one/,
+    says: /^AWS rejected the MFA code of profile "auditor".* wait for the next one/,
     remedy: 'retry',
   },
   {
@@ -280,7 +280,7 @@ const cases: readonly Case[] = [
     connection: withProfile,
     profile: profile('sso'),
     kind: 'roleRefused',
-    says: /does not give you the role of profile "auditor"/,
+    says: /no access to the role of profile "auditor"/,
     remedy: 'editConnection',
   },
   {

@@ -108,7 +108,7 @@ describe('a profile that asks for MFA', () => {
   it('is told when AWS does not take the code, and goes on with the next one', async () => {
     isGood = false;
     const clusters = source('us-east-1', sessions('000000'));
-    await assert.rejects(listedItems(clusters.clusters()), /does not take the MFA code/);
+    await assert.rejects(listedItems(clusters.clusters()), /rejected the MFA code/);
     isGood = true;
     assert.equal((await listedItems(clusters.clusters())).length, 1);
     assert.equal(codes.length, 2);

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { GetMetricDataOutput, MetricDataResult, StatusCode } from '@aws-sdk/client-cloudwatch';
+import type { GetMetricDataOutput, MetricDataResult } from '@aws-sdk/client-cloudwatch';
 import { metricNames } from '../../../../../src/audit/reference/metrics';
 import type {
   ClusterMetrics,
@@ -179,11 +179,11 @@ describe('the metrics of a cluster by way of CloudWatch', function () {
     );
     assert.match(
       notes[1] ?? '',
-      /^CloudWatch gave only a part of the points of [^,]+ \(hsm-\w+\), also when it was asked again/,
+      /^CloudWatch returned incomplete data for [^,]+ \(hsm-\w+\), even after a retry/,
     );
     assert.deepEqual(notes.slice(2), [
-      'CloudWatch says of the metrics: Maximum number of allowed metrics exceeded',
-      'CloudWatch says of the metrics: no\\u202e access',
+      'Message from CloudWatch metrics: Maximum number of allowed metrics exceeded',
+      'Message from CloudWatch metrics: no\\u202e access',
     ]);
   });
 
