@@ -2,17 +2,17 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 
-/** AWS configuration files of a test's own, which the SDK reads in place of the usual ones. */
+/** Temporary AWS configuration files that the SDK reads instead of the user's. */
 export interface AwsFiles {
   writeConfig(text: string): Promise<void>;
   writeCredentials(text: string): Promise<void>;
   /** Sets variables until the files are removed. */
   setEnvironment(values: Readonly<Record<string, string>>): void;
-  /** Removes the files and gives the environment back. */
+  /** Removes the files and restores the environment. */
   remove(): Promise<void>;
 }
 
-/** Makes a place for the files, which are not there yet. Nothing else in the environment gives credentials. */
+/** Creates an empty folder for the files and hides all other credential sources. */
 export async function makeAwsFiles(): Promise<AwsFiles> {
   const folder = await mkdtemp(path.join(tmpdir(), 'cloudhsm-aws-'));
   const config = path.join(folder, 'config');

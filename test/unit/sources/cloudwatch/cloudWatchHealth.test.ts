@@ -205,7 +205,7 @@ describe('the health of a cluster by way of CloudWatch', function () {
     });
 
     it(`waits and tries again when ${operation} is throttled, and says so in the end`, async () => {
-      // The SDK's pauses are random shares of its longest ones, for which there is no clock: none is taken.
+      // The SDK's backoff has no injectable clock. Zero jitter removes the delay.
       Math.random = () => 0;
       served.endpoint.faults.add({ kind: 'throttling' }, { operation, next: 1 });
       await ask();
@@ -237,7 +237,7 @@ describe('the health of a cluster by way of CloudWatch', function () {
     );
     const noService = /^AWS CloudHSM has no address in region eu-central-1: the service may not be/;
     await assert.rejects(nowhere.facts(cluster), { message: noService });
-    // These two are in every region: their address is missing where there is no network.
+    // These two exist in every region, so an unknown host means no network.
     for (const [service, ask] of [
       ['CloudWatch', () => nowhere.metrics(cluster, day)],
       ['CloudWatch', () => nowhere.alarms(cluster)],

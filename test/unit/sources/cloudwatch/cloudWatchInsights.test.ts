@@ -20,13 +20,13 @@ const start = Date.UTC(2026, 2, 12);
 const day = 86_400_000;
 const groups = ['/aws/cloudhsm/cluster-a', '/aws/cloudhsm/cluster-b'];
 
-/** Events in bursts: most of them within few seconds, many of one millisecond. */
+/** Bursts: most events fall within a few seconds, and many share a millisecond. */
 const events = Array.from({ length: 3000 }, (_, index) => ({
   timestamp: start + Math.floor(((index * 7919) % 3000) ** 3 / 340_000) + (index % 3),
   message: `event ${index} é`,
 }));
 
-/** The calls of a query by an SDK that tries everything once: its own pauses take real time. */
+/** An SDK client without retries, whose backoff would take real time. */
 function openImpatient(endpoint: Endpoint): OpenLogsApi {
   const client = clientOf(endpoint);
   const calls: Pick<LogsApi, 'startQuery' | 'getQueryResults' | 'stopQuery'> = {

@@ -20,7 +20,7 @@ interface Asked {
   readonly signal: AbortSignal | undefined;
 }
 
-/** Answers each call with the next of the answers given; an `Error` is thrown. */
+/** Returns the given responses in order, throwing any that is an `Error`. */
 class FakeApi implements LogsApi {
   readonly asked: Asked[] = [];
   opened = 0;

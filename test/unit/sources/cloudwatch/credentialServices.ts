@@ -4,15 +4,15 @@ import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 
 /**
- * Plays all that gives credentials to the SDK's chain: STS, IAM Identity Center, a container's and an instance's
- * service; and the service behind `aws login`, which renews no session.
+ * Fakes the SDK's credential services: STS, IAM Identity Center, container and instance metadata,
+ * and `aws login`, which never renews a session.
  */
 export interface CredentialServices {
   /** `http://127.0.0.1:<port>` */
   readonly url: string;
-  /** What was asked, oldest first: `AssumeRole`, or `GET /path`. */
+  /** Requests received, oldest first: `AssumeRole` or `GET /path`. */
   readonly asked: string[];
-  /** The access key that is given next; undefined: it is refused. */
+  /** The next access key to issue, or undefined to refuse. */
   key: string | undefined;
   stop(): Promise<void>;
 }

@@ -10,7 +10,7 @@ import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFo
 import { type AwsFiles, makeAwsFiles } from './awsFiles';
 import { type CredentialServices, startCredentialServices } from './credentialServices';
 
-/** What a way to credentials needs, and how it fails and is put right. */
+/** The environment in which a credential source is tested. */
 interface Place {
   readonly files: AwsFiles;
   readonly services: CredentialServices;
@@ -22,12 +22,12 @@ interface Way {
   readonly profile?: string;
   /** Prepares it so that it provides no credentials yet. */
   readonly prepare: (place: Place) => Promise<void>;
-  /** What a person does to get credentials with that access key. */
+  /** Simulates the user getting credentials with this access key. */
   readonly renew: (place: Place, key: string) => Promise<void>;
   readonly says: RegExp;
   readonly remedy: Remedy;
   readonly terminal?: string;
-  /** What is missing is a permission, which no sign-in brings. */
+  /** The failure is a missing permission, so signing in does not help. */
   readonly isDenied?: true;
 }
 
@@ -50,7 +50,7 @@ async function ssoToken({ home }: Place, expiresAt: number): Promise<void> {
   );
 }
 
-/** What `aws login` leaves behind. */
+/** Writes the token cache of `aws login`. */
 async function loginToken({ home, files }: Place, expiresAt: number, key: string): Promise<void> {
   files.setEnvironment({ AWS_LOGIN_CACHE_DIRECTORY: home });
   const name = createHash('sha256').update('person').digest('hex');
@@ -255,7 +255,7 @@ describe('credentials', function () {
       const [cluster] = await clusters();
       assert.equal(endpoint.requests.at(-1)?.accessKeyId, 'ASIAFIRST');
 
-      // They are kept until the service does not take them any more.
+      // Credentials are cached until the service rejects them.
       await renew(place, 'ASIASECOND');
       await listedItems(source.streams(cluster!));
       assert.equal(endpoint.requests.at(-1)?.accessKeyId, 'ASIAFIRST');

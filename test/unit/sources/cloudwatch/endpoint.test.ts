@@ -133,7 +133,7 @@ describe('CloudWatch source at an endpoint', function () {
     assert.equal((await listedItems(sourceAt(endpoint.url).clusters())).length, 1);
 
     const source = sourceAt(endpoint.url, { linkedAccounts: true });
-    // As a document knows it, before any list was read.
+    // A document has no ARN before the log groups are listed.
     const cluster = { logGroup: linked, name: 'cluster-b', arn: undefined };
     const pages = await all(source.read({ cluster, name: 'hsm-b' }, { direction: 'older' }));
     assert.equal(pages.flatMap(({ events }) => events).length, 1);
@@ -389,7 +389,7 @@ describe('CloudWatch source at an endpoint', function () {
 
   it('stops at once when it is told to, also while the service is silent', async () => {
     const source = await start();
-    // Longer than any test may take: one that waited for the answer would not end.
+    // Longer than the test timeout, so waiting for the response would fail.
     endpoint.faults.add({ kind: 'latency', milliseconds: 3_600_000 });
     const stopping = new AbortController();
     setTimeout(() => stopping.abort(), 50);

@@ -42,7 +42,7 @@ describe('a live tail of CloudWatch', function () {
       messages.map((message) => ({ timestamp: Date.now(), message })),
     );
 
-  /** The updates that say something, until `wanted` of them are there or the session ends. */
+  /** Collects non-empty updates until there are `wanted` or the session ends. */
   async function updates(
     options: LiveOptions,
     onStart: () => void,

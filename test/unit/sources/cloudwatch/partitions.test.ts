@@ -17,7 +17,7 @@ import { type AwsFiles, makeAwsFiles } from './awsFiles';
 const account = '111122223333';
 const logGroup = '/aws/cloudhsm/cluster-a';
 
-/** A region of each partition, with the end of its hosts, and what differs there. */
+/** One region per partition, with its DNS suffix and differences. */
 const partitions = [
   {
     partition: 'aws',

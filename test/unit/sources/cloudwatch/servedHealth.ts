@@ -9,17 +9,16 @@ import { startEndpoint, type Endpoint } from '../../../endpoint/server';
 
 type HealthOptions = ConstructorParameters<typeof CloudWatchHealth>[1];
 
-/** The cluster of the sample. */
 export const cluster = {
   logGroup: '/aws/cloudhsm/cluster-sampledemo2',
   name: 'cluster-sampledemo2',
   arn: undefined,
 };
 export const hour = 60 * 60 * 1000;
-/** The last one of the sample. */
+/** The sample's last day. */
 export const day = { from: sampleNow - 24 * hour, to: sampleNow };
 
-/** A clock whose sleeps pass at once. */
+/** A clock whose `sleep` returns immediately. */
 class QuickClock implements Clock {
   time = sampleNow;
   now = (): number => this.time;
@@ -29,7 +28,7 @@ class QuickClock implements Clock {
   };
 }
 
-/** The health of the sample at an endpoint, for the tests of a `describe`. */
+/** Serves the sample's health data from a local endpoint for one `describe`. */
 export class ServedHealth {
   readonly clock = new QuickClock();
   private served: Endpoint | undefined;
@@ -65,13 +64,13 @@ export class ServedHealth {
     return this.served;
   }
 
-  /** What the sample itself says. */
+  /** The expected data, read directly from the sample. */
   get told(): HealthSource {
     if (this.own === undefined) throw new Error('It is there inside of a test only.');
     return this.own;
   }
 
-  /** The names of what was asked, in its order. */
+  /** The operations called, in order. */
   get operations(): readonly string[] {
     return this.endpoint.requests.map(({ operation }) => operation);
   }
@@ -85,7 +84,7 @@ export class ServedHealth {
     };
   }
 
-  /** What CloudWatch says by way of an endpoint, which is that of the sample where none is given. */
+  /** A source that reads from an endpoint, by default the sample's. */
   source(options: Partial<HealthOptions> = {}, url = this.endpoint.url): CloudWatchHealth {
     return new CloudWatchHealth(
       { name: 'prod', region: 'eu-central-1', endpoint: url },

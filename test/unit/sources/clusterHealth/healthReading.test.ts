@@ -91,7 +91,7 @@ describe('the readings of a cluster', () => {
     assert.equal(readingOf('HsmTemperature', hot, [], undefined, hour).state, 'concern');
   });
 
-  /** The health of a cluster whose HSMs, with CloudHSM's word for them, have these points. */
+  /** Builds a reading from each HSM's state and points. */
   function unhealthyOf(hsms: Readonly<Record<string, readonly [string, readonly number[]]>>) {
     const hour = 3_600_000;
     const [reading] = metricReadings(

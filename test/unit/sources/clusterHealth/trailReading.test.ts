@@ -16,7 +16,7 @@ function record(id: string, eventName: string, time: number, source = 'cloudhsm'
   });
 }
 
-/** CloudTrail where a monitor lists the clusters every minute, and what else there is. */
+/** A trail in which a monitor lists the clusters every minute, plus `others`. */
 function busyTrail(others: readonly string[], denied?: string) {
   const asked: TrailOptions[] = [];
   // eslint-disable-next-line @typescript-eslint/require-await -- the contract is asynchronous, this is at hand

@@ -5,7 +5,7 @@ import type { StoredEvent } from '../../../../src/sources/logSource';
 const now = 1_750_000_000_000;
 const day = 86_400_000;
 
-/** Events of two seconds. */
+/** A page that spans two seconds. */
 const page = (from: number, count: number, size = 10): StoredEvent[] =>
   Array.from({ length: count }, (_, index) => ({
     timestamp: from + (index * 2000) / count,

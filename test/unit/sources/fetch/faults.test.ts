@@ -37,11 +37,11 @@ describe('a fetch from an endpoint', function () {
   const { random } = Math;
 
   beforeEach(async () => {
-    // The SDK's pauses are random shares of its longest ones, for which there is no clock: none is taken.
+    // The SDK's backoff has no injectable clock. Zero jitter removes the delay.
     Math.random = () => 0;
     files = await makeAwsFiles();
     await files.writeCredentials(keys);
-    // So far from the events that all of them have settled.
+    // Late enough for all events to have settled.
     clock = new EagerClock(1_750_000_000_000);
     scratch = await scratchSpool(clock);
     spool = await scratch.spool.open(['stream']);
@@ -94,7 +94,7 @@ describe('a fetch from an endpoint', function () {
     return fetch;
   }
 
-  /** What came and what is said to be missing are together exactly what there was. */
+  /** Asserts that every event was either fetched or reported as missing. */
   async function assertAccounted(fetch: RangeFetch, all: readonly StoredEvent[]): Promise<void> {
     const kept = await spooled(spool);
     const told = all.filter(({ timestamp }) =>
@@ -310,7 +310,7 @@ describe('a fetch from an endpoint', function () {
         endpoint.store.seed(logGroup, stream.name, late);
       },
     });
-    // Young events: that late ones may still come is known.
+    // The events are recent, so late ones are still expected.
     clock.time = start + 3_000_000;
     const old = held();
 

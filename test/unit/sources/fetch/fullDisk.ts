@@ -1,6 +1,6 @@
 import { nodeSpoolFiles, type SpoolFiles } from '../../../../src/sources/spool/spoolFiles';
 
-/** Files on a disk that lets so many bytes be written, in all, until there is more room. */
+/** A disk that is full after `room` bytes, until space is freed. */
 export function fullAfter(room: number): SpoolFiles & {
   readonly isFull: () => boolean;
   readonly makeRoom: (bytes: number) => void;

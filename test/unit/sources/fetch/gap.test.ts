@@ -3,7 +3,7 @@ import { cutGap, type Gap, gapOf, pagesLeft } from '../../../../src/sources/fetc
 
 const pageBytes = 1000;
 
-/** A gap of a second, with so many bytes a ms at its ends. */
+/** A one-second gap with the given densities, in bytes per ms. */
 function dense(low: number, high: number): Gap {
   const gap = gapOf({ from: 5000, to: 6000 });
   Object.assign(gap.low, { density: low, hasRead: true });
@@ -29,7 +29,7 @@ describe('a gap', () => {
       const growth = (high - low) / 1000;
       const time = gap.to - gap.from;
       const older = (low * time + (growth * time ** 2) / 2) / pageBytes;
-      // A little less than whole ones, as near to half of all as that lets it be.
+      // Just under a whole number of pages, as close to half as possible.
       const whole = Math.round(total / 2);
       assert.ok(older < whole - 0.1 && older > whole - 0.3, `${older} of ${total} pages`);
     });

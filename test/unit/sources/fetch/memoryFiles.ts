@@ -7,7 +7,7 @@ interface MemoryFile {
   readonly time: number;
 }
 
-/** A spool's files in memory, for tests that are about something else and write very many. */
+/** In-memory spool files, for tests that write many and do not test the disk. */
 export function memoryFiles(): SpoolFiles {
   const files = new Map<string, MemoryFile>();
   const found = (file: string): MemoryFile => {

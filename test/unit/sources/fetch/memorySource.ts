@@ -6,17 +6,17 @@ import type {
 } from '../../../../src/sources/logSource';
 import { allTime } from '../../../../src/sources/timeRange';
 
-/** A stream in memory that is read as CloudWatch gives one: by time, then by arrival. */
+/** An in-memory stream, ordered as in CloudWatch: by time, then by arrival. */
 export class MemorySource implements LogSource {
   private readonly events: (StoredEvent & { readonly arrival: number })[] = [];
-  /** Pages that were asked for. */
+  /** Pages requested. */
   asked = 0;
-  /** Called before each page; what it throws is the answer. */
+  /** Called before each page. Throw to fail the request. */
   beforePage: (asked: number) => void | Promise<void> = () => undefined;
 
   constructor(
     events: readonly StoredEvent[],
-    /** Events a page. */
+    /** Events per page. */
     private readonly pageSize: number,
   ) {
     this.add(events);

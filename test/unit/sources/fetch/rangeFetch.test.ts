@@ -16,7 +16,7 @@ import { scratchSpool, spooled, stream, type ScratchSpool } from './scratchSpool
 const start = 1_600_000_000_000;
 const now = 1_750_000_000_000;
 
-/** So many events, several of them in a millisecond now and then. */
+/** One event per timestamp. Timestamps may repeat. */
 function eventsAt(times: readonly number[]): StoredEvent[] {
   return times.map((timestamp, index) => ({ timestamp, message: `event ${index}\n` }));
 }
@@ -31,7 +31,7 @@ const byTime = (events: readonly StoredEvent[]): StoredEvent[] =>
 const inside = (events: readonly StoredEvent[], { from, to }: TimeRange): StoredEvent[] =>
   byTime(events.filter(({ timestamp }) => timestamp >= from && timestamp < to));
 
-/** Waits until others have had so many turns, as an answer does that is on its way. */
+/** Simulates latency by yielding `count` times. */
 const turns = (count: number) => async (): Promise<void> => {
   for (let turn = 0; turn < count; turn++) await new Promise((resolve) => setImmediate(resolve));
 };
@@ -69,7 +69,7 @@ describe('fetching a time range', function () {
   it('brings every event once, in order, whatever times they have and however pages come', async () => {
     const times = fc.array(
       fc.oneof(
-        fc.integer({ min: 0, max: 40 }), // many of a millisecond
+        fc.integer({ min: 0, max: 40 }), // many per millisecond
         fc.integer({ min: 0, max: 100_000_000 }),
         fc.integer({ min: 50_000_000, max: 50_003_000 }), // a dense part
       ),
@@ -86,7 +86,7 @@ describe('fetching a time range', function () {
         async (offsets, pageSize, lanes, parts, seed) => {
           const events = eventsAt(offsets.map((offset) => start + offset));
           const source = new MemorySource(events, pageSize);
-          // Answers overtake each other.
+          // Responses arrive out of order.
           source.beforePage = async (asked) => {
             for (let turn = ((asked * 7 + seed) >>> 0) % 5; turn > 0; turn--) {
               await new Promise((resolve) => setImmediate(resolve));
@@ -136,7 +136,7 @@ describe('fetching a time range', function () {
   });
 
   describe('at a rate that holds it back', () => {
-    /** Gives a page at a time; whoever asks meanwhile waits for a turn. */
+    /** Serves one page at a time and queues other requests. */
     function slowly(source: MemorySource): { most: number } {
       let [asking, turn] = [0, Promise.resolve()];
       const seen = { most: 0 };
@@ -190,7 +190,7 @@ describe('fetching a time range', function () {
       (_, index) => start + index * 10 + Math.floor(index / 170) * 36_000_000,
     );
     const source = new MemorySource(eventsAt(times), 25);
-    source.beforePage = turns(100); // so that the lanes ask side by side
+    source.beforePage = turns(100); // makes the lanes overlap
 
     await toEnd(fetchOf(source));
 
@@ -438,7 +438,7 @@ describe('fetching a time range', function () {
         files: {
           ...files,
           list: async (folder) => {
-            // Who looks second finds that the first has given up all there was.
+            // The second lane finds that the first has already evicted everything.
             const isLate = folder === scratch.folder && files.isFull() && looks++ > 0;
             while (isLate && files.isFull()) await turns(1)();
             return nodeSpoolFiles.list(folder);

@@ -59,7 +59,7 @@ describe('the reader of ranges', function () {
       const source = Object.assign(new MemorySource(log, 100), { clockAhead: -ahead });
       const range = { from: start - hour, to: endOfTime };
       const counts: number[] = [];
-      let time = start; // of the service
+      let time = start; // service clock
       for (const later of [0, hour / 2, 12 * hour]) {
         if (later === hour / 2) source.add(events(start, 30));
         time += later;

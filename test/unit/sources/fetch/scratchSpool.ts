@@ -16,12 +16,12 @@ export const stream = {
 export interface ScratchSpool {
   readonly folder: string;
   readonly spool: Spool;
-  /** Another window's, in the same folder. */
+  /** Opens the same folder as another window would. */
   other(options?: Partial<SpoolOptions>): Spool;
   remove(): Promise<void>;
 }
 
-/** A spool in a folder of its own. */
+/** Creates a spool in a temporary folder. */
 export async function scratchSpool(
   clock: Clock,
   options: Partial<SpoolOptions> = {},
@@ -43,7 +43,7 @@ export async function scratchSpool(
   };
 }
 
-/** Every event that a spool has of a range, in its order. */
+/** Returns all cached events of a range, in order. */
 export async function spooled(
   spool: StreamSpool,
   range: TimeRange = allTime,

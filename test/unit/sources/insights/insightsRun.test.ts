@@ -15,7 +15,7 @@ const plain: InsightsQuery = {
   range: { from: start, to: start + 1000 },
 };
 
-/** Events at the given ms behind the start, each with a message of its own. */
+/** Events at the given offsets (ms) from the start, each with a unique message. */
 function eventsAt(times: readonly number[]): readonly KnownEvent[] {
   return times.map((time, index) => ({ timestamp: start + time, message: `event ${index}` }));
 }

@@ -8,22 +8,22 @@ import type {
   StoredLogs,
 } from '../../../../src/sources/insights/insightsSource';
 
-/** An event that the source knows: when it was, and what its row says. */
+/** An event's time and result row. */
 export interface KnownEvent {
   readonly timestamp: number;
   readonly message: string;
 }
 
-/** Logs Insights over a few events: a query gives those of its range, the newest first. */
+/** Fake Logs Insights: a query returns the events in its range, newest first. */
 export class MemoryInsights implements InsightsSource {
   readonly started: InsightsQuery[] = [];
   readonly stopped: string[] = [];
-  /** The most rows that a query gives. */
+  /** Row limit per query. */
   mostRows = 100_000;
   hasStatistics = true;
-  /** How often a query is said to be running before it is complete. */
+  /** Polls that report `running` before the query ends. */
   looks = 1;
-  /** In what state queries end. */
+  /** The final state of every query. */
   end: QueryState = 'complete';
   /** Thrown by the next calls, one each. */
   readonly failures: Record<'start' | 'results', Error[]> = { start: [], results: [] };

@@ -21,7 +21,7 @@ function query(document: string): RunnableQuery {
   return found;
 }
 
-/** What is wrong, each with the text that it is about. */
+/** Returns each error with the text it points to. */
 function mistakes(document: string): readonly (readonly [about: string, message: string])[] {
   const found = read(document);
   assert.ok(!('text' in found));

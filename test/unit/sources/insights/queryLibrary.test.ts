@@ -58,7 +58,7 @@ describe('the library of queries', function () {
   };
   const library = (id: string): Promise<InsightsTable> =>
     tableOf(queryLibrary().find((query) => query.id === id)?.text ?? assert.fail(id));
-  /** A row with its cells by name; what is missing is left out. */
+  /** A row's cells by name, omitting missing ones. */
   const written = (cells: Readonly<Record<string, string | undefined>>): string =>
     JSON.stringify(Object.fromEntries(Object.entries(cells).sort()));
   const objects = ({ columns, rows }: InsightsTable): readonly string[] =>
@@ -91,7 +91,7 @@ describe('the library of queries', function () {
     (category: string) =>
     (event: IndexedEvent): boolean =>
       categoryOf(opcode(event) ?? '') === category;
-  /** The cells that the queries of single events have in common. */
+  /** The cells shared by all per-event queries. */
   const place = (event: IndexedEvent) => ({
     '@timestamp': shown(event.timestamp),
     '@logStream': event.stream,

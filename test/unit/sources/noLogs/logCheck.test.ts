@@ -48,7 +48,7 @@ interface Account {
   readonly role: string | undefined;
   readonly groups: readonly Cluster[];
   readonly streams: readonly LogStream[];
-  /** Actions that the caller may not do. */
+  /** Denied IAM actions. */
   readonly denied: readonly string[];
 }
 

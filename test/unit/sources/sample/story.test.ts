@@ -37,7 +37,7 @@ interface Told {
   readonly handle: bigint;
 }
 
-/** Every event of the HSMs, in the order of time. */
+/** Returns all HSM events in time order. */
 function told(seed: number): readonly Told[] {
   return hsms(seed)
     .flatMap(({ name, events }) =>

@@ -122,7 +122,7 @@ describe('the spool', () => {
 
     await stream.sweep();
 
-    assert.equal((await names(stream)).length, 3); // text, index and the mark of its use
+    assert.equal((await names(stream)).length, 3); // text, index and `used` marker
     assert.deepEqual(await spooled(stream), events(0, 20, 'new'));
   });
 

@@ -6,7 +6,7 @@ export const now = 1_750_000_000_000;
 
 export const event = (timestamp: number, message: string): StoredEvent => ({ timestamp, message });
 
-/** A stream that has one more event with each page, which takes 100 ms, so that no page is its last. */
+/** An endless stream: each page takes 100 ms and adds an event. */
 export function busyStream(source: LiveSource, clock: Clock): { pages: number; seconds: number } {
   const busy = { pages: 0, seconds: 0 };
   const stored: StoredEvent[] = [];
@@ -18,7 +18,7 @@ export function busyStream(source: LiveSource, clock: Clock): { pages: number; s
       yield* read(stream, options);
       return;
     }
-    // It began with the tail.
+    // The stream has no events before the tail.
     if (options.direction === 'older') return;
     for (let from = options.range?.from ?? 0; ;) {
       options.signal?.throwIfAborted();

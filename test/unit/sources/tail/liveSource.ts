@@ -15,7 +15,7 @@ import { MemorySource } from '../fetch/memorySource';
 
 export const cluster = { logGroup: '/aws/cloudhsm/cluster-a', name: 'cluster-a', arn: undefined };
 
-/** What happens in a second of a session: what is sent, or how it ends. */
+/** One second of a session: an update, or how the session ends. */
 export type Second =
   | {
       readonly sent: readonly (readonly [stream: string, event: StoredEvent])[];
@@ -25,17 +25,17 @@ export type Second =
   | 'silent'
   | Error;
 
-/** A cluster in memory whose live sessions go as they are told. */
+/** An in-memory cluster with scripted live sessions. */
 export class LiveSource implements LogSource {
   readonly streamsByName = new Map<string, MemorySource>();
-  /** What each session's seconds are; an error in its place: it does not begin. */
+  /** The script of each session, second by second. */
   sessions: ((second: number) => Second)[] = [];
   sessionErrors: (Error | undefined)[] = [];
   begun = 0;
   reads = 0;
   /** How long a page takes, in ms. */
   pageMs = 0;
-  /** Called before each page; what it throws is the answer. */
+  /** Called before each page. Throw to fail the request. */
   beforePage: () => void = () => undefined;
 
   constructor(private readonly clock: Clock) {}

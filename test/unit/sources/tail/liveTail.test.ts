@@ -25,7 +25,7 @@ describe('a live tail', () => {
     states.length = 0;
   });
 
-  /** What comes in so many ms. */
+  /** Collects the events of a tail that runs for `milliseconds`. */
   async function tailed(milliseconds: number, since = now - 60_000): Promise<string[]> {
     const texts: string[] = [];
     const { signal } = stopping;
@@ -156,7 +156,7 @@ describe('a live tail', () => {
     const before = Array.from({ length: 300 }, (_, index) => `${index}`);
     const live = Array.from({ length: 12 }, (_, index) => `live ${index + 1}`);
     assert.deepEqual(texts.slice(0, 300), before);
-    // What came while the last page was on its way is asked for afterwards.
+    // Events that arrived during the last request are fetched afterwards.
     assert.deepEqual(texts.slice(300).sort(), live.sort());
   });
 

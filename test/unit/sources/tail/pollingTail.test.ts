@@ -8,7 +8,7 @@ import { MemorySource } from '../fetch/memorySource';
 import { cluster, LiveSource } from './liveSource';
 import { now, event, busyStream } from './busyStream';
 
-/** Bytes that are in use when all rubbish is gone, whatever else runs in this process. */
+/** Heap bytes in use after a full garbage collection. */
 function usedHeap(): number {
   setFlagsFromString('--expose-gc');
   (runInNewContext('gc') as () => void)();
@@ -23,7 +23,7 @@ describe('a tail by polling', () => {
     stopping = new AbortController();
   });
 
-  /** What comes while the source changes; `change` is told how many pages were asked for. */
+  /** Collects events while the source changes. `change` receives the number of pages requested. */
   async function followed(
     source: MemorySource,
     change: (asked: number) => void,
@@ -176,7 +176,7 @@ describe('a tail by polling', () => {
     this.timeout(120_000);
     let given = 0;
     let last = '';
-    // Events are made when they are asked for: the source is as large as the log of all that time.
+    // Generate events on demand, as the whole log would be too large to hold.
     const perSecond = 500;
     const source = new MemorySource([], 1);
     source.read = async function* (_stream, { range = { from: 0, to: 0 } }) {
@@ -213,7 +213,7 @@ describe('a tail by polling', () => {
 
     assert.equal(last, `event ${given - 1}`);
     assert.ok(given >= 600 * perSecond, `${given} events`);
-    // The last minute is full at the first look already.
+    // The look-back window is already full at the first measurement.
     const growth = heaps.at(-1)! - heaps[0]!;
     assert.ok(heaps.length >= 4);
     assert.ok(growth < 15e6, `${Math.round(growth / 1e6)} MB more`);

@@ -11,7 +11,7 @@ interface Load {
   readonly refused: number;
 }
 
-/** Sends as fast as the rate lets it, to a service with a quota, for so many seconds. */
+/** Sends requests to a service with a quota, as fast as the limiter allows. */
 async function load(
   rate: AdaptiveRate,
   clock: EagerClock,

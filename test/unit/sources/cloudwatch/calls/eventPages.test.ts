@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { GetLogEventsCommand } from '@aws-sdk/client-cloudwatch-logs';
 import { takeEvents } from '../../../../../src/sources/cloudwatch/calls/eventPages';
 
-/** What the SDK gets of an answer, and the events that were taken from it. */
+/** Returns the body that the SDK receives and the extracted events. */
 async function taken(body: string) {
   const command = new GetLogEventsCommand({ logStreamName: 'hsm-a' });
   const events = takeEvents(command);
@@ -30,7 +30,7 @@ describe('a page of events', () => {
       assert.equal(events, undefined);
       assert.equal(rest.trim(), body);
       assert.throws(() => JSON.parse(rest), SyntaxError);
-      assert.ok(rest.length > 0); // the SDK takes it for an empty answer otherwise
+      assert.ok(rest.length > 0); // the SDK would accept an empty body
     });
   }
 });

@@ -7,7 +7,6 @@ import {
 
 const proxy = 'http://proxy.test:3128';
 
-/** The proxy for an address, by variables. */
 function chosen(environment: Readonly<Record<string, string>>, url: string): string | undefined {
   return proxyChoice(() => environmentProxy(environment))(new URL(url));
 }

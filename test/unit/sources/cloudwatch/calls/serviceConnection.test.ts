@@ -12,7 +12,7 @@ const connection = { name: 'prod', region: 'eu-central-1', profile: 'auditor' };
 const keys = 'aws_access_key_id = AKIAEXAMPLE\naws_secret_access_key = not-shown\n';
 const cluster = { logGroup: '/aws/cloudhsm/cluster-a', name: 'cluster-a', arn: undefined };
 
-/** A call of each service that is asked, and what the files and the environment name it. */
+/** One call per service, with its name in configuration files and variables. */
 const services: readonly {
   readonly service: AwsServicePrefix;
   readonly variable: string;

@@ -15,7 +15,7 @@ export const withProfile: AwsConnection = { ...plain, profile: 'auditor' };
 export const local: AwsConnection = { ...plain, endpoint: 'http://127.0.0.1:4566' };
 export const secret = 'wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY';
 
-/** @param signInProfile where a role is assumed with the credentials of another one */
+/** @param signInProfile the source profile of a role */
 export function profile(signIn?: SignIn, signInProfile?: string): ProfileInUse {
   const found = {
     name: 'auditor',
@@ -26,12 +26,12 @@ export function profile(signIn?: SignIn, signInProfile?: string): ProfileInUse {
   return { name: 'auditor', named: true, found, signIn };
 }
 
-/** Nothing names a profile. */
+/** The implicit default profile. */
 export function unnamed(signIn?: SignIn): ProfileInUse {
   return { name: 'default', named: false, found: undefined, signIn };
 }
 
-/** An error as the SDK throws it: from the service, from the connection or from the credentials. */
+/** Builders for the SDK's service, network and credential errors. */
 export function service(name: string, message = 'A sentence of the service.', status = 400): Error {
   return Object.assign(new Error(message), { name, $metadata: { httpStatusCode: status } });
 }
@@ -69,7 +69,7 @@ export const reading = {
   logStream: 'hsm-b',
 } as const;
 
-/** Of each case a test that its error is told as a sentence with a remedy. */
+/** Defines one test per case for its message and remedy. */
 export function saysWhatToDo(cases: readonly Case[]): void {
   for (const {
     when,

@@ -10,7 +10,7 @@ import { listedItems } from '../../../../fixtures/listedItems';
 import { type AwsFiles, makeAwsFiles } from '../awsFiles';
 import { mfaDevice, mfaProfile } from './mfaProfile';
 
-/** Answers AssumeRole as STS does, and keeps what it was asked. */
+/** Fakes STS AssumeRole and records the requests. */
 async function startSts(asked: URLSearchParams[], isGood: () => boolean): Promise<Server> {
   const server = createServer((request, response) => {
     void text(request).then((body) => {

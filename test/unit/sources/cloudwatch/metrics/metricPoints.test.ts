@@ -93,7 +93,7 @@ describe('the metrics of a cluster by way of CloudWatch', function () {
     assert.ok(served.operations.filter((name) => name === 'GetMetricData').length > 3);
   });
 
-  /** What CloudWatch answers in place of what the endpoint would, each answer once. */
+  /** Overrides the endpoint's responses, using each once. */
   function answering(...answers: readonly ((asked: readonly string[]) => GetMetricDataOutput)[]): {
     readonly health: CloudWatchHealth;
     readonly asked: readonly (readonly string[])[];
