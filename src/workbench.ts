@@ -206,7 +206,7 @@ export class Workbench implements vscode.Disposable {
     const largeLogs = new LargeLogStatus();
     const healthViews = lazy(async () => {
       const { HealthViews } = await import(
-        /* webpackChunkName: "around" */ './health/healthViews.js'
+        /* webpackChunkName: "health" */ './health/healthViews.js'
       );
       const views = new HealthViews(extensionUri, sourceOf, report);
       this.late.push(views);

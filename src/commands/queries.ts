@@ -14,14 +14,13 @@ import { HumanError } from '../sources/humanError';
 import { type InsightsProgress, runInsights } from '../sources/insights/insightsRun';
 import { type InsightsSource, QueryMistake } from '../sources/insights/insightsSource';
 import type { InsightsTable } from '../sources/insights/insightsTable';
-import { estimateBytes } from '../sources/insights/queryCost';
+import { estimateBytes, estimateWords, priceWords, costWords } from '../sources/insights/queryCost';
 import {
   readQueryDocument,
   type RunnableQuery,
   writeQueryDocument,
 } from '../sources/insights/queryDocument';
 import { type LibraryQuery, queryLibrary } from '../sources/insights/queryLibrary';
-import { costWords, estimateWords, priceWords } from '../sources/insights/scanWords';
 import { rangePresets, typedRange } from '../sources/rangeChoice';
 import { allTime, endOfTime, type TimeRange } from '../sources/timeRange';
 import { typeInTerminal } from './connections/askForMfaCode';

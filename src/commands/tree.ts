@@ -7,7 +7,7 @@ import type {
   Node,
   StreamNode,
 } from '../sidebar/nodes';
-import { consoleLink } from '../sources/cloudwatch/consoleLink';
+import { consoleLink } from '../sources/cloudwatch/arn';
 import { HumanError } from '../sources/humanError';
 import type { Command, CommandFactory } from './context';
 import { pickAmong, pickListRow, pickLogRow } from './tree/rowPick';

@@ -5,14 +5,19 @@ import { allTimes } from '../audit/search/searchTimes';
 import { mayFindIn } from '../audit/search/termTests';
 import type { Note } from '../explorerModel/shown';
 import { queryPattern } from '../audit/cloudwatchSearch/searchQuery';
-import { unreadWords } from '../sources/fetch/unreadWords';
+import { unreadWords, type ReadSoFar, readingWords } from '../sources/fetch/unreadWords';
 import type { Clock } from '../sources/clock';
 import type { RangeReadOptions, RangeRead } from '../sources/fetch/rangeReader';
-import { type ReadSoFar, readingWords } from '../sources/fetch/readingWords';
 import { HumanError } from '../sources/humanError';
-import type { Cluster, LogSource, LogStream, StoredEvent } from '../sources/logSource';
+import {
+  type Cluster,
+  type LogSource,
+  type LogStream,
+  type StoredEvent,
+  streamsSince,
+  mayHaveEventsSince,
+} from '../sources/logSource';
 import { searchableRange, type SearchProgress, searchLogs } from '../sources/search/logSearch';
-import { streamsSince, mayHaveEventsSince } from '../sources/streamsSince';
 import { Attention } from '../sources/tail/attention';
 import { tail } from '../sources/tail/tail';
 import {

@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { digits, shortValue } from '../audit/figures/metricWords';
 import { concernOf, limitOf, type Metric } from '../audit/reference/metrics';
 import { printable } from '../audit/text/printable';
-import { comparisonSign, shownThreshold } from '../sources/clusterHealth/alarmCondition';
+import { shownThreshold, comparisonSign } from '../sources/clusterHealth/alarmTimes';
 import type { ClusterAlarm } from '../sources/clusterHealth/healthSource';
 import type { Chart, Mark } from '../webview/messages';
 

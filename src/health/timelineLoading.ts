@@ -9,8 +9,12 @@ import {
   type TrailReading,
 } from '../sources/clusterHealth/trailReading';
 import { asHumanError } from '../sources/humanError';
-import type { Cluster, LogSource, LogStream } from '../sources/logSource';
-import { mayHaveEventsSince } from '../sources/streamsSince';
+import {
+  type Cluster,
+  type LogSource,
+  type LogStream,
+  mayHaveEventsSince,
+} from '../sources/logSource';
 import type { TimeRange } from '../sources/timeRange';
 import { type Patience, settled, within } from './pageLoading';
 import type { StreamLog } from './timelineEvents';

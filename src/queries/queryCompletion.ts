@@ -1,8 +1,8 @@
 import * as vscode from 'vscode';
 import { auditParse } from '../audit/cloudwatchSearch/auditParse';
 import { opcodes } from '../audit/reference/opcodes';
+import { estimateWords } from '../sources/insights/queryCost';
 import { headerKeys, readQueryDocument } from '../sources/insights/queryDocument';
-import { estimateWords } from '../sources/insights/scanWords';
 import { isMistaken, type QueryDocuments } from './queryDocuments';
 import {
   auditFields,

@@ -2,13 +2,13 @@ import * as vscode from 'vscode';
 import { digits, shortValue, valueWords } from '../audit/figures/metricWords';
 import { printable } from '../audit/text/printable';
 import { newerHsmType, type Metric } from '../audit/reference/metrics';
+import { comparisonSign } from '../sources/clusterHealth/alarmTimes';
 import type {
   ClusterHealth,
   HealthState,
   HsmReading,
   MetricReading,
 } from '../sources/clusterHealth/healthReading';
-import { comparisonSign } from '../sources/clusterHealth/alarmCondition';
 import type { ClusterAlarm } from '../sources/clusterHealth/healthSource';
 import type { AlarmNode, HealthNode, MetricNode, ReadingNode } from './nodes';
 import { type StreamTime, readOut } from './streamTime';

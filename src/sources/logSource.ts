@@ -1,5 +1,5 @@
-import type { SetEndpoint } from './connections/connection';
 import type { HealthSource } from './clusterHealth/healthSource';
+import type { SetEndpoint } from './connections/connection';
 import type { InsightsSource } from './insights/insightsSource';
 import type { TimeRange } from './timeRange';
 
@@ -179,4 +179,29 @@ export interface LogSource {
   search?(cluster: Cluster, options: SearchOptions): AsyncIterable<FoundPage>;
   /** Omitted if the source does not support Logs Insights. */
   readonly insights?: InsightsSource;
+}
+
+/** Margin for a stale last event time, in ms. Far more than the documented lag. */
+const lateness = 86_400_000;
+
+/** Lists the streams that may have events since a time (Unix ms), sorted by name. */
+export async function streamsSince(
+  source: LogSource,
+  cluster: Cluster,
+  since: number,
+  signal?: AbortSignal,
+): Promise<readonly LogStream[]> {
+  const streams: LogStream[] = [];
+  for await (const { items } of source.streams(cluster, signal)) streams.push(...items);
+  return streams
+    .filter((stream) => mayHaveEventsSince(stream, since))
+    .sort((one, other) => (one.name < other.name ? -1 : 1));
+}
+
+/** @param since Unix ms */
+export function mayHaveEventsSince(
+  { lastEventTime }: Pick<LogStream, 'lastEventTime'>,
+  since: number,
+): boolean {
+  return lastEventTime === undefined || lastEventTime + lateness >= since;
 }

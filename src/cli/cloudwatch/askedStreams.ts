@@ -1,5 +1,9 @@
-import type { Cluster, LogSource, StreamName } from '../../sources/logSource';
-import { streamsSince } from '../../sources/streamsSince';
+import {
+  type Cluster,
+  type LogSource,
+  type StreamName,
+  streamsSince,
+} from '../../sources/logSource';
 import { type CommandWords, stringValues } from '../command';
 
 /** The streams that `--stream` names, each once; none where it names none. */

@@ -1,6 +1,5 @@
 import { systemClock } from '../../sources/clock';
-import type { StreamEvent } from '../../sources/fetch/eventMerge';
-import { orderedFetch } from '../../sources/fetch/orderedFetch';
+import { type StreamEvent, orderedFetch } from '../../sources/fetch/eventMerge';
 import { RangeFetch, type FetchProgress, type Unread } from '../../sources/fetch/rangeFetch';
 import type { LogSource, StreamName } from '../../sources/logSource';
 import type { TimeRange } from '../../sources/timeRange';

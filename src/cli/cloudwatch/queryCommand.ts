@@ -3,13 +3,21 @@ import { printable } from '../../audit/text/printable';
 import { systemClock } from '../../sources/clock';
 import { rangeWords } from '../../sources/fetch/unreadWords';
 import { HumanError } from '../../sources/humanError';
-import { mostLogGroups, type InsightsQuery } from '../../sources/insights/insightsQuery';
 import { runInsights } from '../../sources/insights/insightsRun';
-import { QueryMistake, type InsightsSource } from '../../sources/insights/insightsSource';
+import {
+  QueryMistake,
+  type InsightsSource,
+  mostLogGroups,
+  type InsightsQuery,
+} from '../../sources/insights/insightsSource';
 import type { InsightsTable } from '../../sources/insights/insightsTable';
 import { readQueryDocument, runnableQuery } from '../../sources/insights/queryDocument';
-import { estimateBytes } from '../../sources/insights/queryCost';
-import { estimateWords, priceWords, scannedWords } from '../../sources/insights/scanWords';
+import {
+  estimateBytes,
+  estimateWords,
+  priceWords,
+  scannedWords,
+} from '../../sources/insights/queryCost';
 import { exitCodeOption } from '../anyMatch';
 import { type Command, type CommandWords, stringValue } from '../command';
 import type { Io } from '../io';

@@ -1,6 +1,5 @@
 import type { InsightsTable } from '../../sources/insights/insightsTable';
-import { resultCsv, resultNdjson } from '../../sources/insights/resultExport';
-import { tableLines } from '../../sources/insights/tableLines';
+import { tableLines, resultNdjson, resultCsv } from '../../sources/insights/tableLines';
 import { localClock } from '../localClock';
 
 /** As the service writes each time of a result, in UTC. */

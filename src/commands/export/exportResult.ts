@@ -3,8 +3,8 @@ import { bareName, baseName } from '../../documents/files/tabName';
 import { writeWhole } from '../../documents/files/wholeFiles';
 import { spreadsheetMark } from '../../audit/export/csv';
 import { HumanError } from '../../sources/humanError';
-import { resultCsv, resultNdjson } from '../../sources/insights/resultExport';
 import type { InsightsTable } from '../../sources/insights/insightsTable';
+import { resultCsv, resultNdjson } from '../../sources/insights/tableLines';
 import type { CommandFactory } from '../context';
 import { askForTarget, folderOf, offerToOpen } from './exportTarget';
 

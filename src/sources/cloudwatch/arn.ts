@@ -13,3 +13,30 @@ export function logStreamArn(logGroupArn: string, stream: string): string {
 export function accountOf(arn: string): string | undefined {
   return /^arn:[\w-]+:\w+:[\w-]*:(\d+):/.exec(arn)?.[1];
 }
+
+/** Console host by partition. Source: the AWS Management Console's own URLs. */
+const consoles: Readonly<Record<string, (region: string) => string>> = {
+  aws: (region) => `${region}.console.aws.amazon.com`,
+  'aws-us-gov': () => 'console.amazonaws-us-gov.com',
+  'aws-cn': () => 'console.amazonaws.cn',
+};
+
+/**
+ * Returns the CloudWatch console URL of a log group or stream, or undefined for other ARNs and
+ * unknown partitions.
+ */
+export function consoleLink(arn: string): string | undefined {
+  const [, partition = '', region = '', rest = ''] =
+    /^arn:([\w-]+):logs:([\w-]+):\d+:log-group:(.+)$/s.exec(arn) ?? [];
+  const host = consoles[partition]?.(region);
+  if (host === undefined) return undefined;
+  const [, group = '', stream] = /^(.*?)(?::\*|:log-stream:(.*))?$/s.exec(rest) ?? [];
+  const page = `logsV2:log-groups/log-group/${escaped(group)}`;
+  const events = stream === undefined ? '' : `/log-events/${escaped(stream)}`;
+  return `https://${host}/cloudwatch/home?region=${region}#${page}${events}`;
+}
+
+/** The console expects names in the fragment to be escaped twice, with `$` instead of `%`. */
+function escaped(name: string): string {
+  return encodeURIComponent(encodeURIComponent(name)).replaceAll('%', '$');
+}

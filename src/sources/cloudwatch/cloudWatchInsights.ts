@@ -1,12 +1,13 @@
 import type { QueryStatus, ResultField } from '@aws-sdk/client-cloudwatch-logs';
 import * as l10n from '@vscode/l10n';
-import { mostRows, type InsightsQuery } from '../insights/insightsQuery';
-import type {
-  InsightsRecord,
-  InsightsSource,
-  QueryState,
-  ResultPage,
-  StoredLogs,
+import {
+  type InsightsRecord,
+  type InsightsSource,
+  type QueryState,
+  type ResultPage,
+  type StoredLogs,
+  mostRows,
+  type InsightsQuery,
 } from '../insights/insightsSource';
 import type { InsightsRow } from '../insights/insightsTable';
 import type { LogLists } from './logLists';

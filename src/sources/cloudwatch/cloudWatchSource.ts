@@ -15,12 +15,13 @@ import {
   type ReadOptions,
   type SearchOptions,
   type StreamName,
+  mayHaveEventsSince,
 } from '../logSource';
-import { mayHaveEventsSince } from '../streamsSince';
 import { endOfTime } from '../timeRange';
 import { accountOf } from './arn';
 import type { HealthSource } from '../clusterHealth/healthSource';
 import type { InsightsSource } from '../insights/insightsSource';
+import { setEndpoints } from './calls/serviceConnection';
 import { LogLists } from './logLists';
 import { type CallLogs, type LogsApi, openAwsLogsApi, type OpenLogsApi } from './logsApi';
 import { CloudWatchInsights } from './cloudWatchInsights';
@@ -30,7 +31,6 @@ import { liveUpdates, refusedLiveTail, unavailableLiveTail } from './liveTail';
 import { nextPlace } from './calls/answers';
 import { type ApiRates, RequestRates } from './calls/requestRates';
 import { type AskedCall, ServiceClient, type ServiceClientOptions } from './calls/serviceClient';
-import { setEndpoints } from './calls/setEndpoints';
 
 /** Stream names per request. Source: the service model, InputLogStreamNames. */
 const mostStreamNames = 100;
@@ -269,7 +269,7 @@ export class CloudWatchSource implements LogSource {
 
   private async openHealth(): Promise<HealthSource> {
     const { CloudWatchHealth } = await import(
-      /* webpackChunkName: "around" */ './cloudWatchHealth.js'
+      /* webpackChunkName: "health" */ './cloudWatchHealth.js'
     );
     const { mfa, proxy, findProfile } = this.options;
     return new CloudWatchHealth(this.connection, {

@@ -4,7 +4,6 @@ import type { Cluster, ListPage, LogStream } from '../logSource';
 import { logStreamArn, withoutWildcard } from './arn';
 import { pages } from './calls/answers';
 import type { CallLogs } from './logsApi';
-import { streamKind } from './streamKind';
 
 /** The service's maximum. */
 const listPageSize = 50;
@@ -175,4 +174,15 @@ export class LogLists {
 /** Strips the prefix. If nothing is left, uses the last path segment. */
 function clusterName(logGroup: string, prefix: string): string {
   return logGroup.slice(prefix.length) || logGroup.slice(logGroup.lastIndexOf('/') + 1) || logGroup;
+}
+
+/**
+ * Classifies a stream by name: an audit log is named after its HSM (`hsm-…`), the certificate
+ * storage log after the cluster.
+ * @param clusterName the cluster or log group name
+ */
+export function streamKind(name: string, clusterName: string): LogStream['kind'] {
+  if (name.startsWith('hsm-')) return 'hsm';
+  const clusterId = clusterName.slice(clusterName.lastIndexOf('/') + 1);
+  return name === clusterId ? 'certificates' : 'other';
 }

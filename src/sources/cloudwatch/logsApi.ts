@@ -18,13 +18,16 @@ import type {
   StopQueryRequest,
   StopQueryResponse,
 } from '@aws-sdk/client-cloudwatch-logs';
-
 import type { Readable } from 'node:stream';
 import type { AwsConnection } from '../connections/connection';
 import { awsErrorOf, isThrottling } from './errors/awsErrorKind';
-import { refuseEmptyAnswers } from './calls/emptyAnswers';
 import { takeEvents } from './calls/eventPages';
-import { callOptions, type ClientOptions, clientSettings } from './calls/clientSettings';
+import {
+  callOptions,
+  type ClientOptions,
+  clientSettings,
+  refuseEmptyAnswers,
+} from './calls/clientSettings';
 import type { AskedCall } from './calls/serviceClient';
 import {
   isOfLogs,

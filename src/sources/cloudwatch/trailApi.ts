@@ -1,7 +1,11 @@
 import type { LookupEventsRequest, LookupEventsResponse } from '@aws-sdk/client-cloudtrail';
 import type { AwsConnection } from '../connections/connection';
-import { callOptions, type ClientOptions, clientSettings } from './calls/clientSettings';
-import { refuseEmptyAnswers } from './calls/emptyAnswers';
+import {
+  callOptions,
+  type ClientOptions,
+  clientSettings,
+  refuseEmptyAnswers,
+} from './calls/clientSettings';
 import { type ServiceApi, serviceConnection } from './calls/serviceConnection';
 
 /** The only CloudTrail operation we call. Read-only. */

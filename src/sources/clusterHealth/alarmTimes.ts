@@ -1,5 +1,6 @@
-import type { ClusterAlarm, MetricSeries } from './healthSource';
+import type { Metric } from '../../audit/reference/metrics';
 import { joined, type TimeRange } from '../timeRange';
+import type { ClusterAlarm, MetricSeries } from './healthSource';
 
 /** A period in the ALARM state, in Unix ms. */
 export interface AlarmTime extends TimeRange {
@@ -88,4 +89,27 @@ function watchedPoints(
     }
   }
   return points;
+}
+
+const signs: Readonly<Record<string, string>> = {
+  GreaterThanOrEqualToThreshold: '≥',
+  GreaterThanThreshold: '>',
+  LessThanOrEqualToThreshold: '≤',
+  LessThanThreshold: '<',
+};
+
+/** Returns a sign such as `≥`, or CloudWatch's operator name if there is none. */
+export function comparisonSign({ comparison }: Pick<ClusterAlarm, 'comparison'>): string {
+  return signs[comparison] ?? comparison;
+}
+
+/**
+ * Returns the alarm's threshold if it is fixed and applies to the displayed value, which for a
+ * counter is its rate.
+ */
+export function shownThreshold(
+  { threshold, compares }: Pick<ClusterAlarm, 'threshold' | 'compares'>,
+  { isCounter }: Pick<Metric, 'isCounter'>,
+): number | undefined {
+  return compares === (isCounter ? 'rate' : 'value') ? threshold : undefined;
 }

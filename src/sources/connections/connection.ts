@@ -1,3 +1,5 @@
+import * as l10n from '@vscode/l10n';
+
 /** How to reach the log groups of one account and region. Contains no secrets. */
 export interface AwsConnection {
   /** Unique. Shown in the sidebar and used in document URIs. */
@@ -40,4 +42,20 @@ export function storagePlace(
 ): string {
   if (connection === undefined) return `${sampleConnectionName} ${extensionVersion}`;
   return JSON.stringify({ version: '0.1.0', ...connection, name: undefined });
+}
+
+/** Names a setting for an error message: `the region of connection "prod"`, `--region`. */
+export function settingWords(
+  { byOptions, name }: Pick<AwsConnection, 'byOptions' | 'name'>,
+  setting: 'profile' | 'region' | 'endpoint',
+): string {
+  if (byOptions === true) return `--${setting}`;
+  switch (setting) {
+    case 'profile':
+      return l10n.t('the profile of connection "{0}"', name);
+    case 'region':
+      return l10n.t('the region of connection "{0}"', name);
+    case 'endpoint':
+      return l10n.t('the endpoint of connection "{0}"', name);
+  }
 }

@@ -2,6 +2,7 @@ import { compareEvents } from '../eventOrder';
 import type { StoredEvent, StreamName } from '../logSource';
 import type { TimeRange } from '../timeRange';
 import type { FetchedInto } from './lanePlan';
+import type { FetchProgress, RangeFetch } from './rangeFetch';
 
 export interface StreamEvent {
   readonly stream: StreamName;
@@ -61,4 +62,31 @@ function isBefore(one: Cursor, other: Cursor): boolean {
   const [left, right] = [one.batch[one.row], other.batch[other.row]];
   if (left === undefined || right === undefined) return false;
   return compareEvents(left, right) < 0;
+}
+
+/** Pages between checks of the frontier. */
+const pagesALook = 6;
+
+/**
+ * Runs a fetch and yields the merged events, oldest first, as soon as nothing can precede them.
+ * Events after an unreadable part are yielded at the end; see `fetch.unread`.
+ */
+export async function* orderedFetch(
+  fetch: RangeFetch,
+  streams: readonly FetchedInto[],
+  range: TimeRange,
+  onProgress: (progress: FetchProgress) => void = () => undefined,
+): AsyncGenerator<readonly StreamEvent[]> {
+  let { from } = range;
+  let looked = 0;
+  for await (const progress of fetch.run()) {
+    onProgress(progress);
+    if (progress.pages < looked + pagesALook) continue;
+    looked = progress.pages;
+    const to = fetch.frontier;
+    if (to <= from) continue;
+    yield* mergedEvents(streams, { from, to });
+    from = to;
+  }
+  if (from < range.to) yield* mergedEvents(streams, { from, to: range.to });
 }

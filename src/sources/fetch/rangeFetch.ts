@@ -1,15 +1,13 @@
 import { setMaxListeners } from 'node:events';
+import * as l10n from '@vscode/l10n';
 import type { Clock } from '../clock';
 import { inOrder } from '../eventOrder';
 import { asHumanError, HumanError } from '../humanError';
 import type { EventPage, LogSource, StreamName } from '../logSource';
-import { isDiskFull } from '../spool/spoolFiles';
 import type { Spool } from '../spool/spool';
+import { isDiskFull } from '../spool/spoolFiles';
 import type { StreamSpool } from '../spool/streamSpool';
 import { type TimeRange, uncovered } from '../timeRange';
-import { Changes } from './changes';
-import { eachPage } from './eachPage';
-import { diskFull, diskFailed, givenUp } from './diskErrors';
 import { isClosed } from './gap';
 import { type FetchedInto, type Lane, LanePlan, laneRange } from './lanePlan';
 import { type OnTrouble, Retries } from './retries';
@@ -269,4 +267,74 @@ export class RangeFetch {
       if (this.fatal !== undefined) this.abort.abort();
     }
   }
+}
+
+/** Notifies a single waiter of changes. */
+class Changes {
+  private changed = false;
+  private wake: (() => void) | undefined;
+
+  tell(): void {
+    this.changed = true;
+    this.wake?.();
+  }
+
+  /** Resolves immediately if something changed since the last call. */
+  async next(): Promise<void> {
+    if (!this.changed) await new Promise<void>((resolve) => (this.wake = resolve));
+    this.changed = false;
+    this.wake = undefined;
+  }
+}
+
+/**
+ * Passes each page to `take` until it returns false. `for await` would retain the previous page
+ * while waiting, which dominates memory use with many lanes.
+ */
+async function eachPage<Page>(
+  pages: AsyncIterable<Page>,
+  take: (page: Page) => Promise<boolean>,
+): Promise<void> {
+  const iterator = pages[Symbol.asyncIterator]();
+  const next = async (): Promise<boolean> => {
+    const result = await iterator.next();
+    return result.done !== true && (await take(result.value));
+  };
+  try {
+    while (await next());
+  } finally {
+    await iterator.return?.();
+  }
+}
+
+function diskFull(cause: unknown): HumanError {
+  return new HumanError(
+    l10n.t(
+      'The disk is full. Events fetched so far are kept. Free up space, then fetch again to get the rest.',
+    ),
+    'retry',
+    { cause },
+  );
+}
+
+function diskFailed(cause: unknown): HumanError {
+  const { code } = Object(cause) as { readonly code?: unknown };
+  return new HumanError(
+    l10n.t(
+      'Fetched events could not be written to disk ({0}). Check the disk, then fetch again.',
+      typeof code === 'string' ? code : l10n.t('no reason given'),
+    ),
+    'retry',
+    { cause },
+  );
+}
+
+/** Part of the range was evicted from the spool. */
+function givenUp(): HumanError {
+  return new HumanError(
+    l10n.t(
+      'Another window removed part of this log from the cache to make room. Reload it, or raise cloudhsm.storage.limit.',
+    ),
+    'retry',
+  );
 }

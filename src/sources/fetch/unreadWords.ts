@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../audit/text/printable';
-import type { StreamName } from '../logSource';
+import type { StreamName, ReadingPace } from '../logSource';
 import { endOfTime, type TimeRange } from '../timeRange';
 import type { Unread } from './rangeFetch';
 
@@ -32,4 +32,26 @@ export function rangeWords({ from, to }: TimeRange): string {
   const start = from === 0 ? l10n.t('the start') : new Date(from).toISOString();
   const end = to === endOfTime ? l10n.t('the end') : new Date(to).toISOString();
   return l10n.t('{0} to {1}', start, end);
+}
+
+export interface ReadSoFar {
+  readonly events: number;
+  /** Completed requests. */
+  readonly pages: number;
+}
+
+/** `1,200 events, GetLogEvents in eu-central-1: 23.4 requests/s, throttled`. */
+export function readingWords(
+  { events, pages }: ReadSoFar,
+  seconds: number,
+  pace: ReadingPace | undefined,
+): string {
+  const count =
+    events === 1 ? l10n.t('1 event') : l10n.t('{0} events', events.toLocaleString('en-US'));
+  if (pace === undefined) return count;
+  const rate = (pages / Math.max(1, seconds)).toFixed(1);
+  const { operation, region } = pace;
+  return pace.isThrottled
+    ? l10n.t('{0}, {1} in {2}: {3} requests/s, throttled', count, operation, region, rate)
+    : l10n.t('{0}, {1} in {2}: {3} requests/s', count, operation, region, rate);
 }

@@ -3,8 +3,14 @@ import type { Clock } from '../clock';
 import { type OnTrouble, Retries } from '../fetch/retries';
 import { HumanError } from '../humanError';
 import { latestAhead } from '../timeRange';
-import { type InsightsQuery, rowsOfPage } from './insightsQuery';
-import { type InsightsSource, OutsideLogs, QueryMistake, type ResultPage } from './insightsSource';
+import {
+  type InsightsSource,
+  OutsideLogs,
+  QueryMistake,
+  type ResultPage,
+  type InsightsQuery,
+  rowsOfPage,
+} from './insightsSource';
 import { type InsightsTable, type QueryStatistics, tableRows } from './insightsTable';
 import { RangeQuery } from './rangeQuery';
 

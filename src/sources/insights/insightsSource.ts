@@ -1,7 +1,25 @@
 import { HumanError } from '../humanError';
 import type { Cluster, StoredEvent } from '../logSource';
-import type { InsightsQuery } from './insightsQuery';
+import type { TimeRange } from '../timeRange';
 import type { InsightsRow, QueryStatistics } from './insightsTable';
+
+/** Rows per query. Source: CloudWatch Logs API Reference, StartQuery. */
+export const mostRows = 100_000;
+/** Source: CloudWatch Logs API Reference, GetQueryResults. */
+export const rowsOfPage = 10_000;
+/** Log groups per query. Source: CloudWatch Logs API Reference, StartQuery. */
+export const mostLogGroups = 50;
+
+export interface InsightsQuery {
+  /** Names of log groups: 1 to `mostLogGroups`. */
+  readonly logGroups: readonly string[];
+  /** In the Logs Insights query language. */
+  readonly text: string;
+  /** Applies to CloudWatch timestamps. */
+  readonly range: TimeRange;
+  /** From 1 to `mostRows`, which is the default. */
+  readonly limit?: number;
+}
 
 /** `unknown` is transient. */
 export type QueryState =
@@ -51,7 +69,7 @@ export interface InsightsSource {
 
 /** The service could not parse a query. */
 export class QueryMistake extends HumanError {
-  override readonly name = 'QueryMistake';
+  override readonly name = 'QuerySyntaxError';
 
   /** @param place character offsets (`to` exclusive), if the service reports them */
   constructor(
@@ -65,5 +83,5 @@ export class QueryMistake extends HumanError {
 
 /** The whole range is older than the log groups or their retention. */
 export class OutsideLogs extends HumanError {
-  override readonly name = 'OutsideLogs';
+  override readonly name = 'OutsideRetentionError';
 }

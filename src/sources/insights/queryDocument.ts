@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { printable } from '../../audit/text/printable';
 import { timeDoubt } from '../../audit/time/timeDoubt';
 import { typedRange, type RangeMoments } from '../rangeChoice';
-import { mostLogGroups, mostRows, type InsightsQuery } from './insightsQuery';
+import { type InsightsQuery, mostRows, mostLogGroups } from './insightsSource';
 
 /**
  * A query document: header comments that give the connection, log groups and range, then the query.

@@ -3,7 +3,7 @@ import { printable } from '../../audit/text/printable';
 import { rangeWords } from '../fetch/unreadWords';
 import type { TimeRange } from '../timeRange';
 import type { QueryResult } from './keptTables';
-import { scannedWords } from './scanWords';
+import { scannedWords } from './queryCost';
 import { tableLines } from './tableLines';
 
 /** VS Code does not expose documents over 50 MB to extensions. */

@@ -1,4 +1,6 @@
 import { cell } from '../../audit/decoded/decodedCell';
+import { csvCell } from '../../audit/export/csv';
+import { jsonString } from '../../audit/export/jsonText';
 import type { InsightsTable } from './insightsTable';
 
 /** Maximum padded width. A longer cell shifts the rest of its own line. */
@@ -21,4 +23,32 @@ export function* tableLines({
       .join('  ')
       .trimEnd();
   }
+}
+
+/** Formats the table as CSV (RFC 4180), escaping spreadsheet formulas. */
+export function resultCsv({ columns, rows }: InsightsTable): string {
+  const line = (cells: readonly (string | undefined)[]): string =>
+    `${columns.map((_, index) => csvCell(cells[index] ?? '')).join(',')}\r\n`;
+  return [line(columns.map((column) => header(column, columns))), ...rows.map(line)].join('');
+}
+
+/** Drops a leading `@`, which spreadsheets treat as a formula. */
+function header(column: string, columns: readonly string[]): string {
+  const name = column.replace(/^@/, '');
+  return columns.includes(name) ? column : name;
+}
+
+/** Formats the table as JSON lines. Values stay strings, as the service returned them. */
+export function resultNdjson({ columns, rows, pointers }: InsightsTable): string {
+  return rows
+    .map((cells, index) => {
+      const members = columns.flatMap((column, at): [string, string][] => {
+        const value = cells[at];
+        return value === undefined ? [] : [[column, value]];
+      });
+      const pointer = pointers[index];
+      if (pointer !== undefined) members.push(['@ptr', pointer]);
+      return `{${members.map((pair) => pair.map(jsonString).join(':')).join(',')}}\n`;
+    })
+    .join('');
 }

@@ -1,7 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { metricNames, type MetricName } from '../../audit/reference/metrics';
 import { computedAlarmTimes, type AlarmTime } from '../clusterHealth/alarmTimes';
-import { defaultLogGroupPrefix } from '../connections/connection';
 import {
   clusterId,
   serviceRoleName,
@@ -12,9 +11,12 @@ import {
   type PublishedMetric,
   type TrailOptions,
   type TrailPage,
+  type MetricSeries,
 } from '../clusterHealth/healthSource';
+import { defaultLogGroupPrefix } from '../connections/connection';
 import { HumanError } from '../humanError';
 import type { Cluster, ListPage } from '../logSource';
+import type { TimeRange } from '../timeRange';
 import {
   clusterName,
   readSeries,
@@ -22,8 +24,6 @@ import {
   sampleAccount,
   type StoredSeries,
 } from './sampleFiles';
-import { sampleMetrics } from './sampleMetrics';
-import type { TimeRange } from '../timeRange';
 
 const minute = 60_000;
 
@@ -191,4 +191,44 @@ function samplePeriod({ from, to }: TimeRange): number {
 function check({ logGroup }: Cluster): void {
   if (logGroup === defaultLogGroupPrefix + clusterName) return;
   throw new HumanError(l10n.t('The sample has no log "{0}". Refresh the list.', logGroup), 'retry');
+}
+
+/** @param periodMs a whole number of minutes; each point is the worst value in its period */
+function sampleMetrics(
+  stored: readonly StoredSeries[],
+  range: TimeRange,
+  periodMs: number,
+): ClusterMetrics {
+  const series = stored
+    .map((one) => seriesIn(one, range, periodMs))
+    .filter(({ times }) => times.length > 0);
+  return { range, periodMs, series, unread: [], notes: [] };
+}
+
+function seriesIn(
+  { metric, hsm, from, changes }: StoredSeries,
+  range: TimeRange,
+  periodMs: number,
+): MetricSeries {
+  const worst = metric === 'HsmUsersAvailable' ? Math.min : Math.max;
+  const start = Math.floor(range.from / periodMs) * periodMs;
+  // Long periods use the same sampling interval as the alarms.
+  const step = Math.min(periodMs, 5 * minute);
+  const times: number[] = [];
+  const values: number[] = [];
+  let sum = 0;
+  let time = Date.parse(from);
+  for (let at = 0; at < changes.length && time < range.to; at++, time += minute) {
+    sum += changes[at] ?? 0;
+    if (time < start || time % step !== 0 || changes[at] === null) continue;
+    const value = Math.round(sum * 10) / 10;
+    const period = time - (time % periodMs);
+    if (times.at(-1) === period) {
+      values.push(worst(values.pop() ?? value, value));
+    } else {
+      times.push(period);
+      values.push(value);
+    }
+  }
+  return { metric, hsm, times, values };
 }

@@ -1,4 +1,7 @@
+import * as path from 'node:path';
+import type { StoredEvent } from '../logSource';
 import type { TimeRange } from '../timeRange';
+import type { SpoolFiles } from './spoolFiles';
 
 /** Metadata encoded in a segment's file name. Segments are immutable. */
 export interface SegmentName extends TimeRange {
@@ -28,4 +31,92 @@ export function parseIndexFileName(name: string): SegmentName | undefined {
   if (parts === null) return undefined;
   const [from = 0, to = 0, readAt = 0, events = 0, bytes = 0] = parts.slice(1, 6).map(Number);
   return { from, to, readAt, events, bytes, id: parts[6] ?? '' };
+}
+
+/** Locates each event of a segment. Parallel arrays, in log order. */
+export interface SegmentIndex {
+  /** Unix ms. */
+  readonly timestamps: Float64Array;
+  /** Bytes from the start of the text file. */
+  readonly offsets: Uint32Array;
+  readonly lengths: Uint32Array;
+}
+
+export const bytesAnEvent = 16;
+
+export function encodeIndex({ timestamps, offsets, lengths }: SegmentIndex): Uint8Array {
+  const parts = [timestamps, offsets, lengths];
+  return Buffer.concat(
+    parts.map(({ buffer, byteOffset, byteLength }) => Buffer.from(buffer, byteOffset, byteLength)),
+  );
+}
+
+function decodeIndex(bytes: Uint8Array, events: number): SegmentIndex {
+  // Copy to get 8-byte alignment.
+  const { buffer } = Uint8Array.from(bytes);
+  return {
+    timestamps: new Float64Array(buffer, 0, events),
+    offsets: new Uint32Array(buffer, 8 * events, events),
+    lengths: new Uint32Array(buffer, 12 * events, events),
+  };
+}
+
+/** Returns the first row at or after a time, or the row count if there is none. */
+function rowAtTime({ timestamps }: SegmentIndex, time: number): number {
+  let low = 0;
+  let high = timestamps.length;
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if ((timestamps[middle] ?? 0) < time) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+/** Bytes per read, unless a single event is larger. */
+const batchBytes = 1 << 18;
+
+/**
+ * Yields a segment's events in a range, in batches. Rejects if another window has evicted the
+ * segment.
+ */
+export async function* segmentEvents(
+  files: SpoolFiles,
+  folder: string,
+  name: SegmentName,
+  range: TimeRange,
+): AsyncGenerator<readonly StoredEvent[]> {
+  if (name.events === 0) return;
+  const file = path.join(folder, indexFileName(name));
+  const index = decodeIndex(await files.read(file, 0, name.events * bytesAnEvent), name.events);
+  const end = rowAtTime(index, range.to);
+  let row = rowAtTime(index, range.from);
+  while (row < end) {
+    const stop = batchEnd(index, row, end);
+    const start = index.offsets[row] ?? 0;
+    const length = (index.offsets[stop - 1] ?? 0) + (index.lengths[stop - 1] ?? 0) - start;
+    const text = await files.read(path.join(folder, textFileName(name)), start, length);
+    const events: StoredEvent[] = [];
+    for (; row < stop; row++) {
+      const at = (index.offsets[row] ?? 0) - start;
+      events.push({
+        timestamp: index.timestamps[row] ?? 0,
+        message: text.toString('utf8', at, at + (index.lengths[row] ?? 0)),
+      });
+    }
+    yield events;
+  }
+}
+
+/** Returns the exclusive end of the rows that are contiguous in the file and fit in a batch. */
+function batchEnd({ offsets, lengths }: SegmentIndex, row: number, end: number): number {
+  const start = offsets[row] ?? 0;
+  let next = start + (lengths[row] ?? 0);
+  let stop = row + 1;
+  while (stop < end && offsets[stop] === next) {
+    next += lengths[stop] ?? 0;
+    if (next - start > batchBytes) break;
+    stop++;
+  }
+  return stop;
 }

@@ -1,9 +1,14 @@
 import * as path from 'node:path';
 import type { StoredEvent } from '../logSource';
 import { allTime, overlap, type TimeRange, uncovered } from '../timeRange';
-import { bytesAnEvent } from './segmentIndex';
-import { indexFileName, parseIndexFileName, textFileName, type SegmentName } from './segmentName';
-import { segmentEvents } from './segmentReader';
+import {
+  indexFileName,
+  parseIndexFileName,
+  textFileName,
+  type SegmentName,
+  bytesAnEvent,
+  segmentEvents,
+} from './segmentName';
 import { SegmentWriter } from './segmentWriter';
 import type { SpoolFiles } from './spoolFiles';
 

@@ -8,8 +8,12 @@ import type {
 import type { getEndpointPlugin as getEndpointPluginOf } from '@smithy/core/endpoints';
 import type { AwsConnection } from '../../connections/connection';
 import type { AwsServicePrefix } from './awsServices';
-import { callOptions, type ClientOptions, clientSettings } from './clientSettings';
-import { refuseEmptyAnswers } from './emptyAnswers';
+import {
+  callOptions,
+  type ClientOptions,
+  clientSettings,
+  refuseEmptyAnswers,
+} from './clientSettings';
 import { serviceConnection, type ServiceConnection } from './serviceConnection';
 
 interface SignedFor {

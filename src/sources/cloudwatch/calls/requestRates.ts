@@ -1,8 +1,6 @@
 import type { Clock } from '../../clock';
 import type { AwsConnection } from '../../connections/connection';
 import { AdaptiveRate } from './adaptiveRate';
-import { documentedQuota } from './documentedQuotas';
-import { Spacing } from './spacing';
 
 /** The rate limiters of one connection, by operation. */
 export interface ApiRates {
@@ -65,4 +63,72 @@ function shared<Value>(values: Map<string, Value>, key: string, make: () => Valu
 function begin<Value>(values: Map<string, Value>, account: string, before: string): void {
   const found = values.get(before);
   if (found !== undefined && !values.has(account)) values.set(account, found);
+}
+
+/** Requests per second, per account and region. */
+interface RegionalQuota {
+  readonly usual: number;
+  /** Regional exceptions. */
+  readonly regions: Readonly<Record<string, number>>;
+}
+
+/**
+ * Quotas of the operations that read events. None is adjustable. Source: CloudWatch Logs User
+ * Guide, CloudWatch Logs quotas, April 2026.
+ */
+const quotas: ReadonlyMap<string, RegionalQuota> = new Map([
+  [
+    'GetLogEvents',
+    {
+      usual: 25,
+      regions: {
+        'ap-northeast-3': 10,
+        'ap-southeast-3': 10,
+        'ca-west-1': 10,
+        'eu-central-1': 10,
+        'eu-west-1': 10,
+        'eu-west-3': 30,
+        'il-central-1': 10,
+        'us-west-2': 10,
+      },
+    },
+  ],
+  [
+    'FilterLogEvents',
+    {
+      usual: 10,
+      regions: {
+        'ap-northeast-3': 5,
+        'ap-southeast-3': 5,
+        'ca-west-1': 5,
+        'eu-central-1': 5,
+        'il-central-1': 5,
+        'us-east-1': 25,
+      },
+    },
+  ],
+]);
+
+/** Returns requests per second, or undefined if the operation is not in the table. */
+function documentedQuota(operation: string, region: string): number | undefined {
+  const quota = quotas.get(operation);
+  return quota && (quota.regions[region] ?? quota.usual);
+}
+
+/** Spaces requests evenly, so that a service with a small quota never throttles. */
+export class Spacing {
+  private free = -Infinity;
+
+  /** @param milliseconds between the starts of two requests */
+  constructor(
+    private readonly milliseconds: number,
+    private readonly clock: Clock,
+  ) {}
+
+  async next(signal?: AbortSignal): Promise<void> {
+    const now = this.clock.now();
+    const turn = Math.max(now, this.free);
+    this.free = turn + this.milliseconds;
+    if (turn > now) await this.clock.sleep(turn - now, signal);
+  }
 }

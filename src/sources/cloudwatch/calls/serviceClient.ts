@@ -1,6 +1,5 @@
 import type { AwsConnection } from '../../connections/connection';
-import { awsErrorOf, isThrottling } from '../errors/awsErrorKind';
-import type { AwsCall } from '../errors/awsCall';
+import { awsErrorOf, isThrottling, type AwsCall } from '../errors/awsErrorKind';
 import { asksForSignIn, humanAwsError, isAbort } from '../errors/awsErrors';
 import type { ClientOptions } from './clientSettings';
 import { profileInUse, type ProfileInUse } from '../login/profiles';

@@ -1,3 +1,5 @@
+import type { AwsOperation } from '../calls/awsServices';
+import type { ServiceConnection } from '../calls/serviceConnection';
 import { isKnownRegion } from '../regions';
 
 /** Failures, grouped by what the user has to do about them. */
@@ -191,4 +193,12 @@ function credentialsErrorKind({ message }: AwsError): AwsErrorKind {
   const code = /\bE[A-Z]{4,}(?:_[A-Z]+)?\b/.exec(message)?.[0];
   if (code === 'ENOTFOUND') return 'noNetwork';
   return (code === undefined ? undefined : kindByCode.get(code)) ?? 'noCredentials';
+}
+
+/** The call during which an error occurred. */
+export interface AwsCall {
+  readonly operation: AwsOperation;
+  readonly connection: ServiceConnection;
+  readonly logGroup?: string;
+  readonly logStream?: string;
 }

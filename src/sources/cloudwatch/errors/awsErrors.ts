@@ -1,8 +1,14 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../../audit/text/printable';
-import { settingWords } from '../../connections/settingWords';
+import { settingWords } from '../../connections/connection';
 import { type ErrorNature, HumanError } from '../../humanError';
-import { type AwsError, type AwsErrorKind, awsErrorKind, awsErrorOf } from './awsErrorKind';
+import {
+  type AwsError,
+  type AwsErrorKind,
+  awsErrorKind,
+  awsErrorOf,
+  type AwsCall,
+} from './awsErrorKind';
 import {
   type Advice,
   expiredCredentials,
@@ -12,7 +18,6 @@ import {
   roleRefused,
   signedOut,
 } from './credentialsAdvice';
-import type { AwsCall } from './awsCall';
 import {
   endpointRemedy,
   endpointWords,
@@ -20,8 +25,10 @@ import {
   noService,
   refused,
   serviceName,
+  serviceFailure,
+  unknownCall,
+  gatewayFailure,
 } from './addressAdvice';
-import { gatewayFailure, serviceFailure, unknownCall } from './missingData';
 import { awsAction, servicePrefix, serviceTitle } from '../calls/awsServices';
 import type { ProfileInUse } from '../login/profiles';
 

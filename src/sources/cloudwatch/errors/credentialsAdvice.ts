@@ -1,7 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { unprintable } from '../../../audit/text/printable';
-import type { AwsConnection } from '../../connections/connection';
-import { settingWords } from '../../connections/settingWords';
+import { type AwsConnection, settingWords } from '../../connections/connection';
 import type { Remedy } from '../../humanError';
 import type { AwsError } from './awsErrorKind';
 import type { ProfileInUse } from '../login/profiles';

@@ -1,9 +1,15 @@
-import type { MetricAlarm as Answer } from '@aws-sdk/client-cloudwatch';
+import type {
+  MetricAlarm as Answer,
+  AlarmHistoryItem,
+  CompositeAlarm,
+  LogAlarm,
+} from '@aws-sdk/client-cloudwatch';
 import {
   auditMetricNamespace,
   metricByName,
   metricNamespace,
 } from '../../../audit/reference/metrics';
+import type { AlarmChange } from '../../clusterHealth/alarmTimes';
 import type { ClusterAlarm } from '../../clusterHealth/healthSource';
 
 /** Returns the alarm's metric, or the inputs of its expression. */
@@ -104,4 +110,106 @@ export function alarmOf(alarm: Answer, cluster: string): readonly ClusterAlarm[]
     statistic,
     periodSeconds: alarm.Period,
   }));
+}
+
+/** Converts a history item to a state change. Returns nothing for other item types. */
+export function alarmChange({
+  Timestamp,
+  HistoryData = '',
+  HistoryItemType,
+}: AlarmHistoryItem): readonly AlarmChange[] {
+  if (HistoryItemType !== 'StateUpdate' || Timestamp === undefined) return [];
+  const { oldState, newState } = told(HistoryData);
+  const [from, to] = [oldState?.stateValue, newState?.stateValue];
+  return from === undefined || to === undefined ? [] : [{ time: Timestamp.getTime(), from, to }];
+}
+
+interface Told {
+  readonly oldState?: { readonly stateValue?: string };
+  readonly newState?: { readonly stateValue?: string };
+}
+
+function told(text: string): Told {
+  try {
+    return Object(JSON.parse(text)) as Told;
+  } catch {
+    return {};
+  }
+}
+
+/*
+ * Log alarms and composite alarms. Source: CloudWatch API Reference, LogAlarm and
+ * PutCompositeAlarm.
+ */
+
+/** Converts a log alarm. Returns nothing if it does not query the log group. */
+export function logAlarmOf(alarm: LogAlarm, logGroup: string): readonly ClusterAlarm[] {
+  const { LogGroupIdentifiers = [], AggregationExpression } =
+    alarm.ScheduledQueryConfiguration ?? {};
+  const names = LogGroupIdentifiers.map((one) => one.replace(/^arn:.*?:log-group:|:\*$/g, ''));
+  if (!names.includes(logGroup)) return [];
+  return [
+    {
+      ...common(alarm),
+      type: 'LogAlarm',
+      comparison: alarm.ComparisonOperator ?? '',
+      threshold: alarm.Threshold,
+      ...(AggregationExpression !== undefined && { expression: AggregationExpression }),
+    },
+  ];
+}
+
+/**
+ * Returns the composite alarms that depend, directly or indirectly, on a cluster's alarms.
+ * @param known the cluster's other alarms
+ */
+export function compositeAlarmsOf(
+  alarms: readonly CompositeAlarm[],
+  known: readonly ClusterAlarm[],
+): readonly ClusterAlarm[] {
+  const names = new Set(known.map(({ name }) => name));
+  const found = new Set<CompositeAlarm>();
+  let before: number;
+  do {
+    before = found.size;
+    for (const alarm of alarms) {
+      if (![...names].some((name) => isNamed(alarm.AlarmRule ?? '', name))) continue;
+      found.add(alarm);
+      names.add(alarm.AlarmName ?? '');
+    }
+  } while (found.size > before);
+  return [...found].map((alarm) => ({
+    ...common(alarm),
+    type: 'CompositeAlarm',
+    comparison: '',
+    threshold: undefined,
+    ...(alarm.AlarmRule !== undefined && { expression: alarm.AlarmRule }),
+  }));
+}
+
+/**
+ * Whether a rule contains the exact name: `ALARM(name)`, `ALARM("name")`, or at the end of an ARN.
+ */
+function isNamed(rule: string, name: string): boolean {
+  for (let at = rule.indexOf(name); at >= 0 && name !== ''; at = rule.indexOf(name, at + 1)) {
+    if (/[\s(,":]/.test(rule.charAt(at - 1)) && /[\s),"]/.test(rule.charAt(at + name.length))) {
+      return true;
+    }
+  }
+  return false;
+}
+
+function common(alarm: CompositeAlarm | LogAlarm) {
+  const { AlarmName, StateValue, StateTransitionedTimestamp, StateUpdatedTimestamp } = alarm;
+  return {
+    name: AlarmName ?? '',
+    metric: undefined,
+    metricName: undefined,
+    hsm: undefined,
+    state: StateValue ?? 'INSUFFICIENT_DATA',
+    changed: (StateTransitionedTimestamp ?? StateUpdatedTimestamp)?.getTime(),
+    compares: 'other',
+    statistic: undefined,
+    periodSeconds: undefined,
+  } as const;
 }

@@ -7,10 +7,8 @@ import type { TimeRange } from '../../timeRange';
 import { everything, pages } from '../calls/answers';
 import type { ServiceClient } from '../calls/serviceClient';
 import { awsErrorOf } from '../errors/awsErrorKind';
-import { alarmOf } from './alarmAnswer';
-import { alarmChange } from './alarmHistoryAnswer';
+import { alarmOf, logAlarmOf, compositeAlarmsOf, alarmChange } from './alarmAnswer';
 import type { MetricsApi } from './metricsApi';
-import { compositeAlarmsOf, logAlarmOf } from './otherAlarms';
 
 /** Concurrent history requests, well below the quota of 20 per second. */
 const historiesAtOnce = 6;

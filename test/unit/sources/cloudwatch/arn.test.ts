@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { logStreamArn, withoutWildcard } from '../../../../src/sources/cloudwatch/arn';
+import { streamKind } from '../../../../src/sources/cloudwatch/logLists';
 import { isKnownRegion, regions } from '../../../../src/sources/cloudwatch/regions';
-import { streamKind } from '../../../../src/sources/cloudwatch/streamKind';
 
 describe('ARNs', () => {
   it('makes the ARN of a stream in the partition of its log group', () => {

@@ -7,9 +7,8 @@ import {
 import { CloudWatchSource } from '../../../../src/sources/cloudwatch/cloudWatchSource';
 import type { LogsApi, OpenLogsApi } from '../../../../src/sources/cloudwatch/logsApi';
 import { HumanError } from '../../../../src/sources/humanError';
-import type { InsightsQuery } from '../../../../src/sources/insights/insightsQuery';
 import { type InsightsProgress, runInsights } from '../../../../src/sources/insights/insightsRun';
-import { QueryMistake } from '../../../../src/sources/insights/insightsSource';
+import { QueryMistake, type InsightsQuery } from '../../../../src/sources/insights/insightsSource';
 import type { InsightsTable } from '../../../../src/sources/insights/insightsTable';
 import { eventBytes } from '../../../endpoint/pageRoom';
 import { type Endpoint, type EndpointOptions, startEndpoint } from '../../../endpoint/server';

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
-import { accountOf, logStreamArn } from '../../../../src/sources/cloudwatch/arn';
+import { accountOf, logStreamArn, consoleLink } from '../../../../src/sources/cloudwatch/arn';
 import { CloudWatchSource } from '../../../../src/sources/cloudwatch/cloudWatchSource';
-import { consoleLink } from '../../../../src/sources/cloudwatch/consoleLink';
 import {
   environmentProxy,
   proxyChoice,

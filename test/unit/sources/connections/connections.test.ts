@@ -78,7 +78,7 @@ describe('checking connections', () => {
     ['no name', { region: 'eu-west-1' }, /Connection 2 has no name/],
     ['an empty name', { name: ' ', region: 'eu-west-1' }, /Connection 2 has no name/],
     ['a name with a slash', { name: 'a/b', region: 'eu-west-1' }, /slash/],
-    ['a name of two lines', { name: 'a\nb', region: 'eu-west-1' }, /line end/],
+    ['a name of two lines', { name: 'a\nb', region: 'eu-west-1' }, /line break/],
     ['the name of the sample', { name: 'Sample', region: 'eu-west-1' }, /bundled sample/],
     ['a name twice', { name: 'Production', region: 'eu-west-1' }, /more than one .*"Production"/],
     ['no region', { name: 'x' }, /"x" has no region/],

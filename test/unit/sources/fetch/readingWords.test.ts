@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { readingWords } from '../../../../src/sources/fetch/readingWords';
+import { readingWords } from '../../../../src/sources/fetch/unreadWords';
 
 describe('the words for a reading', () => {
   const read = { events: 12_345, pages: 46 };

@@ -1,8 +1,15 @@
 import assert from 'node:assert/strict';
 import { HumanError } from '../../../../src/sources/humanError';
-import type { InsightsQuery } from '../../../../src/sources/insights/insightsQuery';
-import { type InsightsProgress, runInsights } from '../../../../src/sources/insights/insightsRun';
-import { OutsideLogs, QueryMistake } from '../../../../src/sources/insights/insightsSource';
+import {
+  type InsightsProgress,
+  runInsights,
+  type RunSurroundings,
+} from '../../../../src/sources/insights/insightsRun';
+import {
+  OutsideLogs,
+  QueryMistake,
+  type InsightsQuery,
+} from '../../../../src/sources/insights/insightsSource';
 import type { InsightsTable } from '../../../../src/sources/insights/insightsTable';
 import { endOfTime } from '../../../../src/sources/timeRange';
 import { EagerClock } from '../../../fixtures/eagerClock';
@@ -33,7 +40,7 @@ async function ran(
   loginPatience = 60_000,
 ): Promise<Ran> {
   const clock = new EagerClock(start + 10_000);
-  const surroundings = { clock, random: () => 0, signal, loginPatience };
+  const surroundings: RunSurroundings = { clock, random: () => 0, signal, loginPatience };
   const run = runInsights(source, { ...plain, ...query }, surroundings);
   const progress: InsightsProgress[] = [];
   for (;;) {

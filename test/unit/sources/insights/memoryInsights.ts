@@ -1,11 +1,12 @@
 import { HumanError } from '../../../../src/sources/humanError';
-import { type InsightsQuery, rowsOfPage } from '../../../../src/sources/insights/insightsQuery';
-import type {
-  InsightsRecord,
-  InsightsSource,
-  QueryState,
-  ResultPage,
-  StoredLogs,
+import {
+  type InsightsRecord,
+  type InsightsSource,
+  type QueryState,
+  type ResultPage,
+  type StoredLogs,
+  type InsightsQuery,
+  rowsOfPage,
 } from '../../../../src/sources/insights/insightsSource';
 
 /** An event's time and result row. */

@@ -3,9 +3,9 @@ import { parse } from 'csv-parse/sync';
 import { unprintable } from '../../../../src/audit/text/printable';
 import type { InsightsTable } from '../../../../src/sources/insights/insightsTable';
 import { KeptTables, type QueryResult } from '../../../../src/sources/insights/keptTables';
-import { resultCsv, resultNdjson } from '../../../../src/sources/insights/resultExport';
+import { costWords, estimateWords } from '../../../../src/sources/insights/queryCost';
 import { resultText } from '../../../../src/sources/insights/resultText';
-import { costWords, estimateWords } from '../../../../src/sources/insights/scanWords';
+import { resultCsv, resultNdjson } from '../../../../src/sources/insights/tableLines';
 import { EagerClock } from '../../../fixtures/eagerClock';
 import { scratchSpool } from '../fetch/scratchSpool';
 

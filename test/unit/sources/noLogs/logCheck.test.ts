@@ -271,7 +271,7 @@ describe('the check of why there are no logs', () => {
     const asked = { cluster, source, region: undefined, profile: undefined, now };
     const steps = await checkLogs(asked);
     assert.equal(outcomes(steps), 'pppppppp');
-    assert.match(steps[7]!.finding, /not tried: logs:StartLiveTail, logs:StartQuery, /);
+    assert.match(steps[7]!.finding, /not tested: logs:StartLiveTail, logs:StartQuery, /);
     assert.deepEqual(
       searched.map(({ streams, pattern, range }) => [streams, pattern, range.to - range.from]),
       [[['hsm-a'], '', 120_000]],

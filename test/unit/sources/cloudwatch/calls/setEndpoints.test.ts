@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { setEndpoints } from '../../../../../src/sources/cloudwatch/calls/setEndpoints';
+import { setEndpoints } from '../../../../../src/sources/cloudwatch/calls/serviceConnection';
 import { type AwsFiles, makeAwsFiles } from '../awsFiles';
 
 const connection = { name: 'prod', region: 'eu-central-1', profile: 'auditor' };

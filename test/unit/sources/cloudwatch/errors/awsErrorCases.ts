@@ -3,8 +3,8 @@ import {
   type AwsErrorKind,
   awsErrorKind,
   awsErrorOf,
+  type AwsCall,
 } from '../../../../../src/sources/cloudwatch/errors/awsErrorKind';
-import type { AwsCall } from '../../../../../src/sources/cloudwatch/errors/awsCall';
 import { humanAwsError } from '../../../../../src/sources/cloudwatch/errors/awsErrors';
 import type { ProfileInUse, SignIn } from '../../../../../src/sources/cloudwatch/login/profiles';
 import type { AwsConnection } from '../../../../../src/sources/connections/connection';
