@@ -1,4 +1,4 @@
-/** What is used of the engine's WebAssembly: the types of Node and of browsers differ. */
+/** The part of the WebAssembly API used here. Node and browser typings differ. */
 interface Engine {
   readonly Module: new (bytes: Uint8Array) => object;
   readonly Instance: new (module: object) => { readonly exports: unknown };
@@ -9,19 +9,18 @@ function engine(): Engine {
 }
 
 /**
- * Compiles a program of assembly/: about a millisecond. Threads of one process can share it.
- *
- * @param binary in base64
+ * Compiles a program from assembly/ in about 1 ms. Threads of a process can share the module.
+ * @param binary base64
  */
 export function compiled(binary: string): object {
   const characters = atob(binary);
   const bytes = new Uint8Array(characters.length);
-  // `Uint8Array.from` takes a string apart by its iterator: ten times as long as all else here.
+  // `Uint8Array.from` iterates the string, which is ten times slower than everything else here.
   for (let at = 0; at < bytes.length; at++) bytes[at] = characters.charCodeAt(at);
   return new (engine().Module)(bytes);
 }
 
-/** What a new instance of such a program exports. */
+/** Instantiates a compiled module and returns its exports. */
 export function instanceOf(module: object): unknown {
   return new (engine().Instance)(module).exports;
 }

@@ -1,12 +1,11 @@
-/** So many events are worked on between two steps: about a millisecond. */
+/** About 1 ms of work. */
 const eventsOfStep = 131_072;
 
 /**
- * Works on very many events in steps. The work itself is a plain function, as the engine runs loops within generators many
- * times slower.
- *
- * @param work is told from which event on, and up to which one without that
- * @param size how many events are one step, where the work on each is more than comparing numbers
+ * Processes a range of events in batches, yielding after each. `work` is a plain function because
+ * V8 runs loops inside generators many times slower.
+ * @param work receives each range [from, to)
+ * @param size events per batch; lower it if the work is more than comparing numbers
  */
 export function* inParts(
   from: number,

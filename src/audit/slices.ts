@@ -1,25 +1,24 @@
 /** How a long computation shares the thread with everything else. */
 export interface Slicing {
-  /** A clock that only goes forward, in ms. */
+  /** Monotonic clock, in ms. */
   readonly now: () => number;
-  /** Lets everything else that waits have its turn. */
+  /** Yields to other pending work. */
   readonly pause: () => Promise<void>;
-  /** How long one slice is, in ms. */
   readonly sliceMs: number;
 }
 
-/** Pauses of which no two end in the same turn of the event loop. */
+/** A queue of paused computations that resumes one per event loop turn. */
 export class Turns {
   private readonly first: (() => void)[] = [];
   private readonly behind: (() => void)[] = [];
   private isAwaited = false;
 
-  /** @param next calls back in the next turn */
+  /** @param next schedules a callback for the next turn */
   constructor(private readonly next: (then: () => void) => void) {}
 
   readonly pause = (): Promise<void> => this.wait(this.first);
 
-  /** A pause that lasts as long as there are any of the others. */
+  /** A low-priority pause: resumes only when no normal pause is waiting. */
   readonly pauseBehind = (): Promise<void> => this.wait(this.behind);
 
   private wait(queue: (() => void)[]): Promise<void> {
@@ -35,29 +34,26 @@ export class Turns {
     this.next(() => {
       this.isAwaited = false;
       const resolve = this.first.shift() ?? this.behind.shift();
-      this.await(); // whoever goes on now, and pauses again, is behind the others
+      this.await(); // if it pauses again, it goes to the back of the queue
       resolve?.();
     });
   }
 }
 
-/** The thread's turns, which outlive every call and hold nothing of a computation. */
+/** Shared by the whole thread. Holds no state of any computation. */
 const hostTurns = new Turns(setImmediate);
 
-/**
- * What the extension host uses: hovers and keys wait no longer than a slice, however many computations
- * run.
- */
+/** For the extension host: input waits one slice at most, however many computations run. */
 export const hostSlicing: Slicing = {
   now: () => performance.now(),
   pause: hostTurns.pause,
   sliceMs: 12,
 };
 
-/** For what can wait until all else is done: an outline beside the reading and the check of a log. */
+/** For low-priority work, such as building an outline while a log is read and checked. */
 export const backgroundSlicing: Slicing = { ...hostSlicing, pause: hostTurns.pauseBehind };
 
-/** Runs a computation that is written as steps without a pause. */
+/** Runs a step generator to completion without pausing. */
 export function atOnce<Result>(steps: Generator<unknown, Result, undefined>): Result {
   for (;;) {
     const step = steps.next();
@@ -66,10 +62,9 @@ export function atOnce<Result>(steps: Generator<unknown, Result, undefined>): Re
 }
 
 /**
- * Runs a computation that is written as steps, with a pause before each slice of time: also before the
- * first one, since all that waited for the same goes on in the same turn.
- *
- * @param signal ends it at the next pause, with its reason
+ * Runs a step generator in time slices. It also pauses before the first slice, because all callers
+ * that awaited the same promise resume in the same turn.
+ * @param signal aborts at the next pause
  */
 export async function inSlices<Result>(
   steps: Generator<unknown, Result, undefined>,
@@ -87,7 +82,7 @@ export async function inSlices<Result>(
       } while (now() < end);
     }
   } finally {
-    // One that is given up gives back what it has borrowed.
+    // Lets an aborted generator release its resources.
     steps.return(undefined as Result);
   }
 }

@@ -1,7 +1,7 @@
 import type { FieldId } from '../event/auditEvent';
 import { type Label, labels, type ValueForm } from '../text/labels';
 
-/** What a column of the export to CSV has the same name as, so that both are read alike. */
+/** The field names match the columns of the CSV export. */
 const parsed: readonly (readonly [name: string, field: FieldId])[] = [
   ['sequence', 'sequence'],
   ['rebootCounter', 'rebootCounter'],
@@ -18,11 +18,11 @@ const parsed: readonly (readonly [name: string, field: FieldId])[] = [
 ];
 
 const blanks = '[ \\t]*';
-/** Up to the last character of the line that is no blank: no line but its own. */
+/** Up to the last non-blank character of the current line. */
 const restOfLine = '[^\\r\\n]*[^ \\t\\r\\n]';
 const optionalCode = `(?:\\d+${blanks}:${blanks})?`;
 
-/** What is read of a value: the name without its code, the response's text without code and verdict. */
+/** Capture patterns. They exclude a name's code, and a response's code and verdict. */
 const values: Readonly<Record<ValueForm, (name: string) => string>> = {
   time: (name) => `(?<${name}>${restOfLine})`,
   hex: (name) => `(?<${name}>0x[0-9a-fA-F]+)`,
@@ -33,13 +33,13 @@ const values: Readonly<Record<ValueForm, (name: string) => string>> = {
   text: (name) => `(?<${name}>${restOfLine})`,
 };
 
-/** There where a command failed, by its code or verdict, and only there. */
+/** Sets `failure` only if the code or verdict indicates one. */
 const failure = line(labelFor('response'), `(?<failure>0*[1-9]\\d*|${optionalCode}HSM Error)`);
 
 /**
- * The commands that take an audit event apart, for queries to begin with. Each line is found by its
- * label, wherever it stands and however far its colon is off, so that both generations of the format
- * and whatever a later one adds are read alike. A field whose line an event does not have is missing.
+ * Logs Insights commands that parse an audit event, as the start of a query. Lines are matched by
+ * label, regardless of order and spacing, so both format generations and future additions work. A
+ * field is absent if the event lacks its line.
  */
 export const auditParse: string = [
   ...parsed.map(([name, field]) => {
@@ -49,7 +49,7 @@ export const auditParse: string = [
   failure,
 ].join('\n| ');
 
-/** Every line but the first begins behind a line end; none that is read is the first. */
+/** Anchors on the preceding newline. No parsed field is on an event's first line. */
 function line({ text }: Label, value: string): string {
   // A slash would end the expression.
   const label = text.replaceAll(/[()]/g, '\\$&').replaceAll('/', '.');

@@ -9,8 +9,8 @@ import { quoted } from '../text/printable';
 export const opcodeNames = [...opcodes, ...certificateOperations].map(({ name }) => name);
 
 /**
- * The opcode that a word means, as logs print it: `LOGIN`, `cn_login`, `13`, `0xd`, `Opcode : CN_LOGIN (0xd)`. An
- * unknown name stays as it is: newer firmware may print it.
+ * Normalises a typed opcode (`LOGIN`, `cn_login`, `13`, `0xd`, `Opcode : CN_LOGIN (0xd)`) to its
+ * printed name. Unknown names are kept, because newer firmware may print them.
  */
 export function opcodeName(word: string): string {
   const { name, code } = partsOf(word);
@@ -20,7 +20,7 @@ export function opcodeName(word: string): string {
   return opcodeNames.find((known) => names.includes(known.toUpperCase())) ?? name;
 }
 
-/** Why a word means no opcode that could be searched for; undefined where it does. */
+/** An error message if the typed opcode cannot be searched for. */
 export function opcodeMistake(word: string): string | undefined {
   const { name, code } = partsOf(word);
   if (name === undefined) {
@@ -39,7 +39,7 @@ export function opcodeMistake(word: string): string | undefined {
     : undefined;
 }
 
-/** What to know of a name that is not known, in a sentence; undefined for the others. */
+/** A warning with a suggestion if the name is unknown. */
 export function opcodeDoubt(name: string): string | undefined {
   if (opcodeNames.includes(name)) return undefined;
   return l10n.t(
@@ -62,7 +62,7 @@ function partsOf(word: string): OpcodeParts {
   return name === '' ? { name: undefined, code: BigInt(code) } : { name, code: BigInt(code) };
 }
 
-/** The known name that differs least from another one, for its length. */
+/** The known name with the smallest edit distance relative to its length. */
 function nearestName(name: string): string {
   const bare = (one: string): string => one.toUpperCase().replace(/^CN_/, '');
   const rated = opcodeNames.map((one) => ({

@@ -4,10 +4,9 @@ import { auditParse } from './auditParse';
 import type { SearchQuery } from './searchQuery';
 
 /**
- * The commands of Logs Insights that leave the audit events of a search, of whatever time; undefined where it
- * restricts nothing, or is a filter pattern. The opcodes stand for categories, which the service does not know.
- *
- * @param opcodes those of the categories that are searched
+ * Translates a search, except for its time range, to Logs Insights commands. Returns undefined if
+ * it has no conditions or uses a filter pattern.
+ * @param opcodes the opcodes in the searched categories, which CloudWatch does not know
  */
 export function searchCommands(
   { filter, text, pattern }: SearchQuery,
@@ -15,7 +14,7 @@ export function searchCommands(
 ): string | undefined {
   const { outcomes = [], users, keys, sessions, connections, reboots, streams } = filter;
   const chosen = opcodes.length > 0 ? opcodes : (filter.opcodes ?? []);
-  // Of no opcode is it known that it is of these categories.
+  // No known opcode is in these categories.
   if ((filter.categories ?? []).length > 0 && chosen.length === 0) return undefined;
   const conditions = [
     outcomes.map((outcome) => ended[outcome]),
@@ -50,7 +49,7 @@ function isHex(field: string, digits: string): string {
   return `${field} like /^0x0*${digits}$/`;
 }
 
-/** The digits of all session handles of a client connection: the low 14 bits are free. */
+/** A pattern for the hex digits of a connection's session handles: the low 14 bits vary. */
 function handlesOf(connection: bigint): string {
   const first = connection << sessionBits;
   const digits = [0n, 1n, 2n, 3n].map((more) => ((first >> 12n) + more).toString(16));

@@ -11,29 +11,29 @@ import {
 } from '../filter/eventFilter';
 import { printable, quoted } from '../text/printable';
 
-/** What events are searched for. Each kind restricts further. */
+/** Search criteria. All must match. */
 export interface SearchQuery {
   readonly filter: EventFilter;
-  /** Stands in the event as printed; case counts. */
+  /** A case-sensitive substring of the raw event. */
   readonly text?: string;
-  /** A filter pattern of CloudWatch Logs, which the service alone reads. */
+  /** A CloudWatch Logs filter pattern, evaluated only by the service. */
   readonly pattern?: string;
-  /** The same in the language of searches. */
+  /** Criteria in the search language. */
   readonly where?: Search;
 }
 
-/** The most characters of a filter pattern. Source: CloudWatch Logs API Reference, FilterLogEvents. */
+/** In characters. Source: CloudWatch Logs API Reference, FilterLogEvents. */
 export const longestPattern = 1024;
 
 /**
- * A filter pattern that every event of a query matches, so that the service sends no more than it must.
- * It may match others too: `matching` takes those out. `''` where no pattern can be sure.
+ * Builds a filter pattern that narrows a query on the server. It may match too much, which
+ * `matching` then removes. Returns `''` if no pattern is safe.
  *
- * The service's syntax for plain text (User Guide, "Filter pattern syntax") has terms that all stand in
- * the event, whatever its lines, and terms marked `?` of which one does; `?` counts only where all terms
- * have it. A term stands inside of a word too: that edition of the guide which says it (2022) has `ERROR` find
- * `ERRORCODE`. So values of one kind alone, or single values of several kinds, can be said. Labels are left
- * out of the terms, because firmware differs in the blanks around a colon, and in the order of lines.
+ * Plain terms must all occur in an event, on any line. Terms prefixed with `?` are alternatives,
+ * but only if every term has the prefix (User Guide, "Filter pattern syntax"). So a pattern can
+ * express several values of one criterion, or one value each of several. Terms match inside words:
+ * in the 2022 guide, `ERROR` finds `ERRORCODE`. Labels are omitted because spacing and line order
+ * vary with the firmware.
  */
 export function queryPattern({ filter, text, pattern, where }: SearchQuery): string {
   if (pattern !== undefined) return pattern;
@@ -49,7 +49,7 @@ export function queryPattern({ filter, text, pattern, where }: SearchQuery): str
   return several.find((one) => one.length <= longestPattern) ?? '';
 }
 
-/** The terms of each kind: one of them stands in every event that is wanted. */
+/** The terms for each criterion. A matching event contains at least one from each list. */
 function termsOf(
   filter: EventFilter,
   text: string | undefined,
@@ -65,8 +65,8 @@ function termsOf(
 }
 
 /**
- * A failed command prints `HSM Error`; a failed certificate event, which has no such opcode as `CN_LOGIN`,
- * its `response`. Success is not asked for: nearly every event has it.
+ * A failed command prints `HSM Error`. Certificate events, which have no `CN_` opcode, are matched
+ * by `response`. Success is not worth filtering on: nearly every event succeeds.
  */
 function failureTerms({ outcomes, opcodes = [] }: EventFilter): readonly string[] {
   if (outcomes?.length !== 1 || outcomes[0] !== 'failure') return [];
@@ -74,14 +74,14 @@ function failureTerms({ outcomes, opcodes = [] }: EventFilter): readonly string[
   return isHsmOnly ? ['"HSM Error"'] : ['"HSM Error"', '"response"'];
 }
 
-/** Whether the pattern says the whole query, so far as terms can; else it lets more through. */
+/** Whether the filter pattern expresses the whole query. If not, it matches extra events. */
 export function filterIsSaid({ filter, text, pattern }: SearchQuery): boolean {
   return pattern === undefined
     ? text !== undefined && isEmptyFilter(filter)
     : text === undefined && isEmptyFilter(filter);
 }
 
-/** A value as a quoted term; undefined where it is not sure how the service would read it. */
+/** Quotes a term. Returns undefined if CloudWatch might interpret it differently. */
 function term(value: string): string | undefined {
   return /^[\x20-\x21\x23-\x5b\x5d-\x7e]+$/.test(value) && value.trim() === value
     ? `"${value}"`
@@ -89,10 +89,9 @@ function term(value: string): string | undefined {
 }
 
 /**
- * Which events a query finds, of those that its pattern let through.
- *
- * @param messageOf gives the whole text of an event
- * @param streamOf its log stream
+ * Applies the exact query to the events that passed its filter pattern.
+ * @param messageOf returns an event's full text
+ * @param streamOf returns its log stream
  */
 export function matching<Message>(
   query: SearchQuery,
@@ -137,7 +136,7 @@ export function matching<Message>(
   return found.filter((_, at) => shown.has(at));
 }
 
-/** The query in words: `failed, user "bob", text "DES"`. Printable. */
+/** A printable summary: `failed, user "bob", text "DES"`. */
 export function queryWords({ filter, text, pattern, where }: SearchQuery): string {
   const words = [
     filterWords(filter),

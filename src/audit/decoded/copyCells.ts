@@ -6,21 +6,18 @@ import { duration } from '../time/moments';
 import { cell } from './decodedCell';
 import type { EventOrder } from './mergedOrder';
 
-/** What is shown of copies: the tables of the logs, what happened in them, and what their HSMs are called. */
 export interface CopySource {
   readonly tables: readonly EventTable[];
   readonly records: ClusterRecords;
   readonly hsmOf: (log: number, row: number) => string;
 }
 
-/** So many events are looked at between two steps. */
 const stepLength = 8192;
 
 /**
- * What the `copies` column says: beside a copy where its original is, beside an original where the
- * copies are. In steps.
- *
- * @returns by entry
+ * Builds the `copies` column: a copy names the HSM of its original, and an original the HSMs of its
+ * copies.
+ * @returns cell text by entry
  */
 export function* copyCells(
   order: EventOrder,

@@ -19,20 +19,20 @@ import { certificateOperationByName } from '../reference/certificateEvents';
 import { opcodeByName } from '../reference/opcodes';
 import { userTypeByName } from '../reference/userTypes';
 
-/** What a cell shows where the event says nothing. */
+/** Placeholder for a missing value. */
 export const none = '-';
 
-/** What is shown of an event that it does not say itself. */
+/** Facts about an event that are not in its text. */
 export interface AroundEvent {
   /** The HSM's or the stream's name. */
   readonly stream: string | undefined;
-  /** Who sent the command; left out where nobody has asked. */
+  /** Who sent the command, if requested. */
   readonly who?: Pick<Who, 'name' | 'sure'> | undefined;
 }
 
 /**
- * One cell of an event in words: printable, on one line, never two blanks in a row (they part the
- * columns), and `-` where the event says nothing.
+ * Formats one cell: printable, on one line, `-` if missing. It never contains two spaces in a row,
+ * because those separate columns.
  */
 export function decodedCell(event: LogEvent, column: EventColumn, around: AroundEvent): string {
   const { stream, who } = around;
@@ -41,7 +41,7 @@ export function decodedCell(event: LogEvent, column: EventColumn, around: Around
   return event.kind === 'audit' ? auditCell(event, column) : certificateCell(event, column);
 }
 
-/** The same in a table of events, which has no other place for text without a label: it stands behind the meaning. */
+/** Like `decodedCell`, but appends unlabelled text to the meaning: it has no column of its own. */
 export function tableCell(event: LogEvent, column: EventColumn, around: AroundEvent): string {
   const shown = decodedCell(event, column, around);
   if (column !== 'meaning' || event.kind === 'certificate') return shown;
@@ -49,21 +49,21 @@ export function tableCell(event: LogEvent, column: EventColumn, around: AroundEv
   return text.length === 0 ? shown : l10n.t('{0}; also there: {1}', shown, cell(text.join(' ')));
 }
 
-/** A column of which the event itself says all. */
+/** A column derived from the event alone. */
 type OwnColumn = Exclude<EventColumn, 'hsm' | 'by'>;
 
-/** Who sent a command: a name that is not printed in the event is marked. */
+/** Who sent a command. Inferred names are marked. */
 export function byCell({ name, sure }: Pick<Who, 'name' | 'sure'>): string {
   if (name === undefined) return none;
   return sure === 'inferred' ? l10n.t('{0} (inferred)', cell(name)) : cell(name);
 }
 
-/** Words of the plainest characters, one blank between. */
+/** Text that needs no escaping. */
 const plain = /^[\w.:'()-]+(?: [\w.:'()-]+)*$/;
 
-/** Log text as a cell. */
+/** Escapes log text for a cell. */
 export function cell(text: string): string {
-  // Nearly every cell is so, and the whole test takes ten times as long. A long one may have to be cut.
+  // Fast path for nearly all cells, ten times quicker. Long text may need truncating.
   if (text.length < 100 && plain.test(text)) return text;
   return printable(text).replace(/ {2,}/g, ' ') || none;
 }
@@ -105,14 +105,14 @@ function auditCell(event: AuditEvent, column: OwnColumn): string {
   }
 }
 
-/** `ok`, `FAILED 163` or `-`: short, so that it can stand at the start of a line. */
+/** `ok`, `FAILED 163` or `-`: short enough for the start of a line. */
 function outcomeCell(outcome: Outcome, code: bigint | undefined): string {
   if (outcome === 'unknown') return none;
   if (outcome === 'success') return 'ok';
   return code === undefined ? 'FAILED' : `FAILED ${code}`;
 }
 
-/** What was done and what that means; what no table knows is flagged beside its name. */
+/** The opcode and meaning cells. Unknown opcodes are flagged. */
 function operationCells(
   name: string | undefined,
   find: (name: string) => { readonly short: string } | undefined,
@@ -140,7 +140,7 @@ function userWords(name: TextField | undefined, type: NamedField | undefined): s
   return `${user} (${userTypeByName(type.name)?.role ?? cell(type.name)})`;
 }
 
-/** The key handles of an event in words; a handle of 0 means «no key on this side». */
+/** Formats an event's key handles. A handle of 0 means no key. */
 function keyWords(event: AuditEvent): string | undefined {
   const sides = [
     ['privateKey', l10n.t('private')],

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 
-/** What can be shown of an event by itself. */
+/** The columns available for a single log. */
 export const eventColumns = [
   'time',
   'outcome',
@@ -18,13 +18,10 @@ export const eventColumns = [
 
 export type EventColumn = (typeof eventColumns)[number];
 
-/** A column of a decoded view. `copies` is there in merged views only: it takes more than one log. */
+/** `copies` needs several logs, so only merged views have it. */
 export type DecodedColumn = EventColumn | 'copies';
 
-/**
- * The columns that are shown where nobody chose others. Who did what when and how it ended stand
- * first, so that a window of usual width shows them beside a sidebar.
- */
+/** When, outcome, what and who come first, so they fit a typical window with the sidebar open. */
 export const defaultColumns: readonly EventColumn[] = [
   'time',
   'outcome',
@@ -37,7 +34,7 @@ export const defaultColumns: readonly EventColumn[] = [
   'sequence',
 ];
 
-/** Cells are padded up to these widths; a longer one pushes the rest of its own line to the right. */
+/** Maximum padding widths. A longer cell shifts the rest of its line to the right. */
 export const widest: Readonly<Record<DecodedColumn, number>> = {
   time: 27,
   outcome: 12,
@@ -54,7 +51,6 @@ export const widest: Readonly<Record<DecodedColumn, number>> = {
   copies: 34,
 };
 
-/** The header of a column. */
 export function columnTitle(column: DecodedColumn): string {
   switch (column) {
     case 'time':
@@ -87,10 +83,8 @@ export function columnTitle(column: DecodedColumn): string {
 }
 
 /**
- * The columns that a setting names, each once and in its order; the default ones where it names none
- * that exists.
- *
- * @param setting whatever a settings file holds
+ * The valid columns in a setting, deduplicated and in order, or the defaults if there are none.
+ * @param setting the unvalidated value
  */
 export function chosenColumns(setting: unknown): readonly EventColumn[] {
   const named = Array.isArray(setting) ? setting : [];
@@ -107,13 +101,13 @@ export function addedColumns(columns: readonly EventColumn[]): readonly EventCol
     : columns.filter((column) => !own.includes(column));
 }
 
-/** The columns of a merged view: the HSM at the front, and what is the same action behind the rest. */
+/** The columns of a merged view: moves the HSM to second place and adds `copies`. */
 export function mergedColumns(columns: readonly EventColumn[]): readonly DecodedColumn[] {
   const [first, ...others] = columns.filter((column) => column !== 'hsm');
   return [...(first === undefined ? [] : [first]), 'hsm', ...withCopies(others)];
 }
 
-/** Behind who did it, so that a window of usual width shows that; else behind the opcode, or at the end. */
+/** Inserts `copies` after the subject, to keep that visible; else after the opcode, or last. */
 function withCopies(columns: readonly EventColumn[]): readonly DecodedColumn[] {
   const at = columns.indexOf('subject') + 1 || columns.indexOf('opcode') + 1 || columns.length;
   return [...columns.slice(0, at), 'copies', ...columns.slice(at)];

@@ -4,22 +4,20 @@ import { firstOtherLine, firstWord } from '../table/otherText';
 import { printable } from '../text/printable';
 import { withoutSecrets } from '../text/secrets';
 
-/** How a line of a decoded view begins that is no event. */
+/** The prefix of a note: a line in a decoded view that is not an event. */
 const mark = '! ';
 
-/** A line of a decoded view that is no event. */
 export function noteLine(sentence: string): string {
   return `${mark}${sentence}`;
 }
 
-/** Whether a line that has no event is such a one; the header is not. */
 export function isNoteLine(line: string): boolean {
   return line.startsWith(mark);
 }
 
 /**
- * What stands between a row's event and the one before it, where that is more than blanks; for the
- * row behind the last one, what stands at the end.
+ * A note about any non-blank text before a row's event. Pass `log.length` for the text after the
+ * last event.
  */
 export function noteBefore(log: AuditLog, row: number): string | undefined {
   const { content, table } = log;

@@ -19,22 +19,19 @@ import { unclearParts } from './unclearParts';
 import { ViewLines } from './viewLines';
 import { shownName, viewRecords, streamOfRow } from './viewRecords';
 
-/** What a decoded view is to show. */
 export interface ViewRequest extends WantedEvents {
   readonly columns: readonly EventColumn[];
-  /** No more characters than this; events that do not fit are counted in a note at the end. */
+  /** Size limit of the text. A final note counts the events that do not fit. */
   readonly mostCharacters: number;
 }
 
-/** How many events are decoded between two steps: about half a millisecond. */
+/** Events per step: about 0.5 ms. */
 const stepLength = 64;
 
 /**
- * Makes a decoded view step by step, so that whoever runs the steps can let others work in between.
- * Text that belongs to no event is not dropped: a note says where it stands; in a filtered view, a note
- * says that it is one.
- *
- * @param previous an older view of the same logs: lines that are the same now are taken from it
+ * Builds a decoded view in steps. Text outside events is never dropped silently: a note gives its
+ * position. A filtered view has a note about the filter instead.
+ * @param previous an earlier view of the same logs, whose unchanged lines are reused
  */
 export function* decodedSteps(
   request: ViewRequest,
@@ -72,7 +69,7 @@ export function* decodedSteps(
     Math.max(older?.parts.widths[index] ?? 0, columnTitle(column).length),
   );
 
-  // Cells first: they say how wide the columns are.
+  // Format the cells first: they determine the column widths.
   const end = order.length - same.last;
   const cells: string[] = [];
   let characters = 0;
@@ -190,13 +187,13 @@ function isLaidOutLike(view: DecodedView, widths: readonly number[]): boolean {
   return widths.every((width, index) => index === last || width === view.parts.widths[index]);
 }
 
-/** How many entries at the start and at the end have the same lines as in an older view. */
+/** How many leading and trailing entries are unchanged from an earlier view. */
 interface SameEntries {
   readonly first: number;
   readonly last: number;
 }
 
-/** What logs miss: once what all of them do, as those of one search; else with the names of those that do. */
+/** Notes on incomplete logs. A note names its logs unless it applies to all of them. */
 function missingNotes(logs: readonly NamedLog[]): readonly string[] {
   const sentences = new Set(logs.map(({ missing }) => missing));
   return [...sentences].flatMap((sentence) => {
@@ -207,7 +204,7 @@ function missingNotes(logs: readonly NamedLog[]): readonly string[] {
   });
 }
 
-/** What was not understood, of each log that has such parts. */
+/** Notes on the parts of each log that could not be parsed. */
 function unclearNotes(logs: readonly NamedLog[]): readonly string[] {
   return logs.flatMap((log) =>
     unclearParts(log).map(({ sentence }) =>
@@ -265,7 +262,7 @@ function sameEntries(
     const log = order.logs[entry] ?? 0;
     const fromEnd = (logs[log]?.log.length ?? 0) - (order.rows[entry] ?? 0);
     if (fromEnd > (rows[log]?.last ?? 0) || !isSame(oldEntry, entry, grown)) break;
-    // A note names a line of the log, which is another one now.
+    // Notes contain line numbers, which have shifted, so they cannot be reused.
     const line = old.lineOfEntry[oldEntry] ?? 0;
     if (last > 0 && old.lineOfEntry[oldEntry + 1] !== line + 1) break;
   }

@@ -5,60 +5,60 @@ import type { AuditLog } from '../table/auditLog';
 import type { DecodedColumn } from './decodedColumns';
 import type { EventOrder } from './mergedOrder';
 
-/** A log and what its HSM is called, as far as that is known. */
+/** A log and the name of its HSM, if known. */
 export interface NamedLog {
   readonly log: AuditLog;
   readonly name: string | undefined;
-  /** What it is called among others where its HSM is not known. */
+  /** Display name if the HSM is unknown. */
   readonly fileName?: string | undefined;
-  /** The log stream of an event as its record names it, where the table does not have it. */
+  /** The log stream from an event's container record, if the table lacks it. */
   readonly streamOf?: (row: number) => string | undefined;
-  /** Whether its text is read from its file on demand. It may be too long for one string. */
+  /** Whether the text is read from disk on demand. It may be too long for one string. */
   readonly isOnDisk?: boolean;
-  /** Whether it holds several times of its stream, so that its lines are those of no document. */
+  /** Whether it holds disjoint time ranges of a stream, so its line numbers match no document. */
   readonly isPatchy?: boolean;
-  /** The cluster that its address names. */
+  /** The cluster named in its URI. */
   readonly cluster?: string | undefined;
-  /** For a log taken out of JSON or CSV: where in that text a row's event stands, in UTF-16 code units. */
+  /** For a log extracted from JSON or CSV: an event's offset there, in UTF-16 code units. */
   readonly rawOffset?: (row: number) => number | undefined;
-  /** For a log whose text is not the one of its source. */
+  /** An event's position in the source, if the log's text differs from the source. */
   readonly placeOf?: (row: number) => EventPlace;
-  /** What it should hold and does not, in a sentence. */
+  /** A sentence about what is missing from the log. */
   readonly missing?: string | undefined;
-  /** Of a log taken out of JSON or CSV: what that text holds besides events, a sentence each. */
+  /** For a log extracted from JSON or CSV: notes on content other than events. */
   readonly notes?: readonly string[];
 }
 
-/** An event of a decoded view: its log (by number) and its row there. */
+/** Identifies an event by log index and row. */
 export interface ShownEvent {
   readonly log: number;
   readonly row: number;
 }
 
-/** What a view is made of; see `decodedSteps.ts`. */
+/** Built by `decodedSteps`. */
 export interface DecodedParts {
   readonly text: string;
   readonly logs: readonly NamedLog[];
   readonly search: string;
   readonly columns: readonly DecodedColumn[];
   readonly widths: readonly number[];
-  /** The events that the search finds, in the order shown. */
+  /** The matching events, in display order. */
   readonly order: EventOrder;
-  /** Of each line (from 0) where it begins in the text. */
+  /** The start offset of each line. */
   readonly lineStarts: Uint32Array;
-  /** Of each line its entry in `order`; -1 for the header and for notes. */
+  /** Each line's index into `order`; -1 for the header and notes. */
   readonly entryOfLine: Int32Array;
-  /** Of each entry that is shown its line. */
+  /** The line of each displayed entry. */
   readonly lineOfEntry: Int32Array;
-  /** What is said of copies, by entry. */
+  /** The `copies` cells, by entry. */
   readonly copies: ReadonlyMap<number, string>;
-  /** Who did what; undefined where no column says it. */
+  /** Who did what. Undefined unless a column or the search needs it. */
   readonly records: ClusterRecords | undefined;
-  /** What is said of events that were not understood, a sentence a log. */
+  /** Notes on events that could not be parsed. */
   readonly unclear: readonly string[];
 }
 
-/** The decoded view of one log or of several: a header, then a line an event and notes between. */
+/** The decoded view of one or more logs: a header, one line per event, and notes. */
 export class DecodedView {
   private readonly entries = new Map<number, Int32Array>();
 
@@ -76,29 +76,28 @@ export class DecodedView {
     return this.parts.logs;
   }
 
-  /** How many lines there are, without the empty one behind the last line end. */
+  /** Excludes the empty line after the final newline. */
   get lineCount(): number {
     return this.parts.lineStarts.length;
   }
 
-  /** How many events are shown. */
   get eventCount(): number {
     return this.parts.lineOfEntry.length;
   }
 
-  /** How many events the search finds that did not fit. */
+  /** The number of matching events that did not fit. */
   get left(): number {
     return this.parts.order.length - this.eventCount;
   }
 
-  /** The event of a line (from 0); undefined for the header and for notes. */
+  /** The event on a zero-based line; undefined for the header and notes. */
   eventAt(line: number): ShownEvent | undefined {
     const entry = this.parts.entryOfLine[line] ?? -1;
     if (entry < 0) return undefined;
     return { log: this.parts.order.logs[entry] ?? 0, row: this.parts.order.rows[entry] ?? 0 };
   }
 
-  /** The entry of a line, or else of the one before it; -1 before the first. */
+  /** Returns -1 before the first entry. */
   entryAtOrBefore(line: number): number {
     for (let at = Math.min(line, this.lineCount - 1); at >= 0; at--) {
       const entry = this.parts.entryOfLine[at] ?? -1;
@@ -107,7 +106,7 @@ export class DecodedView {
     return -1;
   }
 
-  /** The event of a line, or else of the one before it, or else the first one. */
+  /** Falls back to the first event. */
   eventAtOrBefore(line: number): ShownEvent | undefined {
     const entry = this.entryAtOrBefore(line);
     if (entry >= 0) return this.eventAt(this.parts.lineOfEntry[entry] ?? -1);
@@ -115,7 +114,7 @@ export class DecodedView {
     return first === undefined ? undefined : this.eventAt(first);
   }
 
-  /** The line of an event, or of the last one before it in its log that is shown. */
+  /** The line of an event or, if it is hidden, of the previous visible event in its log. */
   lineOf({ log, row }: ShownEvent): number | undefined {
     const entries = this.entriesOf(log);
     for (let at = Math.min(row, entries.length - 1); at >= 0; at--) {
@@ -125,7 +124,7 @@ export class DecodedView {
     return undefined;
   }
 
-  /** The events of the lines from one to another one. */
+  /** The events on a range of lines, inclusive. */
   *events(from = 0, to = this.lineCount - 1): Generator<ShownEvent, void, undefined> {
     for (let line = Math.max(0, from); line <= Math.min(to, this.lineCount - 1); line++) {
       const event = this.eventAt(line);
@@ -133,7 +132,6 @@ export class DecodedView {
     }
   }
 
-  /** The lines of the events that failed. */
   failedLines(): readonly number[] {
     const { order, lineOfEntry, logs } = this.parts;
     const lines: number[] = [];
@@ -144,7 +142,7 @@ export class DecodedView {
     return lines;
   }
 
-  /** Of each row of a log its entry, or -1. Made when it is first asked for. */
+  /** Maps each row of a log to its entry, or -1. Built lazily. */
   private entriesOf(log: number): Int32Array {
     const known = this.entries.get(log);
     if (known !== undefined) return known;

@@ -6,22 +6,21 @@ import type { NamedLog } from './decodedView';
 import { type EventOrder, logOrder, mergedOrder } from './mergedOrder';
 import { clusterLog } from './viewRecords';
 
-/** Which events of some logs are shown as text, or exported. */
+/** The events to show as text or to export. */
 export interface WantedEvents {
   /** One log in its own order, or several merged by time. */
   readonly logs: readonly NamedLog[];
-  /** Left out: all events. */
+  /** Defaults to all events. */
   readonly search?: Search;
-  /** Whether they are listed as in the explorer: always by time, and once where logs overlap. */
+  /** List events as the explorer does: always by time, and deduplicated if logs overlap. */
   readonly isExplored?: boolean;
-  /** Only so many of the newest. */
+  /** Keep only this many of the newest events. */
   readonly newest?: number;
 }
 
 /**
- * The events that a search finds, in the order shown.
- *
- * @param records say who sent each command; without them only printed names are found
+ * The matching events, in display order.
+ * @param records identify who sent each command; without them only printed names match
  */
 export function foundOrder(
   { logs, search, isExplored = false, newest = Infinity }: WantedEvents,
@@ -53,7 +52,7 @@ export function foundOrder(
   };
 }
 
-/** Moves the first of each set of equal events to the front, and returns their number. */
+/** Removes duplicate events in place and returns the new length. */
 function dropRepeats(logs: readonly NamedLog[], order: EventOrder): number {
   const logAt = (entry: number): AuditLog | undefined => logs[order.logs[entry] ?? 0]?.log;
   const timeAt = (entry: number): number => logAt(entry)?.table.time(order.rows[entry] ?? 0) ?? NaN;

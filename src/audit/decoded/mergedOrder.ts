@@ -1,20 +1,16 @@
 import type { EventTable } from '../table/eventTable';
 
-/** The events of one log or of several in the order shown: entry by entry, which log and which row. */
+/** Events in display order. An index into these parallel arrays is called an entry. */
 export interface EventOrder {
   readonly length: number;
-  /** Of each entry the number of its log. */
   readonly logs: Uint16Array;
-  /** Of each entry its row. */
   readonly rows: Int32Array;
 }
 
 /**
- * Merges the events of several logs by time. Events of one log keep their order where their times are
- * the same; an event without a time stays behind the one before it. The clocks of HSMs differ a
- * little, so that the order across logs is as good as they are.
- *
- * @param rows of each log the rows to take, in the order of the log
+ * Merges logs by time. The sort is stable, and an event without a time stays after its predecessor.
+ * HSM clocks differ slightly, so the order across logs is approximate.
+ * @param rows the rows to take from each log, in log order
  */
 export function mergedOrder(
   tables: readonly EventTable[],
@@ -63,7 +59,7 @@ function sortedByTime(
   };
 }
 
-/** The order of a single log: as its text has it. */
+/** A single log keeps the order of its text. */
 export function logOrder(rows: Int32Array): EventOrder {
   return { length: rows.length, logs: new Uint16Array(rows.length), rows };
 }

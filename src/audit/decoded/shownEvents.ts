@@ -7,10 +7,9 @@ import { exactOf } from '../text/exactNumber';
 import type { DecodedView, ShownEvent } from './decodedView';
 import type { EventOrder } from './mergedOrder';
 
-/** Says of a row of a log, which is given by number too, whether it is looked for. */
 type Wanted = (table: EventTable, row: number, log: number) => boolean;
 
-/** A sequence number, and the start of the HSM where that is given. */
+/** A sequence number with an optional reboot counter. */
 export interface AskedSequence {
   readonly sequence: bigint;
   readonly reboot: bigint | undefined;
@@ -20,18 +19,18 @@ export interface AskedSequence {
 interface ViewFacts {
   /** Who sent a command. */
   readonly by?: (log: number, row: number) => string | undefined;
-  /** The line of an entry, where one line may stand for several. */
+  /** The line of an entry, for views that fold several entries into one line. */
   readonly lineOf?: (entry: number) => number | undefined;
 }
 
 /**
- * The events that a text or the explorer shows, from top to bottom, numbered from 0. Commands that go from event to
- * event follow this order.
+ * The events visible in a document or the explorer, numbered from 0, top to bottom. Navigation
+ * commands follow this order.
  */
 export class ShownEvents {
   readonly length: number;
 
-  /** @param order left out: all rows of the only log */
+  /** @param order defaults to all rows of the only log */
   constructor(
     private readonly logs: readonly AuditLog[],
     private readonly order?: EventOrder,
@@ -52,7 +51,7 @@ export class ShownEvents {
     );
   }
 
-  /** The key, user or session that an event names. Where it prints no user, that is who sent it. */
+  /** The key, user or session in an event. If it prints no user, falls back to the sender. */
   subject({ log, row }: ShownEvent, kind: Subject['kind']): Subject | undefined {
     const of = this.logs[log];
     const printed = of && subjectOfKind(of, row, kind);
@@ -61,7 +60,7 @@ export class ShownEvents {
     return name === undefined ? undefined : { kind, name };
   }
 
-  /** The event that made a subject of an event, whether it is shown or not. */
+  /** The event that created a subject, even if it is hidden. */
   origin(subject: Subject, { log: own, row }: ShownEvent): ShownEvent | undefined {
     const asOf = this.logs[own]?.table.time(row);
     const origins = this.logs.flatMap((one, log) => {
@@ -72,7 +71,7 @@ export class ShownEvents {
     return originKinds.flatMap((kind) => origins.filter((origin) => origin.kind === kind))[0];
   }
 
-  /** Undefined for a number that no event has. */
+  /** Returns undefined if out of range. */
   at(entry: number): (ShownEvent & { readonly of: AuditLog }) | undefined {
     const log = this.logOf(entry);
     const of = this.logs[log];
@@ -80,7 +79,7 @@ export class ShownEvents {
     return { log, row: this.rowOf(entry), of };
   }
 
-  /** The next event after one, or the last one before it, that is wanted. */
+  /** The next or previous matching entry. */
   neighbour(entry: number, direction: 'next' | 'previous', wanted: Wanted): number | undefined {
     const step = direction === 'next' ? 1 : -1;
     const { lineOf } = this.facts;
@@ -94,7 +93,7 @@ export class ShownEvents {
     return undefined;
   }
 
-  /** Those about a subject of an event of the log of that number. A session is one of that log alone. */
+  /** A predicate for events about a subject. A session matches only within the given log. */
   about(subject: Subject, log: number): Wanted {
     const rows = this.logs.map((one, index) =>
       subject.kind === 'session' && index !== log ? undefined : new Set(rowsOf(one, subject)),
@@ -104,7 +103,7 @@ export class ShownEvents {
       (subject.kind === 'user' && this.facts.by?.(of, row) === subject.name);
   }
 
-  /** The earliest and the latest event that have a time. */
+  /** The earliest and latest entries that have a time. */
   ends(): readonly [number, number] | undefined {
     let first: number | undefined;
     let last: number | undefined;
@@ -117,7 +116,7 @@ export class ShownEvents {
     return first === undefined || last === undefined ? undefined : [first, last];
   }
 
-  /** The earliest event at a time (Unix µs) or after it; undefined when all are before. */
+  /** The earliest entry at or after a time (Unix µs), if any. */
   atTime(usecs: number): number | undefined {
     let found: number | undefined;
     let earliest = Infinity;
@@ -131,8 +130,8 @@ export class ShownEvents {
   }
 
   /**
-   * The first event of a sequence number. HSMs number each for itself, and begin anew with each start:
-   * of several that fit, one of the HSM and of the start of the event `near` is taken.
+   * Finds an event by sequence number. Numbers are per HSM and restart at each boot, so a match
+   * from the same HSM and boot as `near` is preferred.
    */
   ofSequence({ sequence, reboot }: AskedSequence, near: number): number | undefined {
     const here = this.at(near);
@@ -153,7 +152,7 @@ export class ShownEvents {
     return found;
   }
 
-  /** Unix µs; NaN where the event has none. */
+  /** Unix µs, or NaN. */
   timeOf(entry: number): number {
     return this.logs[this.logOf(entry)]?.table.time(this.rowOf(entry)) ?? NaN;
   }
@@ -167,5 +166,4 @@ export class ShownEvents {
   }
 }
 
-/** Whether an event failed. */
 export const hasFailed: Wanted = (table, row) => table.ended(row) === Ended.failure;

@@ -2,7 +2,7 @@ import { doubtfulEvents, doubtSentence } from '../event/eventDoubt';
 import { isOtherEncoding, otherEncodingSentence } from '../text/otherEncoding';
 import type { NamedLog } from './decodedView';
 
-/** A part of a log that was not understood: the row of its first event, and what to know of it. */
+/** A part of a log that could not be parsed: its first row and an explanation. */
 export interface UnclearPart {
   readonly row: number;
   readonly sentence: string;
@@ -10,12 +10,12 @@ export interface UnclearPart {
 
 type Log = Pick<NamedLog, 'log' | 'placeOf'>;
 
-/** What of a log could not be understood: events that name no command, and text behind them in another encoding. */
+/** Finds events without an opcode, and trailing text in another encoding. */
 export function unclearParts(log: Log): readonly UnclearPart[] {
   return [withoutCommand(log), otherEncoding(log)].filter((part) => part !== undefined);
 }
 
-/** A first event that was cut with its log counts as understood. */
+/** Ignores a first event whose beginning was cut off. */
 function withoutCommand({ log, placeOf }: Log): UnclearPart | undefined {
   const { table } = log;
   let count = 0;
@@ -31,10 +31,10 @@ function withoutCommand({ log, placeOf }: Log): UnclearPart | undefined {
   return { row: first, sentence: doubtSentence('no-command', count, line) };
 }
 
-/** So much behind the last event tells its encoding, in UTF-16 code units. */
+/** UTF-16 code units to inspect, from the start of the last event. */
 const longestLook = 4096;
 
-/** No event is found in what was appended so: it stands behind the last one. */
+/** Text appended in another encoding yields no events, so it follows the last one. */
 function otherEncoding({ log, placeOf }: Log): UnclearPart | undefined {
   const row = log.length - 1;
   if (row < 0 || placeOf !== undefined) return undefined;

@@ -3,10 +3,10 @@ import type { DecodedParts, DecodedView } from './decodedView';
 /** How many lines are joined at a time. */
 const chunkLength = 512;
 
-/** Puts the lines of a decoded view together: new ones, and whole stretches of an older view. */
+/** Assembles a decoded view from new lines and ranges reused from an earlier view. */
 export class ViewLines {
   private readonly pieces: string[] = [];
-  /** The newest lines: joining all at the end would be one long step. */
+  /** Lines not yet joined. A single join at the end would block for too long. */
   private newest: string[] = [];
   private characters = 0;
   private starts = new Uint32Array(1024);
@@ -16,8 +16,8 @@ export class ViewLines {
   private events = 0;
 
   /**
-   * @param most how many events there may be
-   * @param mostCharacters how long the text may become, in UTF-16 code units
+   * @param most the maximum number of events
+   * @param mostCharacters the maximum text length, in UTF-16 code units
    */
   constructor(
     most: number,
@@ -26,7 +26,6 @@ export class ViewLines {
     this.lineOfEntry = new Int32Array(most);
   }
 
-  /** Whether nothing more fits. */
   get isFull(): boolean {
     return this.characters > this.mostCharacters;
   }
@@ -35,7 +34,6 @@ export class ViewLines {
     return this.events;
   }
 
-  /** Adds a line that is no event. */
   addNote(text: string): void {
     this.addLine(text, -1);
   }
@@ -47,9 +45,8 @@ export class ViewLines {
   }
 
   /**
-   * Takes lines as they were. Their entries must follow upon those that are here.
-   *
-   * @param shift what is added to an old entry's number
+   * Copies lines from an earlier view. Their entries must directly follow the existing ones.
+   * @param shift added to each old entry number
    */
   takeFrom({ parts }: DecodedView, from: number, to: number, shift: number): void {
     const start = parts.lineStarts[from] ?? 0;
@@ -68,7 +65,7 @@ export class ViewLines {
     this.characters += end - start;
   }
 
-  /** The text and its places. */
+  /** Returns the text and its line indexes. */
   done(): Pick<DecodedParts, 'text' | 'lineStarts' | 'entryOfLine' | 'lineOfEntry'> {
     this.closeChunk();
     return {

@@ -16,7 +16,7 @@ type Value = Pick<Description, 'sentences' | 'facts'>;
 
 const nothing: Value = { sentences: [], facts: [] };
 
-/** What a field of a certificate-storage event is and what this value of it means. */
+/** Explains a field of a certificate storage event and its value. */
 export function describeCertificateField(
   field: CertificateField,
   log: AuditLog,
@@ -72,7 +72,7 @@ function describeValue(field: CertificateField, log: AuditLog, reader: Reader): 
   }
 }
 
-/** A JSON string's text; names that are known hold nothing that JSON escapes. */
+/** Strips the quotes. Known names contain no JSON escapes. */
 function unquoted({ value }: CertificateField): string {
   return value.replace(/^"|"$/g, '');
 }

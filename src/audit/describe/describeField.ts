@@ -23,9 +23,8 @@ import { describeSequence } from './describeSequence';
 import { describeTime } from './describeTime';
 
 /**
- * What a field of an audit event is and what this value of it means.
- *
- * @param row the event's row in the log, for what it has to do with other events
+ * Explains a field of an audit event and its value.
+ * @param row the event's row, used to find related events
  */
 export function describeField(
   field: AuditField,
@@ -43,7 +42,7 @@ export function describeField(
   };
 }
 
-/** What a reader must know of a label that is twice in the event: all else takes the first one. */
+/** Warns about a duplicate label. Everything else uses the first occurrence. */
 function repetition(field: AuditField, log: AuditLog, row: number): readonly string[] {
   const event = log.event(row);
   if (event.kind !== 'audit') return [];
@@ -69,7 +68,6 @@ function title(field: AuditField): string {
   return `${l10n.t(fieldFacts[field.id].title)} ${printable(field.value, 96)}`.trimEnd();
 }
 
-/** What this value means, without what the field is. */
 function describeValue(
   field: AuditField,
   log: AuditLog,

@@ -9,7 +9,7 @@ import { eventPlace } from './eventPlace';
 
 type Words = Omit<Description, 'title' | 'link'>;
 
-/** A session handle: the login that it belongs to, where the log shows one. Marked as inferred. */
+/** Explains a session handle, with its inferred login if the log has one. */
 export function describeSession(log: AuditLog, row: number): Words {
   const login = loginOfSession(log, row);
   if (login === undefined && log.lookups.record().sessionOf(0, row) === undefined) {
@@ -41,17 +41,17 @@ export function describeSession(log: AuditLog, row: number): Words {
   };
 }
 
-/** Why a log does not tell which events are of a session. */
+/** Explains why the events of a session cannot be identified. */
 export function sessionNotTold(): string {
   return l10n.t(
     'Whose session this is cannot be told: the log holds events of several HSMs, or not all of one, and does not say which HSM wrote which. Open the log of each HSM by itself.',
   );
 }
 
-/** How many other events on a key are listed; the rest is counted. */
+/** Further events on the key are only counted. */
 const listed = 8;
 
-/** A key handle: the other events in the log on this key. */
+/** Explains a key handle and lists the other events on that key. */
 export function describeKey(field: NumberField, log: AuditLog, row: number): Words {
   const { number } = field;
   if (number === undefined) return { sentences: [], facts: [] };
@@ -82,7 +82,7 @@ export function describeKey(field: NumberField, log: AuditLog, row: number): Wor
   return { sentences: [sentence], facts };
 }
 
-/** The rows nearest to one, in the order of the log. */
+/** The rows nearest to `to`, in log order. */
 function nearest(rows: Uint32Array, to: number): Uint32Array {
   if (rows.length <= listed) return rows;
   const before = rows.filter((row) => row < to).length;

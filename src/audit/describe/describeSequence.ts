@@ -4,7 +4,7 @@ import type { AuditLog } from '../table/auditLog';
 import { sequenceGap } from '../subjects/relations';
 import type { Description } from './description';
 
-/** The event's ordinal, and what is missing before it in this log. */
+/** Explains a sequence number and any gap before it. */
 export function describeSequence(
   field: NumberField,
   log: AuditLog,

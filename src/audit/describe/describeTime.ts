@@ -3,7 +3,7 @@ import type { TimeField } from '../event/auditEvent';
 import { duration, isoMicroseconds, localTime, relativeTime, type Reader } from '../time/moments';
 import type { Description } from './description';
 
-/** UTC, the reader's clock, how long ago, and a warning where the two parts disagree. */
+/** Gives UTC, local and relative time, and warns if the text and `usecs` disagree. */
 export function describeTime(
   field: TimeField,
   reader: Reader,

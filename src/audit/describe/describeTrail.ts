@@ -4,7 +4,7 @@ import { isCloudHsmEvent, type TrailEvent } from '../trail/trailEvent';
 import { trailTime, type TrailColumn } from '../trail/trailText';
 import { factSentences, type Description } from './description';
 
-/** What a cell of the decoded view of CloudTrail means. */
+/** Explains a cell in the decoded CloudTrail view. */
 export function describeTrail(event: TrailEvent, column: TrailColumn): Description {
   switch (column) {
     case 'time':

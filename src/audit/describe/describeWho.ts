@@ -29,10 +29,9 @@ export function describeWho(log: AuditLog, row: number): Description {
 }
 
 /**
- * The same of an event of several logs.
- *
- * @param isPrinted whether the event prints the name
- * @param login where the login is, as far as that can be shown and is another event
+ * Like `describeWho`, for an event in merged logs.
+ * @param isPrinted whether the event itself prints the name
+ * @param login the login, if it is a different event and can be shown
  */
 export function describeActor(
   actor: Actor,

@@ -3,11 +3,11 @@ import type { Fact } from '../reference/fact';
 import { sources } from '../reference/sources';
 
 /**
- * What something in a log means, in words. All of it is plain text that may hold text of the log:
- * whoever shows it escapes it.
+ * An explanation of something in a log. All members are plain text and may contain log text, so
+ * renderers must escape them.
  */
 export interface Description {
-  /** What it is: `Opcode CN_LOGIN (0xd)`. */
+  /** For example `Opcode CN_LOGIN (0xd)`. */
   readonly title: string;
   /** Sentences, the most important first. */
   readonly sentences: readonly string[];
@@ -15,21 +15,20 @@ export interface Description {
   readonly facts: readonly (readonly [name: string, value: string])[];
   /** A documentation page. */
   readonly link: string | undefined;
-  /** Another event that it rests on, in the same document. */
+  /** A supporting event in the same document. */
   readonly event?: LinkedEvent;
 }
 
-/** An event that a description leads to. */
 export interface LinkedEvent {
-  /** What it is: `Login`. */
+  /** Link label: `Login`. */
   readonly name: string;
-  /** Its time and its line, in words. */
+  /** Formatted time and line. */
   readonly place: string;
-  /** From 0. */
+  /** Zero-based. */
   readonly line: number;
 }
 
-/** The sentences and the link of a reference row, with its source where AWS does not document it. */
+/** The text and link of a reference row. Names the source if AWS does not document the fact. */
 export function factSentences(fact: Fact): Pick<Description, 'sentences' | 'link'> {
   const sentences = [l10n.t(fact.meaning)];
   if (fact.note !== undefined) sentences.push(l10n.t(fact.note));
@@ -41,7 +40,7 @@ export function factSentences(fact: Fact): Pick<Description, 'sentences' | 'link
   return { sentences, link: fact.link };
 }
 
-/** What usually causes it and what to do, where the reference row says so. */
+/** The usual cause and remedy, if the reference row has them. */
 export function adviceFacts({
   usualCause,
   whatToDo,

@@ -5,10 +5,10 @@ import { classifyUnknownOpcode, opcodeByName } from '../reference/opcodes';
 import { responseByCode, responseByText } from '../reference/responses';
 import { userTypeByCode, userTypeByName } from '../reference/userTypes';
 
-/** A few words behind a value of an event, where they say more than the value itself. */
+/** A short hint displayed after a field's value. */
 export interface ShortMeaning {
   readonly words: string;
-  /** True where the words rest on the shape of a name only. */
+  /** Whether the hint is guessed from the name alone. */
   readonly guess: boolean;
 }
 
@@ -36,7 +36,7 @@ function opcodeWords({ name }: NamedField): ShortMeaning | undefined {
   return { words: l10n.t('unknown opcode; by its name: {0}', guess.category), guess: true };
 }
 
-/** A success says so itself. */
+/** Success needs no hint. */
 function failureWords({ code, text, verdict }: ResponseField): ShortMeaning | undefined {
   if (responseOutcome(code, verdict) !== 'failure') return undefined;
   const known = (code === undefined ? undefined : responseByCode(code)) ?? responseByText(text);

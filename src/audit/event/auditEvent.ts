@@ -1,11 +1,10 @@
 /**
- * What one event of an audit log says, with the exact place of every part.
- *
- * Two kinds exist: the audit event that an HSM writes (labelled lines), and the certificate-storage
- * event (a JSON object). Nothing here interprets a value; see `describe/` for meaning.
+ * A parsed event, with the position of every part. There are two kinds: audit events from an HSM
+ * (labelled lines) and certificate storage events (JSON objects). Values are not interpreted here;
+ * see `describe/`.
  */
 
-/** A place in a text. All four are counted from 0 in UTF-16 code units, as VS Code counts. */
+/** A text range. Zero-based and in UTF-16 code units, as in VS Code. */
 export interface Span {
   readonly offset: number;
   readonly length: number;
@@ -56,12 +55,12 @@ interface FieldBase {
 /** `12/19/17 21:01:17.140812, usecs:1513717277140812`. */
 export interface TimeField extends FieldBase {
   readonly form: 'time';
-  /** The human part, `12/19/17 21:01:17.140812`. */
+  /** The date text, `12/19/17 21:01:17.140812`. */
   readonly text: string;
   readonly textSpan: Span;
-  /** The human part as Unix µs (UTC, years 2000 to 2099); undefined when it is not a date. */
+  /** The date text as Unix µs (UTC, years 2000 to 2099); undefined if it is invalid. */
   readonly textUsecs: bigint | undefined;
-  /** The machine part in Unix µs. It is the authoritative one where both are there. */
+  /** Unix µs. Takes precedence over the date text. */
   readonly usecs: bigint | undefined;
   readonly usecsSpan: Span | undefined;
 }
@@ -105,16 +104,16 @@ export type AuditField = TimeField | NumberField | NamedField | ResponseField | 
 /** An event that an HSM wrote. */
 export interface AuditEvent {
   readonly kind: 'audit';
-  /** From the first character of its first line to the last of its last one, without its line end. */
+  /** Excludes the final line break. */
   readonly span: Span;
-  /** In the order printed. A label printed twice is there twice. */
+  /** In printed order, including duplicates. */
   readonly fields: readonly AuditField[];
   /** Lines inside the event that have no label. */
   readonly unparsed: readonly UnparsedLine[];
 }
 
 export interface UnparsedLine extends Span {
-  /** Without the blanks around it. Hostile text. */
+  /** Trimmed. Hostile text. */
   readonly text: string;
 }
 
@@ -129,12 +128,12 @@ export interface CertificateField {
   readonly valueSpan: Span;
 }
 
-/** An event of PKCS #11 certificate storage, from the stream that is named for the cluster. */
+/** A PKCS #11 certificate storage event, from the stream named after the cluster. */
 export interface CertificateEvent {
   readonly kind: 'certificate';
   readonly span: Span;
   readonly fields: readonly CertificateField[];
-  /** `null` as printed on failure; undefined when absent or not an integer. Passes 2^53. */
+  /** May exceed 2^53. Printed as `null` on failure; undefined if absent or not an integer. */
   readonly objectHandle: bigint | null | undefined;
   readonly opCode: string | undefined;
   readonly response: string | undefined;
@@ -147,7 +146,7 @@ export interface CertificateEvent {
 
 export type LogEvent = AuditEvent | CertificateEvent;
 
-/** What each field's value is, by its id. */
+/** The field type for each id. */
 interface FieldForms {
   readonly time: TimeField;
   readonly versionNo: TextField;
@@ -178,7 +177,7 @@ interface FieldForms {
   readonly unknown: TextField;
 }
 
-/** The first field of that id, in the form that its label promises. */
+/** The first field with this id. */
 export function fieldOf<Id extends FieldId>(event: AuditEvent, id: Id): FieldForms[Id] | undefined {
   return event.fields.find((field) => field.id === id) as FieldForms[Id] | undefined;
 }

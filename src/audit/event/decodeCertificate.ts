@@ -14,15 +14,15 @@ const fieldIds: ReadonlyMap<string, CertificateField['id']> = new Map([
 ]);
 
 /**
- * Decodes a certificate-storage event, whole or cut short. Handles pass 2^53, so that numbers are
- * read from the text itself and never from a parsed JSON number.
+ * Decodes a certificate storage event, even a truncated one. Handles exceed 2^53, so numbers are
+ * parsed from the raw text.
  */
 export function decodeCertificate(
   text: string,
   { start: first, end }: Pick<Segment, 'start' | 'end'>,
   places: LinePlaces,
 ): CertificateEvent {
-  const start = contentStart(text, first, end); // behind what a tool has put before it
+  const start = contentStart(text, first, end); // skips a tool's prefix
   const json = text.slice(start, end);
   const errors: ParseError[] = [];
   const tree = isFlat(json) ? parseTree(json, errors) : undefined;
@@ -65,14 +65,14 @@ export function decodeCertificate(
   };
 }
 
-/** A list of names; undefined for anything else, which nothing may be made up of. */
+/** Returns undefined unless the node is null or an array of strings. */
 function namesIn({ type, children = [] }: Node): readonly string[] | null | undefined {
   if (type === 'null') return null;
   if (type !== 'array' || children.some((child) => child.type !== 'string')) return undefined;
   return children.map((child) => String(child.value));
 }
 
-/** These objects nest once. A text that nests deeper is none, and would overflow a parser's stack. */
+/** Real events nest only once. Deep nesting would overflow the parser's stack. */
 function isFlat(json: string): boolean {
   let depth = 0;
   let quoted = false;

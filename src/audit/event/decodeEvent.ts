@@ -6,11 +6,10 @@ import type { Segment } from '../text/segments';
 import { parseDecimal, parseHex, parseNamed, parseResponse, parseTime } from '../text/values';
 
 /**
- * Decodes one event of a text: its fields with their exact places. Never throws; what is not
- * understood is kept as printed.
- *
- * @param segment the event's place in the text, from `segments` or an `EventTable`
- * @param place where the segment begins, for the spans; left out: the text begins with its line
+ * Decodes an event into fields with exact positions. Never throws: anything unrecognised is kept as
+ * printed.
+ * @param segment the event's range in `text`, from `segments` or an `EventTable`
+ * @param place the segment's position in the log, for spans; defaults to line 0, column 0
  */
 export function decodeEvent(
   text: string,
@@ -41,7 +40,7 @@ function decodeAudit(
   return { kind: 'audit', span: places.span(start, end), fields, unparsed };
 }
 
-/** The members are written out in each form: spreading common ones into it takes eight times as long. */
+/** Each case repeats the common members, because spreading them is eight times slower. */
 function decodeField(text: string, line: FieldLine, places: LinePlaces): AuditField {
   const { labelStart, labelEnd, valueStart, valueEnd } = line;
   const id: FieldId = line.label?.id ?? 'unknown';

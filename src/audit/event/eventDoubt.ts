@@ -6,33 +6,33 @@ import { tallyOf } from '../table/pieceTally';
 import { fieldOf, type AuditEvent } from './auditEvent';
 import type { TimeFault } from './timeFault';
 
-/** What a reader must know of an event that is not as an HSM prints it. */
+/** A way in which an event differs from what an HSM prints. */
 export type EventDoubt =
-  /** It names no command: little but its place was understood. */
+  /** No opcode. */
   | 'no-command'
-  /** The same of the first event of a part of a log. */
+  /** No opcode, in the first event of a truncated log. */
   | 'cut-beginning'
-  /** It has no response, and a line that was not understood. */
+  /** No response, and an unrecognised line. */
   | 'unread-result'
-  /** Nothing shows that its response is that of its command. */
+  /** Nothing ties the response to the command. */
   | 'loose-lines'
-  /** Its time cannot be read. */
+  /** The time cannot be parsed. */
   | 'unread-time'
-  /** Its time has no seconds. */
+  /** The time has no seconds. */
   | 'short-time'
-  /** `usecs` has lost its end, and the time in words counts. */
+  /** `usecs` is truncated, so the date text is used. */
   | 'cut-time'
-  /** The time in words is another one than `usecs`, which counts. */
+  /** The date text and `usecs` disagree. `usecs` is used. */
   | 'other-time'
-  /** A user name in it has letters that are no UTF-8. */
+  /** A user name is not valid UTF-8. */
   | 'lost-letters'
-  /** It has text that is no field. */
+  /** Text outside any field. */
   | 'other-text'
-  /** The number behind a name in it is not readable as one. */
+  /** The code after a name cannot be parsed. */
   | 'odd-name'
-  /** It has a label twice. */
+  /** A duplicate label. */
   | 'repeated-label'
-  /** It has a label that nobody knows. */
+  /** An unknown label. */
   | 'other-label';
 
 const doubtOfTime: Readonly<Partial<Record<TimeFault, EventDoubt>>> = {
@@ -56,7 +56,7 @@ export function doubtOf(facts: ShapeFacts | undefined): EventDoubt | undefined {
   return hasResult && (facts.has & (Has.sequence | Has.session)) === 0 ? 'loose-lines' : undefined;
 }
 
-/** Whether a name goes on where its number should stand: `CN_CRYPTO_USER (1),`. */
+/** Whether a name includes a code that failed to parse: `CN_CRYPTO_USER (1),`. */
 function hasOddName({ commandType, opcode, logType, userType }: ShapeFacts): boolean {
   return [commandType, opcode, logType, userType].some((name) => name?.includes('(') === true);
 }
@@ -67,7 +67,7 @@ function isBeyondDoubt(vocabulary: Vocabulary): boolean {
   return vocabulary.lostNames.size === 0 && ![...vocabulary.shapeNumbers].some(hasDoubt);
 }
 
-/** The events of a table with a doubt, in their order. */
+/** Yields the irregular events of a table, in row order. */
 export function* doubtfulEvents(
   table: EventTable,
 ): Generator<{ readonly row: number; readonly doubt: EventDoubt }, void, undefined> {
@@ -91,7 +91,7 @@ export function* doubtfulEvents(
       if (doubt === undefined && !doubts.has(shape)) {
         doubts.set(shape, (doubt = doubtOf(piece.vocabulary.shape(shape).facts)));
       }
-      // The times between picked lines keep events apart.
+      // If `grep` kept the Time lines, they still separate the events.
       if (doubt === 'loose-lines' && !Number.isNaN(piece.times[at])) doubt = undefined;
       if (doubt !== undefined) yield { row: first + at, doubt };
       if (lostNames.size === 0) continue;
@@ -105,9 +105,8 @@ export function* doubtfulEvents(
 }
 
 /**
- * A sentence on the events of a file with the same doubt.
- *
- * @param line of the first one, from 1; undefined where the file has no lines
+ * A warning about the events in a file that share an irregularity.
+ * @param line the one-based line of the first; undefined if the file has no lines
  */
 export function doubtSentence(doubt: EventDoubt, count: number, line: number | undefined): string {
   const events = count === 1 ? l10n.t('1 event') : l10n.t('{0} events', count);
@@ -159,7 +158,7 @@ export function doubtSentence(doubt: EventDoubt, count: number, line: number | u
   }
 }
 
-/** The time of an event that does not count, where it says another one than that which does. */
+/** The ignored time of an event whose date text and `usecs` disagree. */
 export function otherTime(event: AuditEvent): string | undefined {
   const time = fieldOf(event, 'time');
   if (time?.textUsecs === undefined || time.usecs === time.textUsecs) return undefined;

@@ -1,14 +1,9 @@
 import { responseByText } from '../reference/responses';
-import type { LogEvent } from './auditEvent';
-import { fieldOf } from './auditEvent';
+import { type LogEvent, fieldOf } from './auditEvent';
 
-/** How a command ended; `unknown` where the event does not say. */
 export type Outcome = 'success' | 'failure' | 'unknown';
 
-/**
- * The outcome by the response's code and verdict, never by its text: the same failure is worded
- * differently by different firmware.
- */
+/** Uses the code and verdict, never the text, whose wording varies with the firmware. */
 export function responseOutcome(
   code: bigint | undefined,
   verdict: 'return' | 'error' | undefined,
@@ -20,7 +15,7 @@ export function responseOutcome(
 /** The only words that follow `HSM Return:`. */
 const success = 'SUCCESS';
 
-/** What is wrong with a response: its words are cut off, say the opposite of its number, or are published with another one. */
+/** A response's text is truncated, contradicts its code, or is published with a different code. */
 export type ResponseFault = 'cut' | 'contradiction' | 'other-number';
 
 /** @param text what follows the verdict */

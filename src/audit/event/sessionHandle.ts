@@ -1,8 +1,8 @@
 import { exactOf, type ExactNumber } from '../text/exactNumber';
 
 /**
- * The bits of a session handle that its client connection shares: the low 14 count the sessions of
- * one connection. Inferred from published events, not documented.
+ * The low 14 bits of a session handle number the sessions within a client connection; the rest
+ * identify the connection. Inferred from published events, not documented.
  */
 export const sessionBits = 14n;
 const sessionShift = Number(sessionBits);
@@ -23,7 +23,7 @@ export function sessionInConnection(session: ExactNumber): number {
 
 const partitionBits = 24;
 
-/** The top byte of a session handle, which is the same for all of an HSM; 0 says nothing. Inferred as well. */
+/** The top byte of a session handle, which is constant per HSM (inferred). 0 means unknown. */
 export function partitionOf(session: ExactNumber): number {
   return typeof session === 'number' && session < 2 ** 32 ? session >>> partitionBits : 0;
 }

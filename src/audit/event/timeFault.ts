@@ -1,15 +1,19 @@
 import type { TimeValue } from '../text/values';
 
 /**
- * What is wrong with the two times of an event: neither can be read, they are not the same moment, only one of them can be
- * read, that one has no seconds, of `usecs` only the first digits are there, or they are the same and other text
- * follows, as where the next line has lost its beginning.
+ * What is wrong with an event's date text and `usecs`:
+ * - `unread`: neither can be parsed
+ * - `different`: they disagree
+ * - `half`: only one can be parsed
+ * - `minute`: only the date text can, and it has no seconds
+ * - `cut`: `usecs` is truncated
+ * - `joined`: they agree but other text follows, as when the next line lost its beginning
  */
 export type TimeFault = 'unread' | 'different' | 'half' | 'minute' | 'cut' | 'joined';
 
 /**
- * @param value what stands behind the label of a `Time` line
- * @param time the same, as `parseTime` reads it
+ * @param value the value of a `Time` line
+ * @param time the result of `parseTime(value)`
  */
 export function timeFault(value: string, time: TimeValue): TimeFault | undefined {
   const { textUsecs, usecs, usecsEnd } = time;

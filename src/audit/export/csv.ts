@@ -8,7 +8,7 @@ import type { EventOrigin } from './exportedEvent';
 import { jsonString } from './jsonText';
 import { isPlaced, type PlacedField } from './placedFields';
 
-/** The columns, in this order. New ones come at the end. */
+/** The order is public. Add new columns at the end. */
 export const csvColumns = [
   'kind',
   'time',
@@ -46,7 +46,7 @@ export const csvColumns = [
 
 type Column = (typeof csvColumns)[number];
 
-/** The columns behind them, where it is asked who acted. */
+/** Appended if the export includes who acted. */
 export const whoColumns = [
   'by',
   'sure',
@@ -76,15 +76,14 @@ class Cells {
 }
 
 /**
- * Begins a file for spreadsheets: without it, Excel takes UTF-8 for the code page of the machine. Not for
- * a pipe, whose reader would take it for a part of the first column's name.
+ * The byte order mark, without which Excel reads UTF-8 as the system code page. Not for pipes,
+ * where it would become part of the first column name.
  */
 export const spreadsheetMark = '\ufeff';
 
 /**
- * The first line, with its line end (CR LF, RFC 4180).
- *
- * @param hasWho whether the events have `who`
+ * The header line, ending in CRLF (RFC 4180).
+ * @param hasWho whether to include `whoColumns`
  */
 export function csvHeader(hasWho = false): string {
   return `${[...csvColumns, ...(hasWho ? whoColumns : [])].join(',')}\r\n`;
@@ -101,10 +100,9 @@ function eventCells(event: EventName | undefined): readonly (string | undefined)
 }
 
 /**
- * An event as a line, with its line end. What has no column is in `other`, a JSON object, and `unparsed`,
- * a JSON list.
- *
- * @param text the one that the event's spans count in
+ * Formats an event as a line ending in CRLF. Anything without a column goes into `other` (a JSON
+ * object) or `unparsed` (a JSON array).
+ * @param text the text that the event's spans refer to
  */
 export function csvLine(event: LogEvent, text: string, origin: EventOrigin): string {
   const { cluster, stream, source, who } = origin;
@@ -124,17 +122,14 @@ export function csvLine(event: LogEvent, text: string, origin: EventOrigin): str
   return `${cells.text}${who === undefined ? '' : whoCells(who)}\r\n`;
 }
 
-/** Nothing in it that would need a look. */
+/** Text that needs no escaping. */
 const plain = /^[\w.:/ ]*$/;
-/** What a spreadsheet would run, in the wide forms that some take for the same too. */
+/** The start of a formula, including the full-width forms that some spreadsheets accept. */
 const formula = /^[=+\-@\t\r\uff1d\uff0b\uff0d\uff20]/;
 /** Some spreadsheets split at semicolons and tabs too. */
 const special = /[",;\t\r\n]|^ | $/;
 
-/**
- * A cell as RFC 4180 quotes it. One that a spreadsheet would run as a formula begins with `'` instead,
- * and what a terminal would obey is shown as an escape.
- */
+/** Quotes a cell as in RFC 4180. Formulas get a leading `'`, and control characters are escaped. */
 export function csvCell(text: string): string {
   if (plain.test(text) && !text.startsWith(' ') && !text.endsWith(' ')) return text;
   const shown = printable(text, Infinity);

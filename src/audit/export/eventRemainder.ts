@@ -8,27 +8,26 @@ import { opcodeDisagrees } from '../reference/opcodeDisagrees';
 import { jsonString, JsonMembers } from './jsonText';
 import { hasTimeRest } from './timeRest';
 
-/** What a reader should know of an exported event, by a code that stays. */
+/** Stable warning codes for exported events. */
 export type EventWarning =
-  /** `usecs` is missing: `time` is the one in words. */
+  /** `usecs` is missing; `time` comes from the date text. */
   | 'time-from-text'
-  /** The time in words and `usecs` are different moments; `time` is `usecs`. */
+  /** The date text and `usecs` disagree; `time` comes from `usecs`. */
   | 'time-mismatch'
-  /** The number of the opcode is published as another one's. */
+  /** The opcode's name and number contradict the published ones. */
   | 'opcode-mismatch'
-  /** A value could not be read as what its label promises; it is in `other` as printed. */
+  /** A value could not be parsed; it is in `other` as printed. */
   | 'unreadable-value'
-  /** A label is there twice; the first counts, the other line is in `unparsed`. */
+  /** A label occurs twice. The first is used, and the other line is in `unparsed`. */
   | 'repeated-label'
-  /** A certificate event that is no whole JSON object. */
+  /** A certificate event is not a complete JSON object. */
   | 'cut-event';
 
-/** What of a field is as it is printed. */
 type PrintedField = Pick<AuditField, 'label' | 'labelSpan' | 'value' | 'valueSpan'>;
 
 /**
- * What of an event has no place of its own in an export, and what a reader should know of it: so that
- * no format leaves out a line. Each part is JSON, or undefined where there is nothing.
+ * Collects warnings and the parts of an event that have no key or column, so that no export loses a
+ * line. Each getter returns JSON, or undefined if empty.
  */
 export class EventRemainder {
   private readonly members = new JsonMembers();
@@ -36,25 +35,24 @@ export class EventRemainder {
   private readonly lines: string[] = [];
   private readonly known = new Set<EventWarning>();
 
-  /** @param text the one that the event's spans count in */
+  /** @param text the text that the event's spans refer to */
   constructor(private readonly text: string) {}
 
-  /** Label as printed to value as printed. */
+  /** Printed values by label. */
   get other(): string | undefined {
     return this.members.object;
   }
 
-  /** The lines that are no label and value, or whose label is there already. */
+  /** Lines with no label or a duplicate one. */
   get unparsed(): string | undefined {
     return jsonList(this.lines);
   }
 
-  /** Each an `EventWarning`, once. */
+  /** Distinct `EventWarning` codes. */
   get warnings(): string | undefined {
     return jsonList([...this.known]);
   }
 
-  /** A field that has no place of its own. */
   addOther(field: PrintedField): void {
     const { label, value } = field;
     if (this.labels.has(label)) {
@@ -65,13 +63,13 @@ export class EventRemainder {
     this.members.addLabel(label, value);
   }
 
-  /** An object or a table has a name once. The line is kept as it is printed. */
+  /** Keys must be unique, so a duplicate is kept as a raw line. */
   addRepeated({ labelSpan, valueSpan }: PrintedField): void {
     this.known.add('repeated-label');
     this.lines.push(this.text.slice(labelSpan.offset, valueSpan.offset + valueSpan.length));
   }
 
-  /** The same of a member of JSON, whose label stands in quotes. */
+  /** Like `addRepeated`, including the opening quote of a JSON key. */
   addRepeatedMember({ labelSpan, valueSpan }: CertificateField): void {
     this.known.add('repeated-label');
     this.lines.push(this.text.slice(labelSpan.offset - 1, valueSpan.offset + valueSpan.length));
@@ -92,7 +90,7 @@ export class EventRemainder {
     }
   }
 
-  /** Looks at a field that has a place: what that cannot hold of it is kept as printed. */
+  /** Checks a standard field, and keeps its raw value if the parsed form would lose something. */
   note(field: AuditField): void {
     const warning = warningOf(field);
     if (warning !== undefined) this.known.add(warning);
@@ -117,7 +115,7 @@ function warningOf(field: AuditField): EventWarning | undefined {
       return field.number === undefined ? 'unreadable-value' : undefined;
     case 'named':
       if (field.id === 'opcode') return opcodeDisagrees(field) ? 'opcode-mismatch' : undefined;
-      return field.id === 'commandType' ? undefined : codeWarning(field.code); // in hexadecimal
+      return field.id === 'commandType' ? undefined : codeWarning(field.code); // exported as a hex string
     case 'response':
       return codeWarning(field.code);
     case 'text':
@@ -129,12 +127,12 @@ function codeWarning(code: bigint | undefined): EventWarning | undefined {
   return code === undefined || isExactNumber(code) ? undefined : 'unreadable-value';
 }
 
-/** Whether reading a number back from JSON would not round it. */
+/** Whether the value survives a round trip as a JSON number. */
 export function isExactNumber(code: bigint): boolean {
   return code <= BigInt(Number.MAX_SAFE_INTEGER);
 }
 
-/** What of a certificate event has no place of its own: other members, and values of another type. */
+/** Collects a certificate event's unknown, duplicate and wrongly typed members. */
 export function certificateRemainder(event: CertificateEvent, text: string): EventRemainder {
   const remainder = new EventRemainder(text);
   const labels = new Set<string>();

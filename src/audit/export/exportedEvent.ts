@@ -1,23 +1,23 @@
 import type { Who } from '../record/who';
 
-/** Where an event came from, for whoever wants to find it again. */
+/** An event's position in the input. */
 export interface EventSource {
-  /** The file's path as it was named, or `-` for standard input. */
+  /** The path as given, or `-` for standard input. */
   readonly file: string;
-  /** From 1; undefined where the original has no lines of its own. */
+  /** One-based. Undefined if the input has no lines. */
   readonly line?: number;
-  /** Bytes of the original; undefined in compressed and re-encoded containers. */
+  /** In bytes. Undefined for compressed and re-encoded containers. */
   readonly offset?: number;
   readonly length?: number;
-  /** The number of the record, from 0, where offset and length would mean nothing. */
+  /** Zero-based record index, used if offset and length do not apply. */
   readonly record?: number;
 }
 
-/** What an event itself does not say. */
+/** Facts about an event that are not in its text. */
 export interface EventOrigin {
   readonly cluster?: string | undefined;
   readonly stream?: string | undefined;
   readonly source?: EventSource | undefined;
-  /** Left out: nobody has asked. */
+  /** Present only if requested. */
   readonly who?: Who | undefined;
 }

@@ -1,11 +1,11 @@
 import { unprintable } from '../text/printable';
 
-/** Nothing in it that JSON or a terminal could take for something else. */
+/** Text that needs no escaping for JSON or a terminal. */
 const plain = /^[ !#-[\]-~]*$/;
 
 /**
- * A string as JSON. What a terminal would obey or what hides text (control, direction and format
- * characters) is escaped, so that the same text comes back but none of it is live.
+ * Encodes a JSON string. Control, bidi and format characters are escaped too, so the text
+ * round-trips but cannot drive a terminal or hide anything.
  */
 export function jsonString(text: string): string {
   if (plain.test(text)) return `"${text}"`;
@@ -20,13 +20,13 @@ function escapeUnits(character: string): string {
   return escaped;
 }
 
-/** A JSON object from members that are JSON already, in their order; undefined for none. */
+/** Builds a JSON object from already encoded values, in order. An empty object is undefined. */
 export class JsonMembers {
   private text = '';
 
   /**
-   * @param key letters only; `addLabel` takes any text
-   * @param json undefined: the member is left out
+   * @param key letters only; use `addLabel` for arbitrary text
+   * @param json undefined omits the member
    */
   add(key: string, json: string | undefined): this {
     if (json === undefined) return this;
@@ -38,7 +38,7 @@ export class JsonMembers {
     return text === undefined ? this : this.add(key, jsonString(text));
   }
 
-  /** A member whose key is text of a log. */
+  /** Adds a member whose key comes from a log. */
   addLabel(label: string, text: string): this {
     this.text += `${this.text === '' ? '{' : ','}${jsonString(label)}:${jsonString(text)}`;
     return this;

@@ -4,16 +4,14 @@ import { byCell, decodedCell, type AroundEvent } from '../decoded/decodedCell';
 import { defaultColumns } from '../decoded/decodedColumns';
 import { printable } from '../text/printable';
 
-/** An event on one line, without a line end: the cells of the decoded view, two blanks apart. */
+/** An event's default decoded cells, separated by two spaces, without a newline. */
 export function oneLine(event: LogEvent, around: AroundEvent): string {
   return defaultColumns.map((column) => decodedCell(event, column, around)).join('  ');
 }
 
 /**
- * An event as a Markdown table of its lines, as printed. Every mark of Markdown and HTML in the log is
- * escaped.
- *
- * @param text the one that the event's spans count in
+ * Formats an event as a Markdown table of its printed fields, escaping Markdown and HTML.
+ * @param text the text that the event's spans refer to
  */
 export function markdownText(event: LogEvent, text: string, around: AroundEvent): string {
   const { stream, who } = around;
@@ -42,13 +40,12 @@ function unlabelled(event: LogEvent): readonly Span[] {
 }
 
 /**
- * What could be Markdown or HTML, or make a link of an address. Marks that mean nothing where they stand
- * are left, as those of `CN_LOGIN` and of a time: who pastes an event elsewhere reads the backslashes.
+ * Characters that could start Markdown, HTML or an autolink. Harmless ones, as in `CN_LOGIN` or a
+ * time, are skipped because backslashes show when the result is pasted as plain text.
  */
 const marks =
   /(?<![a-z\d])_|_(?![a-z\d])|(?<!\d)\.|\.(?!\d)|(?<!\d):(?!\d)|^[-+=]|[!#$&*<>@[\\\]^`{|}~]/gi;
 
-/** Plain text as Markdown. */
 export function escaped(text: string): string {
   return printable(text, 1024).replace(marks, '\\$&');
 }

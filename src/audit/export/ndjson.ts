@@ -15,18 +15,17 @@ import { jsonString, JsonMembers } from './jsonText';
 import { isPlaced } from './placedFields';
 
 /**
- * The public format: an event as one line of JSON, its keys always in the same order and
- * absent where the log has no such field. docs/command-line.md documents it. A change that a reader could trip
- * over gives it another version. Version 2 is that of events with `who`.
+ * The format is public (docs/command-line.md), so any change that could break a consumer needs a
+ * new version. Version 2 adds `who`.
  */
 function versionOf({ who }: EventOrigin): string {
   return who === undefined ? '1' : '2';
 }
 
 /**
- * An event as a line of the public format, without a line end.
- *
- * @param text the one that the event's spans count in
+ * Formats an event as one line of JSON, without a newline. Keys have a fixed order and are omitted
+ * if the event lacks the field.
+ * @param text the text that the event's spans refer to
  */
 export function ndjsonLine(event: LogEvent, text: string, origin: EventOrigin): string {
   const line =
@@ -36,7 +35,7 @@ export function ndjsonLine(event: LogEvent, text: string, origin: EventOrigin): 
   return origin.who === undefined ? line : `${line.slice(0, -1)},${whoMembers(origin.who)}}`;
 }
 
-/** What version 2 has behind all else: `by` and `copyOf`, null for what the log does not say. */
+/** The members that version 2 appends: `by` and `copyOf`, with null for unknown values. */
 export function whoMembers({ name, sure, login, copyOf }: Who): string {
   const by = `{"name":${stringOrNull(name)},"sure":"${sure}","login":${eventJson(login)}}`;
   return `"by":${by},"copyOf":${eventJson(copyOf)}`;
@@ -54,13 +53,13 @@ function stringOrNull(text: string | undefined): string {
   return text === undefined ? 'null' : jsonString(text);
 }
 
-/** An event in the public format, over several lines. */
+/** Like `ndjsonLine`, pretty-printed. */
 export function jsonText(event: LogEvent, text: string, origin: EventOrigin): string {
-  // Parsing and printing would make an escaped character live again.
+  // `JSON.parse` and `JSON.stringify` would undo the extra escaping.
   return indented(ndjsonLine(event, text, origin));
 }
 
-/** JSON on one line with a line a member and two blanks a level; strings stay as they are written. */
+/** Indents compact JSON by two spaces per level, leaving strings untouched. */
 function indented(json: string): string {
   let depth = 0;
   const breakLine = (): string => `\n${'  '.repeat(depth)}`;
@@ -86,7 +85,7 @@ function indented(json: string): string {
 
 type Fields = Partial<Record<FieldId, AuditField>>;
 
-/** Puts the fields of one audit event into their places. What fits into none is in `other`. */
+/** Maps an audit event's fields to JSON members. The rest goes into `other`. */
 class AuditLine {
   private readonly fields: Fields = {};
   private readonly remainder: EventRemainder;
@@ -198,12 +197,11 @@ function hexCode(code: bigint): string {
   return `"0x${code.toString(16)}"`;
 }
 
-/** A number in JSON, unless reading it back would round it. */
+/** Returns undefined if a JSON number would lose precision. */
 function numberCode(code: bigint): string | undefined {
   return isExactNumber(code) ? code.toString() : undefined;
 }
 
-/** A place as the format writes it. */
 export function sourceJson({
   file,
   line,

@@ -20,7 +20,7 @@ const placed = [
   'key',
 ] as const satisfies readonly FieldId[];
 
-/** A field that has a place of its own in what is exported; all others are in `other`. */
+/** A field with its own key or column in exports. All others go into `other`. */
 export type PlacedField = (typeof placed)[number];
 
 const known: ReadonlySet<FieldId> = new Set(placed);

@@ -1,6 +1,6 @@
 import type { AuditField } from '../event/auditEvent';
 
-/** Whether a `Time` line has more than its two times: a part that cannot be read, or other text behind them. */
+/** Whether a `Time` line has an unparsable part or trailing text. */
 export function hasTimeRest(field: AuditField & { readonly form: 'time' }): boolean {
   const { value, valueSpan, text, textUsecs, usecsSpan } = field;
   const end =

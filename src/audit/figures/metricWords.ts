@@ -3,7 +3,7 @@ import type { Metric } from '../reference/metrics';
 
 const kilo = 1000;
 
-/** A value of a metric with its unit: `412 connections`, `48.3 °C`, `1.2 kB/s`, `no`. */
+/** A metric value with its unit: `412 connections`, `48.3 °C`, `1.2 kB/s`, `no`. */
 export function valueWords(metric: Pick<Metric, 'unit'>, value: number): string {
   switch (metric.unit) {
     case 'yes or no':
@@ -23,12 +23,12 @@ export function valueWords(metric: Pick<Metric, 'unit'>, value: number): string 
   }
 }
 
-/** A value of a metric as short as an axis wants it: `412`, `48.3`, `1.2 kB/s`. */
+/** A metric value for a chart axis: `412`, `48.3`, `1.2 kB/s`. */
 export function shortValue(metric: Pick<Metric, 'unit'>, value: number): string {
   return metric.unit === 'bytes/s' ? rateWords(value) : digits(value, metric.unit === '°C' ? 1 : 0);
 }
 
-/** With groups of three digits, and so many decimals at most. */
+/** Formats a number with thousands separators and at most `decimals` decimals. */
 export function digits(value: number, decimals = 0): string {
   return value.toLocaleString('en-US', { maximumFractionDigits: decimals });
 }

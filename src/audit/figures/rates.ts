@@ -1,12 +1,12 @@
-/** Points in the order of time; times in Unix ms. */
+/** A time series in ascending order. Times are Unix ms. */
 export interface Points {
   readonly times: readonly number[];
   readonly values: readonly number[];
 }
 
 /**
- * A counter as its rate a second, from each point to the next. Where the counter fell it began anew, and
- * nothing is known of the time between; that point is left out.
+ * Converts a counter to a rate per second. A decrease means that the counter was reset, so that
+ * point is skipped.
  */
 export function rates({ times, values }: Points): Points {
   const rateTimes: number[] = [];

@@ -2,7 +2,7 @@ import { digits } from './metricWords';
 
 const units = ['B', 'KB', 'MB', 'GB', 'TB', 'PB'] as const;
 
-/** A number of bytes in the largest unit that keeps a digit before the point: `1.2 GB`, of 1,000 MB each. */
+/** Formats bytes in decimal units: `1.2 GB`. */
 export function sizeWords(bytes: number): string {
   let size = bytes;
   let unit = 0;
@@ -13,7 +13,7 @@ export function sizeWords(bytes: number): string {
   return `${digits(size, unit === 0 || size >= 10 ? 0 : 1)} ${units[unit] ?? ''}`;
 }
 
-/** A whole number as `1,234,567`. The first `toLocaleString` of a process takes 15 ms. */
+/** Formats an integer as `1,234,567`. Avoids `toLocaleString`, whose first call takes 15 ms. */
 export function countDigits(count: number): string {
   return String(count).replace(/\B(?=(?:\d{3})+$)/g, ',');
 }

@@ -8,30 +8,30 @@ import { quoted } from '../text/printable';
 import { sessionBits } from '../event/sessionHandle';
 
 /**
- * Which events of a log are shown. Of one kind any value may match; of several kinds each must. A kind
- * that is left out, or an empty list, restricts nothing.
+ * Selects events. Values in a list are ORed, and members are ANDed. An omitted or empty list
+ * matches everything.
  */
 export interface EventFilter {
   readonly outcomes?: readonly Outcome[];
-  /** As the tables and, for unknown opcodes, their names have it. */
+  /** As returned by `categoryOf`. */
   readonly categories?: readonly string[];
   /** As printed. */
   readonly opcodes?: readonly string[];
   /** `User Name` or `Target User Name`, as printed. Hostile text. */
   readonly users?: readonly string[];
-  /** On whichever of the key labels. */
+  /** Matches any of the key fields. */
   readonly keys?: readonly bigint[];
-  /** Exactly that handle. */
+  /** Exact session handles. */
   readonly sessions?: readonly bigint[];
-  /** Session handles without their low 14 bits: every session of a client connection. An inference. */
+  /** Client connections (inferred): session handles without their low 14 bits. */
   readonly connections?: readonly bigint[];
-  /** Reboot counters: the starts of an HSM, by which handles begin anew. */
+  /** Reboot counters. Handles are reused after a reboot. */
   readonly reboots?: readonly bigint[];
-  /** Of a log of several HSMs: the streams that it says its events are of. */
+  /** Log streams, for a log that covers several HSMs. */
   readonly streams?: readonly string[];
-  /** Unix µs, the first that is shown. Events without a time are not shown then. */
+  /** Unix µs, inclusive. Either bound excludes events without a time. */
   readonly from?: bigint;
-  /** Unix µs, the last that is shown. */
+  /** Unix µs, inclusive. */
   readonly to?: bigint;
 }
 
@@ -46,7 +46,7 @@ export function isEmptyFilter(filter: EventFilter): boolean {
   return filterQuery(filter) === '';
 }
 
-/** Says of a row of a table whether the filter shows it. Looks at columns only. */
+/** Compiles a filter to a row predicate that reads only table columns. */
 export function filterPredicate(table: EventTable, filter: EventFilter): (row: number) => boolean {
   const tests: ((row: number) => boolean)[] = [];
   const test = <Value>(
@@ -87,7 +87,7 @@ const textKinds = ['outcomes', 'categories', 'opcodes', 'users', 'streams'] as c
 const numberKinds = ['keys', 'sessions', 'connections', 'reboots'] as const;
 const limits = ['from', 'to'] as const;
 
-/** The filter as the query of an address; the same for filters that show the same. '' for none. */
+/** Encodes a filter as a canonical URI query; '' if it is empty. */
 export function filterQuery(filter: EventFilter): string {
   const parts: string[] = [];
   const add = (kind: string, values: readonly (string | bigint)[] = []): void => {
@@ -100,12 +100,12 @@ export function filterQuery(filter: EventFilter): string {
   return parts.join('&');
 }
 
-/** An address cannot hold half a character. */
+/** `encodeURIComponent` throws on lone surrogates. */
 function wellFormed(text: string): string {
   return text.replace(/\p{Cs}/gu, '\ufffd');
 }
 
-/** Reads what `filterQuery` wrote; undefined for anything else. */
+/** The inverse of `filterQuery`. Returns undefined for an invalid query. */
 export function parseFilter(query: string): EventFilter | undefined {
   const filter: Record<string, (string | bigint)[] | bigint> = {};
   for (const part of query === '' ? [] : query.split('&')) {
@@ -144,14 +144,14 @@ function decoded(text: string): string | undefined {
   try {
     return decodeURIComponent(text);
   } catch {
-    return undefined; // not an address that was made here
+    return undefined; // malformed percent-encoding
   }
 }
 
-/** How many values of a kind are named before the rest is counted. */
+/** Further values in a list are only counted. */
 const named = 3;
 
-/** The filter in words, for a title: `failed, user "bob", key 131079`. Printable; '' for none. */
+/** A printable title: `failed, user "bob", key 131079`; '' for an empty filter. */
 export function filterWords(filter: EventFilter): string {
   const words: string[] = [];
   const outcomeNames: Readonly<Record<Outcome, string>> = {
@@ -190,7 +190,7 @@ function hex(number: bigint): string {
   return `0x${number.toString(16)}`;
 }
 
-/** As short as it can be said: whole seconds and days without their zeros. */
+/** ISO 8601, omitting a zero fraction or a time of midnight. */
 function moment(usecs: bigint): string {
   return (isoMicroseconds(usecs) ?? String(usecs))
     .replace(/\.0{6}Z$/, 'Z')

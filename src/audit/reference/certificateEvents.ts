@@ -2,17 +2,16 @@ import type { Fact } from './fact';
 import { indexBy, table } from './table';
 import { userGuide } from './userGuide';
 
-/** An operation of PKCS #11 certificate storage. Only those that change something are recorded. */
+/** A PKCS #11 certificate storage operation. Reads are not logged. */
 export interface CertificateOperation extends Fact {
   /** Two to five words for a one-line view. */
   readonly short: string;
-  /** What has happened where it succeeded. `{0}` stands for the certificate's handle. */
+  /** Past-tense text for success. `{0}` is the certificate handle. */
   readonly done: string;
   /** The PKCS #11 function that causes it. */
   readonly causedBy: string;
 }
 
-/** The response of certificate storage. */
 export interface CertificateResponse extends Fact {
   /** Undefined for success. */
   readonly usualCause?: string;
@@ -104,12 +103,10 @@ export const certificateResponses: readonly CertificateResponse[] = table<Certif
 const operationByName = indexBy(certificateOperations, ({ name }) => name);
 const responseByName = indexBy(certificateResponses, ({ name }) => name);
 
-/** The operation of that `op_code`. */
 export function certificateOperationByName(name: string): CertificateOperation | undefined {
   return operationByName.get(name);
 }
 
-/** The response of that `response`. */
 export function certificateResponseByName(name: string): CertificateResponse | undefined {
   return responseByName.get(name);
 }

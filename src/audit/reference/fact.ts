@@ -1,4 +1,4 @@
-/** Where a row of the reference tables comes from. `sources.ts` has title and address of each. */
+/** The source of a reference row. `sources.ts` has the title and URL of each. */
 export type Source =
   | 'aws-interpreting'
   | 'aws-reference'
@@ -24,19 +24,21 @@ export type Source =
   | 'pkcs11-standard';
 
 /**
- * How far a row is to be trusted: `documented` by AWS (documentation or AWS's own code), `standard` (a
- * specification that CloudHSM follows), `observed` by a third party on a real cluster, `vendor` (the same
- * firmware family at another provider), `inferred` (the name is known, its meaning is only read from it; the
- * sentence then says so).
+ * How reliable a row is:
+ * - `documented`: in AWS's documentation or code
+ * - `standard`: in a specification that CloudHSM follows
+ * - `observed`: seen by a third party on a real cluster
+ * - `vendor`: from another provider with the same firmware family
+ * - `inferred`: the meaning is deduced from the name, and the text says so
  */
 export type Confidence = 'documented' | 'standard' | 'observed' | 'vendor' | 'inferred';
 
-/** What every row of a reference table has. Text is plain English, one sentence, in our own words. */
+/** Common to all reference rows. `meaning` is one plain sentence, in our own words. */
 export interface Fact {
   /** As printed in the log. */
   readonly name: string;
   readonly meaning: string;
-  /** What a reader must know besides: a contradiction between sources, a limit. A sentence or two. */
+  /** A caveat in a sentence or two, such as a limit or a conflict between sources. */
   readonly note?: string;
   /** A documentation page that explains it. */
   readonly link?: string;

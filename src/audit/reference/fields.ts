@@ -3,7 +3,7 @@ import type { Fact } from './fact';
 import { tableById } from './table';
 import { interpretingPage, userGuide } from './userGuide';
 
-/** What a field is. `name` is its label as printed. */
+/** Describes a field. `name` is its printed label. */
 export interface FieldFact extends Fact {
   /** As a heading: `Sequence number`. */
   readonly title: string;
@@ -15,7 +15,7 @@ const documented = {
   confidence: 'documented',
 } as const;
 
-/** The label is known from AWS's own loader, what it means only from the label. */
+/** The label appears in AWS's SIEM loader; its meaning is inferred. */
 const fromLoader = { source: 'aws-siem-sample', confidence: 'inferred' } as const;
 
 const certificate = {
@@ -26,7 +26,7 @@ const certificate = {
 
 const loaderOnly = "Not in the user guide; AWS's loader of these logs knows it.";
 
-/** The fields of an event that an HSM wrote. */
+/** The fields of an HSM event. */
 export const fieldFacts: Readonly<Record<FieldId, FieldFact>> = tableById<FieldId, FieldFact>({
   time: {
     name: 'Time',
@@ -223,7 +223,7 @@ export const fieldFacts: Readonly<Record<FieldId, FieldFact>> = tableById<FieldI
   },
 });
 
-/** The fields of an event of PKCS #11 certificate storage. */
+/** The fields of a PKCS #11 certificate storage event. */
 export const certificateFieldFacts: Readonly<Record<CertificateField['id'], FieldFact>> = tableById<
   CertificateField['id'],
   FieldFact

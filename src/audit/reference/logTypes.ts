@@ -3,7 +3,7 @@ import { indexBy, table } from './table';
 import { interpretingPage } from './userGuide';
 
 export interface LogType extends Fact {
-  /** Printed in decimal; undefined where no source gives the number. */
+  /** Printed in decimal. Undefined if no source gives the number. */
   readonly code?: bigint;
 }
 

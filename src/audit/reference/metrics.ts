@@ -15,10 +15,9 @@ export type MetricName =
   | 'InterfaceEth2OctetsInput'
   | 'InterfaceEth2OctetsOutput';
 
-/** The name space of the metrics. */
 export const metricNamespace = 'AWS/CloudHSM';
 
-/** The name space of what our metric filters count in the audit log of a cluster. */
+/** The namespace of the metrics that our metric filters derive from a cluster's audit log. */
 export function auditMetricNamespace(cluster: string): string {
   return `CloudHSM/${cluster}`;
 }
@@ -26,32 +25,32 @@ export function auditMetricNamespace(cluster: string): string {
 /** The HSM type on which five of the metrics do not exist. */
 export const newerHsmType = 'hsm2m.medium';
 
-/** Values from this one on want attention. */
+/** A warning threshold, inclusive. */
 export interface Concern {
   readonly at: number;
-  /** Whether values above or below it do. */
+  /** Which side of the threshold needs attention. */
   readonly side: 'above' | 'below';
-  /** `guidance`: an alarm that AWS advises; `project`: ours, from the limit. */
+  /** `guidance`: an alarm recommended by AWS. `project`: our own, derived from the limit. */
   readonly from: 'guidance' | 'project';
 }
 
-/** A value that cannot be passed. */
+/** A hard limit. */
 export interface Limit {
   readonly value: number;
-  /** The HSM type that has it. Left out: every type. */
+  /** If omitted, the limit applies to every HSM type. */
   readonly hsmType?: string;
 }
 
-/** A metric. Source of its limits, where the metrics page does not say them: the quotas page. */
+/** Limits that are not on AWS's metrics page come from its quotas page. */
 export interface Metric extends Fact {
   readonly name: MetricName;
-  /** In words for a row: `Connections`. */
+  /** Row label: `Connections`. */
   readonly title: string;
   /** AWS publishes no units; this is what the value counts or measures. */
   readonly unit: 'yes or no' | '°C' | 'keys' | 'channels' | 'connections' | 'users' | 'bytes/s';
-  /** Which value of a period is shown: the one that is nearest to trouble. */
+  /** The statistic that shows the worst value in a period. */
   readonly statistic: 'Maximum' | 'Minimum';
-  /** The metric only grows: its rate is shown. */
+  /** A cumulative counter, displayed as a rate. */
   readonly isCounter: boolean;
   readonly onNewerType: boolean;
   readonly limits: readonly Limit[];
@@ -175,23 +174,22 @@ export const metrics: Readonly<Record<MetricName, Metric>> = tableById<MetricNam
   },
 });
 
-/** The metrics in the order shown. */
+/** In display order. */
 export const metricNames = Object.keys(metrics) as readonly MetricName[];
 
-/** A text as the name of a metric of CloudHSM. */
 export function metricByName(name: string): Metric | undefined {
   return Object.hasOwn(metrics, name) ? metrics[name as MetricName] : undefined;
 }
 
-/** The value that cannot be passed on an HSM type; undefined where none is known. */
+/** The hard limit for an HSM type, if known. */
 export function limitOf({ limits }: Metric, hsmType: string | undefined): number | undefined {
   const own = limits.find((limit) => limit.hsmType === undefined || limit.hsmType === hsmType);
   return own?.value;
 }
 
 /**
- * Values from which on a metric wants attention on an HSM type. AWS's alarms on keys were written for
- * hsm1.medium: on a type with more room the same share of the limit counts.
+ * The warning threshold for an HSM type. AWS wrote its key alarms for hsm1.medium, so they are
+ * scaled to the same share of the larger limit.
  */
 export function concernOf(metric: Metric, hsmType: string | undefined): Concern | undefined {
   const { concern } = metric;

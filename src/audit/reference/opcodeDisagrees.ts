@@ -1,6 +1,6 @@
 import { opcodeByCode, opcodeByName } from './opcodes';
 
-/** Whether an opcode's number is published as another one's, or its name with another number. */
+/** Whether an opcode's name and number contradict the published ones. */
 export function opcodeDisagrees({
   name,
   code,
@@ -11,6 +11,6 @@ export function opcodeDisagrees({
   if (code === undefined) return false;
   const byName = opcodeByName(name);
   if (byName?.code !== undefined) return byName.code !== code;
-  // A name without a public number may well have this one, unless another name is known to.
+  // A known name without a published number may have any number.
   return byName === undefined && opcodeByCode(code) !== undefined;
 }

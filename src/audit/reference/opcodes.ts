@@ -16,17 +16,17 @@ export const opcodes: readonly Opcode[] = table([
 const byName = indexBy(opcodes, ({ name }) => name);
 const byCode = indexBy(opcodes, ({ code }) => code);
 
-/** The opcode of exactly that name. Names that only a misprint in the documentation has are not known. */
+/** Exact match. Names that occur only as misprints in the documentation are not included. */
 export function opcodeByName(name: string): Opcode | undefined {
   return byName.get(name);
 }
 
-/** The opcode of that number. Most numbers are not public: a miss does not mean an unknown opcode. */
+/** Most opcode numbers are not public, so a miss does not mean that the opcode is unknown. */
 export function opcodeByCode(code: bigint): Opcode | undefined {
   return byCode.get(code);
 }
 
-/** What the name of an opcode suggests, where no source knows it. To be shown as a guess. */
+/** A category guessed from an unknown opcode's name. Must be labelled as a guess. */
 export interface OpcodeGuess {
   readonly guess: true;
   readonly category: OpcodeCategory;
@@ -35,8 +35,8 @@ export interface OpcodeGuess {
 }
 
 /**
- * In this order, as names combine them: CN_INIT_TOKEN is no quorum token, and the USER at the end of
- * CN_INSERT_MASKED_OBJECT_USER says on whose behalf the key is copied.
+ * Order matters because names combine tokens: CN_INIT_TOKEN is not about quorum tokens, and
+ * CN_INSERT_MASKED_OBJECT_USER is about a key, not a user.
  */
 const categoryOfToken: readonly (readonly [token: string, category: OpcodeCategory])[] = [
   ['BACKUP', 'backup'],
@@ -61,8 +61,8 @@ const categoryOfToken: readonly (readonly [token: string, category: OpcodeCatego
 ];
 
 /**
- * What the words of an unknown opcode's name suggest: firmware adds names such as `CN_LOGIN_V2` or
- * `CN_WRAP_KEY3`. Undefined when no word is known.
+ * Guesses a category from the words in a name: firmware adds opcodes such as `CN_LOGIN_V2` or
+ * `CN_WRAP_KEY3`. Returns undefined if no word is recognised.
  */
 export function classifyUnknownOpcode(name: string): OpcodeGuess | undefined {
   const tokens = new Set(name.split(/[_\d]+/));

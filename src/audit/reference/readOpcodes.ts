@@ -11,8 +11,8 @@ const elsewhere = (commands: string): string =>
   `Azure records it for ${commands}; AWS does not list it among the opcodes of its audit log.`;
 
 /**
- * Commands that change nothing. The firmware family has them, and Azure's log of the service side
- * records them; in an AWS audit log they are not expected.
+ * Read-only commands. Azure's service log records them for the same firmware family. They are not
+ * expected in an AWS audit log.
  */
 export const readOpcodes: readonly Opcode[] = table<Opcode>([
   {

@@ -7,7 +7,7 @@ export type SeenIn = 'audit log' | 'client';
 
 /** A response of an HSM. `name` is its text as printed after `HSM Return:` or `HSM Error:`. */
 export interface HsmResponse extends Fact {
-  /** An audit log prints it in decimal, client tools in hexadecimal. Undefined: no source gives it. */
+  /** Decimal in audit logs, hexadecimal in client tools. Undefined if no source gives it. */
   readonly code?: bigint;
   /** Why it failed, in two to four words. Undefined for success. */
   readonly short?: string;
@@ -245,14 +245,13 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
 const byCode = indexBy(responses, ({ code }) => code);
 const byText = indexBy(responses, ({ name }) => name);
 
-/** The response of that number. An audit log and a client tool print the same number differently. */
 export function responseByCode(code: bigint): HsmResponse | undefined {
   return byCode.get(code);
 }
 
 /**
- * The response of exactly that text: for those whose number is not public. Whether a command failed
- * is to be read from the number alone.
+ * Exact match, for responses whose number is not public. Never use the text to decide whether a
+ * command failed.
  */
 export function responseByText(text: string): HsmResponse | undefined {
   return byText.get(text);

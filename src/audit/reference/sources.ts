@@ -7,7 +7,6 @@ export interface SourceReference {
   readonly url: string;
 }
 
-/** Title and address of every source that a row may name. */
 export const sources: Readonly<Record<Source, SourceReference>> = tableById<
   Source,
   SourceReference

@@ -1,9 +1,9 @@
-/** The rows, frozen: a reference table is shared by every view and changed by none. */
+/** Freezes the rows, because all views share a reference table. */
 export function table<Row extends object>(rows: readonly Row[]): readonly Row[] {
   return Object.freeze(rows.map((row) => Object.freeze(row)));
 }
 
-/** The same for a table that has exactly one row an id. */
+/** Like `table`, for rows keyed by id. */
 export function tableById<Id extends string, Row extends object>(
   rows: Readonly<Record<Id, Row>>,
 ): Readonly<Record<Id, Row>> {
@@ -11,7 +11,7 @@ export function tableById<Id extends string, Row extends object>(
   return Object.freeze(rows);
 }
 
-/** The rows by a key of theirs. Rows without the key are left out; of equal keys the first row wins. */
+/** Indexes rows by key. Rows without a key are skipped; for duplicates the first row wins. */
 export function indexBy<Row, Key extends string | bigint>(
   rows: readonly Row[],
   keyOf: (row: Row) => Key | undefined,

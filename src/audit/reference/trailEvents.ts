@@ -2,15 +2,13 @@ import type { Fact } from './fact';
 import { indexBy, table } from './table';
 import { apiPage, userGuide } from './userGuide';
 
-/** The event source of CloudHSM in CloudTrail. */
 export const trailEventSource = 'cloudhsm.amazonaws.com';
 
-/** What CloudTrail records of a cluster: a call of the API, or something that the service did itself. */
+/** A CloudTrail event type: an API call, or an action by the service itself. */
 export interface TrailEventFact extends Fact {
   readonly kind: 'call' | 'service';
   /** In a few words: `Add an HSM`. */
   readonly short: string;
-  /** Whether it only reads. */
   readonly readOnly: boolean;
 }
 
@@ -42,7 +40,7 @@ function service(name: string, short: string, meaning: string, note?: string): T
   };
 }
 
-/** The calls of the CloudHSM API. CloudTrail records those that were rejected too. */
+/** CloudHSM API calls. CloudTrail also records rejected ones. */
 export const trailCalls: readonly TrailEventFact[] = table([
   call(
     'CopyBackupToRegion',
@@ -111,7 +109,7 @@ export const trailCalls: readonly TrailEventFact[] = table([
   call('UntagResource', 'Remove tags', 'Tags were removed from a cluster or a backup.'),
 ]);
 
-/** What CloudHSM did by itself, without a call of the API. */
+/** Actions that CloudHSM takes without an API call. */
 export const trailServiceEvents: readonly TrailEventFact[] = table([
   service(
     'DeleteBackup',
@@ -146,10 +144,10 @@ export const trailServiceEvents: readonly TrailEventFact[] = table([
   ),
 ]);
 
-/** Names that other services have for calls of their own, so often that a page of them would hold none of CloudHSM. */
+/** Other services use these names so often that a page of results would have no CloudHSM event. */
 const sharedNames = new Set(['TagResource', 'UntagResource']);
 
-/** The names of what changes a cluster or a backup and can be looked up by name. */
+/** The events that change a cluster or backup and can be looked up by name. */
 export const changeNames: readonly string[] = [
   ...new Set(
     [...trailCalls, ...trailServiceEvents].flatMap(({ name, readOnly }) =>

@@ -2,13 +2,13 @@ import type { Fact } from './fact';
 import { indexBy, table } from './table';
 import { userGuide } from './userGuide';
 
-/** A user type. Where the audit log's own name is not known, `name` is the short name. */
+/** If the name used in audit logs is unknown, `name` is the short name. */
 export interface UserType extends Fact {
   /** Printed in decimal. */
   readonly code: bigint;
   /** As cloudhsm_mgmt_util prints it: `CO`. */
   readonly short: string;
-  /** The role in plain words, as it has long been called: `crypto officer`. */
+  /** The traditional role name: `crypto officer`. */
   readonly role: string;
   /** The role as CloudHSM CLI calls it: `admin`. */
   readonly cliRole?: string;
@@ -107,7 +107,7 @@ export function userTypeByCode(code: bigint): UserType | undefined {
   return byCode.get(code);
 }
 
-/** Whether a user type is printed with the number of another one. */
+/** Whether the printed number differs from the published one for this user type. */
 export function userTypeDisagrees({
   name,
   code,

@@ -6,14 +6,14 @@ import { cellText, type RecordRow, type RecordTable } from './recordTable';
 const widest = 60;
 
 interface TableStyle {
-  /** Writes Unix µs. */
+  /** Formats Unix µs. */
   readonly time: (usecs: number) => string;
   readonly heading?: (title: string) => string;
-  /** Rows of another table that gets the same column widths, so that equal rows are equal lines. */
+  /** Rows of another table to share column widths with, so that the two diff cleanly. */
   readonly alignWith?: readonly RecordRow[] | undefined;
 }
 
-/** A table as plain text under its title; only the title where it has no rows. */
+/** Renders a titled plain-text table. An empty table is just its title. */
 export function alignedTable(
   { title, columns, rows }: RecordTable,
   { time, heading = (text) => text, alignWith = [] }: TableStyle,

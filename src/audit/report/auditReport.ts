@@ -16,13 +16,12 @@ import { scopeSection } from './sections/scope';
 import type { SectionFacts } from './sections/sectionFacts';
 import { periodOf, usersSection } from './sections/users';
 
-/** What a report is made from. */
 export interface ReportRequest extends Pick<
   SectionFacts,
   'rules' | 'rulesFile' | 'files' | 'version'
 > {
   readonly record: ClusterRecord;
-  /** Unix µs: the first moment that it is about, and the first one behind it. */
+  /** The period [from, to), in Unix µs. */
   readonly from: number;
   readonly to: number;
 }
@@ -32,7 +31,7 @@ export interface MadeReport {
   readonly findings: readonly Finding[];
 }
 
-/** Makes the report of an audit in steps, which may take longer than a millisecond on large logs. */
+/** Builds an audit report in steps. On large logs a step may exceed 1 ms. */
 export function* reportInSteps(
   request: ReportRequest,
 ): Generator<undefined, MadeReport, undefined> {

@@ -3,7 +3,7 @@ import type { StateChanges } from '../record/stateChanges';
 import type { RecordTable } from './recordTable';
 import { gapColumns } from './stateTables';
 
-/** The tables of what changed: their names and columns are those of its JSON, in its order. */
+/** The tables of changes. Their names, columns and order define the JSON output. */
 export function changeTables(changes: StateChanges): readonly RecordTable[] {
   const time = { title: l10n.t('Time'), form: 'time' } as const;
   const change = { title: l10n.t('Change') };

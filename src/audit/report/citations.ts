@@ -2,18 +2,18 @@ import { lastNotAbove } from '../record/numberList';
 import type { Place } from '../record/recordLog';
 import type { RecordRow } from './recordTable';
 
-/** Collects the events that the rows of a report rest on, and numbers them in the order of the files. */
+/** Collects the events that a report cites and numbers them in file order. */
 export class Citations {
   private readonly rows: { evidence: readonly number[] }[] = [];
 
-  /** A row with its events: they become numbers when all are known. */
+  /** Attaches evidence to a row. `number` later replaces the places with citation numbers. */
   cite(row: object, events: readonly (Place | undefined)[]): RecordRow {
     const cited = { ...row, evidence: events.filter((event) => event !== undefined) };
     this.rows.push(cited);
     return cited;
   }
 
-  /** The places of all events, once each. To be called once, when every row is there. */
+  /** Numbers the citations and returns their distinct places. Call once, after the last `cite`. */
   number(): Float64Array {
     const places = Float64Array.from(new Set(this.rows.flatMap(({ evidence }) => evidence))).sort();
     for (const row of this.rows) {

@@ -5,12 +5,12 @@ import type { SectionId } from './report';
 interface Control {
   readonly standard: string;
   readonly requirement: string;
-  /** What it asks for, in our words. Shown through `l10n.t`. */
+  /** Our paraphrase of the requirement. Displayed through `l10n.t`. */
   readonly asks: string;
   readonly sections: readonly SectionId[];
 }
 
-/** Requirements to which the log has an answer, or a part of one. */
+/** Compliance requirements that the log fully or partly answers. */
 const controls: readonly Control[] = table<Control>([
   {
     standard: 'PCI DSS 4.0.1',

@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { table } from '../reference/table';
 
 interface Limit {
-  /** What nobody can learn from an audit log of an HSM. Both are shown through `l10n.t`. */
+  /** What an audit log cannot show. Both members are displayed through `l10n.t`. */
   readonly unknown: string;
   readonly ask: string;
 }

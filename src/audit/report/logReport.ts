@@ -8,20 +8,20 @@ import { reportInSteps, type ReportRequest } from './auditReport';
 import type { EvidenceEvent } from './report';
 import { reportWriter } from './reportWriter';
 
-/** Where an event stands in the file that a reader has. */
+/** An event's position in the user's file. */
 export type EventPlace = Pick<EvidenceEvent, 'file' | 'line' | 'record'>;
 
 interface LogReportRequest extends Pick<ReportRequest, 'record' | 'files' | 'version'> {
-  /** Those of the record, in its order. */
+  /** In the same order as the record's logs. */
   readonly logs: readonly AuditLog[];
   readonly placeOf: (log: number, row: number) => EventPlace;
-  /** Unix µs; left out: all. */
+  /** Unix µs. Defaults to the whole log. */
   readonly from?: number;
   readonly to?: number;
   readonly rules?: GivenRules | undefined;
 }
 
-/** The report on logs that are in memory, as HTML. In steps. */
+/** Builds the HTML report for in-memory logs. */
 export function* logReport({
   logs,
   placeOf,
@@ -54,7 +54,7 @@ function evidenceEvent(
   return { event, ...printedFacts(record, place), ...placeOf(log, row), text };
 }
 
-/** What an event says of itself, for whoever looks for it. */
+/** The fields that identify an event. */
 export function printedFacts(
   record: ClusterRecord,
   place: number,

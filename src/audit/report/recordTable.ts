@@ -2,27 +2,26 @@ import { csvCell } from '../export/csv';
 import { JsonMembers, jsonString } from '../export/jsonText';
 import { isoMicroseconds } from '../time/moments';
 
-/** A value of a cell: null where it is not known. */
+/** Null means unknown. */
 export type CellValue =
   string | number | bigint | boolean | readonly string[] | readonly number[] | null;
 
-/** How a column's values are written: as they are, as times (Unix µs) or in hexadecimal. */
+/** How to format a column: unchanged, as a time (Unix µs) or in hexadecimal. */
 export type Form = 'plain' | 'time' | 'hex';
 
 export type RecordRow = Readonly<Record<string, CellValue | undefined>>;
 
-/** Rows of one kind, and how they are written in each format. */
+/** A table, independent of the output format. */
 export interface RecordTable {
-  /** As JSON and CSV name it. */
+  /** Used in JSON and CSV. */
   readonly name: string;
-  /** As people read it. */
   readonly title: string;
-  /** By key, in their order: what stands above the column. */
+  /** By row key, in display order. */
   readonly columns: Readonly<Record<string, { readonly title: string; readonly form?: Form }>>;
   readonly rows: readonly RecordRow[];
 }
 
-/** A value as people and CSV have it; undefined where it is not known. */
+/** Formats a value for text and CSV; undefined if it is unknown. */
 export function cellText(value: CellValue | undefined, form: Form): string | undefined {
   if (value === null || value === undefined) return undefined;
   if (form === 'time') return isoMicroseconds(BigInt(Math.trunc(Number(value))));
@@ -62,12 +61,12 @@ export function csvKeys(tables: readonly Pick<RecordTable, 'columns'>[]): readon
   return [...new Set(tables.flatMap(({ columns }) => Object.keys(columns)))];
 }
 
-/** The first line of such a CSV, with its end. */
+/** The header line, ending in CRLF. */
 export function csvHead(keys: readonly string[]): string {
   return `${['table', ...keys].join()}\r\n`;
 }
 
-/** A row as a line of CSV, with its end: what the table lacks is empty. */
+/** A line ending in CRLF. Columns that the table lacks are empty. */
 export function csvRow(
   keys: readonly string[],
   { name, columns }: Pick<RecordTable, 'name' | 'columns'>,
@@ -80,7 +79,7 @@ export function csvRow(
   return `${[name, ...cells].join()}\r\n`;
 }
 
-/** All tables as one of CSV: a column `table` says of which one a row is. */
+/** Formats all tables as one CSV. The `table` column identifies each row's table. */
 export function tablesCsv(tables: readonly RecordTable[]): string {
   const keys = csvKeys(tables);
   const lines = tables.flatMap((table) => table.rows.map((row) => csvRow(keys, table, row)));

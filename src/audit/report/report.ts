@@ -1,12 +1,12 @@
 import type { RecordTable } from './recordTable';
 
-/** A table of a report. Its column `evidence` has the numbers of the events that each row rests on. */
+/** A report table. Its `evidence` column has the numbers of the events that each row cites. */
 export interface ReportTable extends RecordTable {
-  /** Columns that only programs get: people see the same elsewhere. */
+  /** Columns for JSON and CSV only. HTML and Markdown show these values elsewhere. */
   readonly forPrograms?: readonly string[];
 }
 
-/** When an HSM was there, and when events of it are missing, Unix µs. */
+/** An HSM's lifetime, restarts and gaps, in Unix µs. */
 export interface HsmSpan {
   readonly name: string;
   readonly first: number;
@@ -15,18 +15,18 @@ export interface HsmSpan {
   readonly gaps: readonly { readonly from: number; readonly to: number }[];
 }
 
-/** A part of a section. Its texts may hold names of the log: hostile text. */
+/** A part of a section. Its text may contain untrusted names from the log. */
 export interface ReportPart {
   readonly title?: string | undefined;
   readonly texts?: readonly string[];
   readonly table?: ReportTable;
   readonly spans?: readonly HsmSpan[];
-  /** Too long for people, who get its numbers elsewhere. */
+  /** For JSON and CSV only. HTML and Markdown give a count instead. */
   readonly isForPrograms?: boolean;
 }
 
 export interface ReportSection {
-  /** As the table of controls names it. */
+  /** Referenced by the controls table. */
   readonly id: SectionId;
   readonly title: string;
   readonly parts: readonly ReportPart[];
@@ -43,23 +43,22 @@ export const sectionIds = [
 ] as const;
 export type SectionId = (typeof sectionIds)[number];
 
-/** What an audit report says, for every format. */
+/** An audit report, independent of the output format. */
 export interface AuditReport {
-  /** Unix µs: the first moment that it is about, and the last one. */
+  /** The period covered, in Unix µs, inclusive. */
   readonly from: number;
   readonly to: number;
-  /** That of the product. */
+  /** The product version. */
   readonly version: string;
-  /** What a reader must know first. */
   readonly summary: readonly string[];
-  /** Leads from a requirement to the sections that answer it. */
+  /** Maps each requirement to the sections that answer it. */
   readonly controls: ReportTable;
   readonly sections: readonly ReportSection[];
-  /** The places of all events that it rests on, in ascending order; the first one has the number 1. */
+  /** The places of all cited events, ascending. Citation numbers start at 1. */
   readonly evidence: Float64Array;
 }
 
-/** An event that a statement rests on. */
+/** A cited event. */
 export interface EvidenceEvent {
   readonly event: number;
   readonly time: number | null;
@@ -68,7 +67,7 @@ export interface EvidenceEvent {
   readonly sequence: bigint | null;
   readonly file: string | null;
   readonly line: number | null;
-  /** The number of the record, where the file has no lines of its own. */
+  /** The record index, if the file has no lines. */
   readonly record: number | null;
   /** As printed. Hostile text. */
   readonly text: string;

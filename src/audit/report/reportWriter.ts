@@ -4,11 +4,11 @@ import { htmlWriter } from './formats/html';
 import { jsonWriter } from './formats/json';
 import { markdownWriter } from './formats/markdown';
 
-/** Writes a report in a format, the events that it rests on one by one: there may be very many. */
+/** Renders a report. Cited events are streamed one by one because there may be very many. */
 export interface ReportWriter {
-  /** The numbers of the events that it wants, in ascending order. */
+  /** The citation numbers to pass to `event`, ascending. */
   readonly events: readonly number[] | Uint32Array;
-  /** All that stands before the events, in pieces. */
+  /** Everything before the events, in chunks. */
   head(): Iterable<string>;
   event(event: EvidenceEvent): string;
   tail(): string;

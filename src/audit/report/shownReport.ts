@@ -1,14 +1,13 @@
 import { sectionIds, type AuditReport, type ReportPart, type ReportSection } from './report';
 
-/** No more rows of a table are shown to people. */
+/** Per table, in HTML and Markdown. */
 const mostRows = 500;
 
-/** A table as people see it. */
 export interface ShownTable {
   readonly name: string;
   readonly columns: Required<ReportPart>['table']['columns'];
   readonly rows: Required<ReportPart>['table']['rows'];
-  /** How many rows are left out. */
+  /** The number of omitted rows. */
   readonly more: number;
 }
 
@@ -20,7 +19,7 @@ export interface ShownSection extends Omit<ReportSection, 'parts'> {
   readonly parts: readonly ShownPart[];
 }
 
-/** What of a report people get: long lists are cut, and only the events of what is left are given. */
+/** A report for HTML and Markdown: long tables are truncated, along with their evidence. */
 export interface ShownReport extends Omit<AuditReport, 'sections' | 'controls' | 'evidence'> {
   readonly controls: ShownTable;
   readonly sections: readonly ShownSection[];

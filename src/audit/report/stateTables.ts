@@ -4,7 +4,7 @@ import type { RecordTable } from './recordTable';
 
 type Columns = RecordTable['columns'];
 
-/** The tables of a state: their names and columns are those of its JSON, in its order. */
+/** The tables of a cluster state. Their names, columns and order define the JSON output. */
 export function stateTables(state: ClusterState): readonly RecordTable[] {
   const table = (
     name: keyof ClusterState,

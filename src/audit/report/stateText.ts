@@ -7,12 +7,11 @@ import { alignedTable } from './alignedTable';
 import type { RecordTable } from './recordTable';
 import { stateTables } from './stateTables';
 
-/** Says which time an answer can know of. */
 export function logSpanWords({ first, last }: LogTimes, time: (usecs: number) => string): string {
   return l10n.t('The log goes from {0} to {1}.', time(first), time(last));
 }
 
-/** The lines above the tables of a state: its time, and what limits it. */
+/** The header of a cluster state: its time and any caveats. */
 export function stateHead(
   { at, gaps, hsms, logins }: ClusterState,
   log: LogTimes | undefined,
@@ -45,9 +44,8 @@ export function stateHead(
 }
 
 /**
- * A state as a text for the editor.
- *
- * @param other a state that it is compared with
+ * Renders a cluster state for the editor.
+ * @param other the state to diff against
  */
 export function stateDocument(state: ClusterState, log: LogTimes, other?: ClusterState): string {
   const others = other && stateTables(other);

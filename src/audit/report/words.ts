@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { timeWords } from '../time/moments';
 import { cellText, type RecordRow, type RecordTable } from './recordTable';
 
-/** A cell as people read it. May hold names of the log: hostile text. */
+/** Formats a cell. The result is not escaped and may contain untrusted names from the log. */
 export function cellWords(
   { columns }: Pick<RecordTable, 'columns'>,
   row: RecordRow,

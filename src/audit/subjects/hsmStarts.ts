@@ -1,21 +1,21 @@
+import { Ended } from '../event/ended';
 import { connectionOf, partitionOf } from '../event/sessionHandle';
 import { EventReader } from '../record/eventReader';
 import { atOnce } from '../slices';
-import { Ended, type EventTable } from '../table/eventTable';
+import type { EventTable } from '../table/eventTable';
 import type { StartOrder } from '../table/startOrder';
 import type { ExactNumber } from '../text/exactNumber';
 
 const login = 'CN_LOGIN';
-/** What ends a login. */
+/** Opcodes that end a login. */
 const ends = ['CN_LOGOUT', 'CN_APP_FINALIZE'];
-/** What begins a connection, under a number that others may have had: nobody is logged in on it. */
+/** Opens a connection. Its number may be reused, but nobody is logged in on it yet. */
 const beginning = 'CN_ENCRYPT_SESSION_V2';
 
 /**
- * Whether two events are surely of one HSM and one start of it: what follows only from both of them together, as that
- * one of them was changed, needs it.
- *
- * @param isOneHsm whether it is known that one HSM wrote both; the name of a file is a guess
+ * Whether two events are certainly from the same HSM and boot. Required before concluding anything
+ * from the pair, such as that one was altered.
+ * @param isOneHsm whether one HSM is known to have written both; a file name is only a guess
  */
 export function areOfOneStart(
   table: EventTable,
@@ -25,20 +25,20 @@ export function areOfOneStart(
 ): boolean {
   if (table.rebootCounter(one) !== table.rebootCounter(other)) return false;
   if (isOneHsm) return true;
-  // No two HSMs give the same number in the same microsecond.
+  // Two HSMs do not issue the same number in the same microsecond.
   const [sequence, time] = [table.exactSequence(one), table.time(one)];
   return (
     sequence !== undefined && sequence === table.exactSequence(other) && time === table.time(other)
   );
 }
 
-/** The clock of an HSM is set, but hardly ever back by so much. In µs. */
+/** In µs. An HSM's clock gets adjusted, but hardly ever this far back. */
 const mostBack = 60_000_000;
 
 /**
- * Tells the starts of an HSM in a log whose events may be joined: a session is one only within them. Where records
- * say their streams, each start is of one HSM. Events that do not say theirs are taken for those of one HSM as long as
- * nothing speaks against it.
+ * Decides whether the events with one reboot counter come from a single HSM, since sessions can
+ * only be inferred if they do. Events with a known stream always do. Others are assumed to unless
+ * there is evidence against it.
  */
 export class HsmStarts {
   private readonly known = new Map<string, boolean>();
@@ -48,7 +48,7 @@ export class HsmStarts {
     private readonly order: StartOrder,
   ) {}
 
-  /** Whether the events with the stream and the reboot counter of a row's event are of one HSM. */
+  /** Whether all events with this row's stream and reboot counter come from one HSM. */
   isOfOneHsm(row: number): boolean {
     if (this.table.stream(row) !== undefined) return true;
     const start = this.table.startKey(row);
@@ -61,13 +61,12 @@ export class HsmStarts {
   }
 }
 
-/** Numbers of two HSMs may follow each other by chance where they are fewer. */
+/** In a shorter run, numbers from two HSMs could be consecutive by chance. */
 export const fewestInRow = 20;
 
 /**
- * Whether events that do not say their stream are taken for those of one HSM.
- *
- * @param rows of one start, by sequence number
+ * Whether events without a stream appear to come from one HSM.
+ * @param rows from one boot, sorted by sequence number
  */
 export function areOfOneHsm(table: EventTable, rows: Uint32Array): boolean {
   return atOnce(areOfOneHsmInSteps(table, rows));
@@ -85,9 +84,8 @@ export function* areOfOneHsmInSteps(
 }
 
 /**
- * Whether nothing speaks against what the name of a log says: that one HSM wrote these events. Numbers may be missing.
- *
- * @param rows of one start, by sequence number
+ * Whether the events are consistent with a log name that says one HSM wrote them. Gaps are allowed.
+ * @param rows from one boot, sorted by sequence number
  */
 export function* areAsNamed(
   table: EventTable,
@@ -125,7 +123,7 @@ function* allFit(
   return true;
 }
 
-/** Whether each number is of one event, and no time before that of a lower one. */
+/** Whether each sequence number identifies one event and time does not jump back. */
 class Numbering implements RowTest {
   /** Whether no number is left out between the first and the last. */
   isWhole = true;
@@ -152,8 +150,8 @@ class Numbering implements RowTest {
 }
 
 /**
- * Whether users take turns on each connection: nobody leaves but the last one who came. Of a log that lacks numbers
- * nobody may come either while another one is there: one of the two may be on another HSM.
+ * Whether only the last user to log in on a connection ever logs out of it. If the log has gaps,
+ * logins must not overlap either, because they could be on different HSMs.
  */
 class Turns implements RowTest {
   private readonly users = new Map<

@@ -1,24 +1,19 @@
 import type { AuditLog } from '../table/auditLog';
 import { rowOf } from '../record/recordLog';
 
-/**
- * How events of one log belong together. All look at columns only: no event is decoded.
- */
+/** Relations between the events of a log. These read only table columns and decode nothing. */
 
-/** What came before an event in its HSM's count. */
 export interface SequenceGap {
   /** The row with the nearest lower number; undefined when the log holds none. */
   readonly previous: number | undefined;
-  /** How many numbers between the two are not in the log (from 0x0 when there is no previous one). */
+  /** The count of missing numbers since `previous`, or since 0x0 if there is none. */
   readonly missing: bigint;
 }
 
 /**
- * The gap before an event: sequence numbers count up by one, per stream, from 0x0 at each start of
- * the HSM (reboot counter). The order of the lines does not matter, so that a log whose newest event
- * comes first is read as well.
- *
- * @returns undefined when the event has no sequence number or nothing is missing before it
+ * The gap before an event. Sequence numbers count up per stream, from 0x0 at each boot. Line order
+ * does not matter, so newest-first logs work too.
+ * @returns undefined if the event has no sequence number or nothing is missing
  */
 export function sequenceGap({ table, lookups }: AuditLog, row: number): SequenceGap | undefined {
   const sequence = table.sequence(row);
@@ -31,9 +26,8 @@ export function sequenceGap({ table, lookups }: AuditLog, row: number): Sequence
 }
 
 /**
- * The login that an event's session belongs to, as the record has it. An inference, to be shown as one.
- *
- * @returns the row of the login; the row itself for a login; undefined where nobody can be named
+ * The login for an event's session, according to the record. Must be labelled as inferred.
+ * @returns the login's row, which is `row` itself for a login; undefined if the user is unknown
  */
 export function loginOfSession({ lookups }: AuditLog, row: number): number | undefined {
   const actor = lookups.record().by(0, row);
@@ -42,17 +36,16 @@ export function loginOfSession({ lookups }: AuditLog, row: number): number | und
 
 /** The events of one login on a client connection. */
 export interface Session {
-  /** In the order of the log. */
+  /** In log order. */
   readonly rows: readonly number[];
-  /** Whether no event that is still to come can belong to it. */
+  /** Whether the session has ended, so no later event can join it. */
   readonly isOver: boolean;
 }
 
 /**
- * The session that an event belongs to: the events on the same client connection from its login to its end, or those
- * before, between or behind logins. An inference, to be shown as one.
- *
- * @returns undefined for an event without a session handle, and where events of several HSMs cannot be told apart
+ * An event's session: the events on its client connection from login to logout, or those before,
+ * between or after logins. Must be labelled as inferred.
+ * @returns undefined if the event has no session handle or its HSM cannot be identified
  */
 export function sessionOf({ lookups }: AuditLog, row: number): Session | undefined {
   const record = lookups.record();

@@ -1,21 +1,21 @@
 import type { LogEvent, Span } from '../event/auditEvent';
 import type { AuditLog } from '../table/auditLog';
 
-/** What several events of a log may be about. */
+/** A key, user or session that events refer to. */
 export type Subject =
   | { readonly kind: 'key'; readonly handle: bigint }
   | { readonly kind: 'user'; readonly name: string }
-  /** A session as of one event: handles are used again. */
+  /** Handles are reused, so a session is identified by one of its events. */
   | { readonly kind: 'session'; readonly handle: bigint; readonly row: number };
 
-/** A subject where it is printed. */
+/** An occurrence of a subject in the text. */
 export interface PrintedSubject {
   readonly subject: Subject;
-  /** Of the value, without its label. */
+  /** The value only, without its label. */
   readonly span: Span;
 }
 
-/** The key, user or session whose field stands at an offset (UTF-16 code units), label included. */
+/** The subject of the field at an offset (UTF-16 code units), on its label or value. */
 export function subjectAt(log: AuditLog, offset: number): PrintedSubject | undefined {
   const row = log.rowAt(offset);
   if (row === undefined) return undefined;
@@ -24,7 +24,7 @@ export function subjectAt(log: AuditLog, offset: number): PrintedSubject | undef
   );
 }
 
-/** The first key, user or session that an event names; for a cursor that stands on none of its fields. */
+/** An event's first subject of a kind, for when the cursor is not on such a field. */
 export function subjectOfKind<Kind extends Subject['kind']>(
   log: AuditLog,
   row: number,

@@ -7,8 +7,8 @@ import type { Subject } from './subject';
 import { parseDecimal, parseHex } from '../text/values';
 
 /**
- * Where an event says what was done: the value of its opcode, or its first line where it has none. A
- * list of events on a subject shows these lines: those of the subject itself are all alike.
+ * The span of an event's opcode, or else its first line. Reference lists show this line because the
+ * subject's own lines all look the same.
  */
 export function opcodePlace(log: AuditLog, row: number): Span {
   if (log.table.kind(row) === Kind.certificate) {
@@ -30,11 +30,11 @@ export function opcodePlace(log: AuditLog, row: number): Span {
   return start < 0 ? firstLine(log, row) : places.span(start, end);
 }
 
-/** A time line that long may hold other fields, as a copy of a web page has them. */
+/** A longer Time line may hold other fields, as in text copied from a web page. */
 const longTimeLine = 100;
 const opcodeLine = '\nOpcode';
 
-/** The value of an opcode on a line of its own, found without a look at the other lines. */
+/** Fast path for an opcode on its own line. */
 function plainOpcode(event: string): FieldLine | undefined {
   const at = event.indexOf(opcodeLine);
   if (at < 0 || lineEnd(event, 0) > longTimeLine) return undefined;
@@ -43,7 +43,7 @@ function plainOpcode(event: string): FieldLine | undefined {
   return line.label?.id === 'opcode' ? line : undefined;
 }
 
-/** Every place where an event prints a subject, without its label. Nothing else is decoded. */
+/** The spans of all values in an event that name a subject. */
 export function subjectPlaces(log: AuditLog, row: number, subject: Subject): readonly Span[] {
   if (log.table.kind(row) === Kind.certificate) {
     const event = log.event(row);
@@ -64,7 +64,6 @@ export function subjectPlaces(log: AuditLog, row: number, subject: Subject): rea
   return spans;
 }
 
-/** An event's first line. */
 export function firstLine(log: AuditLog, row: number): Span {
   const text = log.eventText(row);
   const end = lineEnd(text, 0);
@@ -89,7 +88,7 @@ function names(subject: Subject, value: string): boolean {
   }
 }
 
-/** @param text of the event */
+/** @param text the event's text */
 function placesIn(log: AuditLog, row: number, text: string): LinePlaces {
   return new LinePlaces(text, 0, log.eventPlace(row));
 }

@@ -1,12 +1,12 @@
+import { Ended } from '../event/ended';
 import type { AuditLog } from '../table/auditLog';
-import { Ended } from '../table/eventTable';
 import { opcodeByName } from '../reference/opcodes';
 import { loginOfSession, sessionOf } from './relations';
 import type { Subject } from './subject';
 
 /**
- * The events that are about a subject, in the order of the log. Those of a session are inferred; where they cannot be
- * told, it is the event alone.
+ * The events about a subject, in log order. A session's events are inferred; if that fails, returns
+ * only the event itself.
  */
 export function rowsOf(log: AuditLog, subject: Subject): readonly number[] {
   switch (subject.kind) {
@@ -19,19 +19,20 @@ export function rowsOf(log: AuditLog, subject: Subject): readonly number[] {
   }
 }
 
-/** Opcodes that make a key beside those that import one. */
+/** Opcodes that create a key, other than by import. */
 const making = ['CN_GENERATE_KEY', 'CN_GENERATE_KEY_PAIR', 'CN_DERIVE_KEY'];
-/** How a key that was made on another HSM of the cluster comes in. */
+/** Receives a key that was created on another HSM in the cluster. */
 const copyingIn = 'CN_INSERT_MASKED_OBJECT_USER';
 
 /**
- * How sure it is that a subject comes from an event: `made` for the one that made or imported a key, that
- * created a user, the login of a session (inferred); `copied` for a key that came in from another HSM;
- * `named` for the first event that names a user.
+ * How an event introduces a subject:
+ * - `made`: it created or imported the key, created the user, or is the session's login (inferred)
+ * - `copied`: it received the key from another HSM
+ * - `named`: it is the first to mention the user
  */
 export type OriginKind = 'made' | 'copied' | 'named';
 
-/** The surest first. */
+/** Most certain first. */
 export const originKinds: readonly OriginKind[] = ['made', 'copied', 'named'];
 
 /** The event that a subject comes from. */
@@ -41,10 +42,9 @@ export interface Origin {
 }
 
 /**
- * The event of a log that a subject comes from, the surest one; undefined where the log shows none.
- *
- * @param asOf Unix µs: who or what was deleted can be made again under the same name, and the last time up to
- *   then counts. Left out, or where there is none: the first.
+ * The most certain origin of a subject in a log, if any.
+ * @param asOf Unix µs. A deleted name or handle can be reused, so the last creation up to this time
+ * wins. Falls back to the first.
  */
 export function originOf(log: AuditLog, subject: Subject, asOf = -Infinity): Origin | undefined {
   const creation = (

@@ -1,6 +1,6 @@
 import type { LogText } from './logText';
 
-/** Texts one behind the other, without a copy of them. */
+/** Concatenates texts without copying them. */
 export class ChainedText implements LogText {
   length = 0;
   private texts: LogText[] = [];
@@ -39,7 +39,7 @@ export class ChainedText implements LogText {
   }
 }
 
-/** The index of the last of some ascending numbers that is not above a value; 0 where none is. */
+/** Binary search: the last index whose number is at most `value`, or 0 if there is none. */
 export function lastAtOrBefore(numbers: ArrayLike<number>, value: number): number {
   let low = 0;
   let high = numbers.length - 1;

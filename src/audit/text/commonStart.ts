@@ -1,7 +1,7 @@
-/** Pieces of texts are compared whole, which is fast, and the first that differ one by one. */
+/** Comparing whole chunks is fast. Only the first differing chunk is compared by character. */
 const piece = 1 << 16;
 
-/** How many characters two texts begin with that are the same. */
+/** The length of the common prefix. */
 export function commonStart(one: string, other: string): number {
   const length = Math.min(one.length, other.length);
   let at = 0;

@@ -1,7 +1,7 @@
-/** A number of up to 64 bits that is never rounded: a `bigint` only where a `number` would be. */
+/** An exact integer of up to 64 bits: a `bigint` only if a `number` would lose precision. */
 export type ExactNumber = number | bigint;
 
-/** The number of two halves of 32 bits. Equal numbers are the same value, so that a map finds them. */
+/** Combines two 32-bit halves. Equal values get the same type, so they work as map keys. */
 export function exactNumber(high: number, low: number): ExactNumber {
   return high < 0x200000 ? high * 2 ** 32 + low : (BigInt(high) << 32n) | BigInt(low);
 }

@@ -4,27 +4,27 @@ import { labelOf, labelPattern, labels, longestLabel, type Label } from './label
 
 const colon = 0x3a;
 
-/** The first place in [start, end) that is not blank, or `end`. */
+/** The first non-blank offset in [start, end), or `end`. */
 export function skipBlanks(text: string, start: number, end: number): number {
   while (start < end && isBlank(text.charCodeAt(start))) start++;
   return start;
 }
 
-/** The end of [start, end) without the blanks at its end. */
+/** The end of [start, end) without trailing blanks. */
 export function trimBlanks(text: string, start: number, end: number): number {
   while (end > start && isBlank(text.charCodeAt(end - 1))) end--;
   return end;
 }
 
-/** Where the line that begins at `start` ends, without its `\n` (a `\r` before it is a blank). */
+/** The offset of the next LF, or the end of the text. A preceding CR counts as a blank. */
 export function lineEnd(text: string, start: number): number {
   const end = text.indexOf('\n', start);
   return end < 0 ? text.length : end;
 }
 
 /**
- * One `Label : value`, as offsets into the text. It is overwritten by the next `readLine`, so that
- * reading a log makes no object a line.
+ * The offsets of one `Label : value` line. `readLine` overwrites it to avoid an allocation per
+ * line.
  */
 export interface FieldLine {
   /** Undefined for a label that is not known. */
@@ -39,13 +39,13 @@ export function newFieldLine(): FieldLine {
   return { label: undefined, labelStart: 0, labelEnd: 0, valueStart: 0, valueEnd: 0 };
 }
 
-/** The value as printed, but for what is no free text in plain ASCII: copies have other blanks and wide letters. */
+/** The printed value, normalised to ASCII unless it is free text. */
 export function valueOf(text: string, { label, valueStart, valueEnd }: FieldLine): string {
   const printed = text.slice(valueStart, valueEnd);
   return label === undefined || label.form === 'text' ? printed : withAscii(printed);
 }
 
-/** Where the text of a line begins, behind its indentation and the prefix that a tool has put there. */
+/** The offset after a line's indentation and any prefix added by a tool. */
 export function contentStart(text: string, start: number, end: number): number {
   const first = skipBlanks(text, start, end);
   return first === end ? first : prefixEnd(text, first, end);
@@ -90,11 +90,11 @@ export function readLine(text: string, start: number, end: number, line: FieldLi
   return true;
 }
 
-/** What people put before a line that matters: `>>> `, `* `, `## `. */
+/** Markers that people add to highlight a line: `>>> `, `* `, `## `. */
 const marks = /[>*#!=~+•→-]{1,8}[ \t]{0,4}(?=[A-SU-Z])/y;
 const firstLetters: ReadonlySet<string> = new Set(labels.map(({ text }) => text.slice(0, 3)));
 
-/** Where a line begins behind such marks, where a label may stand there. */
+/** Skips a marker if what follows could be a known label. */
 function behindMarks(text: string, from: number, end: number): number {
   const code = text.charCodeAt(from);
   if (from >= end || isLabelCode(code)) return from;
@@ -109,8 +109,8 @@ const date = /\d\d\/\d\d\/\d\d/y;
 const cutDate = /(?:\d\d?|\d\d\/\d?|\d\d\/\d\d\/?\d?)?$/y;
 
 /**
- * Whether the line [start, end) is the `Time` line that begins an event: with a date, or with as much of
- * one as is left where the text ends.
+ * Whether [start, end) is the `Time` line that starts an event. The date may be truncated at the
+ * end of the text.
  */
 export function isEventStart(text: string, start: number, end: number): boolean {
   const from = contentStart(text, start, end);
@@ -135,18 +135,18 @@ const otherLabels = labelPattern(
 const labelInside = new RegExp(`${blank}(${otherLabels})${blank}*:`, 'g');
 const labelNext = new RegExp(`${blank}+(?:${otherLabels})${blank}*:`, 'y');
 
-/** A Time line with two events is longer, one with nothing but its time shorter. */
+/** Longer than a plain Time line, shorter than a line with two events. */
 const shortestCollapsed = 100;
 
-/** It looks at a run of blanks from its first one alone: from each of them it would be quadratic. */
+/** The lookbehind anchors at the first blank of a run, to avoid quadratic time. */
 const timeInside = new RegExp(
   `(?<!${blank})${blank}+Time${blank}*:${blank}*${timeWithMore.source}`,
 );
 
 /**
- * Where the event on the line [start, end) ends, when a copy from a web page has put the next one on
- * the same line. Only a line that has its event's other fields behind the time is looked through: the
- * value of a field in a log that has its line ends begins no event.
+ * Finds the end of the first event on a line [start, end) that holds several, as in text copied
+ * from a web page. Only lines with more fields after the time are searched, so a field value in an
+ * intact log cannot start an event.
  */
 export function collapsedEventAfter(text: string, start: number, end: number): number | undefined {
   if (end - start < shortestCollapsed) return undefined;
@@ -163,21 +163,20 @@ export function collapsedEventAfter(text: string, start: number, end: number): n
 const timeAtEnd = /usecs:\d{1,19}\r?$/;
 const timeJoined = new RegExp(`Time${blank}*:${blank}*${moment}\\r?$`);
 
-/** The shortest `Time` line, and how much of one its usecs and some blanks take (assembly/lines.ts). */
+/** The shortest `Time` line; also enough to hold `usecs` and some blanks (assembly/lines.ts). */
 const shortestTime = 32;
 
-/** The labels that stand behind the time of an event. */
+/** The labels that can follow the Time line. */
 const secondLabels: ReadonlySet<string | undefined> = new Set(['sequence', 'versionNo']);
 
 /**
- * Where the next event begins on the line [start, end), whose own line end was lost: a whole time ends
- * the line, and the next line goes on as an event does behind its time. What a tool has put before the
- * event is its own.
+ * Finds an event that starts within [start, end) because a line break was lost: the line ends with
+ * a full time, and the next line has one of `secondLabels`. The event includes any tool prefix.
  */
 export function joinedEventIn(text: string, start: number, end: number): number | undefined {
   if (end - start <= shortestTime || end + 1 >= text.length) return undefined;
   const last = text.charCodeAt(end - 1);
-  if (last !== 0x0d && (last < 0x30 || last > 0x39)) return undefined; // most lines, sooner
+  if (last !== 0x0d && (last < 0x30 || last > 0x39)) return undefined; // fast path
   if (!timeAtEnd.test(text.slice(end - shortestTime, end))) return undefined;
   const first = contentStart(text, start, end) + 1;
   const index = text.slice(first, end).search(timeJoined);
@@ -209,7 +208,7 @@ export function visitLines(
   visit: (field: FieldLine | undefined, lineStart: number, lineEnd: number) => void,
 ): void {
   const line = newFieldLine();
-  // Very many events may stand on one line: its end is not looked for.
+  // Bound the newline search, because one line may hold very many events.
   const own = text.slice(0, end);
   for (let at = start; at < end;) {
     const stop = lineEnd(own, at);

@@ -1,11 +1,11 @@
 import { unprintable } from './printable';
 
-/** Longer ones some file systems do not take, whose limit is 255 bytes. */
+/** Many file systems limit names to 255 bytes. */
 const longest = 120;
 
 /**
- * Words as the name of a file that every system takes: what Windows forbids or what hides text becomes
- * `_`. The extension stays where the rest is cut.
+ * Makes a portable file name. Invisible characters and those that Windows forbids become `_`.
+ * Truncation keeps the extension.
  */
 export function fileName(words: string): string {
   const extension = /\.\w{1,12}$/.exec(words)?.[0] ?? '';

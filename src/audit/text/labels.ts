@@ -48,7 +48,7 @@ export const labels: readonly Label[] = [
 
 const byText: ReadonlyMap<string, Label> = new Map(labels.map((label) => [label.text, label]));
 
-/** The label of that text, without its colon and the blanks around it, whatever blanks are in it. */
+/** Looks up a trimmed label without its colon. Inner whitespace is normalised. */
 export function labelOf(text: string): Label | undefined {
   return byText.get(text) ?? byText.get(withAscii(text).replace(blanks, ' '));
 }
@@ -56,9 +56,8 @@ export function labelOf(text: string): Label | undefined {
 const blanks = new RegExp(`${blankClass}+`, 'g');
 
 /**
- * The texts of labels as alternatives of a regular expression, the longest first.
- *
- * @param blank the pattern for a blank in them
+ * A regex alternation of labels, longest first.
+ * @param blank the pattern for a space within a label
  */
 export function labelPattern(some: readonly Label[], blank = ' '): string {
   return some
@@ -67,5 +66,5 @@ export function labelPattern(some: readonly Label[], blank = ' '): string {
     .join('|');
 }
 
-/** No label is longer; a line whose first colon stands further right has none. */
+/** A line whose first colon comes later has no label. */
 export const longestLabel = 48;

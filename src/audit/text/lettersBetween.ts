@@ -1,4 +1,4 @@
-/** How many letters have to be put in, taken out or changed to make one of the other. */
+/** The Levenshtein distance. */
 export function lettersBetween(one: string, other: string): number {
   let row = Array.from({ length: other.length + 1 }, (_, index) => index);
   for (const [line, letter] of Array.from(one).entries()) {

@@ -1,17 +1,17 @@
 import type { Span } from '../event/auditEvent';
 
-/** Where something stands: an offset in UTF-16 code units, and its line and column, from 0. */
+/** A text position. Zero-based and in UTF-16 code units. */
 export interface TextPlace {
   readonly offset: number;
   readonly line: number;
   readonly column: number;
 }
 
-/** Turns offsets in the text of an event, or in one that has it, into spans of the whole log. */
+/** Converts offsets in an excerpt that contains an event to spans in the whole log. */
 export class LinePlaces {
-  /** Where each line from the event's first one on begins, as far as has been looked. */
+  /** The line starts found so far, from the event's first line. */
   private readonly starts: number[];
-  /** Up to where the text has been looked through for line ends. */
+  /** How far the text has been scanned for newlines. */
   private seen: number;
 
   /**
@@ -27,7 +27,7 @@ export class LinePlaces {
     this.seen = start;
   }
 
-  /** The span of [start, end). However many are asked for, the text is read once, and not beyond. */
+  /** The span of [start, end). Scans lazily, and never the same text twice. */
   span(start: number, end: number): Span {
     for (; this.seen < start; this.seen++) {
       if (this.text.charCodeAt(this.seen) === 0x0a) this.starts.push(this.seen + 1);
@@ -43,18 +43,18 @@ export class LinePlaces {
   }
 }
 
-/** How many line ends stand in [start, end). */
+/** Counts the newlines in [start, end). */
 export function countLineEnds(text: string, start: number, end: number): number {
-  // Behind the end the next one may be far away.
+  // Bound the search: the next newline may be far beyond `end`.
   const part = text.slice(0, end);
   let count = 0;
   for (let at = part.indexOf('\n', start); at >= 0; at = part.indexOf('\n', at + 1)) count++;
   return count;
 }
 
-/** Counts lines along a text: asked for growing offsets, it reads the text once. */
+/** Tracks the line number for increasing offsets in a single pass. */
 export class LineCount {
-  /** The line of the last offset asked for, from 0, and where that line begins. */
+  /** Zero-based. */
   line = 0;
   lineStart = 0;
   private nextEnd: number;
@@ -63,7 +63,7 @@ export class LineCount {
     this.nextEnd = text.indexOf('\n');
   }
 
-  /** Goes on to an offset that is not before the last one. */
+  /** Advances to an offset, which must not decrease. */
   goTo(offset: number): void {
     while (this.nextEnd >= 0 && this.nextEnd < offset) {
       this.line++;

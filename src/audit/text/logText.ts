@@ -1,5 +1,2 @@
-/**
- * A text as a log is read out of it, part by part. A string is one. Of another one `toString()`, which is all of it
- * in one piece, may take long.
- */
+/** The subset of `string` needed to read a log. `toString()` may be slow if it is not a string. */
 export type LogText = Pick<string, 'length' | 'charCodeAt' | 'slice' | 'toString'>;

@@ -2,11 +2,9 @@ import { AuditLog } from '../table/auditLog';
 import { fieldOf } from '../event/auditEvent';
 
 /**
- * Whether the beginning of a file is that of an audit log. An event must say when it was and what was
- * done; a certificate event must name its operation. A file that begins in the middle of an event is
- * recognised by the next one.
- *
- * @param head the first 4 KB or so
+ * Detects an audit log by an event with a time and an opcode, or a certificate event with an
+ * operation and a handle. The file may start in the middle of an event.
+ * @param head about the first 4 KB
  */
 export function looksLikeAuditLog(head: string): boolean {
   const log = AuditLog.of(head);

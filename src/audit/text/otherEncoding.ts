@@ -1,25 +1,25 @@
 import * as l10n from '@vscode/l10n';
 
 /**
- * Latin letters of UTF-16 in a text of one byte a character: PowerShell 5 appends them so to a file of any encoding.
- *
- * @param least how many in a row
+ * Matches UTF-16 Latin text read as single bytes. PowerShell 5 appends UTF-16 regardless of a
+ * file's encoding.
+ * @param least the minimum run length
  */
 export function wideLetters(least: number): RegExp {
   return new RegExp(`(?:[\\t\\r\\n -~]\\0){${least}}|(?:\\0[\\t\\r\\n -~]){${least}}`);
 }
 
 const wide = wideLetters(4);
-/** Latin letters that were appended to a file of UTF-16, two in each character. */
+/** Single-byte Latin text read as UTF-16: two letters per character. */
 const narrow = /[\u0a0d\u0d0a\u2009-\u7e7e]{8,}/;
 const ofEvent = /Time ?:|usecs:|Sequence No|Opcode/;
 
-/** Whether a part of a log was written in another encoding than what stands before it. */
+/** Whether the text contains a part in a different encoding. */
 export function isOtherEncoding(text: string): boolean {
   return wide.test(text) || isInUtf16(text);
 }
 
-/** Whether a part of a log in UTF-16 is no UTF-16. */
+/** Whether text decoded as UTF-16 contains single-byte log text. */
 export function isInUtf16(text: string): boolean {
   const found = narrow.exec(text)?.[0].slice(0, 500);
   if (found === undefined) return false;
@@ -33,7 +33,7 @@ export function isInUtf16(text: string): boolean {
   );
 }
 
-/** @param line where it begins; undefined where the log has no lines */
+/** @param line where the other encoding starts; undefined if the log has no lines */
 export function otherEncodingSentence(line: number | undefined): string {
   return line === undefined
     ? l10n.t(

@@ -1,7 +1,6 @@
 /**
- * What could break a line, hide text, look like a blank that it is not, or drive a terminal: control
- * and format characters (direction marks too), separators, everything that is drawn as nothing, halves
- * of characters.
+ * Characters that could break a line, hide text, pass for a space or drive a terminal: control,
+ * format and bidi characters, separators, invisible characters and lone surrogates.
  */
 export const unprintable =
   /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}]|(?! )\p{Zs}/gu;
@@ -19,13 +18,13 @@ function escape(character: string): string {
   return hex.length > 4 ? `\\u{${hex}}` : `\\u${hex.padStart(4, '0')}`;
 }
 
-/** Log text on one line, with everything visible: `a\u202eb`. Longer text is cut and says so with `…`. */
+/** Escapes unprintable characters (`a\u202eb`) and truncates long text with `…`. */
 export function printable(text: string, limit = 256): string {
   const cut = text.length > limit ? `${text.slice(0, limit)}…` : text;
   return cut.replace(unprintable, escape);
 }
 
-/** Log text with its lines and tabs, and everything else visible; nothing is cut. */
+/** Like `printable`, but keeps newlines and tabs and never truncates. */
 export function printableLines(text: string): string {
   return text
     .replaceAll('\r\n', '\n')
@@ -35,8 +34,8 @@ export function printableLines(text: string): string {
 }
 
 /**
- * Log text between double quotes, with quotes and backslashes inside escaped as in JSON, and every
- * blank behind another one too: two in a row part the columns of the decoded view.
+ * Like `printable`, in double quotes with JSON-style escapes. Repeated spaces are escaped too,
+ * because two in a row separate columns in the decoded view.
  */
 export function quoted(text: string, limit = 256): string {
   const cut = text.length > limit ? `${text.slice(0, limit)}…` : text;

@@ -1,13 +1,12 @@
-/** What stands for a password. */
 const hidden = '****';
 
-/** A value that is not hidden yet: quoted, quoted in a string of JSON, or all up to a blank. */
+/** A value that is not yet masked: quoted, quoted inside a JSON string, or up to whitespace. */
 const value = String.raw`(?!\*{4,}(?!\S))(?:\\+"(?:(?!\\").)*(?:\\")?|(?:"(?:[^"\\]|\\.)*"?|'[^']*'?)(?:"(?:[^"\\]|\\.)*"?|'[^']*'?|[^\s,;)}\]])*|\S+)`;
 
-/** Without one of these in it a line holds no secret that could be recognised. */
+/** A quick test: every pattern below needs one of these. */
 const clue = /pass|pswd|pin|-p[\s"'\\]|loginHSM|createUser/i;
 
-/** @param before what a secret stands behind */
+/** @param before the pattern that precedes the secret */
 function secretBehind(before: string, flags: string): RegExp {
   return new RegExp(`(${before})${value}`, flags);
 }
@@ -34,18 +33,15 @@ const secrets = [
     String.raw`\b(?:loginHSM|createUser|changePswd)\s+(?:CO|CU|AU|PCO|PRECO)\s+\S+\s+(?!-hpswd\b)`,
     'gi',
   ),
-  // -p …, which is no port: a password has seven characters or more
+  // -p …, unless it is a port: a password has at least seven characters
   secretBehind(String.raw`(?:^|\s)-p(?<!mkdir -p)\s+(?!\d{1,5}(?::\d{1,5})?(?!\S))`, 'g'),
-  // ["-p", …], as a container's command has it
+  // ["-p", …], as in a container's command
   secretBehind(String.raw`["']-p\\?["'],\s*(?=\\?["'](?!\d{1,5}(?::\d{1,5})?\\?["']))`, 'g'),
 ];
 
 const loginOption = secretBehind(String.raw`\s-p\s*`, 'g');
 
-/**
- * A line without its passwords and PINs, as commands, environments and transcripts of the tools hold them.
- * The same line where there are none.
- */
+/** Masks passwords and PINs in a line from a command, an environment or a tool transcript. */
 export function withoutSecrets(line: string): string {
   if (!clue.test(line)) return line;
   let shown = line.includes('loginHSM') ? line.replace(loginOption, `$1${hidden}`) : line;

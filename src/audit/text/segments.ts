@@ -12,7 +12,7 @@ import {
   trimBlanks,
 } from './fieldLine';
 
-/** A stretch of a log: one event, or text that belongs to none. Offsets in UTF-16 code units. */
+/** One event, or the text between events. Offsets are in UTF-16 code units. */
 export interface Segment {
   readonly kind: 'audit' | 'certificate' | 'between';
   readonly start: number;
@@ -21,7 +21,7 @@ export interface Segment {
 
 const certificateStart = /\{\s*"(?:object_handle|op_code|response|attributes|timestamp)"/y;
 
-/** The members of an event of CloudWatch Logs, which may begin with its time too. */
+/** Rules out a CloudWatch Logs event, which can also start with `timestamp`. */
 const storedEvent = /^[^}]{0,300}"(?:message|logStreamName|ingestionTime)"\s*:/;
 
 function isCertificateStart(text: string, at: number): boolean {
@@ -35,18 +35,16 @@ function isCertificateStart(text: string, at: number): boolean {
 }
 
 /**
- * Cuts a text into events and the text between them. Every character is in exactly one segment:
- * joined in order they give the text back.
+ * Splits a text into events and the text between them. Every character is in exactly one segment.
  *
- * An audit event begins at its `Time` line, or at a known label where the `Time` line is missing (a
- * log cut in the middle), and runs to the line before the next event. A label that it has had ends it, and so does
- * a blank line unless a known label follows. Where the line end before the next event's time was lost, it
- * ends within the line; where an unknown tool has put something before the time, that is of no event. No fixed
- * number of lines is assumed.
+ * An audit event starts at its `Time` line or, if that was cut off, at a known label. It has no
+ * fixed number of lines. It ends before the next event, a repeated label, or a blank line that no
+ * known label follows. If the line break before the next event was lost, it ends mid-line. An
+ * unrecognised prefix before a time belongs to no event.
  */
 export function* segments(text: string): Generator<Segment, void, undefined> {
   let between = 0;
-  let end = -1; // of the line that `at` is on; found once a line, however many events stand on it
+  let end = -1; // end of the current line, cached because a line may hold many events
   let before: Segment['kind'] = 'between';
   for (let at = 0; at < text.length;) {
     if (at > end) end = lineEnd(text, at);
@@ -64,9 +62,8 @@ export function* segments(text: string): Generator<Segment, void, undefined> {
 }
 
 /**
- * The event that begins on the line, or the rest of one, [at, end).
- *
- * @param before the kind of the event that ends at `at`
+ * The event that starts in [at, end), which is a line or the rest of one.
+ * @param before the kind of the segment that ends at `at`
  */
 function segmentAt(
   text: string,
@@ -79,7 +76,7 @@ function segmentAt(
     return { kind: 'certificate', start: content, end: certificateEnd(text, content) };
   }
   if (at > 0 && text.charCodeAt(at - 1) !== 0x0a) {
-    // Behind an event on the same line nothing but another one can begin.
+    // Mid-line, an audit event can only start right after another event.
     if (before === 'between') return undefined;
     // A prefix may begin with a bracket too.
     const own = [skipBlanks(text, at, end), content].find((from) => isEventStart(text, from, end));
@@ -87,7 +84,7 @@ function segmentAt(
       ? undefined
       : { kind: 'audit', start: own, end: auditEnd(text, own, end) };
   }
-  // What a tool has put before an event belongs to it.
+  // A tool's prefix belongs to the event.
   const behind = contentStart(text, at, end);
   if (isCertificateStart(text, behind)) {
     return { kind: 'certificate', start: at, end: certificateEnd(text, behind) };
@@ -100,14 +97,16 @@ function segmentAt(
 }
 
 /**
- * Whether an event begins at the line [start, end) whatever stands before it. The line must not be the
- * text's last one.
+ * Whether the line [start, end) starts an event regardless of what precedes it. Not valid for the
+ * last line of the text.
  */
 export function surelyBegins(text: string, start: number, end: number): boolean {
   return isEventStart(text, start, end) || isCertificateStart(text, skipBlanks(text, start, end));
 }
 
-/** Whether all of the line [start, end) is a tool's prefix, and a certificate event stands on the next one. */
+/**
+ * Whether the line [start, end) is only a tool's prefix for a certificate event on the next line.
+ */
 export function isPrefixOfObject(text: string, start: number, end: number): boolean {
   const next = end + 1;
   if (text.charCodeAt(next) !== 0x7b || !isCertificateStart(text, next)) return false;
@@ -115,7 +114,7 @@ export function isPrefixOfObject(text: string, start: number, end: number): bool
   return prefix !== undefined && prefix.end >= trimBlanks(text, start, end);
 }
 
-/** Objects back to back may stand in a JSON list. */
+/** Also skips `[` and `,`, because the objects may be in a JSON array. */
 function skipListBlanks(text: string, start: number, end: number): number {
   let at = skipBlanks(text, start, end);
   while (at < end && (text.charCodeAt(at) === 0x2c || text.charCodeAt(at) === 0x5b)) {
@@ -130,16 +129,16 @@ function knownLabel(text: string, start: number, end: number): FieldId | undefin
   return readLine(text, start, end, line) ? line.label?.id : undefined;
 }
 
-/** Where a value ends and an object begins. One that is the value itself stands behind the colon. */
+/** A tab between a value and an object. An object right after the colon is the value itself. */
 const objectBehindTab =
   /(?<![\s:])\t(?=\{(?:$|\s*"(?:object_handle|op_code|response|attributes|timestamp)"))/;
 
-/** No certificate event is so short; nor is the name of a user so long, which must not begin an event. */
+/** Shorter than any certificate event but longer than any user name, which must not start one. */
 const shortestObject = 48;
 
 /**
- * Where the line [start, end) of an audit event ends, when a certificate event stands behind it: a query of the AWS
- * command line puts tabs between messages. Another audit event may stand behind that.
+ * Finds the end of an audit event that a certificate event follows on the line [start, end). AWS
+ * CLI text output separates messages with tabs, so more events may follow.
  */
 function endBeforeObject(text: string, start: number, end: number): number | undefined {
   const last = trimBlanks(text, start, end);
@@ -148,12 +147,12 @@ function endBeforeObject(text: string, start: number, end: number): number | und
   if (index < 0) return undefined;
   const object = start + index + 1;
   if (!isCertificateStart(text, object)) return undefined;
-  // Behind its brace a text may have been cut.
+  // The text may be truncated right after the brace.
   const isObject = object + 1 === last || certificateEnd(text, object) - object >= shortestObject;
   return isObject ? object - 1 : undefined;
 }
 
-/** Whether the line [start, end) has dashes alone: `grep` parts pieces of a file so that do not follow each other. */
+/** Whether the line [start, end) is only dashes: the separator between groups of `grep` matches. */
 export function isPieceEnd(text: string, start: number, end: number): boolean {
   if (!text.startsWith('--', start)) return false;
   const last = trimBlanks(text, start, end);
@@ -165,10 +164,10 @@ function trimLineEnd(text: string, end: number): number {
   return end > 0 && text.charCodeAt(end - 1) === 0x0d ? end - 1 : end;
 }
 
-/** What an HSM prints only behind the opcode. */
+/** Fields that an HSM prints only after the opcode. */
 const behindOpcode: readonly FieldId[] = ['response', 'userName', 'privateKey', 'key'];
 
-/** Where the audit event ends whose first line is [start, firstEnd). */
+/** The end of the audit event whose first line is [start, firstEnd). */
 function auditEnd(text: string, start: number, firstEnd: number): number {
   const next = collapsedEventAfter(text, start, firstEnd);
   if (next !== undefined) return next;
@@ -189,16 +188,17 @@ function auditEnd(text: string, start: number, firstEnd: number): number {
       if (isPrefixOfObject(text, at, end) || isPieceEnd(text, at, end)) break;
       const label = knownLabel(text, at, end);
       if (blank && label === undefined) break;
-      // A label that this event has already belongs to the next one, whose first lines were lost. The same line twice does not.
+      // A repeated label starts the next event, whose first lines were lost, unless the line is
+      // simply duplicated.
       const isDoubled = !blank && seen.size > 1 && text.slice(before, last) === text.slice(at, end);
       const isRepeated = label !== undefined && seen.has(label) && !isDoubled;
       if (isRepeated && (blank || label !== 'time')) break;
-      // `grep` has left a response without its command: this is the command of a later event.
+      // `grep` kept a response without its opcode, so this opcode belongs to a later event.
       if (label === 'opcode' && !seen.has('time') && behindOpcode.some((id) => seen.has(id))) break;
       seen.add(label);
       blank = false;
       const joined = joinedEventIn(text, at, end);
-      // Other text before it on its line is a prefix that nobody knows.
+      // Unlabelled text before the next event's time is an unrecognised prefix.
       if (joined !== undefined && label === undefined) break;
       before = at;
       last = end;
@@ -211,8 +211,8 @@ function auditEnd(text: string, start: number, firstEnd: number): number {
 }
 
 /**
- * Where the JSON object that begins at `start` ends: behind its closing brace, or, for one that was
- * cut short, at the last text before the next event.
+ * The end of the JSON object at `start`: after its closing brace or, if it is truncated, after the
+ * last text before the next event.
  */
 function certificateEnd(text: string, start: number): number {
   let quoted = false;
@@ -221,14 +221,14 @@ function certificateEnd(text: string, start: number): number {
   for (let at = start + 1; at < text.length; at++) {
     const code = text.charCodeAt(at);
     if (code === 0x0a) {
-      quoted = false; // JSON has no line end in a string: the string was cut.
+      quoted = false; // JSON strings cannot span lines, so this one was truncated.
       const next = at + 1;
       const end = lineEnd(text, next);
       const first = contentStart(text, next, end);
       if (isCertificateStart(text, first) || isEventStart(text, next, end)) return content;
       continue;
     }
-    // A line ends whatever stands before its end.
+    // A backslash does not escape a newline.
     if (code === 0x5c && quoted) at += text.charCodeAt(at + 1) === 0x0a ? 0 : 1;
     else if (code === 0x22) quoted = !quoted;
     else if (code === 0x7b && !quoted) depth++;

@@ -1,4 +1,4 @@
-/** A word of a POSIX shell that means nothing but itself. */
+/** Quotes an argument for a POSIX shell. */
 export function shellWord(text: string): string {
   return /^[\w./:@-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 }

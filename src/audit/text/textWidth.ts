@@ -1,11 +1,11 @@
 import { eastAsianWidth } from 'get-east-asian-width';
 
-/** Nearly every text: each character takes one column. */
+/** Fast path: each of these characters takes one column. */
 const narrow = /^[\u0020-\u02ff…]*$/;
-/** What is drawn onto the character before it. */
+/** A combining mark. */
 const mark = /\p{M}/u;
 
-/** How many columns of a terminal a printable text takes: `鍵` two, a combining accent none. */
+/** The width of printable text in terminal columns: two for `鍵`, none for a combining accent. */
 export function textWidth(text: string): number {
   if (narrow.test(text)) return text.length;
   let width = 0;
@@ -13,12 +13,12 @@ export function textWidth(text: string): number {
   return width;
 }
 
-/** The text with blanks behind it, as wide as that. */
+/** Pads with trailing spaces. */
 export function padToWidth(text: string, width: number): string {
   return text + ' '.repeat(Math.max(0, width - textWidth(text)));
 }
 
-/** The text, or its beginning and `…` where it is wider than that. */
+/** Truncates with `…` if the text is too wide. */
 export function cutToWidth(text: string, width: number): string {
   if (textWidth(text) <= width) return text;
   let shown = '';

@@ -1,8 +1,7 @@
 import { dayNumber } from '../time/dayNumber';
 
 /**
- * Readers of single values. They are anchored and bounded, so that no text, however long, takes more
- * than one look at its first characters.
+ * Parsers for field values. Patterns are anchored and bounded, so long input costs no extra time.
  */
 
 const hexNumber = /^0x[0-9a-fA-F]{1,16}$/;
@@ -52,7 +51,7 @@ export interface ResponseValue {
 const responseCode = /^(\d{1,20})[ \t]*:[ \t]*/;
 const responseVerdict = /^HSM (Return|Error)[ \t]*:[ \t]*/;
 
-/** `0:HSM Return: SUCCESS`; a space behind the code, a missing code or verdict are accepted. */
+/** `0:HSM Return: SUCCESS`. Tolerates a space after the code, and a missing code or verdict. */
 export function parseResponse(value: string): ResponseValue {
   const head = value.slice(0, 96);
   const number = responseCode.exec(head);
@@ -78,7 +77,7 @@ export interface TimeValue {
 const timeText = /^(\d\d)\/(\d\d)\/(\d\d)[ \t]+(\d\d):(\d\d)(?::(\d\d)(?:\.(\d{1,6}))?)?/;
 const timeUsecs = /^[ \t]*,?[ \t]*usecs?:[ \t]*(\d{1,19})(?!\d)/;
 
-/** The year 2000 in Unix µs. A number below it has lost its last digits: no HSM is so old. */
+/** The year 2000 in Unix µs. No HSM is that old, so a smaller number is truncated. */
 const earliest = 946_684_800_000_000;
 
 /**
@@ -105,7 +104,7 @@ export function parseTime(value: string): TimeValue {
   };
 }
 
-/** The parts of `timeText` as Unix µs; undefined for a day or an hour that does not exist. */
+/** Converts a `timeText` match to Unix µs; undefined for an invalid date or time. */
 function unixMicroseconds(parts: RegExpExecArray): bigint | undefined {
   const [, month = '', day = '', year = '', hour = '', minute = '', second = ''] = parts;
   if (+hour > 23 || +minute > 59 || +second > 59) return undefined;

@@ -1,10 +1,9 @@
 import { printableLines } from './printable';
 
 /**
- * A sentence where VS Code makes links of `[words](address)`, commands among them: notifications, and what
- * an input box says under its field. Viewers of SARIF make links of the same. Names from settings, logs and
- * addresses may hold one, and nobody may press it. What hides or turns text is made visible; what is very
- * long VS Code cuts by itself.
+ * Disables `[text](target)` links. VS Code renders them, command links included, in notifications
+ * and input box messages, and so do SARIF viewers. Names from settings, logs and URIs could inject
+ * one. Invisible and bidi characters are escaped too. VS Code truncates long text itself.
  */
 export function withoutLinks(sentence: string): string {
   return printableLines(sentence).replaceAll('](', '] (');

@@ -1,4 +1,4 @@
-/** Languages whose words for months and days of the week are read. No name means one month here and another there. */
+/** Languages for month and weekday names. No name means different months in two of them. */
 const languages = 'en de de-AT fr es ja it pt nl sv da nb zh ko'.split(' ');
 
 interface CalendarWords {
@@ -7,10 +7,10 @@ interface CalendarWords {
   readonly weekdays: readonly string[];
 }
 
-/** Made on first use, which takes much longer than to look a word up. */
+/** Cached, because building it is far slower than a lookup. */
 let known: CalendarWords | undefined;
 
-/** The month, 1 to 12, that a word names, whole or by its first three letters and more; undefined for none. */
+/** The month (1 to 12) for a name, or for an unambiguous prefix of three or more letters. */
 export function monthOf(word: string): number | undefined {
   const name = bare(word);
   if (/^mr[zt]$/.test(name)) return 3; // as Windows shortens März and maart
@@ -47,7 +47,7 @@ function calendarWords(): CalendarWords {
   };
 }
 
-/** In small letters, without accents and dots. */
+/** Lower case, without accents or dots. */
 function bare(word: string): string {
   return word
     .normalize('NFD')

@@ -3,8 +3,8 @@ const monthLengths = [31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31] as const;
 const daysBefore = [0, 31, 59, 90, 120, 151, 181, 212, 243, 273, 304, 334] as const;
 
 /**
- * Days since 1970-01-01 of a date of the years 2000 to 2099, every fourth of which is a leap year;
- * undefined for a day that does not exist.
+ * Days since 1970-01-01, or undefined for an invalid date. Only for 2000 to 2099, when every fourth
+ * year is a leap year.
  */
 export function dayNumber(year: number, month: number, day: number): number | undefined {
   const before = daysBefore[month - 1];

@@ -1,8 +1,8 @@
 import * as l10n from '@vscode/l10n';
 
 /**
- * Where and when the reader is. Injected, so that a description does not depend on the machine. It
- * keeps its formats: making one takes longer than a hover may.
+ * The user's clock, language and time zone, injected so that output does not depend on the machine.
+ * Formatters are cached because creating one is too slow for a hover.
  */
 export class Reader {
   private localFormat: Intl.DateTimeFormat | undefined;
@@ -10,8 +10,8 @@ export class Reader {
 
   /**
    * @param now Unix ms
-   * @param locale a BCP 47 tag; left out: the machine's own
-   * @param timeZone an IANA name; left out: the machine's own
+   * @param locale a BCP 47 tag; defaults to the system's
+   * @param timeZone an IANA name; defaults to the system's
    */
   constructor(
     readonly now: () => number,
@@ -41,37 +41,36 @@ export class Reader {
   }
 }
 
-/** Dates that a `Date` can hold, in µs. */
+/** The range of `Date`, in µs. */
 const lastUsecs = 8_640_000_000_000_000_000n;
 
 function inRange(usecs: bigint): boolean {
   return usecs <= lastUsecs && usecs >= -lastUsecs;
 }
 
-/** `2026-03-12T03:12:07Z`, with its ms where there are any. */
+/** `2026-03-12T03:12:07Z`, with milliseconds unless they are zero. */
 export function isoTime(ms: number): string {
   return new Date(ms).toISOString().replace(/\.000Z$/, 'Z');
 }
 
-/** Unix µs in UTC, as people read it: `2026-03-12 03:12:07`. */
+/** Formats Unix µs in UTC: `2026-03-12 03:12:07`. */
 export function timeWords(usecs: number): string {
   const date = new Date(Math.floor(usecs / 1000));
   return Number.isNaN(date.getTime()) ? '' : date.toISOString().slice(0, 19).replace('T', ' ');
 }
 
 /**
- * Unix ms in UTC as the name of a file can have it, where Windows takes no colon.
- *
- * @param to how exactly: `2026-03-25 02.09`, or `2026-03-25 02.09.18`
+ * Formats Unix ms in UTC for a file name. Windows does not allow colons.
+ * @param to the precision: `2026-03-25 02.09` or `2026-03-25 02.09.18`
  */
 export function timeInName(ms: number, to: 'minutes' | 'seconds'): string {
   const length = to === 'minutes' ? 16 : 19;
   return new Date(ms).toISOString().slice(0, length).replace('T', ' ').replaceAll(':', '.');
 }
 
-/** Unix µs as `2017-12-19T21:01:17.140812Z`; undefined beyond the years of the calendar. */
+/** Formats Unix µs as `2017-12-19T21:01:17.140812Z`; undefined outside the range of `Date`. */
 export function isoMicroseconds(usecs: bigint): string | undefined {
-  // Numbers take a tenth of the time, and nearly all times fit.
+  // Fast path: numbers are ten times quicker than bigints, and nearly all times fit.
   const number = Number(usecs);
   if (number >= 0 && number <= Number.MAX_SAFE_INTEGER) {
     const fraction = number % 1e6;
@@ -86,7 +85,7 @@ function isoText(ms: number, fraction: number): string {
   return `${new Date(ms).toISOString().slice(0, -5)}.${String(fraction).padStart(6, '0')}Z`;
 }
 
-/** Unix µs on the reader's own clock, with the zone: `Dec 19, 2017, 13:01:17.140 PST`. */
+/** Formats Unix µs in the user's time zone: `Dec 19, 2017, 13:01:17.140 PST`. */
 export function localTime(usecs: bigint, reader: Reader): string | undefined {
   return inRange(usecs) ? reader.local.format(new Date(Number(usecs / 1000n))) : undefined;
 }
@@ -99,7 +98,7 @@ const units: readonly (readonly [unit: Intl.RelativeTimeFormatUnit, seconds: num
   ['minute', 60],
 ];
 
-/** How long before or after the reader's now: `8 years ago`. */
+/** Formats Unix µs relative to now: `8 years ago`. */
 export function relativeTime(usecs: bigint, reader: Reader): string {
   const seconds = Number(usecs / 1000n - BigInt(reader.now())) / 1000;
   for (const [unit, length] of units) {
@@ -110,7 +109,7 @@ export function relativeTime(usecs: bigint, reader: Reader): string {
   return reader.relative.format(Math.trunc(seconds), 'second');
 }
 
-/** A stretch of time in words a person reads at a glance: `350 µs`, `27.4 ms`, `2.1 s`, `3 h 5 min`. */
+/** Formats a duration: `350 µs`, `27.4 ms`, `2.1 s`, `3 h 5 min`. */
 export function duration(usecs: bigint): string {
   const absolute = Number(usecs < 0n ? -usecs : usecs);
   if (absolute < 1000) return l10n.t('{0} µs', absolute);

@@ -4,8 +4,8 @@ const zero = 0x30;
 const timeLabel = 'Time: ';
 
 /**
- * The time in words of a line that begins `Time: MM/DD/YY HH:MM:SS.ffffff`, in Unix µs; NaN where a digit is none or the
- * day does not exist.
+ * Parses a line starting with `Time: MM/DD/YY HH:MM:SS.ffffff` to Unix µs. Returns NaN for a
+ * non-digit or an invalid date.
  */
 export function printedTime(line: string): number {
   const at = timeLabel.length;

@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { quoted } from '../text/printable';
 import { numericDates, plainText } from './typedDate';
 
-/** Abbreviations of zones that clocks, logs and mails print. */
+/** Common time zone abbreviations. */
 const zoneLetters =
   'ACDT ACST ADT AEDT AEST AKDT AKST AST AWST BRT BST CDT CEST CET CST EAT EDT EEST EET EST HKT HST IDT IST JST KST MDT MESZ MEZ MSK MST NDT NST NZDT NZST PDT PKT PST SAST SGT WAT WEST WET WIB';
 const lettersBehindTime = new RegExp(
@@ -11,20 +11,20 @@ const lettersBehindTime = new RegExp(
 );
 
 /**
- * The abbreviation of a zone that a text ends with, behind a time: `CST` is an hour of America, of China and
- * of Cuba, and `PDT` says nothing of a date in winter, so that no time is read with one.
+ * The zone abbreviation after a time at the end of the text. Such times are rejected: `CST` is used
+ * in the US, China and Cuba, and `PDT` is meaningless for a winter date.
  */
 export function zoneAbbreviation(text: string): string | undefined {
   return lettersBehindTime.exec(text.slice(-60))?.[1]?.toUpperCase();
 }
 
-/** What people read in more than one way, and what to write instead: a sentence about what was found, if any. */
+/** Ambiguous forms, each with a message that suggests what to write instead. */
 const doubts: readonly (readonly [
   form: RegExp,
   words: (found: string, ...parts: readonly string[]) => string | undefined,
 ])[] = [
   [
-    // Not as the log prints it, which has the month first.
+    // Excludes the log's own format, which is known to put the month first.
     /(?<![\d/-])(?!\d\d\/\d\d\/\d\d \d\d:\d\d:\d\d(?! ?[ap]))\d\d?([/-])\d\d?\1(?:\d{4}|\d\d)(?![\d/-])/gi,
     (date) => {
       const days = numericDates(date);
@@ -67,8 +67,8 @@ const doubts: readonly (readonly [
 ];
 
 /**
- * Why a time or a range is not read that people read in more than one way, and what to write instead. Undefined where
- * nothing of that kind is in it.
+ * Explains why a time or range is ambiguous and what to write instead. Returns undefined if it is
+ * not ambiguous.
  */
 export function timeDoubt(text: string): string | undefined {
   const typed = plainText(text.slice(0, 1000));

@@ -2,25 +2,25 @@ import { zoneAbbreviation } from './timeDoubt';
 import { moved, timeLength } from './timeLength';
 import { isRealDay, plainText, type TypedDate, typedDate } from './typedDate';
 
-/** Where a person types or pastes a time: what it is read against. */
+/** The reference points for parsing a typed or pasted time. */
 export interface TimeContext {
-  /** Unix µs that a time without a date, or a distance, goes from: the event at the cursor. */
+  /** The base for relative and dateless times, in Unix µs: usually the event at the cursor. */
   readonly near: number;
   /** The earliest and latest time of the log in Unix µs. */
   readonly first: number;
   readonly last: number;
-  /** Unix µs of now, for `5 minutes ago` and `yesterday`. Left out: those are not read. */
+  /** Unix µs. Without it, `5 minutes ago` and `yesterday` are rejected. */
   readonly now?: number;
-  /** Minutes that the clock behind `local` is ahead of UTC at a moment (Unix ms); left out: this machine's. */
+  /** The zone that `local` refers to, as minutes ahead of UTC. Defaults to the system's. */
   readonly offsetMinutes?: (ms: number) => number;
-  /** The same of the clock that a time without a zone is by; left out: UTC. */
+  /** The zone for times that name none. Defaults to UTC. */
   readonly clock?: Clock;
 }
 
-/** Minutes that a clock is ahead of UTC at a moment (Unix ms). */
+/** Returns a zone's offset at a time (Unix ms), in minutes ahead of UTC. */
 export type Clock = (ms: number) => number;
 
-/** What a text names: all of a month or a day, or an hour, a minute, a second. Unix µs, both included. */
+/** The whole month, day, hour, minute or second that a text names. Unix µs, inclusive. */
 export interface NamedTime {
   readonly from: number;
   readonly to: number;
@@ -28,17 +28,16 @@ export interface NamedTime {
   readonly isDay: boolean;
 }
 
-/** What says that a time is by the clock of this machine. */
 const localZone = /\blocal\s*$/i;
 
-/** No time that is typed is longer, nor two of them; a pasted line may be. */
+/** More than any typed time or range needs. A pasted line may be longer. */
 export const longestTime = 1000;
 
 const usecsASecond = 1_000_000;
 const minuteMs = 60_000;
 const dayMs = 1440 * minuteMs;
 
-/** A whole moment, to be found inside of a line. */
+/** Full timestamps to look for inside a line. */
 const isoInside =
   /\b\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(?:[.,]\d{1,9})?(?: ?(?:Z|UTC|[+-]\d\d:?\d\d)\b)?/i;
 const usInside = /\b\d\d\/\d\d\/\d\d \d\d:\d\d:\d\d\.\d{1,9}/;
@@ -47,32 +46,30 @@ const usecs = /\busecs?\s*:\s*(\d{1,19})\b/i;
 const epoch = /^@?(\d{9,19})(?:\.(\d{1,6}))?$/;
 
 /**
- * Reads a time as people write, paste or mean it:
+ * Parses a typed or pasted time:
+ * - a date, a time of day or both, in any form that `typedDate` accepts
+ * - the log's own format: `03/12/26 03:12:07.140812, usecs:1773285127140812`
+ * - Unix seconds, ms, µs or ns, depending on the number of digits
+ * - relative to `near`: `-2h`, `+1d 30m`
+ * - relative to `now`, if given: `now`, `now-2h`, `yesterday 03:12`, `5 minutes ago`
+ * - `start` or `end` of the log
  *
- * - a date, a time of day or both in any form of `typedDate`. Without a year it is the nearest such day that has been;
- *   without a day that of the event at the cursor. Where the log has ended by then, that of the day before may be nearer
- *   to the log: ten minutes after midnight, `23:50` is yesterday's.
- * - as the log prints it, with `usecs`: `03/12/26 03:12:07.140812, usecs:1773285127140812`
- * - seconds, ms, µs or ns since 1970, by their number of digits
- * - a distance from that event: `-2h`, `+1d 30m`
- * - by the clock of now, where it is known: `now`, `now-2h`, `yesterday 03:12`, `5 minutes ago`
- * - `start` and `end` of the log
- *
- * Without a zone it is UTC; with `local` behind it, by the clock of this machine. What people read in two ways is not
- * read: `timeDoubt` says why.
- *
- * @returns Unix µs; undefined for anything else
+ * A missing year is the nearest one that is not in the future. A missing date is that of `near`, or
+ * the day before if that is closer to the log: at 00:10, `23:50` means yesterday. The default zone
+ * is UTC; a trailing `local` selects the system's. Ambiguous input is rejected, and
+ * `ambiguousTimeMessage` explains why.
+ * @returns Unix µs, or undefined
  */
 export function parseTimeInput(text: string, context: TimeContext): number | undefined {
   return namedTime(text, context)?.from;
 }
 
-/** Whether a calendar has a moment in Unix µs. */
+/** Whether Unix µs are within the range of `Date`. */
 export function isMoment(usecs: number): boolean {
   return Math.abs(usecs) <= 8.64e18;
 }
 
-/** The same with all that it names. */
+/** Like `parseTimeInput`, but returns the whole period that the text names. */
 export function namedTime(text: string, given: TimeContext): NamedTime | undefined {
   if (text.length > longestTime) return undefined;
   const context = zoned(text, given);
@@ -80,24 +77,26 @@ export function namedTime(text: string, given: TimeContext): NamedTime | undefin
   const known = fromLog(typed, context) ?? fromDistance(typed, context);
   const date = known === undefined ? typedDate(typed) : undefined;
   if (date !== undefined) return lastTime(date, context);
-  // Behind dates, as one may be digits alone.
+  // Tried after dates, because a date can be all digits too.
   const from = known ?? fromEpoch(typed);
   return from === undefined ? undefined : { from, to: from + usecsASecond - 1, isDay: false };
 }
 
-/** The same where a length without a sign lies back: `2h`, `1d 12h`, `last 2 hours`. */
+/** Like `parseTimeInput`, but an unsigned duration counts back: `2h`, `1d 12h`, `last 2 hours`. */
 export function parseTimeBack(text: string, context: TimeContext): number | undefined {
   return lengthBack(text, context.near) ?? parseTimeInput(text, context);
 }
 
-/** A length without a sign, or with a minus, back from a moment in Unix µs; undefined for any other text. */
+/**
+ * Goes back from `from` (Unix µs) by an unsigned or negative duration; undefined for other text.
+ */
 export function lengthBack(text: string, from: number): number | undefined {
   if (text.length > longestTime) return undefined;
   const length = timeLength(plainText(text).replace(/^(?:-|(?:last|past) )\s?/i, ''));
   return length && moved(from, length, -1);
 }
 
-/** The first time of day from `near` on, over midnight too; undefined for a text that is anything else. */
+/** The next occurrence of a time of day at or after `near`; undefined for other text. */
 export function nextTimeOfDay(text: string, given: TimeContext): number | undefined {
   if (text.length > longestTime) return undefined;
   const context = zoned(text, given);
@@ -107,7 +106,7 @@ export function nextTimeOfDay(text: string, given: TimeContext): number | undefi
   return from >= context.near ? from : timeOf(date, context, -1).from;
 }
 
-/** The clock that a text says it is by: this machine's, or one so far from UTC. Undefined where it says none. */
+/** The zone that a text names (`local` or a UTC offset), if any. */
 export function clockOf(text: string, context: TimeContext): Clock | undefined {
   if (localZone.test(text)) return zoned(text, context).clock;
   const offset = typedDate(bareTime(text))?.offset;
@@ -130,10 +129,9 @@ function machineMinutes(ms: number): number {
 }
 
 /**
- * Reads a time, or a pasted line that has one in it: of `aws logs tail`, syslog, the decoded view. To be
- * used where the reading is shown before it counts.
- *
- * @returns Unix µs of the first whole moment; undefined where there is none, or letters of a zone behind it
+ * Parses a time, or finds one in a line pasted from `aws logs tail`, syslog or the decoded view.
+ * Use it only if the user sees the result before it applies.
+ * @returns Unix µs; undefined if there is no timestamp or a zone abbreviation follows it
  */
 export function parsePastedTime(text: string, context: TimeContext): number | undefined {
   if (zoneAbbreviation(text) !== undefined) return undefined;
@@ -145,7 +143,7 @@ export function parsePastedTime(text: string, context: TimeContext): number | un
   );
 }
 
-/** `today` and `yesterday` as the dates that they are. */
+/** Replaces `today` and `yesterday` with dates. */
 function withDate(typed: string, { now, clock }: Zoned): string {
   if (now === undefined) return typed;
   return typed.replace(/^(?:today|yesterday)\b/i, (name) => {
@@ -155,7 +153,7 @@ function withDate(typed: string, { now, clock }: Zoned): string {
   });
 }
 
-/** A time of day that the log has not reached may be that of the day before. */
+/** A time of day after the end of the log may mean the previous day. */
 function lastTime(date: TypedDate, context: Zoned): NamedTime {
   const time = timeOf(date, context);
   if (date.month !== undefined || time.from <= context.last) return time;
@@ -164,14 +162,13 @@ function lastTime(date: TypedDate, context: Zoned): NamedTime {
 }
 
 /**
- * What a date or a time of day names, on its clock.
- *
- * @param daysBack of a time of day: how many days before that of `near`
+ * Resolves a parsed date or time to a period.
+ * @param daysBack for a time without a date: days before the date of `near`
  */
 function timeOf(date: TypedDate, context: Zoned, daysBack = 0): NamedTime {
   const { month, day, hour, minute, second, micros, offset } = date;
   const clock = offset === undefined ? context.clock : () => offset;
-  /** Near a clock change the offset there counts, not that at the same time in UTC. */
+  /** Look up the offset twice to get the right one near a daylight saving change. */
   const at = (...parts: readonly [number, number, number, number, number, number]): number => {
     const ms = Date.UTC(...parts);
     return (ms - clock(ms - clock(ms) * minuteMs) * minuteMs) * 1000;
@@ -192,7 +189,7 @@ function timeOf(date: TypedDate, context: Zoned, daysBack = 0): NamedTime {
   return { from, to: from + length * usecsASecond - 1, isDay: false };
 }
 
-/** The year in which a day is nearest to the event, and not yet to come: a log of January has a December before it. */
+/** The year that puts a date closest to `near` without being in the future. */
 function nearestYear(month: number, day: number, { near, now = Infinity }: TimeContext): number {
   const year = new Date(near / 1000).getUTCFullYear();
   const away = (one: number): number => {
@@ -213,7 +210,7 @@ function fromLog(typed: string, { first, last, now }: TimeContext): number | und
   return digits === undefined ? undefined : Number(digits);
 }
 
-/** 9 to 11 digits are seconds, 12 to 14 ms, to 17 µs, more ns: each the years 1973 to 5138 or so. */
+/** 9 to 11 digits are seconds, up to 14 ms, up to 17 µs, more ns: roughly 1973 to 5138. */
 function fromEpoch(text: string): number | undefined {
   const [, digits, fraction = ''] = epoch.exec(text) ?? [];
   if (digits === undefined) return undefined;

@@ -1,4 +1,4 @@
-/** A length of time: months are those of the calendar, all else is of a fixed length. */
+/** A duration: calendar months plus a fixed part. */
 export interface TimeLength {
   readonly months: number;
   readonly usecs: number;
@@ -7,7 +7,7 @@ export interface TimeLength {
 const usecsASecond = 1_000_000;
 const usecsADay = 86_400 * usecsASecond;
 
-/** `2h`, `1d 3h 20m`, `90 seconds`, `1 month`. A capital M is none: it may be a month or a minute. */
+/** A capital M is rejected because it could mean months or minutes. */
 const units: readonly (readonly [name: RegExp, length: Partial<TimeLength>])[] = [
   [/^y(?:(?:ea)?rs?)?$/i, { months: 12 }],
   [/^mo(?:n|s|nths?)?$/i, { months: 1 }],
@@ -20,7 +20,7 @@ const units: readonly (readonly [name: RegExp, length: Partial<TimeLength>])[] =
   [/^(?:[uμ]s|usecs?|microseconds?)$/i, { usecs: 1 }],
 ];
 
-/** Reads a length as people write it, or as ISO 8601 does: `P1DT3H`. Undefined where a unit is none. */
+/** Parses `2h`, `1d 3h 20m`, `90 seconds` or ISO 8601 (`P1DT3H`); undefined if invalid. */
 export function timeLength(text: string): TimeLength | undefined {
   const [, days = '', hours = ''] = /^P(?=.)([\dYMWD]*)(?:T([\dHMS.]+))?$/.exec(text) ?? [];
   const iso = `${days.replace('M', 'mo')}${hours.replace('M', 'm')}`;
@@ -36,11 +36,7 @@ export function timeLength(text: string): TimeLength | undefined {
   return Number.isInteger(months) ? { months, usecs } : undefined;
 }
 
-/**
- * Goes a length on from a moment, or back from it. A month before the 31st is the last day of a shorter month.
- *
- * @param usecs Unix µs, as is what it gives
- */
+/** Adds a duration to Unix µs, or subtracts it. The day is clamped in shorter months. */
 export function moved(usecs: number, length: TimeLength, sign: 1 | -1): number {
   const to = Math.round(usecs + sign * length.usecs);
   if (length.months === 0) return to;

@@ -1,4 +1,4 @@
-/** No form of a time that is known is longer. */
+/** No known timestamp format is longer. */
 const longest = 48;
 
 const month =
@@ -8,10 +8,7 @@ const word = new RegExp(
   'i',
 );
 
-/**
- * Whether a line has a time and nothing else, in whatever form: consoles and tools put one above each event, which says
- * it itself.
- */
+/** Whether a line is only a timestamp. Consoles and tools put a redundant one above each event. */
 export function isTimeLine(line: string): boolean {
   if (line.length > longest || !/\d:\d\d|\d{10}/.test(line)) return false;
   return line.split(/[\s[\]()]+/).every((one) => word.test(one));

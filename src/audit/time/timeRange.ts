@@ -9,30 +9,29 @@ import {
   type TimeContext,
 } from './timeInput';
 
-/** From one moment to another one in Unix µs, both included. */
+/** Unix µs, inclusive. */
 export interface TimeSpan {
   readonly from: number;
   readonly to: number;
 }
 
 /**
- * What one time by itself stands for: all `since` then, or what happened `at` it: in its hour, its minute or its
- * second, as it is written.
+ * How to treat a single time: everything `since` then, or only the hour, minute or second that it
+ * names (`at`).
  */
 export type TimeAlone = 'since' | 'at';
 
 /**
- * Reads a range of time as people type it:
+ * Parses a typed time range:
+ * - two times (see `parseTimeInput`) separated by `to`, `..` or a dash
+ * - a whole day or month, alone or as the end: `2026-03-12`, `2026-03`
+ * - a duration up to the end of the log, regardless of the cursor: `2h`
+ * - a single time, interpreted according to `alone`
  *
- * - two times in any form of `parseTimeInput` with `to`, `..` or a dash between them. The second one goes from
- *   the first: `23:00 to 01:00` is two hours over midnight, `03:00 to +10m` ten minutes. A zone of one is that of both.
- * - a day or a month, which is all of it, also at the end of two: `2026-03-12`, `2026-03`
- * - how long it is, up to the last moment, wherever the cursor is: `2h`
- * - one time, which `alone` says the meaning of
- *
- * All are UTC, and with `local` behind them by the clock of this machine.
- *
- * @returns undefined for anything else, and where the end is before the start
+ * The end is relative to the start: `23:00 to 01:00` crosses midnight, and `03:00 to +10m` is ten
+ * minutes. A zone on either time applies to both. The default is UTC; a trailing `local` selects
+ * the system's zone.
+ * @returns undefined if the text is invalid or the end is before the start
  */
 export function parseTimeRange(
   text: string,
@@ -44,12 +43,12 @@ export function parseTimeRange(
   const [, start, end] =
     /^(?:from )?(.+?)(?: (?:to|until|till) | ?\.\.+ ?| - |\/(?=\d{4}-))(.+)$/i.exec(typed) ?? [];
   if (start !== undefined && end !== undefined) return between(start, end, context);
-  // An offset, or the end of a range: `timeDoubt` asks which.
+  // Ambiguous: a UTC offset or the end of a range.
   if (/T\d\d:\d\d-\d\d(?::\d\d)?$/i.test(typed)) return undefined;
   return oneTime(typed, context, alone) ?? aroundDash(typed, context);
 }
 
-/** Two times have no more dashes in them and between them. */
+/** No valid range has more dashes. */
 const mostDashes = 9;
 
 /** `03:00-04:00`, `2026-03-12-2026-03-13`: the first dash that has a time on both sides. */
@@ -86,7 +85,7 @@ function oneTime(typed: string, context: TimeContext, alone: TimeAlone): TimeSpa
   return span(time.from, alone === 'since' && !time.isDay ? context.last : time.to);
 }
 
-/** A log without any time has none to go from: that gives no number. */
+/** The bounds are not finite if the log has no times. */
 function span(from: number, to: number): TimeSpan | undefined {
   return isMoment(from) && isMoment(to) && from <= to ? { from, to } : undefined;
 }

@@ -1,6 +1,6 @@
 import { isWeekday, monthOf } from './calendarWords';
 
-/** What a text says of a date and a time of day. What it does not say is left out. */
+/** The parts of a date and time. Those missing from the text are undefined. */
 export interface TypedDate {
   readonly year: number | undefined;
   /** 1 to 12. */
@@ -9,27 +9,28 @@ export interface TypedDate {
   readonly hour: number | undefined;
   readonly minute: number | undefined;
   readonly second: number | undefined;
-  /** µs of the second. */
+  /** The fraction of the second. */
   readonly micros: number;
   /** Minutes ahead of UTC. */
   readonly offset: number | undefined;
 }
 
 /**
- * What dates and times of day are made of, whatever their order. Each name is said once; where one is known already,
- * the next piece is tried.
+ * Patterns for the parts of a date and time, which may come in any order. A pattern is skipped if
+ * it would set a group twice.
  */
 const pieces: readonly RegExp[] = [
   // 20260312, 20260312T031207Z, 20260312031207
   /(?<year>20\d\d)(?<month>\d\d)(?<day>\d\d)(?:[T_ -]?(?<hour>\d\d)(?<minute>\d\d)(?:(?<second>\d\d)(?:[.,]?(?<fraction>\d{3,9}))?)?)?(?!\d)/iy,
-  // 2026-03-12, 2026/3/12, 2026. 3. 12. ISO 8601 may end with the hour; behind a blank no offset follows it: 03-04 are two hours.
+  // 2026-03-12, 2026/3/12, 2026. 3. 12. ISO 8601 may end with the hour. After a space the hour
+  // takes no offset: 03-04 is a range.
   /(?<year>\d{4})([-/]|\. ?)(?<month>\d\d?)\2(?<day>\d\d?)(?!\d)\.?(?:(?:T(?=\d\d(?:$|Z|[+-]))| (?=\d\d(?:$|Z)))(?<hour>\d\d))?/iy,
   /(?<year>20\d\d)-(?<month>\d\d)(?![\d-])/y,
   // 2026年3月12日 午後3時12分7秒, also in Chinese and Korean
   /(?:(?<year>\d{4}) ?[年년] ?)?(?<month>\d\d?) ?[月월](?: ?(?<day>\d\d?) ?[日일])?/y,
   /(?<hour>\d\d?) ?[時时시](?: ?(?<minute>\d\d?) ?[分분](?: ?(?<second>\d\d?) ?[秒초])?)?/y,
   /(?<half>午前|午後|上午|下午|오전|오후|[ap]m) ?(?=\d\d?[:時时시])/iy,
-  // As the log prints it, the month first.
+  // The log's own format, month first.
   /(?<month>\d\d)\/(?<day>\d\d)\/(?<year>\d\d) (?<hour>\d\d):(?<minute>\d\d):(?<second>\d\d)(?:\.(?<fraction>\d{1,9}))?(?! ?[ap]\.? ?m)/iy,
   // With dots the day comes first: 12.03.2026, 12.3.26, 12.03.
   /(?<day>\d\d?)\. ?(?<month>\d\d?)\. ?(?<year>\d{4}|(?<! )\d\d(?![:.]))?(?!\d)/y,
@@ -38,20 +39,20 @@ const pieces: readonly RegExp[] = [
   /T?(?<hour>\d\d?):(?<minute>\d\d)(?::(?<second>\d\d)(?:[.,](?<fraction>\d{1,9}))?)?(?!\d)(?: ?(?<half>[ap])\.? ?m\b\.?)?/iy,
   /(?<hour>\d\d?) ?(?<half>[ap])\.? ?m\b\.?/iy,
   /(?<hour>\d\d?)(?:\.(?<minute>\d\d))? ?Uhr\b/iy,
-  // Behind a date, as in Denmark, Finland and Italy: 12.3.2026 klo 3.12.07
+  // After a date, as in Denmark, Finland and Italy: 12.3.2026 klo 3.12.07
   /(?<=\d{4}\D{1,5})(?<hour>\d\d?)\.(?<minute>\d\d)(?:\.(?<second>\d\d))?(?![\d.])/y,
   /(?<= )(?<hour>\d\d?) ?h(?: ?(?<minute>\d\d)(?: ?min(?: ?(?<second>\d\d) ?s)?)?)?\b/iy,
-  // UTC, UTC+1, +01:00, -0530. Behind minutes -04:00 may be the end of a range.
+  // UTC, UTC+1, +01:00, -0530. Directly after minutes, -04:00 could be the end of a range.
   /(?<zone>Z|UTC|GMT)\b(?:(?<!Z) ?(?<offset>[+-]\d\d?(?::?\d\d)?)(?![\d:]))?/iy,
   /(?<offset>\+\d\d(?::?\d\d)?|-\d{4}|(?<=(?:T[\d:]+|:\d\d:\d\d)(?:[.,]\d+)? ?)-\d\d(?::\d\d)?)(?![\d:])/iy,
-  // Beside a month in words: 12th, 1er, 2026, and a short year: 12-Mar-26, Mar-26
+  // Next to a month name: 12th, 1er, 2026, and short years as in 12-Mar-26, Mar-26
   /(?!(?<=\p{L}[-/])\d\d$)(?<day>\d\d?)(?![\d:])(?:(?:st|nd|rd|th|er|o)\b)?\.?/iuy,
   /(?<year>\d{4}(?!\d)|(?:1[7-9]|[2-4]\d)(?![\d:]))/y,
   /(?<word>\p{L}[\p{L}\p{M}]*(?:-feira)?)\.?/uy,
 ];
-/** What may stand between them. */
+/** Separators between the parts. */
 const between = /[\s,()[\]@]+|(?<=\d)[-/](?=\p{L})|(?<=\p{L})[-/](?=\d)|(?<=\d{4}):(?=\d\d:)/uy;
-/** Words around dates and times that say nothing more. */
+/** Words to ignore. */
 const fillers = new Set(
   'at on of the um uhr den am le à às a las la el de del alle ore om kl klo'.split(' '),
 );
@@ -59,8 +60,8 @@ const fillers = new Set(
 const mostPieces = 20;
 
 /**
- * A text with the blanks, dashes, digits and letters that keyboards have, without the name of a field before it and
- * the zone's name behind an offset.
+ * Normalises Unicode spaces, dashes, digits and letters. Strips a leading field name, and a zone
+ * name after an offset.
  */
 export function plainText(text: string): string {
   return (
@@ -80,7 +81,7 @@ export function plainText(text: string): string {
   );
 }
 
-/** Takes a date, a time of day or both apart, as tools and people write them; undefined for any other text. */
+/** Parses a date, a time of day or both into parts. Returns undefined for other text. */
 export function typedDate(text: string): TypedDate | undefined {
   const said = new Map<string, string>();
   for (let at = 0, count = 0; at < text.length; count++) {
@@ -103,7 +104,7 @@ export function typedDate(text: string): TypedDate | undefined {
   return dateOf(said);
 }
 
-/** The first piece there that says nothing twice. */
+/** The first match at `at` that sets no group twice. */
 function nextPiece(
   text: string,
   at: number,
@@ -119,7 +120,7 @@ function nextPiece(
   return undefined;
 }
 
-/** A group that is no part of what was found is undefined. */
+/** Unlike the built-in type, this one admits that unmatched groups are undefined. */
 function groupsOf(found: RegExpExecArray | undefined): Record<string, string | undefined> {
   return found?.groups ?? {};
 }
@@ -129,7 +130,7 @@ function matchAt(pattern: RegExp, text: string, at: number): RegExpExecArray | u
   return pattern.exec(text) ?? undefined;
 }
 
-/** Takes a month, a day of the week or a word that says nothing; false for any other one. */
+/** Consumes a month, weekday or filler word. Returns false for any other word. */
 function takesWord(word: string, said: Map<string, string>): boolean {
   const month = monthOf(word);
   const isDay = isWeekday(word);
@@ -162,13 +163,13 @@ function dateOf(said: ReadonlyMap<string, string>): TypedDate | undefined {
   return { year: fullYear, month, day, hour, minute, second, micros, offset };
 }
 
-/** Of a whole day; beyond it where the half day has no such hour. */
+/** Converts a 12-hour time to 24 hours; Infinity if it is invalid. */
 function hourOf(hour: number | undefined, half: string | undefined): number | undefined {
   if (hour === undefined || half === undefined) return hour;
   return hour > 12 ? Infinity : (hour % 12) + (/^(?:pm?|午後|下午|오후)$/i.test(half) ? 12 : 0);
 }
 
-/** No clock is further ahead of UTC, in minutes, nor behind it. */
+/** The largest UTC offset in either direction, in minutes. */
 const mostAhead = 14 * 60;
 
 function minutesOf(offset = '+00'): number {
@@ -177,12 +178,12 @@ function minutesOf(offset = '+00'): number {
   return sign === '-' ? -ahead : ahead;
 }
 
-/** CloudHSM has no older logs, so that a short year is none before; later ones are of other calendars. */
+/** The range of two-digit years. CloudHSM has no older logs; later years imply another calendar. */
 const [firstYear, lastYear] = [2017, 2049];
 
 /**
- * The days that a numeric date such as `12/03/2026` may mean, as `2026-03-12`. Most people put the day first, Americans the
- * month; a year of two digits may be first too.
+ * All ISO dates that a date such as `12/03/2026` could mean: day first, month first or, with a
+ * two-digit year, year first.
  */
 export function numericDates(text: string): readonly string[] {
   const [one = 0, other = 0, last = 0] = text.split(/[-/]/).map(Number);
@@ -205,7 +206,6 @@ export function numericDates(text: string): readonly string[] {
   return [...new Set(days)];
 }
 
-/** Whether a calendar has the day. */
 export function isRealDay(year: number, month: number, day: number): boolean {
   const date = new Date(Date.UTC(year, month - 1, day));
   return date.getUTCMonth() === month - 1 && date.getUTCDate() === day;

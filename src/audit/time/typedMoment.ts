@@ -9,16 +9,15 @@ export interface LogTimes {
 }
 
 /**
- * Reads a moment in any form of `parseTimeBack`. A time to the second or the millisecond means all of it: an event is
- * mostly shown without its last digits, and is to be included when its time is typed.
- *
+ * Parses any form that `parseTimeBack` accepts. A time given to the second or millisecond resolves
+ * to the end of that unit: displayed times are truncated, and typing one should include its event.
  * @param now Unix ms
- * @returns Unix µs; undefined for anything else
+ * @returns Unix µs, or undefined
  */
 export function parseMoment(text: string, now: number, log?: LogTimes): number | undefined {
   const typed = text.trim();
   const { first = 0, last = now * 1000 } = log ?? {};
-  // A time of day, or a day without its year, is one of the log.
+  // A missing date or year is taken from the log.
   const context = { near: last, first, last, now: now * 1000 };
   const usecs = lengthBack(typed, now * 1000) ?? parseTimeInput(typed, context);
   if (usecs === undefined || !isMoment(usecs) || usecs < 0) return undefined;

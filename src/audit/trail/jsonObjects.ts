@@ -1,21 +1,20 @@
-/** An object of a text. */
 export interface JsonObject {
   readonly text: string;
   /** UTF-16 code units. */
   readonly start: number;
-  /** Whole inside of one that was cut. */
+  /** Whether it is nested in a truncated object. */
   readonly isInside: boolean;
 }
 
 /**
- * The JSON objects of a text, in their order, whatever stands between them. Where the text ends inside of
- * one, those are taken that are whole inside of it.
+ * Finds the top-level JSON objects in a text, ignoring anything between them. For a truncated
+ * object, returns the complete objects inside it.
  */
 export function objectsIn(text: string): {
   readonly objects: readonly JsonObject[];
   readonly isCut: boolean;
 } {
-  // Of each object that is open: where it begins, and what is whole inside of it.
+  // The stack of open objects, each with its complete children.
   const open: { readonly start: number; inside: [start: number, end: number][] }[] = [];
   const whole: [start: number, end: number][] = [];
   const tokens = /"[^"\\]*(?:\\.[^"\\]*)*(?:"|$)|[{}]/gs;
@@ -29,7 +28,7 @@ export function objectsIn(text: string): {
         (open.at(-1)?.inside ?? whole).push(place);
       }
     } else if (open.length === 0) {
-      // A quote outside of any object opens no text of JSON: what stands behind it is looked at.
+      // A quote outside any object does not start a JSON string: resume right after it.
       tokens.lastIndex = index + 1;
     }
   }

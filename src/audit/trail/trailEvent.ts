@@ -1,25 +1,25 @@
 import { trailEventSource } from '../reference/trailEvents';
 
-/** What CloudTrail recorded. Every text of it is hostile: callers choose user agents, names and parameters. */
+/** A CloudTrail event. All text is untrusted: callers choose user agents, names and parameters. */
 export interface TrailEvent {
-  /** Unix ms; NaN where the record has no time that can be read. */
+  /** Unix ms; NaN if missing or invalid. */
   readonly time: number;
   readonly name: string;
   /** `cloudhsm.amazonaws.com` */
   readonly source: string;
-  /** The service did it by itself: no call of the API. */
+  /** An action by the service itself, not an API call. */
   readonly isServiceEvent: boolean;
-  /** Who acted, in the words of the record: a user, a role and its session, a service. */
+  /** A user, a role and its session, or a service. */
   readonly who: string | undefined;
   readonly identity: TrailIdentity;
   readonly address: string | undefined;
   readonly agent: string | undefined;
   readonly region: string | undefined;
-  /** The things that the event is about, by their ids, the most exact first. */
+  /** The ids of the affected resources, most specific first. */
   readonly targets: readonly string[];
-  /** What was asked for: the region that a backup is copied to, how long backups are kept. */
+  /** Request parameters, such as a backup's destination region. */
   readonly parameters: readonly (readonly [name: string, value: string])[];
-  /** Why it was rejected, in the words of the record: a code where there is one. Undefined where it was accepted. */
+  /** The error code, or else the message. Undefined if the call was accepted. */
   readonly rejection: string | undefined;
   readonly errorMessage: string | undefined;
   /** For an HSM that was added or removed: where its log stream begins or ends. */
@@ -47,7 +47,6 @@ function text(value: unknown): string | undefined {
   return typeof value === 'string' && value !== '' ? value : undefined;
 }
 
-/** Whether a JSON value is a record of CloudTrail. */
 export function isTrailRecord(value: unknown): value is Members {
   const { eventName, eventSource, eventTime } = membersOf(value);
   return [eventName, eventSource, eventTime].every((member) => typeof member === 'string');
@@ -57,13 +56,13 @@ export function isCloudHsmEvent({ source }: TrailEvent): boolean {
   return source === trailEventSource;
 }
 
-/** Whether an event is on a cluster, or may be: one that names none, such as one on a backup, may be of any. */
+/** Whether an event may affect a cluster. One that names no cluster may affect any. */
 export function mayConcern({ targets }: TrailEvent, cluster: string): boolean {
   const clusters = targets.filter((target) => target.startsWith('cluster-'));
   return clusters.length === 0 || clusters.includes(cluster);
 }
 
-/** Reads a record. What it does not have is undefined; nothing is refused. */
+/** Parses a record leniently: missing members become undefined. */
 export function trailEvent(record: Members): TrailEvent {
   const user = membersOf(record.userIdentity);
   const session = membersOf(user.sessionContext);
@@ -95,8 +94,8 @@ export function trailEvent(record: Members): TrailEvent {
 }
 
 /**
- * A sign-in that failed has no code, but a message, or the outcome under its own name. Source: CloudTrail User
- * Guide, "AWS Management Console sign-in events".
+ * A failed sign-in has no error code, only a message or an outcome keyed by the event name. Source:
+ * CloudTrail User Guide, "AWS Management Console sign-in events".
  */
 function rejectionOf(name: string, record: Members): string | undefined {
   const outcomes = [record.responseElements, record.serviceEventDetails].map(
@@ -124,14 +123,13 @@ function whoOf(user: Members, session: Members): string | undefined {
   );
 }
 
-/** Ids of CloudHSM, of whatever member. */
+/** A CloudHSM resource id. */
 const cloudHsmId = /^(?:hsm|backup|cluster)-[0-9a-zA-Z]{1,32}$/;
-/** A policy names its backup by its ARN, and so does what the service did by itself. */
+/** Resource policies and service events identify resources by ARN. */
 const cloudHsmArn =
   /^arn:[a-z-]+:cloudhsm:[^:]*:[^:]*:(?:hsm|backup|cluster)\/((?:hsm|backup|cluster)-[0-9a-zA-Z]{1,32})$/;
-/** Parameters are shallow; deeper than this is nobody's. */
+/** Real parameters are never nested deeper. */
 const deepest = 6;
-/** So many are shown. */
 const mostParameters = 12;
 
 function targetsOf(record: Members): readonly string[] {
@@ -156,7 +154,7 @@ function idIn(text: string): string | undefined {
   return cloudHsmId.test(text) ? text : cloudHsmArn.exec(text)?.[1];
 }
 
-/** Single values of the request, by the names that lead to them: `destinationRegion`, `tagList.0.key`. */
+/** Flattens request parameters to dotted paths: `destinationRegion`, `tagList.0.key`. */
 function parametersOf(record: Members): readonly (readonly [name: string, value: string])[] {
   const found: (readonly [string, string])[] = [];
   const look = (value: unknown, name: string, depth: number): void => {

@@ -1,35 +1,34 @@
 import { objectsIn } from './jsonObjects';
 import { isTrailRecord, trailEvent, type TrailEvent } from './trailEvent';
 
-/** The records in a text, and what of it is none. */
 export interface TrailRecords {
   readonly events: readonly TrailEvent[];
-  /** Lines, from 1, that are neither empty nor JSON with a record in it. */
+  /** One-based numbers of the non-empty lines without a record. */
   readonly otherLines: readonly number[];
-  /** The text ends inside of a JSON text. */
+  /** Whether the text ends in the middle of a JSON object. */
   readonly isCut: boolean;
 }
 
-/** Wrappers in wrappers end somewhere. */
+/** Limits recursion into nested wrappers. */
 const deepest = 8;
 
 /** The members that hold records in the known wrappers. */
 const holders = [
   'Records', // a file that CloudTrail delivers
   'Events', // aws cloudtrail lookup-events
-  'CloudTrailEvent', // one of them, as a text
+  'CloudTrailEvent', // one of those, as a string
   'events', // aws logs filter-log-events and get-log-events
-  'logEvents', // a subscription of CloudWatch Logs
-  'message', // one of them, as a text
-  '@message', // a row of Logs Insights
+  'logEvents', // a CloudWatch Logs subscription
+  'message', // one of those, as a string
+  '@message', // a Logs Insights row
   'results', // aws logs get-query-results
   'value', // a cell of one of its rows
   'detail', // EventBridge
 ] as const;
 
 /**
- * Finds CloudTrail's records in every form that they come in: the file that CloudTrail delivers, one
- * record a line, the answers of `aws cloudtrail` and `aws logs`, with or without a time before each line.
+ * Extracts CloudTrail records from a delivered log file, JSON lines, or the output of `aws
+ * cloudtrail` or `aws logs`, with or without a timestamp before each line.
  */
 export function trailRecords(text: string): TrailRecords {
   const whole = parsed(text);
@@ -45,7 +44,7 @@ export function trailRecords(text: string): TrailRecords {
     for (const event of found) events.push(event);
   }
   if (otherLines.length === 0) return { events, otherLines, isCut: false };
-  // Objects over several lines, behind each other, or in a text that was cut short.
+  // Try multi-line, concatenated and truncated objects.
   const { objects, isCut } = objectsIn(text);
   const apart: TrailEvent[] = [];
   const others: number[] = [];
@@ -53,7 +52,7 @@ export function trailRecords(text: string): TrailRecords {
     const value = parsed(object);
     const found = recordsIn(value, 0);
     for (const event of found) apart.push(event);
-    // Inside of a record that was cut stand objects that are none by themselves.
+    // Objects nested in a truncated record are not worth reporting.
     if (found.length === 0 && (!isInside || value === undefined)) others.push(start);
   }
   return apart.length > events.length
@@ -62,9 +61,8 @@ export function trailRecords(text: string): TrailRecords {
 }
 
 /**
- * The lines, from 1, that places stand in, each once.
- *
- * @param places UTF-16 code units, in their order
+ * The distinct one-based lines of some offsets.
+ * @param places ascending, in UTF-16 code units
  */
 function linesOf(text: string, places: readonly number[]): readonly number[] {
   const lines = new Set<number>();
@@ -80,12 +78,12 @@ function linesOf(text: string, places: readonly number[]): readonly number[] {
   return [...lines];
 }
 
-/** A cell of CSV has its quotes doubled, and others of its row behind it. */
+/** Also accepts a CSV cell, which has doubled quotes and may be followed by other cells. */
 function parsedLine(line: string): unknown {
   return parsed(line) ?? parsed(line.slice(0, line.lastIndexOf('}') + 1).replaceAll('""', '"'));
 }
 
-/** Whether a text has a record near its start; looks at no more than that. */
+/** Whether the start of a file contains a CloudTrail record. */
 export function looksLikeTrail(head: string): boolean {
   return /\\?"eventSource\\?"\s*:\s*\\?"[a-z0-9.-]+\.amazonaws\.com\\?"/.test(head);
 }

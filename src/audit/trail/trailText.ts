@@ -4,7 +4,7 @@ import { isoTime } from '../time/moments';
 import { trailEventByName } from '../reference/trailEvents';
 import { isCloudHsmEvent, type TrailEvent } from './trailEvent';
 
-/** The columns of the decoded view of CloudTrail, in the order shown. */
+/** The columns of the decoded CloudTrail view, in display order. */
 export const trailColumns = ['time', 'outcome', 'event', 'on', 'who', 'from', 'meaning'] as const;
 export type TrailColumn = (typeof trailColumns)[number];
 
@@ -21,15 +21,15 @@ const widest: Readonly<Record<TrailColumn, number>> = {
 
 const none = '-';
 
-/** The decoded view: a header, then a line an event, the oldest first; `!` begins a note. */
+/** The decoded view: a header, then one line per event, oldest first. Notes start with `!`. */
 export interface TrailText {
   readonly text: string;
   readonly events: readonly TrailEvent[];
-  /** For each line, from 0, the event that it shows; undefined for the header and notes. */
+  /** Indexed by line; undefined for the header and notes. */
   readonly eventOfLine: readonly (TrailEvent | undefined)[];
 }
 
-/** @param notes sentences for the reader, which stand before the events */
+/** @param notes displayed above the events */
 export function trailText(events: readonly TrailEvent[], notes: readonly string[] = []): TrailText {
   const sorted = [...events].sort((one, other) => order(one.time) - order(other.time));
   const rows = [header(), ...sorted.map(cells)];
@@ -54,9 +54,8 @@ export function trailText(events: readonly TrailEvent[], notes: readonly string[
 }
 
 /**
- * Where the line of an event begins, in UTF-16 code units.
- *
- * @param id of CloudTrail's record
+ * The offset of an event's line, in UTF-16 code units.
+ * @param id the CloudTrail event id
  */
 export function trailPlace(
   { text, eventOfLine }: Pick<TrailText, 'text' | 'eventOfLine'>,
@@ -67,7 +66,6 @@ export function trailPlace(
   return text.split('\n', line).reduce((before, { length }) => before + length + 1, 0);
 }
 
-/** The cell of a line that a character stands in. */
 export function trailCellAt(
   line: string,
   character: number,
@@ -75,7 +73,7 @@ export function trailCellAt(
   let start = 0;
   for (const [index, part] of line.split(/( {2,})/).entries()) {
     const end = start + part.length;
-    const column = trailColumns[index / 2]; // the odd parts are the blanks between
+    const column = trailColumns[index / 2]; // odd parts are separators
     if (column !== undefined && character >= start && character <= end)
       return { column, start, end };
     start = end;
@@ -130,7 +128,7 @@ export function trailTime({ time }: Pick<TrailEvent, 'time'>): string {
   return Number.isNaN(time) ? none : isoTime(time);
 }
 
-/** Two blanks part the columns, so that a cell holds no two in a row. */
+/** Collapses spaces, because two in a row separate columns. */
 function cell(text: string): string {
   return printable(text, 120).replace(/ {2,}/g, ' ').trim() || none;
 }
@@ -139,7 +137,7 @@ function serviceWord({ source }: TrailEvent): string {
   return cell(source.replace(/\.amazonaws\.com$/, ''));
 }
 
-/** The program without its version: `aws-cli`. The hover has the whole. */
+/** The user agent without its version: `aws-cli`. The hover shows all of it. */
 function agentWord(agent: string | undefined): string | undefined {
   return agent === undefined ? undefined : /^[^\s/]{1,40}/.exec(agent)?.[0];
 }

@@ -3,7 +3,7 @@ import type { AuditReport } from '../report';
 import type { ReportWriter } from '../reportWriter';
 import { allEvents, evidenceRow, evidenceTable, tablesOf } from './evidenceTable';
 
-/** All tables as one: a column `table` says of which one a row is. */
+/** Writes all tables as one CSV. The `table` column identifies each row's table. */
 export function csvWriter(report: AuditReport): ReportWriter {
   const tables = tablesOf(report);
   const evidence = evidenceTable();

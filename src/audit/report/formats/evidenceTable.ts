@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import type { RecordRow, RecordTable } from '../recordTable';
 import type { AuditReport, EvidenceEvent } from '../report';
 
-/** The events as programs get them. */
+/** The evidence table for JSON and CSV. */
 export function evidenceTable(): Pick<RecordTable, 'name' | 'columns'> {
   return {
     name: 'evidence',
@@ -29,7 +29,7 @@ export function allEvents({ evidence }: AuditReport): Uint32Array {
   return Uint32Array.from(evidence, (_, index) => index + 1);
 }
 
-/** All tables of a report, those of one name behind each other. */
+/** All tables in report order. Several may share a name. */
 export function tablesOf({ controls, sections }: AuditReport): readonly RecordTable[] {
   const tables = sections.flatMap(({ parts }) => parts.flatMap(({ table }) => table ?? []));
   return [controls, ...tables];

@@ -8,7 +8,7 @@ import { cellWords } from '../words';
 import { eventTitle, moreRows, reportTitle, sourceWords } from './sentences';
 import { stylesheet } from './stylesheet';
 
-/** One file without scripts, which a browser shows and prints. */
+/** Writes a self-contained, printable page without scripts. */
 export function htmlWriter(report: AuditReport): ReportWriter {
   const shown = shownReport(report);
   return {
@@ -27,12 +27,12 @@ const marks: Readonly<Record<string, string>> = {
   "'": '&#39;',
 };
 
-/** Text as HTML, also between quotes. */
+/** Escapes text for HTML content or attributes. */
 function html(text: string): string {
   return text.replace(/[&<>"']/g, (mark) => marks[mark] ?? '');
 }
 
-/** Text of a log on one line, with everything visible. */
+/** Escapes log text and makes control characters visible. */
 function line(text: string): string {
   return html(printable(text, 1024));
 }
@@ -115,7 +115,7 @@ function cellText(
     .join('<br>');
 }
 
-/** Each HSM as a bar over the time of the report, with its restarts and what is missing. */
+/** Draws a timeline bar for each HSM, with its restarts and gaps. */
 function spansText(spans: readonly HsmSpan[], { from, to }: ShownReport): string {
   const at = (time: number): number =>
     (100 * (Math.min(Math.max(time, from), to) - from)) / Math.max(1, to - from);

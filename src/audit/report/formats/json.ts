@@ -5,7 +5,7 @@ import type { AuditReport } from '../report';
 import type { ReportWriter } from '../reportWriter';
 import { allEvents, evidenceRow, evidenceTable, tablesOf } from './evidenceTable';
 
-/** Members that are there also where no section has such a table. */
+/** Members that are written even if the report has no such table. */
 const always = ['findings', 'exceptions'];
 
 /** One object: a member for each table. */

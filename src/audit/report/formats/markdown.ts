@@ -8,7 +8,6 @@ import { timeWords } from '../../time/moments';
 import { cellWords } from '../words';
 import { eventTitle, moreRows, reportTitle, sourceWords } from './sentences';
 
-/** For wikis, tickets and whoever reads plain text. */
 export function markdownWriter(report: AuditReport): ReportWriter {
   const shown = shownReport(report);
   return { events: shown.events, head: () => head(shown), event: eventText, tail: () => '' };
@@ -54,12 +53,12 @@ function* tableText(table: ShownTable, report: ShownReport): Generator<string, v
   yield more > 0 ? `\n${prose(moreRows(more))}\n\n` : '\n';
 }
 
-/** A sentence as Markdown: the dots and colons behind which a blank stands make neither links nor lists. */
+/** Escapes prose, except for dots and colons before a space, which start no link or list. */
 function prose(text: string): string {
   return escaped(text).replace(/(?<!^\d*)\\([.:])(?=\s|$)/g, '$1');
 }
 
-/** What viewers of Markdown make of a heading. */
+/** The anchor that Markdown renderers generate for a heading. */
 function anchor(title: string): string {
   return title
     .toLowerCase()

@@ -2,8 +2,6 @@ import * as l10n from '@vscode/l10n';
 import { printable } from '../../text/printable';
 import type { EvidenceEvent } from '../report';
 
-/** What all formats for people say alike. */
-
 export function reportTitle(): string {
   return l10n.t('Audit report of an AWS CloudHSM cluster');
 }
@@ -19,7 +17,7 @@ export function eventTitle(number: number): string {
   return l10n.t('Event {0}', number);
 }
 
-/** Where an event stands: HSM, file and line. */
+/** An event's HSM, file and line. */
 export function sourceWords({ hsm, file, line, record }: EvidenceEvent): string {
   const name = printable(hsm);
   if (file === null) return name;

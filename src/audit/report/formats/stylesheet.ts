@@ -1,4 +1,4 @@
-/** How a report looks, on a screen of any width and on paper. */
+/** Styles the HTML report for any screen width and for print. */
 export const stylesheet = `:root { color-scheme: light; font: 15px/1.5 system-ui, sans-serif; color: #1b1f24; background: #fff; }
 body { margin: 0; }
 main { max-width: 70rem; margin: 0 auto; padding: 1.5rem; }

@@ -5,7 +5,7 @@ import type { ReportSection } from '../report';
 import { gapColumns, hsmColumns } from '../stateTables';
 import type { SectionFacts } from './sectionFacts';
 
-/** Whether the log is whole, and what cannot be proven of it. */
+/** Reports whether the log is complete, and what cannot be proven. */
 export function completenessSection({ facts, citations }: SectionFacts): ReportSection {
   const { record, from, end } = facts;
   const gaps = record.gaps.filter((gap) => gap.from <= end && gap.to >= from);
@@ -70,7 +70,7 @@ export function completenessSection({ facts, citations }: SectionFacts): ReportS
   };
 }
 
-/** Whether the first event that an HSM ever wrote is there, as far as numbers tell. */
+/** Whether the log includes the HSM's very first event, judging by sequence numbers. */
 function beginsWhole(name: string, record: SectionFacts['facts']['record']): boolean {
   const hsm: Hsm | undefined = record.hsms.find((one) => one.name === name);
   return !record.gaps.some(

@@ -7,7 +7,7 @@ import type { ReportPart, ReportSection, ReportTable } from '../report';
 import type { SectionFacts } from './sectionFacts';
 import { eventColumn } from './users';
 
-/** What the rules found, by rule, the most important first; then what is known and excepted. */
+/** Lists findings by rule, most severe first, followed by known exceptions. */
 export function findingsSection(section: SectionFacts): ReportSection {
   const { findings, rules } = section;
   const known = findings.filter(({ exception }) => exception !== undefined);
@@ -56,7 +56,7 @@ function rulePart(section: SectionFacts, { rule, level, found }: RuleFindings): 
   };
 }
 
-/** No more gaps are named with a finding. */
+/** Per finding. Further gaps are only counted. */
 const mostGaps = 5;
 
 function findingTable({ citations }: SectionFacts, found: readonly Finding[]): ReportTable {

@@ -9,7 +9,7 @@ import { timeWords } from '../../time/moments';
 import type { SectionFacts } from './sectionFacts';
 import { changePart, eventColumn, made, periodOf } from './users';
 
-/** Commands that bring a key elsewhere, or to others. */
+/** Commands that export, import or share a key. */
 export const keyMoves: Readonly<Record<string, () => string>> = {
   CN_WRAP_KEY: () => l10n.t('exported'),
   CN_UNWRAP_KEY: () => l10n.t('imported'),
@@ -17,7 +17,7 @@ export const keyMoves: Readonly<Record<string, () => string>> = {
   CN_SHARE_OBJECT: () => l10n.t('shared'),
 };
 
-/** Which keys there were, and what happened to them. */
+/** Lists the keys and their changes. */
 export function keysSection(section: SectionFacts, changes: StateChanges): ReportSection {
   const { facts, citations } = section;
   const { begin, end } = periodOf(section);

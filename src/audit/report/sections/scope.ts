@@ -3,7 +3,7 @@ import type { ReportSection } from '../report';
 import { timeWords } from '../../time/moments';
 import type { SectionFacts } from './sectionFacts';
 
-/** What was looked at, and what a reader has to know to read on. */
+/** Lists the input files and explains the background and terms. */
 export function scopeSection(section: SectionFacts): ReportSection {
   const { facts, files, rules, rulesFile, version } = section;
   const { record } = facts;

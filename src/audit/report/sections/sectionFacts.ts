@@ -3,24 +3,24 @@ import type { RecordFacts } from '../../findings/recordFacts';
 import type { RuleSet } from '../../findings/rule';
 import type { Citations } from '../citations';
 
-/** A file that a report is made from. */
+/** An input file of a report. */
 export interface ReportFile {
-  /** As it was named. Hostile text. */
+  /** As given. Untrusted. */
   readonly name: string;
   readonly events: number;
   readonly bytes: number | null;
-  /** In hexadecimal; null where there is no file to compare it with. */
+  /** In hexadecimal; null if there is no file to verify against. */
   readonly sha256: string | null;
-  /** Why not all of it could be read, in sentences. */
+  /** The reasons why parts could not be read. */
   readonly unread: readonly string[];
 }
 
-/** What the sections of a report are made from. */
+/** The input shared by all sections. */
 export interface SectionFacts {
   readonly facts: RecordFacts;
   readonly findings: readonly Finding[];
   readonly rules: RuleSet;
-  /** What the rules came from beside the product, with its checksum. */
+  /** The user's rules file, if any. */
   readonly rulesFile: { readonly name: string; readonly sha256: string } | undefined;
   readonly files: readonly ReportFile[];
   readonly version: string;

@@ -9,7 +9,7 @@ import { userColumns } from '../stateTables';
 import { timeWords } from '../../time/moments';
 import type { SectionFacts } from './sectionFacts';
 
-/** Who could do something, who made whom, and who came. */
+/** Lists the users, their changes and their logins. */
 export function usersSection(section: SectionFacts, changes: StateChanges): ReportSection {
   const { facts, citations } = section;
   const { begin, end } = periodOf(section);
@@ -41,7 +41,7 @@ export function usersSection(section: SectionFacts, changes: StateChanges): Repo
   };
 }
 
-/** What it rests on that a user or a key was made. */
+/** The evidence for the creation of a user or key. */
 export function made(facts: SectionFacts['facts'], event: Place | undefined): readonly Place[] {
   return event === undefined ? [] : facts.evidenceOf(event);
 }
@@ -58,7 +58,7 @@ export function eventColumn(): ReportTable['columns'] {
   return { evidence: { title: l10n.t('Evidence') } };
 }
 
-/** One of the tables of what changed, with the event of each change. */
+/** A table of changes, each with its evidence. */
 export function changePart(
   { facts, citations }: SectionFacts,
   changes: StateChanges,
