@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
+import { shellWord } from '../audit/text/printable';
 import { templateBody } from './cloudFormation';
-import { shellWord } from '../audit/text/shellWord';
 import {
   alarmName,
   description,

@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { digits, shortValue } from '../audit/figures/metricWords';
+import { digits, shortValue } from '../audit/figures/sizeWords';
 import { concernOf, limitOf, type Metric } from '../audit/reference/metrics';
 import { printable } from '../audit/text/printable';
 import { shownThreshold, comparisonSign } from '../sources/clusterHealth/alarmTimes';

@@ -1,7 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../audit/text/printable';
-import { rates } from '../audit/figures/rates';
-import { metricNames, metrics, newerHsmType, type Metric } from '../audit/reference/metrics';
+import { metricNames, metrics, newerHsmType, type Metric, rates } from '../audit/reference/metrics';
 import { computedAlarmTimes, type AlarmTime } from '../sources/clusterHealth/alarmTimes';
 import type {
   ClusterMetrics,

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { digits, shortValue, valueWords } from '../audit/figures/metricWords';
+import { valueWords, digits, shortValue } from '../audit/figures/sizeWords';
 import { printable } from '../audit/text/printable';
 import { newerHsmType, type Metric } from '../audit/reference/metrics';
 import { comparisonSign } from '../sources/clusterHealth/alarmTimes';

@@ -1,6 +1,5 @@
-import type { AuditField, LogEvent } from '../event/auditEvent';
-import { fieldOf } from '../event/auditEvent';
-import { timeUnit } from '../event/timeUnit';
+import { type AuditField, type LogEvent, fieldOf } from '../event/auditEvent';
+import { timeUnit } from '../event/timeFault';
 import type { AuditLog } from '../table/auditLog';
 
 /**

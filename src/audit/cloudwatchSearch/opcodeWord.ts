@@ -1,7 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { certificateOperations } from '../reference/certificateEvents';
-import { opcodeDisagrees } from '../reference/opcodeDisagrees';
-import { opcodeByCode, opcodes } from '../reference/opcodes';
+import { opcodeByCode, opcodes, opcodeDisagrees } from '../reference/opcodes';
 import { lettersBetween } from '../text/lettersBetween';
 import { quoted } from '../text/printable';
 

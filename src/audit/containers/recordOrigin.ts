@@ -1,5 +1,5 @@
 import { hsmIdIn } from '../event/hsmId';
-import { terminalCodes } from '../text/terminalCodes';
+import { terminalCodes } from '../text/printable';
 import { mayBeEmpty } from './emptyWords';
 import type { Origin } from './json/jsonForm';
 import { clusterIn } from './streamNames';

@@ -1,4 +1,4 @@
-import { timeUnit } from '../event/timeUnit';
+import { timeUnit } from '../event/timeFault';
 import { commandTypeByName } from '../reference/commandTypes';
 import { logTypeByName } from '../reference/logTypes';
 import { opcodeByName } from '../reference/opcodes';

@@ -9,7 +9,7 @@ import {
 } from '../reference/certificateEvents';
 import { certificateFieldFacts } from '../reference/fields';
 import { parseDecimal } from '../text/values';
-import { factSentences, type Description } from './description';
+import { factSentences, type Description, adviceFacts } from './description';
 import { momentFacts } from './describeTime';
 
 type Value = Pick<Description, 'sentences' | 'facts'>;
@@ -45,13 +45,7 @@ function describeValue(field: CertificateField, log: AuditLog, reader: Reader): 
     case 'response': {
       const response = certificateResponseByName(unquoted(field));
       if (response === undefined) return unknown(field);
-      const facts: [string, string][] = [];
-      if (response.usualCause !== undefined) {
-        facts.push([l10n.t('Usual cause'), l10n.t(response.usualCause)]);
-      }
-      if (response.whatToDo !== undefined)
-        facts.push([l10n.t('What to do'), l10n.t(response.whatToDo)]);
-      return { ...factSentences(response), facts };
+      return { ...factSentences(response), facts: adviceFacts(response) };
     }
     case 'timestamp': {
       const ms = parseDecimal(field.value);

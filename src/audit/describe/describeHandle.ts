@@ -4,8 +4,7 @@ import type { AuditLog } from '../table/auditLog';
 import { printable, quoted } from '../text/printable';
 import { opcodeByName } from '../reference/opcodes';
 import { loginOfSession } from '../subjects/relations';
-import type { Description } from './description';
-import { eventPlace } from './eventPlace';
+import { type Description, eventPlace } from './description';
 
 type Words = Omit<Description, 'title' | 'link'>;
 

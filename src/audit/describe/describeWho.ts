@@ -3,8 +3,7 @@ import { printedActor, type Actor, type WhyUnknown } from '../record/actors';
 import { rowOf } from '../record/recordLog';
 import type { AuditLog } from '../table/auditLog';
 import { printable } from '../text/printable';
-import type { Description, LinkedEvent } from './description';
-import { eventPlace } from './eventPlace';
+import { type Description, type LinkedEvent, eventPlace } from './description';
 
 /** Who sent the command of an event, how that is known, and where the login is. */
 export function describeWho(log: AuditLog, row: number): Description {

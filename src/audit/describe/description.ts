@@ -1,6 +1,8 @@
 import * as l10n from '@vscode/l10n';
+import { isoMicroseconds } from '../time/moments';
 import type { Fact } from '../reference/fact';
 import { sources } from '../reference/sources';
+import type { AuditLog } from '../table/auditLog';
 
 /**
  * An explanation of something in a log. All members are plain text and may contain log text, so
@@ -52,4 +54,12 @@ export function adviceFacts({
     ...(usualCause === undefined ? [] : [[l10n.t('Usual cause'), l10n.t(usualCause)] as const]),
     ...(whatToDo === undefined ? [] : [[l10n.t('What to do'), l10n.t(whatToDo)] as const]),
   ];
+}
+
+/** An event's time and line: `2018-01-16T01:48:49.824999Z, line 12`. */
+export function eventPlace({ table }: AuditLog, row: number): string {
+  const usecs = table.time(row);
+  const time = isNaN(usecs) ? undefined : isoMicroseconds(BigInt(Math.trunc(usecs)));
+  const line = l10n.t('line {0}', table.line(row) + 1);
+  return time === undefined ? line : `${time}, ${line}`;
 }

@@ -2,11 +2,10 @@ import type { AuditEvent, AuditField, CertificateEvent, LogEvent } from '../even
 import { isoMicroseconds } from '../time/moments';
 import { outcomeOf } from '../event/outcome';
 import { printable } from '../text/printable';
-import { certificateRemainder, EventRemainder } from './eventRemainder';
+import { certificateRemainder, EventRemainder, isPlaced, type PlacedField } from './eventRemainder';
 import type { EventName, Who } from '../record/who';
 import type { EventOrigin } from './exportedEvent';
 import { jsonString } from './jsonText';
-import { isPlaced, type PlacedField } from './placedFields';
 
 /** The order is public. Add new columns at the end. */
 export const csvColumns = [

@@ -3,10 +3,10 @@ import type {
   AuditField,
   CertificateEvent,
   CertificateField,
+  FieldId,
 } from '../event/auditEvent';
-import { opcodeDisagrees } from '../reference/opcodeDisagrees';
+import { opcodeDisagrees } from '../reference/opcodes';
 import { jsonString, JsonMembers } from './jsonText';
-import { hasTimeRest } from './timeRest';
 
 /** Stable warning codes for exported events. */
 export type EventWarning =
@@ -149,4 +149,42 @@ export function certificateRemainder(event: CertificateEvent, text: string): Eve
 
 function jsonList(texts: readonly string[]): string | undefined {
   return texts.length === 0 ? undefined : `[${texts.map(jsonString).join(',')}]`;
+}
+
+/** Whether a `Time` line has an unparsable part or trailing text. */
+function hasTimeRest(field: AuditField & { readonly form: 'time' }): boolean {
+  const { value, valueSpan, text, textUsecs, usecsSpan } = field;
+  const end =
+    usecsSpan === undefined ? text.length : usecsSpan.offset + usecsSpan.length - valueSpan.offset;
+  const isDate = text === '' || textUsecs !== undefined;
+  return !isDate || value.slice(end).trim() !== '';
+}
+
+const placed = [
+  'time',
+  'sequence',
+  'rebootCounter',
+  'commandType',
+  'opcode',
+  'sessionHandle',
+  'response',
+  'logType',
+  'userName',
+  'userType',
+  'userId',
+  'targetUserName',
+  'targetUserType',
+  'targetUserId',
+  'privateKey',
+  'publicKey',
+  'key',
+] as const satisfies readonly FieldId[];
+
+/** A field with its own key or column in exports. All others go into `other`. */
+export type PlacedField = (typeof placed)[number];
+
+const placedIds: ReadonlySet<FieldId> = new Set(placed);
+
+export function isPlaced(id: FieldId): id is PlacedField {
+  return placedIds.has(id);
 }

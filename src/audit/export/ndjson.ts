@@ -8,11 +8,10 @@ import type {
 import { isoMicroseconds } from '../time/moments';
 import { responseOutcome } from '../event/outcome';
 import { opcodeByName } from '../reference/opcodes';
-import { certificateRemainder, EventRemainder, isExactNumber } from './eventRemainder';
+import { certificateRemainder, EventRemainder, isExactNumber, isPlaced } from './eventRemainder';
 import type { EventName, Who } from '../record/who';
 import type { EventOrigin, EventSource } from './exportedEvent';
 import { jsonString, JsonMembers } from './jsonText';
-import { isPlaced } from './placedFields';
 
 /**
  * The format is public (docs/command-line.md), so any change that could break a consumer needs a

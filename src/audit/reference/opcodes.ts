@@ -69,3 +69,18 @@ export function classifyUnknownOpcode(name: string): OpcodeGuess | undefined {
   const found = categoryOfToken.find(([token]) => tokens.has(token));
   return found && { guess: true, token: found[0], category: found[1] };
 }
+
+/** Whether an opcode's name and number contradict the published ones. */
+export function opcodeDisagrees({
+  name,
+  code,
+}: {
+  readonly name: string;
+  readonly code: bigint | undefined;
+}): boolean {
+  if (code === undefined) return false;
+  const byName = opcodeByName(name);
+  if (byName?.code !== undefined) return byName.code !== code;
+  // A known name without a published number may have any number.
+  return byName === undefined && opcodeByCode(code) !== undefined;
+}

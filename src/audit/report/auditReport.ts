@@ -5,7 +5,6 @@ import type { Finding } from '../findings/finding';
 import { RecordFacts } from '../findings/recordFacts';
 import type { ClusterRecord } from '../record/clusterRecord';
 import { changesBetween } from '../record/stateChanges';
-import { Citations } from './citations';
 import { controlRows } from './controls';
 import { limitRows } from './limits';
 import type { AuditReport, ReportSection } from './report';
@@ -13,8 +12,8 @@ import { completenessSection } from './sections/completeness';
 import { findingsSection } from './sections/findings';
 import { keyMoves, keysSection } from './sections/keys';
 import { scopeSection } from './sections/scope';
-import type { SectionFacts } from './sections/sectionFacts';
-import { periodOf, usersSection } from './sections/users';
+import { type SectionFacts, Citations, periodOf } from './sections/sectionFacts';
+import { usersSection } from './sections/users';
 
 export interface ReportRequest extends Pick<
   SectionFacts,

@@ -74,6 +74,6 @@ const controls: readonly Control[] = table<Control>([
   },
 ]);
 
-export function controlRows(): readonly (Omit<Control, 'asks'> & { readonly asks: string })[] {
+export function controlRows(): readonly Control[] {
   return controls.map((control) => ({ ...control, asks: l10n.t(control.asks) }));
 }

@@ -72,3 +72,13 @@ export interface EvidenceEvent {
   /** As printed. Hostile text. */
   readonly text: string;
 }
+
+/** Renders a report. Cited events are streamed one by one because there may be very many. */
+export interface ReportWriter {
+  /** The citation numbers to pass to `event`, ascending. */
+  readonly events: readonly number[] | Uint32Array;
+  /** Everything before the events, in chunks. */
+  head(): Iterable<string>;
+  event(event: EvidenceEvent): string;
+  tail(): string;
+}

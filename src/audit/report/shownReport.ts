@@ -1,4 +1,14 @@
-import { sectionIds, type AuditReport, type ReportPart, type ReportSection } from './report';
+import * as l10n from '@vscode/l10n';
+import { printable } from '../text/printable';
+import { timeWords } from '../time/moments';
+import { type RecordTable, type RecordRow, cellText } from './recordTable';
+import {
+  sectionIds,
+  type AuditReport,
+  type ReportPart,
+  type ReportSection,
+  type EvidenceEvent,
+} from './report';
 
 /** Per table, in HTML and Markdown. */
 const mostRows = 500;
@@ -61,4 +71,44 @@ export function shownReport(report: AuditReport): ShownReport {
 /** `3. Users` */
 export function numberedTitle({ id, title }: Pick<ReportSection, 'id' | 'title'>): string {
   return `${sectionIds.indexOf(id) + 1}. ${title}`;
+}
+
+/** Formats a cell. The result is not escaped and may contain untrusted names from the log. */
+export function cellWords(
+  { columns }: Pick<RecordTable, 'columns'>,
+  row: RecordRow,
+  key: string,
+): string {
+  const { [key]: value = null } = row;
+  if (value === null) return '–';
+  if (typeof value === 'boolean') return value ? l10n.t('yes') : l10n.t('no');
+  const form = columns[key]?.form ?? 'plain';
+  if (form === 'time') return timeWords(Number(value));
+  const text = cellText(value, form) ?? '';
+  return text === '' ? '–' : text;
+}
+
+export function reportTitle(): string {
+  return l10n.t('Audit report of an AWS CloudHSM cluster');
+}
+
+export function moreRows(count: number): string {
+  return l10n.t(
+    '{0} more rows are left out here. The JSON and CSV forms of this report have all.',
+    count.toLocaleString('en-US'),
+  );
+}
+
+export function eventTitle(number: number): string {
+  return l10n.t('Event {0}', number);
+}
+
+/** An event's HSM, file and line. */
+export function sourceWords({ hsm, file, line, record }: EvidenceEvent): string {
+  const name = printable(hsm);
+  if (file === null) return name;
+  if (line !== null) return l10n.t('{0}, {1}, line {2}', name, printable(file), line);
+  return record === null
+    ? l10n.t('{0}, {1}', name, printable(file))
+    : l10n.t('{0}, {1}, record {2}', name, printable(file), record);
 }

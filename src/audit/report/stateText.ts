@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { namesOf } from '../findings/names';
 import type { ClusterState } from '../record/clusterState';
 import { timeWords } from '../time/moments';
-import type { LogTimes } from '../time/typedMoment';
+import type { LogTimes } from '../time/timeInput';
 import { alignedTable } from './alignedTable';
 import type { RecordTable } from './recordTable';
 import { stateTables } from './stateTables';

@@ -1,9 +1,8 @@
 import type { LogEvent } from '../event/auditEvent';
 import { decodeRow } from './decodeRow';
 import { EventLookups } from './eventLookups';
-import { commonStart } from '../text/commonStart';
 import type { TextPlace } from '../text/linePlaces';
-import type { LogText } from '../text/logText';
+import { type LogText, commonStart } from '../text/logText';
 import { EventTable } from './eventTable';
 import { indexSteps, type IndexFrom } from './indexLog';
 import { lastCertainStart } from '../scan/certainStart';

@@ -1,6 +1,6 @@
 import { TablePiece } from '../scan/tablePiece';
 import { countLineEnds } from '../text/linePlaces';
-import { ChainedText } from '../text/chainedText';
+import { ChainedText } from '../text/logText';
 import { AuditLog } from './auditLog';
 import { EventTable } from './eventTable';
 

@@ -1,5 +1,5 @@
+import { commonStart } from '../text/logText';
 import type { AuditLog } from './auditLog';
-import { commonStart } from '../text/commonStart';
 
 /** How many events of a log are the same at its start and at its end as they were in an older text. */
 export interface UnchangedRows {

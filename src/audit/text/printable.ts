@@ -42,3 +42,27 @@ export function quoted(text: string, limit = 256): string {
   const escaped = cut.replace(/["\\]/g, '\\$&').replace(unprintable, escape);
   return `"${escaped.replace(/(?<= ) /g, '\\u0020')}"`;
 }
+
+/** Many file systems limit names to 255 bytes. */
+const maxFileNameLength = 120;
+
+/**
+ * Makes a portable file name. Invisible characters and those that Windows forbids become `_`.
+ * Truncation keeps the extension.
+ */
+export function fileName(words: string): string {
+  const extension = /\.\w{1,12}$/.exec(words)?.[0] ?? '';
+  const name = words
+    .slice(0, words.length - extension.length)
+    .replace(unprintable, '_')
+    .replace(/[<>:"/\\|?*]/g, '_');
+  return `${name.slice(0, maxFileNameLength)}${extension}`;
+}
+
+/** Quotes an argument for a POSIX shell. */
+export function shellWord(text: string): string {
+  return /^[\w./:@-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
+}
+
+/** ANSI escape sequences: colours, and the controls that `grep` and shell prompts emit. */
+export const terminalCodes = /\u001b(?:\[[\d;?]{0,16}[A-Za-z]|\([0AB])/g; // eslint-disable-line no-control-regex -- matches ESC

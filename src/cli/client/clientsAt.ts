@@ -1,7 +1,7 @@
 import { parseSearch } from '../../audit/search/parseSearch';
 import type { Search } from '../../audit/search/search';
 import { clockOfNow } from '../../audit/search/searchTimes';
-import { parseMoment, type LogTimes } from '../../audit/time/typedMoment';
+import { type LogTimes, parseMoment } from '../../audit/time/timeInput';
 import { stringValue, type CommandWords } from '../command';
 import type { Complaints } from '../complaints';
 import type { FileBatch } from '../input/eventBatch';

@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { isoMicroseconds } from '../../audit/time/moments';
 import { quoted } from '../../audit/text/printable';
 import { timeDoubt } from '../../audit/time/timeDoubt';
-import { parseMoment } from '../../audit/time/typedMoment';
+import { parseMoment } from '../../audit/time/timeInput';
 import { type CommandWords, type Option, stringValue } from '../command';
 import { localClock } from '../localClock';
 

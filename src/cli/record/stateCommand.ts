@@ -4,7 +4,7 @@ import { stateAt, type ClusterState } from '../../audit/record/clusterState';
 import { tableJson, tablesCsv } from '../../audit/report/recordTable';
 import { stateTables } from '../../audit/report/stateTables';
 import { stateHead } from '../../audit/report/stateText';
-import { parseMoment, type LogTimes } from '../../audit/time/typedMoment';
+import { parseMoment, type LogTimes } from '../../audit/time/timeInput';
 import { stringValue, type Command } from '../command';
 import type { ClientReport } from '../client/clientReport';
 import { ClientsAt } from '../client/clientsAt';

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { fileName } from '../../audit/text/fileName';
+import { fileName } from '../../audit/text/printable';
 import { withoutLinks } from '../../audit/text/withoutLinks';
 
 /** A file's folder, or the workspace folder for a virtual document. */

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { fileName } from '../../audit/text/fileName';
+import { fileName } from '../../audit/text/printable';
 import { temporaryFile } from '../../sources/files/temporaryFile';
 
 /**

@@ -1,4 +1,3 @@
-import { rates } from '../../audit/figures/rates';
 import {
   concernOf,
   limitOf,
@@ -8,6 +7,7 @@ import {
   type Concern,
   type Metric,
   type MetricName,
+  rates,
 } from '../../audit/reference/metrics';
 import { asHumanError, HumanError } from '../humanError';
 import {

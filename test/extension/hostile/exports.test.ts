@@ -3,7 +3,7 @@ import * as vscode from 'vscode';
 import { termOf } from '../../../src/audit/search/searchTerms';
 import { markdownText, oneLine } from '../../../src/audit/export/markdown';
 import { AuditLog } from '../../../src/audit/table/auditLog';
-import { fileName } from '../../../src/audit/text/fileName';
+import { fileName } from '../../../src/audit/text/printable';
 import { evidenceFiles } from '../../../src/documents/export/evidence/evidenceFiles';
 import {
   exportPieces,

@@ -1,5 +1,5 @@
 import { contentStart, newFieldLine, readLine, visitLines } from '../../text/fieldLine';
-import { terminalCodes } from '../../text/terminalCodes';
+import { terminalCodes } from '../../text/printable';
 import type { Container } from '../container';
 import { ContainerHead } from '../containerHead';
 import { labelPlace } from '../lines/repeatedPrefix';

@@ -1,4 +1,4 @@
-import { terminalCodes } from '../../text/terminalCodes';
+import { terminalCodes } from '../../text/printable';
 import type { ContainerSink, UnwrapOptions, Unwrapper } from '../container';
 import { joined } from '../records/byteText';
 import { RemovedBytes } from './removedBytes';

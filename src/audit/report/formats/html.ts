@@ -1,11 +1,18 @@
 import * as l10n from '@vscode/l10n';
 import { printable, printableLines } from '../../text/printable';
-import type { AuditReport, EvidenceEvent, HsmSpan } from '../report';
-import type { ReportWriter } from '../reportWriter';
-import { numberedTitle, shownReport, type ShownReport, type ShownTable } from '../shownReport';
+import type { AuditReport, EvidenceEvent, HsmSpan, ReportWriter } from '../report';
+import {
+  numberedTitle,
+  shownReport,
+  type ShownReport,
+  type ShownTable,
+  reportTitle,
+  moreRows,
+  cellWords,
+  eventTitle,
+  sourceWords,
+} from '../shownReport';
 import { timeWords } from '../../time/moments';
-import { cellWords } from '../words';
-import { eventTitle, moreRows, reportTitle, sourceWords } from './sentences';
 import { stylesheet } from './stylesheet';
 
 /** Writes a self-contained, printable page without scripts. */

@@ -1,9 +1,15 @@
+import * as l10n from '@vscode/l10n';
 import { jsonString } from '../../export/jsonText';
 import { isoMicroseconds } from '../../time/moments';
-import { rowJson } from '../recordTable';
-import type { AuditReport } from '../report';
-import type { ReportWriter } from '../reportWriter';
-import { allEvents, evidenceRow, evidenceTable, tablesOf } from './evidenceTable';
+import {
+  rowJson,
+  csvKeys,
+  csvHead,
+  csvRow,
+  type RecordTable,
+  type RecordRow,
+} from '../recordTable';
+import type { AuditReport, ReportWriter, EvidenceEvent } from '../report';
 
 /** Members that are written even if the report has no such table. */
 const always = ['findings', 'exceptions'];
@@ -41,4 +47,53 @@ export function jsonWriter(report: AuditReport): ReportWriter {
     },
     tail: () => ']}\n',
   };
+}
+
+/** Writes all tables as one CSV. The `table` column identifies each row's table. */
+export function csvWriter(report: AuditReport): ReportWriter {
+  const tables = tablesOf(report);
+  const evidence = evidenceTable();
+  const keys = csvKeys([...tables, evidence]);
+  return {
+    events: allEvents(report),
+    *head() {
+      yield csvHead(keys);
+      for (const table of tables) for (const row of table.rows) yield csvRow(keys, table, row);
+    },
+    event: (event) => csvRow(keys, evidence, evidenceRow(event)),
+    tail: () => '',
+  };
+}
+
+/** The evidence table for JSON and CSV. */
+function evidenceTable(): Pick<RecordTable, 'name' | 'columns'> {
+  return {
+    name: 'evidence',
+    columns: {
+      event: { title: l10n.t('Event') },
+      time: { title: l10n.t('Time'), form: 'time' },
+      hsm: { title: l10n.t('HSM') },
+      rebootCounter: { title: l10n.t('Reboot counter'), form: 'hex' },
+      sequence: { title: l10n.t('Sequence'), form: 'hex' },
+      file: { title: l10n.t('File') },
+      line: { title: l10n.t('Line') },
+      record: { title: l10n.t('Record') },
+      text: { title: l10n.t('As printed') },
+    },
+  };
+}
+
+function evidenceRow(event: EvidenceEvent): RecordRow {
+  return { ...event };
+}
+
+/** The numbers of all events. */
+function allEvents({ evidence }: AuditReport): Uint32Array {
+  return Uint32Array.from(evidence, (_, index) => index + 1);
+}
+
+/** All tables in report order. Several may share a name. */
+function tablesOf({ controls, sections }: AuditReport): readonly RecordTable[] {
+  const tables = sections.flatMap(({ parts }) => parts.flatMap(({ table }) => table ?? []));
+  return [controls, ...tables];
 }

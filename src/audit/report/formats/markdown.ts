@@ -1,12 +1,19 @@
 import * as l10n from '@vscode/l10n';
 import { escaped } from '../../export/markdown';
 import { printableLines } from '../../text/printable';
-import type { AuditReport, EvidenceEvent } from '../report';
-import type { ReportWriter } from '../reportWriter';
-import { numberedTitle, shownReport, type ShownReport, type ShownTable } from '../shownReport';
+import type { AuditReport, EvidenceEvent, ReportWriter } from '../report';
+import {
+  numberedTitle,
+  shownReport,
+  type ShownReport,
+  type ShownTable,
+  reportTitle,
+  cellWords,
+  moreRows,
+  eventTitle,
+  sourceWords,
+} from '../shownReport';
 import { timeWords } from '../../time/moments';
-import { cellWords } from '../words';
-import { eventTitle, moreRows, reportTitle, sourceWords } from './sentences';
 
 export function markdownWriter(report: AuditReport): ReportWriter {
   const shown = shownReport(report);

@@ -4,8 +4,7 @@ import { findingsByRule, levelWord, type RuleFindings } from '../../findings/fin
 import type { Gap } from '../../record/hsms';
 import type { RecordRow } from '../recordTable';
 import type { ReportPart, ReportSection, ReportTable } from '../report';
-import type { SectionFacts } from './sectionFacts';
-import { eventColumn } from './users';
+import { type SectionFacts, eventColumn } from './sectionFacts';
 
 /** Lists findings by rule, most severe first, followed by known exceptions. */
 export function findingsSection(section: SectionFacts): ReportSection {

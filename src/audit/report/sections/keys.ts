@@ -6,8 +6,7 @@ import type { StateChanges } from '../../record/stateChanges';
 import type { ReportPart, ReportSection, ReportTable } from '../report';
 import { keyColumns } from '../stateTables';
 import { timeWords } from '../../time/moments';
-import type { SectionFacts } from './sectionFacts';
-import { changePart, eventColumn, made, periodOf } from './users';
+import { type SectionFacts, periodOf, eventColumn, made, changePart } from './sectionFacts';
 
 /** Commands that export, import or share a key. */
 export const keyMoves: Readonly<Record<string, () => string>> = {

@@ -1,13 +1,11 @@
 import * as l10n from '@vscode/l10n';
 import { roleOf, stateAt } from '../../record/clusterState';
-import type { Place } from '../../record/recordLog';
 import type { StateChanges } from '../../record/stateChanges';
-import { changeTables } from '../changeTables';
 import type { RecordRow } from '../recordTable';
 import type { ReportPart, ReportSection, ReportTable } from '../report';
 import { userColumns } from '../stateTables';
 import { timeWords } from '../../time/moments';
-import type { SectionFacts } from './sectionFacts';
+import { type SectionFacts, periodOf, eventColumn, made, changePart } from './sectionFacts';
 
 /** Lists the users, their changes and their logins. */
 export function usersSection(section: SectionFacts, changes: StateChanges): ReportSection {
@@ -38,44 +36,6 @@ export function usersSection(section: SectionFacts, changes: StateChanges): Repo
       changePart(section, changes, 'quorum', 'quorum', l10n.t('Quorum settings')),
       { title: l10n.t('Logins'), table: accessTable(section) },
     ],
-  };
-}
-
-/** The evidence for the creation of a user or key. */
-export function made(facts: SectionFacts['facts'], event: Place | undefined): readonly Place[] {
-  return event === undefined ? [] : facts.evidenceOf(event);
-}
-
-/** The two moments whose states a report compares. */
-export function periodOf({ facts }: Pick<SectionFacts, 'facts'>): {
-  readonly begin: number;
-  readonly end: number;
-} {
-  return { begin: Math.max(facts.from - 1, facts.record.first), end: facts.end };
-}
-
-export function eventColumn(): ReportTable['columns'] {
-  return { evidence: { title: l10n.t('Evidence') } };
-}
-
-/** A table of changes, each with its evidence. */
-export function changePart(
-  { facts, citations }: SectionFacts,
-  changes: StateChanges,
-  of: 'users' | 'keys' | 'quorum',
-  name: string,
-  title: string,
-): ReportPart {
-  const table = changeTables(changes).find((one) => one.name === of);
-  const rows: readonly { readonly event: number }[] = changes[of];
-  return {
-    title,
-    table: {
-      name,
-      title,
-      columns: { ...table?.columns, ...eventColumn() },
-      rows: rows.map((row) => citations.cite(row, facts.evidenceOf(row.event))),
-    },
   };
 }
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { dayNumber } from '../../../../src/audit/time/dayNumber';
+import { dayNumber } from '../../../../src/audit/text/values';
 
 describe('the number of a day', () => {
   it('is what the calendar says, for every day of the century', () => {

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
-import { rates } from '../../../../src/audit/figures/rates';
-import { valueWords } from '../../../../src/audit/figures/metricWords';
-import { metricNames, metrics, newerHsmType } from '../../../../src/audit/reference/metrics';
+import { valueWords } from '../../../../src/audit/figures/sizeWords';
+import { metricNames, metrics, newerHsmType, rates } from '../../../../src/audit/reference/metrics';
 import { metricReadings, readHealth } from '../../../../src/sources/clusterHealth/healthReading';
 import type {
   HsmFacts,
