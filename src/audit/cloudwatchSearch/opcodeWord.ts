@@ -25,7 +25,7 @@ export function opcodeMistake(word: string): string | undefined {
   if (name === undefined) {
     if (opcodeByCode(code) !== undefined) return undefined;
     return l10n.t(
-      '{0} is no opcode whose name is known here. Search for it as it is printed: --text "({1})"',
+      '{0} is not a known opcode number. Search for it as it is printed: --text "({1})"',
       quoted(word),
       `0x${code.toString(16)}`,
     );

@@ -53,11 +53,11 @@ function repetition(field: AuditField, log: AuditLog, row: number): readonly str
   return [
     isFirst
       ? l10n.t(
-          'Warning: this label is here twice in one event. This first one counts; the other one says {0}.',
+          'Warning: this label occurs twice in the event. This first value is used; the other is {0}.',
           quoted(second.value, 96),
         )
       : l10n.t(
-          'Warning: this label is here before in the same event. The first one counts, which says {0}.',
+          'Warning: this label occurs earlier in the event. The first value is used: {0}.',
           quoted(first.value, 96),
         ),
   ];

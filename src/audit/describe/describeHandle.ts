@@ -43,7 +43,7 @@ export function describeSession(log: AuditLog, row: number): Words {
 /** Explains why the events of a session cannot be identified. */
 export function sessionNotTold(): string {
   return l10n.t(
-    'Whose session this is cannot be told: the log holds events of several HSMs, or not all of one, and does not say which HSM wrote which. Open the log of each HSM by itself.',
+    'The user of this session cannot be determined: the log mixes several HSMs or is incomplete, and does not say which HSM wrote which event. Open the log of each HSM separately.',
   );
 }
 
@@ -55,7 +55,7 @@ export function describeKey(field: NumberField, log: AuditLog, row: number): Wor
   const { number } = field;
   if (number === undefined) return { sentences: [], facts: [] };
   if (number === 0n) {
-    return { sentences: [l10n.t('0 means: no key on this side.')], facts: [] };
+    return { sentences: [l10n.t('0 means that this field does not apply.')], facts: [] };
   }
   const facts: [string, string][] = [[l10n.t('Hex'), `0x${number.toString(16)}`]];
   const others = log.lookups.onKey(number).filter((other) => other !== row);
@@ -66,7 +66,7 @@ export function describeKey(field: NumberField, log: AuditLog, row: number): Wor
     facts.push([opcodeWords(log, other), eventPlace(log, other)]);
   const sentence = !log.lookups.hsmStarts().isOfOneHsm(row)
     ? l10n.t(
-        'Other events in this document with this handle: {0}. Whether all are on the same key cannot be told, as the log does not say which HSM wrote which.',
+        'Other events in this document with this handle: {0}. They may not all be on the same key, because the log does not say which HSM wrote which.',
         others.length,
       )
     : others.length === 1

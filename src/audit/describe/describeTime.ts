@@ -10,8 +10,7 @@ export function describeTime(
 ): Omit<Description, 'title' | 'link'> {
   const { usecs, textUsecs } = field;
   const moment = usecs ?? textUsecs;
-  if (moment === undefined)
-    return { sentences: [l10n.t('This is no time that can be read.')], facts: [] };
+  if (moment === undefined) return { sentences: [l10n.t('This is not a valid time.')], facts: [] };
   const sentences: string[] = [];
   if (usecs !== undefined && textUsecs !== undefined && usecs !== textUsecs) {
     sentences.push(
@@ -22,7 +21,7 @@ export function describeTime(
       ),
     );
   } else if (usecs !== undefined && textUsecs === undefined) {
-    sentences.push(l10n.t('The text is no date; usecs is taken as the time.'));
+    sentences.push(l10n.t('The text is not a valid date; usecs is taken as the time.'));
   }
   return { sentences, facts: momentFacts(moment, reader) };
 }

@@ -57,7 +57,7 @@ export function describeTrail(event: TrailEvent, column: TrailColumn): Descripti
       return plain(
         l10n.t('From where'),
         l10n.t(
-          'The address that the request came from, and the program as it named itself; anybody can name it so.',
+          'The address that the request came from, and the user agent, which the caller can set to anything.',
         ),
         [
           [l10n.t('Address'), event.address],
@@ -85,7 +85,7 @@ function describeName(event: TrailEvent): Description {
   }
   const fact = trailEventByName(event.name, event.isServiceEvent);
   if (fact === undefined) {
-    return plain(kind, l10n.t('No table here knows this event; it is shown as recorded.'));
+    return plain(kind, l10n.t('This event type is unknown; it is shown as recorded.'));
   }
   const { sentences, link } = factSentences(fact);
   const stream = event.stream;

@@ -53,8 +53,8 @@ export function describeActor(
               'Inferred: this user logged in on the same client connection, and is the last one who did.',
             )
         : isPrinted
-          ? l10n.t('The event says so itself.')
-          : l10n.t('The event prints the number of the user, and other events the name to it.'),
+          ? l10n.t('The event itself names this user.')
+          : l10n.t('The event has the user id, and other events give the name for that id.'),
     ],
     facts: [],
     link: undefined,
@@ -70,11 +70,11 @@ function whyUnknown(why: WhyUnknown): string {
       );
     case 'gap':
       return l10n.t(
-        'Events are missing since the last login on this connection: another user may have come.',
+        'Events are missing since the last login on this connection: another user may have logged in.',
       );
     case 'several-hsms':
       return l10n.t(
-        'Who did it cannot be told: the log holds events of several HSMs, or not all of one, and does not say which HSM wrote which. Open the log of each HSM by itself.',
+        'The user cannot be determined: the log mixes several HSMs or is incomplete, and does not say which HSM wrote which event. Open the log of each HSM separately.',
       );
   }
 }

@@ -139,7 +139,7 @@ export function doubtSentence(doubt: EventDoubt, count: number, line: number | u
     case 'short-time':
       return l10n.t('the time of {0} has no seconds.', where);
     case 'cut-time':
-      return l10n.t('usecs is cut off in {0}. The time in words is shown there.', where);
+      return l10n.t('usecs is cut off in {0}. The date text is used instead.', where);
     case 'other-time':
       return l10n.t('the two times differ in {0}. usecs is shown there.', where);
     case 'lost-letters':
@@ -148,11 +148,11 @@ export function doubtSentence(doubt: EventDoubt, count: number, line: number | u
         where,
       );
     case 'other-text':
-      return l10n.t('text in {0} is no field of an event.', where);
+      return l10n.t('text in {0} is not part of any field.', where);
     case 'odd-name':
-      return l10n.t('a name in {0} has other text where its number should stand.', where);
+      return l10n.t('a name in {0} is followed by other text instead of its number.', where);
     case 'repeated-label':
-      return l10n.t('a line stands twice in {0}. The first one counts.', where);
+      return l10n.t('a line occurs twice in {0}. The first one counts.', where);
     case 'other-label':
       return l10n.t('a line in {0} has a label that hardly any other event has.', where);
   }

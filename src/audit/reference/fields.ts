@@ -105,14 +105,14 @@ export const fieldFacts: Readonly<Record<FieldId, FieldFact>> = tableById<FieldI
     title: 'Private or secret key handle',
     meaning:
       'The handle of the private or secret key, in decimal and unique in the cluster; 0 means that the field does not apply.',
-    note: "In AWS's samples a deleted key stands here even when it is a public key.",
+    note: "In AWS's samples a deleted key appears here even when it is a public key.",
     ...documented,
   },
   publicKey: {
     name: 'Public Key Handle',
     title: 'Public key handle',
     meaning: 'The handle of the public key, in decimal; 0 means that the field does not apply.',
-    note: "In AWS's samples a deleted public key stands on the line of the private key instead.",
+    note: "In AWS's samples a deleted public key appears on the line of the private key instead.",
     ...documented,
   },
   key: {

@@ -126,7 +126,8 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
     short: 'no right to the key',
     code: 198n,
     meaning: 'The user may not do this with the key.',
-    usualCause: 'The user does not own the key: whom it is shared with may use it, not delete it.',
+    usualCause:
+      'The user does not own the key: users it is shared with can use it but not delete it.',
     whatToDo: 'Run the command as the owner of the key.',
     seenIn: ['client'],
     link: userGuide('key_mgmt_util-Error2String'),
@@ -177,7 +178,7 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
     short: 'cluster error',
     code: 0x30000088n,
     meaning: 'The client could not complete the command in the cluster; no HSM sent this code.',
-    usualCause: 'No source names one; the AWS sample takes it for something that passes.',
+    usualCause: 'No source names one; the AWS sample treats it as transient.',
     whatToDo: 'Wait a little, then repeat the command.',
     seenIn: ['client'],
     link: 'https://github.com/aws-samples/aws-cloudhsm-jce-examples',

@@ -103,7 +103,7 @@ export const trailCalls: readonly TrailEventFact[] = table([
   call(
     'RestoreBackup',
     'Restore a deleted backup',
-    'A backup that was marked as deleted was taken back.',
+    'A backup that was marked as deleted was restored.',
   ),
   call('TagResource', 'Add tags', 'Tags were added to a cluster or a backup.'),
   call('UntagResource', 'Remove tags', 'Tags were removed from a cluster or a backup.'),
@@ -135,12 +135,12 @@ export const trailServiceEvents: readonly TrailEventFact[] = table([
   service(
     'RollbackStart',
     'Rollback begins',
-    'The way back from a move to another type of HSM has begun.',
+    'The rollback of a migration to another HSM type has begun.',
   ),
   service(
     'RollbackEnd',
     'Rollback ends',
-    'The way back from a move to another type of HSM has ended.',
+    'The rollback of a migration to another HSM type has ended.',
   ),
 ]);
 

@@ -100,7 +100,7 @@ function limitsSection(): ReportSection {
           name: 'limits',
           title: l10n.t('What this log cannot show'),
           columns: {
-            unknown: { title: l10n.t('What nobody can learn here') },
+            unknown: { title: l10n.t('What is not recorded') },
             ask: { title: l10n.t('Where to ask instead') },
           },
           rows: limitRows().map((limit) => ({ ...limit })),
@@ -116,11 +116,7 @@ function evidenceSection(): ReportSection {
     title: l10n.t('Evidence'),
     parts: [
       {
-        texts: [
-          l10n.t(
-            'The events that the statements above rest on, as the HSMs printed them, by the numbers that stand there.',
-          ),
-        ],
+        texts: [l10n.t('The events cited above, by number, as the HSMs printed them.')],
       },
     ],
   };

@@ -75,7 +75,7 @@ export function timeDoubt(text: string): string | undefined {
   const zone = zoneAbbreviation(typed);
   if (zone !== undefined) {
     return l10n.t(
-      '{0} is not read: such letters stand for more than one zone. Write how far it is from UTC (+01:00, UTC-7), leave it out for UTC, or write “local” for the time of this machine.',
+      '{0} is not supported: time zone abbreviations are ambiguous. Write a UTC offset (+01:00, UTC-7), leave it out for UTC, or write “local” for the time of this machine.',
       zone,
     );
   }

@@ -98,7 +98,7 @@ const inClassic: Readonly<Partial<Record<FieldId, Expectation>>> = {
   ],
   logType: ['Log type : MGMT_KEY_DETAILS_LOG (1)', /^Log type/, /Lines with key handles follow/],
   privateKey: ['Priv/Secret Key Handle : 262152', /^Private or secret key handle/, /Hex: 0x40008/],
-  publicKey: ['Public Key Handle : 0', /^Public key handle 0/, /no key on this side/],
+  publicKey: ['Public Key Handle : 0', /^Public key handle 0/, /this field does not apply/],
   key: ['Key Handle : 262153', /^Key handle 262153/, /Hex: 0x40009/],
   userName: ['User Name : payments_app', /^User name payments_app/, /login/],
   userType: [

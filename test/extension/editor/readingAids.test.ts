@@ -178,7 +178,7 @@ describe('going through an audit log', () => {
     } finally {
       Object.assign(vscode.window, { showInputBox });
     }
-    assert.match(String(says), /^PDT is not read: .*\+01:00/);
+    assert.match(String(says), /^PDT is not supported: .*\+01:00/);
   });
 
   it('goes on with the key of the event at the cursor, and back', async () => {

@@ -100,7 +100,7 @@ describe('decoding files on the command line', () => {
     });
     assert.equal(code, 0);
     assert.equal(output.trimEnd().split('\n').length, 2);
-    assert.match(complaints, /a line stands twice in 1 event \(from line 1 on\)/);
+    assert.match(complaints, /a line occurs twice in 1 event \(from line 1 on\)/);
   });
 
   it('ends with 2 where text was appended in another encoding, also behind a blank line', async () => {
@@ -122,7 +122,7 @@ describe('decoding files on the command line', () => {
 
   it('says where a name has other text in the place of its number', async () => {
     const { complaints } = await decoded({ 'a.log': `${event}User Type : CN_CRYPTO_USER (1),x\n` });
-    assert.match(complaints, /a name in 1 event \(from line 1 on\) has other text/);
+    assert.match(complaints, /a name in 1 event \(from line 1 on\) is followed by other text/);
   });
 
   it('says which times a spreadsheet has spoilt', async () => {

@@ -64,7 +64,7 @@ describe('the summary of logs', () => {
     const logins = [1, 2, 3, 4, 5, 6].map((second) => login(second, 'bob'));
     const text = logins.with(1, `${logins[1]}hello\n`).with(4, `${logins[4]}Note : x\n`).join('');
     const { complaints } = await runCommand(['summary', 'a.log'], { 'a.log': text });
-    assert.match(complaints, /: text in 1 event \(from line 6 on\) is no field/);
+    assert.match(complaints, /: text in 1 event \(from line 6 on\) is not part of any field/);
     assert.match(complaints, /: a line in 1 event \(from line 22 on\) has a label/);
   });
 

@@ -14,7 +14,7 @@ export function completenessSection({ facts, citations }: SectionFacts): ReportS
   const states = stateAt(record, end).hsms;
   return {
     id: 'completeness',
-    title: l10n.t('Is the log whole?'),
+    title: l10n.t('Is the log complete?'),
     parts: [
       {
         texts: [

@@ -123,6 +123,6 @@ function exceptionParts(section: SectionFacts, known: readonly Finding[]): reado
         })),
       },
     },
-    { title: l10n.t('Found, and known'), table: findingTable(section, known) },
+    { title: l10n.t('Known exceptions'), table: findingTable(section, known) },
   ];
 }

@@ -34,7 +34,7 @@ export function keysSection(section: SectionFacts, changes: StateChanges): Repor
   const isOfSession = ({ kind }: { readonly kind: string | null }): boolean => kind === 'session';
   const ofSessions = changes.keys.filter(isOfSession);
   const lasting = { ...changes, keys: changes.keys.filter((key) => !isOfSession(key)) };
-  const changed = l10n.t('What changed between');
+  const changed = l10n.t('Changes in this period');
   return {
     id: 'keys',
     title: l10n.t('Keys'),
@@ -42,7 +42,7 @@ export function keysSection(section: SectionFacts, changes: StateChanges): Repor
       {
         texts: [
           l10n.t(
-            'Session keys go with the connection that made them. {0} were made in this time; the JSON and CSV forms of this report list them.',
+            'Session keys are deleted when their connection closes. {0} were created in this period; the JSON and CSV forms of this report list them.',
             ofSessions.filter(({ change }) => change === 'made').length,
           ),
         ],

@@ -19,7 +19,7 @@ export function scopeSection(section: SectionFacts): ReportSection {
         );
   return {
     id: 'scope',
-    title: l10n.t('What was looked at'),
+    title: l10n.t('Scope'),
     parts: [
       {
         texts: [
@@ -57,8 +57,10 @@ export function scopeSection(section: SectionFacts): ReportSection {
         texts: [
           l10n.t('Crypto officer: a user who manages users. CloudHSM CLI says admin.'),
           l10n.t('Crypto user: a user who owns keys and uses them, mostly an application.'),
-          l10n.t('Token key: a key that stays. Session key: one that goes with its connection.'),
-          l10n.t('Quorum: so many officers have to approve a command before it runs.'),
+          l10n.t(
+            'Token key: a persistent key. Session key: a key that is deleted when its connection closes.',
+          ),
+          l10n.t('Quorum: the number of officers who must approve a command before it runs.'),
           l10n.t(
             'Recorded: an event prints it. Inferred: it follows from several events, which are given. Unknown, or nothing: the log does not say.',
           ),

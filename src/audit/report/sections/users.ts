@@ -32,7 +32,7 @@ export function usersSection(section: SectionFacts, changes: StateChanges): Repo
         begin,
       ),
       at('usersAfter', l10n.t('At the end, {0}', timeWords(end)), end),
-      changePart(section, changes, 'users', 'userChanges', l10n.t('What changed between')),
+      changePart(section, changes, 'users', 'userChanges', l10n.t('Changes in this period')),
       changePart(section, changes, 'quorum', 'quorum', l10n.t('Quorum settings')),
       { title: l10n.t('Logins'), table: accessTable(section) },
     ],

@@ -26,7 +26,7 @@ describe('the pattern of a search', () => {
     [{ filter: { outcomes: ['success'] } }, ''],
     [{ filter: { users: ['bob'], keys: [131_079n] } }, '"bob" "131079"'],
     [{ filter: { users: ['bob', 'eve'], opcodes: ['CN_LOGIN'] } }, '"CN_LOGIN"'],
-    // How the service reads such a name is not sure: the search finds it among all events.
+    // CloudWatch might misread this name, so it is filtered locally.
     [{ filter: { users: ['a"b'] } }, ''],
     [{ filter: { users: ['bob', 'a\\b'] } }, ''],
     [{ filter: { categories: ['login'] } }, ''],

@@ -40,10 +40,10 @@ const filters = fc.constantFrom<EventFilter>(
   { outcomes: ['failure'] },
   { categories: ['login'] },
 );
-/** Text that is no event may stand anywhere. */
+/** Other text can appear anywhere. */
 const noise = fc.constantFrom('', '', 'no event\n\n', 'Response : 0:HSM');
 
-/** What two views must have in common besides the widths, which an older view may have made wider. */
+/** A view's content without its column widths, which an earlier view may have increased. */
 function said(of: DecodedView): readonly string[] {
   return of.text.split('\n').map((line) => line.replace(/ {2,}/g, '  '));
 }
@@ -94,7 +94,7 @@ describe('a decoded view of logs that are not whole', () => {
 });
 
 describe('a decoded view of a log that grew', () => {
-  it('is the same as one made anew, at whichever end it grew', () => {
+  it('is the same as one built from scratch, at whichever end it grew', () => {
     fc.assert(
       fc.property(
         auditLogs,
@@ -114,7 +114,7 @@ describe('a decoded view of a log that grew', () => {
     );
   });
 
-  it('is the same as one made anew when one of several merged logs grew', () => {
+  it('is the same as one built from scratch when one of several merged logs grew', () => {
     fc.assert(
       fc.property(auditLogs, auditLogs, auditLogs, filters, (one, other, more, filter) => {
         const before = view([one.text, other.text], { filter });

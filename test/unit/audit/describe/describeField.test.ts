@@ -62,8 +62,8 @@ describe('the description of', () => {
     const [, first, second] = event.fields.map((field) =>
       words(describeField(field, log, 0, reader)),
     );
-    assert.match(first ?? '', /Warning: this label is here twice.* says "mal\\u202elory"\./);
-    assert.match(second ?? '', /Warning: this label is here before.* says "alice"\./);
+    assert.match(first ?? '', /Warning: this label occurs twice.* the other is "mal\\u202elory"\./);
+    assert.match(second ?? '', /Warning: this label occurs earlier.* is used: "alice"\./);
     assert.doesNotMatch(words(describeFirst(time, 'time')), /Warning/);
   });
 
@@ -127,7 +127,7 @@ describe('the description of', () => {
   it('key handle 0 says that there is no key', () => {
     assert.match(
       words(describeFirst(`${time}\nPublic Key Handle : 0`, 'publicKey')),
-      /no key on this side/,
+      /this field does not apply/,
     );
   });
 

@@ -7,7 +7,7 @@ const [first, second] = clusterStory().hsms.map(({ events }) => events);
 const written = (events = first ?? []): AuditLog =>
   AuditLog.of(events.map(({ text }) => `${text}\n\n`).join(''));
 
-/** The description of the first event with an opcode whose text says something. */
+/** Describes the first event that has this opcode and contains `text`. */
 function describing(log: AuditLog, opcode: string, text = '') {
   const row = Array.from(log.lookups.ofOpcode(opcode)).find((one) =>
     log.eventText(one).includes(text),
@@ -35,7 +35,7 @@ describe('who did it, in words', () => {
   it('is recorded where the event prints it, and a login leads to no other event', () => {
     const { title, sentences, event } = describing(written(), 'CN_LOGIN', 'security_officer');
     assert.equal(title, 'By security_officer');
-    assert.match(sentences.join(' '), /says so itself/);
+    assert.match(sentences.join(' '), /itself names this user/);
     assert.equal(event, undefined);
   });
 
@@ -57,6 +57,6 @@ describe('who did it, in words', () => {
     );
     const { title, sentences } = describing(mixed, 'CN_EXTRACT_MASKED_OBJECT_USER');
     assert.equal(title, 'By: not known');
-    assert.match(sentences.join(' '), /cannot be told: the log holds events of several HSMs/);
+    assert.match(sentences.join(' '), /cannot be determined: the log mixes several HSMs/);
   });
 });

@@ -25,7 +25,7 @@ function certificate(text: string): CertificateEvent {
   return event;
 }
 
-/** What stands at a span, found by its line and column. */
+/** The text of a span, located by line and column. */
 function at(text: string, { line, column, length }: Span): string {
   const start = text.split('\n').slice(0, line).join('\n').length + (line > 0 ? 1 : 0) + column;
   return text.slice(start, start + length);

@@ -19,7 +19,7 @@ interface Named {
   readonly known?: boolean;
 }
 
-/** A line of the format as a reader sees it. */
+/** A parsed output line. */
 type Line = Readonly<Record<string, unknown>> & {
   readonly other?: Readonly<Record<string, string>>;
   readonly warnings?: readonly string[];
@@ -31,10 +31,10 @@ function line(text: string): Line {
   return JSON.parse(ndjsonLine(log.event(0), text, origin)) as Line;
 }
 
-/** What a terminal obeys or what hides text. */
+/** Characters that drive a terminal or hide text. */
 const live = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}]/u;
 
-/** Every character there is, the halves of some too. */
+/** Any character, including lone surrogates. */
 const anyText = fc.string({
   unit: fc.integer({ min: 0, max: 0x10ffff }).map((code) => String.fromCodePoint(code)),
   maxLength: 40,

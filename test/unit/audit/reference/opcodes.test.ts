@@ -6,7 +6,7 @@ import {
   opcodes,
 } from '../../../../src/audit/reference/opcodes';
 
-/** The numbers that AWS's documentation prints, and the one of Azure's. */
+/** The numbers in AWS's documentation, plus one from Azure's. */
 const documentedCodes: readonly (readonly [name: string, code: bigint])[] = [
   ['CN_INIT_TOKEN', 0x1n],
   ['CN_CREATE_USER', 0x3n],
@@ -30,7 +30,7 @@ const documentedCodes: readonly (readonly [name: string, code: bigint])[] = [
   ['END_MARKER_OPCODE', 0xffffn],
 ];
 
-/** The current list of AWS, with those that older lists had. */
+/** AWS's current and earlier lists. */
 const listedByAws = [
   ...['CN_LOGIN', 'CN_LOGOUT', 'CN_APP_FINALIZE', 'CN_CLOSE_SESSION', 'CN_CREATE_USER'],
   ...['CN_CREATE_CO', 'CN_CREATE_APPLIANCE_USER', 'CN_DELETE_USER', 'CN_CHANGE_PSWD'],

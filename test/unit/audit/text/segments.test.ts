@@ -111,7 +111,7 @@ describe('segments', () => {
       `${doubled}\nResponse : 0`,
       login,
     ]);
-    // Alone, as `grep` prints the lines of many events, each is one.
+    // In `grep` output, each repeated line is a separate event.
     assert.equal(events('Opcode : CN_LOGIN (0xd)\n'.repeat(3)).length, 3);
   });
 

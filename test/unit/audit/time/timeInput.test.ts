@@ -16,7 +16,7 @@ const utc: TimeContext = {
 };
 const inBerlin: TimeContext = { ...utc, offsetMinutes: () => 60 };
 
-/** The night of 2026-03-29 has 23 hours there; it is 00:30 of the day after. */
+/** 00:30 on the day after 2026-03-29, which has 23 hours in this zone. */
 const afterChange: TimeContext = {
   ...utc,
   now: Date.UTC(2026, 2, 29, 22, 30) * 1000,
@@ -29,7 +29,6 @@ function iso(usecs: number | undefined): string | undefined {
   return new Date(Math.floor(usecs / 1000)).toISOString().replace('Z', `${micros}Z`);
 }
 
-/** What is typed, and how it is read. */
 const readings: readonly (readonly [typed: string, read: string, context?: TimeContext])[] = [
   ['2026-03-12T03:12:07.140812Z', '2026-03-12T03:12:07.140812Z'],
   ['2026-03-12T03:12:07.14+01:00', '2026-03-12T02:12:07.140000Z'],
@@ -65,7 +64,7 @@ const readings: readonly (readonly [typed: string, read: string, context?: TimeC
   ['-1.5h', '2026-03-12T13:00:05.250000Z'],
   ['start', '2026-03-01T00:00:00.000000Z'],
   ['END', '2026-03-31T00:00:00.000000Z'],
-  // of other tools
+  // from other tools
   ['1773285127140812345', '2026-03-12T03:12:07.140812Z'],
   ['"timestamp": 1773285127140,', '2026-03-12T03:12:07.140000Z'],
   ['@timestamp 2026-03-12 03:12:07.140', '2026-03-12T03:12:07.140000Z'],
@@ -140,7 +139,7 @@ const readings: readonly (readonly [typed: string, read: string, context?: TimeC
   ['2026-03-12T03', '2026-03-12T03:00:00.000000Z'],
   ['2026-03-12 03', '2026-03-12T03:00:00.000000Z'],
   ['2026-03-12T03+01:00', '2026-03-12T02:00:00.000000Z'],
-  // of people
+  // as people write it
   ['March 12, 2026 at 3:12 a.m.', '2026-03-12T03:12:00.000000Z'],
   ['the 12th of March', '2026-03-12T00:00:00.000000Z'],
   ['3am', '2026-03-12T03:00:00.000000Z'],
@@ -165,7 +164,7 @@ const readings: readonly (readonly [typed: string, read: string, context?: TimeC
   ['today at 3:12 am', '2026-03-20T03:12:00.000000Z'],
 ];
 
-/** What is pasted whole, and the moment in it. */
+/** Pasted lines and the times in them. */
 const pasted: readonly (readonly [line: string, read: string])[] = [
   ['2026-03-12T03:12:07.140000+01:00 hsm-lkpphkxygsn Time: 03/1', '2026-03-12T02:12:07.140000Z'],
   ['[2026-03-12 03:12:07,140] CN_LOGIN failed', '2026-03-12T03:12:07.140000Z'],
@@ -242,7 +241,7 @@ describe('a time as a person types it', () => {
     '12345',
     '1'.repeat(40),
     '2026-03-12T03:12:07Z and more',
-    // may be another time
+    // ambiguous
     '12/03/2026',
     '3/12/2026, 3:12 AM',
     '12-03-26',
@@ -300,10 +299,10 @@ describe('what a time can mean besides', () => {
     ['46093,1334', '"46093,1334" is how a spreadsheet counts days'],
     ['1.77329E+12', '"1.77329E+12" is how a spreadsheet counts days or rounds'],
     ['2026-03-12 03:12 –05:00', '"03:12 -05:00" can be a range or a time with an offset.'],
-    ['2026-03-12 03:12:07 CET', 'CET is not read:'],
-    ['3/13/2026, 3:12:07 AM (EST)', 'EST is not read:'],
-    ['Thu Mar 12 03:12:07 CET 2026', 'CET is not read:'],
-    ['03:12 PDT.', 'PDT is not read:'],
+    ['2026-03-12 03:12:07 CET', 'CET is not supported:'],
+    ['3/13/2026, 3:12:07 AM (EST)', 'EST is not supported:'],
+    ['Thu Mar 12 03:12:07 CET 2026', 'CET is not supported:'],
+    ['03:12 PDT.', 'PDT is not supported:'],
   ] as const) {
     it(`is said of "${typed}"`, () => {
       assert.equal(timeDoubt(typed)?.slice(0, said.length), said);

@@ -202,7 +202,7 @@ describe('a decoded event of CloudTrail', function () {
       assert.equal(description.link, link);
     }
     const unknown = describeTrail(trailEvent(record({ eventName: 'MakeCoffee' })), 'event');
-    assert.match(unknown.sentences[0] ?? '', /^No table here knows this event/);
+    assert.match(unknown.sentences[0] ?? '', /^This event type is unknown/);
   });
 
   it('names the stream that an HSM begins or ends, but not for a rejected call', () => {

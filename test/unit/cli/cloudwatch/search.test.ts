@@ -190,7 +190,7 @@ describe('the command that searches', function () {
     assert.match(mistake('cluster-a', '--key', '0x1'), /--key "0x1" is no key handle/);
     assert.match(
       mistake('cluster-a', '--opcode', '0x9D'),
-      /--opcode "0x9D" is no opcode whose name .* --text "\(0x9d\)"$/,
+      /--opcode "0x9D" is not a known opcode .* --text "\(0x9d\)"$/,
     );
     assert.match(mistake('cluster-a', '--opcode', '157'), /--text "\(0x9d\)"$/);
     assert.match(mistake('cluster-a', '--opcode', 'CN_LOGIN (0xe)'), /number of another opcode/);
