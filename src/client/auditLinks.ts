@@ -27,7 +27,7 @@ export class AuditLinks {
   private readonly refusedTimes: readonly number[];
   private readonly offsets = new WeakMap<ClientMentions, ClockOffset | undefined>();
 
-  /** @param hsms undefined if AWS was not asked: addresses are then not linked */
+  /** @param hsms from `DescribeClusters`; without them addresses are not linked */
   constructor(
     private readonly record: ClusterRecord,
     private readonly hsms?: readonly ListedHsm[],
@@ -52,7 +52,7 @@ export class AuditLinks {
     return [{ kind: 'clock', subject: undefined, sentence: clockSentence(offset), line }, ...links];
   }
 
-  /** How far the clock of a client is off, if its failed logins tell. */
+  /** The client's clock offset, if its failed logins reveal one. */
   offsetOf(mentions: ClientMentions): ClockOffset | undefined {
     if (!this.offsets.has(mentions)) {
       const failed = mentions.failedLogins.map(({ time }) => time);
@@ -88,7 +88,7 @@ export class AuditLinks {
     return { kind: 'hsm', subject, sentence, line };
   }
 
-  /** Handles are reused: this is about the last key that had the handle by that time. */
+  /** Handles are reused, so this describes the last key that had the handle by that time. */
   private keySentence(handle: string, lives: readonly KeyLife[], usecs: number): string {
     const life = lives.findLast(
       (one) => String(one.handle) === handle && (one.made?.time ?? -Infinity) <= usecs,
@@ -191,7 +191,7 @@ export function clockSentence({ ms, logins }: ClockOffset): string {
 }
 
 function utc(ms: number): string {
-  // A damaged log may have a time that is no date.
+  // A damaged log may have a time that is out of range.
   const date = new Date(ms);
   return Number.isNaN(date.getTime()) ? '?' : date.toISOString().replace(/\.\d+/, '');
 }

@@ -2,18 +2,21 @@ import { responseByCode, responseByText } from '../audit/reference/responses';
 import type { ClientCode } from './clientLine';
 import { pkcs11ByCode, pkcs11ByName } from './reference/pkcs11Codes';
 
-/** Without one of these a line has no code. */
+/** A fast check: every line with a code matches this. */
 const clue = /CKR_|returning 0x|[Cc]ode: |:HSM |Cfm|CFM2|Node id|RET_|ERR_/;
 
 const returning = /\breturning (0x[\da-f]{1,16})\b/gi;
 const pkcs11Name = /\b(CKR_[A-Z\d_]+)(?:[\s:(]{1,4}(0x[\da-f]{1,16})\b)?/gi;
 
-/** Codes of an HSM, each with what tells it from one of PKCS #11, and the words of the HSM behind it. */
+/**
+ * An HSM code: a prefix that distinguishes it from PKCS #11, the number, and optional response
+ * text.
+ */
 const response =
   /(?:\bResponse Code:|\bResponse ?:(?= ?\d+:HSM )|\bInternal error code:|\bCfm\w{1,64}(?:\(\))? returned:?|\bNode id \d+ (?:and err state|status:)|\bCFM2Exception\b.{0,80}?\b[sS]tatus\b[^\w\n]{1,3}) ?(0x[\da-f]{1,16}|\d{1,10})\b(?:[ :]{1,4}(?:[A-Z]+ )+(?:Return|Error|ERROR): (.*)$)?/gi;
 const responseName = /\b(?:RET|ERR)_[A-Z_]+\b/g;
 
-/** The codes in a line, in both sets. Those of an HSM are printed in decimal by some clients. */
+/** The PKCS #11 and HSM codes in a line. Some clients print HSM codes in decimal. */
 export function codesIn(line: string): readonly ClientCode[] {
   if (!clue.test(line)) return [];
   const codes = new Map<string, ClientCode>();
@@ -41,7 +44,7 @@ export function pkcs11Code(code: number): ClientCode {
   return { set: 'pkcs11', code, name: pkcs11ByCode(BigInt(code))?.name };
 }
 
-/** @param words what the HSM says of it, for a code that no table has */
+/** @param words the printed response text, used if the code is unknown */
 export function hsmCode(code: number, words?: string): ClientCode {
   return { set: 'hsm', code, name: responseByCode(BigInt(code))?.name ?? words };
 }

@@ -5,29 +5,29 @@ import type { ClientPiece } from './clientPiece';
 import { decodeClientLines } from './decodeClientLine';
 import { explanationOf, isFailed, isFailedRecord } from './describeClientLine';
 
-/** A line of a log, and its number from 0. */
+/** A line and its zero-based number. */
 export interface PlacedLine {
   readonly line: ClientLine;
   readonly at: number;
 }
 
-/** The same failure, however often it came. */
+/** All occurrences of one failure. */
 export interface ClientFailure {
   readonly first: PlacedLine;
   readonly last: PlacedLine;
   readonly count: number;
-  /** The call that failed of it, where a line below says so. */
+  /** The call that failed as a result, if a later line reports it. */
   readonly result: PlacedLine | undefined;
-  /** For an HSM that was connected to again and again: the line that says that it worked. */
+  /** After repeated connection attempts, the line that reports success. */
   readonly connected: PlacedLine | undefined;
 }
 
-/** Bounds the memory: the number of distinct unknown failures, and of threads that are followed at once. */
+/** Bounds memory by limiting distinct unknown failures and tracked threads. */
 const most = 900;
 
 /** A line that is decoded only if it is kept: most are only counted. */
 class SeenLine {
-  /** @param sample a line that means the same */
+  /** @param sample a line with the same meaning */
   constructor(
     readonly sample: ClientLine,
     readonly at: number,
@@ -57,23 +57,22 @@ interface FailedLine {
 }
 
 /**
- * Gathers what went wrong in a log, line by line. The error line above `… failed, returning …`, of the same process
- * and thread, is its cause: both are one failure.
+ * Collects a log's failures line by line. An error followed by `… failed, returning …` in the same
+ * process and thread counts as one failure.
  */
 export class ClientFailures {
   private readonly found = new Map<string, Counted>();
-  /** The last line of each thread, where it was a failure. */
+  /** Each thread's last line, if it was a failure. */
   private readonly above = new Map<number, FailedLine>();
-  /** By HSM and process, until it is connected: the first try to connect, unless that is counted already. */
+  /** The first pending connection attempt, by process and HSM. */
   private readonly tries = new Map<string, SeenLine | 'counted'>();
-  /** The HSM that each thread tries to connect to. */
+  /** The HSM that each thread is connecting to. */
   private readonly tried = new Map<number, string | undefined>();
 
   /**
-   * @param text a line
-   * @param next the one behind it
-   * @param at its number, from 0
-   * @returns how many lines it took
+   * @param next the line after `text`
+   * @param at the zero-based line number
+   * @returns the number of lines consumed
    */
   add(text: string, next: string, at: number): number {
     let lines = 1;
@@ -87,7 +86,7 @@ export class ClientFailures {
     return lines;
   }
 
-  /** @param wanted by row, 0 for a line that does not count */
+  /** @param wanted by row; 0 skips the row */
   addPiece(piece: ClientPiece, wanted?: Uint8Array): void {
     const { kinds, threads } = piece.columns;
     const roles = piece.samples.map(roleOf);
@@ -131,7 +130,7 @@ export class ClientFailures {
     }
     const key = failureKey(sample);
     const known = this.found.get(key);
-    // An error is said twice where it passes from one part of the client to another.
+    // An error is logged twice when it passes from one module to another.
     const isSaid = above?.time === seen.time && above?.sample.module !== sample.module;
     if (known !== undefined && above?.failure === known && isSaid) return known;
     if (known !== undefined || this.found.size < most || explanationOf(sample) !== undefined) {
@@ -155,7 +154,7 @@ export class ClientFailures {
     return made;
   }
 
-  /** A single try is how a client starts: it counts when the next one follows. */
+  /** One attempt is normal at startup, so it counts only once a retry follows. */
   private connecting(seen: SeenLine): void {
     const attempt = `${processOf(seen.thread)} ${seen.sample.hsm}`;
     const before = this.tries.get(attempt);
@@ -202,13 +201,13 @@ const roleOf = perSample((line): Role => {
 
 const connectingKey = perSample(({ hsm }) => `connecting ${hsm}`);
 
-/** Sets a value, and forgets the oldest one of a full map. */
+/** Sets a value, evicting the oldest entry if the map is full. */
 function setRecent<Key, Value>(map: Map<Key, Value>, key: Key, value: Value): void {
   map.set(key, value);
   if (map.size > most) map.delete(map.keys().next().value as Key);
 }
 
-/** `success` only where a line says so: a code of 0, or a connection that was made. */
+/** `success` needs explicit evidence: a code of 0 or an established connection. */
 export function clientOutcome(line: ClientLine): Outcome {
   const role = roleOf(line);
   if (role === 'failure') return role;
@@ -224,15 +223,14 @@ function isFailure(line: ClientLine, tells: string | undefined): boolean {
   return tells === 'failure' || isProvider || (isCall && line.codes.some(isFailed));
 }
 
-/** Whether a line only says which code a call gave back. */
+/** Whether a line only reports a call's return code. */
 function isReturn({ codes, function: name, thread }: ClientLine): boolean {
   return thread !== undefined && name !== undefined && codes.length > 0;
 }
 
 /**
- * The error that made a call fail: the line above it of the same process and thread.
- *
- * @param above the lines above, the nearest first
+ * The error that made a call fail: the previous line of the same process and thread.
+ * @param above the preceding lines, nearest first
  */
 export function causeOf(line: ClientLine, above: Iterable<string>): ClientLine | undefined {
   if (!isReturn(line)) return undefined;
@@ -247,7 +245,7 @@ export function causeOf(line: ClientLine, above: Iterable<string>): ClientLine |
   return undefined;
 }
 
-/** The same for failures that are the same: numbers and names in a message may differ. */
+/** Groups failures whose messages differ only in numbers and names. */
 const failureKey = perSample((line): string => {
   const explanation = explanationOf(line);
   if (explanation?.kind === 'message') return `${explanation.fact.name} ${line.hsm}`;

@@ -7,7 +7,7 @@ import type { ClientPiece } from './clientPiece';
 import { ClientReader } from './clientReader';
 import { RowTexts, textOf } from './rowTexts';
 
-/** So many characters are one step: a few milliseconds if no line is like another. */
+/** Characters per step: a few milliseconds if no line matches a pattern. */
 const stepLength = 1 << 16;
 
 /** Indexes the text of an editor, in steps for `inSlices`. */
@@ -32,7 +32,7 @@ interface Part extends Pick<ClientPiece, 'kinds' | 'patterns'> {
   readonly texts: () => RowTexts;
 }
 
-/** Joins the pieces of a log to a `ClientLog`. */
+/** Combines the pieces of a log into a `ClientLog`. */
 export class ClientIndex {
   private readonly failures = new ClientFailures();
   private readonly mentions = new ClientMentions();
@@ -41,7 +41,7 @@ export class ClientIndex {
   private readonly columns: Pick<ClientLog, 'times' | 'kinds'>[] = [];
   private length = 0;
 
-  /** @param file reads text again by its bytes in the file; without it the bytes are kept in memory */
+  /** @param file rereads text by byte offset; without it the bytes are kept in memory */
   constructor(private readonly file?: Pick<LogText, 'slice'>) {}
 
   add(piece: ClientPiece): void {

@@ -9,10 +9,8 @@ import { explanationOf } from './describeClientLine';
 const clientJsonVersion = 1;
 
 /**
- * A line of a client log as a line of the public format, without a line end. Its keys come always in the same order
- * and are absent where the log has no such thing.
- *
- * @param source where the line stands
+ * Formats a client line as public JSON, without a newline. Keys have a fixed order, and missing
+ * values are omitted.
  */
 export function clientJson(line: ClientLine, source?: EventSource): string {
   const time = line.time === undefined ? '' : `"time":"${utcTime(line.time, line.printedTime)}",`;

@@ -3,7 +3,10 @@ import { perSample, type ClientLine } from './clientLine';
 import type { ClientPiece } from './clientPiece';
 import { explanationOf } from './describeClientLine';
 
-/** Beyond these numbers, in all and of one level, outcome and explanation, new lines share a mixed kind. */
+/**
+ * Limits on kinds, in total and per group (level, outcome and explanation). Further lines share a
+ * mixed kind.
+ */
 const mostKinds = 8192;
 const mostOfGroup = 512;
 
@@ -12,7 +15,7 @@ interface Group {
   mixed?: number;
 }
 
-/** Numbers the kinds of line of a whole log. */
+/** Assigns kind numbers across a whole log. */
 export class ClientKinds {
   readonly samples: ClientLine[] = [];
   readonly mixed = new Set<number>();
@@ -51,7 +54,7 @@ export class ClientKinds {
   }
 
   private add(line: ClientLine): number {
-    // A copy: its strings may be slices of a very long line.
+    // Cloned, because its strings may be slices that keep a very long line in memory.
     return this.samples.push(structuredClone({ ...line, isSample: true })) - 1;
   }
 }

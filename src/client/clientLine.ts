@@ -1,16 +1,16 @@
-/** A code in a line. PKCS #11 and the HSM use the same numbers for other things. */
+/** A code in a line. PKCS #11 and the HSM give the same numbers different meanings. */
 export interface ClientCode {
   readonly set: 'pkcs11' | 'hsm';
-  /** Undefined where a name stands alone whose number is not public. */
+  /** Undefined if only a name is printed and its number is not public. */
   readonly code: number | undefined;
-  /** From the reference tables, or else as printed. Hostile text. */
+  /** From the reference tables, or else as printed. Untrusted text. */
   readonly name: string | undefined;
 }
 
 /**
- * What a line is. `record`: of Client SDK 5 or of the daemon of Client SDK 3, with a time of its own. The
- * others are what tools and libraries of Client SDK 3 print: a `command` that was typed, the `result` of a
- * call, the answer of a `node`, a `connection`, the answer of a `server`, a `version`, a `pkcs11` error.
+ * A `record` is a timestamped line from Client SDK 5 or the Client SDK 3 daemon. SDK 3 tools and
+ * libraries print a typed `command`, a call's `result`, a `node` or `server` response, a
+ * `connection`, a `version` or a `pkcs11` error. Application output is `other`.
  */
 export type ClientLineKind =
   | 'record'
@@ -23,7 +23,7 @@ export type ClientLineKind =
   | 'pkcs11'
   | 'other';
 
-/** What journalctl puts before a line. Its time is local and has no year. */
+/** The prefix that journalctl adds. Its time is local and has no year. */
 export interface JournalPrefix {
   readonly time: string;
   readonly host: string;
@@ -31,12 +31,12 @@ export interface JournalPrefix {
 }
 
 /**
- * A line of a client log, decoded. All of its texts are hostile, and none holds a password: where one was
- * printed stands `****`. What a line lacks is undefined.
+ * A decoded client log line. All text is untrusted. Passwords are replaced by `****` before
+ * decoding, so nothing derived from it can show one.
  */
 export interface ClientLine {
   readonly kind: ClientLineKind;
-  /** Without what stands in other members. */
+  /** Without the header fields. */
   readonly message: string;
   readonly codes: readonly ClientCode[];
   /** Unix ms. */
@@ -47,18 +47,18 @@ export interface ClientLine {
   readonly process?: number | undefined;
   readonly thread?: number | undefined;
   readonly module?: string | undefined;
-  /** The groups in brackets behind the module, whose meaning is not public. */
+  /** The bracketed groups after the module. Their meaning is undocumented. */
   readonly context?: readonly string[];
-  /** `BP000`: what stands before some messages. */
+  /** The prefix of some messages, such as `BP000`. */
   readonly messageCode?: string | undefined;
   /** The call that failed, or the function that printed the line. */
   readonly function?: string | undefined;
-  /** The address of the HSM; undefined where a line names several. */
+  /** The HSM's address; undefined if the line names several. */
   readonly hsm?: string | undefined;
   readonly port?: number | undefined;
   /** A key handle in decimal, as the audit log prints it. */
   readonly key?: string | undefined;
-  /** The number of an HSM in the tools of Client SDK 3. Which HSM it is, no public source says. */
+  /** An HSM's number in the Client SDK 3 tools. No public source maps it to an HSM id. */
   readonly node?: number | undefined;
   readonly server?: number | undefined;
   readonly component?: string | undefined;
@@ -66,16 +66,16 @@ export interface ClientLine {
   readonly command?: string | undefined;
   readonly arguments?: readonly string[];
   readonly journal?: JournalPrefix | undefined;
-  /** Whether it stands for all lines of a pattern or a kind. */
+  /** Whether it represents all lines of a pattern or kind. */
   readonly isSample?: boolean;
-  /** How many lines of the text it takes: the daemon may print its message on the next one. */
+  /** The number of lines it spans: the daemon may print its message on the next line. */
   readonly lines: number;
 }
 
-/** Linux has so many process ids. */
+/** The process id limit on Linux. */
 const processIds = 2 ** 22;
 
-/** One number for a thread of a process. */
+/** Packs a process id and a thread id into one number. */
 export function threadKey(process = 0, thread = -1): number {
   return (thread + 1) * processIds + process;
 }
@@ -84,7 +84,7 @@ export function processOf(threadKey: number): number {
   return threadKey % processIds;
 }
 
-/** Caches a function for the samples of patterns, and for the line that was asked about last. */
+/** Memoises a function for sample lines and for the most recent line. */
 export function perSample<Value>(
   compute: (line: ClientLine) => Value,
 ): (line: ClientLine) => Value {

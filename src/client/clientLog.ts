@@ -11,13 +11,19 @@ export interface ClientRows {
    * mixed they also have the same HSM address, key and codes, and explained messages differ only in other numbers.
    */
   readonly kinds: Uint32Array;
-  /** A line of each kind: in a whole log the first, for a mixed kind without its address and key. */
+  /**
+   * One line per kind. In a whole log it is the first, with address and key removed if the kind is
+   * mixed.
+   */
   readonly samples: readonly ClientLine[];
-  /** Whether only `line` tells a row's address, key and codes. This bounds the kinds of a log with a million keys. */
+  /**
+   * Whether rows of this kind differ in address, key or codes, so that `line` is needed. This
+   * bounds the kinds of a log with a million keys.
+   */
   isMixed(kind: number): boolean;
-  /** What a row has in common with others, if that is known without reading it. */
+  /** The pattern that the row matched, if any. */
   pattern(row: number): LinePattern | undefined;
-  /** @throws a HumanError if the file was replaced or cut since it was indexed, as does `text` */
+  /** @throws HumanError if the file was replaced or truncated since indexing; so does `text` */
   line(row: number): ClientLine;
   /** As printed, but without colours and passwords. */
   text(row: number): string;

@@ -32,9 +32,8 @@ export class ClientMemory {
   private used = 0;
 
   /**
-   * Stores a pattern or a template. If the memory is full, it starts again at the beginning.
-   *
-   * @returns its place; 0 means that all earlier ones are gone
+   * Stores a pattern or template, wrapping around when the memory is full.
+   * @returns its offset; 0 invalidates all earlier ones
    */
   store(parts: readonly (Uint8Array | Int32Array)[]): number {
     const length = parts.reduce((sum, { byteLength }) => sum + byteLength, 0);

@@ -10,14 +10,14 @@ export interface Mention {
   readonly time: number | undefined;
 }
 
-/** No more addresses than this are kept, and no more keys. */
+/** The limit on addresses, and on keys. */
 const most = 200;
 /** The lines of one failure are written within this many ms. */
 const sameFailureMs = 20;
 
 /**
- * What a client log mentions that the cluster knows too. PKCS #11 sessions, object handles and node numbers are
- * left out: no public source maps them to the audit log.
+ * Collects the addresses, keys and failed logins that can be linked to the audit log. No public
+ * source maps PKCS #11 sessions, object handles or node numbers to it.
  */
 export class ClientMentions {
   /** The first mention of each. */
@@ -26,7 +26,7 @@ export class ClientMentions {
   readonly keys = new Map<string, Mention>();
   private readonly logins: (Mention & { readonly time: number })[] = [];
 
-  /** @param wanted by row, 0 for a line that does not count */
+  /** @param wanted by row; 0 skips the row */
   addPiece(piece: ClientPiece, wanted?: Uint8Array): void {
     const matters = piece.samples.map(
       (sample) =>
@@ -39,7 +39,7 @@ export class ClientMentions {
     }
   }
 
-  /** @param decoded the line, or one that differs from it in time and key */
+  /** @param decoded the line, or a sample that differs only in time and key */
   add(decoded: ClientLine, line: number, time = decoded.time, key = decoded.key): void {
     const { hsm } = decoded;
     if (hsm !== undefined && !this.addresses.has(hsm) && this.addresses.size < most) {
@@ -59,10 +59,13 @@ export class ClientMentions {
   }
 }
 
-/** Unknown user, wrong password, user of another role. */
+/** Unknown user, wrong password, wrong role. */
 const refusals: readonly (number | undefined)[] = [157, 163, 206];
 
-/** A login that an HSM refused. One that failed in the library, such as a second one, leaves no audit event. */
+/**
+ * Whether an HSM refused a login. One that fails in the library, such as a repeated login, leaves
+ * no audit event.
+ */
 const isFailedLogin = perSample(
   ({ message, codes }) =>
     /Incorrect authentication credentials|AccountLockedException/.test(message) ||

@@ -7,7 +7,7 @@ import { RowTexts, textOf, type FileForm } from './rowTexts';
 export class PieceColumns {
   length = 0;
   readonly kinds: Uint32Array;
-  /** In the bytes of the piece, without the line end. */
+  /** Byte ranges within the piece, excluding the line ending. */
   readonly starts: Uint32Array;
   readonly lengths: Uint32Array;
   /** In the file, from 1. */
@@ -33,13 +33,16 @@ export class PieceColumns {
   }
 }
 
-/** Some whole lines of a client log, indexed. Its kinds are its own: one for each pattern, and one for each line without. */
+/**
+ * An indexed chunk of complete lines. Kinds are local to the piece: one per pattern and one per
+ * unmatched line.
+ */
 export class ClientPiece implements ClientRows {
   readonly length: number;
   readonly kinds: Uint32Array;
   private readonly texts: RowTexts;
 
-  /** @param offset of the bytes in the file */
+  /** @param offset the file offset of `bytes` */
   constructor(
     readonly bytes: Uint8Array,
     readonly offset: number,

@@ -10,7 +10,7 @@ import { dependsOnNeighbour, exportedLine, isIndentedExport } from './wrappedRec
 /** A longer line, such as a whole JSON document, is read in parts. A CloudWatch event has at most 1 MB. */
 const longestLine = 1 << 21;
 
-/** A shorter log is decoded sooner than a matcher is set up. */
+/** Below this size, decoding every line is faster than setting up a matcher. */
 const fewBytes = 1 << 14;
 
 /**
@@ -30,7 +30,7 @@ export class ClientReader {
 
   /**
    * @param head the beginning of the log
-   * @param offset of the first byte in the file
+   * @param offset the file offset of the first byte
    */
   constructor(
     head: string,
@@ -41,9 +41,9 @@ export class ClientReader {
     this.lineEnd = lineEnd.charCodeAt(0);
   }
 
-  /** The lines that are complete with these bytes. */
+  /** Returns the lines that this chunk completes. */
   read(chunk: Uint8Array): ClientPiece {
-    // Not a Buffer, whose views are slower to make.
+    // Subarrays of a Buffer are slower to create.
     const plain = new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.length);
     const bytes = (this.pending = joined(this.pending, plain));
     const end = bytes.lastIndexOf(this.lineEnd) + 1;
@@ -55,7 +55,7 @@ export class ClientReader {
     return this.take(this.pending.length, false);
   }
 
-  /** @param mayWait whether a last line that continues on the next one is left for the next piece */
+  /** @param mayWait whether to hold back a last line that continues in the next chunk */
   private take(length: number, mayWait: boolean): ClientPiece {
     const bytes = this.pending.subarray(0, length);
     if (this.offset + length > fewBytes) this.matcher ??= new LineMatcher(this.lineEnd);
@@ -90,7 +90,7 @@ export class ClientReader {
     return piece;
   }
 
-  /** @returns where the first line without a pattern begins */
+  /** @returns the offset of the first unmatched line */
   private matchLines(matcher: LineMatcher, from: number, to: number): number {
     let start = from;
     while (start < to) {
@@ -121,7 +121,7 @@ export class ClientReader {
     return this.form.isExport ? exportedLine(line, this.previous) : line;
   }
 
-  /** @returns where the next line begins; `start` if this one has to wait */
+  /** @returns the offset of the next line, or `start` if this one needs more input */
   private decodeLine(bytes: Uint8Array, start: number, lineEnd: number, mayWait: boolean): number {
     const text = textOf(bytes, start, lineEnd);
     const content = this.contentOf(text);
@@ -170,7 +170,9 @@ export class ClientReader {
   }
 }
 
-/** Where to cut a line that is too long: before its last JSON object or time, or else at its end. */
+/**
+ * Where to split an overlong line: before its last JSON object or timestamp, or else at its end.
+ */
 function lastRecordStart(bytes: Uint8Array): number {
   const text = new TextDecoder('latin1').decode(bytes);
   const before = /^\s*[[{]/.test(text) ? /^.+(?=\{\s*"\w)/s : /^.+(?=\d{4}-\d\d-\d\dT)/s;

@@ -12,16 +12,15 @@ export { clientOutcome };
 
 type HsmAt = (address: string) => string | undefined;
 
-/** Whether all rows of a kind match or none, or else a test for each row. */
+/** One result for all rows of a kind, or a test to run per row. */
 type Answer = boolean | ((row: number) => boolean);
 
-/** A few milliseconds if the text of each is read. */
+/** A few milliseconds if every row's text is read. */
 const rowsOfStep = 1024;
 
 /**
- * By row, 1 if it matches all terms. A field that client lines lack matches none.
- *
- * @param hsmAt the id of the HSM that has an address
+ * Returns 1 for each row that matches all terms. Fields that client lines lack never match.
+ * @param hsmAt resolves an address to an HSM id
  */
 export function* matchingClientRows(
   log: ClientRows,
@@ -97,7 +96,7 @@ function kindTest(
   }
 }
 
-/** Reads the text of a row only if its pattern leaves the answer open. */
+/** Reads a row's text only if its pattern cannot decide the match. */
 function textTest(log: ClientRows, wanted: string, fold: (text: string) => string): Answer {
   const escaped = wanted.slice(0, 256).replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
   const possible = new RegExp(escaped.replace(/[\da-f]/g, `[$&${anyDigit}]`));
@@ -120,7 +119,7 @@ function says(text: string | undefined, word: string): boolean {
   return text?.toLowerCase().includes(word.toLowerCase()) === true;
 }
 
-/** An address counts only as a whole: 10.0.1.1 is not 10.0.1.10. */
+/** Addresses must match exactly: 10.0.1.1 is not 10.0.1.10. */
 function isNamed(address: string, id: string | undefined, values: readonly TypedValue[]): boolean {
   return values.some((value) => value.text === address || (id !== undefined && isHsm(id, value)));
 }

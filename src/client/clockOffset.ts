@@ -7,21 +7,20 @@ export interface ClockOffset {
   readonly logins: number;
 }
 
-/** The two logs of one login are at most this many ms apart when the clocks agree. */
+/** The maximum delay between a login's client and audit entries when the clocks agree. */
 export const loginToleranceMs = 2000;
 /** That delay varies by at most this many ms. */
 const jitterMs = 300;
 /** A clock set to local time as if it were UTC is off by up to 14 hours. */
 const largestMs = 15 * 3_600_000;
-/** This many of the first logins are compared, and as many of the last. */
+/** The number of logins compared at each end of the log. */
 const compared = 32;
 
 /**
- * Finds the one shift that puts every failed login of a client on a login that an HSM refused.
- *
+ * Finds the one shift that aligns every failed client login with a login that an HSM refused.
  * @param failed the client's times, Unix ms, ascending
  * @param refused the audit log's times, Unix ms, ascending
- * @returns undefined if the clocks agree, or if the logins do not tell: too few, or so regular that several shifts fit
+ * @returns undefined if the clocks agree, or if the logins are too few or too regular to decide
  */
 export function clockOffset(
   failed: readonly number[],
@@ -61,7 +60,7 @@ export function clockOffset(
     : undefined;
 }
 
-/** The index of the nearest of ascending times; undefined if none is that close. */
+/** The index of the nearest time in a sorted list, if it is within the tolerance. */
 export function nearest(
   times: readonly number[],
   time: number,

@@ -36,7 +36,7 @@ export interface SettingWarning {
 
 const ipAddress = /^(?:[\d.]+|[\da-f]*:[\da-f:]+)$/i;
 
-/** Reads as much as it can of a file that is being edited. */
+/** Tolerates syntax errors, since the file may be mid-edit. */
 export function readConfiguration(text: string): ClientConfiguration {
   const root = parseTree(text);
   const clusters = (nodeAt(root, 'clusters')?.children ?? []).map((entry) => ({
@@ -61,7 +61,10 @@ function settingAt(parent: Node | undefined, ...path: string[]): Setting | undef
     : undefined;
 }
 
-/** Warns of each address that no HSM of the cluster has. A cluster without an id is known by its addresses. */
+/**
+ * Warns about addresses that match no HSM in the cluster. A cluster without an id is identified by
+ * its addresses.
+ */
 export function addressWarnings(
   { id, addresses }: ConfiguredCluster,
   listed: readonly ListedCluster[],

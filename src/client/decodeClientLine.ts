@@ -3,31 +3,30 @@ import { codesIn } from './clientCodes';
 import { withoutSecrets } from '../audit/text/secrets';
 import { recordsIn } from './wrappedRecords';
 
-/** What every header of Client SDK 5 has, and no other text. */
+/** Identifies a Client SDK 5 header. */
 const threadMark = '] ThreadId(';
 
 const time = String.raw`(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{1,9}(?:Z|[+-]\d\d:\d\d)) +`;
 const level = '(ERROR|WARN|INFO|DEBUG|TRACE) +';
 const process = String.raw`\[(\d{1,10})$`;
-/** What stands before that mark. */
+/** The header before that mark. */
 const headerStart = new RegExp(`^${time}${level}${process}`);
-/** The same behind other text. A line whose begin is cut off lacks the first of them. */
+/** A header that follows other text, or whose first fields are cut off. */
 const laterStart = new RegExp(`(?:(?:${time})?${level})?${process}`);
 const longestStart = 64;
 
-/** Behind it: thread, module, context. */
+/** The rest of the header: thread, module, context. */
 const headerEnd = /\] ThreadId\((\d{1,10})\) \[([^\]]*)\]((?:\[[^\]]*\])*) ?/y;
 
 const daemonHeader =
   /(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ) liquidSecurity ([A-Z]{3}): (?:(\w+): ?)?(.*)$/;
 
-/** The month is in the language of the machine; `-o short-iso` and rsyslog print an ISO time. */
+/** The month is localised; `-o short-iso` and rsyslog print an ISO time. */
 const journalPrefix =
   /^(\S{2,6} [ \d]\d \d\d:\d\d:\d\d(?:\.\d+)?|\d{4}-\d\d-\d\dT[\d:.+Z-]+) (\S+) ([^\s[]+)\[(\d{1,10})\]: (.*)$/;
 
 /**
- * Decodes the records in a line of a file, whatever wraps them. Text of the application has the kind `other`.
- *
+ * Decodes the records in a line, in any wrapper. Application output gets the kind `other`.
  * @param next the following line, on which the daemon may continue
  */
 export function decodeClientLines(line: string, next = ''): readonly ClientLine[] {
@@ -36,12 +35,12 @@ export function decodeClientLines(line: string, next = ''): readonly ClientLine[
   );
 }
 
-/** The same for a line with one record. */
+/** Decodes the first record in a line. */
 export function decodeClientLine(line: string, next = ''): ClientLine {
   return decodeClientLines(line, next)[0] ?? decodeRecord('', '');
 }
 
-/** Whether a line ends with a header of the daemon whose message is on the next line. */
+/** Whether a line ends with a daemon header whose message is on the next line. */
 export function mayContinue(line: string): boolean {
   return decodeClientLines(line, 'message').at(-1)?.lines === 2;
 }
@@ -108,11 +107,11 @@ function timeOf(printedTime: string | undefined): number | undefined {
 }
 
 const hsmAddress = /\bIP: "([^"]+)", Port: (\d+)|\bHSM (\S+):(\d+) is connecting/g;
-/** Any other handle may be that of a PKCS #11 session or object, which the audit log does not know. */
+/** Other handles may be PKCS #11 sessions or objects, which are not in the audit log. */
 const keyHandle = /\bKey(?::? | created on the HSM with handle: )(\d{1,20})\b/;
 const sdkVersion = /^Reporting sdk version (\w+):([^\s:]+)/;
 
-/** The HSM that a message names; undefined where it names several. */
+/** The HSM that a message names; undefined if it names several. */
 function addressIn(message: string): Pick<ClientLine, 'hsm' | 'port'> | undefined {
   hsmAddress.lastIndex = 0;
   const first = hsmAddress.exec(message);
@@ -124,7 +123,7 @@ function addressIn(message: string): Pick<ClientLine, 'hsm' | 'port'> | undefine
   return { hsm, port: Number(first[2] ?? first[4]) };
 }
 
-/** A line of the daemon, of a tool or of a library of Client SDK 3. */
+/** Decodes output of the Client SDK 3 daemon, tools and libraries. */
 function sdk3Line(line: string, next: string): ClientLine {
   if (!sdk3Clue.test(line)) return { kind: 'other', message: line, codes: [], lines: 1 };
   const daemon = daemonHeader.exec(line);
@@ -147,7 +146,7 @@ function sdk3Line(line: string, next: string): ClientLine {
   };
 }
 
-/** The text of a line that is no record of its own. */
+/** The next line's text, unless it starts a new record. */
 function continuation(next: string): string | undefined {
   const [line, other] = decodeClientLines(next.trimEnd());
   return line?.kind === 'other' && line.message !== '' && other === undefined
@@ -155,7 +154,7 @@ function continuation(next: string): string | undefined {
     : undefined;
 }
 
-/** What tools and libraries print, each with what it says of the line. */
+/** The output formats of tools and libraries, each with its field extractor. */
 const toolForms: readonly (readonly [
   RegExp,
   (parts: readonly string[]) => Pick<ClientLine, 'kind'> & Partial<ClientLine>,
@@ -189,7 +188,7 @@ const toolForms: readonly (readonly [
   [/\b(C_\w+) failed with error CKR_/, ([, name]) => ({ kind: 'pkcs11', function: name })],
 ];
 
-/** Without one of these a line is none of Client SDK 3, and has no code. */
+/** A fast check for Client SDK 3 output and codes. */
 const sdk3Clue =
   /liquidSecurity|Command:|aws-cloudhsm>|Cfm|CFM2|Node id|o server '|n server \d|SDK Version|CKR_|[Cc]ode: |RET_|ERR_|returning 0x/;
 

@@ -25,7 +25,7 @@ export function failureTitle(failure: ClientFailure): string {
   return isNamed ? `${printable(call.function)}: ${message}` : message;
 }
 
-/** How often, and since when; undefined where the title says it, or it came once. */
+/** `3 times since 08:35`; undefined for a single occurrence or if the title has the count. */
 export function failureCount(failure: ClientFailure): string | undefined {
   const { count, first } = failure;
   if (isConnecting(failure) || count === 1) return undefined;
@@ -56,7 +56,7 @@ function isConnecting({ first }: ClientFailure): boolean {
   return explanation?.kind === 'message' && explanation.fact.tells === 'connecting';
 }
 
-/** The time as the log prints it, with the day where the failure lasted longer. */
+/** The time as printed, with the date if the failure spans several days. */
 function clock({ line }: PlacedLine, { first, last, connected }: ClientFailure): string {
   const day = (placed: PlacedLine | undefined) => placed?.line.printedTime?.slice(0, 10);
   const isOneDay =

@@ -12,7 +12,7 @@ export type Explanation =
   | { readonly kind: 'message'; readonly fact: ClientMessage }
   | { readonly kind: 'code'; readonly fact: ClientFact; readonly code: ClientCode };
 
-/** The row of the reference tables that says most about a line; undefined where none does. */
+/** The most specific reference entry for a line, if any. */
 export const explanationOf = perSample((line): Explanation | undefined => {
   const { function: name, message: text } = line;
   const message = messageIn(name === undefined ? text : `${name}: ${text}`);
@@ -38,9 +38,8 @@ function factOf({ set, code, name }: ClientCode): ClientFact | undefined {
 
 /**
  * What a line means, what usually causes it and what to do.
- *
- * @param cause the error line above a call that failed: then both are one problem, and its own words explain it
- * @returns undefined where nothing is to be said
+ * @param cause the error before a failed call, which then supplies the explanation
+ * @returns undefined if there is nothing to explain
  */
 export function describeClientLine(line: ClientLine, cause?: ClientLine): Description | undefined {
   if (cause !== undefined) {
@@ -77,7 +76,6 @@ export function describeClientLine(line: ClientLine, cause?: ClientLine): Descri
   };
 }
 
-/** What a code means in its set. */
 export function describeClientCode(code: ClientCode): Description {
   const title = codeName(code);
   const fact = factOf(code);
@@ -109,7 +107,7 @@ function codeFact(code: ClientCode): readonly [string, string] {
   return [codeName(code), fact === undefined ? l10n.t('not known') : l10n.t(fact.meaning)];
 }
 
-/** What the letters before a message seem to say. */
+/** The presumed meanings of message code prefixes. */
 const marks: Readonly<Record<string, string>> = {
   BP: 'perhaps a bad parameter',
   HL: 'perhaps a limit of the HSM',
@@ -122,7 +120,7 @@ function markFacts({ messageCode }: ClientLine): Description['facts'] {
   return messageCode === undefined || meaning === undefined ? [] : [[messageCode, l10n.t(meaning)]];
 }
 
-/** Whether a record says by its level that something went wrong. */
+/** Whether a record's level is warning or worse. */
 export function isFailedRecord({ kind, level = '' }: ClientLine): boolean {
   return kind === 'record' && /^(?:ERR|WARN|WRN|CRI|FAT)/.test(level);
 }

@@ -5,7 +5,7 @@ export interface ListedHsm {
   readonly addressV6?: string | undefined;
 }
 
-/** The HSM that has an address now. One that was deleted or replaced is not listed. */
+/** The HSM currently at an address. Deleted and replaced HSMs are not listed. */
 export function hsmAt(address: string, hsms: readonly ListedHsm[]): ListedHsm | undefined {
   const wanted = canonical(address);
   return hsms.find((hsm) =>

@@ -3,7 +3,7 @@ import { threadKey } from './clientLine';
 import type { LinePattern } from './linePattern';
 import { textOf } from './rowTexts';
 
-/** What assembly/client.ts says of a line. */
+/** The layout of the match result in assembly/client.ts. */
 const Found = { end: 0, process: 1, thread: 2, msOfMinute: 3, isNewMinute: 4 } as const;
 const frequent = -2;
 
@@ -13,9 +13,11 @@ export interface KnownPattern {
   kind: number;
 }
 
-/** Recognises lines by patterns, without making a string of them. The getters are about the last line. */
+/**
+ * Matches lines against patterns without creating strings. Its properties describe the last line.
+ */
 export class LineMatcher {
-  /** Whether that line has no pattern, and enough others were like it to learn one. */
+  /** Whether the line is unmatched and frequent enough to learn a pattern from. */
   isWorthLearning = false;
   /** Unix ms. */
   time = NaN;
@@ -45,7 +47,7 @@ export class LineMatcher {
     if (this.found[Found.isNewMinute] === 1) this.readMinute(start + known.pattern.time.at);
     const ms = this.found[Found.msOfMinute] ?? NaN;
     this.time = this.minute + ms - known.pattern.zoneMs;
-    // The decoder decides what an odd time means.
+    // Leave unusual times to the decoder.
     return ms < 60_000 && !Number.isNaN(this.time) ? known : undefined;
   }
 
@@ -57,7 +59,7 @@ export class LineMatcher {
     return threadKey(this.found[Found.process], this.found[Found.thread]);
   }
 
-  /** @param pattern of the last line */
+  /** @param pattern learned from the last line passed to `match` */
   add(pattern: LinePattern): void {
     const { memory } = this;
     const at = memory.store(encoded(pattern, this.known.length));
@@ -78,7 +80,7 @@ export class LineMatcher {
   }
 }
 
-/** As the class `Pattern` of assembly/client.ts. */
+/** Encodes a pattern in the layout of `Pattern` in assembly/client.ts. */
 function encoded(
   { bytes, varying, time, process, thread }: LinePattern,
   id: number,

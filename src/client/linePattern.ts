@@ -5,7 +5,7 @@ import { explanationOf } from './describeClientLine';
 import { textOf } from './rowTexts';
 import { recordsIn } from './wrappedRecords';
 
-/** Some bytes of a line. */
+/** A byte range in a line. */
 export interface Span {
   readonly at: number;
   readonly length: number;
@@ -18,16 +18,16 @@ export interface Varying {
   readonly is: 'digit' | 'first' | 'tens' | 'hex';
 }
 
-/** Lines of one length that differ only in digits on which their meaning does not depend. */
+/** Lines of equal length that differ only in digits that do not affect their meaning. */
 export interface LinePattern {
-  /** One of them. */
+  /** The line it was learned from. */
   readonly bytes: Uint8Array;
-  /** That line decoded; undefined for lines that are no row, such as the brackets of a JSON document. */
+  /** That line decoded; undefined for skipped lines, such as the brackets of a JSON document. */
   readonly sample: ClientLine | undefined;
   readonly varying: readonly Varying[];
   /** The text of its rows, with `anyDigit` for what varies. */
   readonly text: string;
-  /** Whether that is all of the line: it has no wrapper and no colours. */
+  /** Whether `text` is the whole line, with no wrapper or colours. */
   readonly isBare: boolean;
   /** Without its zone, which is `zoneMs` ahead of UTC. */
   readonly time: Span | undefined;
@@ -41,13 +41,14 @@ export const anyDigit = '\0';
 export const longestPattern = 2048;
 
 /**
- * Hexadecimal ids and decimal numbers. What comes before them is skipped, because there one value means something that
- * a trial would not find: escapes, addresses (two may be the same), and the digit of a name such as Hsm1.
+ * Captures hexadecimal ids and decimal numbers. The earlier alternatives skip digits where one
+ * particular value matters, which a trial would miss: escapes, addresses (two may be equal), and
+ * names such as Hsm1.
  */
 const numbers =
   /\\u[\da-fA-F]{4}|IP: [\\"]+[^"]+|HSM \S+:(?=\d)|(?<=[A-Za-z])(?<!\b0x)\d(?!\d)|\d+x|(\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\b|\b(?!\d+\b)[\da-f]{8,}\b|(?<=\b0x)[\da-f]+\b)|(\d+)/g;
 
-/** In `2026-03-12T03:12:07`. */
+/** The offsets of the tens digits in `2026-03-12T03:12:07`. */
 const tensOfTime: readonly number[] = [5, 8, 11, 14, 17];
 
 const latin1 = new TextDecoder('latin1');
@@ -122,7 +123,7 @@ function varyingNumbers(
     if (digits.length === 0) continue;
     const inTime = index - (time?.at ?? Infinity);
     if (inTime >= 0 && inTime < (time?.length ?? 0)) {
-      // The century stays: in others, microseconds are not exact in a number.
+      // The century is fixed: far-off dates lose precision in microseconds.
       if (inTime === 0) digits.splice(0, 2);
       if (tensOfTime.includes(inTime)) digits[0] = { at: index, is: 'tens' };
     } else {

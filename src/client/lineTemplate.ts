@@ -3,13 +3,13 @@ import { decodeClientLine } from './decodeClientLine';
 import type { LinePattern } from './linePattern';
 import { textOf } from './rowTexts';
 
-/** What follows fixed text, if not bytes of the line, as assembly/client.ts has it. */
+/** Special values of `Hole.from`, shared with assembly/client.ts. */
 const Put = { end: -1, line: -2, offset: -3 } as const;
 
-/** Stand for the line number and the offset, to find them in the output. */
+/** Sentinels that locate the line number and the offset in the output. */
 const marks = { line: 918_273_645_546_301, offset: 918_273_645_546_302 } as const;
 
-/** A template prints no more bytes. */
+/** The maximum output of a template, in bytes. */
 export const longestPrinted = 1 << 15;
 
 /** Bytes of the output that differ from line to line, and where they come from. */
@@ -56,7 +56,7 @@ export function lineTemplate(
     const from = pattern.varying[(numbers[at] ?? 0) - 1]?.at;
     if (from === undefined || input[from] !== output[at]) return undefined;
     const last = holes.at(-1);
-    // One copy serves for digits with separators between them, as in a time.
+    // Merge digits and their separators, as in a time, into one copy.
     const isNext =
       last !== undefined && at - last.at === from - last.from && at <= last.at + last.length + 1;
     if (isNext && input[from - 1] === output[at - 1]) last.length = at + 1 - last.at;
@@ -76,7 +76,9 @@ function trial({ bytes, varying }: LinePattern, bit: number): Uint8Array {
   return line;
 }
 
-/** The source of a line is printed after its text, which may hold any number. */
+/**
+ * Takes the last match: the source is printed after the message, which could contain a sentinel.
+ */
 function markHoles(output: Uint8Array): readonly Hole[] {
   const text = new TextDecoder('latin1').decode(output);
   return (['line', 'offset'] as const).flatMap((name) => {

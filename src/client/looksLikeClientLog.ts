@@ -1,10 +1,10 @@
 import { looksLikeAuditLog } from '../audit/text/looksLikeAuditLog';
 
-/** The headers of Client SDK 5 and of the daemon of Client SDK 3, and what only CloudHSM's tools and libraries print. */
+/** The Client SDK 5 and SDK 3 daemon headers, and text unique to CloudHSM tools and libraries. */
 const marks =
   /\[\d{1,10}\] ThreadId\(\d{1,10}\) \[|\bliquidSecurity [A-Z]{3}: |\bLIQUIDSECURITY: |\bCfm[23]\w{1,64}(?:\(\))? returned|\baws-cloudhsm ?>|\bCommand: +loginHSM|\bNode id \d+ (?:and err state|status:)| failed with error CKR_\w+ : 0x|\bcloudhsm\.jce\.jni\.exception\.|\bcavium\.cfm2\.CFM2Exception/;
 
-/** As a terminal gets them, and as JSON escapes them. */
+/** ANSI escape sequences, raw or JSON-escaped. */
 // eslint-disable-next-line no-control-regex -- the escape character
 const colours = /(?:\u001b|\\{1,4}u001[bB])\[[\d;]*[A-Za-z]/g;
 
@@ -12,12 +12,14 @@ export function withoutColours(text: string): string {
   return text.includes('\u001b') || text.includes('\\u001') ? text.replace(colours, '') : text;
 }
 
-/** Whether a text holds a line of a CloudHSM client, alone or among those of an application. */
+/** Whether a text contains a CloudHSM client line, possibly among application output. */
 export function looksLikeClientLog(text: string): boolean {
   return marks.test(withoutColours(text));
 }
 
-/** In any form of export. A user name in an event may look like a line of a client. */
+/**
+ * Whether a text has audit events in any format. A user name in one could imitate a client line.
+ */
 export function hasEvents(text: string): boolean {
   return text.includes('op_code') || (text.includes('CN_') && /opcode/i.test(text));
 }

@@ -10,7 +10,7 @@ export interface FileForm {
   readonly isExport: boolean;
 }
 
-/** By row, where its line is, in bytes. The records of one line have the same place. */
+/** The byte range of each row's line. Records on the same line share a range. */
 export interface RowPlaces {
   readonly starts: Uint32Array;
   readonly lengths: Uint32Array;
@@ -22,9 +22,9 @@ export function textOf(bytes: Uint8Array, start = 0, end = bytes.length): string
   return utf8.decode(bytes.subarray(start, end));
 }
 
-/** Reads indexed rows again from their bytes. */
+/** Rereads indexed rows from their bytes. */
 export class RowTexts {
-  /** The line that was read last: its first row, its records, and the line on which the last one continues. */
+  /** Caches the last line read: its first row, its records and its continuation line. */
   private first = 0;
   private records: readonly WrappedRecord[] = [];
   private next = '';

@@ -9,10 +9,10 @@ export interface WrappedRecord {
 
 /** A JSON record, or one member of an indented JSON document. */
 const jsonStart = /^[\s[,]*(?:\{\s*)?"[^"]{1,64}"\s*:/;
-/** A member with a string, which may be cut off. Logs Insights lists a name and a value instead. */
+/** A string member, possibly truncated. Logs Insights uses field and value pairs instead. */
 const jsonMember =
   /"([\w@.-]{1,64})"\s*(?:,\s*"value"\s*)?:\s*"(?!@message",)([^"\\]*(?:\\.[^"\\]*)*)/g;
-/** Where container runtimes, CloudWatch Logs and journalctl put a line. */
+/** The members in which container runtimes, CloudWatch Logs and journalctl store a line. */
 const messageName = /^(?:log|@?message|MESSAGE)$/;
 /** A row of a CSV file from the CloudWatch console: the time, then the message. */
 const csvRow = /^(?:\d{13}|\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{3}),(?:"([^"]*(?:""[^"]*)*)|([^,]*))/;
@@ -57,7 +57,7 @@ function rowMessages(line: string): readonly WrappedRecord[] {
   return text === undefined ? [] : [{ text, start: 0, end: line.length }];
 }
 
-/** A message may have several lines, and each may be JSON again: FireLens forwards a container's records so. */
+/** A message may have several lines, each of which may be nested JSON, as FireLens forwards it. */
 function linesOf(message: WrappedRecord): readonly WrappedRecord[] {
   return message.text
     .split(/[\r\n]+/)
@@ -85,7 +85,7 @@ function mergedRecords(line: string): readonly WrappedRecord[] {
   return records;
 }
 
-/** Whether a text begins as the JSON of CloudWatch Logs or Logs Insights, spread over many lines. */
+/** Whether a text begins as indented JSON from CloudWatch Logs or Logs Insights. */
 export function isIndentedExport(head: string): boolean {
   return /^\s*[[{]\s*\n/.test(head) && /"(?:events|logEvents|ingestionTime|@message)"/.test(head);
 }
@@ -97,7 +97,7 @@ export function exportedLine(line: string, previous: string): string {
   return isStructure && !looksLikeClientLog(line) ? '' : line;
 }
 
-/** The same for a line that is known to hold a message. */
+/** Like `exportedLine`, for a line known to hold a message. */
 export function exportedMessage(line: string): string {
   return line.replace(/^(\s*)"value"/, '$1"message"');
 }

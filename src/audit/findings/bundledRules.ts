@@ -1,10 +1,10 @@
 import type { GivenRules, Rule } from './rule';
 import file from './rules.json';
 
-/** The rules that come with the product. `readRules` takes files of the same form. */
+/** The built-in rules, in the format that `readRules` accepts. */
 export const bundledRules = file.rules as unknown as readonly Rule[];
 
-/** What is in force without a rules file. */
+/** Used when there is no rules file. */
 export const defaultRules: GivenRules = {
   rules: { rules: bundledRules, exceptions: [] },
   rulesFile: undefined,

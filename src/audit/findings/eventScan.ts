@@ -7,22 +7,20 @@ import { logOf, placeOf, rowOf, type Place } from '../record/recordLog';
 import { hsmOf } from '../record/startEvents';
 import type { ShapeFacts } from '../scan/shape';
 
-/** So many rows are looked at between two steps. */
 const rowsOfStep = 8192;
 
-/** What an event is of interest for. */
 type Interest = 'refusedLogins' | 'copiesIn' | 'actions';
 
-/** The events that findings rest on and that the tables of the record do not have: each once, in the order of time. */
+/** Events that rules need but the record does not store, deduplicated and in time order. */
 export interface EventScan {
   readonly refusedLogins: readonly Place[];
-  /** Keys that were copied into an HSM, in no order. */
+  /** Key insertions, unordered. */
   readonly copiesIn: Float64Array;
-  /** Successful commands that a rule asks for. */
+  /** Successful commands that some rule applies to. */
   readonly actions: Float64Array;
 }
 
-/** @param isAction whether a rule asks for a command, by its documented name */
+/** @param isAction whether any rule applies to an opcode, given its documented name */
 export function* scanEvents(
   record: ClusterRecord,
   isAction: (opcode: string) => boolean,
@@ -76,7 +74,7 @@ function interestsOf(
   ];
 }
 
-/** Logs may overlap: an event counts once. */
+/** Sorts events by time and drops duplicates from overlapping logs. */
 function* inOrder(
   record: ClusterRecord,
   places: NumberList,

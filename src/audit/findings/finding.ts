@@ -2,25 +2,24 @@ import type { Gap } from '../record/hsms';
 import type { Place } from '../record/recordLog';
 import type { Exception, Level, Rule, Where } from './rule';
 
-/** Something in the record of a cluster that a rule looks for. */
+/** A match of a rule in a cluster's record. */
 export interface Finding {
   readonly rule: Rule;
-  /** That of the rule, or the one that it is raised to. */
+  /** The rule's level, or its raised level. */
   readonly level: Level;
-  /** What was found, in words of the case; the rule's title says what it is called. Holds names of the log: hostile text. */
+  /** Describes this match. Contains untrusted names from the log. */
   readonly sentence: string;
-  /** Unix µs: when it happened, or the end of the time that was looked at where it is about what was then. */
+  /** Unix µs. For a finding about state, the end of the audited period. */
   readonly time: number;
-  /** What it rests on, in the order of time. */
+  /** The evidence, in time order. */
   readonly events: readonly Place[];
-  /** The one of them at which it is shown. */
+  /** The event at which it is shown. */
   readonly event: Place;
-  /** Whether events print it, or it follows from several. */
   readonly sure: 'recorded' | 'inferred';
-  /** What is missing in the log and could change it. */
+  /** Gaps that could change the result. */
   readonly gaps: readonly Gap[];
-  /** Whom or what it is about, as the conditions of an exception. */
+  /** Its subject, as conditions for an exception. */
   readonly subject: Where;
-  /** Why it alarms nobody; undefined where it does. */
+  /** The exception that suppresses it, if any. */
   readonly exception: Exception | undefined;
 }

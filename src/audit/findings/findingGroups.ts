@@ -2,15 +2,14 @@ import * as l10n from '@vscode/l10n';
 import type { Finding } from './finding';
 import { levels, type Level, type Rule } from './rule';
 
-/** What a rule found. */
 export interface RuleFindings {
   readonly rule: Rule;
-  /** The highest of its findings. */
+  /** The highest level among its findings. */
   readonly level: Level;
   readonly found: readonly Finding[];
 }
 
-/** The findings that are no known exceptions, by rule, the most important first. */
+/** Groups unsuppressed findings by rule, most severe first. */
 export function findingsByRule(findings: readonly Finding[]): readonly RuleFindings[] {
   const byRule = new Map<Rule, Finding[]>();
   for (const finding of findings) {
@@ -31,7 +30,6 @@ export function findingsByRule(findings: readonly Finding[]): readonly RuleFindi
   );
 }
 
-/** In the reader's language. */
 export function levelWord(level: Level): string {
   return {
     informational: l10n.t('informational'),
@@ -42,7 +40,7 @@ export function levelWord(level: Level): string {
   }[level];
 }
 
-/** The findings that are no known exceptions, counted by level: `2 high, 1 low`. */
+/** Counts unsuppressed findings by level: `2 high, 1 low`. */
 export function findingCounts(findings: readonly Finding[]): string {
   const counts = levels
     .toReversed()

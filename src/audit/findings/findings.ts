@@ -9,14 +9,12 @@ import type { FactRow } from './tables/factTable';
 import { factTables } from './tables/factTables';
 import { literal, testOf } from './values';
 
-/** So many rows are tested between two steps. */
 const rowsOfStep = 256;
 
 /**
- * What the rules find in a record, in the order of time.
- *
- * @param from Unix µs, the first moment that is looked at; left out: all
- * @param to Unix µs, the first one behind it
+ * Applies rules to a record and returns the findings in time order.
+ * @param from the start of the audited period, Unix µs, inclusive
+ * @param to its end, exclusive
  */
 export function findingsOf(
   record: ClusterRecord,
@@ -28,9 +26,8 @@ export function findingsOf(
 }
 
 /**
- * The same in steps of about a millisecond.
- *
- * @param isPart whether the logs are just those that are open, and not meant to be all of the cluster
+ * Like `findingsOf`, in steps of about a millisecond.
+ * @param isPart true if these are only the open logs, which may not cover the cluster
  */
 export function* findingsInSteps(
   record: ClusterRecord,
@@ -60,7 +57,6 @@ export function* findingsInSteps(
   return findings.sort((one, other) => one.time - other.time);
 }
 
-/** What a rule finds in a row. */
 type Finder = (row: FactRow) => Finding | undefined;
 
 function addFindings(row: FactRow, finders: readonly Finder[], findings: Finding[]): void {
@@ -104,7 +100,7 @@ function rowTest(where: Where): (row: FactRow) => boolean {
   };
 }
 
-/** There may be very many: what they say is made when somebody reads it. */
+/** Computes its details lazily, because there can be very many findings. */
 class RowFinding implements Finding {
   private readonly shown: FactRow;
 

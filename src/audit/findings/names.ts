@@ -1,12 +1,11 @@
 import * as l10n from '@vscode/l10n';
 import { quoted } from '../text/printable';
 
-/** A name of the log in a sentence: in quotes where it could be taken for words of the sentence. */
+/** Quotes a name from a log if it could be mistaken for part of the sentence. */
 export function named(name: string): string {
   return /^[\w.@:-]{1,64}$/.test(name) ? name : quoted(name, 64);
 }
 
-/** No more are named one by one. */
 const mostNamed = 5;
 
 /** `a, b and 3 more` */

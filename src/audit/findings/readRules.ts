@@ -19,13 +19,12 @@ const ruleMembers = [
   'raise',
 ] as const;
 
-/** What turns a rule off. */
+/** The level that disables a rule. */
 const off = 'off';
 
 /**
- * Reads a rules file. Its rules come beside the bundled ones, in the place of those with the same id.
- *
- * @throws RulesFault where something in it is wrong
+ * Parses a rules file. Its rules are added to the bundled ones, replacing any with the same id.
+ * @throws RulesError if the file is invalid
  */
 export function readRules(text: string): RuleSet {
   const reader = new RuleReader(text);
@@ -39,7 +38,7 @@ export function readRules(text: string): RuleSet {
     rules.set(rule.id, rule);
   }
   const ids = [...rules.keys()];
-  // Before the levels: a rule that is turned off keeps its exceptions.
+  // Parsed before the levels, so that exceptions to a disabled rule stay valid.
   const exceptions = reader
     .items(root.get('exceptions'))
     .map((node) => exceptionOf(reader, node, ids, rules));
@@ -111,7 +110,7 @@ function exceptionOf(
 const day = /^\d{4}-\d\d-\d\d$/;
 const moment = /^\d{4}-\d\d-\d\dT\d\d:\d\d(?::\d\d(?:\.\d+)?)?Z$/;
 
-/** A day or a moment in UTC, as Unix µs: of a day where it begins and where the next one does. */
+/** Parses a UTC date or time to a range in Unix µs. A date spans the whole day. */
 function dayOf(reader: RuleReader, node: Node): { readonly from: number; readonly to: number } {
   const text = reader.string(node);
   const from = day.test(text) || moment.test(text) ? Date.parse(text) * 1000 : NaN;

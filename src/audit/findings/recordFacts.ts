@@ -13,7 +13,7 @@ import { WrongPasswords, type Failures } from './wrongPasswords';
 const officerType = 'CN_CRYPTO_OFFICER';
 const copyOut = 'CN_EXTRACT_MASKED_OBJECT_USER';
 
-/** So much later, in µs, all HSMs have done and written down what a client told them. */
+/** The time for all HSMs to execute and log a command, in µs. */
 export const settled = 5_000_000;
 
 interface LastLogin {
@@ -22,10 +22,10 @@ interface LastLogin {
   readonly event: Place | undefined;
 }
 
-/** What rules ask of a record beside its tables. What is asked for once is remembered. */
+/** Facts that rules derive from a record, computed on demand and cached. */
 export class RecordFacts {
   private readonly wrongPasswords: WrongPasswords;
-  /** Of each start but the last one of an HSM. */
+  /** The time of the last event before each restart. */
   private readonly lastEvents = new Map<string, number>();
   private takenIn: Set<Place> | undefined;
   private othersUnseen: boolean | undefined;
@@ -44,10 +44,10 @@ export class RecordFacts {
   }
 
   /**
-   * @param from Unix µs, the first moment that is looked at
-   * @param to Unix µs, the first one behind it
-   * @param isAction whether a rule asks for a command, by its documented name
-   * @param isPart whether the logs are just those that are open, and not meant to be all of the cluster
+   * @param from the start of the audited period, Unix µs, inclusive
+   * @param to its end, exclusive
+   * @param isAction whether any rule applies to an opcode, given its documented name
+   * @param isPart true if these are only the open logs, which may not cover the cluster
    */
   static *read(
     record: ClusterRecord,
@@ -59,7 +59,7 @@ export class RecordFacts {
     return new RecordFacts(record, from, to, yield* scanEvents(record, isAction), isPart);
   }
 
-  /** The last moment of the time that is looked at: what is said of a state is said of then. */
+  /** The last moment of the audited period, at which state is evaluated. */
   get end(): number {
     return Math.min(this.to - 1, this.record.last);
   }
@@ -68,7 +68,7 @@ export class RecordFacts {
     return time >= this.from && time < this.to;
   }
 
-  /** Successful commands that a rule asks for, once for all HSMs. */
+  /** Successful commands that some rule applies to, without copies. */
   *actions(): Iterable<Place> {
     for (const place of this.scan.actions) {
       if (!this.isInTime(this.timeOf(place))) continue;
@@ -76,7 +76,7 @@ export class RecordFacts {
     }
   }
 
-  /** Who was refused in the time that is looked at, once for all HSMs. */
+  /** Refused logins in the audited period, without copies. */
   *refusedLogins(): Iterable<{ readonly user: string; readonly userType: string | undefined }> {
     for (const place of this.scan.refusedLogins) {
       const table = this.record.tableOf(place);
@@ -95,18 +95,18 @@ export class RecordFacts {
     return log === undefined ? '' : hsmOf(log, rowOf(event));
   }
 
-  /** What it rests on that somebody ran a command: the login, the approvals, the event itself last. */
+  /** The evidence for a command: its login, its approvals, and finally the event itself. */
   evidenceOf(command: Place): readonly Place[] {
     const approvals = this.record.approvalsOf(command).map(({ event }) => event);
     return [...this.record.actorEvidence(command), ...approvals, command];
   }
 
-  /** The event that a copy is one of; the event itself where it is none. */
+  /** The original of a copy, or else the event itself. */
   originalOf(event: Place): Place {
     return this.record.copyOf(logOf(event), rowOf(event)) ?? event;
   }
 
-  /** What a user tried in vain between the login before and this one. */
+  /** A user's wrong passwords since the previous login. */
   failuresBefore(user: string, login: number): Failures {
     return this.wrongPasswords.before(user, login);
   }
@@ -119,8 +119,8 @@ export class RecordFacts {
   }
 
   /**
-   * Whether an HSM has written what it was told at a time: the same start of it has later events. What is lost at the
-   * end of a start leaves no gap.
+   * Whether an HSM kept logging after a time without restarting. Events lost at the end of a start
+   * leave no gap, so only later events prove that the log is complete.
    */
   wroteAfter(hsm: Hsm, time: number): boolean {
     const restart = hsm.restarts.find((one) => one > time);
@@ -134,7 +134,7 @@ export class RecordFacts {
     return last > time + settled;
   }
 
-  /** What is missing between two times, both included. */
+  /** The gaps that overlap an inclusive time range. */
   gapsBetween(from: number, to: number, hsm?: string): readonly Gap[] {
     return this.record.gaps.filter(
       (gap) => gap.from <= to && gap.to >= from && (hsm === undefined || gap.hsm === hsm),
@@ -142,8 +142,8 @@ export class RecordFacts {
   }
 
   /**
-   * From when on no login or change of users can be missing, Unix µs. Every HSM records those, so a gap hides none while
-   * the log of another HSM is whole.
+   * The time after which no login or user change can be missing, Unix µs. Every HSM records those,
+   * so a gap hides none while another HSM's log is complete.
    */
   get wholeSince(): number {
     if (this.wholeFrom !== undefined) return this.wholeFrom;
@@ -163,7 +163,7 @@ export class RecordFacts {
     return (this.wholeFrom = record.isMixed ? end : Math.min(end, last?.to ?? -Infinity));
   }
 
-  /** How many crypto officers are known to be there at a time, without one. */
+  /** Counts the known crypto officers at a time, optionally excluding one. */
   officersAt(time: number, without?: string): number {
     this.officers ??= this.record.users.filter(({ type }) => type === officerType);
     const names = this.officers.flatMap(({ name, made, ended, activated, marks }) => {
@@ -176,27 +176,27 @@ export class RecordFacts {
     return new Set(names).size;
   }
 
-  /** When a user was logged in last before the end of the time that is looked at. */
+  /** When a user was last logged in, as of the end of the audited period. */
   lastLoginOf(user: string): LastLogin | undefined {
     const { end } = this;
     const login = (this.lastLogins ??= this.record.logins.lastOpenUpTo(end)).get(user);
     return login && { until: Math.min(login.until ?? end, end), event: login.event };
   }
 
-  /** How long ago a quorum was first set, in µs; undefined where none was before. */
+  /** The time since a quorum was first set, in µs; undefined if none was set yet. */
   quorumAge(time: number): number | undefined {
     const first = this.record.quorums.reduce((least, one) => Math.min(least, one.time), Infinity);
     return first <= time ? time - first : undefined;
   }
 
-  /** How long a key has been there at a time, in µs; at least so long where it is older than the log. */
+  /** A key's age in µs; a lower bound if it predates the log. */
   ageOf(key: KeyLife, time: number): number {
     return time - ((key.made ?? key.appeared)?.time ?? this.record.first);
   }
 
   /**
-   * Whether another HSM took in the copy of a key that left one; undefined where that could have happened unseen: in a
-   * gap, or on an HSM whose log is not there.
+   * Whether an extracted key was inserted into another HSM; undefined if a gap or a missing log
+   * could hide that.
    */
   isTakenIn(copy: Place): boolean | undefined {
     const { record } = this;
@@ -212,15 +212,14 @@ export class RecordFacts {
     return this.lacksOtherHsms(time) ? undefined : false;
   }
 
-  /** Whether the logs show one HSM at a time, of a cluster that may have more. */
+  /** Whether the logs show only one HSM at that time although the cluster may have more. */
   lacksOtherHsms(time: number): boolean {
     if (this.membersAt(time).length > 1) return false;
     return this.isPart || (this.othersUnseen ??= this.areOthersUnseen());
   }
 
   /**
-   * Whether the cluster has HSMs whose logs are not there: clients copy a key as they make it only where there are
-   * others.
+   * Whether some HSMs' logs are missing. Clients copy a new key only if the cluster has other HSMs.
    */
   private areOthersUnseen(): boolean {
     if (this.record.hsms.length === 1 && this.scan.copiesIn.length > 0) return true;
@@ -234,7 +233,6 @@ export class RecordFacts {
     });
   }
 
-  /** The keys that an event names. */
   keysOf(event: Place): readonly ExactNumber[] {
     return keysOf(this.record.tableOf(event), rowOf(event));
   }

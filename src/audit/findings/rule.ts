@@ -1,62 +1,60 @@
-/** How much a finding matters, as Sigma has it, the least first. */
+/** Sigma's severity levels, lowest first. */
 export const levels = ['informational', 'low', 'medium', 'high', 'critical'] as const;
 export type Level = (typeof levels)[number];
 
-/** What is wanted of a column of a table: the value itself, one of several, or a comparison. */
+/** A condition on a column: a value, a list of alternatives, or a comparison. */
 export type Condition =
   | string
   | number
   | boolean
   | readonly (string | number)[]
   | {
-      /** Anything but this, or these. */
       readonly not?: string | number | readonly (string | number)[];
-      /** A number, or a length of time such as `90d`. */
+      /** A number, or a duration such as `90d`. */
       readonly atLeast?: number | string;
       readonly lessThan?: number | string;
-      /** Of events that were before: only those so shortly before, such as `10m`. */
+      /** Counts only the earlier events within this duration, such as `10m`. */
       readonly within?: string;
     };
 
-/** Conditions by column: a row has to meet all of them. What is not known of a row meets none. */
+/** Conditions by column, all of which must hold. An unknown value never matches. */
 export type Where = Readonly<Record<string, Condition>>;
 
-/** What to look for in the record of a cluster. A rule is data, with the words of Sigma. */
+/** A detection rule. Its field names follow Sigma. */
 export interface Rule {
   readonly id: string;
   readonly level: Level;
   readonly title: string;
   readonly description: string;
-  /** What looks the same and is harmless. */
+  /** Harmless activity that also matches. */
   readonly falsepositives: readonly string[];
   readonly references: readonly string[];
-  /** One of `tableColumns`. */
+  /** A key of `factTables`. */
   readonly table: string;
   readonly where: Where;
-  /** Where these are met too, the finding has another level. */
+  /** Overrides the level if these conditions also hold. */
   readonly raise?: { readonly level: Level; readonly where: Where } | undefined;
 }
 
-/** Findings that a team knows of: they stand in the report with the reason, and alarm nobody. */
+/** Suppresses known findings. They stay in the report with the reason, but raise no alert. */
 export interface Exception {
   /** The id of a rule. */
   readonly rule: string;
-  /** Which rows of the rule's table; left out: all. */
+  /** The rows it covers; empty for all. */
   readonly where: Where;
   readonly reason: string;
-  /** Unix µs: it holds for what happened before. */
+  /** The end of the period it covers, Unix µs, exclusive. */
   readonly until: number;
-  /** Unix µs: and not before this; left out: from the beginning on. */
+  /** The start of that period, inclusive; unbounded by default. */
   readonly since?: number | undefined;
 }
 
-/** The rules that are in force. */
 export interface RuleSet {
   readonly rules: readonly Rule[];
   readonly exceptions: readonly Exception[];
 }
 
-/** The rules in force, and the file that some of them are from. */
+/** The active rules and the rules file, if any. */
 export interface GivenRules {
   readonly rules: RuleSet;
   readonly rulesFile: { readonly name: string; readonly sha256: string } | undefined;

@@ -2,12 +2,9 @@ import * as l10n from '@vscode/l10n';
 import { parseTree, printParseErrorCode, type Node, type ParseError } from 'jsonc-parser';
 import { quoted } from '../text/printable';
 
-/** What is wrong with a rules file, and where. */
+/** An error at a position in a rules file. */
 export class RulesFault extends Error {
-  /**
-   * @param line from 1
-   * @param column from 1
-   */
+  /** Line and column count from 1. */
   constructor(
     sentence: string,
     readonly line: number,
@@ -17,7 +14,7 @@ export class RulesFault extends Error {
   }
 }
 
-/** Reads a JSON text whose form is known, and says where it has another one. */
+/** Reads typed values from JSON and reports the position of any mismatch. */
 export class RuleReader {
   private readonly text: string;
 
@@ -45,9 +42,8 @@ export class RuleReader {
 
   /**
    * The members of an object by name.
-   *
-   * @param known all that it may have; left out: any
-   * @param needed what it must have
+   * @param known the allowed names; any by default
+   * @param needed the required names
    */
   members(
     node: Node,

@@ -2,12 +2,12 @@ import { timeLength } from '../time/timeLength';
 import type { Condition } from './rule';
 
 /**
- * What a column holds: a text, a number, yes or no, a length of time in µs, or how long before the row's time each of
- * some events came, in µs.
+ * A column's type. `length` is a duration in µs; `times` lists how many µs before the row each of
+ * some events occurred.
  */
 export type ColumnKind = 'text' | 'number' | 'flag' | 'length' | 'times';
 
-/** A value of a row; undefined where the log does not say. */
+/** Undefined if the log does not say. */
 export type Value = string | number | boolean | readonly number[] | undefined;
 
 function isList(condition: Condition): condition is readonly (string | number)[] {
@@ -16,7 +16,9 @@ function isList(condition: Condition): condition is readonly (string | number)[]
 
 type Test = (value: Value) => boolean;
 
-/** Tests whether a value is what a condition asks for. What is not known never is: silence accuses nobody. */
+/**
+ * Compiles a condition. An unknown value never matches, so missing events cannot cause a finding.
+ */
 export function testOf(condition: Condition): Test {
   if (typeof condition !== 'object') return oneOf([condition]);
   if (isList(condition)) return oneOf(condition);
@@ -33,7 +35,7 @@ export function testOf(condition: Condition): Test {
   };
 }
 
-/** Text may have `*` for any characters, and `\*` for an asterisk. */
+/** In text, `*` is a wildcard and `\*` a literal asterisk. */
 function oneOf(wanted: readonly (string | number | boolean)[]): Test {
   const texts = new Set(wanted.map(String).filter((text) => !text.includes('*')));
   const patterns = wanted.map(String).filter((text) => text.includes('*'));
@@ -46,7 +48,7 @@ function oneOf(wanted: readonly (string | number | boolean)[]): Test {
   };
 }
 
-/** The condition that only this text meets. */
+/** Escapes wildcards. */
 export function literal(text: string): string {
   return text.replaceAll('*', '\\*');
 }
@@ -75,7 +77,7 @@ function numberOf(value: NonNullable<Value>, within: number | undefined): number
   return value.filter((before) => before <= within).length;
 }
 
-/** A number, or a length of time such as `90d` in µs; NaN for anything else. */
+/** Parses a duration such as `90d` to µs, or NaN. Numbers pass through. */
 export function amount(wanted: number | string): number {
   if (typeof wanted === 'number') return wanted;
   const length = timeLength(wanted);

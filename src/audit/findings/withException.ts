@@ -2,16 +2,15 @@ import { applyEdits, modify } from 'jsonc-parser';
 import { readRules } from './readRules';
 import type { Exception } from './rule';
 
-/** An exception as a rules file has it, with days such as `2026-03-12`. */
+/** An exception as written in a rules file, with dates such as `2026-03-12`. */
 interface WrittenException extends Pick<Exception, 'rule' | 'where' | 'reason'> {
   readonly since: string;
   readonly until: string;
 }
 
 /**
- * The text of a rules file with one more exception. Comments and indentation stay.
- *
- * @throws RulesFault where the file is wrong, or would be
+ * Appends an exception to a rules file, preserving comments and indentation.
+ * @throws RulesError if the file or the result is invalid
  */
 export function withException(text: string, exception: WrittenException): string {
   const before = text.trim() === '' ? '{}\n' : text;

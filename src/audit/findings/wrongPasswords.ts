@@ -2,27 +2,27 @@ import type { ClusterRecord } from '../record/clusterRecord';
 import { lastNotAbove, type NumberList } from '../record/numberList';
 import { logOf, rowOf, type Place } from '../record/recordLog';
 
-/** Tries of a user that an HSM refused. */
+/** A user's refused login attempts. */
 export interface Failures {
-  /** Unix µs, the first one first. */
+  /** Unix µs, oldest first. */
   readonly times: readonly number[];
   readonly events: readonly Place[];
 }
 
 const wrongPassword = 163;
 
-/** A password that was tried once, on however many HSMs. */
+/** One attempt, counted once across all HSMs. */
 interface Try {
   readonly time: number;
   readonly event: Place;
 }
 
-/** Who tried wrong passwords when. */
+/** Indexes wrong-password attempts by user. */
 export class WrongPasswords {
   private readonly tries = new Map<string, Try[]>();
   private logins: ReadonlyMap<string, NumberList> | undefined;
 
-  /** @param refused in the order of time */
+  /** @param refused in time order */
   constructor(
     private readonly record: ClusterRecord,
     refused: readonly Place[],
@@ -42,7 +42,7 @@ export class WrongPasswords {
     else tries.push(one);
   }
 
-  /** Those of a user between the login before and the one at a time, Unix µs. */
+  /** A user's attempts between the previous login and the one at `login`, Unix µs. */
   before(user: string, login: number): Failures {
     const tries = this.tries.get(user);
     if (tries === undefined || login < (tries[0]?.time ?? 0)) return { times: [], events: [] };

@@ -8,10 +8,13 @@ import { none, unlessNaN } from './numberList';
 import type { Place } from './recordLog';
 import type { UserIds } from './userIds';
 
-/** How sure a statement is: an event prints it, it follows from several, or the log does not say. */
+/** Whether a fact is printed in an event, inferred from several, or not in the log. */
 export type Sure = 'recorded' | 'inferred' | 'unknown';
 
-/** Why nobody can be named: the log shows no login, it lacks events since, or it mixes those of several HSMs. */
+/**
+ * Why the sender is unknown: there is no login, a gap follows the login, or the log mixes several
+ * HSMs.
+ */
 export type WhyUnknown = 'no-login' | 'gap' | 'several-hsms';
 
 /** Who sent a command. */
@@ -19,15 +22,15 @@ export type Actor =
   | {
       readonly name: string;
       readonly sure: 'recorded' | 'inferred';
-      /** The CN_LOGIN on the same HSM that it rests on; undefined where the log lacks it. */
+      /** The supporting CN_LOGIN on the same HSM, if the log has it. */
       readonly login: Place | undefined;
     }
   | { readonly name: undefined; readonly sure: 'unknown'; readonly why: WhyUnknown };
 
-/** Ids that name nobody. */
+/** Placeholders printed instead of a user id. */
 const noId = /^(?:\?*|-+|unknown|none|null)$/i;
 
-/** The id of the user who acted; undefined where the event prints none. */
+/** The sender's user id, if the event prints one. */
 export function printedId({ userId: id }: EventReader): string | undefined {
   if (id === undefined) return undefined;
   const first = id.charCodeAt(0);
@@ -35,7 +38,7 @@ export function printedId({ userId: id }: EventReader): string | undefined {
   return isNumber || !noId.test(id) ? id : undefined;
 }
 
-/** The name that an event prints of the one who acted; undefined where it names nobody, or another one. */
+/** The sender's name, if the event prints it. `User Name` can also be the command's target. */
 export function printedActor(table: EventTable, row: number): string | undefined {
   const user = table.user(row);
   const facts = user === undefined ? undefined : table.facts(row);
@@ -55,9 +58,10 @@ function recordedActor(
 }
 
 /**
- * Says who sent the command of an event.
- *
- * @param needsLogin false saves looking for the login of a sender that the event prints
+ * Finds the sender of a command. Newer firmware prints it; otherwise it is the user logged in on
+ * the same connection. If a gap could hide another login, the sender is unknown: a wrong name is
+ * worse than none.
+ * @param needsLogin false skips the login lookup if the event prints the sender
  */
 export function actorOf(
   event: EventReader,
@@ -73,7 +77,8 @@ export function actorOf(
   const login = stays && unlessNaN(stays.event.at(stay));
   if (name !== undefined)
     return { name, sure: 'recorded', login: user === name ? login : undefined };
-  // Of commands on the quorum no source says whom the event names. It is the one who is logged in, as far as is known.
+  // No source says which user a quorum command prints. As far as is known, it is the logged-in
+  // user.
   const likely = event.facts.isUserUnstated ? event.user : undefined;
   const isKnown = user !== undefined && start?.isDoubtful(stay, event.sequence) === false;
   if (isKnown) {
@@ -84,7 +89,7 @@ export function actorOf(
   return { name: undefined, sure: 'unknown', why };
 }
 
-/** The stay on whose connection an event came, in the same start of its HSM; or `none`. */
+/** The HSM login that was active on an event's connection, or `none`. */
 export function stayOf(event: EventReader, start: LoginStart): number {
   const { session, sequence, facts } = event;
   if (session === undefined || Number.isNaN(sequence)) return none;

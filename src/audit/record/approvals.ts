@@ -1,31 +1,31 @@
 import type { Change } from './presence';
 import type { Place } from './recordLog';
 
-/** A quorum token: what somebody asks for, others approve, and a command is then run with. */
+/** A quorum token: one user requests it, others approve it, and it then authorises a command. */
 export interface Token {
   readonly asked: Change;
-  /** The first command on users or the quorum that was run with it. */
+  /** The first user or quorum command that used it. */
   readonly used: Change | undefined;
 }
 
 interface OpenToken extends Token {
   used: Change | undefined;
-  /** How many approvals there were before. */
+  /** The number of approvals in the cluster before the request. */
   readonly before: number;
 }
 
-/** No quorum is larger. */
+/** An upper bound on the size of a quorum. */
 const mostApprovals = 64;
 
-/** The tokens of a cluster and who approved them, as its events tell them one behind the other. */
+/** Tracks quorum tokens and their approvals during the replay. */
 export class Approvals {
   readonly tokens: Token[] = [];
   private readonly approvals: Change[] = [];
   private readonly open = new Map<object, OpenToken>();
-  /** Of each command that was run with a token, which approvals there were: from one up to another. */
+  /** For each command that used a token, its range in `approvals`. */
   private readonly approved = new Map<Place, readonly [from: number, to: number]>();
 
-  /** @param connection the one that asks, any object that stands for it */
+  /** @param connection any object that identifies the requesting connection */
   ask(connection: object, asked: Change, isCopy: boolean): void {
     const token: OpenToken = { asked, used: undefined, before: this.approvals.length };
     this.open.set(connection, token);
@@ -36,7 +36,7 @@ export class Approvals {
     this.approvals.push(change);
   }
 
-  /** A command that a quorum may guard. */
+  /** Records a command that may require a quorum. */
   use(connection: object, change: Change): void {
     const token = this.open.get(connection);
     if (token === undefined) return;
@@ -44,17 +44,17 @@ export class Approvals {
     this.approved.set(change.event, [token.before, this.approvals.length]);
   }
 
-  /** The connection ends, or its tokens are deleted. */
+  /** Call when the connection ends or its tokens are deleted. */
   drop(connection: object): void {
     if (this.open.size > 0) this.open.delete(connection);
   }
 
-  /** Whether the connection that ran a command had asked for a token. */
+  /** Whether the command's connection had requested a token. */
   hadToken(command: Place): boolean {
     return this.approved.has(command);
   }
 
-  /** The approvals that were given between the last token of the connection that ran a command and the command. */
+  /** The approvals between a command and the last token request on its connection. */
   of(command: Place): readonly Change[] {
     const [from, to] = this.approved.get(command) ?? [0, 0];
     return this.approvals.slice(Math.max(from, to - mostApprovals), to);

@@ -17,27 +17,29 @@ import { atOnce } from '../slices';
 import type { EventTable } from '../table/eventTable';
 import type { Token } from './approvals';
 
-/** The start is undefined where the log mixes several HSMs. */
+/** The start is undefined if the log mixes several HSMs. */
 type LogReader = StartReader<LoginStart | undefined>;
 
 /**
- * What was, from what happened: the events of all HSMs of a cluster, read once in the order of time. It says who sent a
- * command, and which users, keys, logins and HSMs there were at any time. Logins and keys are kept in columns, as a
+ * The history of a cluster, built by replaying the events of all its HSMs once, in time order. It
+ * answers who sent a command, and which users, keys, logins and HSMs existed at any time. Each row
+ * stores its start and end, so no snapshots are kept. Logins and keys are stored in columns, as a
  * log may have millions.
  */
 export class ClusterRecord {
   private readonly tables: RecordTables;
-  /** Of each log. */
+  /** By log number. */
   private readonly readers: (LogReader | undefined)[] = [];
-  /** The same for a log that has grown, unless what is newer changes answers on who sent earlier commands. */
+  /**
+   * Keeps its identity as the logs grow, unless new events change the sender of earlier commands.
+   */
   readonly answers: object;
   readonly logins: LoginList;
   readonly keys: KeyLives;
 
   /**
-   * Reads all events at once.
-   *
-   * @param logs all logs of the cluster that there are, in any order; they may overlap
+   * Replays all events synchronously.
+   * @param logs all available logs of the cluster, in any order; they may overlap
    */
   constructor(
     logs: readonly RecordLog[],
@@ -50,15 +52,15 @@ export class ClusterRecord {
     this.keys = new KeyLives(keys.all);
   }
 
-  /** The logs, with names for HSMs that can be told apart. */
+  /** The logs, with generated names for unnamed HSMs that can be distinguished. */
   get logs(): readonly RecordLog[] {
     return this.replay.logs;
   }
 
   /**
-   * The same in steps of about a millisecond.
-   *
-   * @param before the record of the same logs when they were shorter, which is used up: only what is new is read
+   * Builds a record in steps of about a millisecond.
+   * @param before an earlier record of the same logs, so that only new events are read; do not use
+   * it afterwards
    */
   static *inSteps(
     logs: readonly RecordLog[],
@@ -68,22 +70,22 @@ export class ClusterRecord {
     return new ClusterRecord(logs, yield* replayOf(logs, scope, before?.replay));
   }
 
-  /** Whether a log holds events of several HSMs and does not say which wrote which: then few names are known. */
+  /** Whether a log mixes HSMs that cannot be distinguished. If so, few senders are known. */
   get isMixed(): boolean {
     return this.replay.isMixed;
   }
 
-  /** The time of the first event, Unix µs; Infinity where none has a time. */
+  /** The time of the first event, Unix µs; Infinity if no event has a time. */
   get first(): number {
     return this.hsms.reduce((least, { first }) => (first < least ? first : least), Infinity);
   }
 
-  /** The time of the last event, Unix µs; -Infinity where none has a time. */
+  /** The time of the last event, Unix µs; -Infinity if no event has a time. */
   get last(): number {
     return this.hsms.reduce((most, { last }) => (last > most ? last : most), -Infinity);
   }
 
-  /** When the last event of an HSM came that was not later than a time; null where none was. */
+  /** The time of an HSM's last event at or before `time`, or null. */
   lastEventOf(hsm: Hsm, time: number): number | null {
     const last = lastEventTime(this.logs, hsm.name, time);
     return Number.isFinite(last) ? last : null;
@@ -108,7 +110,10 @@ export class ClusterRecord {
     return this.by(logOf(event), rowOf(event));
   }
 
-  /** The events that the name of a command's sender rests on: a login, a logout, or the command on another HSM. */
+  /**
+   * The events that identify a command's sender: a login, a logout, or the same command on another
+   * HSM.
+   */
   actorEvidence(event: Place): readonly Place[] {
     const onHsm = (command: Place): readonly Place[] => {
       const stay = this.stayOf(command);
@@ -120,7 +125,7 @@ export class ClusterRecord {
     return own.length > 0 || witness === undefined ? own : [...onHsm(witness), witness];
   }
 
-  /** The login on whose connection an event came. */
+  /** The login that was active on an event's connection. */
   stayOf(event: Place): Stay | undefined {
     const { fields, start } = this.eventAt(logOf(event), rowOf(event));
     if (start === undefined) return undefined;
@@ -128,13 +133,13 @@ export class ClusterRecord {
     return stay === none ? undefined : start.stays.view(stay);
   }
 
-  /** The sender of a command, by the log of its own HSM alone. */
+  /** The sender according to the event's own HSM only. */
   private nameOnHsm(event: Place): string | undefined {
     const { fields, start } = this.eventAt(logOf(event), rowOf(event));
     return actorOf(fields, start, this.tables.userIds, false).name;
   }
 
-  /** The session that an event belongs to; undefined where it has none, or where several HSMs cannot be told apart. */
+  /** An event's session; undefined if it has none or the log mixes several HSMs. */
   sessionOf(log: number, row: number): ConnectionSession | undefined {
     const { fields, start } = this.eventAt(log, row);
     const { session, sequence, time } = fields;
@@ -152,7 +157,6 @@ export class ClusterRecord {
     return new StartReader(log, (row) => this.replay.startOf(log, row));
   }
 
-  /** The table that has an event. */
   tableOf(event: Place): EventTable {
     return this.logAt(logOf(event)).table;
   }
@@ -163,12 +167,12 @@ export class ClusterRecord {
     return log;
   }
 
-  /** The event of another HSM of which an event is a copy: the same command, recorded first there. */
+  /** If the event is a copy, its original: the same command, recorded first on another HSM. */
   copyOf(log: number, row: number): Place | undefined {
     return this.tables.copies.originalOf(placeOf(log, row));
   }
 
-  /** Calls `visit` with each event that is a copy, and the one of which it is. */
+  /** Calls `visit` with each copy and its original. */
   visitCopies(visit: (copy: Place, original: Place) => void): void {
     this.tables.copies.visit(visit);
   }
@@ -177,7 +181,7 @@ export class ClusterRecord {
     return this.tables.users.all;
   }
 
-  /** In the order in which they came. */
+  /** In order of first appearance. */
   get hsms(): readonly Hsm[] {
     return this.tables.hsms;
   }
@@ -195,17 +199,17 @@ export class ClusterRecord {
     return this.tables.quorums;
   }
 
-  /** Whether the sender of a command had asked for a quorum token. */
+  /** Whether the command's sender had requested a quorum token. */
   hadToken(command: Place): boolean {
     return this.tables.approvals.hadToken(command);
   }
 
-  /** The events that approved a command on users or the quorum. */
+  /** The approval events of a user or quorum command. */
   approvalsOf(command: Place): readonly Change[] {
     return this.tables.approvals.of(command);
   }
 
-  /** Who approved a command on users or the quorum, without the one who sent it. */
+  /** The users who approved a command, excluding its sender. */
   approvedBy(command: Place): readonly string[] {
     const own = this.actor(command).name;
     const names = this.approvalsOf(command).map(({ event }) => this.actor(event).name);

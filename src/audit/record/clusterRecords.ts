@@ -2,21 +2,21 @@ import type { Actor } from './actors';
 import { ClusterRecord } from './clusterRecord';
 import { logOf, placeOf, rowOf, type Place, type RecordLog } from './recordLog';
 
-/** A log, and its cluster as far as that is known. */
+/** A log and its cluster, if known. */
 export interface ClusterLog extends RecordLog {
   readonly cluster?: string | undefined;
 }
 
-/** The record of the logs of one cluster among those of several. */
+/** The record of one cluster. */
 interface Part {
   readonly record: ClusterRecord;
-  /** Of each of its logs the number among all. */
+  /** Maps the record's log numbers to the global ones. */
   readonly logs: readonly number[];
 }
 
-/** Who did what in logs that may be of several clusters: each cluster has a record of its own. */
+/** Finds senders in logs that may span several clusters, with one record per cluster. */
 export class ClusterRecords {
-  /** Of each log its part, and its number there. */
+  /** By global log number: the log's part and its number in that part. */
   private readonly places: readonly { readonly part: Part; readonly log: number }[];
 
   private constructor(private readonly parts: readonly Part[]) {
@@ -26,9 +26,8 @@ export class ClusterRecords {
   }
 
   /**
-   * Reads all events, in steps of about a millisecond.
-   *
-   * @param before what was made of the same logs when they were shorter, which is used up
+   * Builds the records in steps of about a millisecond.
+   * @param before earlier records of the same logs; do not use them afterwards
    */
   static *inSteps(
     logs: readonly ClusterLog[],
@@ -46,7 +45,7 @@ export class ClusterRecords {
     return new ClusterRecords(parts);
   }
 
-  /** Whether these say the same of who sent the commands that both know. */
+  /** Whether both report the same senders for the events they share. */
   agreesWith({ parts }: ClusterRecords): boolean {
     return (
       parts.length === this.parts.length &&
@@ -54,7 +53,7 @@ export class ClusterRecords {
     );
   }
 
-  /** As `ClusterRecord.by`. */
+  /** See `ClusterRecord.by`. */
   by(log: number, row: number, needsLogin = true): Actor {
     const { part, log: own } = this.placeOf(log);
     const actor = part.record.by(own, row, needsLogin);
@@ -64,14 +63,14 @@ export class ClusterRecords {
     return { ...actor, login: among(part, actor.login) };
   }
 
-  /** The event of another HSM of which an event is a copy. */
+  /** See `ClusterRecord.copyOf`. */
   copyOf(log: number, row: number): Place | undefined {
     const { part, log: own } = this.placeOf(log);
     const original = part.record.copyOf(own, row);
     return original === undefined ? undefined : among(part, original);
   }
 
-  /** Calls `visit` with each event that is a copy, and the one of which it is. */
+  /** Calls `visit` with each copy and its original. */
   visitCopies(visit: (copy: Place, original: Place) => void): void {
     for (const part of this.parts) {
       part.record.visitCopies((copy, original) => visit(among(part, copy), among(part, original)));
@@ -89,7 +88,10 @@ function among({ logs }: Part, event: Place): Place {
   return placeOf(logs[logOf(event)] ?? 0, rowOf(event));
 }
 
-/** The numbers of the logs of each cluster. Those of no known one are of the only one, or by themselves. */
+/**
+ * Groups log numbers by cluster. Logs without one join the only known cluster, or else form their
+ * own group.
+ */
 function byCluster(logs: readonly ClusterLog[]): readonly (readonly number[])[] {
   const known = new Set(logs.flatMap(({ cluster }) => cluster ?? []));
   const [only] = known.size === 1 ? known : [];

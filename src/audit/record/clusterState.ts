@@ -8,12 +8,13 @@ import { logOf, rowOf, type Place } from './recordLog';
 import type { UserLife } from './users';
 
 /*
- * What there was at a moment. What is not known is null. Times are Unix µs, names are hostile text.
+ * The state of a cluster at one moment. Unknown values are null, times are Unix µs, names are
+ * untrusted text.
  */
 
 export interface UserState {
   readonly name: string;
-  /** In plain words: `crypto officer`; as printed where the type is not known. */
+  /** Such as `crypto officer`. An unknown user type is kept as printed. */
   readonly role: string | null;
   readonly made: number | null;
   readonly madeBy: string | null;
@@ -21,9 +22,9 @@ export interface UserState {
   readonly lastLogin: number | null;
   /** The HSMs that are known to have it. */
   readonly on: readonly string[];
-  /** How sure `made` and `madeBy` are, as far as they are known. */
+  /** Applies to `made` and `madeBy`. */
   readonly sure: Sure;
-  /** The event that made it, or in which it appeared. */
+  /** The event that created it, or else its first appearance. */
   readonly event: Place | undefined;
 }
 
@@ -35,7 +36,7 @@ export interface KeyState {
   readonly madeBy: string | null;
   readonly on: readonly string[];
   readonly sure: Sure;
-  /** The event that made it, or in which it appeared. */
+  /** The event that created it, or else its first appearance. */
   readonly event: Place | undefined;
 }
 
@@ -43,7 +44,7 @@ export interface LoginState {
   readonly user: string;
   readonly role: string | null;
   readonly since: number | null;
-  /** The one that executes the commands. */
+  /** The HSM that executes the commands. */
   readonly hsm: string;
 }
 
@@ -68,7 +69,7 @@ export interface GapState {
   readonly first: bigint;
   readonly last: bigint;
   readonly count: bigint;
-  /** When the events beside it came. */
+  /** The times of the events on either side. */
   readonly after: number | null;
   readonly before: number | null;
 }
@@ -83,7 +84,7 @@ export interface ClusterState {
   readonly gaps: readonly GapState[];
 }
 
-/** @param at Unix µs; what happened in that very moment is included */
+/** @param at Unix µs, inclusive */
 export function stateAt(record: ClusterRecord, at: number): ClusterState {
   if (!(record.first <= at)) {
     return { at, users: [], keys: [], logins: [], hsms: [], quorum: [], gaps: [] };
@@ -122,7 +123,7 @@ function userState(
   lastLogins: ReadonlyMap<string, number>,
 ): readonly UserState[] {
   const on = placesAt(user, record.hsms, at);
-  // Nobody but its maker copies a user: it went with the last HSM that had it.
+  // Only the creating client copies a user, so it is gone with the last HSM that had it.
   if (on === undefined || (on.length === 0 && user.made !== undefined)) return [];
   const isActive = user.activated === undefined || user.activated.time <= at;
   const { made, madeBy, sure } = makingOf(record, user.made, user.isFirst);
@@ -134,7 +135,7 @@ function userState(
       made,
       madeBy,
       approvedBy: user.made === undefined ? [] : record.approvedBy(user.made.event),
-      // Another one may have had the name before.
+      // An earlier user may have had the same name.
       lastLogin: lastLogin !== null && lastLogin >= (made ?? -Infinity) ? lastLogin : null,
       on: namesOf(on),
       sure,
@@ -156,7 +157,7 @@ function namesOf(hsms: readonly Hsm[]): readonly string[] {
   return hsms.map(({ name }) => name);
 }
 
-/** @param isFirst whether it came with the initialisation: nobody made it */
+/** @param isFirst true for the user that initialisation creates, which has no creator */
 export function makingOf(
   record: ClusterRecord,
   made: Change | undefined,

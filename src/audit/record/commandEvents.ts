@@ -7,18 +7,18 @@ import type { ReadEvent, RecordTables } from './tables';
 const unknownUser: ReadonlySet<number | undefined> = new Set([157, 206]);
 const wrongPassword = 163;
 
-/** The type of user that each command makes. */
+/** The user type that each command creates. */
 const madeTypes: Readonly<Record<string, string>> = {
   CN_CREATE_USER: 'CN_CRYPTO_USER',
   CN_CREATE_CO: 'CN_CRYPTO_OFFICER',
   CN_CREATE_APPLIANCE_USER: 'CN_APPLIANCE_USER',
 };
 
-/** What the commands of clients say of users, the quorum and keys. */
+/** Applies client commands to the user, quorum and key tables. */
 export class CommandEvents {
   constructor(private readonly tables: RecordTables) {}
 
-  /** @param isCopy whether another HSM has recorded the same command before */
+  /** @param isCopy whether another HSM already recorded this command */
   read(event: ReadEvent, isCopy: boolean): void {
     const { command, ended } = event.fields.facts;
     if (ended !== Ended.success) {
@@ -99,7 +99,7 @@ export class CommandEvents {
     if (name === undefined) return;
     const change: Change = { time, event: place };
     if (!isCopy) this.useToken(event, change);
-    // Where a target is printed, the type is that of the one who acted.
+    // If a target is printed, the user type is the sender's.
     const isOwn = target === undefined || target === fields.user;
     const printed = isOwn ? event.fields.facts.userType : undefined;
     if (command === 'create-user') {

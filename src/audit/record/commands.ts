@@ -4,7 +4,7 @@ import { Has, type Shape, type ShapeFacts } from '../scan/shape';
 import type { EventTable } from '../table/eventTable';
 import type { ExactNumber } from '../text/exactNumber';
 
-/** What a command means for the record; all others mean no more than that somebody sent them. */
+/** The commands that affect the record. For `other`, only the sender matters. */
 export type Command =
   | 'login'
   | 'logout'
@@ -74,21 +74,22 @@ const commands: ReadonlyMap<string, Command> = new Map<string, Command>([
   ['END_MARKER_OPCODE', 'end'],
 ]);
 
-/** New firmware prints some commands under their old name with a number: `CN_WRAP_KEY2`, `CN_ENCRYPT_SESSION_V2`. */
+/**
+ * Newer firmware adds a version suffix to some opcodes: `CN_WRAP_KEY2`, `CN_ENCRYPT_SESSION_V2`.
+ */
 const variant = /(?:_V)?\d+$/;
 
-/** An opcode under the name that AWS documents: `CN_WRAP_KEY`, also for `CN_WRAP_KEY2`. */
+/** The name that AWS documents: `CN_WRAP_KEY` for `CN_WRAP_KEY2`. */
 export function documentedName(opcode: string): string {
   const endsInLetter = opcode.charCodeAt(opcode.length - 1) > 0x39;
   return endsInLetter ? opcode : opcode.replace(variant, '');
 }
 
-/** What the command of an event is; the same for all events that share their facts. */
 export function commandOf({ opcode = '' }: Pick<ShapeFacts, 'opcode'>): Command {
   return commands.get(opcode) ?? commands.get(documentedName(opcode)) ?? 'other';
 }
 
-/** What the replay needs of the facts that many events share, worked out once for all of them. */
+/** What the replay needs to know about a shape, computed once per shape. */
 export interface CommandFacts {
   readonly shape: Shape;
   /** Bits of `Has`. */
@@ -100,14 +101,14 @@ export interface CommandFacts {
   readonly ended: number;
   readonly responseCode: number | undefined;
   readonly userType: string | undefined;
-  /** Whether `User Name` is the sender, and whether no source says whose it is. */
+  /** Whether `User Name` is the sender, and whether its meaning is undocumented. */
   readonly namesSender: boolean;
   readonly isUserUnstated: boolean;
   /** Whether such events print both the id and the name of the sender. */
   readonly namesId: boolean;
 }
 
-/** Whether `User Name` is the sender of such events, and not whom they are about. */
+/** Whether `User Name` is the sender rather than the target. */
 export function namesSender({ opcode = '', has }: ShapeFacts): boolean {
   return (has & Has.target) !== 0 || opcodeByName(opcode)?.users === 'actor';
 }
@@ -115,7 +116,7 @@ export function namesSender({ opcode = '', has }: ShapeFacts): boolean {
 export function commandFacts(shape: Shape): CommandFacts {
   const { opcode = '', ended, responseCode, userType, has, isCertificate } = shape.facts;
   const known = opcodeByName(opcode);
-  // The names of the reference are one string for all logs, and so are compared at once.
+  // Strings from the reference tables are shared by all logs, so they compare by identity.
   return {
     shape,
     has,
@@ -136,7 +137,7 @@ export function keysOf(table: EventTable, row: number): readonly ExactNumber[] {
   const secret = table.exactHandle(row, 'privateKey');
   const publicKey = table.exactHandle(row, 'publicKey');
   if (secret !== 0 && publicKey !== 0) return [secret, publicKey];
-  // `Key Handle` stands beside the two others in some logs, with a number of its own.
+  // Some logs print a different `Key Handle` next to the other two.
   const handle = secret || publicKey || table.exactHandle(row, 'key');
   return handle === 0 ? [] : [handle];
 }

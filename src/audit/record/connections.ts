@@ -2,13 +2,13 @@ import type { ExactNumber } from '../text/exactNumber';
 import type { StayColumns } from './loginColumns';
 import { none, Timeline } from './numberList';
 
-/** A client connection of one start of an HSM. */
+/** A client connection within one start of an HSM. */
 export class Connection {
-  /** By their first sequence numbers. */
+  /** Its HSM logins, by first sequence number. */
   readonly stays = new Timeline<number>();
-  /** The last of them. */
+  /** The latest HSM login. */
   last = none;
-  /** The last event that has nothing to do with whoever comes next. */
+  /** The last sequence number that cannot belong to the next login. */
   free = -1;
 
   /** @param index among all connections of the cluster */
@@ -17,12 +17,12 @@ export class Connection {
     readonly index: number,
   ) {}
 
-  /** The stay that is open on it, or `none`. */
+  /** The open HSM login, or `none`. */
   get open(): number {
     return this.last !== none && this.start.stays.isOpen(this.last) ? this.last : none;
   }
 
-  /** Up to where it is known who was there, or that nobody was. */
+  /** The sequence number up to which the login state is known. */
   get settled(): number {
     const { last, free } = this;
     if (last === none) return free;
@@ -35,27 +35,27 @@ export class Connection {
 export interface ConnectionSession {
   readonly start: LoginStart;
   readonly connection: ExactNumber;
-  /** Another one for each session on the connection. */
+  /** Unique within the connection. */
   readonly number: number;
-  /** Whether no event that is still to come can belong to it. */
+  /** Whether no future event can belong to it. */
   readonly isOver: boolean;
 }
 
-/** What is known of the connections of one start of an HSM. */
+/** The connections and gaps of one start of an HSM. */
 export class LoginStart {
   readonly connections = new Map<ExactNumber, Connection>();
   /** The last sequence number so far. */
   sequence = -1;
-  /** The first number behind the last gap, and its time; -1 where no gap is. */
+  /** The first sequence number after the last gap, or -1, and its time. */
   gapEnd = -1;
   gapEndTime = NaN;
   /** The time of the last event before that gap. */
   gapStartTime = -Infinity;
-  /** The same of each gap in which somebody may have come whom no other HSM has recorded. */
+  /** The ends of gaps that could hide a login. */
   private readonly doubts = new Timeline<number>();
   readonly hsmNumber: number;
 
-  /** @param stays those of the whole cluster */
+  /** @param stays shared by the whole cluster */
   constructor(
     readonly hsm: string,
     readonly stays: StayColumns,
@@ -63,7 +63,7 @@ export class LoginStart {
     this.hsmNumber = stays.logins.hsmNumber(hsm);
   }
 
-  /** @param isDoubtful whether somebody may have come in it unseen */
+  /** @param isDoubtful whether the gap could hide a login */
   addGap(end: number, from: number, time: number, isDoubtful: boolean): void {
     this.gapEnd = end;
     this.gapStartTime = from;
@@ -72,9 +72,9 @@ export class LoginStart {
   }
 
   /**
-   * The stay on a connection when an event comes; `none` where nobody is known to be logged in.
-   *
-   * @param time of the event, Unix µs: where the login ended on another HSM, no number tells it
+   * The HSM login that is active on a connection at an event, or `none`.
+   * @param time Unix µs; needed if the login ended on another HSM, where sequence numbers do not
+   * apply
    */
   stayAt(connection: ExactNumber, sequence: number, time: number): number {
     const known = this.connections.get(connection)?.stays;
@@ -89,7 +89,7 @@ export class LoginStart {
     return isOver ? none : stay;
   }
 
-  /** The session on a connection that an event belongs to: a login, or what is before, between or behind them. */
+  /** An event's session: a login, or the stretch before, between or after logins. */
   sessionAt(connection: ExactNumber, sequence: number, time: number): ConnectionSession {
     // An event without a sequence number cannot be placed among the logins.
     if (Number.isNaN(sequence)) return { start: this, connection, number: -2, isOver: false };
@@ -101,7 +101,7 @@ export class LoginStart {
     return { start: this, connection, number: 2 * at + (stay === none ? 1 : 0), isOver };
   }
 
-  /** Whether another one may have come on the connection between the login and an event, in a gap. */
+  /** Whether a gap between the login and an event could hide another login. */
   isDoubtful(stay: number, sequence: number): boolean {
     const index = this.doubts.indexAt(sequence);
     return index !== none && (this.doubts.values[index] ?? 0) > this.stays.named.at(stay);

@@ -2,7 +2,7 @@ import type { ExactNumber } from '../text/exactNumber';
 import { logOf, rowOf, type Place } from './recordLog';
 import { IntegerList, none, NumberList } from './numberList';
 
-/** A list that is cheaper to make than an array. */
+/** A linked list, which is cheaper to allocate than an array. */
 interface HsmChain {
   readonly hsm: number;
   readonly others: HsmChain | undefined;
@@ -14,16 +14,16 @@ function includes(chain: HsmChain | undefined, hsm: number): boolean {
   return link !== undefined;
 }
 
-/** A command whose copies may still come. */
+/** A command that other HSMs may still record. */
 interface Action {
   readonly subject: Subject;
-  /** Who sent it, where that is known. */
+  /** The sender, if known. */
   readonly by: string | undefined;
   readonly event: Place;
   readonly time: number;
   /** The HSMs that have recorded it. */
   hsms: HsmChain;
-  /** The one before on the same subject, and how many there are. */
+  /** The previous action on the same subject, and the length of that chain. */
   readonly before: Action | undefined;
   readonly depth: number;
 }
@@ -35,22 +35,22 @@ interface HsmEvent {
   readonly start: { readonly hsmNumber: number };
 }
 
-/** No more of the same commands are looked through, however fast they come. */
+/** Limits the search through a burst of identical commands. */
 const mostAtOnce = 64;
 
-/** What a command was run on, told apart by value. */
+/** The target of a command, compared by value. */
 type Subject = string | ExactNumber | undefined;
 
-/** So much later, in µs, another HSM may record the same command. */
+/** The maximum delay before another HSM records the same command, in µs. */
 const longestDelay = 1_000_000;
-/** And so much later a key that has left one HSM enters another. */
+/** The maximum delay between extracting a key and inserting it on another HSM, in µs. */
 const longestWay = 5_000_000;
-/** No more commands of this kind are remembered than twice as many, unless they come that fast. */
+/** Above this size, expired commands are evicted. */
 const mostRemembered = 1000;
 
 /** The latest commands of one kind. */
 class Recent {
-  /** Mostly the only one whose copies may still come, so that the map stays empty. */
+  /** Usually the only pending action, so the map stays empty. */
   private newest: Action | undefined;
   private readonly others = new Map<Subject, Action>();
   private oldest = -Infinity;
@@ -90,11 +90,14 @@ class Recent {
   }
 }
 
-/** Folds what several HSMs have recorded of one command: its first event is the original, the others are copies. */
+/**
+ * Pairs the events that several HSMs record for one command. The first is the original, the rest
+ * are copies.
+ */
 export class Copies {
   private readonly copies = new NumberList();
   private readonly originals = new NumberList();
-  /** For each row of each log, its index among the copies. */
+  /** By log and row, the index in `copies`. */
   private readonly indexes: (IntegerList | undefined)[] = [];
   private readonly commands = new Map<string, Recent>();
   private readonly ways = new Recent(longestWay);
@@ -106,10 +109,9 @@ export class Copies {
   }
 
   /**
-   * Finds the event of which this one is a copy, and remembers it: the same command on the same subject, on another HSM
-   * shortly before. Two of the same HSM are two commands.
-   *
-   * @param by who sent it, where that is known: commands of two users are two commands
+   * Records an event and returns its original, if any: the same command on the same subject,
+   * shortly before on another HSM.
+   * @param by the sender, if known; commands from different users never match
    */
   fold(
     command: string,
@@ -138,17 +140,17 @@ export class Copies {
     return original;
   }
 
-  /** A key leaves an HSM. */
+  /** Records that a key was extracted. */
   keyOut(handle: ExactNumber, event: HsmEvent): void {
     this.ways.add(handle, event, undefined);
   }
 
-  /** A key enters an HSM: a copy of its leaving another one. */
+  /** Records that a key was inserted, as a copy of its extraction from another HSM. */
   keyIn(handle: ExactNumber, event: HsmEvent): void {
     this.folded(this.ways, handle, event, undefined);
   }
 
-  /** The event of which another one is a copy; undefined where it is none. */
+  /** Undefined if the event is not a copy. */
   originalOf(event: Place): Place | undefined {
     const index = this.indexes[logOf(event)]?.at(rowOf(event)) ?? none;
     return index === none ? undefined : this.originals.at(index);

@@ -4,16 +4,16 @@ import type { RowRuns } from './rowRuns';
 import { sequenceAfter } from './startEvents';
 import type { ReadEvent, ReplayStart } from './tables';
 
-/** So many events are visited between two steps: about a millisecond. */
+/** About a millisecond of work. */
 const eventsOfStep = 2048;
 
-/** Where the merge stands in one start: at its next event. */
+/** Points at the next event of one start. */
 class Cursor implements ReadEvent {
   readonly fields = new EventReader();
   place = NaN;
   time = NaN;
   sequence = -1;
-  /** When the event is taken for having come. */
+  /** The time by which the merge orders the event. */
   due = -Infinity;
   isDone = false;
   private run = -1;
@@ -53,7 +53,7 @@ class Cursor implements ReadEvent {
     this.end = ends.at(run);
   }
 
-  /** A clock that was wrong once must not hold up all that follows. */
+  /** Keeps one timestamp that is too late from delaying all following events. */
   lookAhead(): void {
     const { fields, rows, run } = this;
     const following =
@@ -64,17 +64,15 @@ class Cursor implements ReadEvent {
   }
 }
 
-/** Who takes the events of a merge. */
 export interface EventVisitor {
   visit(event: ReadEvent): void;
 }
 
 /**
- * Visits the events of all starts in the order of time, those of one start in the order in which it wrote them. The
- * clocks of HSMs differ a little, so that the order across them is as good as they are. Goes on in steps.
- *
- * @param before the time of the event before the first, Unix µs
- * @returns that of the last one
+ * Merges the events of all starts by time, in steps. Within a start, sequence numbers decide the
+ * order; across HSMs it is only as accurate as their clocks.
+ * @param before the time of the last event already visited, Unix µs
+ * @returns the time of the last event
  */
 export function* visitInOrder(
   starts: readonly { readonly start: ReplayStart; readonly rows: RowRuns }[],
@@ -92,7 +90,7 @@ export function* visitInOrder(
   return last.usecs;
 }
 
-/** One step. A function of its own, as loops in generators run much slower. */
+/** A separate function, because loops run much slower inside generators. */
 function visitSome(heap: Cursor[], last: { usecs: number }, visitor: EventVisitor): void {
   for (let visited = 0; visited < eventsOfStep; visited++) {
     const cursor = heap[0];
@@ -107,7 +105,7 @@ function visitSome(heap: Cursor[], last: { usecs: number }, visitor: EventVisito
   }
 }
 
-/** Whether the first one is due no later than both of its children. */
+/** Whether the heap's root is due no later than its children. */
 function isFirst({ due }: Cursor, heap: readonly Cursor[]): boolean {
   for (let child = 1; child <= 2 && child < heap.length; child++) {
     if ((heap[child]?.due ?? due) < due) return false;
@@ -115,7 +113,7 @@ function isFirst({ due }: Cursor, heap: readonly Cursor[]): boolean {
   return true;
 }
 
-/** Puts the first one where it belongs after it went on. */
+/** Restores the heap after its root has advanced. */
 function settle(heap: Cursor[]): void {
   const first = heap[0];
   const moved = first?.isDone === true ? heap.pop() : first;

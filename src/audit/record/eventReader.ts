@@ -6,7 +6,7 @@ import { EventTable } from '../table/eventTable';
 import type { ExactNumber } from '../text/exactNumber';
 import { commandFacts, keysOf, type CommandFacts } from './commands';
 
-/** By the numbers of shapes. */
+/** Cached by shape number. */
 const factsOfVocabulary = new WeakMap<Vocabulary, (CommandFacts | undefined)[]>();
 
 const noForm = { rows: 0, extras: 0, start: 0, line: 0, wide: false, isUnbroken: true };
@@ -17,21 +17,21 @@ const noFacts = commandFacts(
 );
 
 /**
- * A cursor on one row of a table. `EventTable` finds a row's piece and shape anew for each field; the record reads
- * many fields of every row, so this finds them once.
+ * A cursor on one row of a table. `EventTable` looks up a row's piece and shape for each field; the
+ * record reads many fields per row, so this looks them up once.
  */
 export class EventReader {
   table = noTable;
   row = 0;
   facts = noFacts;
   private piece = noPiece;
-  /** The rows of the table that the piece has, and the index of the current one in it. */
+  /** The piece's row range in the table, and the current row's index in the piece. */
   private first = 0;
   private end = 0;
   private at = 0;
   private known: (CommandFacts | undefined)[] = [];
 
-  /** A row that the table lacks reads as an event without fields. */
+  /** A row outside the table reads as an event without fields. */
   moveTo(table: EventTable, row: number): void {
     if (row >= this.end || row < this.first || table !== this.table) this.seek(table, row);
     this.row = row;
@@ -55,12 +55,12 @@ export class EventReader {
     return (this.known[shape] = commandFacts(this.piece.vocabulary.shape(shape)));
   }
 
-  /** Unix µs; NaN where it has none. */
+  /** Unix µs; NaN if missing. */
   get time(): number {
     return this.piece.times[this.at] ?? NaN;
   }
 
-  /** Rounded above 2^53; NaN where it has none. */
+  /** Rounded above 2^53; NaN if missing. */
   get sequence(): number {
     return (this.facts.has & (Has.sequence | Has.wideSequence)) === Has.sequence
       ? (this.piece.sequences[this.at] ?? 0)
@@ -89,14 +89,14 @@ export class EventReader {
     return this.name(this.facts.shape.userId);
   }
 
-  /** The first of `keysOf`; 0 where it has none. */
+  /** The first of `keysOf`, or 0. */
   get key(): ExactNumber {
     const { privateKey, publicKey, key, wideKeys } = this.facts.shape;
     if (wideKeys) return keysOf(this.table, this.row)[0] ?? 0;
     return this.extra(privateKey) || this.extra(publicKey) || this.extra(key);
   }
 
-  /** The public key where it names a pair; else 0. */
+  /** The public key of a key pair, or 0. */
   get secondKey(): ExactNumber {
     const { publicKey, wideKeys } = this.facts.shape;
     return wideKeys || this.extra(publicKey) !== 0 ? (keysOf(this.table, this.row)[1] ?? 0) : 0;

@@ -4,7 +4,10 @@ import { IntegerList, none } from './numberList';
 /** 2^32 divided by the golden ratio: the multiplier of Fibonacci hashing. */
 const golden = 0x9e3779b1;
 
-/** Numbers key handles from 0. A hash table in typed arrays: a `Map` would keep a `bigint` for each long handle. */
+/**
+ * Assigns consecutive numbers to key handles. A hash table in typed arrays, because a `Map` would
+ * keep a `bigint` for each long handle.
+ */
 export class HandleNumbers {
   private readonly highs = new IntegerList();
   private readonly lows = new IntegerList();
@@ -52,7 +55,7 @@ export class HandleNumbers {
     this.buckets[bucket] = number;
   }
 
-  /** Consecutive handles get neighbouring buckets, which are in the processor's cache. */
+  /** Consecutive handles get adjacent buckets, for cache locality. */
   private bucketOf(high: number, low: number): number {
     const mask = this.buckets.length - 1;
     const block = Math.imul((low >>> 8) ^ Math.imul(high, golden), golden) >>> Math.clz32(mask);

@@ -2,14 +2,14 @@ import { Ended } from '../event/ended';
 import type { HsmLife, Backup } from './hsms';
 import type { ReadEvent, RecordTables, ReplayStart } from './tables';
 
-/** What the events of each HSM say of the HSM itself: starts, gaps, backups, its end. */
+/** Tracks each HSM's restarts, gaps, backups and end of log. */
 export class HsmEvents {
   private readonly current = new Map<HsmLife, ReplayStart>();
   private backup: Backup | undefined;
 
   constructor(private readonly tables: RecordTables) {}
 
-  /** Each event, before what it says itself. */
+  /** Call for every event, before its command is applied. */
   next(event: ReadEvent): void {
     const { start, time, sequence } = event;
     const { life } = start;
@@ -32,7 +32,7 @@ export class HsmEvents {
     const { life } = start;
     const before = this.current.get(life);
     if (before !== undefined) {
-      // Events of a start that is over come late where clocks were set back.
+      // Events of an earlier start arrive late if the clock was set back.
       if ((start.rebootCounter ?? 0n) < (before.rebootCounter ?? 0n)) return;
       before.isCurrent = false;
       this.stop(before, event);
@@ -47,7 +47,7 @@ export class HsmEvents {
     );
     const isNew = sequence === 0 && command !== 'initialise';
     if (isNew) life.replaces = replaced?.name;
-    // One that joins later is made from a backup, also where its log does not begin with that.
+    // An HSM that joins later is restored from a backup, even if its log does not show it.
     if (isNew && command !== 'restore-begin' && this.tables.hsms.length > 0) this.fill(event);
     if (command === 'initialise' && this.tables.hsms.length === 0) {
       this.tables.users.isFromStart = true;
@@ -60,7 +60,7 @@ export class HsmEvents {
     start.life.fillings.push({ at: time, backup: this.backup ?? 'cluster' });
   }
 
-  /** Finds what is missing before an event. */
+  /** Records the gap before an event, if there is one. */
   private number(event: ReadEvent, sequence: number): void {
     const { fields, start, time, place } = event;
     const own = fields.table.exactSequence(fields.row);
@@ -69,7 +69,7 @@ export class HsmEvents {
     } else {
       const missing = sequence - Math.floor(start.sequence) - 1 - start.unnumbered;
       if (missing > 0) {
-        // The first events of a start came after the last one of the start before.
+        // A gap at the beginning of a start is bounded by the previous start's last event.
         const earlier = start.life.last < time ? start.life.last : -Infinity;
         const from = Number.isNaN(start.time) ? earlier : start.time;
         const last = BigInt(own) - 1n;
@@ -91,7 +91,10 @@ export class HsmEvents {
     }
   }
 
-  /** Whether somebody may have logged in on an HSM since a time without a trace: every HSM records a login. */
+  /**
+   * Whether a gap could hide a login. Every HSM records each login, so another complete log can
+   * rule that out.
+   */
   private mayHideLogin(start: ReplayStart, since: number): boolean {
     const hasWitness = this.tables.hsms.some(
       (other) =>
@@ -103,7 +106,7 @@ export class HsmEvents {
     return !hasWitness || this.tables.logins.isMissingOn(start, since);
   }
 
-  /** What an event says of its HSM. */
+  /** Applies commands that affect the HSM itself. */
   read(event: ReadEvent): void {
     const { start, time } = event;
     const { facts } = event.fields;
@@ -137,7 +140,7 @@ export class HsmEvents {
     }
   }
 
-  /** All connections of a start end. */
+  /** Closes all connections of a start. */
   private stop(start: ReplayStart, event: ReadEvent): void {
     this.tables.logins.stop(start, event);
     for (const connection of start.connections.values()) {

@@ -1,43 +1,42 @@
 import type { Place } from './recordLog';
 
-/** An HSM of the cluster, as its own log tells it. */
+/** An HSM, as seen in its own log. */
 export interface Hsm {
-  /** Its log stream, or what its log is called. */
+  /** Its log stream, or else the name of its log. */
   readonly name: string;
-  /** The times of its first and last event, Unix µs; NaN where none has a time. */
+  /** The times of its first and last events, Unix µs; NaN if no event has a time. */
   readonly first: number;
   readonly last: number;
   /** When it restarted, Unix µs. */
   readonly restarts: readonly number[];
-  /** When its log says that nothing follows, Unix µs. */
+  /** The time of its end marker, Unix µs. */
   readonly ended: number | undefined;
-  /** The one that had ended before it came. */
+  /** The HSM that ended before this one joined. */
   readonly replaces: string | undefined;
-  /** When it was filled from a backup, or emptied. */
   readonly fillings: readonly Filling[];
 }
 
-/** From then on an HSM holds what a backup has, and nothing else. */
+/** A restore or an erasure, which replaces all contents of an HSM. */
 export interface Filling {
   /** Unix µs. */
   readonly at: number;
   /**
-   * What it is filled with: what an HSM held at a time; the whole cluster where the backup is not in the log; nothing
-   * where it was emptied.
+   * `cluster` if the backup is not in the log, which assumes all of the cluster's contents;
+   * `nothing` for an erasure.
    */
   readonly backup: Backup | 'cluster' | 'nothing';
 }
 
-/** A backup that was completed. */
+/** A completed backup. */
 export interface Backup {
   readonly hsm: Hsm;
   /** When it began, Unix µs. */
   readonly at: number;
 }
 
-/** An HSM while its events are read. */
+/** The mutable state of an HSM during the replay. */
 export class HsmLife implements Hsm {
-  /** Among the HSMs of the cluster, from its first event on. */
+  /** Its index among the cluster's HSMs, set at its first event. */
   index = -1;
   first = NaN;
   last = NaN;
@@ -49,9 +48,9 @@ export class HsmLife implements Hsm {
   rebootCounter: bigint | undefined;
   /** The end of its last gap, Unix µs. */
   gapEnd = -Infinity;
-  /** When the backup began that it makes. */
+  /** The start time of the backup in progress. */
   backupBegan: number | undefined;
-  /** How many changes of users were looked for in its log. */
+  /** How many user changes `Users.check` has processed for it. */
   changesChecked = 0;
 
   constructor(readonly name: string) {}
@@ -63,17 +62,17 @@ export class HsmLife implements Hsm {
   }
 }
 
-/** Sequence numbers that no event of one start of an HSM has. */
+/** A range of sequence numbers missing from one start of an HSM. */
 export interface Gap {
   readonly hsm: string;
   readonly rebootCounter: bigint | undefined;
   /** The first and the last missing number. */
   readonly first: bigint;
   readonly last: bigint;
-  /** The events beside it; `after` is undefined where the first numbers of a start are missing. */
+  /** The events on either side. `after` is undefined at the beginning of a start. */
   readonly after: Place | undefined;
   readonly before: Place;
-  /** Their times, Unix µs: it may hold whatever happened between them. */
+  /** The times of those events, Unix µs. */
   readonly from: number;
   readonly to: number;
 }

@@ -5,11 +5,11 @@ import { IntegerList, none, NumberList } from './numberList';
 import type { Mark } from './presence';
 import type { TimedEvent } from './recordLog';
 
-/** What is known of a key, as bits. */
+/** The flags of a key. */
 export const KeyIs = {
-  /** `begin` is its making. */
+  /** `begin` is its creation. */
   made: 1,
-  /** Its making is in a gap: `begin` is the copy on another HSM. */
+  /** It was created in a gap; `begin` is its copy on another HSM. */
   madeInGap: 2,
   /** `begin` is its first event, and it is not older than the log. */
   appeared: 4,
@@ -20,7 +20,7 @@ export const KeyIs = {
   token: 64,
   /** `end` is set. */
   ended: 128,
-  /** By the command for session keys. */
+  /** Deleted with the command for session keys. */
   destroyed: 256,
   /** It ended with its connection. */
   goneUnseen: 512,
@@ -35,16 +35,16 @@ export class KeyColumns {
   readonly beginTime = new NumberList();
   readonly end = new NumberList();
   readonly endTime = new NumberList();
-  /** When the first HSM had it. */
+  /** When it was first seen on an HSM. */
   readonly since = new NumberList();
   /**
-   * Whether the log shows that keys are copied from HSM to HSM: only then one that is not copied is a session key, and
-   * goes with its connection.
+   * Whether the log shows keys being copied between HSMs. Only then is an uncopied key assumed to
+   * be a session key that ends with its connection.
    */
   hasCopies = false;
   private readonly bits = new IntegerList();
   private readonly firstHsm = new IntegerList();
-  /** The other HSMs that have it: a chain of rows of `marks`, the latest first. */
+  /** The other HSMs that have it, as a linked list in `marks`, newest first. */
   private readonly lastMark = new IntegerList();
   private readonly marks = {
     hsm: new IntegerList(),
@@ -52,7 +52,7 @@ export class KeyColumns {
     before: new IntegerList(),
   };
 
-  /** @param hsms each at its `index` */
+  /** @param hsms ordered by `index` */
   constructor(readonly hsms: readonly Hsm[]) {}
 
   get length(): number {
@@ -71,7 +71,7 @@ export class KeyColumns {
     return this.length - 1;
   }
 
-  /** Whether a key has one of some bits of `KeyIs`. */
+  /** Whether a key has any of the given `KeyIs` flags. */
   is(key: number, bits: number): boolean {
     return (this.bits.at(key) & bits) !== 0;
   }
@@ -86,7 +86,7 @@ export class KeyColumns {
     this.setBits(key, KeyIs.ended | bits);
   }
 
-  /** Notes that an HSM has a key, unless that is known. */
+  /** Records the first time a key is seen on an HSM. */
   addMark(key: number, { index }: HsmLife, time: number): void {
     if (this.firstHsm.at(key) === index) return;
     const { marks, lastMark } = this;

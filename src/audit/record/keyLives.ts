@@ -6,7 +6,7 @@ import { lastNotAbove, none } from './numberList';
 import { lastFilling, type Change, type Mark } from './presence';
 import { RowViews } from './rowViews';
 
-/** Keys sorted by the numbers of their handles: those of number n are `keys[starts[n]]` up to `keys[starts[n + 1]]`. */
+/** Keys grouped by handle number. Group n runs from `starts[n]` up to `starts[n + 1]`. */
 interface ByHandle {
   readonly keys: Int32Array;
   readonly starts: Int32Array;
@@ -20,13 +20,13 @@ export class KeyLives extends RowViews<KeyLife> {
     super(columns.length, (key) => new KeyView(columns, key));
   }
 
-  /** The keys that had a handle, the oldest first: an HSM uses handles again. */
+  /** The keys that had a handle, oldest first. HSMs reuse handles. */
   withHandle(handle: ExactNumber): RowViews<KeyLife> {
     const { keys, from, count } = this.rangeOf(handle);
     return new RowViews(count, (index) => this.at(keys[from + index] ?? 0));
   }
 
-  /** The last key that got a handle up to a time, Unix µs; else the first that had it. */
+  /** The key that had a handle at a time (Unix µs), or else the first to get it later. */
   withHandleAt(handle: ExactNumber, time: number): KeyLife | undefined {
     const { keys, from, count } = this.rangeOf(handle);
     if (count === 0) return undefined;
@@ -35,7 +35,10 @@ export class KeyLives extends RowViews<KeyLife> {
     return this.at(keys[from + Math.max(0, index)] ?? 0);
   }
 
-  /** The keys that may exist at a time, Unix µs: all but those that come later or are gone for good. */
+  /**
+   * The keys that may exist at a time, Unix µs. Excludes those created later or permanently
+   * deleted.
+   */
   candidatesAt(time: number): RowViews<KeyLife> {
     const { columns } = this;
     const restored = columns.hsms.reduce(

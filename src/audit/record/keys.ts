@@ -7,35 +7,36 @@ import { IntegerList, none } from './numberList';
 import type { Life } from './presence';
 import type { TimedEvent } from './recordLog';
 
-/** How a key came into the cluster. */
 export type KeyOrigin = 'generated' | 'imported' | 'derived';
 
-/** A key of the cluster from its making to its end. */
+/** A key from creation to deletion. */
 export interface KeyLife extends Life {
   readonly handle: ExactNumber;
-  /** Token keys stay and are copied to all HSMs, session keys go with their connection. */
+  /** Token keys persist and are copied to all HSMs. Session keys end with their connection. */
   readonly kind: 'token' | 'session' | undefined;
   readonly origin: KeyOrigin | undefined;
-  /** Whether it went with its connection: no event says so. */
+  /** Whether it ended with its connection, which no event records. */
   readonly wentUnseen: boolean;
 }
 
-/** By how much the clocks of two HSMs may differ, in µs. */
+/** The tolerated clock difference between HSMs, in µs. */
 const clockSkew = 1_000_000;
 
-/** All keys of a cluster, as its events tell them one behind the other. */
+/** Tracks a cluster's keys during the replay. */
 export class Keys {
   readonly all: KeyColumns;
-  /** Whether the log begins with the cluster, so that no key is older. */
+  /** Whether the log starts at the cluster's initialisation, so that no key predates it. */
   isFromStart = false;
-  /** By the number of a handle, the last key that had it. */
+  /** The latest key, by handle number. */
   private readonly latest = new IntegerList();
-  /** The keys that may be session keys: the last one of each connection, and of each key the one before it. */
+  /**
+   * Possible session keys, as a linked list per connection: its head, and each key's predecessor.
+   */
   private readonly lastLoose = new IntegerList();
   private readonly looseBefore = new IntegerList();
-  /** The session that made each of them, within its connection. */
+  /** The session that created each key, within its connection. */
   private readonly sessions = new IntegerList();
-  /** Keys that were first seen as they entered an HSM, in the order of time. */
+  /** Keys first seen when they were inserted into an HSM, in time order. */
   private readonly arrived: number[] = [];
 
   constructor(hsms: readonly Hsm[]) {
@@ -67,12 +68,12 @@ export class Keys {
         this.wasMade(known, hsm, origin);
         return;
       }
-      // What a key is derived from may be what the event names.
+      // The event may name the base key instead of the derived one.
       if (origin === KeyIs.derived) {
         all.addMark(known, hsm, event.time);
         return;
       }
-      all.setEnd(known, event); // it went unseen, and another one got its handle
+      all.setEnd(known, event); // the handle was reused, so the old key is gone
     }
     const key = this.add(number, KeyIs.made | origin, hsm, event);
     if (connection === undefined) return;
@@ -85,13 +86,13 @@ export class Keys {
     this.lastLoose.set(index, key);
   }
 
-  /** Gives a key its making after its copy was read. */
+  /** Marks a key as created after its copy was already read. */
   private wasMade(key: number, hsm: HsmLife, bits: number): void {
     this.all.setBits(key, KeyIs.made | bits, KeyIs.appeared);
     this.all.addMark(key, hsm, this.all.beginTime.at(key));
   }
 
-  /** An event shows that the HSM has a key. */
+  /** Records that an HSM has a key. */
   seen(handle: ExactNumber, hsm: HsmLife, event: TimedEvent, isEntering = false): number {
     const { all } = this;
     const number = all.handles.numberOf(handle);
@@ -101,7 +102,7 @@ export class Keys {
       if (isEntering) this.arrived.push(key);
       return key;
     }
-    // It did not go with its connection after all.
+    // It outlived its connection, so it is a token key.
     if (all.is(known, KeyIs.goneUnseen))
       all.setBits(known, KeyIs.token, KeyIs.goneUnseen | KeyIs.ended);
     all.addMark(known, hsm, event.time);
@@ -112,13 +113,15 @@ export class Keys {
     return this.all.is(key, KeyIs.ended) && !this.all.is(key, KeyIs.goneUnseen);
   }
 
-  /** A copy of it leaves an HSM or enters one: only token keys are copied. */
+  /** Records an extraction or insertion. Only token keys are copied. */
   copied(handle: ExactNumber, hsm: HsmLife, event: TimedEvent, isEntering: boolean): void {
     this.all.setBits(this.seen(handle, hsm, event, isEntering), KeyIs.token);
     this.all.hasCopies = true;
   }
 
-  /** The log of an HSM lacks events since a time: new keys that reached the others meanwhile were made on it. */
+  /**
+   * New keys that reached other HSMs during an HSM's gap are assumed to have been created on it.
+   */
   addGap(hsm: HsmLife, from: number): void {
     if (!this.isFromStart || !Number.isFinite(from)) return;
     const before = this.arrived.findLastIndex((key) => this.all.since.at(key) <= from);
@@ -130,15 +133,14 @@ export class Keys {
   /** @param isToken whether the command is the one for token keys */
   delete(handle: ExactNumber, hsm: HsmLife, event: TimedEvent, isToken: boolean): void {
     const known = this.latest.at(this.all.handles.numberOf(handle));
-    // Another HSM does the same later.
+    // Another HSM already recorded the deletion.
     if (known !== none && this.isDeleted(known)) return;
     this.all.setEnd(this.seen(handle, hsm, event), event, isToken ? KeyIs.token : KeyIs.destroyed);
   }
 
   /**
-   * A connection ends: with it the keys that were neither copied nor deleted.
-   *
-   * @param session where only that session of it ends
+   * Ends the keys of a connection that were neither copied nor deleted.
+   * @param session if given, only this session ends
    */
   disconnect(connection: Connection, event: TimedEvent, session?: ExactNumber): void {
     let next = this.lastLoose.at(connection.index);

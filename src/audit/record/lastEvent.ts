@@ -3,8 +3,8 @@ import type { RecordLog } from './recordLog';
 import { hsmOf } from './startEvents';
 
 /**
- * The time of an HSM's last event up to a time, Unix µs; -Infinity where it has none. Reads only the pieces of the
- * tables whose times can hold it.
+ * The time of an HSM's last event at or before `time`, Unix µs, or -Infinity. Skips pieces by their
+ * time range.
  */
 export function lastEventTime(logs: readonly RecordLog[], hsm: string, time: number): number {
   const pieces: { log: RecordLog; from: number; to: number; latest: number }[] = [];

@@ -1,16 +1,16 @@
 import { IntegerList, none, NumberList, unlessNaN } from './numberList';
 import type { Place } from './recordLog';
 
-/** A client's login, once for all HSMs. */
+/** A client's login, counted once across all HSMs. */
 export interface Login {
   readonly user: string;
   /** As printed: `CN_CRYPTO_OFFICER`. */
   readonly userType: string | undefined;
-  /** The HSM that recorded it first: it executes the commands. */
+  /** The HSM that recorded it first, which executes the commands. */
   readonly hsm: string;
-  /** Unix µs. Undefined where the log lacks the login and has its end only. */
+  /** Unix µs. Undefined if the log has only the logout. */
   readonly since: number | undefined;
-  /** From when on it is known to be open: `since`, or else the first event behind what is missing. */
+  /** The earliest time it is known to be open: `since`, or else the end of the gap. */
   readonly known: number;
   /** The event that recorded it first. */
   readonly event: Place | undefined;
@@ -18,16 +18,16 @@ export interface Login {
   readonly until: number | undefined;
 }
 
-/** A login on one HSM: who is logged in on a connection from one event to another. */
+/** A login as one HSM sees it: a range of events on one connection. */
 export interface Stay {
   readonly login: Login;
   /** The CN_LOGIN on this HSM. */
   readonly event: Place | undefined;
   /** The sequence number of its first event. */
   readonly from: number;
-  /** That of the last event on the connection that names the user. */
+  /** The sequence number of the last event on the connection that names the user. */
   readonly named: number;
-  /** The logout that names the user, where the CN_LOGIN is missing. */
+  /** The logout that names the user, if the CN_LOGIN is missing. */
   readonly logout: Place | undefined;
 }
 
@@ -43,7 +43,7 @@ export class LoginColumns {
   readonly event = new NumberList();
   /** Infinity while it is open. */
   readonly until = new NumberList();
-  /** On the HSM that recorded it first; the others follow it by `StayColumns.next`. */
+  /** The head of its list of HSM logins: the one recorded first. */
   readonly firstStay = new IntegerList();
 
   get length(): number {
@@ -87,19 +87,19 @@ export class LoginColumns {
   }
 }
 
-/** The members of `Stay` as columns, with NaN for undefined. A stay is its index. */
+/** The members of `HsmLogin` as columns, with NaN for undefined. An HSM login is its index. */
 export class StayColumns {
   readonly login = new IntegerList();
   /** `Connection.index`. */
   readonly connection = new IntegerList();
   readonly event = new NumberList();
   readonly from = new NumberList();
-  /** The last sequence number; Infinity where it goes on, or ended with the login on another HSM. */
+  /** The last sequence number; Infinity if it is still open or ended on another HSM. */
   readonly to = new NumberList();
   readonly named = new NumberList();
-  /** The stay of the same login on another HSM. */
+  /** The same login on the next HSM. */
   readonly next = new IntegerList();
-  /** Few have one. */
+  /** Sparse. */
   readonly logout = new Map<number, Place>();
 
   constructor(readonly logins: LoginColumns) {}

@@ -2,13 +2,13 @@ import type { Login, LoginColumns } from './loginColumns';
 import { none, NumberList } from './numberList';
 import { RowViews } from './rowViews';
 
-/** The logins of a record. Its questions about all of them read the columns, and make no object for each. */
+/** The logins of a record. Queries scan the columns without allocating an object per login. */
 export class LoginList extends RowViews<Login> {
   constructor(private readonly columns: LoginColumns) {
     super(columns.length, (login) => columns.view(login));
   }
 
-  /** When each of some users logged in, Unix µs, in the order of the logins. */
+  /** The login times of the given users, Unix µs, in order. */
   timesOf(users: Iterable<string>): ReadonlyMap<string, NumberList> {
     const { columns } = this;
     const times = new Map(Array.from(users, (user) => [user, new NumberList()]));
@@ -20,7 +20,7 @@ export class LoginList extends RowViews<Login> {
     return times;
   }
 
-  /** Of each user the login that was open last up to a time, Unix µs. */
+  /** Each user's most recently open login as of a time, Unix µs. */
   lastOpenUpTo(time: number): ReadonlyMap<string, Login> {
     const { columns } = this;
     const endOf = (login: number): number => Math.min(columns.until.at(login), time);
@@ -36,7 +36,7 @@ export class LoginList extends RowViews<Login> {
     return new Map(Array.from(found, (login) => [columns.user(login), columns.view(login)]));
   }
 
-  /** The logins that are open at a time, and when each user last logged in up to it. Unix µs. */
+  /** The open logins at a time, and each user's last login time. Unix µs. */
   stateAt(time: number): {
     readonly open: readonly Login[];
     readonly last: ReadonlyMap<string, number>;

@@ -4,24 +4,27 @@ import { LoginColumns, StayColumns } from './loginColumns';
 import { IntegerList, none } from './numberList';
 import type { Place, TimedEvent } from './recordLog';
 
-/** Told of a connection that ended in a gap: its end is not in the log. */
+/** Called for a connection that ended during a gap. */
 export type WhenLost = (connection: Connection, end: TimedEvent) => void;
 
-/** How much later another HSM may record the same login, in µs. */
+/** The maximum delay before another HSM records the same login, in µs. */
 const longestDelay = 1_000_000;
-/** No more logins of one user are looked through, however fast they come. */
+/** Limits the search through a burst of logins by one user. */
 const mostAtOnce = 128;
 
-/** All logins of a cluster, as its events tell them one behind the other. */
+/** Tracks a cluster's logins during the replay. */
 export class Logins {
   readonly all = new LoginColumns();
   readonly stays = new StayColumns(this.all);
-  /** How many were found by their ends only: events before those are theirs. */
+  /** Counts logins known only from their end. Each changes the sender of earlier events. */
   foundLate = 0;
   private readonly connections: Connection[] = [];
   /** By user type and name. */
   private readonly accounts = new Map<string | undefined, Map<string, number>>();
-  /** The latest login of each account, and of each login the one before it: their copies may still come. */
+  /**
+   * A linked list of logins per account, for matching copies: its head, and each login's
+   * predecessor.
+   */
   private readonly latest = new IntegerList();
   private readonly before = new IntegerList();
 
@@ -49,9 +52,8 @@ export class Logins {
   }
 
   /**
-   * A successful login.
-   *
-   * @returns the event of which it is a copy; undefined for the first event of a login
+   * Records a successful login.
+   * @returns the original event if this one is a copy
    */
   login(
     connection: Connection,
@@ -74,7 +76,7 @@ export class Logins {
     return undefined;
   }
 
-  /** The latest login of an account shortly before an event that an HSM has not recorded yet, or `none`. */
+  /** The account's latest recent login that this HSM has not recorded yet, or `none`. */
   private lastNotOn(account: number, hsm: number, { time }: TimedEvent): number {
     if (this.all.hsms.length === 1) return none;
     let login = this.latest.at(account);
@@ -87,9 +89,8 @@ export class Logins {
   }
 
   /**
-   * A logout, or the end of a connection. It names who was logged in: also where the login itself is missing.
-   *
-   * @param isLogout it ends the login on all HSMs, whichever one recorded it
+   * Records a logout or a closed connection. The event names the user even if the login is missing.
+   * @param isLogout a logout ends the login on all HSMs
    */
   end(
     connection: Connection,
@@ -106,7 +107,8 @@ export class Logins {
       if (isLogout) this.all.until.set(stays.login.at(open), event.time);
       this.leave(open, sequence, event);
     } else {
-      // Another one came, at the latest in the last gap. Without a gap the log contradicts itself, and nobody is named.
+      // Another user logged in, at the latest during the last gap. Without a gap the log is
+      // inconsistent, so no login is added.
       this.leave(open, gapEnd - 1, event);
       if (user !== undefined && gapEnd > connection.settled)
         this.addFromGap(connection, user, userType, event);
@@ -114,7 +116,7 @@ export class Logins {
     connection.free = sequence;
   }
 
-  /** A login that began in the last gap, and is known by its end. */
+  /** Adds a login that began in the last gap and is known only from its end. */
   private addFromGap(
     connection: Connection,
     user: string,
@@ -134,7 +136,7 @@ export class Logins {
     stays.logout.set(stay, end.place);
   }
 
-  /** The open login of a user that an HSM lacks because of its last gap, but others have recorded; or `none`. */
+  /** A user's open login that other HSMs recorded during this one's last gap, or `none`. */
   private recordedElsewhere(
     { hsmNumber, gapStartTime, gapEndTime }: LoginStart,
     user: string,
@@ -149,15 +151,15 @@ export class Logins {
     return none;
   }
 
-  /** A connection begins, under a number that another one may have had: nobody is logged in on it. */
+  /** Starts a connection. Its number may be reused, so any login on it ends. */
   connect(connection: Connection, event: TimedEvent): void {
     this.replace(connection, event);
     connection.free = connection.start.sequence;
   }
 
   /**
-   * Another one comes on a connection. Where that was a copy, the client is gone: from the HSM that executed its commands
-   * too, if the log of that one has a gap in which it may have left.
+   * Ends the open login on a reused connection. If that login was a copy, it also ends on the
+   * executing HSM, provided a gap there could hide the logout.
    */
   private replace({ open, start }: Connection, event: TimedEvent): void {
     if (open === none) return;
@@ -173,7 +175,7 @@ export class Logins {
     this.whenLost(executing, end);
   }
 
-  /** The HSM restarts, or ends: with it the logins that it executes, and the copies of others on it. */
+  /** Ends all logins on an HSM that restarts or shuts down. */
   stop(start: LoginStart, event: TimedEvent): void {
     for (const { open } of start.connections.values()) this.leave(open, start.sequence, event);
   }
@@ -201,7 +203,7 @@ export class Logins {
     return connection.last;
   }
 
-  /** A login ends on one HSM; on all where that one executes its commands. */
+  /** Ends a login on one HSM, or on all if that HSM executes its commands. */
   private leave(stay: number, last: number, { time }: TimedEvent): void {
     if (stay === none) return;
     const { all, stays } = this;

@@ -1,7 +1,7 @@
-/** The index of no row. */
+/** The index that means "no row". */
 export const none = -1;
 
-/** Numbers that grow by one at a time, 8 bytes each. */
+/** A growable `Float64Array`. */
 export class NumberList {
   private room = new Float64Array(8);
   private count = 0;
@@ -22,7 +22,7 @@ export class NumberList {
     this.room = wider;
   }
 
-  /** Replaces a number that was added. */
+  /** The index must already exist. */
   set(index: number, value: number): void {
     this.room[index] = value;
   }
@@ -31,13 +31,13 @@ export class NumberList {
     return this.room[index] ?? NaN;
   }
 
-  /** The numbers themselves, until the next one is added. */
+  /** A view that is valid until the next `add`. */
   values(): Float64Array {
     return this.room.subarray(0, this.count);
   }
 }
 
-/** Integers of 32 bits: mostly indexes of rows. Those that were never set are `none`. */
+/** A growable `Int32Array`, mostly for row indexes. Unset entries read as `none`. */
 export class IntegerList {
   /** Stored inverted, so that new memory reads as `none`. */
   private room = new Int32Array(16);
@@ -70,21 +70,24 @@ export class IntegerList {
   }
 }
 
-/** Makes room for so many rows in each list among the members of a table. */
+/** Reserves capacity in every list that is a property of `table`. */
 export function reserveRows(table: object, rows: number): void {
   for (const column of Object.values(table)) {
     if (column instanceof NumberList || column instanceof IntegerList) column.reserve(rows);
   }
 }
 
-/** Values that each hold from a time or a sequence number on. A look-up next to the last one needs no search. */
+/**
+ * Values that each apply from a time or sequence number onward. Sequential lookups avoid the binary
+ * search.
+ */
 export class Timeline<Value> {
   private beginnings: number[] = [];
   values: Value[] = [];
   private latest = -Infinity;
   private found = 0;
 
-  /** A value that begins before the last one is taken to begin with it. */
+  /** A beginning that is out of order is clamped to the latest one. */
   add(beginning: number, value: Value): void {
     if (beginning > this.latest) this.latest = beginning;
     if (this.values.length > 0) {
@@ -97,7 +100,7 @@ export class Timeline<Value> {
     this.values = [value];
   }
 
-  /** The index of the value that holds at a point; `none` before the first. */
+  /** The index of the value that applies at a point; `none` before the first. */
   indexAt(point: number): number {
     const { beginnings, found } = this;
     if (point >= this.latest) return beginnings.length - 1;
@@ -121,7 +124,7 @@ export function unlessNaN(value: number): number | undefined {
   return Number.isNaN(value) ? undefined : value;
 }
 
-/** The last index of ascending numbers whose value is not above one; -1 where all are. */
+/** Binary search in ascending values: the last index at or below the limit, or -1. */
 export function lastNotAbove(
   length: number,
   valueAt: (index: number) => number,

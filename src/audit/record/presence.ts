@@ -1,7 +1,7 @@
 import type { Filling, Hsm } from './hsms';
 import type { Place } from './recordLog';
 
-/** What an event says of where a user or a key is. */
+/** An observation that a user or key is, or is not, on an HSM. */
 export interface Mark {
   readonly hsm: Hsm;
   /** Unix µs. */
@@ -18,18 +18,18 @@ export interface Change {
   readonly isCopy?: true;
 }
 
-/** What a user and a key have in common: it is made, it is on some HSMs, it is deleted. */
+/** The lifecycle shared by users and keys. */
 export interface Life {
-  /** Undefined where the log does not show it. */
+  /** Undefined if the creation is not in the log. */
   readonly made: Change | undefined;
-  /** The first event on one whose making is missing, unless it may be older than the log. */
+  /** Its first event, if the creation is missing and it cannot predate the log. */
   readonly appeared: Change | undefined;
   readonly ended: Change | undefined;
-  /** In the order of time. */
+  /** In time order. */
   readonly marks: readonly Mark[];
-  /** The HSMs that surely did not take part in the deletion. */
+  /** The HSMs known to have missed the deletion. */
   readonly keptOn: readonly Hsm[];
-  /** Whether backups hold it. */
+  /** Whether backups include it. */
   readonly isKept: boolean;
 }
 
@@ -40,7 +40,7 @@ export function isOn(life: Life, hsm: Hsm, time: number): boolean {
   const mark = lastMark(life.marks, hsm, time);
   const filling = lastFilling(hsm, time);
   const since = Math.max(mark?.time ?? -Infinity, filling?.at ?? -Infinity);
-  // What was deleted everywhere is gone here too, but for an HSM that was filled with an older backup later.
+  // A deletion applies here too, unless the HSM was later restored from an older backup.
   if (
     ended !== undefined &&
     ended.time <= time &&
@@ -55,7 +55,7 @@ export function isOn(life: Life, hsm: Hsm, time: number): boolean {
   return isOn(life, filling.backup.hsm, filling.backup.at) || isOld(life, filling.backup.at);
 }
 
-/** The last that was said of an HSM up to a time. A plain loop: the replay asks at every login. */
+/** An HSM's last mark at or before a time. A plain loop, because this runs for every login. */
 export function lastMark(marks: readonly Mark[], hsm: Hsm, time: number): Mark | undefined {
   for (let index = marks.length - 1; index >= 0; index--) {
     const mark = marks[index];
@@ -64,7 +64,7 @@ export function lastMark(marks: readonly Mark[], hsm: Hsm, time: number): Mark |
   return undefined;
 }
 
-/** What an HSM was last filled with up to a time. */
+/** An HSM's last restore at or before a time. */
 export function lastFilling({ fillings }: Hsm, time: number): Filling | undefined {
   for (let index = fillings.length - 1; index >= 0; index--) {
     const filling = fillings[index];
@@ -73,13 +73,13 @@ export function lastFilling({ fillings }: Hsm, time: number): Filling | undefine
   return undefined;
 }
 
-/** Whether it is older than all that the log says of it, so that no HSM was seen to have it yet. */
+/** Whether it predates the log and had not yet been seen on any HSM. */
 function isOld(life: Life, time: number): boolean {
   const [first] = life.marks;
   return beginOf(life) === -Infinity && (first === undefined || time < first.time);
 }
 
-/** From when on it is known to exist, Unix µs. */
+/** The earliest time it is known to exist, Unix µs. */
 function beginOf({ made, appeared }: Life): number {
   return (made ?? appeared)?.time ?? -Infinity;
 }
@@ -89,7 +89,7 @@ function isAlive(life: Life, time: number): boolean {
   return life.ended === undefined || life.ended.time > time;
 }
 
-/** The HSMs that are known to hold it at a time; undefined where it does not exist then. */
+/** The HSMs known to hold a user or key at a time; undefined if it does not exist then. */
 export function placesAt(
   life: Life,
   hsms: readonly Hsm[],
@@ -97,7 +97,7 @@ export function placesAt(
 ): readonly Hsm[] | undefined {
   if (beginOf(life) > time) return undefined;
   const { ended, keptOn } = life;
-  // Most that there ever was is gone for good: only a backup brings it back.
+  // Fast path: most keys are deleted, and only a restore can bring one back.
   if (ended !== undefined && ended.time <= time && keptOn.length === 0) {
     const isFilled = hsms.some(({ fillings }) => fillings.some(({ at }) => at > ended.time));
     if (!isFilled) return undefined;

@@ -1,11 +1,11 @@
 import type { EventTable } from '../table/eventTable';
 
-/** A log that the record is made from: of one HSM, or of several. */
+/** An input log of the record, from one or more HSMs. */
 export interface RecordLog {
   readonly table: EventTable;
-  /** What the HSM of events is called that do not say theirs: the stream that a file is named for, or the file. */
+  /** The default HSM name: the stream that the file is named after, or else the file name. */
   readonly name: string;
-  /** The log stream of an event as what wraps it says it, where the table does not have it. */
+  /** An event's log stream according to its container, if the table lacks it. */
   readonly streamOf?: ((row: number) => string | undefined) | undefined;
 }
 

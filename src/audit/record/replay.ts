@@ -9,29 +9,29 @@ import { hsmOf, startEvents, startId, type StartEvents } from './startEvents';
 import { RecordTables, ReplayStart, type ReadEvent } from './tables';
 import { UnnamedHsms } from './unnamedHsms';
 
-/** By how much events of one HSM may come later than those of others that are read already, in µs. */
+/** How far new events may lag behind those already replayed, in µs. */
 const mostLate = 60_000_000;
 
-/** What tells whether a row is still the same event. */
+/** Detects whether a row still holds the same event. */
 function rowWords({ table }: RecordLog, row: number): string {
   const words = [table.start(row), table.startKey(row), table.exactSequence(row), table.time(row)];
   return [...words, table.opcode(row), table.ended(row)].join(' ');
 }
 
-/** What a replay finds out. For `senders` it leaves out users, keys and the quorum, which take most of its time. */
+/** `senders` skips users, keys and the quorum, which take most of the time. */
 export type ReplayScope = 'all' | 'senders';
 
-/** Reads the events of logs in the order of time into the tables of the record, and later those that came behind. */
+/** Replays events in time order into the record's tables, and continues when the logs grow. */
 export class Replay implements EventVisitor {
   readonly tables = new RecordTables();
-  /** Another one as soon as what was read changes answers on who sent earlier commands. */
+  /** Replaced whenever new events change the sender of earlier commands. */
   answers = {};
-  /** With names for HSMs that can be told apart. */
+  /** With generated names for unnamed HSMs that can be distinguished. */
   logs: readonly RecordLog[] = [];
-  /** How many rows of each log are read, and the last one of them. */
+  /** For each log, the number of rows read and the last row's fingerprint. */
   private read: readonly { readonly rows: number; readonly last: string }[] = [];
   private isReading = false;
-  /** Of each log. */
+  /** By log number. */
   private readonly unnamed: UnnamedHsms[] = [];
   private readonly starts = new Map<string, ReplayStart>();
   private readonly lives = new Map<string, HsmLife>();
@@ -46,18 +46,18 @@ export class Replay implements EventVisitor {
   }
 
   /**
-   * Reads what is new in logs, in steps of about a millisecond.
-   *
-   * @returns false where that does not follow on what is read: then another replay has to begin anew
+   * Replays the new events, in steps of about a millisecond.
+   * @returns false if they do not continue the earlier ones; the caller must then start a new
+   * replay
    */
   *readOn(given: readonly RecordLog[]): Generator<undefined, boolean, undefined> {
     if (this.isReading || !this.isGrown(given)) return false;
-    this.isReading = true; // one that is given up has read half of it
+    this.isReading = true; // stays set if the generator is abandoned halfway
     const logs: RecordLog[] = [];
     for (const [number, log] of given.entries()) {
       logs.push(yield* (this.unnamed[number] ??= new UnnamedHsms()).named(log));
     }
-    // Only now it shows that a log is of several HSMs.
+    // A log may turn out to have several HSMs only after it has grown.
     const areNamed = (one: RecordLog | undefined): boolean => one?.streamOf !== undefined;
     if (this.logs.some((log, index) => areNamed(log) !== areNamed(logs[index]))) return false;
     this.logs = logs;
@@ -79,7 +79,7 @@ export class Replay implements EventVisitor {
     return true;
   }
 
-  /** Columns that grow are copied each time, so they begin with about the size that a busy log needs. */
+  /** Preallocates the columns for a busy log, to avoid copying them as they grow. */
   private reserve(events: number): void {
     const { logins, keys, copies } = this.tables;
     const rows = Math.ceil(events / 4);
@@ -98,16 +98,16 @@ export class Replay implements EventVisitor {
     });
   }
 
-  /** Whether new events of a start come behind those that are read. */
+  /** Whether a start's new events come after those already replayed. */
   private follows(events: StartEvents): boolean {
     const { hsm, rebootCounter, rows, isNamed, isOneHsm } = events;
     const start = this.starts.get(startId(hsm, rebootCounter));
     const table = this.logs[rows.logs.at(0)]?.table;
     const time = table?.time(rows.firsts.at(0)) ?? NaN;
     if (time < this.time - mostLate) return false;
-    // No copies are looked for while there is one HSM.
+    // Copies are not tracked for a single HSM, so a second one needs a new replay.
     if (start === undefined) return this.lives.size !== 1 || this.lives.has(hsm);
-    // Of events that cannot be told apart nothing follows that newer ones could change.
+    // Nothing is inferred from a mixed start, so new events cannot invalidate it.
     if (!start.isOneHsm) return true;
     const next = Number(table?.exactSequence(rows.firsts.at(0)));
     return isOneHsm && (isNamed ? next > start.sequence : next === start.sequence + 1);
@@ -137,7 +137,7 @@ export class Replay implements EventVisitor {
     return [...this.starts.values()].some(({ isOneHsm }) => !isOneHsm);
   }
 
-  /** The start of its HSM that an event is of; undefined where the log mixes several HSMs. */
+  /** The HSM start that an event belongs to; undefined if the log mixes several HSMs. */
   startOf(log: RecordLog, row: number): ReplayStart | undefined {
     const start = this.starts.get(startId(hsmOf(log, row), log.table.rebootCounter(row)));
     return start?.isOneHsm === true ? start : undefined;

@@ -3,11 +3,11 @@ import { logOf, placeOf, rowOf, type Place } from './recordLog';
 
 /** A list of events, stored as runs of consecutive rows: the log of one HSM is a single run. */
 export class RowRuns {
-  /** Of each run its log, its first row, and the row after its last. */
+  /** For each run: its log, first row and exclusive end. */
   readonly logs = new IntegerList();
   readonly firsts = new IntegerList();
   readonly ends = new IntegerList();
-  /** How many events there are. */
+  /** The number of events. */
   length = 0;
 
   static of(places: Iterable<Place>): RowRuns {
@@ -38,7 +38,7 @@ export class RowRuns {
     return places;
   }
 
-  /** The rows, cut wherever the log changes. */
+  /** The rows, split wherever the log changes. */
   byLog(): readonly { readonly log: number; readonly rows: Uint32Array }[] {
     const rows = new Uint32Array(this.length);
     const parts = [];

@@ -1,4 +1,4 @@
-/** A table that is stored in columns, read like an array. Each row's object is made when it is read, and not kept. */
+/** An array-like view of a columnar table. Row objects are created on access and not cached. */
 export class RowViews<Row> implements Iterable<Row> {
   constructor(
     readonly length: number,

@@ -19,7 +19,7 @@ const sentToAll: ReadonlySet<Command> = new Set([
   'change-key',
 ]);
 
-/** What events say of who sent which command: user ids, logins, and the copies of a command on other HSMs. */
+/** Tracks what identifies senders: user ids, logins, and copies of a command on other HSMs. */
 export class SenderEvents {
   constructor(private readonly tables: RecordTables) {}
 
@@ -61,8 +61,7 @@ export class SenderEvents {
   }
 
   /**
-   * Pairs an event with that of another HSM. Successful logins are paired by `read`.
-   *
+   * Pairs an event with its original on another HSM. `read` does this for successful logins.
    * @returns whether it repeats a successful command that was sent to every HSM
    */
   fold(event: ReadEvent): boolean {
@@ -114,7 +113,7 @@ export class SenderEvents {
     this.isCopy(event, subject, `${fields.facts.opcode} ${fields.facts.responseCode}`);
   }
 
-  /** Whether another HSM has recorded the same command before. */
+  /** Whether another HSM already recorded this command. */
   private isCopy(
     event: ReadEvent,
     subject: string | ExactNumber | undefined,

@@ -5,35 +5,33 @@ import { logOf, rowOf, type RecordLog } from './recordLog';
 import { RowRuns } from './rowRuns';
 import { StartReader } from './startReader';
 
-/** The events of one start of an HSM, in the order in which it wrote them. */
+/** The events of one start of an HSM (from one boot to the next), in the order written. */
 export interface StartEvents {
   readonly hsm: string;
   readonly rebootCounter: bigint | undefined;
-  /**
-   * Whether one HSM wrote them all. Where several did, and the log does not say which, nothing of it follows from two
-   * events together: neither a connection nor a gap.
-   */
+  /** Whether one HSM wrote them all. If not, neither connections nor gaps can be inferred. */
   readonly isOneHsm: boolean;
-  /** Whether the events say their stream themselves. */
+  /** Whether the events carry their log stream. */
   readonly isNamed: boolean;
   readonly rows: RowRuns;
 }
 
-/** By how much the place of an event without a number is above that of the one before it. */
+/** The increment for an event without a sequence number. */
 const noNumber = 2 ** -20;
 
-/** Where an event stands in its start: at its sequence number, or for NaN a little above the event before. */
+/**
+ * An event's sort position: its sequence number, or just after the previous event if that is NaN.
+ */
 export function sequenceAfter(before: number, own: number): number {
   return Number.isNaN(own) ? before + noNumber : own;
 }
 
-/** So many rows are sorted between two steps. */
 const rowsOfStep = 8192;
 
 class Start {
   readonly rows = new RowRuns();
   isAscending = true;
-  /** Whether each event has the number after that of the one before. */
+  /** Whether the sequence numbers are consecutive. */
   isWhole = true;
   private last = -1;
 
@@ -50,21 +48,19 @@ class Start {
   }
 }
 
-/** What tells the starts of HSMs apart. */
 export function startId(hsm: string, rebootCounter: bigint | undefined): string {
   return `${rebootCounter ?? ''} ${hsm}`;
 }
 
-/** What the HSM of an event is called. */
+/** The name of an event's HSM. */
 export function hsmOf({ table, name, streamOf }: RecordLog, row: number): string {
   return streamOf?.(row) ?? table.stream(row) ?? name;
 }
 
 /**
- * Sorts the events of logs by the start of the HSM that wrote them. Logs may overlap: an event that two of them hold
- * counts once. Events of certificate storage are left out, no HSM writes them. Goes on in steps.
- *
- * @param from of each log the first row to take
+ * Groups events by HSM start, in steps. Drops duplicates from overlapping logs, and certificate
+ * storage events, which no HSM writes.
+ * @param from the first row to read in each log
  */
 export function* startEvents(
   logs: readonly RecordLog[],
@@ -85,7 +81,6 @@ export function* startEvents(
   return all;
 }
 
-/** One step. */
 function addRows(log: number, reader: StartReader<Start>, from: number, to: number): void {
   const { fields } = reader;
   let current: Start | undefined;
@@ -95,7 +90,7 @@ function addRows(log: number, reader: StartReader<Start>, from: number, to: numb
     let start = fields.facts.isCertificate ? undefined : reader.start;
     if (start !== current) {
       current?.rows.add(log, first, row);
-      // An event that was cut before its opcode may have lost digits, and proves no restart.
+      // An event truncated before its opcode may have lost digits, so it does not prove a restart.
       if (start?.rows.length === 0 && row > 0 && fields.table.opcode(row) === undefined)
         start = undefined;
       current = start;
@@ -148,7 +143,7 @@ function* inOrder(
   );
   const isOneHsm = yield* isOfOneHsm(start, rowsOf(order), logs);
   if (!isOneHsm) order.sort((one, other) => time(one) - time(other) || one - other);
-  // The same number at the same time is the same event, of logs that overlap or of one that holds it twice.
+  // Drop duplicates: same sequence number, time and opcode.
   const kept = order.filter((index, at) => {
     const before = order[at - 1];
     return (
@@ -162,8 +157,8 @@ function* inOrder(
 }
 
 /**
- * Whether one HSM wrote the events of a start: surely where they say their stream. A log that is named for an HSM is
- * taken for its log as long as nothing speaks against it.
+ * Whether one HSM wrote all events of a start. This is certain if they carry their stream. A log
+ * named after an HSM is trusted unless its events contradict that.
  */
 function* isOfOneHsm(
   start: Start,

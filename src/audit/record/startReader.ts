@@ -1,16 +1,16 @@
 import { EventReader } from './eventReader';
 import type { RecordLog } from './recordLog';
 
-/** Reads the events of a log, each with the start of the HSM that wrote it. Looks up each start once. */
+/** Reads events together with their HSM start, caching the lookup of each start. */
 export class StartReader<Start> {
   readonly fields = new EventReader();
-  /** By the stream that wraps an event, and the table's `startKey`. */
+  /** By the container's stream, then by `startKey`. */
   private readonly known = new Map<string | undefined, Map<string, Start>>();
   private last: Start | undefined;
   private lastKey: string | undefined;
   private lastStream: string | undefined;
 
-  /** @param find is called with the first row that is asked of each start */
+  /** @param find called once per start, with the first row requested */
   constructor(
     private readonly log: RecordLog,
     private readonly find: (row: number) => Start,
@@ -27,7 +27,7 @@ export class StartReader<Start> {
     if (startKey !== this.lastKey || stream !== this.lastStream) {
       this.last = this.lookUp(stream, startKey);
     }
-    // Also where they are equal: the same string object compares faster.
+    // Assigned even if equal: identical string objects compare faster.
     this.lastKey = startKey;
     this.lastStream = stream;
     return this.last;

@@ -5,11 +5,10 @@ import type { Change } from './presence';
 import type { Place } from './recordLog';
 
 /*
- * What changed between two moments, also what was undone again between them. What is not known is null. Times are Unix
- * µs, names are hostile text.
+ * The changes between two moments, including those later undone. Unknown values are null, times are
+ * Unix µs, names are untrusted text.
  */
 
-/** Who did what when. */
 interface Done {
   readonly time: number;
   readonly by: string | null;
@@ -18,7 +17,7 @@ interface Done {
 }
 
 export interface UserChange extends Done {
-  /** `appeared`: its making is not in the log. */
+  /** `appeared`: its creation is not in the log. */
   readonly change: 'made' | 'appeared' | 'activated' | 'password' | 'deleted';
   readonly name: string;
   readonly role: string | null;
@@ -26,7 +25,7 @@ export interface UserChange extends Done {
 }
 
 export interface KeyChange extends Done {
-  /** `gone`: with its connection, as session keys do. */
+  /** `gone`: a session key that ended with its connection. */
   readonly change: 'made' | 'appeared' | 'deleted' | 'gone';
   readonly handle: string;
   readonly kind: 'token' | 'session' | null;
@@ -51,7 +50,7 @@ export interface QuorumChange extends Done {
   readonly approvedBy: readonly string[];
 }
 
-/** By table, each in the order of time. */
+/** Each list is in time order. */
 export interface StateChanges {
   readonly from: number;
   readonly to: number;
@@ -65,11 +64,11 @@ export interface StateChanges {
 }
 
 /**
- * @param from Unix µs; what happened in that very moment is no change any more
- * @param to Unix µs; what happened in that very moment is one
+ * @param from Unix µs, exclusive
+ * @param to Unix µs, inclusive
  */
 export function changesBetween(record: ClusterRecord, from: number, to: number): StateChanges {
-  // With the first event of the log everything changes.
+  // The log's first event counts even if it is exactly at `from`.
   const isBetween = (time: number): boolean =>
     (time > from || (time === from && time === record.first)) && time <= to;
   const done = ({ time, event, isCopy }: Change): Done => {

@@ -5,32 +5,31 @@ import type { ClusterRecord } from './clusterRecord';
 import { placeOf, rowOf, type Place, type RecordLog } from './recordLog';
 import { hsmOf } from './startEvents';
 
-/** Something that happened to a key or a user, or that a user did: once, on however many HSMs it is recorded. */
+/** An event in the history of a key or user, counted once across all HSMs. */
 export interface LifeEvent {
   readonly event: Place;
-  /** Unix µs; NaN where it has none. */
+  /** Unix µs; NaN if missing. */
   readonly time: number;
   readonly opcode: string | undefined;
-  /** Whether the command succeeded; undefined where the event does not say. */
+  /** Undefined if the event has no result. */
   readonly success: boolean | undefined;
   /** The user and the keys that it names. */
   readonly user: string | undefined;
   readonly keys: readonly ExactNumber[];
   readonly by: Actor;
-  /** The HSMs that recorded it, the first one first. */
+  /** The HSMs that recorded it, starting with the original's. */
   readonly hsms: readonly string[];
   readonly copies: readonly Place[];
 }
 
-/** Whose life is asked for. */
 export type LifeSubject =
   | { readonly key: ExactNumber; readonly user?: never }
   | { readonly user: string; readonly key?: never };
 
-/** All events on a key, or on a user and by the user, in the order of time. */
+/** All events that involve a key or a user (as sender or target), in time order. */
 export function lifeOf(record: ClusterRecord, subject: LifeSubject): readonly LifeEvent[] {
   const found = new Map<Place, { readonly hsms: string[]; readonly copies: Place[] }>();
-  /** Logs may overlap: an event counts once. */
+  /** Overlapping logs can repeat an event. */
   const seen = new Set<string>();
   const copies: { readonly copy: Place; readonly original: Place; readonly hsm: string }[] = [];
   for (const [number, log] of record.logs.entries()) {

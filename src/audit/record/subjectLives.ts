@@ -6,8 +6,8 @@ import { placesAt, type Life } from './presence';
 import type { LifeSubject } from './subjectLife';
 
 /**
- * From when to when there was a key of a handle, or a user of a name: a deletion ends one life, what comes later begins
- * another. What is not known is null. Times are Unix µs, names are hostile text.
+ * One lifetime of a key handle or user name; reuse after a deletion starts another. Unknown values
+ * are null, times are Unix µs, names are untrusted text.
  */
 export interface SubjectLife {
   readonly role: string | null;
@@ -21,11 +21,11 @@ export interface SubjectLife {
   readonly deletedApprovedBy: readonly string[];
   /** The HSMs that are known to have it at the end of the log. */
   readonly on: readonly string[];
-  /** How sure `made` and `madeBy` are, as far as they are known. */
+  /** Applies to `made` and `madeBy`. */
   readonly sure: Sure;
 }
 
-/** @param keys those with the handle that are asked for; left out: all of them */
+/** @param keys defaults to all keys that had the handle */
 export function livesOf(
   record: ClusterRecord,
   subject: LifeSubject,

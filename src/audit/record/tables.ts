@@ -12,7 +12,7 @@ import type { Place } from './recordLog';
 import { UserIds } from './userIds';
 import { Users } from './users';
 
-/** What the events of a cluster have told so far. */
+/** The tables that the replay fills. */
 export class RecordTables {
   readonly hsms: HsmLife[] = [];
   readonly users = new Users();
@@ -20,14 +20,17 @@ export class RecordTables {
   readonly logins = new Logins((connection, end) => this.keys.disconnect(connection, end));
   readonly approvals = new Approvals();
   readonly copies = new Copies();
-  /** For a command whose sender a gap hides: the same command on another HSM, where the sender is known. */
+  /**
+   * Maps a command whose sender is hidden by a gap to the same command on an HSM that knows the
+   * sender.
+   */
   readonly witnesses = new Map<Place, Place>();
   readonly userIds = new UserIds();
   readonly gaps: Gap[] = [];
   /** The commands that set how many approvals are needed. */
   readonly quorums: Change[] = [];
 
-  /** The connection that an event came on; undefined where the HSM is not known. */
+  /** An event's connection; undefined if it has no session or its HSM is unknown. */
   connectionOf({ fields, start }: ReadEvent): Connection | undefined {
     const session = fields.session;
     return session === undefined || !start.isOneHsm
@@ -36,21 +39,21 @@ export class RecordTables {
   }
 }
 
-/** One start of an HSM while its events are read. */
+/** The state of one HSM start during the replay. */
 export class ReplayStart extends LoginStart {
   /** Whether it is the latest start of its HSM so far. */
   isCurrent = false;
-  /** The event before; NaN where none is. */
+  /** The previous event, or NaN. */
   before: Place = NaN;
   /** The time of the last event that has one, Unix µs. */
   time = NaN;
-  /** How many events without a number came since the last one with one. */
+  /** The number of events since the last one with a sequence number. */
   unnumbered = 0;
 
   constructor(
     readonly life: HsmLife,
     readonly rebootCounter: bigint | undefined,
-    /** As `StartEvents` says it. */
+    /** See `StartEvents.isOneHsm`. */
     readonly isOneHsm: boolean,
     stays: StayColumns,
   ) {
@@ -61,9 +64,9 @@ export class ReplayStart extends LoginStart {
 /** The event that is being replayed. The object is reused for the next one. */
 export interface ReadEvent {
   readonly place: Place;
-  /** Unix µs; that of the event before where it has none. */
+  /** Unix µs; if missing, the previous event's time. */
   readonly time: number;
-  /** Rounded above 2^53; where it has none, a little above that of the event before. */
+  /** Rounded above 2^53; if missing, slightly above the previous event's. */
   readonly sequence: number;
   readonly start: ReplayStart;
   readonly fields: EventReader;

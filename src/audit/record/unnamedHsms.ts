@@ -4,36 +4,35 @@ import { Kind, type EventTable } from '../table/eventTable';
 import { EventReader } from './eventReader';
 import type { RecordLog } from './recordLog';
 
-/** So many rows are read between two steps. */
 const rowsOfStep = 65_536;
 
-/** The events of one start of one HSM, as far as the first byte of their session handles tells it. */
+/** The events of one start whose session handles share their first byte. */
 interface Part {
   readonly partition: number;
   readonly rows: number[];
-  /** The number of the last one. */
+  /** The last sequence number. */
   last: number;
 }
 
 /**
- * Tells the HSMs apart in a log that holds several and does not name them, as the text that is fetched from a whole
- * cluster. As far as samples show, the first byte of a session handle is the same for all events of an HSM. Where the
- * numbers of each such part are those of one HSM, and those of all together are not, each is taken for one.
+ * Separates HSMs in a log that mixes them without stream names, such as text fetched from a whole
+ * cluster. In the known samples, all session handles of an HSM share their first byte (the
+ * partition). Partitions count as HSMs if each one's sequence numbers fit a single HSM and their
+ * union does not.
  */
 export class UnnamedHsms {
-  /** Of each row the byte. */
+  /** By row. */
   private partitions = new Uint8Array(0);
   private rows = 0;
   private known = 0;
   private switches = 0;
   private readonly seen = new Set<number>();
-  /** How many rows there were when the numbers were looked at, how many bytes, and what came of it. */
+  /** The row count, partition count and result of the last check. */
   private looked = { rows: 0, bytes: 0, areHsms: false };
 
   /**
-   * Looks at what is new in a log, in steps.
-   *
-   * @returns the log with names for its HSMs; as it is where they are named, where there is one, or where that fails
+   * Scans the new rows, in steps.
+   * @returns the log with generated HSM names, or unchanged if it needs none or cannot be separated
    */
   *named(log: RecordLog): Generator<undefined, RecordLog, undefined> {
     const { table, name, streamOf } = log;
@@ -43,7 +42,7 @@ export class UnnamedHsms {
       if (this.read(table)) hasUnknown = true;
       yield;
     }
-    // An HSM may have another byte after a restart, but not the first one again.
+    // A single HSM may change its partition at a restart, but does not switch back.
     if (this.seen.size < 2 || this.switches < this.seen.size) return log;
     const { rows, bytes } = this.looked;
     if (hasUnknown || bytes !== this.seen.size || this.rows >= 2 * rows) {
@@ -55,7 +54,10 @@ export class UnnamedHsms {
     return { table, name, streamOf: (row) => names[this.partitions[row] ?? 0] };
   }
 
-  /** One step. @returns whether one of the rows has no byte */
+  /**
+   * Scans one step of rows.
+   * @returns whether any had no partition
+   */
   private read(table: EventTable): boolean {
     if (table.length > this.partitions.length) {
       const wider = new Uint8Array(Math.max(table.length, 2 * this.partitions.length));
@@ -78,9 +80,9 @@ export class UnnamedHsms {
 }
 
 /**
- * Whether each byte is that of an HSM.
- *
- * @param partitions of each row the byte; a row without one gets that of the HSM whose number it continues
+ * Whether each partition is a separate HSM.
+ * @param partitions by row; a missing one is filled in from the HSM whose sequence the row
+ * continues
  */
 function areHsms(table: EventTable, partitions: Uint8Array): boolean {
   const starts = new Map<string, Part[]>();

@@ -1,12 +1,12 @@
 import { Timeline } from './numberList';
 
-/** Whose the numbers are that newer firmware prints as `User id`: events that print both tell it. */
+/** Maps the `User id` of newer firmware to names, learned from events that print both. */
 export class UserIds {
   /** By `LoginStart.hsmNumber`. */
   private readonly hsms: (Map<string, Timeline<string>> | undefined)[] = [];
-  /** Of the whole cluster; undefined for a number that HSMs have given to different users. */
+  /** Cluster-wide; undefined for an id that belonged to several users. */
   private readonly everywhere = new Map<string, string | undefined>();
-  /** How often a number got a name: events before that have it too. */
+  /** Counts learned names. Each also applies to earlier events. */
   learned = 0;
 
   learn(hsm: number, id: string, name: string, time: number): void {
@@ -20,7 +20,7 @@ export class UserIds {
     this.everywhere.set(id, known === name ? name : undefined);
   }
 
-  /** The name of a user at a time; undefined where no event tells it. */
+  /** The name that an id had at a time, if known. */
   nameOf(hsm: number, id: string, time: number): string | undefined {
     const names = this.hsms[hsm]?.get(id);
     if (names === undefined) return this.everywhere.get(id);

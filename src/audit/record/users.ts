@@ -2,12 +2,15 @@ import type { Hsm, HsmLife } from './hsms';
 import { isOn, lastMark, type Change, type Life, type Mark } from './presence';
 import type { Place } from './recordLog';
 
-/** A user of the cluster from its making to its end. */
+/** A user from creation to deletion. */
 export interface UserLife extends Life {
   readonly name: string;
-  /** As printed last: `CN_CRYPTO_USER`; undefined where only newer firmware's lines on a target name the user. */
+  /**
+   * As last printed: `CN_CRYPTO_USER`. Undefined if the user only appears as a target, in newer
+   * firmware.
+   */
   readonly type: string | undefined;
-  /** It came with the initialisation, which `made` is then: no user made it. */
+  /** Whether initialisation created it. If so, `made` is that event. */
   readonly isFirst: boolean;
   /** When its first password made it a crypto officer. */
   readonly activated: Change | undefined;
@@ -53,7 +56,7 @@ function isSameType(one: string | undefined, other: string | undefined): boolean
   return (one === preOfficer && other === officer) || (one === officer && other === preOfficer);
 }
 
-/** So much later, in µs, the other HSMs have done what they were told. */
+/** The time for a command to reach all HSMs, in µs. */
 const settled = 1_000_000;
 
 interface Told extends Change {
@@ -62,16 +65,16 @@ interface Told extends Change {
   readonly isDeletion: boolean;
 }
 
-/** All users of a cluster, as its events tell them one behind the other. */
+/** Tracks a cluster's users during the replay. */
 export class Users {
   readonly all: UserLife[] = [];
-  /** The latest one of each name and type, the newest first. */
+  /** By name, the latest user of each type, newest first. */
   private readonly latest = new Map<string, User[]>();
-  /** What was done to users, for a look whether the other HSMs did it too. */
+  /** Creations and deletions, for `check`. */
   private readonly told: Told[] = [];
-  /** The beginning of the cluster, where the log has it. */
+  /** The cluster's initialisation, if it is in the log. */
   private initialised: Change | undefined;
-  /** Whether the log begins with the cluster, so that no user is older. */
+  /** Whether the log starts at the cluster's initialisation, so that no user predates it. */
   isFromStart = false;
 
   private find(name: string, type: string | undefined): User | undefined {
@@ -95,7 +98,7 @@ export class Users {
     this.initialised ??= { time, event };
   }
 
-  /** @param isCopy whether another HSM has recorded the same command before */
+  /** @param isCopy whether another HSM already recorded this command */
   create(
     name: string,
     type: string | undefined,
@@ -104,7 +107,8 @@ export class Users {
     isCopy: boolean,
   ): void {
     const known = this.find(name, type);
-    // An HSM creates no user that it has. One that others have was missing on this one.
+    // An HSM cannot create a user twice. If only other HSMs have it, this is the same user being
+    // synchronised.
     const isSame = known !== undefined && known.ended === undefined && !isOn(known, hsm, time);
     if (known !== undefined && (isCopy || isSame)) {
       known.isOn(hsm, time);
@@ -128,7 +132,7 @@ export class Users {
     user.isNotOn(hsm, time);
   }
 
-  /** @param type the printed one: with that of the first user it activates the cluster */
+  /** @param type as printed; the precrypto officer's password change activates the cluster */
   changePassword(
     name: string,
     type: string | undefined,
@@ -144,11 +148,11 @@ export class Users {
     user.type = officer;
   }
 
-  /** An event shows that the HSM has a user. */
+  /** Records that an HSM has a user. */
   seen(name: string, type: string | undefined, hsm: HsmLife, { time, event }: Change): User {
     let user = this.find(name, type);
     if (user?.ended !== undefined && !isOn(user, hsm, time)) {
-      // It was left on this one, or was made again unseen.
+      // Either this HSM missed the deletion, or the user was recreated without an event.
       if (isOn(user, hsm, user.ended.time - 1)) user.keptOn.push(hsm);
       else user = undefined;
     }
@@ -163,15 +167,15 @@ export class Users {
     return user;
   }
 
-  /** An event shows that the HSM lacks a user. */
+  /** Records that an HSM lacks a user. */
   missing(name: string, type: string | undefined, hsm: HsmLife, time: number): void {
     const user = this.find(name, type);
     if (user !== undefined && isOn(user, hsm, time)) user.isNotOn(hsm, time);
   }
 
   /**
-   * Looks whether an HSM did what others were told before. Its next events show it, unless its log lacks some: then it
-   * is taken to have done the same.
+   * Checks whether an HSM applied the creations and deletions that others recorded. If its log has
+   * a gap there, assumes that it did.
    */
   check(hsm: HsmLife, { time }: Pick<Change, 'time'>): void {
     while (hsm.changesChecked < this.told.length) {

@@ -2,7 +2,7 @@ import type { Sure } from './actors';
 import type { ClusterLog, ClusterRecords } from './clusterRecords';
 import { logOf, rowOf, type Place } from './recordLog';
 
-/** What tells an event from all others; a part is undefined where the log does not say it. */
+/** Identifies an event. Parts missing from the log are undefined. */
 export interface EventName {
   readonly stream: string | undefined;
   /** In lower-case hexadecimal, `0xe8`. */
@@ -10,18 +10,18 @@ export interface EventName {
   readonly sequence: string | undefined;
 }
 
-/** Who sent the command of an event, as it is written beside the event. */
+/** The sender of a command, as shown in the output. */
 export interface Who {
-  /** Hostile text; undefined where nobody can be named. */
+  /** Untrusted text; undefined if the sender is unknown. */
   readonly name: string | undefined;
   readonly sure: Sure;
-  /** The login that it rests on. */
+  /** The supporting login. */
   readonly login: EventName | undefined;
-  /** The event of another HSM of which this one is a copy. */
+  /** The original on another HSM, if this event is a copy. */
   readonly copyOf: EventName | undefined;
 }
 
-/** Where the log does not say who it was. */
+/** An unknown sender. */
 export const nobody: Who = {
   name: undefined,
   sure: 'unknown',
@@ -29,18 +29,18 @@ export const nobody: Who = {
   copyOf: undefined,
 };
 
-/** No more answers are remembered. */
+/** The cache size. */
 const mostRemembered = 4096;
 
-/** Asks a record who sent each of very many commands. Events near each other share the object of the same answer. */
+/** Looks up senders in bulk. Nearby events with the same result share one object. */
 export class WhoActed {
-  /** By login, or by name where there is none. */
+  /** By login, or by name if there is none. */
   private readonly recorded = new Map<Place | string, Who>();
   private readonly inferred = new Map<Place | string, Who>();
 
   /**
-   * @param logs those that the records are of
-   * @param streamOf the log stream of an event, as it is written beside it
+   * @param logs the logs that the records were built from
+   * @param streamOf an event's log stream, as shown in the output
    */
   constructor(
     private readonly records: ClusterRecords,
@@ -55,7 +55,7 @@ export class WhoActed {
     return copyOf === undefined ? who : { ...who, copyOf: this.nameOf(copyOf) };
   }
 
-  /** The same without `login` and `copyOf`, which is much faster. */
+  /** Like `of`, but much faster because it omits `login` and `copyOf`. */
   withoutEvidence(log: number, row: number): Who {
     const { name, sure } = this.records.by(log, row, false);
     return name === undefined ? nobody : this.who(name, sure, undefined);

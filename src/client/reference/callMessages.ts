@@ -1,7 +1,7 @@
 import { userGuide } from '../../audit/reference/userGuide';
 import { reported, type ClientMessage } from './clientMessage';
 
-/** Calls that a library refuses, and remarks of the software around it. */
+/** Calls that a library rejects, and messages from related software. */
 export const callMessages: readonly ClientMessage[] = [
   {
     name: 'ReadOnly cannot be created by Hsm1 provider',

@@ -6,7 +6,7 @@ const lostConnection = userGuide('troubleshooting-lost-connection');
 const restartDaemon =
   'Run “configure -a” with the address of an active HSM, then restart the client daemon.';
 
-/** The way to the HSMs: daemon, network, certificates, configuration. */
+/** Connectivity: daemon, network, certificates, configuration. */
 export const connectionMessages: readonly ClientMessage[] = [
   {
     name: 'LIQUIDSECURITY: Daemon socket connection error',

@@ -12,7 +12,7 @@ const busy: Pick<ClientMessage, 'usualCause' | 'whatToDo' | 'link' | 'source' | 
   confidence: 'documented',
 };
 
-/** Keys, and HSMs that are too busy to use them. */
+/** Keys and throttling. */
 export const keyMessages: readonly ClientMessage[] = [
   {
     name: 'The HSM could not queue the request for processing',

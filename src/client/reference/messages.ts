@@ -6,7 +6,7 @@ import { keyMessages } from './keyMessages';
 import { loginMessages } from './loginMessages';
 import { newsMessages } from './newsMessages';
 
-/** Every message of a client that a public source explains. */
+/** All client messages that a public source explains. */
 export const clientMessages: readonly ClientMessage[] = table([
   ...connectionMessages,
   ...keyMessages,
@@ -15,7 +15,7 @@ export const clientMessages: readonly ClientMessage[] = table([
   ...newsMessages,
 ]);
 
-/** The parts of each text that do not vary. Words that others print too come last: a line may hold both. */
+/** The fixed parts of each message. Generic messages come last, so that a specific match wins. */
 const parts = clientMessages
   .map((message) => ({ message, texts: message.name.split('…') }))
   .sort((one, other) => Number(isCommon(one.message)) - Number(isCommon(other.message)));
@@ -24,7 +24,7 @@ function isCommon({ tells }: ClientMessage): boolean {
   return tells === 'common';
 }
 
-/** The longest one of each text: one search says that a line holds none of them. */
+/** A fast check for the longest fixed part of any message. */
 const anyMessage = new RegExp(
   parts
     .map(({ texts }) => texts.reduce((one, other) => (other.length > one.length ? other : one)))
@@ -32,7 +32,7 @@ const anyMessage = new RegExp(
     .join('|'),
 );
 
-/** The message that stands in a line, wherever it begins. */
+/** Finds a known message anywhere in a line. */
 export function messageIn(line: string): ClientMessage | undefined {
   if (!anyMessage.test(line)) return undefined;
   return parts.find(({ texts }) => holdsInOrder(line, texts))?.message;

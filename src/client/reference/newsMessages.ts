@@ -3,7 +3,7 @@ import { reported, type ClientMessage } from './clientMessage';
 const keyGeneration = reported('aws-samples/aws-cloudhsm-pkcs11-examples#68');
 const session = reported('OpenSC/libp11#412');
 
-/** What a client says while it works. */
+/** Informational messages. */
 export const newsMessages: readonly ClientMessage[] = [
   {
     name: 'Adding HSM connection to connection pool',

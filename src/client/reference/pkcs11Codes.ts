@@ -31,7 +31,7 @@ function row(code: bigint, name: string, meaning: string, advice: Advice = {}): 
   };
 }
 
-/** Every return value of PKCS #11. An HSM has codes of its own, with the same numbers for other things. */
+/** All PKCS #11 return values. HSM response codes reuse these numbers with other meanings. */
 export const pkcs11Codes: readonly Pkcs11Code[] = table<Pkcs11Code>([
   row(0x0n, 'OK', 'The call succeeded.'),
   row(0x1n, 'CANCEL', 'A callback of the application asked to cancel the call.'),
@@ -241,7 +241,7 @@ export function pkcs11ByCode(code: bigint): Pkcs11Code | undefined {
   return byCode.get(code);
 }
 
-/** The return value of that name, which begins with `CKR_`. */
+/** @param name including the `CKR_` prefix */
 export function pkcs11ByName(name: string): Pkcs11Code | undefined {
   return byName.get(name);
 }

@@ -27,7 +27,7 @@ function configuration({ hostname = '10.0.3.7', unavailable = false, level = 'in
 }
 
 describe('the schema of a client configuration', () => {
-  // VS Code has words for a person in its schemas.
+  // VS Code schemas have non-standard keywords.
   const validate = new Ajv({ strict: false, allErrors: true }).compile(schema);
   const faults = (choices: Choices) => {
     validate(configuration(choices));

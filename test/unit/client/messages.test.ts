@@ -9,7 +9,7 @@ const inRecord = (message: string, level: 'ERROR' | 'INFO' = 'ERROR') =>
 const returning = (call: string, code: string) =>
   inRecord(`${call} failed, returning 0x000000${code}`);
 
-/** Lines as clients print them, each with words of what is said about it. */
+/** Client lines, each with a fragment of its expected explanation. */
 const lines: Readonly<Record<string, readonly (readonly [line: string, words: RegExp])[]>> = {
   connections: [
     [

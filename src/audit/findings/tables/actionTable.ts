@@ -9,7 +9,7 @@ import type { RecordFacts } from '../recordFacts';
 import type { Value } from '../values';
 import type { FactRow, FactTable } from './factTable';
 
-/** No more failures are given as evidence, the last ones. */
+/** Limits the evidence to the most recent failures. */
 const mostFailures = 20;
 
 const columns = {
@@ -60,7 +60,7 @@ class ActionRow implements FactRow<Columns> {
     return this.actor.sure === 'inferred' ? 'inferred' : 'recorded';
   }
 
-  /** Whom the command is about. */
+  /** The command's target user. */
   private get user(): string | undefined {
     const table = this.facts.record.tableOf(this.event);
     const row = rowOf(this.event);
@@ -74,7 +74,7 @@ class ActionRow implements FactRow<Columns> {
       : this.facts.record.keys.withHandleAt(handle, this.time);
   }
 
-  /** Only a password is changed on one's own account. */
+  /** Only a password change can target the sender's own account. */
   private get isOwnAccount(): boolean | undefined {
     if (this.opcode !== 'CN_CHANGE_PSWD') return false;
     const { name } = this.actor;
@@ -88,7 +88,7 @@ class ActionRow implements FactRow<Columns> {
       .approvalsOf(event)
       .filter((one) => actor.name === undefined || record.actor(one.event).name !== actor.name);
     if (length > 0) return length;
-    // The token is asked for between the login and the command, on the same HSM.
+    // The token is requested between the login and the command, on the same HSM.
     if (actor.name === undefined || actor.login === undefined) return undefined;
     const hadToken = record.hadToken(event);
     if (facts.lacksOtherHsms(time)) {
@@ -102,7 +102,7 @@ class ActionRow implements FactRow<Columns> {
     return gaps.length > 0 ? undefined : 0;
   }
 
-  /** When the login began on whose connection the command came. */
+  /** The wrong passwords before the command's login, with times in µs before that login. */
   private get failures(): { readonly times: readonly number[]; readonly events: readonly Place[] } {
     const { actor, facts } = this;
     if (actor.name === undefined || actor.login === undefined) return { times: [], events: [] };

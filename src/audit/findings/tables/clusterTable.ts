@@ -29,13 +29,13 @@ class ClusterRow implements FactRow<Columns> {
   value(column: Columns): Value {
     const { facts, time } = this;
     if (column === 'hsms') return facts.isPart ? undefined : facts.membersAt(time).length;
-    // Officers who did nothing since the log began are not in it.
+    // Inactive officers are invisible unless the log is complete since initialisation.
     const isWhole =
       facts.wholeSince === -Infinity && facts.record.users.some(({ isFirst }) => isFirst);
     return isWhole ? facts.officersAt(time) : undefined;
   }
 
-  /** What made the officers as many as they are. */
+  /** The latest changes to the number of officers. */
   get events(): readonly Place[] {
     const changes = this.facts.record.users
       .filter(({ type }) => type === 'CN_CRYPTO_OFFICER')

@@ -4,29 +4,28 @@ import type { RecordFacts } from '../recordFacts';
 import type { Where } from '../rule';
 import type { ColumnKind, Value } from '../values';
 
-/** A row that rules look at. All that takes work is found out when it is asked for. */
+/** A row that rules are tested against. Expensive values are computed on demand. */
 export interface FactRow<Column extends string = string> {
   /** Unix µs. */
   readonly time: number;
   value(column: Column): Value;
-  /** What it rests on, the event at which it is shown last. */
+  /** The evidence. The finding is shown at the last event. */
   readonly events: readonly Place[];
   readonly sure: 'recorded' | 'inferred';
-  /** What is missing in the log and could change it. */
+  /** Gaps that could change the result. */
   readonly gaps: readonly Gap[];
-  /** What the row says. */
   readonly sentence: string;
-  /** The row as a rule with these conditions shows it, where it has several things to say. */
+  /** Adapts the sentence and evidence to a rule's conditions. */
   shownFor?(where: Where): FactRow<Column>;
 }
 
-/** A table of the record as rules know it. */
+/** A table that rules can query. Its columns hold facts derived from several events. */
 export interface FactTable<Column extends string = string> {
-  /** What each row is, for whoever writes a rule. */
+  /** Describes a row, for rule authors. */
   readonly about: string;
   readonly columns: Readonly<Record<Column, ColumnKind>>;
-  /** The columns that say whom or what a row is about: an exception for one finding names them. */
+  /** The columns that identify a row's subject, used to write an exception for a finding. */
   readonly subject: readonly Column[];
-  /** The rows of the time that is looked at. */
+  /** The rows in the audited period. */
   rows(facts: RecordFacts): Iterable<FactRow<Column>>;
 }

@@ -5,7 +5,7 @@ import { keyTable } from './keyTable';
 import { loginTable } from './loginTable';
 import { userTable } from './userTable';
 
-/** The tables that a rule can name. Names of tables and columns are public and stay. */
+/** The tables that rules can query. Table and column names are public API. */
 export const factTables: Readonly<Record<string, FactTable>> = {
   logins: loginTable,
   actions: actionTable,

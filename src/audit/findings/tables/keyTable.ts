@@ -34,8 +34,8 @@ export const keyTable: FactTable<Columns> = {
 };
 
 /**
- * Whether clients copy new keys to all HSMs: then one that is missing tells something. Newer clients copy them to one
- * other HSM, and the service does the rest, which leaves no event.
+ * Whether clients copy new keys to all HSMs, which makes a missing copy meaningful. Newer clients
+ * copy to one other HSM and the service does the rest without logging it.
  */
 function areCopiedEverywhere(facts: RecordFacts): boolean {
   if (facts.record.hsms.length < 2) return false;
@@ -50,7 +50,7 @@ function areCopiedEverywhere(facts: RecordFacts): boolean {
   return everywhere * 2 > all;
 }
 
-/** The HSMs on which a new key was never seen; undefined where their logs cannot tell. */
+/** The HSMs on which a new key was never seen; undefined if their logs are inconclusive. */
 function missingOn(facts: RecordFacts, key: KeyLife, made: Change): readonly Hsm[] | undefined {
   const done = made.time + settled;
   const members = facts.membersAt(made.time);

@@ -8,7 +8,7 @@ import type { RecordFacts } from '../recordFacts';
 import type { Value } from '../values';
 import type { FactRow, FactTable } from './factTable';
 
-/** No more failures are given as evidence, the last ones. */
+/** Limits the evidence to the most recent failures. */
 const mostEvents = 20;
 
 const columns = {

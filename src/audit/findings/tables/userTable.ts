@@ -51,7 +51,7 @@ class UserRow implements FactRow<Columns> {
     return new UserRow(this.facts, this.user, this.on, where.missingOn !== undefined);
   }
 
-  /** A deletion after the time that is looked at changes nothing in it. */
+  /** Ignores a deletion after the audited period. */
   private get deletion(): Change | undefined {
     const { ended } = this.user;
     return ended !== undefined && ended.time <= this.time ? ended : undefined;
@@ -60,12 +60,12 @@ class UserRow implements FactRow<Columns> {
   private get missingOn(): readonly Hsm[] {
     const { facts, time, on } = this;
     if (!this.isAboutHsms || facts.record.isMixed) return [];
-    // Whoever was deleted came back with a backup, if that was the last one.
+    // A restore brought the deleted user back only if no newer backup was used.
     if (this.deletion !== undefined && !on.every((hsm) => this.isContentKnown(hsm))) return [];
     return facts.membersAt(time).filter((hsm) => this.isMissingOn(hsm, time));
   }
 
-  /** Whether no gap can hide a later backup than the one that an HSM seems to be made from. */
+  /** Whether no gap could hide a newer backup than the one the HSM seems to be restored from. */
   private isContentKnown(hsm: Hsm): boolean {
     const { facts, time } = this;
     const { at, backup } = lastFilling(hsm, time) ?? {};
@@ -73,7 +73,10 @@ class UserRow implements FactRow<Columns> {
     return facts.gapsBetween(backup.at, at).length === 0;
   }
 
-  /** Whether an HSM surely lacks the user: its log, or that of the HSM it was filled from, shows all since. */
+  /**
+   * Whether an HSM certainly lacks the user, judging by its log or by the log of its backup's
+   * source.
+   */
   private isMissingOn(hsm: Hsm, time: number): boolean {
     const { facts, user } = this;
     const told = Math.max(user.made?.time ?? -Infinity, this.deletion?.time ?? -Infinity);
@@ -91,7 +94,7 @@ class UserRow implements FactRow<Columns> {
     return backup.at <= told || this.isMissingOn(backup.hsm, backup.at);
   }
 
-  /** The latest moment at which the user was logged in or is known to have been made. */
+  /** When the user was last logged in, or else created. */
   private get lastSeen(): { readonly time: number; readonly event: Place | undefined } {
     const { facts, user } = this;
     const login = facts.lastLoginOf(user.name);
@@ -102,7 +105,7 @@ class UserRow implements FactRow<Columns> {
       : { time: since, event: first?.event };
   }
 
-  /** For how long the user surely was not logged in, in µs. */
+  /** How long the user has certainly been inactive, in µs. */
   private get silence(): number {
     return this.time - Math.max(this.lastSeen.time, this.facts.wholeSince);
   }

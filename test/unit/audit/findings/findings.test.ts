@@ -28,18 +28,18 @@ function found(
 const idsOf = (findings: readonly Finding[]): readonly string[] =>
   findings.map(({ rule }) => rule.id);
 
-/** What a rule says of a small cluster on which something happens. */
+/** A rule's findings for a scenario on a small cluster. */
 function sentences(id: string, happens: (cluster: SimulatedCluster) => void): readonly string[] {
   const cluster = smallCluster(1, false);
   happens(cluster);
-  // The log of each HSM goes on.
+  // Give every HSM later events.
   for (const hsm of cluster.members) cluster.backUp(hsm);
   return found(cluster.events)
     .filter(({ rule }) => rule.id === id)
     .map(({ sentence }) => sentence);
 }
 
-/** What is done to bring each rule about, and what it then says. */
+/** For each rule, a scenario that triggers it and the expected sentence. */
 const cases: Readonly<Record<string, readonly [(cluster: SimulatedCluster) => void, RegExp]>> = {
   'login-after-failures': [
     (cluster) => {

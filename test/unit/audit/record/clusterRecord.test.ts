@@ -13,7 +13,7 @@ import type { KnownEvent } from '../../../fixtures/cluster/simulatedHsm';
 
 const seeds = [1, 2, 3, 4, 5];
 
-/** Whom the record names for each event, beside who it was. */
+/** The reported and the true sender of each event. */
 function named(
   cluster: SimulatedCluster,
   isLeft?: (event: KnownEvent) => boolean,
@@ -80,10 +80,10 @@ describe('the record of a cluster', () => {
     const { hsms } = record ?? assert.fail();
     record = atOnce(ClusterRecord.inSteps(whole, record));
     assert.equal(record.hsms, hsms, 'it goes on');
-    const anew = new ClusterRecord(whole);
-    assert.deepEqual(stateAt(record, record.last), stateAt(anew, anew.last));
+    const fresh = new ClusterRecord(whole);
+    assert.deepEqual(stateAt(record, record.last), stateAt(fresh, fresh.last));
     for (const [log, { events }] of whole.entries()) {
-      for (const row of events.keys()) assert.deepEqual(record.by(log, row), anew.by(log, row));
+      for (const row of events.keys()) assert.deepEqual(record.by(log, row), fresh.by(log, row));
     }
   });
 

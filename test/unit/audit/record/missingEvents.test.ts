@@ -11,7 +11,7 @@ import type { KnownEvent, SimulatedHsm } from '../../../fixtures/cluster/simulat
 describe('the logs of several HSMs together', () => {
   let cluster: SimulatedCluster;
   let first: SimulatedHsm;
-  /** Before what a test does, Unix µs. */
+  /** The time before the test's actions, Unix µs. */
   let before: number;
 
   beforeEach(() => {

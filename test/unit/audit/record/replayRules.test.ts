@@ -24,7 +24,7 @@ function threeHsms(): {
   return { cluster, hsms: [first, second, third] };
 }
 
-/** What there is at the end of the log. */
+/** The state at the end of the log. */
 function endOf(cluster: SimulatedCluster, isLeft?: (event: KnownEvent) => boolean): ClusterState {
   const record = new ClusterRecord(recordLogs(cluster.events, isLeft));
   return stateAt(record, record.last);
