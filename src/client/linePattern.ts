@@ -67,6 +67,8 @@ export function linePattern(line: Uint8Array, isRow: boolean): LinePattern | und
   if (record === undefined || other !== undefined) return undefined;
   if (withoutSecrets(record.text) !== record.text || mayContinue(whole)) return undefined;
   const sample = decodeRecord(record.text, '');
+  // Codes are deduplicated, so a trial that turns one into another of the line would go unnoticed.
+  if (new Set(sample.codes.map(({ set }) => set)).size < sample.codes.length) return undefined;
   const bytes = Uint8Array.from(line);
   const time = timeSpan(bytes, sample);
   if (time === undefined && sample.printedTime !== undefined) return undefined;
@@ -75,6 +77,7 @@ export function linePattern(line: Uint8Array, isRow: boolean): LinePattern | und
   const { varying, process, thread, key } = found;
   const changed = recordsIn(textOf(withOtherDigits(bytes, varying)))[0]?.text;
   if (changed?.length !== record.text.length || changed.includes(anyDigit)) return undefined;
+  if (withoutSecrets(changed) !== changed) return undefined;
   const asUtc = Date.parse(`${sample.printedTime?.slice(0, time?.length)}Z`);
   return {
     bytes,

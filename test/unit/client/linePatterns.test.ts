@@ -112,6 +112,23 @@ describe('client lines that are recognised by a pattern', () => {
     assert.ok(all.every((line, row) => line.includes(log.samples[log.kinds[row]!]!.level!)));
   });
 
+  it('keep their own codes when earlier lines repeat one', () => {
+    const line = (last: number) =>
+      clientRecord({ message: `Response Code: 1, Response Code: 2, Response Code: ${last}` });
+    const log = atOnce(clientLogOf(`${`${line(1)}\n`.repeat(200)}${line(7)}\n`));
+    assert.deepEqual(
+      log.samples[log.kinds[200]!]!.codes.map(({ code }) => code),
+      [1, 2, 7],
+    );
+  });
+
+  it('never include a line with a PIN', () => {
+    const log = atOnce(clientLogOf(`${'pin[1234567a]=abcd\n'.repeat(1000)}pin[12345678]=abcd\n`));
+    assert.equal(log.text(1000), 'pin[12345678]=****');
+    const { terms } = parseSearch('"abcd"', clockOfNow(0));
+    assert.equal(atOnce(matchingClientRows(log, terms))[1000], 0);
+  });
+
   it('are found by their own text', () => {
     const log = atOnce(clientLogOf(text));
     const texts = Array.from(log.kinds, (_, row) => log.text(row));
