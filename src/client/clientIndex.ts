@@ -1,3 +1,4 @@
+import { lastNotAbove } from '../audit/record/numberList';
 import type { LogText } from '../audit/text/logText';
 import { ClientFailures } from './clientFailures';
 import { ClientKinds } from './clientKinds';
@@ -123,13 +124,8 @@ class PartCursor {
   }
 
   private find(row: number): Part {
-    let low = 0;
-    for (let high = this.parts.length - 1; low < high;) {
-      const middle = (low + high + 1) >>> 1;
-      if ((this.parts[middle]?.firstRow ?? 0) <= row) low = middle;
-      else high = middle - 1;
-    }
-    const part = this.parts[low];
+    const { parts } = this;
+    const part = parts[lastNotAbove(parts.length, (at) => parts[at]?.firstRow ?? 0, row)];
     if (part === undefined || !hasRow(part, row)) throw new RangeError(`no row ${row}`);
     return part;
   }

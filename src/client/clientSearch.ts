@@ -8,8 +8,6 @@ import type { ClientRows } from './clientLog';
 import { explanationOf } from './describeClientLine';
 import { anyDigit, type LinePattern } from './linePattern';
 
-export { clientOutcome };
-
 type HsmAt = (address: string) => string | undefined;
 
 /** One result for all rows of a kind, or a test to run per row. */

@@ -1,6 +1,5 @@
-import { bundledRules } from '../audit/findings/bundledRules';
 import { findingsInSteps } from '../audit/findings/findings';
-import type { RuleSet } from '../audit/findings/rule';
+import { type RuleSet, bundledRules } from '../audit/findings/rule';
 import { inParts } from '../audit/inParts';
 import { ClusterRecord } from '../audit/record/clusterRecord';
 import { atOnce } from '../audit/slices';

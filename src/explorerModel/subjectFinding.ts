@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { categoryOf } from '../audit/event/category';
 import { Ended } from '../audit/event/ended';
 import type { ClusterRecord } from '../audit/record/clusterRecord';
-import { livesOf, type SubjectLife } from '../audit/record/subjectLives';
+import { livesOf, type SubjectLife } from '../audit/record/subjectLife';
 import { exactOf, type ExactNumber } from '../audit/text/exactNumber';
 import { printable } from '../audit/text/printable';
 import type { Clock } from './clock';

@@ -1,8 +1,14 @@
 import * as l10n from '@vscode/l10n';
-import type { Node } from 'jsonc-parser';
+import { applyEdits, modify, type Node } from 'jsonc-parser';
 import { quoted } from '../text/printable';
-import { bundledRules } from './bundledRules';
-import { levels, type Condition, type Exception, type Rule, type RuleSet } from './rule';
+import {
+  levels,
+  type Condition,
+  type Exception,
+  type Rule,
+  type RuleSet,
+  bundledRules,
+} from './rule';
 import { RuleReader } from './ruleReader';
 import { factTables } from './tables/factTables';
 import { amount, type ColumnKind } from './values';
@@ -166,4 +172,27 @@ function valueOf(reader: RuleReader, node: Node, kind: ColumnKind): string | num
       if (typeof value === 'number') return value;
       return reader.fail(node, l10n.t('a number has to stand here'));
   }
+}
+
+/** An exception as written in a rules file, with dates such as `2026-03-12`. */
+interface WrittenException extends Pick<Exception, 'rule' | 'where' | 'reason'> {
+  readonly since: string;
+  readonly until: string;
+}
+
+/**
+ * Appends an exception to a rules file, preserving comments and indentation.
+ * @throws RulesError if the file or the result is invalid
+ */
+export function withException(text: string, exception: WrittenException): string {
+  const before = text.trim() === '' ? '{}\n' : text;
+  readRules(before);
+  const indent = /^[ \t]+(?=")/m.exec(before)?.[0] ?? '  ';
+  const formattingOptions = { insertSpaces: !indent.includes('\t'), tabSize: indent.length };
+  const after = applyEdits(
+    before,
+    modify(before, ['exceptions', -1], exception, { formattingOptions }),
+  );
+  readRules(after);
+  return after;
 }

@@ -1,3 +1,5 @@
+import file from './rules.json';
+
 /** Sigma's severity levels, lowest first. */
 export const levels = ['informational', 'low', 'medium', 'high', 'critical'] as const;
 export type Level = (typeof levels)[number];
@@ -59,3 +61,12 @@ export interface GivenRules {
   readonly rules: RuleSet;
   readonly rulesFile: { readonly name: string; readonly sha256: string } | undefined;
 }
+
+/** The built-in rules, in the format that `readRules` accepts. */
+export const bundledRules = file.rules as unknown as readonly Rule[];
+
+/** Used when there is no rules file. */
+export const defaultRules: GivenRules = {
+  rules: { rules: bundledRules, exceptions: [] },
+  rulesFile: undefined,
+};

@@ -2,7 +2,6 @@ import { actorOf, stayOf, type Actor } from './actors';
 import type { Gap, Hsm } from './hsms';
 import type { ConnectionSession, LoginStart } from './connections';
 import { KeyLives } from './keyLives';
-import { lastEventTime } from './lastEvent';
 import type { Stay } from './loginColumns';
 import { LoginList } from './loginList';
 import { none } from './numberList';
@@ -16,6 +15,8 @@ import { connectionOf } from '../event/sessionHandle';
 import { atOnce } from '../slices';
 import type { EventTable } from '../table/eventTable';
 import type { Token } from './approvals';
+import { tallyOf } from '../table/pieceTally';
+import { hsmOf } from './startEvents';
 
 /** The start is undefined if the log mixes several HSMs. */
 type LogReader = StartReader<LoginStart | undefined>;
@@ -226,4 +227,30 @@ function* replayOf(
   const replay = new Replay(scope);
   yield* replay.readOn(logs);
   return replay;
+}
+
+/**
+ * The time of an HSM's last event at or before `time`, Unix µs, or -Infinity. Skips pieces by their
+ * time range.
+ */
+function lastEventTime(logs: readonly RecordLog[], hsm: string, time: number): number {
+  const pieces: { log: RecordLog; from: number; to: number; latest: number }[] = [];
+  for (const log of logs) {
+    let from = 0;
+    for (const { piece, rows } of log.table.parts()) {
+      const { first, last } = tallyOf(piece, rows);
+      if (first <= time) pieces.push({ log, from, to: from + rows, latest: last });
+      from += rows;
+    }
+  }
+  pieces.sort((one, other) => other.latest - one.latest);
+  let found = -Infinity;
+  for (const { log, from, to, latest } of pieces) {
+    if (latest <= found) break;
+    for (let row = to - 1; row >= from; row--) {
+      const own = log.table.time(row);
+      if (own > found && own <= time && hsmOf(log, row) === hsm) found = own;
+    }
+  }
+  return found;
 }

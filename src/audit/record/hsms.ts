@@ -44,8 +44,6 @@ export class HsmLife implements Hsm {
   ended: number | undefined;
   replaces: string | undefined;
   readonly fillings: Filling[] = [];
-  /** The reboot counter of its last start. */
-  rebootCounter: bigint | undefined;
   /** The end of its last gap, Unix µs. */
   gapEnd = -Infinity;
   /** The start time of the backup in progress. */

@@ -2,9 +2,8 @@ import type { ExactNumber } from '../text/exactNumber';
 import type { Hsm } from './hsms';
 import { KeyIs, type KeyColumns } from './keyColumns';
 import type { KeyLife, KeyOrigin } from './keys';
-import { lastNotAbove, none } from './numberList';
+import { lastNotAbove, none, RowViews } from './numberList';
 import { lastFilling, type Change, type Mark } from './presence';
-import { RowViews } from './rowViews';
 
 /** Keys grouped by handle number. Group n runs from `starts[n]` up to `starts[n + 1]`. */
 interface ByHandle {

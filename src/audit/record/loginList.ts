@@ -1,6 +1,5 @@
 import type { Login, LoginColumns } from './loginColumns';
-import { none, NumberList } from './numberList';
-import { RowViews } from './rowViews';
+import { none, NumberList, RowViews } from './numberList';
 
 /** The logins of a record. Queries scan the columns without allocating an object per login. */
 export class LoginList extends RowViews<Login> {

@@ -1,4 +1,5 @@
 import { connectionOf } from '../event/sessionHandle';
+import { UserIds } from './actors';
 import { Approvals } from './approvals';
 import { LoginStart, type Connection } from './connections';
 import { Copies } from './copies';
@@ -9,7 +10,6 @@ import type { StayColumns } from './loginColumns';
 import { Logins } from './logins';
 import type { Change } from './presence';
 import type { Place } from './recordLog';
-import { UserIds } from './userIds';
 import { Users } from './users';
 
 /** The tables that the replay fills. */

@@ -1,7 +1,6 @@
 import * as l10n from '@vscode/l10n';
-import { findingCounts } from '../findings/findingGroups';
 import { findingsInSteps } from '../findings/findings';
-import type { Finding } from '../findings/finding';
+import { type Finding, findingCounts } from '../findings/finding';
 import { RecordFacts } from '../findings/recordFacts';
 import type { ClusterRecord } from '../record/clusterRecord';
 import { changesBetween } from '../record/stateChanges';

@@ -1,5 +1,4 @@
-import { defaultRules } from '../findings/bundledRules';
-import type { GivenRules } from '../findings/rule';
+import { type GivenRules, defaultRules } from '../findings/rule';
 import type { ClusterRecord } from '../record/clusterRecord';
 import { logOf, rowOf } from '../record/recordLog';
 import { hsmOf } from '../record/startEvents';

@@ -1,10 +1,14 @@
 import * as l10n from '@vscode/l10n';
-import type { Finding } from '../../audit/findings/finding';
+import {
+  type Finding,
+  findingsByRule,
+  levelWord,
+  findingCounts,
+} from '../../audit/findings/finding';
 import type { Level, RuleSet } from '../../audit/findings/rule';
 import type { EventOrigin } from '../../audit/export/exportedEvent';
 import type { ClusterRecord } from '../../audit/record/clusterRecord';
 import { rowOf, type Place } from '../../audit/record/recordLog';
-import { findingCounts, findingsByRule, levelWord } from '../../audit/findings/findingGroups';
 import { timeWords } from '../../audit/time/moments';
 import { styled } from '../colours';
 import type { FileAccount } from '../complaints';

@@ -1,8 +1,7 @@
 import { createHash } from 'node:crypto';
 import * as l10n from '@vscode/l10n';
-import { defaultRules } from '../../audit/findings/bundledRules';
 import { readRules } from '../../audit/findings/readRules';
-import type { GivenRules } from '../../audit/findings/rule';
+import { type GivenRules, defaultRules } from '../../audit/findings/rule';
 import { RulesFault } from '../../audit/findings/ruleReader';
 import { shownName } from '../complaints';
 import type { Io } from '../io';

@@ -3,8 +3,7 @@ import type { ClusterRecord } from '../../audit/record/clusterRecord';
 import { gapState } from '../../audit/record/clusterState';
 import type { Gap } from '../../audit/record/hsms';
 import { rowOf } from '../../audit/record/recordLog';
-import { lifeOf, type LifeEvent, type LifeSubject } from '../../audit/record/subjectLife';
-import { livesOf } from '../../audit/record/subjectLives';
+import { lifeOf, type LifeEvent, type LifeSubject, livesOf } from '../../audit/record/subjectLife';
 import type { RecordTable } from '../../audit/report/recordTable';
 import { gapColumns } from '../../audit/report/stateTables';
 

@@ -18,7 +18,7 @@ export interface ClientMessage extends ClientFact {
 }
 
 /** The URL of a GitHub issue such as `aws-samples/aws-cloudhsm-jce-examples#75`. */
-export function issue(name: string): string {
+function issue(name: string): string {
   return `https://github.com/${name.replace('#', '/issues/')}`;
 }
 

@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
+import { withException } from '../../audit/findings/readRules';
 import { RulesFault } from '../../audit/findings/ruleReader';
-import { withException } from '../../audit/findings/withException';
 import { timeWords } from '../../audit/time/moments';
 import type { FindingCase } from '../../editor/problems/findingDiagnostic';
 import { HumanError } from '../../sources/humanError';

@@ -1,6 +1,5 @@
 import * as vscode from 'vscode';
-import { defaultRules } from '../../audit/findings/bundledRules';
-import type { GivenRules, RuleSet } from '../../audit/findings/rule';
+import { type GivenRules, type RuleSet, defaultRules } from '../../audit/findings/rule';
 import { RulesFault } from '../../audit/findings/ruleReader';
 import { sha256 } from '../../documents/files/wholeFiles';
 import { findingSource } from '../../editor/problems/problemSource';

@@ -1,6 +1,5 @@
 import * as vscode from 'vscode';
-import type { Finding } from '../../audit/findings/finding';
-import { levelWord } from '../../audit/findings/findingGroups';
+import { type Finding, levelWord } from '../../audit/findings/finding';
 import type { Where } from '../../audit/findings/rule';
 import { findingSource } from './problemSource';
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { setImmediate } from 'node:timers/promises';
-import { bundledRules } from '../../../src/audit/findings/bundledRules';
+import { bundledRules } from '../../../src/audit/findings/rule';
 import { atOnce } from '../../../src/audit/slices';
 import { clientLogOf } from '../../../src/client/clientIndex';
 import { ModelWork } from '../../../src/explorer/modelWork';

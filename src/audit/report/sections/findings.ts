@@ -1,6 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import type { Finding } from '../../findings/finding';
-import { findingsByRule, levelWord, type RuleFindings } from '../../findings/findingGroups';
+import { type Finding, findingsByRule, type RuleFindings, levelWord } from '../../findings/finding';
 import type { Gap } from '../../record/hsms';
 import type { RecordRow } from '../recordTable';
 import type { ReportPart, ReportSection, ReportTable } from '../report';

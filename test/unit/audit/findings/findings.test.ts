@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import { bundledRules } from '../../../../src/audit/findings/bundledRules';
 import type { Finding } from '../../../../src/audit/findings/finding';
 import { findingsInSteps, findingsOf } from '../../../../src/audit/findings/findings';
 import { readRules } from '../../../../src/audit/findings/readRules';
+import { bundledRules } from '../../../../src/audit/findings/rule';
 import { ClusterRecord } from '../../../../src/audit/record/clusterRecord';
 import { atOnce } from '../../../../src/audit/slices';
 import { opcodes, userTypes } from '../../../fixtures/sample/codes';

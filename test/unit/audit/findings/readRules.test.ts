@@ -1,11 +1,9 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import * as path from 'node:path';
-import { bundledRules } from '../../../../src/audit/findings/bundledRules';
-import { levels } from '../../../../src/audit/findings/rule';
-import { readRules } from '../../../../src/audit/findings/readRules';
+import { levels, bundledRules } from '../../../../src/audit/findings/rule';
+import { readRules, withException } from '../../../../src/audit/findings/readRules';
 import { RulesFault } from '../../../../src/audit/findings/ruleReader';
-import { withException } from '../../../../src/audit/findings/withException';
 import { factTables } from '../../../../src/audit/findings/tables/factTables';
 import { literal, testOf } from '../../../../src/audit/findings/values';
 import { projectRoot } from '../../../host/projectPaths';
