@@ -63,7 +63,9 @@ function ruleOf(reader: RuleReader, node: Node): Rule {
   const member = (name: (typeof ruleMembers)[number]): Node => members.get(name) ?? node;
   const id = reader.string(member('id'));
   if (!/^[a-z0-9]+(?:-[a-z0-9]+)*$/.test(id)) {
-    const sentence = l10n.t('an id has small letters, digits and single hyphens: own-rule');
+    const sentence = l10n.t(
+      'an id must use lowercase letters, digits and single hyphens, as in own-rule',
+    );
     reader.fail(member('id'), sentence);
   }
   const table = reader.word(member('table'), Object.keys(factTables));
@@ -121,7 +123,10 @@ function dayOf(reader: RuleReader, node: Node): { readonly from: number; readonl
   const text = reader.string(node);
   const from = day.test(text) || moment.test(text) ? Date.parse(text) * 1000 : NaN;
   if (Number.isNaN(from)) {
-    const sentence = l10n.t('{0} is no time: write 2026-12-31 or 2026-12-31T18:00Z', quoted(text));
+    const sentence = l10n.t(
+      '{0} is not a valid time: use 2026-12-31 or 2026-12-31T18:00Z',
+      quoted(text),
+    );
     reader.fail(node, sentence);
   }
   return { from, to: day.test(text) ? from + 86_400e6 : from };
@@ -163,14 +168,14 @@ function valueOf(reader: RuleReader, node: Node, kind: ColumnKind): string | num
       return reader.string(node);
     case 'flag':
       if (typeof value === 'boolean') return value;
-      return reader.fail(node, l10n.t('true or false has to stand here'));
+      return reader.fail(node, l10n.t('expected true or false'));
     case 'length':
       if (typeof value === 'string' && !Number.isNaN(amount(value))) return value;
-      return reader.fail(node, l10n.t('a length of time such as "10m" or "90d" has to stand here'));
+      return reader.fail(node, l10n.t('expected a duration such as "10m" or "90d"'));
     case 'number':
     case 'times':
       if (typeof value === 'number') return value;
-      return reader.fail(node, l10n.t('a number has to stand here'));
+      return reader.fail(node, l10n.t('expected a number'));
   }
 }
 

@@ -28,7 +28,7 @@ export class RuleReader {
     const [first] = errors;
     if (first !== undefined || root === undefined) {
       const reason = first === undefined ? '' : printParseErrorCode(first.error);
-      this.fail(first?.offset ?? 0, l10n.t('this is no JSON: {0}', reason));
+      this.fail(first?.offset ?? 0, l10n.t('invalid JSON: {0}', reason));
     }
     return root;
   }
@@ -50,7 +50,7 @@ export class RuleReader {
     known?: readonly string[],
     needed: readonly string[] = [],
   ): ReadonlyMap<string, Node> {
-    if (node.type !== 'object') this.fail(node, l10n.t('an object {…} has to stand here'));
+    if (node.type !== 'object') this.fail(node, l10n.t('expected an object {…}'));
     const members = new Map<string, Node>();
     for (const { children } of node.children ?? []) {
       const [name, value] = children ?? [];
@@ -59,10 +59,10 @@ export class RuleReader {
       if (known?.includes(key) === false) {
         this.fail(
           name,
-          l10n.t('{0} is not known here; it may be: {1}', quoted(key), known.join(', ')),
+          l10n.t('{0} is not allowed here; expected one of: {1}', quoted(key), known.join(', ')),
         );
       }
-      if (members.has(key)) this.fail(name, l10n.t('{0} is there twice', quoted(key)));
+      if (members.has(key)) this.fail(name, l10n.t('{0} appears twice', quoted(key)));
       members.set(key, value);
     }
     const missing = needed.find((name) => !members.has(name));
@@ -72,13 +72,13 @@ export class RuleReader {
 
   items(node: Node | undefined): readonly Node[] {
     if (node === undefined) return [];
-    if (node.type !== 'array') this.fail(node, l10n.t('a list […] has to stand here'));
+    if (node.type !== 'array') this.fail(node, l10n.t('expected an array […]'));
     return node.children ?? [];
   }
 
   string(node: Node | undefined): string {
     if (node === undefined) return '';
-    if (node.type !== 'string') this.fail(node, l10n.t('a text "…" has to stand here'));
+    if (node.type !== 'string') this.fail(node, l10n.t('expected a string "…"'));
     return String(node.value);
   }
 
@@ -90,7 +90,7 @@ export class RuleReader {
     const text = this.string(node);
     const word = words.find((one) => one === text);
     if (word === undefined) {
-      this.fail(node, l10n.t('{0} has to be one of: {1}', quoted(text), words.join(', ')));
+      this.fail(node, l10n.t('{0} must be one of: {1}', quoted(text), words.join(', ')));
     }
     return word;
   }

@@ -118,9 +118,7 @@ describe('the audit of open logs', () => {
     await until('the mistake is shown', () =>
       vscode.languages
         .getDiagnostics(rules)
-        .some(
-          ({ message, range }) => range.start.line === 1 && message.includes('has to be one of'),
-        ),
+        .some(({ message, range }) => range.start.line === 1 && message.includes('must be one of')),
     );
   });
 

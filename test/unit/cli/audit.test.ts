@@ -265,7 +265,7 @@ describe('the findings of an audit', () => {
     const words = ['audit', '--rules', 'rules.json', ...Object.keys(files)];
     const { code, output, complaints } = await runCommand(words, input);
     assert.deepEqual([code, output], [2, '']);
-    assert.match(complaints, /rules\.json:2:15: "none" is not known here/);
+    assert.match(complaints, /rules\.json:2:15: "none" is not allowed here/);
   });
 
   it('are not looked for in a time of which no event is', async () => {

@@ -52,18 +52,18 @@ describe('a rules file', () => {
   });
 
   const faults: readonly (readonly [text: string, place: string, sentence: RegExp])[] = [
-    ['{\n  "rules": [\n', '3:1', /no JSON/],
+    ['{\n  "rules": [\n', '3:1', /invalid JSON/],
     ['[]', '1:1', /object/],
-    ['{ "rule": [] }', '1:3', /"rule" is not known here; it may be: .*rules/],
-    [ruleFile({ level: 'severe' }), '5:16', /"severe" has to be one of: informational, low/],
+    ['{ "rule": [] }', '1:3', /"rule" is not allowed here; expected one of: .*rules/],
+    [ruleFile({ level: 'severe' }), '5:16', /"severe" must be one of: informational, low/],
     [ruleFile({ table: 'events' }), '7:16', /one of: logins, actions, users, keys, cluster/],
-    [ruleFile({ where: { who: 'x' } }), '9:9', /"who" is not known here; .*opcode/],
-    [ruleFile({ where: { keyAge: { atLeast: 'long' } } }), '10:22', /length of time/],
+    [ruleFile({ where: { who: 'x' } }), '9:9', /"who" is not allowed here; .*opcode/],
+    [ruleFile({ where: { keyAge: { atLeast: 'long' } } }), '10:22', /a duration/],
     [ruleFile({ where: { takenIn: 'no' } }), '9:20', /true or false/],
     [ruleFile({ where: { approvals: '2' } }), '9:22', /a number/],
-    [ruleFile({ id: 'Night Export' }), '4:13', /small letters/],
+    [ruleFile({ id: 'Night Export' }), '4:13', /lowercase letters/],
     [JSON.stringify({ rules: [own, own] }), /:/.source, /two rules have the id "night-export"/],
-    ['{ "levels": { "no-rule": "low" } }', '1:15', /"no-rule" is not known here/],
+    ['{ "levels": { "no-rule": "low" } }', '1:15', /"no-rule" is not allowed here/],
     [
       '{ "exceptions": [{ "rule": "key-deleted", "until": "2026-12-31" }] }',
       '1:18',
@@ -72,7 +72,7 @@ describe('a rules file', () => {
     [
       '{ "exceptions": [{ "rule": "key-deleted", "reason": "x", "until": "soon" }] }',
       '1:67',
-      /"soon" is no time/,
+      /"soon" is not a valid time/,
     ],
   ];
   for (const [text, place, sentence] of faults) {
