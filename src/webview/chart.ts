@@ -78,6 +78,10 @@ export class ChartView {
     this.plot?.setScale('x', { min: from / 1000, max: to / 1000 });
   }
 
+  dispose(): void {
+    this.plot?.destroy();
+  }
+
   resize(): void {
     const { clientWidth: width, clientHeight: height } = this.box;
     if (this.plot !== undefined && width > 0) this.plot.setSize({ width, height });

@@ -127,6 +127,7 @@ class Page {
         this.pointCharts(time, chart);
       },
     };
+    for (const chart of this.charts) chart.dispose();
     this.charts = page.charts.map((chart) => new ChartView(chart, host));
     this.grid.replaceChildren(...this.charts.map(({ root }) => root));
     this.drawCharts(this.range);

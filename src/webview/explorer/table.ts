@@ -307,7 +307,7 @@ export class Table {
   private key(event: KeyboardEvent): boolean {
     const { key, shiftKey, ctrlKey, metaKey, altKey } = event;
     const lines = this.content?.lines ?? 0;
-    if (lines === 0 || altKey) return false;
+    if ((lines === 0 && key !== 'Escape') || altKey) return false;
     const { active, scroller } = this;
     const from = active ?? scroller.shown.first - 1;
     const go = (line: number): true => {

@@ -253,6 +253,12 @@ describe("the explorer's page in a browser of its own", () => {
     assert.deepEqual([kept.search, kept.selected], ['is:failed', '03:14:13 payments_app']);
   });
 
+  it('gives the table its height without a chart or filters', async () => {
+    await open();
+    await show({ chart: undefined, facets: [], findings: [] });
+    assert.ok((await page.locator('.grid').boundingBox())!.height > 300);
+  });
+
   it('has the filters behind a button where there is little room', async () => {
     await open({ size: { width: 600, height: 700 } });
     await show();
