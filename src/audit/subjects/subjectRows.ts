@@ -72,7 +72,10 @@ export function originOf(log: AuditLog, subject: Subject, asOf = -Infinity): Ori
     }
     case 'user': {
       const rows = log.lookups.ofUser(subject.name);
-      return creation('made', rows, createsUser) ?? origin('named', rows[0]);
+      const affected = rows.filter(
+        (row) => (log.table.targetUser(row) ?? subject.name) === subject.name,
+      );
+      return creation('made', affected, createsUser) ?? origin('named', rows[0]);
     }
     case 'session':
       return origin('made', loginOfSession(log, subject.row));
@@ -91,5 +94,5 @@ function makesKey(opcode: string | undefined): boolean {
 }
 
 function createsUser(opcode: string | undefined): boolean {
-  return opcode?.startsWith('CN_CREATE_') === true;
+  return opcode?.startsWith('CN_CREATE_') === true && opcode !== 'CN_CREATE_OBJECT';
 }

@@ -13,6 +13,7 @@ interface Written {
   readonly response?: string;
   readonly key?: string;
   readonly user?: string;
+  readonly target?: string;
   /** Seconds after the others. */
   readonly later?: number;
 }
@@ -22,7 +23,7 @@ const firstTime = 1773285127140812;
 
 function logOf(...events: readonly Written[]): AuditLog {
   const texts = events.map(
-    ({ opcode, session, response = '0:HSM Return: SUCCESS', key, user, later = 0 }, row) =>
+    ({ opcode, session, response = '0:HSM Return: SUCCESS', key, user, target, later = 0 }, row) =>
       [
         `Time: 03/12/26 03:12:07.140812, usecs:${firstTime + later * 1e6}`,
         `Sequence No : 0x${row.toString(16)}`,
@@ -32,6 +33,7 @@ function logOf(...events: readonly Written[]): AuditLog {
         `Response : ${response}`,
         key && `Priv/Secret Key Handle : ${key}`,
         user && `User Name : ${user}`,
+        target && `Target Username : ${target}`,
       ]
         .filter(Boolean)
         .join('\n'),
@@ -128,6 +130,14 @@ describe('where a subject comes from', () => {
       kind: 'named',
       row: 1,
     });
+  });
+
+  it('is not, for a user, something that the user created', () => {
+    const log = logOf(
+      { opcode: 'CN_CREATE_OBJECT', user: 'eve' },
+      { opcode: 'CN_CREATE_USER', user: 'eve', target: 'bob' },
+    );
+    assert.equal(originOf(log, { kind: 'user', name: 'eve' })?.kind, 'named');
   });
 
   it('is, where it was made several times, the last time before, in whatever order the log is', () => {
