@@ -171,7 +171,7 @@ export async function activate({
       vscode.l10n.t('A query result is read-only. Save As makes a copy.'),
     ),
     new LargeTabs(async (uri) => {
-      await (await workbench()).run('offerWaysOut', [uri]);
+      await (await workbench()).run('offerExplorer', [uri]);
     }, report),
   );
 

@@ -21,6 +21,13 @@ export function looksLikeClientLog(text: string): boolean {
  * Whether a text has audit events in any format. A user name in one could imitate a client line.
  */
 export function hasEvents(text: string): boolean {
+  // A client's own message may name an opcode too.
+  return (
+    namesOpcode(text) && namesOpcode(text.replace(/^\d\S+ [A-Z]+ +\[\d+\] ThreadId\(.*/gm, ''))
+  );
+}
+
+function namesOpcode(text: string): boolean {
   return text.includes('op_code') || (text.includes('CN_') && /opcode/i.test(text));
 }
 

@@ -122,7 +122,7 @@ export const commands: Readonly<Record<string, CommandFactory>> = {
   loadMore,
   mergeLogs,
   mergeOpenLogs,
-  offerWaysOut: offerExplorer,
+  offerExplorer,
   openAsText,
   openDecoded: exploreActive,
   openLargeLog: exploreActive,

@@ -1,7 +1,6 @@
 import { TextBytes } from '../scan/logBytes';
 import { ChainedText, lastAtOrBefore } from '../text/chainedText';
 import { contentStart, lineEnd } from '../text/fieldLine';
-import { ChainedText, lastAtOrBefore } from '../text/logText';
 import { AuditLog } from './auditLog';
 import { indexBytes, type LogSeries } from './indexLog';
 

@@ -4,7 +4,7 @@ import type { Search } from '../../audit/search/search';
 import { atOnce } from '../../audit/slices';
 import type { ClientPiece } from '../../client/clientPiece';
 import { matchingClientRows } from '../../client/clientSearch';
-import { clientDamage, clientPieces } from '../../sources/files/clientFile';
+import { clientPieces } from '../../sources/files/clientFile';
 import type { OpenedLog } from '../../sources/files/openLog';
 import type { FileBatch, PlacedClientLine } from '../input/eventBatch';
 import { DamagedFile } from '../input/openedBatches';
@@ -17,11 +17,11 @@ export async function* clientBatches(
   opened: OpenedLog,
 ): AsyncGenerator<ClientBatch, void, undefined> {
   let before = NaN;
-  for await (const piece of clientPieces(opened)) {
+  const notes: string[] = [];
+  for await (const piece of clientPieces(opened, notes)) {
     yield new ClientBatch(piece, opened, before);
     before = mergeTimes(piece, before);
   }
-  const notes = clientDamage(opened);
   if (notes.length > 0) throw new DamagedFile(notes);
 }
 

@@ -1,3 +1,4 @@
+import * as l10n from '@vscode/l10n';
 import { openSync, statSync } from 'node:fs';
 import { damageNotes } from '../../audit/containers/account/readingNotes';
 import { hostSlicing, inSlices } from '../../audit/slices';
@@ -12,23 +13,24 @@ import { ReopenedBytes } from './fileBytes';
 import { FileText } from './fileText';
 import { openLog, type OpenedLog } from './openLog';
 
-/** So many bytes tell the form of a file. */
+/** Bytes read to detect a file's form. */
 const headBytes = 1 << 16;
 /** About 10 ms if no line is like another. */
 const pieceBytes = 1 << 18;
+const auditLine = /Opcode\s*: CN_/;
 
 /**
  * Indexes a client log. The text of a UTF-8 file stays on the disk; that of a compressed or UTF-16 file is kept.
  *
- * @param options `progress` is told how many bytes of text have been read so far
- * @returns undefined for a file that is no client log; `notes` say what could not be read
+ * @param options `progress` receives the bytes read so far
+ * @returns undefined for a file that is not a client log; `notes` say what could not be read
  * @throws the error of the file system, or the reason of the signal
  */
 export async function readClientLog(
   path: string,
   { signal, progress }: { signal: AbortSignal; progress?: (bytes: number) => void },
 ): Promise<{ log: ClientLog; notes: readonly string[] } | undefined> {
-  // To look into a pipe would take its bytes from the next reader.
+  // Peeking would consume a pipe's bytes.
   if (!statSync(path).isFile()) return undefined;
   const open = (): Promise<OpenedLog> => openLog(path, { signal, isOtherLog: beginsClientLog });
   const opened = await open();
@@ -41,7 +43,7 @@ export async function readClientLog(
     const index = new ClientIndex(opened.hasPlaces ? growingText(file) : undefined);
     const notes: string[] = [];
     try {
-      for await (const piece of clientPieces(opened)) {
+      for await (const piece of clientPieces(opened, notes)) {
         index.add(piece);
         progress?.(piece.offset + piece.bytes.length);
         await hostSlicing.pause();
@@ -52,7 +54,7 @@ export async function readClientLog(
       notes.push(error.message);
     }
     const log = await inSlices(index.finish(), hostSlicing, signal);
-    return { log, notes: [...notes, ...clientDamage(opened)] };
+    return { log, notes };
   } finally {
     await opened.close();
   }
@@ -98,12 +100,15 @@ export async function isClientLog(
 /**
  * The lines of a client log as they arrive. Memory does not grow with the file.
  *
- * @throws the error of the file system, after all lines that could be read
+ * @param notes receives, at the end, a sentence for each thing that could not be read
+ * @throws a file system error, after all readable lines
  */
 export async function* clientPieces(
   opened: OpenedLog,
+  notes: string[],
 ): AsyncGenerator<ClientPiece, void, undefined> {
   const reader = new ClientReader(textOf(opened.head, 0, headBytes), opened.mark);
+  let hasAuditEvents = false;
   try {
     for await (const chunk of opened.text()) {
       for (let at = 0, end; at < chunk.length; at = end) {
@@ -111,7 +116,11 @@ export async function* clientPieces(
         const most = chunk.subarray(at, at + pieceBytes);
         end =
           at + (most.length < pieceBytes ? most.length : most.lastIndexOf(0x0a) + 1 || most.length);
-        yield reader.read(chunk.subarray(at, end));
+        const piece = reader.read(chunk.subarray(at, end));
+        hasAuditEvents ||= piece.samples.some(
+          ({ kind, message }) => kind === 'other' && auditLine.test(message),
+        );
+        yield piece;
       }
     }
   } catch (error) {
@@ -119,11 +128,13 @@ export async function* clientPieces(
     throw error;
   }
   yield reader.end();
-}
-
-/** A sentence or two on each kind of damage, once the file is read. */
-export function clientDamage({ reading }: OpenedLog): readonly string[] {
   // Tools print the responses of the HSM too, which look like the remains of audit events.
-  reading.damages.delete('lines');
-  return damageNotes(reading);
+  opened.reading.damages.delete('lines');
+  notes.push(...damageNotes(opened.reading));
+  if (hasAuditEvents)
+    notes.push(
+      l10n.t(
+        'This client log also contains audit events, which were read as plain lines. Move them to a file of their own.',
+      ),
+    );
 }

@@ -10,6 +10,7 @@ import { clientLogOf } from '../../../src/client/clientIndex';
 import type { ClientLog } from '../../../src/client/clientLog';
 import { matchingClientRows } from '../../../src/client/clientSearch';
 import { readClientLog } from '../../../src/sources/files/clientFile';
+import { loginOf } from '../../extension/auditTexts';
 import { clientRecord, connected } from '../../fixtures/clientLines';
 
 const unavailable = (key: number): string =>
@@ -100,6 +101,18 @@ describe('the index of a client log', () => {
         const { log, notes } = (await read(content))!;
         assert.deepEqual([rowsOf(log), notes], [rows, []]);
       }
+    });
+
+    it('may name an opcode in a message', async () => {
+      assert.equal(
+        (await read(clientRecord({ message: 'opcode CN_LOGIN failed' })))?.log.length,
+        1,
+      );
+    });
+
+    it('says that audit events were appended to it', async () => {
+      const { notes } = (await read(`${clientRecord()}\n`.repeat(1000) + loginOf('bob')))!;
+      assert.match(notes.join(), /also contains audit events/);
     });
 
     it('is not made of other text', async () => {

@@ -121,7 +121,7 @@ describe('the metrics of a cluster by way of CloudWatch', function () {
 
   const pointsOf = (
     Id: string,
-    StatusCode: StatusCode,
+    StatusCode: NonNullable<MetricDataResult['StatusCode']>,
     values: readonly number[],
     said?: string,
   ): MetricDataResult => ({
