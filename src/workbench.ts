@@ -206,7 +206,7 @@ export class Workbench implements vscode.Disposable {
     const largeLogs = new LargeLogStatus();
     const healthViews = lazy(async () => {
       const { HealthViews } = await import(
-        /* webpackChunkName: "health" */ './health/healthViews.js'
+        /* webpackChunkName: "clusterHealth" */ './health/healthViews.js'
       );
       const views = new HealthViews(extensionUri, sourceOf, report);
       this.late.push(views);

@@ -269,7 +269,7 @@ export class CloudWatchSource implements LogSource {
 
   private async openHealth(): Promise<HealthSource> {
     const { CloudWatchHealth } = await import(
-      /* webpackChunkName: "health" */ './cloudWatchHealth.js'
+      /* webpackChunkName: "clusterHealth" */ './cloudWatchHealth.js'
     );
     const { mfa, proxy, findProfile } = this.options;
     return new CloudWatchHealth(this.connection, {
