@@ -33,7 +33,7 @@ function logOf(...events: readonly Written[]): AuditLog {
         `Response : ${response}`,
         key && `Priv/Secret Key Handle : ${key}`,
         user && `User Name : ${user}`,
-        target && `Target Username : ${target}`,
+        target && `Target User Name : ${target}`,
       ]
         .filter(Boolean)
         .join('\n'),
