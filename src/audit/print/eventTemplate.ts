@@ -9,7 +9,7 @@ import {
   type TextTemplate,
 } from './textTemplate';
 
-/** Prints an event from its own text. */
+/** Formats one event from its text. */
 export type PrintEvent = (
   text: string,
   origin: EventOrigin,
@@ -18,7 +18,7 @@ export type PrintEvent = (
 
 const timeLine = /^Time: \d\d\/\d\d\/\d\d \d\d:\d\d:\d\d\.\d{6}, usecs:[1-9]\d{15}(?=\r?$)/;
 
-/** Lines of which formats print the value as it is, and what values those are. */
+/** Lines whose value every format prints verbatim, with the hole type that matches it. */
 const holes: readonly (readonly [line: RegExp, hole: number])[] = [
   [/^((?:Sequence No|Reboot counter|Session Handle) *: *0x)[\da-fA-F]{1,8}(\r?)$/, Hole.hex],
   [
@@ -33,9 +33,8 @@ const holes: readonly (readonly [line: RegExp, hole: number])[] = [
 ];
 
 /**
- * How events like this one are printed; undefined where the output depends on a value.
- *
- * @param text the own one of an event that is no certificate event
+ * Derives a template for similar events; undefined if the output depends on a value.
+ * @param text one audit event, not a certificate event
  */
 export function eventTemplate(
   text: string,
@@ -59,7 +58,7 @@ export function eventTemplate(
   );
 }
 
-/** The event's fixed text and its holes; undefined where its first line is no usual time. */
+/** Splits an event into fixed text and holes; undefined if its `Time` line is unusual. */
 function sourceParts(text: string): readonly TemplatePart[] | undefined {
   const [first = '', ...lines] = text.split('\n');
   if (!timeLine.test(first)) return undefined;

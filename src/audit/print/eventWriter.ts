@@ -8,16 +8,16 @@ import { eventTemplate, type PrintEvent } from './eventTemplate';
 import { PrintMemory } from './printMemory';
 import type { PrintedCell, PrintWho } from './textTemplate';
 
-/** Events of one stream and file, as the writer reads them. The origins of all have the same members. */
+/** Events from one stream and file. All their origins must have the same set of members. */
 export interface WritableEvents {
   readonly table: EventTable;
-  /** What the table's places count in. */
+  /** The bytes that the table's offsets refer to. */
   readonly bytes: Pick<LogBytes, 'fill'>;
   eventText(row: number): string;
   origin(row: number): EventOrigin;
-  /** Where the file's own bytes are read: where they begin in it, an offset and a line from 0. */
+  /** The file offset and zero-based line of `bytes`, if they come straight from the file. */
   readonly begin?: { readonly offset: number; readonly line: number } | undefined;
-  /** The same as in the origin. */
+  /** Shortcut for `origin(row).who`. */
   readonly who?: ((row: number) => Who) | undefined;
 }
 
@@ -26,34 +26,39 @@ interface KnownGroups {
   readonly known: Map<ShapeFacts, number>;
 }
 
-/** A template costs as much as a hundred events that are printed one at a time: so many are tried at once. */
+/**
+ * The budget for learning templates. One attempt costs as much as formatting 100 events, so every
+ * 100 rows printed by template earn another.
+ */
 const firstTries = 500;
 const rowsOfTry = 100;
-/** So many are tried of events that have the same command and response. */
+/** Maximum attempts for events with the same command and response. */
 const triesOfGroup = 64;
-/** No event of an HSM is longer. */
+/** HSMs write no longer events than this. */
 const longestText = 4096;
-/** Fewer rows that stand together are gathered with others. */
+/** Shorter ranges of rows are batched with others. */
 export const fewRows = 64;
-/** Events that take more bytes with what stands between them are gathered, too: others were left out. */
+/**
+ * Above this many bytes per row, a range is sparse (filtered) and its events are copied one by one.
+ */
 const scattered = 1024;
-/** No event is longer in the columns. */
+/** The largest value of the `lengths` column. */
 const widest = 0xffff;
 
-/** Nor is the text that says who acted longer, in bytes. */
+/** Maximum size of the text for who acted, in bytes. */
 const longestWho = 1 << 14;
-/** So many bytes are read at once. */
+/** A SIMD load may read this many bytes past the end. */
 const reach = 16;
 
 const lineFeed = 0x0a;
 
-/** Without so much room in the output nothing is written by templates. */
+/** Free output space that printing by template requires. Must match assembly/print.ts. */
 const reserve = 1 << 17;
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
 
-/** A printed event as text. */
+/** Pads and joins the cells of an event. */
 export function printedText(cells: readonly PrintedCell[]): string {
   let text = '';
   for (const cell of cells) text += cell.width > 0 ? padToWidth(cell.text, cell.width) : cell.text;
@@ -61,8 +66,9 @@ export function printedText(cells: readonly PrintedCell[]): string {
 }
 
 /**
- * Prints very many events in a format. Most are like others before them but for a few values: they are printed
- * by a template of the formatter's own output. All others are printed by the formatter.
+ * Prints events in bulk. Most differ from an earlier event in only a few values and are printed in
+ * WebAssembly, from a template derived from the formatter's output. The rest go through the
+ * formatter. Tests check that both give the same bytes.
  */
 export class EventWriter {
   private readonly memory = new PrintMemory();
@@ -71,24 +77,23 @@ export class EventWriter {
   private readonly groups = new WeakMap<WritableEvents, KnownGroups['known']>();
   private last: KnownGroups | undefined;
   private leftTries = firstTries;
-  /** How much is in the memory's output. */
+  /** Bytes used in the output buffer. */
   private at = 0;
-  /** What was written before that and had no room. */
+  /** Earlier output that overflowed the buffer. */
   private before: Uint8Array[] = [];
-  /** Rows that are in the memory and not written yet, whose they are, and how much of the source they take. */
+  /** Rows queued by `gather`, and the bytes that they use in the source buffer. */
   private readonly gathered: { readonly events: WritableEvents; readonly row: number }[] = [];
   private gatheredBytes = 0;
-  /** Where the text of each one who acted stands in the memory, and its length. */
+  /** Where each actor's text is in `memory.whos`. */
   private readonly whos = new Map<Who, { readonly start: number; readonly length: number }>();
   private whosEnd = 0;
 
-  /** @param printWho left out where nothing that is printed says who acted */
+  /** @param printWho omit if the format does not show who acted */
   constructor(
     private readonly print: PrintEvent,
     private readonly printWho?: PrintWho,
   ) {}
 
-  /** Writes a text. */
   add(text: string): void {
     this.settle();
     this.put(text);
@@ -107,12 +112,12 @@ export class EventWriter {
     this.at += bytes.length;
   }
 
-  /** Whether what is written should be taken. */
+  /** Whether it is time to call `take`. */
   get isFull(): boolean {
     return 2 * this.at > this.memory.output.length || this.before.length > 0;
   }
 
-  /** What was written since the last time: it is written over by what comes next. */
+  /** Returns the output since the last call. It is valid only until the next write. */
   take(): readonly Uint8Array[] {
     this.settle();
     const parts = this.before;
@@ -122,7 +127,7 @@ export class EventWriter {
     return parts;
   }
 
-  /** Writes the events of [from, to), and stops with the number of the next row whenever there is much to take. */
+  /** Writes the rows [from, to). Yields the next row whenever the output should be taken. */
   *write(events: WritableEvents, from: number, to: number): Generator<number, void, undefined> {
     const { table } = events;
     const stretch = to > from ? table.end(to - 1) - table.start(from) : 0;
@@ -142,7 +147,7 @@ export class EventWriter {
     }
   }
 
-  /** Writes one event: it waits in the memory until others have joined it. */
+  /** Queues one event to be written in a batch. */
   gather(events: WritableEvents, row: number): void {
     const { memory, gathered } = this;
     const start = events.table.start(row);
@@ -152,7 +157,7 @@ export class EventWriter {
     if (length <= widest) {
       const place = this.gatheredBytes;
       events.bytes.fill(memory.source.subarray(place, place + length), start);
-      // Else a name at its end would go on in the next event.
+      // Keeps a trailing name from running into the next event.
       memory.source[place + length] = lineFeed;
     }
     this.setRow(gathered.length, events, row, this.gatheredBytes);
@@ -160,7 +165,7 @@ export class EventWriter {
     this.gatheredBytes += Math.min(length, widest) + 1;
   }
 
-  /** Writes the rows that wait. */
+  /** Writes the queued rows. */
   private settle(): void {
     const { gathered } = this;
     if (gathered.length === 0) return;
@@ -170,9 +175,8 @@ export class EventWriter {
   }
 
   /**
-   * Puts rows that follow each other into the memory, as many as have room.
-   *
-   * @returns behind the last one
+   * Loads as many consecutive rows as fit.
+   * @returns the first row not loaded
    */
   private lay(events: WritableEvents, from: number, to: number): number {
     const { source, starts } = this.memory;
@@ -214,7 +218,7 @@ export class EventWriter {
     if (!this.setWho(at, events.who(row), printWho)) groups[at] = 0;
   }
 
-  /** @returns false where there is no room for the text: then the formatter prints the event */
+  /** @returns false if the text does not fit, so that the formatter must print the event */
   private setWho(at: number, who: Who, printWho: PrintWho): boolean {
     const { whos, whoStarts, whoLengths } = this.memory;
     let place = this.whos.get(who);
@@ -231,7 +235,7 @@ export class EventWriter {
     return true;
   }
 
-  /** A number for events that may have templates in common; 0 for those that never have one. */
+  /** Numbers the groups of events that can share templates. Group 0 never has any. */
   private groupOf(events: WritableEvents, facts: ShapeFacts | undefined): number {
     if (facts === undefined) return 0;
     if (this.last?.events !== events) {
@@ -251,27 +255,30 @@ export class EventWriter {
       return 0;
     }
     const { groupNumbers, memory } = this;
-    // A template has the names of its file and stream in it.
+    // File and stream names are part of a template's fixed text.
     const { cluster, stream, source } = events.origin(0);
     const names = [cluster, stream, source?.file, source?.record === undefined];
     const key = JSON.stringify([names, has, responseCode, opcode, logType, userType]);
     let number = groupNumbers.get(key);
     if (number === undefined) {
       number = groupNumbers.size + 1;
-      // Two groups with one number would print events with the names of each other's files.
+      // Reusing a number would print events with the wrong file name.
       if (number >= memory.groupTemplates.length) return 0;
       groupNumbers.set(key, number);
     }
     return number;
   }
 
-  /** Writes the rows that are in the memory. */
+  /** Writes the loaded rows. */
   private writeRows(
     count: number,
     rowAt: (at: number) => { readonly events: WritableEvents; readonly row: number } | undefined,
   ): void {
     const { exports, groups, output } = this.memory;
-    /** Writes by templates as far as there are some. @returns the next row */
+    /**
+     * Prints by template until a row has none.
+     * @returns the first row not printed
+     */
     const run = (from: number, to: number): number => {
       exports.row.value = from;
       this.at = exports.print(to, this.at);
@@ -298,7 +305,7 @@ export class EventWriter {
       );
       const group = groups[at] ?? 0;
       if (this.learn(text, origin, group)) {
-        // What came out right with marks must do so with the event's own values.
+        // Verify the new template against the formatter, using the real values.
         const from = this.at;
         const isWritten = run(at, at + 1) > at;
         const written = decoder.decode(output.subarray(from, this.at));
@@ -309,7 +316,7 @@ export class EventWriter {
     }
   }
 
-  /** Makes a template of an event, where that may be worth it. */
+  /** Derives a template from an event, if the budget allows. */
   private learn(text: string, origin: EventOrigin, group: number): boolean {
     const { memory, tries } = this;
     const tried = tries[group] ?? 0;
@@ -323,7 +330,7 @@ export class EventWriter {
 
   private put(text: string): void {
     const room = this.memory.output.subarray(this.at);
-    // No character takes more bytes.
+    // A code unit takes at most three bytes in UTF-8.
     if (3 * text.length <= room.length) {
       this.at += encoder.encodeInto(text, room).written;
       return;

@@ -2,7 +2,7 @@ import { compiled, instanceOf } from '../assembled';
 import type { TemplatePart, TextTemplate } from './textTemplate';
 import { printModule } from './printModule';
 
-/** The exports of assembly/print.ts: places in its memory, and the function. */
+/** The exports of assembly/print.ts. */
 interface PrintExports extends Record<Place, { readonly value: number }> {
   readonly memory: { readonly buffer: ArrayBuffer };
   readonly row: { value: number };
@@ -33,39 +33,41 @@ type Place =
   | 'whos'
   | 'whosRoom';
 
-/** No template is longer, so that what it prints has room. */
+/** In bytes. Ensures that a template's output fits in the reserved space. */
 const longestTemplate = 1 << 14;
 
 const encoder = new TextEncoder();
 
 let program: object | undefined;
 
-/** An instance of the printer and its memory, as it shares it with us. */
+/** A WebAssembly instance of the printer, with typed views of its memory. */
 export class PrintMemory {
   readonly exports: PrintExports;
   readonly bytes: Uint8Array;
   readonly words: Uint32Array;
-  /** Where the text of the log is put. */
+  /** The input buffer for log text. */
   readonly source: Uint8Array;
-  /** What is printed. */
   readonly output: Uint8Array;
   /** The first template of each group of events; 0 for none. */
   readonly groupTemplates: Uint32Array;
-  /** The rows to print, a number each in every column. */
+  /** The columns of the rows to print. */
   readonly starts: Uint32Array;
   readonly lengths: Uint16Array;
   readonly groups: Uint16Array;
   readonly lines: Uint32Array;
   readonly offsets: Float64Array;
   readonly sizes: Uint32Array;
-  /** Who acted in each of them, as text in `whos`. */
+  /** Who acted in each row, as a range of `whos`. */
   readonly whoStarts: Uint32Array;
   readonly whoLengths: Uint16Array;
   readonly whos: Uint8Array;
 
-  /** Where the next template is put. */
+  /** The address for the next template. */
   private free: number;
-  /** A number from 1 for each run of parts that a template begins with. */
+  /**
+   * An id, from 1, for each distinct prefix of parts. Matching skips the prefix that two templates
+   * share.
+   */
   private readonly beginnings = new Map<string, number>();
 
   constructor() {
@@ -96,9 +98,8 @@ export class PrintMemory {
   }
 
   /**
-   * Adds a template before the others of a group.
-   *
-   * @returns false where there is no room for it
+   * Prepends a template to a group's list.
+   * @returns false if it does not fit
    */
   addTemplate(group: number, { source, output }: TextTemplate): boolean {
     const { groupTemplates, words, free } = this;
@@ -118,7 +119,7 @@ export class PrintMemory {
     return true;
   }
 
-  /** Takes the template away that was last added to a group. */
+  /** Removes the first template of a group's list. */
   dropTemplate(group: number): void {
     this.groupTemplates[group] = this.words[(this.groupTemplates[group] ?? 0) / 4] ?? 0;
   }
@@ -134,7 +135,7 @@ export class PrintMemory {
     });
   }
 
-  /** @returns the place behind the parts; undefined where they are too long */
+  /** @returns the address after the parts; undefined if they are too long */
   private lay(parts: readonly TemplatePart[], from: number): number | undefined {
     let at = from;
     for (const { text, next } of parts) {

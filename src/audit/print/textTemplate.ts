@@ -1,25 +1,25 @@
 import { nobody, type Who } from '../record/who';
 import { textWidth } from '../text/textWidth';
 
-/** A piece of what is written, filled up with blanks to its width. */
+/** Output text, to be padded with spaces to `width`. */
 export interface PrintedCell {
   readonly text: string;
   readonly width: number;
 }
 
-/** Fixed text, and what stands behind it: a number that assembly/print.ts knows. */
+/** Fixed text, followed by a `Hole` or `Put` code. */
 export interface TemplatePart {
   readonly text: string;
   readonly next: number;
 }
 
-/** Texts that are alike but for their holes, and what is made of them. */
+/** A pattern for input text, and the output to produce for a match. */
 export interface TextTemplate {
   readonly source: readonly TemplatePart[];
   readonly output: readonly TemplatePart[];
 }
 
-/** What stands behind fixed text of the source, as assembly/print.ts has it. */
+/** Hole types in the source pattern. Must match assembly/print.ts. */
 export const Hole = {
   end: 0,
   /** `03/12/26 03:12:07.140812` */
@@ -32,11 +32,11 @@ export const Hole = {
   text: 6,
   /** `2026-03-12T03:12:07.140812Z` */
   iso: 7,
-  /** With their `numbered` count. */
+  /** A fixed number of digits, given with `numbered`. */
   digits: 8,
 } as const;
 
-/** What stands behind fixed text of the output. */
+/** Output instructions. Must match assembly/print.ts. */
 const Put = {
   end: 0,
   hole: 1,
@@ -51,23 +51,23 @@ const Put = {
   usecs: 10,
 } as const;
 
-/** Such a part with a number of its own: a hole, a width, a count. */
+/** Adds an operand to a code: a hole index, a width or a count. */
 export function numbered(part: number, number: number): number {
   return part | (number << 8);
 }
 
-/** No text has so many of them. */
+/** The capacity of assembly/print.ts. */
 export const mostHoles = 64;
 
 /**
- * What is put into the holes to find them in the output, with a number for `#`. Two sets of it differ in each character and
- * length.
+ * Placeholder values that can be found again in the output; `#` becomes the hole's number. The two
+ * sets differ in characters and length.
  */
 export interface Marks {
   readonly date: string;
   readonly usecs: string;
   readonly iso: string;
-  /** Of the place of an event. */
+  /** The event's position. */
   readonly line: number;
   readonly offset: number;
   readonly length: number;
@@ -106,16 +106,16 @@ const otherMarks: Marks = {
   digit: '3',
 };
 
-/** The text that stands for who acted in what is printed, in one piece and without more of the event. */
+/** Formats who acted, exactly as that contiguous text appears in the output. */
 export type PrintWho = (who: Who) => string;
 
-/** Writes what is made of a text, whose holes are filled with marks. */
+/** Formats a text whose holes are filled with marks. */
 export type WriteMarked = (text: string, marks: Marks) => readonly PrintedCell[] | undefined;
 
 /**
- * Finds out what is made of texts like this one: the writer does it with marks in the holes, and where those come out is
- * where the values belong. It does so with two sets of marks. Where the results differ in more than these, the output
- * depends on a value, and there is no template.
+ * Derives a template by formatting the text with marks in its holes and finding them in the output.
+ * This is done with two sets of marks. If the results differ anywhere else, the output depends on a
+ * value and there is no template.
  */
 export function textTemplate(
   source: readonly TemplatePart[],
@@ -134,10 +134,13 @@ export function textTemplate(
   return output && isSame === true ? { source, output } : undefined;
 }
 
-/** Fewer digits may stand anywhere in the output: where they belong there, there is no template. */
+/**
+ * Shorter digit marks could match by accident and are not searched for. Output that includes one
+ * gets no template.
+ */
 const leastDigits = 8;
 
-/** @param number of two digits, which makes it another one than those in other holes */
+/** @param number two digits that make the mark unique to its hole */
 function filling(next: number, number: string, marks: Marks): string {
   switch (next & 0xff) {
     case Hole.date:
@@ -174,7 +177,7 @@ function outputParts(
     [String(marks.length), Put.length],
   ]);
   let marked = '';
-  /** What is said twice is one moment. */
+  /** `usecs` must agree with the preceding date. */
   let moment = '';
   source.forEach(({ text: fixed, next }, index) => {
     marked += fixed;
@@ -202,7 +205,7 @@ function outputParts(
   };
   for (const cell of written) {
     if (cell.width > 0) add(Put.beginCell);
-    // What is no ASCII has another number of bytes than of columns.
+    // The printer pads by bytes, which differ from columns outside ASCII.
     let width = cell.width;
     let from = 0;
     const addFixed = (to?: number): void => {
@@ -223,7 +226,7 @@ function outputParts(
   return parts;
 }
 
-/** Where marks stand in a text, in order. A regular expression of them would take longer to compile. */
+/** Finds all marks, in order. Compiling a regular expression would take longer. */
 function marksIn(
   text: string,
   places: ReadonlyMap<string, number>,

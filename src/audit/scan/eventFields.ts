@@ -16,9 +16,9 @@ import { userTypeDisagrees } from '../reference/userTypes';
 import { Bare, Has, otherRole } from './shape';
 import { parseDecimal, parseHex, parseNamed, parseResponse, parseTime } from '../text/values';
 
-/** What the index keeps of an event. A member is undefined where the event does not say it. */
+/** The indexed fields of an event; undefined if the event lacks them. */
 export interface EventFields {
-  /** The log stream, where a prefix says it. */
+  /** The log stream named in the line prefix. */
   stream: string | undefined;
   /** Unix µs. */
   time: bigint | undefined;
@@ -40,7 +40,7 @@ export interface EventFields {
   responseCode: bigint | undefined;
   responseFault: ResponseFault | undefined;
   responseText: string | undefined;
-  /** Bits of `Has` for lines that are not of one event alone, or of none that is known. */
+  /** `Has` flags for repeated, unlabelled or unknown lines. */
   odd: number;
   /** Bits of `Bare`. */
   bare: number;
@@ -77,8 +77,8 @@ function noFields(): EventFields {
 }
 
 /**
- * Reads what the index keeps of an event, with the decoder's own readers; of a label printed twice the
- * first counts, as for `fieldOf`.
+ * Parses the indexed fields with the full decoder. If a label repeats, the first one wins, as in
+ * `fieldOf`.
  */
 export function eventFields(text: string, segment: Segment): EventFields {
   const fields = noFields();
@@ -89,7 +89,6 @@ export function eventFields(text: string, segment: Segment): EventFields {
 }
 
 function readAudit(text: string, segment: Segment, fields: EventFields): void {
-  /** Ids already seen, so that the first of a repeated label counts. */
   const seen = new Set<string>();
   visitLines(text, segment.start, segment.end, (line, start, end) => {
     const id = line?.label?.id;

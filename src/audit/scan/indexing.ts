@@ -10,42 +10,42 @@ import { Has } from './shape';
 import { TablePiece } from './tablePiece';
 import type { Vocabulary } from './vocabulary';
 
-/** What the decoder's readers are given of a log first, and at most while all of it is certain. */
+/** Size of the text handed to the decoder. It doubles while odd events follow each other. */
 const smallestPart = 1024;
 const largestPart = 1 << 18;
 const widest = 0xffff;
 const newline = 0x0a;
 
 /**
- * Indexes a part of a log, from the beginning of a line on, no event open: `step` by `step`, into
- * pieces of a table. The scanner reads what it knows; at anything odd the decoder's own readers take
- * over for the event. Nothing is kept of the text.
+ * Incrementally indexes a range of a log into table pieces, without keeping the text.
+ * The scanner accepts only events that it fully understands; any other ("odd") event falls back to
+ * the decoder. That keeps the fast path narrow. Property tests check that both agree.
  */
 export class Indexing {
-  /** Where in the log the next line is to be read. */
+  /** Log offset of the next line to read. */
   private at: number;
-  /** What of the log is in the scanner's input. */
+  /** The range of the log that is in the scanner's input buffer. */
   private inputStart: number;
   private inputEnd: number;
   /** The line of `at`. */
   private lineAt: number;
-  /** From where the rows that are not taken away yet count. */
+  /** Base offset and line of the pending rows. */
   private pieceStart: number;
   private pieceLine: number;
-  /** Whether the scanner alone has read what the waiting rows are of: it stops at any other text. */
+  /** True while only the scanner has read the pending rows. It stops at any text between events. */
   private isUnbroken = true;
   private partSize = smallestPart;
   private oddEnd = -1;
   private isFirst = true;
-  /** Prefixes before events, once one has been met. */
+  /** Created at the first event with a prefix. */
   private mask: PrefixMask | undefined;
   private maskedTo = 0;
 
   /**
-   * @param from the beginning of a line with no event open
-   * @param to where the part ends: the log's end, or where an event surely begins
-   * @param line the number of the line at `from`
-   * @param add gets the pieces in their order
+   * @param from the start of a line outside any event
+   * @param to the end of the log, or a `certainStart`
+   * @param line the line number at `from`
+   * @param add receives the pieces in order
    */
   constructor(
     private readonly log: LogBytes,
@@ -60,23 +60,23 @@ export class Indexing {
     this.at = this.inputStart = this.inputEnd = this.pieceStart = from;
   }
 
-  /** Up to where the log is indexed. */
+  /** The offset indexed so far. */
   get offset(): number {
     return this.at;
   }
 
-  /** The line that begins there. */
+  /** The line number at `offset`. */
   get line(): number {
     return this.lineAt;
   }
 
   /**
-   * Indexes as much as the scanner's input holds.
+   * Indexes one input buffer.
    * @returns whether there is more to do
    */
   step(): boolean {
     const isMore = this.readInput();
-    // The first events are wanted at once; others when there are enough for a piece.
+    // Deliver the first events immediately, later ones in full pieces.
     if (!isMore || this.isFirst) this.flush();
     this.isFirst = false;
     return isMore;
@@ -99,7 +99,7 @@ export class Indexing {
       } else if (scanner.status === Stopped.atOdd) {
         this.readOdd();
       } else if (this.at < this.to) {
-        // More input would help, unless it is full with one event or nothing comes behind it.
+        // Read more input, unless there is none or a single event fills the buffer.
         const isFull = this.at === this.inputStart && length === scanner.input.length;
         if (!isLast && !(isFull && before === this.at)) return true;
         this.readOdd();
@@ -108,7 +108,7 @@ export class Indexing {
     return this.at < this.to;
   }
 
-  /** Brings the rest of the input to its beginning and fills it up. */
+  /** Moves unread input to the front of the buffer and fills the rest. */
   private refill(): void {
     const { input } = this.scanner;
     const rest = Math.max(0, this.inputEnd - this.at);
@@ -119,11 +119,11 @@ export class Indexing {
     const room = Math.min(input.length - rest, this.to - from);
     this.inputStart = this.at;
     this.inputEnd = from + this.log.fill(input.subarray(rest, rest + room), from);
-    // A log that goes on without prefixes is to be read as quickly as any other.
+    // Stop paying for the mask once the prefixes end.
     if (this.blankPrefixes() === 0 && this.mask?.isEmpty === true) this.mask = undefined;
   }
 
-  /** @returns how many there were in the input that was not looked through before */
+  /** @returns the number of prefixes in the new input; undefined if nothing was searched */
   private blankPrefixes(): number | undefined {
     if (this.mask === undefined) return undefined;
     const from = Math.max(this.at, this.maskedTo);
@@ -137,7 +137,7 @@ export class Indexing {
     return this.mask.blank(input.subarray(0, whole), from);
   }
 
-  /** Where no row waits, rows may count from here. */
+  /** Moves the base of the piece forward if no rows are pending. */
   private rebase(): void {
     if (this.at - this.pieceStart > 0x7fffffff) this.flush();
     if (this.scanner.rows > 0) return;
@@ -169,11 +169,11 @@ export class Indexing {
     }
     this.pieceStart = this.at;
     this.pieceLine = this.lineAt;
-    // It does not see what was blanked out.
+    // The scanner cannot vouch for masked text.
     this.isUnbroken = this.mask === undefined;
   }
 
-  /** The scanner does not know of the streams that prefixes say. */
+  /** Adds the stream names from masked prefixes to the pending rows. */
   private nameStreams(): void {
     const { mask, vocabulary } = this;
     if (mask === undefined) return;
@@ -187,10 +187,7 @@ export class Indexing {
     mask.drop(this.at);
   }
 
-  /**
-   * Reads on from `at` with the decoder's readers: one event, and where that stands behind another odd
-   * one, as many as a part twice as long holds.
-   */
+  /** Reads one event with the decoder, or a growing batch if the previous event was odd too. */
   private readOdd(): void {
     this.isUnbroken = false;
     const again = this.oddEnd === this.at;

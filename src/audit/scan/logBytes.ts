@@ -1,33 +1,29 @@
 import type { LogText } from '../text/logText';
 import { utf8Places } from './utf8Places';
 
-/** A text and where its characters are in what it was read from. */
+/** Decoded text with a mapping back to source offsets. */
 export interface PlacedText {
   readonly text: string;
-  /** The offset in the source of an offset (UTF-16 code units) in the text. */
+  /** Converts a text offset (UTF-16 code units) to a source offset. */
   placeOf(offset: number): number;
 }
 
-/**
- * A log as the index reads it: by offsets that are bytes of a file, or UTF-16 code units of a string.
- */
+/** Random access to a log. Offsets are bytes for a file and UTF-16 code units for a string. */
 export interface LogBytes {
   /**
-   * Copies what stands from `offset` on into `target`, a byte a unit. What is not ASCII becomes bytes
-   * from 0x80 on.
-   *
-   * @returns how many units were copied: all that `target` has room for, fewer at the end
+   * Fills `target` from `offset`, one byte per unit. Non-ASCII units become bytes of 0x80 or more.
+   * @returns the number of units copied, which is less than requested only at the end
    */
   fill(target: Uint8Array, offset: number): number;
-  /** The text of [start, end). A character cut by `end` may come out wrong. */
+  /** Decodes [start, end). A character split by `end` may be garbled. */
   text(start: number, end: number): PlacedText;
 }
 
-/** How much of a string is copied at a time: enough to make the calls cheap. */
+/** Code units copied at a time: enough to amortise the calls. */
 const stretch = 1 << 16;
 const notAscii = 0x80;
 
-/** A text, by UTF-16 code units. */
+/** A string, addressed by UTF-16 code units. */
 export class TextBytes implements LogBytes {
   private readonly encoder = new TextEncoder();
 
@@ -44,7 +40,7 @@ export class TextBytes implements LogBytes {
 
   private fillStretch(target: Uint8Array, start: number, end: number): void {
     const part = this.content.slice(start, end);
-    // Only ASCII has a byte a unit in UTF-8: whatever else is in it makes the text too long.
+    // Equal lengths mean pure ASCII.
     const { read, written } = this.encoder.encodeInto(part, target);
     if (read === part.length && written === part.length) return;
     for (let at = 0; at < part.length; at++) {
@@ -60,7 +56,7 @@ export class TextBytes implements LogBytes {
 
 const utf8 = new TextDecoder('utf-8', { ignoreBOM: true });
 
-/** The text of UTF-8 bytes that begin at `start` of their source. A byte order mark is a character. */
+/** Decodes UTF-8 bytes read from offset `start`. Keeps a byte order mark as a character. */
 export function placedText(bytes: Uint8Array, start: number): PlacedText {
   const text = utf8.decode(bytes);
   if (text.length === bytes.length) return { text, placeOf: (offset) => start + offset };
@@ -72,7 +68,7 @@ export function placedText(bytes: Uint8Array, start: number): PlacedText {
   return { text, placeOf };
 }
 
-/** UTF-8 bytes that are in memory. */
+/** UTF-8 bytes in memory. */
 export class MemoryBytes implements LogBytes {
   constructor(readonly bytes: Uint8Array) {}
 

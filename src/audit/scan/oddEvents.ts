@@ -1,26 +1,24 @@
 import { lineEnd, skipBlanks } from '../text/fieldLine';
 import { segments, type Segment } from '../text/segments';
 
-/** Events found in a part of a log, and the line up to which it is read. */
 export interface OddEvents {
   readonly events: readonly Segment[];
-  /** The beginning of the line at which to go on; 0 where the part is too short to tell anything. */
+  /** Offset of the line to resume at; 0 if more text is needed. */
   readonly next: number;
 }
 
 /**
- * Finds the events at the beginning of a part of a log: those that would be the same whatever follows
- * the part. It begins with a line, no event open.
- *
- * @param isLast whether nothing follows it
- * @param most events after which it may stop
+ * Finds the leading events of a text that no following text could change.
+ * @param text starts on a line outside any event
+ * @param isLast whether the log ends with this text
+ * @param most the search may stop after this many events
  */
 export function oddEvents(text: string, isLast: boolean, most: number): OddEvents {
   const limit = isLast ? text.length : certainEnd(text);
   const events: Segment[] = [];
   let certain = 0;
   let next = 0;
-  let end = -1; // of the line on which the last event ends; found once a line
+  let end = -1; // end of the last event's line, cached
   const goOn = (at: number): void => {
     certain = events.length;
     next = at;
@@ -28,7 +26,7 @@ export function oddEvents(text: string, isLast: boolean, most: number): OddEvent
   for (const segment of segments(text)) {
     if (segment.kind === 'between') {
       const until = Math.min(segment.end, limit);
-      // Very many events may stand on one line: its beginning is not looked for.
+      // Search only this segment: one line may hold very many events.
       const own = text.slice(segment.start, until);
       const length = until === text.length ? own.length : own.lastIndexOf('\n') + 1;
       if (length > 0) goOn(segment.start + length);
@@ -44,10 +42,7 @@ export function oddEvents(text: string, isLast: boolean, most: number): OddEvent
   return { events: events.slice(0, certain), next };
 }
 
-/**
- * Up to where a part of a log is read the same whatever follows: two whole lines that are not blank
- * stand behind it. No reader looks further.
- */
+/** The offset up to which parsing is final. No parser looks ahead more than two non-blank lines. */
 function certainEnd(text: string): number {
   let lines = 0;
   let end = text.lastIndexOf('\n');

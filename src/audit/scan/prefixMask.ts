@@ -6,21 +6,20 @@ const blank = 0x20;
 const ascii = /^[\0-\x7f]*$/;
 
 /**
- * What tools have put before the events of a log. It is blanked out of the scanner's input, which then reads
- * indented events where the decoder's own readers would have to read each; the streams are kept apart.
+ * Replaces the prefixes that tools put before events with spaces, so that the scanner sees indented
+ * events and stays on the fast path. Stream names from the prefixes are kept here.
  */
 export class PrefixMask {
-  /** Lines with a prefix that says a stream, in order: where they begin in the log. */
+  /** Log offsets of the lines whose prefix names a stream, ascending. */
   private lines: number[] = [];
   private streams: string[] = [];
   private taken = 0;
 
   /**
-   * Blanks out the prefixes before the `Time` of whole lines. Others are left to the decoder's readers.
-   *
-   * @param input from the beginning of a line to the end of one
-   * @param offset where it stands in the log
-   * @returns how many there were
+   * Masks prefixes that are followed by `Time`. Others are left to the decoder.
+   * @param input whole lines
+   * @param offset the log offset of `input`
+   * @returns the number of prefixes masked
    */
   blank(input: Uint8Array, offset: number): number {
     const text = oneByte.decode(input);
@@ -29,7 +28,7 @@ export class PrefixMask {
     for (let time = text.indexOf('Time'); time >= 0; time = text.indexOf('Time', next)) {
       const line = text.lastIndexOf('\n', time) + 1;
       const end = text.indexOf('\n', time);
-      // A line has one prefix: a hostile one is full of the word.
+      // Check each line once: a malicious one may repeat the word endlessly.
       next = end < 0 ? text.length : end;
       const first = skipBlanks(text, line, time);
       const prefix = readPrefix(text, first);
@@ -44,19 +43,19 @@ export class PrefixMask {
     return count;
   }
 
-  /** Whether no stream waits for its event. */
+  /** Whether no stream names are pending. */
   get isEmpty(): boolean {
     return this.lines.length === 0;
   }
 
-  /** The stream of the prefix on the line that begins at an offset; asked for growing offsets. */
+  /** The stream named on the line that starts at `offset`. Call with ascending offsets. */
   streamAt(offset: number): string | undefined {
     let line = this.lines[this.taken];
     while (line !== undefined && line < offset) line = this.lines[++this.taken];
     return line === offset ? this.streams[this.taken] : undefined;
   }
 
-  /** Lets go of what is before an offset. */
+  /** Discards the entries before `offset`. */
   drop(offset: number): void {
     let count = this.taken;
     for (let line; (line = this.lines[count]) !== undefined && line < offset;) count++;

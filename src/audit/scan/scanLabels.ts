@@ -2,7 +2,7 @@ import type { FieldId } from '../event/auditEvent';
 import { labels } from '../text/labels';
 import type { ScanMemory } from './scanMemory';
 
-/** The classes of values that the scanner gives numbers: each counts by itself. */
+/** Classes of values that the scanner interns. Each is numbered separately. */
 export const ValueClass = {
   commandType: 0,
   opcode: 1,
@@ -11,18 +11,21 @@ export const ValueClass = {
   userType: 4,
   reboot: 5,
   name: 6,
-  /** Of certificate events, as the next one. */
+  /** This and `result` belong to certificate events. */
   operation: 7,
   result: 8,
 } as const;
 
-/** What the scanner does with a label's value: the action, the class of its values, its place in a shape. */
+/**
+ * How the scanner handles a label: action (`for…` in assembly/memory.ts), value class, and bits in
+ * the shape key.
+ */
 interface LabelUse {
   readonly action: number;
   readonly valueClass?: number;
   readonly shift?: number;
   readonly most?: number;
-  /** Whether the value differs from event to event: the scanner remembers it apart from others. */
+  /** Whether the value varies between events. A memo holds at most one such value. */
   readonly varies?: boolean;
 }
 
@@ -41,7 +44,7 @@ const labelUses: Readonly<Partial<Record<FieldId, LabelUse>>> = {
   privateKey: { action: 9 },
   publicKey: { action: 10 },
   key: { action: 11 },
-  // Nothing is kept of these, but they have few values.
+  // Not indexed, but they have few enough values to be memoised.
   versionNo: { action: 1 },
   mechanism: { action: 1 },
   targetUserType: { action: 1 },
@@ -50,20 +53,20 @@ const labelUses: Readonly<Partial<Record<FieldId, LabelUse>>> = {
 
 const certificateMembers = ['object_handle', 'op_code', 'response', 'attributes', 'timestamp'];
 
-/** The slot of a label by its first six characters, as assembly/lines.ts reckons it. */
+/** Hashes the first six characters of a label. Must match assembly/lines.ts. */
 function labelHash(text: string): number {
   let word = 0n;
   for (let index = 5; index >= 0; index--) word = (word << 8n) | BigInt(text.charCodeAt(index));
   return Number(BigInt.asUintN(64, word * 0x9e3779b97f4a7c15n) >> 56n);
 }
 
-/** Tells the scanner the labels of audit events and the members of certificate events. */
+/** Writes the audit labels and certificate member names into the scanner's memory. */
 export function writeLabels(memory: ScanMemory): void {
   const { bytes, words, exports } = memory;
   const { labelSlots, labelRecords, certificateKeys, masks } = exports;
   bytes.fill(0xff, masks.value, masks.value + 128);
   labels.forEach(({ text, id }, index) => {
-    if (id === 'time') return; // It begins an event and is read apart. Its index, 0, is «no label».
+    if (id === 'time') return; // Parsed separately. Its index, 0, means "no label".
     const record = labelRecords.value + 64 * index;
     writeHead(bytes, text, record);
     if (text.length > 16) writeText(bytes, text.slice(-16), record + 32);
@@ -86,7 +89,7 @@ export function writeLabels(memory: ScanMemory): void {
   });
 }
 
-/** The first 16 characters, and a mask of as many as there are. */
+/** Writes up to 16 characters, followed by a mask of their length. */
 function writeHead(bytes: Uint8Array, text: string, at: number): void {
   writeText(bytes, text.slice(0, 16), at);
   bytes.fill(0xff, at + 16, at + 16 + Math.min(text.length, 16));

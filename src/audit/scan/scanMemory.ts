@@ -1,12 +1,12 @@
 import { compiled, instanceOf } from '../assembled';
 import { scanModule } from './scanModule';
 
-/** The fast reader, compiled. */
+/** Compiles the scanner's WebAssembly module. */
 export function compiledScan(): object {
   return compiled(scanModule);
 }
 
-/** The exports of assembly/scan.ts: places in its memory, and the function. */
+/** The exports of assembly/scan.ts. */
 interface ScanExports extends Record<Place, { readonly value: number }> {
   readonly memory: { readonly buffer: ArrayBuffer };
   scan(from: number, to: number, isLast: number): number;
@@ -36,7 +36,7 @@ type Place =
   | 'rowRoom'
   | 'classCounts';
 
-/** The words of its state. */
+/** Indexes into the scanner's state array. */
 export const State = {
   rows: 0,
   extras: 1,
@@ -50,21 +50,19 @@ export const State = {
   round: 9,
 } as const;
 
-/** How many extras there is room for. */
+/** Capacity of the `extras` column. */
 export const extrasRoom = 65_536;
 
-/** An instance of the fast reader and its memory, as it shares it with us. */
+/** A WebAssembly instance of the scanner, with typed views of its memory. */
 export class ScanMemory {
   readonly exports: ScanExports;
   readonly bytes: Uint8Array;
   readonly words: Uint32Array;
   readonly state: Uint32Array;
-  /** Where input is put. */
   readonly input: Uint8Array;
-  /** The rows, a number each in every column. */
   readonly columns: ScanColumns;
 
-  /** @param module of `compiledScan`; threads of one process share it */
+  /** @param module from `compiledScan`; can be shared between threads */
   constructor(module: object) {
     const exports = instanceOf(module) as ScanExports;
     this.exports = exports;
@@ -89,7 +87,7 @@ export class ScanMemory {
   }
 }
 
-/** What `TablePiece` has, as the fast reader writes it. */
+/** The columns of a `TablePiece`, in the scanner's memory. */
 export interface ScanColumns {
   readonly starts: Uint32Array;
   readonly lengths: Uint16Array;
@@ -100,6 +98,6 @@ export interface ScanColumns {
   readonly sessions: Uint32Array;
   readonly reboots: Uint32Array;
   readonly shapes: Uint32Array;
-  /** Of all rows, one behind the other. */
+  /** The extras of all rows, concatenated. */
   readonly extras: Uint32Array;
 }

@@ -12,7 +12,9 @@ interface Named {
   readonly code: bigint | undefined;
 }
 
-/** Logs have few different opcodes, types and responses, and each of thousands of small files has them again. */
+/**
+ * Memoises a parser: the same few opcodes, types and responses recur in thousands of small files.
+ */
 function remembered<Value>(read: (text: string) => Value): (text: string) => Value {
   const known = new Map<string, Value>();
   return (text) => {
@@ -25,12 +27,15 @@ function remembered<Value>(read: (text: string) => Value): (text: string) => Val
 
 const utf8 = new TextDecoder();
 
-/** What the scanner's numbers stand for: read once each, with the decoder's own readers, for a vocabulary. */
+/**
+ * Fills a vocabulary from the scanner's interned values. The scanner never interprets a value; each
+ * is parsed here, once, with the decoder's parsers.
+ */
 export class ScannedWords {
   vocabulary: Vocabulary | undefined;
   private knownValues = 0;
   private knownShapes = 0;
-  /** The values of each class by their number. */
+  /** Indexed by value class, then by number. */
   private texts: string[][] = [];
   private readonly named = remembered((printed): Named => {
     const { nameEnd, code } = parseNamed(printed);
@@ -40,7 +45,7 @@ export class ScannedWords {
 
   constructor(private readonly memory: ScanMemory) {}
 
-  /** Has the scanner forget its numbers, and begins to fill a vocabulary. */
+  /** Clears the scanner's hash tables and switches to a new vocabulary. */
   begin(vocabulary: Vocabulary): void {
     const { valueList, shapeList, classCounts } = this.memory.exports;
     this.freeSlots(valueList.value, this.knownValues);
@@ -51,7 +56,7 @@ export class ScannedWords {
     this.texts = [];
   }
 
-  /** Empties the slots that a list of the scanner names: a small log fills few of thousands. */
+  /** Clears only the listed slots: a small log uses a few out of thousands. */
   private freeSlots(list: number, count: number): void {
     const { words } = this.memory;
     for (let index = 0; index < count; index++) {
@@ -60,7 +65,7 @@ export class ScannedWords {
     }
   }
 
-  /** Tells the vocabulary what the scanner has met since the last call. */
+  /** Adds the values and shapes found since the last call to the vocabulary. */
   learn(): void {
     this.learnValues();
     this.learnShapes();

@@ -6,27 +6,27 @@ import type { Vocabulary } from './vocabulary';
 /** Why a scan stopped. */
 export const Stopped = { forMore: 0, atOdd: 1, full: 2 } as const;
 
-/** Most extras that one row may take. */
+/** Upper bound on the extras of one row. */
 const extrasOfRow = 24;
-/** Line ends behind the input: as many as a memo is long (assembly/memos.ts). */
+/** Newlines written after the input: the length of a memo (assembly/memos.ts). */
 const sentinels = 128;
 
 /**
- * The fast reader (assembly/scan.ts): input goes in, rows come out, and what the numbers in them stand for
- * is told to a vocabulary.
+ * Wraps the WebAssembly scanner (assembly/scan.ts), which turns bytes into rows of numbers. A
+ * vocabulary maps those numbers to values.
  */
 export class Scanner {
   private readonly memory: ScanMemory;
   private readonly words: ScannedWords;
   private readonly state: Uint32Array;
-  /** Where input is put; what `scan` reads. */
+  /** The buffer that `scan` reads. */
   readonly input: Uint8Array;
-  /** The rows that were not taken away yet. */
+  /** The pending rows. */
   readonly columns: ScanColumns;
-  /** How often it began, as 16 bits; memory begins with 0, so that the first is 1. */
+  /** A 16-bit generation that invalidates memos. The first is 1, since memory starts zeroed. */
   private round = 0;
 
-  /** @param module of `compiledScan`; threads of one process share it */
+  /** @param module from `compiledScan`; can be shared between threads */
   constructor(module: object) {
     this.memory = new ScanMemory(module);
     this.words = new ScannedWords(this.memory);
@@ -34,20 +34,19 @@ export class Scanner {
     writeLabels(this.memory);
   }
 
-  /** Forgets everything and begins to fill a vocabulary. */
+  /** Resets the scanner and switches to a new vocabulary. */
   begin(vocabulary: Vocabulary): void {
     this.words.begin(vocabulary);
     this.state.fill(0);
     this.round = (this.round + 1) & 0xffff;
     if (this.round === 0) {
-      // Lines of a round that had this number before must not be taken for this one's.
+      // The generation wrapped around, so old memos would look valid.
       const { memos, input } = this.memory.exports;
       this.memory.bytes.fill(0, memos.value, input.value);
     }
     this.state[State.round] = this.round;
   }
 
-  /** The one that it fills. */
   get vocabulary(): Vocabulary | undefined {
     return this.words.vocabulary;
   }
@@ -60,18 +59,17 @@ export class Scanner {
     return this.state[State.extras] ?? 0;
   }
 
-  /** Whether a row has room, whatever it has. */
+  /** Whether a row of any size still fits. */
   get hasRoom(): boolean {
     return this.rows < this.columns.starts.length && this.extras + extrasOfRow <= extrasRoom;
   }
 
-  /** Counts a row that was written by hand, with its extras. */
+  /** Commits a row that the caller wrote into `columns`. */
   addRow(extras: number): void {
     this.state[State.rows] = this.rows + 1;
     this.state[State.extras] = this.extras + extras;
   }
 
-  /** Takes all rows away. */
   clearRows(): void {
     this.state[State.rows] = this.state[State.extras] = 0;
   }
@@ -81,7 +79,7 @@ export class Scanner {
     return this.state[State.status] ?? 0;
   }
 
-  /** Lines since `line` was last set. */
+  /** The line counter, which `scan` advances. */
   get line(): number {
     return this.state[State.line] ?? 0;
   }
@@ -91,12 +89,11 @@ export class Scanner {
   }
 
   /**
-   * Reads events of the input from the beginning of a line on, none open.
-   *
-   * @param from where to begin in `input`
-   * @param length how much of `input` is filled
-   * @param base what is added to a place in `input` for a row's start (modulo 2^32)
-   * @returns the place of the line up to which all is read
+   * Scans events in `input` and appends their rows.
+   * @param from the start of a line outside any event
+   * @param length the number of bytes in `input`
+   * @param base added to input offsets to give row starts (modulo 2^32)
+   * @returns the input offset of the first unread line
    */
   scan(from: number, length: number, isLast: boolean, base: number): number {
     const { bytes, exports } = this.memory;

@@ -1,18 +1,18 @@
 import type { ResponseFault } from '../event/outcome';
 import type { TimeFault } from '../event/timeFault';
 
-/** What many events have in common: all of a row but its place, its numbers and its user names. */
+/** The fields that many events share: everything except position, numbers and user names. */
 export interface ShapeFacts {
   readonly isCertificate: boolean;
   readonly commandType?: string | undefined;
   readonly opcode?: string | undefined;
-  /** The number printed behind the opcode's name. */
+  /** The number printed after the opcode's name. */
   readonly opcodeCode?: bigint | undefined;
   readonly logType?: string | undefined;
   readonly userType?: string | undefined;
   readonly responseCode?: number | undefined;
   readonly responseFault?: ResponseFault | undefined;
-  /** What the response says behind its code and verdict, as printed; of a certificate event all of it. */
+  /** The response text after code and verdict; the whole response for a certificate event. */
   readonly responseText?: string | undefined;
   readonly timeFault?: TimeFault | undefined;
   /** A value of `Ended`. */
@@ -23,13 +23,16 @@ export interface ShapeFacts {
   readonly bare: number;
 }
 
-/** The names that no readable number stands behind: `CN_LOGIN` and `CN_LOGIN (0xd` where `CN_LOGIN (0xd)` is usual. */
+/**
+ * Flags for names without a readable code: `CN_LOGIN` or `CN_LOGIN (0xd` instead of `CN_LOGIN
+ * (0xd)`.
+ */
 export const Bare = { commandType: 1, opcode: 2, logType: 4, userType: 8 } as const;
 
-/** The same bits' neighbour: the number behind a user type is published as that of another one. */
+/** Stored with the `Bare` flags: the user type's code is documented for a different user type. */
 export const otherRole = 16;
 
-/** What a row has beside its shape. The first ones are those of assembly/memory.ts. */
+/** Flags for a row's optional fields. Those up to `column` must match assembly/memory.ts. */
 export const Has = {
   sequence: 1,
   session: 2,
@@ -46,17 +49,17 @@ export const Has = {
   wideSession: 2048,
   /** The length does not fit in 16 bits. */
   wideLength: 4096,
-  /** A label is there twice. */
+  /** A label occurs twice. */
   repeated: 8192,
-  /** A line has no label and is more than a time. */
+  /** A line has no label and is not just a timestamp. */
   otherText: 16384,
-  /** A line has a label that is not known. */
+  /** A line has an unknown label. */
   otherLabel: 32768,
 } as const;
 
 /**
- * A shape, with the places of a row's extras: numbers of 32 bits that only some rows have. The places
- * count from the row's first extra; -1 for one that it has not.
+ * Shared fields plus the layout of a row's extras, its optional 32-bit values. Indexes are relative
+ * to the row's first extra; -1 means absent.
  */
 export class Shape {
   readonly column: number;
@@ -70,7 +73,7 @@ export class Shape {
   readonly sessionHigh: number;
   readonly length: number;
   readonly wideKeys: boolean;
-  /** How many extras there are. */
+  /** The number of extras per row. */
   readonly extras: number;
 
   constructor(readonly facts: ShapeFacts) {

@@ -1,30 +1,29 @@
 import type { Vocabulary } from './vocabulary';
 
-/** How the columns of a piece lie in its buffer. */
+/** The layout of a piece's buffer and its position in the log. */
 export interface PieceForm {
   readonly rows: number;
   readonly extras: number;
-  /** The offset in the log from which the rows' starts count. */
+  /** The log offset that row starts are relative to. */
   readonly start: number;
-  /** The line, from 0, from which the rows' lines count. */
+  /** The zero-based line that row lines are relative to. */
   readonly line: number;
-  /** Whether shapes and reboot counters have numbers of 32 bits; else of 16. */
+  /** Whether `shapes` and `reboots` use 32 bits instead of 16. */
   readonly wide: boolean;
-  /** Whether surely nothing but blanks stands between its events. */
+  /** Whether there is known to be only whitespace between its events. */
   readonly isUnbroken: boolean;
 }
 
-/** What a piece of a table is made of. */
 export type PieceParts = Pick<TablePiece, 'form' | 'vocabulary' | 'buffer'>;
 
-/** Bytes a row and an extra: the columns as they follow each other in the buffer. */
+/** The terms are in column order. */
 function bufferLength({ rows, extras, wide }: PieceForm): number {
   return rows * (8 + 4 + 4 + 4 + (wide ? 8 : 4) + 2 + 2 + 2) + extras * 4;
 }
 
 /**
- * Some consecutive rows of a table: the columns in one buffer, as small as they are, so that a table
- * grows by pieces, never by copying, and a worker gives its pieces away whole.
+ * Consecutive rows of a table, stored as columns in one buffer: about 37 bytes per event. A table
+ * grows by adding pieces, never by copying, and a worker can transfer a piece whole.
  */
 export class TablePiece {
   readonly rows: number;
@@ -41,7 +40,7 @@ export class TablePiece {
   readonly lines: Uint16Array;
   readonly extrasAt: Uint16Array;
 
-  /** The same columns, with places and lines that count from elsewhere. */
+  /** A view of the same buffer with shifted offsets and lines. */
   static moved({ form, vocabulary, buffer }: PieceParts, by: number, lines: number): TablePiece {
     const its = { ...form, start: form.start + by, line: form.line + lines };
     return new TablePiece(its, vocabulary, buffer);

@@ -1,4 +1,4 @@
-/** What the second byte of a character may be, by its first one. */
+/** The valid range of the second byte of a UTF-8 sequence. */
 function secondByte(first: number): readonly [lowest: number, highest: number] {
   if (first === 0xe0) return [0xa0, 0xbf];
   if (first === 0xed) return [0x80, 0x9f];
@@ -14,11 +14,9 @@ function lengthOf(first: number): number {
 }
 
 /**
- * Where each UTF-16 code unit of a decoded text is in its bytes, with the end of all behind the last
- * one. Of bytes that are no UTF-8 it takes as many for one replacement character as `TextDecoder` does
- * (Encoding Standard, "UTF-8 decoder").
- *
- * @param units how many code units the text has
+ * Maps each UTF-16 code unit of the decoded text, and its end, to a byte offset. Invalid bytes are
+ * grouped into replacement characters as `TextDecoder` does (Encoding Standard, "UTF-8 decoder").
+ * @param units the length of the decoded text
  */
 export function utf8Places(bytes: Uint8Array, units: number): Uint32Array {
   const places = new Uint32Array(units + 1);

@@ -1,26 +1,26 @@
 import { Shape, type ShapeFacts } from './shape';
 
-/** Numbers below this one are given by the scanner, the others by the vocabulary itself. */
+/** The scanner assigns numbers below this; the vocabulary assigns the rest. */
 export const firstOwn = 0x4000;
 
-/** One run of an HSM: the stream it writes to, as far as the log says it, and its reboot counter. */
+/** One boot of an HSM: its log stream, if known, and its reboot counter. */
 export interface Start {
   readonly stream: string | undefined;
   readonly counter: bigint | undefined;
 }
 
-/** What tells starts apart: the same text for the same one, whichever vocabulary it is of. */
+/** Identifies a start across vocabularies. */
 export function startKey(start: Start | undefined): string {
   return `${start?.counter ?? ''} ${start?.stream ?? ''}`;
 }
 
-/** The same for shapes. */
+/** Identifies a shape across vocabularies. */
 export function shapeKey(facts: ShapeFacts): string {
   const { commandType, opcode, opcodeCode, logType, userType, responseCode } = facts;
   const { responseFault, responseText, timeFault } = facts;
   return JSON.stringify([
     facts.isCertificate,
-    // A name that is not there differs from an empty one.
+    // A missing name differs from an empty one.
     ...[
       commandType,
       opcode,
@@ -38,14 +38,14 @@ export function shapeKey(facts: ShapeFacts): string {
   ]);
 }
 
-/** What was added to a vocabulary, for one in another thread. */
+/** New entries, sent to the copy of a vocabulary in another thread. */
 export interface VocabularyNews {
   readonly names: readonly (readonly [number: number, name: string])[];
   readonly starts: readonly (readonly [number: number, start: Start])[];
   readonly shapes: readonly (readonly [number: number, facts: ShapeFacts])[];
 }
 
-/** Values by number, of both ranges. */
+/** Values by number, in two dense ranges split at `firstOwn`. */
 class Numbered<Value> {
   private readonly given: (Value | undefined)[] = [];
   private readonly own: (Value | undefined)[] = [];
@@ -54,12 +54,12 @@ class Numbered<Value> {
     return this.given.length + this.own.length;
   }
 
-  /** All numbers are below it. */
+  /** Exclusive upper bound of the numbers. */
   get room(): number {
     return firstOwn + this.own.length;
   }
 
-  /** All numbers that stand for something, in order. */
+  /** The numbers in use, ascending. */
   *numbers(): Generator<number, void, undefined> {
     for (let number = 0; number < this.given.length; number++) {
       if (this.given[number] !== undefined) yield number;
@@ -77,10 +77,13 @@ class Numbered<Value> {
   }
 }
 
-/** The words of an indexed log: what the numbers in its columns stand for. */
+/**
+ * Maps the numbers in a table's columns to user names, starts and shapes. Logs may share one (see
+ * `LogSeries`), so it can hold entries that a given table does not use.
+ */
 export class Vocabulary {
   private readonly names = new Numbered<string>();
-  /** The numbers of user names with letters that are no UTF-8, or were lost before. */
+  /** The numbers of user names that contain U+FFFD, left by invalid UTF-8. */
   readonly lostNames = new Set<number>();
   private readonly starts = new Numbered<Start>();
   private readonly startKeys = new Numbered<string>();
@@ -94,42 +97,38 @@ export class Vocabulary {
     shapes: [number, ShapeFacts][];
   } = { names: [], starts: [], shapes: [] };
 
-  /** How many names, starts and shapes it has. It grows while a log is indexed. */
+  /** The number of names, starts and shapes. It grows during indexing. */
   get size(): number {
     return this.names.size + this.starts.size + this.shapes.size;
   }
 
-  /** All numbers of names, starts and shapes are below it. */
+  /** Exclusive upper bound of all name, start and shape numbers. */
   get room(): number {
     return Math.max(this.names.room, this.starts.room, this.shapes.room);
   }
 
-  /** The numbers of all user names. */
   get nameNumbers(): Iterable<number> {
     return this.names.numbers();
   }
 
-  /** The numbers of all starts. */
   get startNumbers(): Iterable<number> {
     return this.starts.numbers();
   }
 
-  /** The numbers of all shapes. */
   get shapeNumbers(): Iterable<number> {
     return this.shapes.numbers();
   }
 
-  /** The user name of a number. */
   name(number: number): string | undefined {
     return this.names.get(number);
   }
 
-  /** The start of a number; undefined for 0, which says nothing. */
+  /** Returns undefined for 0: no stream and no reboot counter. */
   start(number: number): Start | undefined {
     return this.starts.get(number);
   }
 
-  /** The shape of a number that was given. */
+  /** @throws RangeError for an unassigned number */
   shape(number: number): Shape {
     const shape = this.shapes.get(number);
     if (shape === undefined) throw new RangeError(`no shape ${number}`);
@@ -146,7 +145,7 @@ export class Vocabulary {
     this.news.names.push([number, name]);
   }
 
-  /** `startKey` of a number. */
+  /** The cached `startKey` of a start. */
   startKey(number: number): string {
     return this.startKeys.get(number) ?? startKey(undefined);
   }
@@ -184,7 +183,7 @@ export class Vocabulary {
     return given(this.ownShapes, shapeKey(facts), (number) => this.setShape(number, facts));
   }
 
-  /** What was added since the last call. */
+  /** Returns the entries added since the last call. */
   takeNews(): VocabularyNews {
     const { news } = this;
     this.news = { names: [], starts: [], shapes: [] };

@@ -9,46 +9,34 @@ import { lastCertainStart } from '../scan/certainStart';
 import { TextBytes } from '../scan/logBytes';
 import { atOnce } from '../slices';
 
-/**
- * A log: its text, untouched, and the index of the events in it. Every view reads this; nothing
- * parses on its own.
- */
+/** A log's unmodified text and the index of its events. Views read this instead of parsing. */
 export class AuditLog {
-  /**
-   * @param content the text, for whoever reads parts of it
-   * @param table the events in it
-   */
   constructor(
     readonly content: LogText,
     readonly table: EventTable,
   ) {}
 
-  /** All of the text in one piece: that may take long to make. */
+  /** The whole text as one string. This can be slow: prefer `content`. */
   get text(): string {
     return this.content.toString();
   }
 
   private orders: EventLookups | undefined;
 
-  /** Finds events by what they say. */
   get lookups(): EventLookups {
     return (this.orders ??= new EventLookups(this.table));
   }
 
   /**
-   * Indexes the text, once through: about 500 MB a second.
-   *
-   * @param before the log of an older text. Where the texts begin alike its rows are taken over, so
-   * that of a log that grew only the new part is read.
+   * Indexes the text in one pass, at about 500 MB/s.
+   * @param before an earlier version of the log. Rows in the common prefix are reused, so only
+   * appended text is scanned.
    */
   static of(text: string, before?: AuditLog): AuditLog {
     return atOnce(AuditLog.inSteps(text, before));
   }
 
-  /**
-   * The same in steps of about a millisecond. Each gives the log with the events found so far, at last
-   * all: it is one log whose table grows.
-   */
+  /** Like `of`, in steps of about 1 ms. Every step yields the same log, whose table grows. */
   static *inSteps(text: LogText, before?: AuditLog): Generator<AuditLog, AuditLog, undefined> {
     if (before?.text === text) return before;
     const from = before === undefined ? undefined : sharedRows(before, text.toString());
@@ -58,22 +46,20 @@ export class AuditLog {
     try {
       while (steps.next().done !== true) yield log;
     } finally {
-      steps.return(table); // one that is given up gives its scanner back
+      steps.return(table); // releases the scanner if abandoned
     }
     return log;
   }
 
-  /** How many events there are. */
   get length(): number {
     return this.table.length;
   }
 
-  /** Decodes the event of a row. */
   event(row: number): LogEvent {
     return this.decoded(row, this.eventPlace(row));
   }
 
-  /** The same with the places of its own text, but the lines of the log. */
+  /** Like `event`, with offsets relative to the event's text. Lines stay those of the log. */
   eventAlone(row: number): LogEvent {
     return this.decoded(row, { ...this.eventPlace(row), offset: 0 });
   }
@@ -84,19 +70,18 @@ export class AuditLog {
     return decodeRow(table, row, this.eventText(row), place);
   }
 
-  /** The text of an event. */
   eventText(row: number): string {
     const { content, table } = this;
     return content.slice(table.start(row), table.end(row));
   }
 
-  /** Where that text stands, for the spans of what is in it. */
+  /** The position at which an event starts. */
   eventPlace(row: number): TextPlace {
     const { table } = this;
     return { offset: table.start(row), line: table.line(row), column: table.column(row) };
   }
 
-  /** All events in the order of the text, each decoded when it is asked for. */
+  /** Lazily decodes all events in text order. */
   *events(): Generator<LogEvent, void, undefined> {
     for (let row = 0; row < this.length; row++) yield this.event(row);
   }
@@ -115,8 +100,8 @@ export class AuditLog {
 }
 
 /**
- * A table with the rows of a log that a text has too: those before the last event that surely begins
- * where the texts are alike. That event is read again, it may have got more lines.
+ * Reuses the rows before the last `certainStart` in the common prefix. The event there is scanned
+ * again, since it may have gained lines.
  */
 function sharedRows(before: AuditLog, text: string): IndexFrom | undefined {
   const same = commonStart(before.text, text);
@@ -131,7 +116,7 @@ function sharedRows(before: AuditLog, text: string): IndexFrom | undefined {
   return { table, offset, line: before.table.line(rows) };
 }
 
-/** Equal for the same event in two logs, among the events of one moment. */
+/** Identifies an event across logs, among events with the same timestamp. */
 export function eventIdentity(log: AuditLog, row: number): string {
   const { table } = log;
   const sequence = table.exactSequence(row);

@@ -4,10 +4,8 @@ import type { TextPlace } from '../text/linePlaces';
 import { Kind, type EventTable } from './eventTable';
 
 /**
- * Decodes the event of a row.
- *
- * @param text of the event alone
- * @param place where it begins, for the spans
+ * @param text the text of this event only
+ * @param place the start position for its spans
  */
 export function decodeRow(
   table: EventTable,

@@ -8,9 +8,8 @@ import { connectionOf } from '../event/sessionHandle';
 import { StartOrder } from './startOrder';
 
 /**
- * Finds events without scanning: by key, user, session, opcode, response and time. Each
- * order is made on its first use, in one pass, and kept until the table grows. Rows come in the order
- * of the log.
+ * Secondary indexes by key, user, connection, time and sequence number. Each is built on first use
+ * and cached until the table grows. Rows are returned in log order.
  */
 export class EventLookups {
   private orders = new Map<string, unknown>();
@@ -18,7 +17,7 @@ export class EventLookups {
 
   constructor(private readonly table: EventTable) {}
 
-  /** The events on a key (or certificate object) handle, on whichever of its labels; none for 0. */
+  /** The events with a key or certificate handle in any field; none for handle 0. */
   onKey(handle: bigint): Uint32Array {
     return this.byKey().of(exactOf(handle));
   }
@@ -51,7 +50,7 @@ export class EventLookups {
     return this.postings<number>('response', (row) => this.table.responseCode(row)).of(code);
   }
 
-  /** Every different key handle (0 left out), user (target users too) or opcode, in order of first appearance. */
+  /** The distinct key handles except 0, in order of first appearance. */
   *keys(): Iterable<bigint> {
     for (const handle of this.byKey().values()) yield BigInt(handle);
   }
@@ -64,7 +63,7 @@ export class EventLookups {
     return this.byOpcode().values();
   }
 
-  /** All rows that have a time, by it; rows of the same time in the order of the log. */
+  /** The rows that have a time, stably sorted by it. */
   byTime(): Uint32Array {
     return this.once('time', () => rowsByTime(this.table));
   }
@@ -74,20 +73,19 @@ export class EventLookups {
     return this.once('starts', () => new StartOrder(this.table));
   }
 
-  /** Which starts are of one HSM each. */
+  /** Which starts belong to a single HSM. */
   hsmStarts(): HsmStarts {
     return this.once('hsmStarts', () => new HsmStarts(this.table, this.starts()));
   }
 
-  /** Who did what, as far as this log alone tells it. Of a long log it is made ahead, by `recordSteps`. */
+  /** Who did what, based on this log alone. For a long log, run `recordSteps` first. */
   record(): ClusterRecord {
     return this.once('record', () => new ClusterRecord([this.recordLog]));
   }
 
   /**
-   * Makes the record in steps of about a millisecond.
-   *
-   * @param before the lookups of the same log when it was shorter, whose record is used up
+   * Builds the record in steps of about 1 ms.
+   * @param before the lookups of a shorter version of the log; its record is consumed
    */
   *recordSteps(before?: EventLookups): Generator<undefined, void, undefined> {
     if (this.has('record')) return;

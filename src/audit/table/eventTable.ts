@@ -4,61 +4,56 @@ import type { TablePiece } from '../scan/tablePiece';
 
 export { Ended } from '../event/ended';
 
-/** The kinds of event as a column holds them. */
 export const Kind = { audit: 0, certificate: 1 } as const;
 
 /**
- * All events of a log as columns: a row an event, in the order of the text, and no object or string
- * for any of them. Whoever reads it asks by row; how a column is stored is its own affair.
- *
- * It is a list of pieces (`TablePiece`), each of some thousand rows. While a log is being indexed more
- * are added behind.
+ * A columnar index of a log: one row per event in text order, with no per-event objects or strings.
+ * It is a list of pieces of a few thousand rows each, appended during indexing.
  */
 export class EventTable {
   private readonly pieces: TablePiece[] = [];
-  /** The first row of each piece, and behind the last one how many rows there are. */
+  /** The first row of each piece, followed by the row count. */
   private readonly firsts: number[] = [0];
-  // The piece that was last looked at: rows are mostly asked for one behind the other.
+  // The last piece used, cached because access is mostly sequential.
   private piece: TablePiece | undefined;
   private first = 0;
   private last = -1;
 
-  /** Adds rows behind the last one: those of a piece, or its first ones. */
+  /** Appends the first `rows` rows of a piece. */
   add(piece: TablePiece, rows = piece.rows): void {
     if (rows === 0) return;
     this.pieces.push(piece);
     this.firsts.push(this.length + rows);
   }
 
-  /** The pieces with the rows that the table takes of each, for a table that shares them. */
+  /** The pieces, each with the number of its rows that belong to this table. */
   *parts(): Generator<{ readonly piece: TablePiece; readonly rows: number }, void, undefined> {
     for (const [index, piece] of this.pieces.entries()) {
       yield { piece, rows: (this.firsts[index + 1] ?? 0) - (this.firsts[index] ?? 0) };
     }
   }
 
-  /** The piece that holds a row, and the rows [first, end) that it has; no piece where there is no such row. */
+  /** The piece that holds a row, if any, and its row range [first, end). */
   partAt(row: number): { piece: TablePiece | undefined; first: number; end: number } {
     return { piece: this.pieceOf(row), first: this.first, end: this.last };
   }
 
-  /** How many events there are. */
   get length(): number {
     return this.firsts[this.firsts.length - 1] ?? 0;
   }
 
-  /** The bytes of all columns. */
+  /** The memory used by the columns. */
   get byteLength(): number {
     return this.pieces.reduce((sum, { buffer }) => sum + buffer.byteLength, 0);
   }
 
-  /** Where the event begins, in the units of the text (UTF-16 code units, or bytes of a file). */
+  /** The event's start offset: UTF-16 code units in a string, bytes in a file. */
   start(row: number): number {
     const piece = this.pieceOf(row);
     return piece === undefined ? 0 : piece.start + (piece.starts[row - this.first] ?? 0);
   }
 
-  /** Where the event ends, behind its last character. */
+  /** The event's end offset, exclusive. */
   end(row: number): number {
     const piece = this.pieceOf(row);
     if (piece === undefined) return 0;
@@ -73,18 +68,18 @@ export class EventTable {
     return this.extra(row, (shape) => shape.length) ?? 0xffff;
   }
 
-  /** The line on which the event begins, from 0. */
+  /** The zero-based line on which the event starts. */
   line(row: number): number {
     const piece = this.pieceOf(row);
     return piece === undefined ? 0 : piece.line + (piece.lines[row - this.first] ?? 0);
   }
 
-  /** The column of its start: 0 but for events that stand behind another one on their line. */
+  /** The start column: 0 unless something precedes the event on its line. */
   column(row: number): number {
     return this.extra(row, (shape) => shape.column) ?? 0;
   }
 
-  /** What the event has in common with many others: the same object for all of them. */
+  /** The fields shared by all events of this shape. */
   facts(row: number): ShapeFacts | undefined {
     return this.shape(row)?.facts;
   }
@@ -99,7 +94,7 @@ export class EventTable {
     return this.shape(row)?.facts.ended ?? 0;
   }
 
-  /** Unix µs (exact below 2^53): `usecs` where the event has it, else its human time; NaN for neither. */
+  /** Unix µs (exact below 2^53) from `usecs`, or else from the printed date; NaN without either. */
   time(row: number): number {
     return this.pieceOf(row)?.times[row - this.first] ?? NaN;
   }
@@ -108,7 +103,7 @@ export class EventTable {
     return big(this.exactSequence(row));
   }
 
-  /** The sequence number, as a `number` where that is exact: for whoever compares many. */
+  /** The sequence number, as a `number` if that is exact. Faster to compare than `sequence`. */
   exactSequence(row: number): ExactNumber | undefined {
     const piece = this.pieceOf(row);
     const shape = this.shape(row);
@@ -129,7 +124,7 @@ export class EventTable {
     return big(this.exactSession(row));
   }
 
-  /** The session handle, as a `number` where that is exact. */
+  /** The session handle, as a `number` if that is exact. */
   exactSession(row: number): ExactNumber | undefined {
     const piece = this.pieceOf(row);
     const shape = this.shape(row);
@@ -142,9 +137,7 @@ export class EventTable {
   }
 
   /**
-   * Calls `visit` for each key handle of an event.
-   *
-   * @param visit is told whether it is the one of `Key Handle`
+   * Calls `visit` for each key handle of an event. `isOther` is true for the `Key Handle` field.
    */
   visitKeys(row: number, visit: (handle: ExactNumber, isOther: boolean) => void): void {
     const piece = this.pieceOf(row);
@@ -156,7 +149,7 @@ export class EventTable {
     if (key >= 0) visit(this.exactKey(piece, shape, row, key), true);
   }
 
-  /** One key handle of an event, as a `number` where that is exact; 0 where it has none. */
+  /** One key handle of an event, as a `number` if that is exact; 0 if absent. */
   exactHandle(row: number, which: 'privateKey' | 'publicKey' | 'key'): ExactNumber {
     const piece = this.pieceOf(row);
     const shape = this.shape(row);
@@ -179,12 +172,12 @@ export class EventTable {
     return this.keyHandle(row, (shape) => shape.key);
   }
 
-  /** The response's code; undefined where it has none, as every certificate event. */
+  /** Undefined if the response has no code, as in all certificate events. */
   responseCode(row: number): number | undefined {
     return this.shape(row)?.facts.responseCode;
   }
 
-  /** The command type's name as printed, without its code. Names are the same string for every row. */
+  /** The command type's name as printed, without its code. The string is interned. */
   commandType(row: number): string | undefined {
     return this.shape(row)?.facts.commandType;
   }
@@ -194,7 +187,7 @@ export class EventTable {
     return this.shape(row)?.facts.opcode;
   }
 
-  /** The number printed behind the opcode's name. */
+  /** The number printed after the opcode's name. */
   opcodeCode(row: number): bigint | undefined {
     return this.shape(row)?.facts.opcodeCode;
   }
@@ -203,7 +196,7 @@ export class EventTable {
     return this.shape(row)?.facts.logType;
   }
 
-  /** `User Name` as printed. Hostile text. */
+  /** `User Name` as printed. Untrusted. */
   user(row: number): string | undefined {
     return this.name(row, this.shape(row)?.user);
   }
@@ -212,7 +205,7 @@ export class EventTable {
     return this.shape(row)?.facts.userType;
   }
 
-  /** `Target User Name` as printed. Hostile text. */
+  /** `Target User Name` as printed. Untrusted. */
   targetUser(row: number): string | undefined {
     return this.name(row, this.shape(row)?.target);
   }
@@ -222,30 +215,30 @@ export class EventTable {
     return this.name(row, this.shape(row)?.userId);
   }
 
-  /** The log stream (the HSM's id) as far as what wraps the events says it. */
+  /** The log stream (HSM id), if the event's prefix names it. */
   stream(row: number): string | undefined {
     const piece = this.pieceOf(row);
     return piece?.vocabulary.start(piece.reboots[row - this.first] ?? 0)?.stream;
   }
 
-  /** A text that is the same for events of the same start of an HSM: stream and reboot counter. */
+  /** Identifies the HSM start that an event belongs to: stream and reboot counter. */
   startKey(row: number): string {
     const piece = this.pieceOf(row);
     return piece?.vocabulary.startKey(piece.reboots[row - this.first] ?? 0) ?? '';
   }
 
-  /** The row whose event holds that offset; -1 where none does. */
+  /** The row whose event contains the offset, or -1. */
   rowAt(offset: number): number {
     const row = this.rowAtOrBefore(offset);
     return row >= 0 && this.end(row) >= offset ? row : -1;
   }
 
-  /** The row whose event holds that offset, or else the last one before it; -1 where none is. */
+  /** The last row that starts at or before the offset, or -1. */
   rowAtOrBefore(offset: number): number {
     return this.lastRow((row) => this.start(row) <= offset);
   }
 
-  /** The last row whose event begins on that line or before it; -1 where none does. */
+  /** The last row that starts on or before the line, or -1. */
   rowAtLine(line: number): number {
     return this.lastRow((row) => this.line(row) <= line);
   }
@@ -261,7 +254,7 @@ export class EventTable {
     return high;
   }
 
-  /** The piece that holds a row, and `first`, its first row. */
+  /** Returns the piece that holds a row, and sets `first` to its first row. */
   private pieceOf(row: number): TablePiece | undefined {
     if (row < this.first || row >= this.last) this.seek(row);
     return this.piece;
@@ -286,7 +279,7 @@ export class EventTable {
     return piece?.vocabulary.shape(piece.shapes[row - this.first] ?? 0);
   }
 
-  /** A number that only some rows have. */
+  /** Reads an optional value of a row. */
   private extra(row: number, place: (shape: Shape) => number): number | undefined {
     const piece = this.pieceOf(row);
     const shape = this.shape(row);

@@ -6,12 +6,11 @@ import { compiledScan } from '../scan/scanMemory';
 import { Vocabulary } from '../scan/vocabulary';
 import { atOnce } from '../slices';
 
-/** Scanners that wait for work: making one takes longer than indexing a small log. */
+/** Scanners are pooled because creating one takes longer than indexing a small log. */
 class IdleScanners {
   private module: object | undefined;
   private readonly idle: Scanner[] = [];
 
-  /** Lends a scanner for as long as the work takes. */
   lend(): Scanner {
     return this.idle.pop() ?? new Scanner((this.module ??= compiledScan()));
   }
@@ -21,7 +20,6 @@ class IdleScanners {
   }
 }
 
-/** The only thing here that outlives a call. It holds nothing of a log. */
 const scanners = new IdleScanners();
 
 /** A series starts a new vocabulary at this size, long before the scanner runs out of numbers. */
@@ -47,27 +45,27 @@ export class LogSeries {
   }
 }
 
-/** Indexes a text in one pass: a row an event, nothing kept of the text. */
+/** Indexes a text in one pass, without keeping it. */
 export function indexLog(text: string): EventTable {
   return indexBytes(new TextBytes(text), text.length);
 }
 
-/** Where a part of a log begins that is indexed behind the rows of a table. */
+/** Where to resume indexing. */
 export interface IndexFrom {
-  /** Gets the rows; those it has already stay before them. */
+  /** New rows are appended to this table. */
   readonly table: EventTable;
-  /** The beginning of a line with no event open, and the number of that line. */
+  /** The start of a line outside any event, and its line number. */
   readonly offset: number;
   readonly line: number;
   readonly series?: LogSeries | undefined;
 }
 
-/** Indexes a log of so many units (bytes or code units). */
+/** @param length in the log's units: bytes or code units */
 export function indexBytes(log: LogBytes, length: number, from?: Partial<IndexFrom>): EventTable {
   return atOnce(indexSteps(log, length, from));
 }
 
-/** The same in steps of about half a megabyte. After each the table has the rows found so far. */
+/** Like `indexBytes`, but yields the growing table about every 512 KiB. */
 export function* indexSteps(
   log: LogBytes,
   length: number,

@@ -4,7 +4,10 @@ import { ChainedText } from '../text/logText';
 import { AuditLog } from './auditLog';
 import { EventTable } from './eventTable';
 
-/** Logs as one, in their order. It shares their columns and their texts, so it may be longer than any string. */
+/**
+ * Concatenates logs without copying columns or text. The result may exceed the maximum string
+ * length.
+ */
 export function joinedLog(logs: readonly AuditLog[]): AuditLog {
   const text = new ChainedText();
   const joined = new EventTable();

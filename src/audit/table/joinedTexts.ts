@@ -4,13 +4,15 @@ import { contentStart, lineEnd } from '../text/fieldLine';
 import { AuditLog } from './auditLog';
 import { indexBytes, type LogSeries } from './indexLog';
 
-/** About so much is joined into one string: one above 128 kB gets new pages from the kernel, which is slow. */
+/**
+ * Target length of each joined string. Strings over 128 kB need fresh pages from the kernel, which
+ * is slow.
+ */
 const joinedLength = 1 << 16;
 
-/** Texts as one log, which knows of each event the text that it was in. */
+/** Indexes several texts as one log and maps each event back to its text. */
 export class JoinedTexts {
   readonly log: AuditLog;
-  /** Where each text begins in the log's. */
   private readonly starts: Float64Array;
 
   constructor(texts: readonly string[], series?: LogSeries) {
@@ -31,12 +33,11 @@ export class JoinedTexts {
     this.log = new AuditLog(joined, indexBytes(new TextBytes(joined), joined.length, { series }));
   }
 
-  /** The number of the text that holds a row's event. */
+  /** The index of the text that contains a row's event. */
   textOf(row: number): number {
     return lastAtOrBefore(this.starts, this.log.table.start(row));
   }
 
-  /** Where a text begins in the log's. */
   startOf(text: number): number {
     return this.starts[text] ?? 0;
   }
@@ -44,7 +45,7 @@ export class JoinedTexts {
 
 const eventBeginning = /Time|\{/y;
 
-/** What keeps a text apart from the one before it: no event may take lines of the next one. */
+/** A separator that keeps the previous event from absorbing lines of this text. */
 function partingBefore(text: string): string {
   if (text.startsWith('Time')) return '\n\n';
   eventBeginning.lastIndex = contentStart(text, 0, lineEnd(text, 0));

@@ -6,21 +6,21 @@ import type { LogText } from '../text/logText';
 import { isTimeLine } from '../time/timeLine';
 import type { AuditLog } from './auditLog';
 
-/** The text of a log that belongs to no event. */
+/** A summary of the text that belongs to no event. */
 export interface OtherText {
   readonly places: number;
   /** The first line of the first place. */
   readonly first: Span;
 }
 
-/** A stretch of it: where its first word stands, and where the event of the row behind it does, or the log ends. */
+/** Text outside events, from its first word to the start of event `row` or the end of the log. */
 export interface OtherPlace {
   readonly row: number;
   readonly start: number;
   readonly end: number;
 }
 
-/** Finds the text that belongs to no event, step by step; undefined where there is none. */
+/** Finds the text outside events, in steps. Returns undefined if there is none. */
 export function* otherTextSteps(
   log: AuditLog,
 ): Generator<undefined, OtherText | undefined, undefined> {
@@ -37,7 +37,7 @@ export function* otherTextSteps(
   return first && { places, first };
 }
 
-/** The places with such text in their order, and undefined between steps. */
+/** Yields each range of text outside events, and undefined where the caller may pause. */
 export function* otherPlaces({
   content,
   table,
@@ -59,7 +59,7 @@ export function* otherPlaces({
   if (last !== undefined) yield last;
 }
 
-/** The first line of the text [start, end) before the event of a row, or behind the last one. */
+/** The first line of [start, end), a range that follows event `row - 1`. */
 export function firstOtherLine(log: AuditLog, row: number, start: number, end: number): Span {
   const from = row === 0 ? { offset: 0, line: 0, column: 0 } : log.eventPlace(row - 1);
   const text = log.content.slice(from.offset, end);
@@ -69,8 +69,8 @@ export function firstOtherLine(log: AuditLog, row: number, start: number, end: n
 }
 
 /**
- * The first character in [start, end) that is more than a blank, a dash, a comma or a bracket of a JSON list, or a time
- * alone on its line.
+ * The first offset in [start, end) after whitespace, dashes, commas, square brackets and
+ * timestamp-only lines.
  */
 export function firstWord(text: LogText, start: number, end: number): number {
   for (let at = start; ;) {
@@ -81,12 +81,12 @@ export function firstWord(text: LogText, start: number, end: number): number {
   }
 }
 
-/** Whether a line says more than a time. */
+/** Whether a line has anything that `firstWord` does not skip. */
 export function isOtherText(line: string): boolean {
   return firstWord(line, 0, line.length) < line.length;
 }
 
-/** No time is longer with the blanks behind it; of a longer line the rest is not looked at. */
+/** Maximum length of a timestamp with trailing whitespace. The rest of a line is not examined. */
 const longestTime = 64;
 
 function timeLength(text: string): number {

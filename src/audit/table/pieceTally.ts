@@ -2,24 +2,24 @@ import { Ended } from '../event/ended';
 import type { Shape } from '../scan/shape';
 import type { TablePiece } from '../scan/tablePiece';
 
-/** How many events have a number in common, and how many of those failed. */
+/** Event and failure counts for one vocabulary number. */
 export interface Tally {
   readonly number: number;
   readonly events: number;
   readonly failures: number;
 }
 
-/** Events that print the same but for their numbers and names. */
+/** The events of one shape. */
 export interface AlikeEvents {
   readonly shape: Shape;
-  /** The first of them, counted from the piece's first row. */
+  /** The first such row, relative to the piece. */
   readonly at: number;
   readonly events: number;
 }
 
 /**
- * What is in the rows of a piece, each kind of thing in the order in which it occurs. Names and times are counted when
- * they are asked for. The loops are functions of their own, which keeps them fast.
+ * Counts for the rows of a piece, in order of first appearance. Names and times are counted on
+ * demand. The loops are separate functions because V8 optimises them better that way.
  */
 export class PieceTally {
   private range: TimeRange | undefined;
@@ -30,7 +30,7 @@ export class PieceTally {
     readonly kinds: readonly AlikeEvents[],
   ) {}
 
-  /** By the numbers of `Vocabulary.start`. */
+  /** Counts by `Vocabulary.start` number. */
   get starts(): readonly Pick<Tally, 'number' | 'events'>[] {
     const { piece, rows } = this;
     const { reboots } = piece;
@@ -43,7 +43,7 @@ export class PieceTally {
     return counter.take();
   }
 
-  /** By the numbers of `Vocabulary.name`: user and target user. */
+  /** Counts by `Vocabulary.name` number, for users and target users. */
   get names(): readonly Tally[] {
     const { piece, rows } = this;
     for (const { shape, at } of this.kinds) {
@@ -57,12 +57,12 @@ export class PieceTally {
     return counter.take();
   }
 
-  /** The length of all events. */
+  /** The total text length of the events. */
   get length(): number {
     return lengthOf(this.piece, this.rows);
   }
 
-  /** Unix µs; NaN where no event has a time. */
+  /** Unix µs; NaN if no event has a time. */
   get first(): number {
     return this.times.first;
   }
@@ -82,11 +82,11 @@ export class PieceTally {
 
 type TimeRange = Pick<PieceTally, 'first' | 'last' | 'withoutTime'>;
 
-/** Counts by small numbers, in columns that are kept from piece to piece. */
+/** Counts by small non-negative integers, in arrays that are reused between pieces. */
 class Counter {
   private events = new Int32Array(0);
   private failures = new Int32Array(0);
-  /** The numbers that occur, in order. */
+  /** The numbers seen, in order of first appearance. */
   private numbers: number[] = [];
 
   /** Makes room for numbers below `room`. */
@@ -96,7 +96,6 @@ class Counter {
     this.failures = new Int32Array(2 * room);
   }
 
-  /** Counts rows whose number is not negative. */
   add(number: number, events: number, failed: number): void {
     const count = (this.events[number] ?? 0) + events;
     this.events[number] = count;
@@ -104,7 +103,7 @@ class Counter {
     if (count === events) this.numbers.push(number);
   }
 
-  /** What was counted: it begins anew. */
+  /** Returns the counts and resets them. */
   take(): readonly Tally[] {
     const { events, failures, numbers } = this;
     this.numbers = [];
@@ -116,16 +115,15 @@ class Counter {
   }
 }
 
-/** Four numbers a shape: its events, whether they failed, and where their extras have the two names. */
+/**
+ * Scratch space, four entries per shape: event count, failure flag, and the extras indexes of user
+ * and target.
+ */
 let byShape = new Int32Array(0);
 const counter = new Counter();
 const known = new WeakMap<TablePiece, readonly AlikeEvents[]>();
 
-/**
- * Counts what is in a piece.
- *
- * @param rows how many of its rows count
- */
+/** Tallies the first `rows` rows of a piece. */
 export function tallyOf(piece: TablePiece, rows: number): PieceTally {
   const before = rows === piece.rows ? known.get(piece) : undefined;
   const kinds = before ?? kindsOf(piece, rows);
@@ -144,7 +142,7 @@ function kindsOf(piece: TablePiece, rows: number): readonly AlikeEvents[] {
   });
 }
 
-/** @returns where each shape stands first */
+/** @returns the first row of each shape */
 function countShapes({ shapes }: TablePiece, rows: number, ofShapes: Int32Array): number[] {
   const firsts: number[] = [];
   for (let at = 0; at < rows; at++) {

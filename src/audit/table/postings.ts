@@ -1,14 +1,11 @@
 /** Calls `add` for each value that a row has. */
 type VisitValues<Value> = (row: number, add: (value: Value) => void) => void;
 
-/**
- * Which rows have which value: for each value its rows, one behind the other in one array. Made in one
- * pass over the rows, and asked without another.
- */
+/** An inverted index from values to rows, built in one pass and stored in one array. */
 export class Postings<Value> {
   /**
-   * @param numbers the number of each value
-   * @param starts where the rows of each value begin, and where the last ones end
+   * @param numbers each value's index into `starts`
+   * @param starts each value's offset in `rows`, followed by the total length
    */
   private constructor(
     private readonly numbers: ReadonlyMap<Value, number>,
@@ -17,18 +14,18 @@ export class Postings<Value> {
   ) {}
 
   /**
-   * @param length how many rows there are
-   * @param visit calls `add` for each value of a row; one that was added for the row before is left out
+   * @param length the number of rows
+   * @param visit reports a row's values; duplicates within a row are ignored
    */
   static of<Value>(length: number, visit: VisitValues<Value>): Postings<Value> {
     const numbers = new Map<Value, number>();
-    // Row and value number of each entry, in the order of the rows.
+    // Pairs of row and value number, in row order.
     let entries = new Uint32Array(Math.max(64, 2 * length));
     let end = 0;
     const counts: number[] = [];
     const lastRows: number[] = [];
     let row = 0;
-    // Rows behind each other often have the same value.
+    // Consecutive rows often have the same value.
     let lastValue: Value | undefined;
     let lastNumber: number | undefined;
     const add = (value: Value): void => {
@@ -68,14 +65,14 @@ export class Postings<Value> {
     return new Postings(numbers, starts, rows);
   }
 
-  /** The rows that have a value, in their order. */
+  /** The rows with a value, ascending. */
   of(value: Value): Uint32Array {
     const number = this.numbers.get(value);
     if (number === undefined) return this.rows.subarray(0, 0);
     return this.rows.subarray(this.starts[number], this.starts[number + 1]);
   }
 
-  /** Every value, in the order of its first row. */
+  /** The values in order of first appearance. */
   values(): IterableIterator<Value> {
     return this.numbers.keys();
   }

@@ -2,8 +2,7 @@ import { TablePiece } from '../scan/tablePiece';
 import { EventTable } from './eventTable';
 
 /**
- * Some events of a table as a table of their own. What they say, and their places in the text, are those of the whole.
- *
+ * Copies some rows into a new table. Offsets still refer to the original text.
  * @param rows in ascending order
  */
 export function selectedTable(table: EventTable, rows: Uint32Array): EventTable {
@@ -19,7 +18,7 @@ export function selectedTable(table: EventTable, rows: Uint32Array): EventTable 
   return selected;
 }
 
-/** @param first the row of the table that is the piece's first */
+/** @param first the table row at which the piece starts */
 function selectedPiece(piece: TablePiece, rows: Uint32Array, first: number): TablePiece {
   const { vocabulary, form } = piece;
   let extras = 0;

@@ -2,7 +2,7 @@ import type { EventTable } from './eventTable';
 import { exactOf, type ExactNumber } from '../text/exactNumber';
 import { Postings } from './postings';
 
-/** The first index in [0, length) for which `isLow` is false; it is true before and false from there on. */
+/** Binary search: the first index for which `isLow` is false, or `length`. */
 export function firstNotLow(length: number, isLow: (index: number) => boolean): number {
   let low = 0;
   let high = length;
@@ -14,10 +14,7 @@ export function firstNotLow(length: number, isLow: (index: number) => boolean): 
   return low;
 }
 
-/**
- * The numbered events of each start of an HSM (stream and reboot counter), by sequence number; equal
- * numbers in the order of the log.
- */
+/** The events of each HSM start (stream and reboot counter), stably sorted by sequence number. */
 export class StartOrder {
   private readonly starts: Postings<string>;
   private readonly sorted = new Map<string, Uint32Array>();
@@ -65,7 +62,7 @@ export class StartOrder {
     return order.map((at) => rows[at] ?? 0);
   }
 
-  /** The first row of a sequence number in a start's rows, and the first of the next lower one. */
+  /** Finds the first row with a sequence number, and the first row with the next lower one. */
   around(
     rows: Uint32Array,
     sequence: bigint,

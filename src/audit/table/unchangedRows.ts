@@ -1,21 +1,18 @@
 import { commonStart } from '../text/logText';
 import type { AuditLog } from './auditLog';
 
-/** How many events of a log are the same at its start and at its end as they were in an older text. */
+/** The number of leading and trailing events that are the same as in an earlier version. */
 export interface UnchangedRows {
   readonly first: number;
   readonly last: number;
 }
 
-/**
- * Finds what a log that was written on shares with what it was: a tail appends, older pages come in
- * front. Compares texts, not events.
- */
+/** Compares the text of two versions of a log. A live tail appends; older pages are prepended. */
 export function unchangedRows(before: AuditLog, now: AuditLog): UnchangedRows {
   if (before === now) return { first: now.length, last: 0 };
   const same = commonStart(before.text, now.text);
   let first = countRows(before, (row) => before.table.end(row) < same);
-  // The last event at the old end may have got more lines.
+  // The previously last event may have gained lines.
   first = Math.min(first, now.length);
   if (first > 0 && !isSameRow(before, first - 1, now, first - 1, 0)) first = 0;
 
@@ -54,7 +51,7 @@ function countRows({ length }: AuditLog, isSo: (row: number) => boolean): number
   return low;
 }
 
-/** Pieces of texts are compared whole, which is fast, and the first that differ one by one. */
+/** Comparing whole blocks is fast. Only the first differing block is compared by character. */
 const piece = 1 << 16;
 
 function commonEnd(one: string, other: string): number {
