@@ -19,7 +19,7 @@ import { cell, commit } from './rows';
 export let certificateStatus: u32 = 0;
 export let certificateLine: u32 = 0;
 
-/** Skips what JSON allows between tokens, counting lines. */
+/** Skips JSON whitespace, counting lines. */
 // @ts-ignore: decorator
 @inline
 function skipSpace(at: usize): usize {
@@ -31,13 +31,13 @@ function skipSpace(at: usize): usize {
   return at;
 }
 
-/** The quote that ends the string whose first character is at a place; 0 for a string that is not plain. */
+/** Finds the closing quote; 0 if the string has escapes, control characters or non-ASCII. */
 function stringEnd(at: usize): usize {
   while (true) {
     const v = v128.load(at);
     const odd = v128.or(
       v128.or(i8x16.eq(v, i8x16.splat(0x22)), i8x16.eq(v, i8x16.splat(0x5c))),
-      i8x16.lt_s(v, i8x16.splat(0x20)), // control characters, and all from 0x80 on
+      i8x16.lt_s(v, i8x16.splat(0x20)), // signed, so it also matches 0x80 and above
     );
     const found = i8x16.bitmask(odd);
     if (found != 0) {
@@ -49,10 +49,9 @@ function stringEnd(at: usize): usize {
 }
 
 /**
- * Reads a certificate event whose brace is at `from` and writes its row: the documented members in any
- * order, plain strings, whole numbers.
- *
- * @returns the beginning of the line behind it; 0, with `certificateStatus`, where it is another one
+ * Parses the certificate event whose brace is at `from` and writes its row. Accepts the documented
+ * members in any order, with plain strings and integers.
+ * @returns the start of the next line; 0 on failure, with the reason in `certificateStatus`
  */
 export function certificate(lineStart: usize, from: usize, to: usize, line: u32): usize {
   certificateLine = line;
@@ -85,7 +84,7 @@ export function certificate(lineStart: usize, from: usize, to: usize, line: u32)
         while (<u32>load<u8>(p) - 0x30 <= 9) p++;
         if (code == 0x30 && p - digits > 1) break;
         if (member == 0) {
-          // Twenty digits may be a 64-bit number too: the decoder reads them.
+          // 20-digit numbers are left to the decoder.
           if (!readDecimal(digits, p)) break;
           store<u64>(cell(forKey), number);
           shapeKey |= hasKey;
@@ -147,7 +146,7 @@ export function certificate(lineStart: usize, from: usize, to: usize, line: u32)
   return mostLikelyMore(p, to);
 }
 
-/** Where the input ended before the event did, more of it is needed. */
+/** A failure near the end of the input probably means that more is needed. */
 function mostLikelyMore(at: usize, to: usize): usize {
   certificateStatus = at + 32 > to ? statusMore : statusOdd;
   return 0;

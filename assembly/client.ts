@@ -10,7 +10,10 @@ import { eightDigits, putNumber } from './text';
 export const found: usize = 1024;
 /** `2026-03-12T03:12` of the last line with a time. */
 const minute: usize = 2048;
-/** By hash of a line, u32 each: its first pattern, and the hash's lower bits with a count of lines without a pattern. */
+/**
+ * Hash table of lines. Each bucket has two u32: its first pattern, and the low hash bits with a
+ * miss count.
+ */
 const buckets: usize = 8192;
 const bucketsRoom: usize = 8 << 16;
 /** Patterns or templates. */
@@ -21,11 +24,14 @@ export const sourceRoom: usize = 1 << 20;
 export const output: usize = source + sourceRoom + 64;
 export const outputRoom: usize = 1 << 17;
 
-/** To learn a pattern costs about as much as to decode so many lines. */
+/** Learning a pattern costs about as much as decoding this many lines. */
 const missesToLearn: u32 = 16;
 const longestChain: u32 = 48;
 
-/** Followed, for each 16 bytes of the line, by their lowest values, their ranges, and where a to f may stand too. */
+/**
+ * Followed by three vectors per 16 bytes of the line: minimum values, ranges, and a mask that also
+ * allows a to f.
+ */
 @unmanaged
 class Pattern {
   next: usize;
@@ -39,7 +45,7 @@ class Pattern {
   threadLength: usize;
 }
 
-/** Of the last line. */
+/** The bucket of the last line passed to `match`. */
 let bucket: usize = 0;
 
 // @ts-ignore: decorator
@@ -81,15 +87,15 @@ function readHeader(pattern: Pattern, line: usize): void {
 }
 
 /**
- * @param start of a line in the source, which has to end with `lineEnd`
- * @returns the id of its pattern; -1 for none; -2 for none, if lines like it are frequent
+ * @param start the offset in `source` of a line terminated by `lineEnd`
+ * @returns the pattern's id; -1 if none matches; -2 if none matches and one is worth learning
  */
 export function match(start: usize, lineEnd: i32): i32 {
   const line = source + start;
   const ends = i8x16.splat(i8(lineEnd));
   let sum = i32x4.splat(0);
   let length: usize = 0;
-  // The hash leaves out whatever may vary.
+  // The hash ignores hex digits, which may vary.
   while (true) {
     const bytes = v128.load(line + length);
     const isDigit = i8x16.le_u(i8x16.sub(bytes, i8x16.splat(0x30)), i8x16.splat(9));
@@ -125,7 +131,7 @@ export function match(start: usize, lineEnd: i32): i32 {
   return misses == missesToLearn && tried < longestChain ? -2 : -1;
 }
 
-/** Takes what stands at a place of `learned` as a pattern of the last line. */
+/** Adds the pattern at an offset of `learned` to the last line's bucket. */
 export function addPattern(at: usize): void {
   changetype<Pattern>(learned + at).next = load<usize>(bucket);
   store<usize>(bucket, learned + at);
@@ -135,7 +141,10 @@ export function forgetPatterns(): void {
   memory.fill(buckets, 0, bucketsRoom);
 }
 
-/** Copies whole blocks: what is too much is written over. @returns the place behind the copy */
+/**
+ * Copies in whole blocks; later output overwrites the excess.
+ * @returns the end of the copy
+ */
 // @ts-ignore: decorator
 @inline
 function put(to: usize, from: usize, length: usize): usize {
@@ -148,16 +157,15 @@ function put(to: usize, from: usize, length: usize): usize {
   return to + length;
 }
 
-// What follows the fixed text of a part, if not bytes of the line. src/client/lineTemplate.ts has the same numbers.
+// Instructions that replace a part's line offset. Must match src/client/lineTemplate.ts.
 const putEnd: i32 = -1;
 const putLine: i32 = -2;
 
 /**
- * Prints the line at `start` of the source to the place `to` of the output.
- *
- * @param template its place in `learned`. Each part is three i32 and a text: the length of the text, then the place and
- *   length of the bytes of the line that follow it.
- * @returns the place behind what was printed
+ * Prints the line at offset `start` of `source` to offset `to` of `output`.
+ * @param template its offset in `learned`. Each part is three i32 and fixed text: the text's
+ * length, then the offset and length of the line bytes that follow it.
+ * @returns the new end of the output
  */
 export function print(template: usize, start: usize, line: f64, offset: f64, to: usize): usize {
   let part = learned + template;

@@ -1,4 +1,4 @@
-/** Reads the lines of an audit event that are not as foreseen, and remembers them. */
+/** The slow path: parses lines that match no memo, and memoises them. */
 import {
   cells,
   className,
@@ -63,37 +63,37 @@ const endOfLog: u32 = 0x100;
 export const stopForMore: u32 = 0x101;
 export const stopAtOdd: u32 = 0x102;
 
-/** As in src/audit/text/fieldLine.ts: no line that begins an event has fewer characters. */
+/** Minimum length of an event's first line, as in src/audit/text/fieldLine.ts. */
 const shortestTime: usize = 32;
 /** A tab and a brace. */
 const tabBrace: u16 = 0x7b09;
 
-// The event being read, while it is not read as foreseen.
-export let lineAt: usize = 0; // where the line begins
-export let valueAt: usize = 0; // what stands behind its label
-export let endAt: usize = 0; // the end of the last line that belongs to the event
+// Parser position.
+export let lineAt: usize = 0; // start of the line
+export let valueAt: usize = 0; // start of its value
+export let endAt: usize = 0; // end of the event's last line so far
 export let lineNumber: u32 = 0;
-// The run of lines that is being read, and its memo.
+// The current run of lines, which becomes a memo.
 export let runThen: usize = 0;
 let runText: usize = 0;
 export let runBits: u32 = 0;
 export let runShape: u64 = 0;
 let runCells: u32 = 0;
 
-/** Whether values of a label vary with those of others: no two are in one run. */
+/** Whether a label's value varies between events. A run holds at most one such label. */
 function varies(label: u32): bool {
   const action = actionOf(label);
   return action >= forUser || load<u8>(labelRecords + 64 * <usize>label, 51) != 0;
 }
 
-/** Whether a label's values are few, so that they are remembered whole. */
+/** Whether a label has few enough values to include them in memos. */
 // @ts-ignore: decorator
 @inline
 function isInMemos(action: u32): bool {
   return action - forFew <= forUserId - forFew;
 }
 
-/** Whether they are given numbers. */
+/** Whether a label's values are interned. */
 // @ts-ignore: decorator
 @inline
 function isNamed(action: u32): bool {
@@ -107,10 +107,8 @@ export function actionOf(label: u32): u32 {
 }
 
 /**
- * Finds the next label of the event being read, from the beginning of a line on: `lineAt`, `valueAt`,
- * `lineNumber`.
- *
- * @returns the label; 0 where the next event begins; `endOfLog`, `stopForMore`, `stopAtOdd`
+ * Finds the next label from the start of a line. Sets `lineAt`, `valueAt` and `lineNumber`.
+ * @returns the label; 0 at the next event; or `endOfLog`, `stopForMore`, `stopAtOdd`
  */
 function labelAt(at: usize, to: usize, isLast: bool): u32 {
   while (true) {
@@ -165,7 +163,7 @@ function labelAt(at: usize, to: usize, isLast: bool): u32 {
   }
 }
 
-/** Reads what is behind the time of an event, as `readValue`. */
+/** Like `readValue`, for the rest of the `Time` line. */
 function readRest(at: usize, to: usize): u32 {
   let p = at;
   while (isBlank(load<u8>(p))) p++;
@@ -179,8 +177,8 @@ function readRest(at: usize, to: usize): u32 {
 }
 
 /**
- * Whether another event may begin in [at, end), by a time or by a brace behind a tab: the line end before it may have
- * been lost.
+ * Whether [at, end) may contain the start of another event (`Time`, or a tab and a brace) after a
+ * lost newline.
  */
 // @ts-ignore: decorator
 @inline
@@ -200,8 +198,8 @@ function isAscii(at: usize, end: usize): bool {
 }
 
 /**
- * Whether what is not ASCII in [at, end) is UTF-8 and surely letters: from U+00C0 to U+07FF, from U+3040 to U+9FFF.
- * Blanks and line ends of Unicode are all elsewhere.
+ * Whether all non-ASCII in [at, end) is valid UTF-8 in U+00C0 to U+07FF or U+3040 to U+9FFF. These
+ * ranges have no spaces or line breaks.
  */
 function isText(at: usize, end: usize): bool {
   let p = at;
@@ -225,10 +223,9 @@ function isText(at: usize, end: usize): bool {
 }
 
 /**
- * Reads a value from its beginning to the line's end: `lineAt` is the next line then, `endAt` the end
- * of this one. What it gives is added to the run.
- *
- * @returns 0; `stopForMore`, `stopAtOdd`
+ * Parses a value and adds it to the run. Sets `endAt` to the end of the line and `lineAt` to the
+ * next.
+ * @returns 0, `stopForMore` or `stopAtOdd`
  */
 function readValue(at: usize, to: usize, label: u32): u32 {
   let nl = at;
@@ -241,7 +238,7 @@ function readValue(at: usize, to: usize, label: u32): u32 {
   }
   nl += ctz(ends);
   if (nl >= to) return stopForMore;
-  // What is not ASCII may stand in the next line.
+  // The vectors may include bytes of the next line.
   if (i8x16.bitmask(bytes) && !isAscii(at, nl)) {
     const its = actionOf(label);
     if ((its != forUser && its != forTarget) || !isText(at, nl)) return stopAtOdd;
@@ -295,13 +292,12 @@ function readValue(at: usize, to: usize, label: u32): u32 {
 }
 
 /**
- * Reads on from a value, or from behind the time of an event: that line, and those behind it whose
- * values are few, up to the next label of which that is not so. The run of them is remembered.
- *
- * @param context what labels the event has so far
- * @param seen the labels of the event so far
- * @returns the label that follows, with `valueAt`; 0 where the event ends, at `lineAt`; or
- * `stopForMore`, `stopAtOdd`
+ * Parses and memoises a run: the rest of this line and the following lines with few distinct
+ * values.
+ * @param context the hash slot for the labels so far
+ * @param seen the bit set of the labels so far
+ * @returns the next label, with `valueAt` set; 0 if the event ends at `lineAt`; or `stopForMore`,
+ * `stopAtOdd`
  */
 export function readRun(
   at: usize,
@@ -331,7 +327,7 @@ export function readRun(
       return 0;
     }
     const bit: u32 = 1 << next;
-    // It belongs to the next event, whose first lines were lost, or the line was doubled.
+    // A repeated label: a duplicate line, or the next event has lost its first lines.
     if ((seen | runBits) & bit) return stopAtOdd;
     runBits |= bit;
     runThen = contextWith(runThen, next);
@@ -345,7 +341,7 @@ export function readRun(
   }
 }
 
-/** Remembers the run that ends before `valueAt`, the value of the next label or event. */
+/** Memoises the run that ends at `valueAt`, the value of the next label or event. */
 function rememberRun(
   to: usize,
   line: u32,
@@ -357,7 +353,7 @@ function rememberRun(
   const length = u32(valueAt - runText);
   if (length > memoRoom || runCells > 2 || valueAt >= to) return;
   const owner = ((<u64>seen) << 32) | <u64>(label | (load<u32>(stRound) << 8));
-  // What is looked at is in all runs of the context.
+  // The hashed bytes must lie within the context's shortest run.
   const isFirst = load<u8>(context, contextLeast) == 0;
   const least = min<u32>(length, load<u8>(context, contextLeast) ^ 0xff);
   store<u8>(context, u8(least ^ 0xff), contextLeast);
@@ -365,7 +361,7 @@ function rememberRun(
   if (load<u8>(context) > u8(last)) store<u8>(context, u8(last));
   let memo = memoByText(runText, context);
   if (load<u64>(memo, memoOwner) == owner && load<u32>(memo, memoContext) == u32(context)) {
-    // It does not tell the two apart: from now on it is where they differ.
+    // Collision: from now on, hash the bytes at which the two runs differ.
     const changes = load<u8>(context, contextChanges);
     let same: u32 = 0;
     while (same < least && load<u8>(runText + same) == load<u8>(memo + same)) same++;
@@ -380,7 +376,7 @@ function rememberRun(
   else if (only != 0) {
     const isThere =
       load<u32>(only, memoContext) == u32(context) && load<u64>(only, memoOwner) == owner;
-    // One of another log, or of another context that took its place, is written anew.
+    // Overwrite a memo left by another log or context.
     if (isThere) store<u32>(context, 0, contextOnly);
     else memo = only;
   }
@@ -400,8 +396,8 @@ function rememberRun(
 }
 
 /**
- * Reads the beginning of a value as it mostly is.
- * @returns where the rest of its line begins, for a memo; 0 where it is not to be read so
+ * Fast path for a value in its usual form.
+ * @returns the address at which to match a memo; 0 to take the slow path
  */
 // @ts-ignore: decorator
 @inline
@@ -427,14 +423,14 @@ export function beginValue(at: usize, action: u32, context: usize): usize {
       length = count + 2;
     }
     store<u64>(cell(action), digits);
-    // What follows need not wait for the digits to be counted, where they are as many as before.
+    // Branching on the previous length lets the CPU speculate past the digit count.
     const foreseen = <u32>load<u8>(context, contextLength);
     if (length == foreseen) return at + foreseen;
     store<u8>(context, u8(length), contextLength);
     return at + length;
   }
   if (action != forNothing) return at;
-  // Printable ASCII up to the line's end.
+  // Printable ASCII up to the end of the line.
   const odd: u32 =
     i8x16.bitmask(i8x16.lt_s(v128.load(at), i8x16.splat(0x20))) |
     (i8x16.bitmask(i8x16.lt_s(v128.load(at, 16), i8x16.splat(0x20))) << 16);

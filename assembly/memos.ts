@@ -1,31 +1,29 @@
 /**
- * What is remembered of lines that were read.
- *
- * Most of an event is like another before it. So the run of lines behind a number, up to the next one,
- * is kept as a memo of its text and its meaning: when the same text stands in such a place again,
- * neither its line ends nor its labels need be looked for. The place of a memo is found by what labels
- * the event has so far, its context, and by eight bytes of the text. Which eight is learned from memos
- * that had the same place: where their texts differ. Most contexts have but one memo, whatever the text:
- * the processor can go on to the next run before it has read this one.
+ * A cache of parsed lines. Events mostly repeat earlier ones, so the text between one number and
+ * the next (a run) is stored with its parse result. A repeat then costs one comparison, with no
+ * search for newlines or labels.
+ * A memo is keyed by its context (the event's labels so far) and eight bytes of its text.
+ * Collisions decide which eight: those at which the texts differ. Most contexts have a single memo,
+ * so the CPU can start on the next run before it has loaded this one.
  */
 import { contextOnly, contexts, masks, memos } from './memory';
 
-// What a memo holds behind its text.
+// Capacity for a memo's text. The fields below follow it.
 export const memoRoom: u32 = 128;
-export const memoOwner: usize = 128; // u64: the label and the round, and the labels that the event had
-export const memoSeen: usize = 136; // u32: those that it has with this run and the one that follows
-export const memoContext: usize = 140; // u32: where the memo is looked for
-export const memoThen: usize = 144; // u32: the context of what stands behind it
-export const memoFull: usize = 148; // how long the text is
-export const memoNext: usize = 149; // the label behind it; 0 where the event ends
-export const memoAction: usize = 150; // of that one
-export const memoLines: usize = 151; // how many line ends the text has
-export const memoEnd: usize = 152; // where in the text the event's last line ends
-export const memoLine: usize = 153; // where the next label's line begins
+export const memoOwner: usize = 128; // u64: label, round and the labels seen before
+export const memoSeen: usize = 136; // u32: the labels seen, including the next one
+export const memoContext: usize = 140; // u32: its own context
+export const memoThen: usize = 144; // u32: the next context
+export const memoFull: usize = 148; // text length
+export const memoNext: usize = 149; // the next label; 0 at the end of the event
+export const memoAction: usize = 150; // the next label's action
+export const memoLines: usize = 151; // number of newlines
+export const memoEnd: usize = 152; // offset of the end of the event's last line
+export const memoLine: usize = 153; // offset of the next label's line
 export const memoShape: usize = 160; // u64
-export const memoCells: usize = 168; // u32 each: two cells, and a number for each
+export const memoCells: usize = 168; // u32 each: two pairs of cell address and value
 
-/** Whether the first bytes at two places are the same, at most 128. */
+/** Compares up to 128 bytes. The result is non-zero if they differ. */
 // @ts-ignore: decorator
 @inline
 export function differs(at: usize, other: usize, length: u32): v128 {
@@ -62,7 +60,7 @@ export function differs(at: usize, other: usize, length: u32): v128 {
   return differ;
 }
 
-/** Where the memo is for what stands at a place, in a context. */
+/** The address of the candidate memo for a text. */
 // @ts-ignore: decorator
 @inline
 export function memoFor(text: usize, context: usize): usize {
@@ -70,7 +68,7 @@ export function memoFor(text: usize, context: usize): usize {
   return only != 0 ? only : memoByText(text, context);
 }
 
-/** The same in a context that has several. */
+/** The hash lookup for a context with several memos. */
 // @ts-ignore: decorator
 @inline
 export function memoByText(text: usize, context: usize): usize {
@@ -78,7 +76,7 @@ export function memoByText(text: usize, context: usize): usize {
   return memos + (<usize>((mixed * 0x9e3779b97f4a7c15) >> 54) << 8);
 }
 
-/** The context of an event that has one more label. */
+/** The context after one more label. */
 export function contextWith(context: usize, label: u32): usize {
   const mixed = (context - contexts + 8 * <usize>label + 8) * 0x9e3779b1;
   return contexts + (((<u32>mixed) >> 22) << 3);

@@ -1,4 +1,4 @@
-/** The numbers that values and shapes are given, in order of their first appearance. */
+/** Interns values and shapes, numbering them in order of first appearance. */
 import {
   classCounts,
   shapeList,
@@ -17,7 +17,7 @@ import {
   valuesRoom,
 } from './memory';
 
-/** The number of a value in its class; 0 where there is no room for a new one. Values have 1 to 255 bytes. */
+/** Interns a value of 1 to 255 bytes in its class; 0 if it does not fit. */
 export function numberOf(at: usize, length: u32, valueClass: u32, most: u32): u32 {
   if (length - 1 > 254) return 0;
   let first = load<u64>(at);
@@ -38,7 +38,7 @@ export function numberOf(at: usize, length: u32, valueClass: u32, most: u32): u3
     if (known == 0) return newValue(entry, hash, at, tag, most);
     if (known != hash || load<u32>(entry, 8) != tag) continue;
     const text = <usize>load<u32>(entry, 4);
-    // 32 bytes at once: how long a value is, is not to be foreseen.
+    // Always compare 32 bytes: a branch on the length would be unpredictable.
     const low = i8x16.bitmask(i8x16.eq(v128.load(at), v128.load(text)));
     const high = i8x16.bitmask(i8x16.eq(v128.load(at, 16), v128.load(text, 16)));
     const want = u32(0xffffffff) >> (32 - min<u32>(length, 32));
@@ -78,7 +78,7 @@ function newValue(entry: usize, hash: u32, at: usize, tag: u32, most: u32): u32 
   return next;
 }
 
-/** The number of a shape; 0xffffffff where there is no room for a new one. */
+/** Interns a shape; 0xffffffff if the table is full. */
 // @ts-ignore: decorator
 @inline
 export function shapeOf(shape: u64): u32 {

@@ -1,41 +1,40 @@
 /**
- * Rewrites texts by templates: fixed text, and holes for what differs from one to the next. So events are printed, and
- * records of JSON and CSV read. What a template is made of is found out by the formatter or the reader itself
- * (`src/audit/print/textTemplate.ts`).
- *
- * AssemblyScript, compiled by scripts/assembly.mjs. Nothing is allocated; `src/audit/print/printMemory.ts` looks
- * at the same places.
+ * Rewrites text using templates of fixed text and holes, to print events and to read JSON and CSV
+ * records. `src/audit/print/textTemplate.ts` derives the templates from the real formatter or
+ * parser.
+ * AssemblyScript, compiled by scripts/assembly.mjs. Nothing is allocated;
+ * `src/audit/print/printMemory.ts` has the views.
  */
 import { digitCount, eightDigits, putNumber } from './text';
 import { noTime, printedTime } from './times';
 
 /** 16 bytes of ones, then 16 of zeros. */
 export const masks: usize = 1024;
-/** What stands in the holes of the event that is being printed: place and length, u32 each. */
+/** The current match's holes: address and length, u32 each. */
 const holes: usize = 1088;
-/** Where the part behind each hole stands, counted from its template, u32 each. */
+/** The template offset of the part after each hole, u32 each. */
 const partPlaces: usize = holes + 8 * 64;
-/** The time that stands there in ISO 8601, as an event has it, and in Unix µs. */
+/** The last ISO 8601 time matched, converted to the event date format and to Unix µs. */
 const moment: usize = 2048;
 let momentUsecs: u64 = 0;
-/** Whether it is the last time that was met: what stands behind it in Unix µs is the same moment. */
+/** Whether the last time matched was ISO 8601. A following `usecs` must then agree with it. */
 let isMomentLast: bool = false;
 /** The first template of each group of events, u32 each; 0 for none. */
 export const groupTemplates: usize = 8192;
 export const groupRoom: i32 = 4096;
-/** The rows to print, a number each. */
+/** The columns of the rows to print. */
 export const rowRoom: i32 = 8192;
 export const starts: usize = groupTemplates + 4 * 4096;
 export const lengths: usize = starts + 4 * 8192;
 export const groups: usize = lengths + 2 * 8192;
 export const lines: usize = groups + 2 * 8192;
 export const offsets: usize = lines + 4 * 8192;
-/** How long the events are where they come from: there they may be escaped. */
+/** Each event's length in its file, where it may be escaped. */
 export const sizes: usize = offsets + 8 * 8192;
 /**
- * Templates one behind the other. Each: the next one of its group; where its output begins, counted from itself; 64
- * numbers, of which the nth is the same in templates whose first n parts are; then the parts of the event, then those of
- * the output. A part: its kind, how long its text is, the text, filled up to 16 bytes.
+ * Each template holds: the address of the next in its group; the offset of its output parts; 64
+ * prefix ids (the nth is equal in templates whose first n parts are); source parts; output parts. A
+ * part is a kind, a text length, and the text padded to a multiple of 16 bytes.
  */
 export const templates: usize = sizes + 4 * 8192;
 export const firstPart: usize = 8 + 4 * 64;
@@ -44,15 +43,15 @@ export const source: usize = templates + (1 << 21) + 64;
 export const sourceRoom: i32 = 1 << 20;
 export const output: usize = source + (1 << 20) + 64;
 export const outputRoom: i32 = 1 << 22;
-/** Who acted in each row, as text: place among the texts and length. */
+/** Who acted in each row: offset and length in `whos`. */
 export const whoStarts: usize = output + (1 << 22) + 64;
 export const whoLengths: usize = whoStarts + 4 * 8192;
 export const whos: usize = whoLengths + 2 * 8192;
 export const whosRoom: i32 = 1 << 20;
-/** An event takes less: its holes are short, and a template is refused that is longer. */
+/** Upper bound for one event, since holes and templates are limited in length. */
 const longestOutput: usize = 1 << 17;
 
-// What stands behind a part of the text. src/audit/print/textTemplate.ts has the same numbers.
+// Hole types. Must match src/audit/print/textTemplate.ts.
 const partEnd: u32 = 0;
 const holeDate: u32 = 1;
 const holeUsecs: u32 = 2;
@@ -61,10 +60,10 @@ const holeDecimal: u32 = 4;
 const holeName: u32 = 5;
 const holeText: u32 = 6;
 const holeIso: u32 = 7;
-/** So many digits as the number above the lowest byte says. */
+/** The digit count is in the upper bytes. */
 const holeDigits: u32 = 8;
 
-// What stands behind a part of the output. A number of a hole or a width stands above the lowest byte.
+// Output instructions. The upper bytes hold a hole index or a width.
 const putHole: u32 = 1;
 const putTime: u32 = 2;
 const putLine: u32 = 3;
@@ -79,7 +78,7 @@ const putUsecs: u32 = 10;
 /** The next row to print. */
 export let row: u32 = 0;
 
-/** Copies whole blocks of 16 bytes: what is too much is written over. */
+/** Copies in 16-byte blocks; later output overwrites the excess. */
 // @ts-ignore: decorator
 @inline
 function copy(to: usize, from: usize, length: usize): void {
@@ -113,7 +112,7 @@ function hexDigits(at: usize): u32 {
   return ctz(~i8x16.bitmask(v128.or(isDigit, i8x16.lt_u(letter, i8x16.splat(6)))));
 }
 
-/** How many of the 16 bytes at a place are letters, digits or `_@-.` before the first that is none. */
+/** Counts leading letters, digits and `_@-.`, up to 16. */
 // @ts-ignore: decorator
 @inline
 function nameLetters(at: usize): u32 {
@@ -126,7 +125,10 @@ function nameLetters(at: usize): u32 {
   return ctz(~i8x16.bitmask(v128.or(v128.or(isDigit, isLetter), v128.or(isStop, isOther))));
 }
 
-/** How many of them no format writes in another way: of ASCII, but for control characters, `"` and `\\`. */
+/**
+ * Counts leading bytes that no format escapes, up to 16: printable ASCII except quote and
+ * backslash.
+ */
 // @ts-ignore: decorator
 @inline
 function textLetters(at: usize): u32 {
@@ -136,7 +138,7 @@ function textLetters(at: usize): u32 {
   return ctz(~i8x16.bitmask(v128.andnot(isPrinted, isQuoted)));
 }
 
-/** Whether 16 bytes are digits where a form has `0`, and what it has elsewhere. */
+/** Whether 16 bytes match `form`, in which `0` means any digit. */
 // @ts-ignore: decorator
 @inline
 function hasForm(at: usize, form: v128): bool {
@@ -155,7 +157,10 @@ function isDate(at: usize): bool {
   return hasForm(at, day) && hasForm(at + 8, clock);
 }
 
-/** Reads `2026-03-12T03:12:07.140812Z` of this century into `moment`. @returns whether it is that */
+/**
+ * Parses a time like `2026-03-12T03:12:07.140812Z` into `moment`.
+ * @returns false if invalid or not in 20xx
+ */
 function readIsoTime(at: usize): bool {
   const day = i8x16(48, 48, 48, 48, 45, 48, 48, 45, 48, 48, 84, 48, 48, 58, 48, 48);
   const clock = i8x16(48, 48, 58, 48, 48, 58, 48, 48, 46, 48, 48, 48, 48, 48, 48, 90);
@@ -172,7 +177,7 @@ function readIsoTime(at: usize): bool {
   return momentUsecs != noTime;
 }
 
-/** Whether 16 digits say the same moment as the time before them, where that is one in ISO 8601. */
+/** Whether 16 digits of Unix µs agree with the preceding ISO 8601 time, if any. */
 // @ts-ignore: decorator
 @inline
 function isMoment(at: usize): bool {
@@ -181,7 +186,7 @@ function isMoment(at: usize): bool {
   return high * 100_000_000 + eightDigits(load<u64>(at, 8)) == momentUsecs;
 }
 
-/** How long what fills a hole is; 0 where it does not fit. */
+/** The length of the text that matches a hole, or 0. */
 // @ts-ignore: decorator
 @inline
 function holeLength(kind: u32, at: usize): usize {
@@ -209,7 +214,7 @@ function holeLength(kind: u32, at: usize): usize {
     return length == <usize>(kind >> 8) ? length : 0;
   }
   if (kind == holeName) {
-    // It begins with a letter.
+    // A name cannot start with a digit or `@-.`.
     if (<u32>load<u8>(at) < 0x41) return 0;
     for (let count: u32 = 16; count == 16 && length < 64; length += count) {
       count = nameLetters(at + length);
@@ -223,14 +228,17 @@ function holeLength(kind: u32, at: usize): usize {
   return load<u8>(at) == 0x20 || load<u8>(at + length - 1) == 0x20 ? 0 : length;
 }
 
-/** How many parts of the last template that was tried matched, and how many it takes to reach the last time in it. */
+/**
+ * For the last template tried: the number of parts matched, and the number up to its last time
+ * hole.
+ */
 let matched: usize = 0;
 let timeParts: usize = 0;
 
 /**
- * Where a text ends that is as a template says; 0 where none is. What fills its holes is noted.
- *
- * @param known how many parts are known to match
+ * Matches a template and records its holes.
+ * @param known the number of parts already known to match
+ * @returns the end of the match, or 0
  */
 function endOf(template: usize, from: usize, to: usize, known: usize): usize {
   let part = template + firstPart;
@@ -266,13 +274,16 @@ function endOf(template: usize, from: usize, to: usize, known: usize): usize {
   return 0;
 }
 
-/** How many of the parts that matched in the last template the next one has too. Most differ only in their last lines. */
+/**
+ * How many matched parts of the last template the next one shares. Most differ only in their last
+ * lines.
+ */
 // @ts-ignore: decorator
 @inline
 function sharedParts(last: usize, next: usize): usize {
   let count = matched;
   while (count > 0 && load<u32>(last + 4 * count, 4) != load<u32>(next + 4 * count, 4)) count--;
-  // A later part has overwritten what was noted of the time.
+  // Start over if a later part has overwritten the time state.
   return count < timeParts ? 0 : count;
 }
 
@@ -290,7 +301,11 @@ function putIsoTime(at: usize, date: usize): usize {
   return at + 27;
 }
 
-/** Writes the output of a template that an event matches. @param next its row @returns the place behind it */
+/**
+ * Writes the output of a matched template.
+ * @param next the row
+ * @returns the new end of the output
+ */
 function put(
   template: usize,
   to: usize,
@@ -336,13 +351,12 @@ function put(
   }
 }
 
-/** Where the text ended that was met last. */
+/** The end of the last match. */
 let end: usize = 0;
 
 /**
- * The template of a group that a text is as; 0 for none. `end` is then where the text ends.
- *
- * @param isWhole whether it has to end at `to`
+ * Finds a matching template in a group, or 0. Sets `end`.
+ * @param isWhole whether the match must end at `to`
  */
 // @ts-ignore: decorator
 @inline
@@ -356,7 +370,7 @@ function templateOf(slot: usize, from: usize, to: usize, isWhole: bool): usize {
     template = <usize>load<u32>(template);
   }
   if (template != 0 && before != 0) {
-    // The next text is likely to be like this one.
+    // Move to front: the next text is probably similar.
     store<u32>(before, load<u32>(template));
     store<u32>(template, load<u32>(slot));
     store<u32>(slot, u32(template));
@@ -365,12 +379,10 @@ function templateOf(slot: usize, from: usize, to: usize, isWhole: bool): usize {
 }
 
 /**
- * Prints rows from `row` on into `output`, until there is no template for one or no room. `row` is then the first that is not
- * printed.
- *
- * @param last behind the last row
- * @param from how much is in the output
- * @returns how much is then in the output
+ * Prints rows and advances `row` until one has no template or `output` is full.
+ * @param last the end row, exclusive
+ * @param from bytes already in the output
+ * @returns the new output length
  */
 export function print(last: u32, from: u32): u32 {
   const furthest = output + outputRoom - longestOutput;
@@ -391,11 +403,10 @@ export function print(last: u32, from: u32): u32 {
 }
 
 /**
- * Rewrites texts that stand one behind the other in the source, by the templates of the first group, into an empty
- * `output`, until there is none for one or no room. `row` is then their number; each has its beginning in `starts`, the end
- * of what was made of it in `sizes`, and its template in `lines`.
- *
- * @returns up to where they were read
+ * Rewrites consecutive texts in `source` with the templates of group 0, until none matches or
+ * `output` is full. Sets `row` to their count, and stores each one's start in `starts`, output end
+ * in `sizes` and template in `lines`.
+ * @returns the source offset reached
  */
 export function rewrite(from: u32, to: u32): u32 {
   const furthest = output + outputRoom - longestOutput;

@@ -1,4 +1,4 @@
-/** The rows that are written. */
+/** Writes rows into the columns. */
 import {
   cells,
   extras,
@@ -35,7 +35,7 @@ import {
 } from './memory';
 import { shapeOf } from './numbering';
 
-/** Where the number of a label with such an action is. */
+/** The address of the current event's value for an action. */
 // @ts-ignore: decorator
 @inline
 export function cell(action: u32): usize {
@@ -56,7 +56,10 @@ function putKey(at: u32, value: u64, wide: bool): u32 {
   return wide ? put(at, u32(value >> 32)) : at;
 }
 
-/** Writes the row. @returns false where there is no room for its shape or length */
+/**
+ * Appends a row.
+ * @returns false if the event is too long or the shape table is full
+ */
 // @ts-ignore: decorator
 @inline
 export function commit(

@@ -1,8 +1,6 @@
 /**
- * The fast reader of audit logs, over bytes, with SIMD. It takes only events that it understands to
- * the last byte, in their usual forms; at any other it stops and names its place, and the decoder's
- * own readers take that event (`src/audit/scan/indexing.ts`).
- *
+ * The SIMD scanner for audit logs. It accepts only events in their usual form that it fully
+ * understands. At any other it stops, and `src/audit/scan/indexing.ts` falls back to the decoder.
  * AssemblyScript, compiled by scripts/assembly.mjs.
  */
 import {
@@ -89,23 +87,19 @@ function stop(status: u32, line: u32, at: usize): usize {
 }
 
 /**
- * Reads events from the beginning of a line on, no event open, and writes a row each.
- *
- * Most of an event is like another before it. So what stands behind a number is compared, up to the
- * next number, with what stood there in such a place before: neither the line ends nor the labels need
- * be looked for. Where it is another, `readRun` reads it, and remembers it.
- *
- * @param to the end of what is in `input`; 128 line ends stand behind it, so that no memo, which ends behind a
- * colon or before a time, is found across it
- * @param isLast whether nothing comes behind `to`
- * @returns the line up to which all is read; why it stopped there is in the state: more input is
- * needed, this event or line is odd, or the rows are to be taken away first
+ * Writes a row per event. Text between numbers is compared with a memo (see memos.ts); on a miss,
+ * `readRun` parses it.
+ * @param from the start of a line outside any event
+ * @param to the end of the input. 128 newlines must follow, so that no memo (which ends after a
+ * colon or before a time) matches across it.
+ * @param isLast whether the log ends at `to`
+ * @returns the address of the first unread line; `stStatus` has the reason for stopping
  */
 export function scan(from: usize, to: usize, isLast: bool): usize {
   let at = from;
   let line = load<u32>(stLine);
   const round = load<u32>(stRound) << 8;
-  // The date of the next event, where that was seen already.
+  // The address of the next event's date, if already found.
   let date: usize = 0;
   while (true) {
     if (at >= to) return stop(statusMore, line, at);
@@ -146,8 +140,8 @@ export function scan(from: usize, to: usize, isLast: bool): usize {
       if (p == 0) return stop(start + 64 > to ? statusMore : statusOdd, startLine, start);
     }
     date = 0;
-    // 00/00/00 00:00:00.000000, usecs:0
-    // What each byte is above the least that it may be, less what it may be above it: 9 for a digit.
+    // Matches `00/00/00 00:00:00.000000, usecs:`. Subtracting each byte's minimum and then its
+    // range (9 for a digit) must leave zero.
     const v0 = i8x16.sub_sat_u(
       i8x16.sub(
         v128.load(p),
@@ -194,7 +188,7 @@ export function scan(from: usize, to: usize, isLast: bool): usize {
     let seen: u32 = 1;
     let shapeKey: u64 = usecs == words ? 0 : hasOtherTime;
     let end: usize = 0;
-    // The label whose value is being read, where that is, and where its line's rest begins.
+    // The current label, the address of its value, and the address at which to match a memo.
     let label: u32 = 0;
     let value = p;
     let text = p;

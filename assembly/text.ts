@@ -1,8 +1,8 @@
-/** What is read of a line: numbers and times. */
+/** Parses and prints numbers, and recognises times. */
 
 export const time4: u32 = 0x656d6954; // "Time"
 
-/** What was read last. */
+/** The result of `readDecimal` or `readHex`. */
 export let number: u64 = 0;
 
 // @ts-ignore: decorator
@@ -11,7 +11,7 @@ export function isBlank(code: u32): bool {
   return code == 0x20 || code == 0x09 || code == 0x0d;
 }
 
-/** Eight digits, the first one in the lowest byte, as a number. */
+/** Parses eight digits, the first in the lowest byte. */
 // @ts-ignore: decorator
 @inline
 export function eightDigits(digits: u64): u64 {
@@ -21,7 +21,7 @@ export function eightDigits(digits: u64): u64 {
   return (x * 10000 + (x >> 32)) & 0xffffffff;
 }
 
-/** How many of the 16 bytes at a place are digits before the first that is none. */
+/** Counts leading digits, up to 16. */
 // @ts-ignore: decorator
 @inline
 export function digitCount(at: usize): u32 {
@@ -30,8 +30,8 @@ export function digitCount(at: usize): u32 {
 }
 
 /**
- * Reads [at, end) as a decimal of at most 19 digits into `number`.
- * @returns whether it is one
+ * Parses [at, end) as up to 19 decimal digits into `number`.
+ * @returns whether it is valid
  */
 // @ts-ignore: decorator
 @inline
@@ -53,7 +53,7 @@ export function readDecimal(at: usize, end: usize): bool {
   return true;
 }
 
-/** The first of eight bytes, a hexadecimal digit each, as a number; 1 to 8 of them. */
+/** Packs the first `length` (1 to 8) nibbles, one per byte, into a number. */
 // @ts-ignore: decorator
 @inline
 export function hexNumber(nibbles: u64, length: u32): u64 {
@@ -64,8 +64,8 @@ export function hexNumber(nibbles: u64, length: u32): u64 {
 }
 
 /**
- * Reads [at, end) as `0x` and at most eight digits into `number`.
- * @returns whether it is that
+ * Parses [at, end) as `0x` and up to eight digits into `number`.
+ * @returns whether it is valid
  */
 // @ts-ignore: decorator
 @inline
@@ -84,10 +84,7 @@ export function readHex(at: usize, end: usize): bool {
   return true;
 }
 
-/**
- * The value of the `Time` line whose "Time" is at a place, where a date begins it; else 0. No line
- * ends before it: 0 too.
- */
+/** Given the address of "Time", returns that of the date after its colon, or 0. */
 // @ts-ignore: decorator
 @inline
 export function timeValue(at: usize): usize {
@@ -100,7 +97,7 @@ export function timeValue(at: usize): usize {
   return isDate(p) ? p : 0;
 }
 
-/** Whether `00/00/00` stands at a place, with any digits. */
+/** Matches `00/00/00` with any digits. */
 // @ts-ignore: decorator
 @inline
 function isDate(at: usize): bool {
@@ -109,7 +106,9 @@ function isDate(at: usize): bool {
   return (digit & 0xdb) == 0xdb && load<u8>(at, 2) == 0x2f && load<u8>(at, 5) == 0x2f;
 }
 
-/** The date at a place, or in the line of an S3 export there; 0 for none. */
+/**
+ * The address of the date at `at`, or after an S3 export prefix and `Time:`; 0 if there is none.
+ */
 // @ts-ignore: decorator
 @inline
 export function dateAt(at: usize): usize {
@@ -118,7 +117,7 @@ export function dateAt(at: usize): usize {
   return behind != at && load<u32>(behind) == time4 ? timeValue(behind) : 0;
 }
 
-/** How long the ISO time of an S3 export is that stands at a place: `2026-03-12T03:12:07.140Z `; else 0. */
+/** The length of an S3 export prefix like `2026-03-12T03:12:07.140Z `, or 0. */
 // @ts-ignore: decorator
 @inline
 export function exportTime(at: usize): usize {
@@ -137,7 +136,7 @@ export function exportTime(at: usize): usize {
   return good ? 25 : 0;
 }
 
-/** The line ends in the 32 bytes at a place, as bits. */
+/** A bit mask of the newlines in 32 bytes. */
 // @ts-ignore: decorator
 @inline
 export function lineEnds(at: usize): u32 {
@@ -148,7 +147,7 @@ export function lineEnds(at: usize): u32 {
   );
 }
 
-/** The values of the eight digits of a number, the first one in the lowest byte. */
+/** Splits a number into eight decimal digits, the first in the lowest byte. */
 // @ts-ignore: decorator
 @inline
 function digitsOf(number: u32): u64 {
@@ -159,7 +158,10 @@ function digitsOf(number: u32): u64 {
   return tens | ((twos - 10 * tens) << 8);
 }
 
-/** Writes a number below 10^16, and up to seven bytes behind it. @returns the place behind the number */
+/**
+ * Writes a number below 10^16, and may clobber seven bytes after it.
+ * @returns the end of the number
+ */
 export function putNumber(at: usize, number: u64): usize {
   const zeros: u64 = 0x3030303030303030;
   const high = number < 100_000_000 ? 0 : number / 100_000_000;

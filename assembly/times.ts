@@ -1,13 +1,13 @@
-/** The time of an event as it is printed in words: `MM/DD/YY HH:MM:SS.ffffff`. */
+/** Parses an event's printed time: `MM/DD/YY HH:MM:SS.ffffff`. */
 import { eightDigits } from './text';
 
-/** For a day or an hour that does not exist. */
+/** An invalid date or time. */
 export const noTime: u64 = 0xffffffffffffffff;
 
-/** The year 2000 in Unix µs: the `usecs` of an event that are fewer have lost their last digits. */
+/** The year 2000 in Unix µs. A smaller `usecs` has been truncated. */
 export const earliest: u64 = 946_684_800_000_000;
 
-/** The date that was read last, as it is printed, and its beginning in Unix µs: most events share theirs. */
+/** The last date and its midnight in Unix µs, cached because most events share it. */
 let date: u64 = 0;
 let midnight: u64 = noTime;
 
@@ -21,7 +21,7 @@ function beginOf(printed: u64): u64 {
   if (month - 1 > 11 || day == 0) return noTime;
   const most: u32 = month == 2 ? (year % 4 == 0 ? 29 : 28) : 30 + ((month + (month >> 3)) & 1);
   if (day > most) return noTime;
-  // Counted from March on a leap day is the last one of its year.
+  // Starting the year in March puts the leap day last.
   const isEarly = month < 3;
   const count = year - u32(isEarly);
   const before = (153 * (isEarly ? month + 9 : month - 3) + 2) / 5;
@@ -30,7 +30,7 @@ function beginOf(printed: u64): u64 {
   return <u64>days * 86_400_000_000;
 }
 
-/** The time in words at a place, where all of it is digits, in Unix µs; or `noTime`. */
+/** Converts a printed time, whose digits the caller has checked, to Unix µs or `noTime`. */
 // @ts-ignore: decorator
 @inline
 export function printedTime(at: usize): u64 {

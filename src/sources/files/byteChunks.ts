@@ -3,15 +3,14 @@ import { open } from 'node:fs/promises';
 import * as l10n from '@vscode/l10n';
 import { HumanError } from '../humanError';
 
-/** Large enough to be read at the disk's speed, small enough to be nothing. */
+/** Large enough to read at disk speed, small enough not to matter in memory. */
 const chunkBytes = 1 << 20;
-/** A smaller file is read at once: thousands of them are read together. */
+/** Smaller files are read synchronously, since there may be thousands. */
 const smallBytes = 1 << 16;
 
 /**
- * The bytes of a file as they come: all, or those from an offset on.
- *
- * @throws a HumanError behind the last ones where the file became shorter meanwhile
+ * Streams a file's bytes, optionally from an offset.
+ * @throws HumanError after the last chunk if the file was truncated meanwhile
  */
 export async function* byteChunks(
   path: string,
@@ -20,7 +19,7 @@ export async function* byteChunks(
 ): AsyncGenerator<Uint8Array, void, undefined> {
   const known = statSync(path);
   if (known.isFile() && known.size > 0 && known.size < smallBytes && start === undefined) {
-    // To wait for the file system's threads takes ten times as long as the reading.
+    // Going through the thread pool takes ten times as long as the read itself.
     signal?.throwIfAborted();
     yield readFileSync(path);
     return;
@@ -30,7 +29,7 @@ export async function* byteChunks(
   const stream = file.createReadStream({
     highWaterMark: chunkBytes,
     ...(signal && { signal }),
-    ...(start !== undefined && { start }), // a pipe has no places
+    ...(start !== undefined && { start }), // a pipe cannot seek
   });
   let read = start ?? 0;
   for await (const chunk of stream as AsyncIterable<Uint8Array>) {
@@ -40,7 +39,7 @@ export async function* byteChunks(
   if (read < size) throw shorter(read);
 }
 
-/** @param read up to where the file was read, in bytes */
+/** @param read the byte offset at which the file ended */
 export function shorter(read: number): HumanError {
   return new HumanError(
     l10n.t(

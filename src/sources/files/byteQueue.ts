@@ -1,6 +1,6 @@
 import { joined } from '../../audit/containers/records/byteText';
 
-/** Bytes that arrive in chunks, taken in pieces of the size that is asked for. */
+/** A buffered reader over a stream of byte chunks. */
 export class ByteQueue {
   private rest: Uint8Array = new Uint8Array(0);
   private ended = false;
@@ -12,18 +12,20 @@ export class ByteQueue {
     this.chunks = source[Symbol.asyncIterator]();
   }
 
-  /** How many bytes have been taken. */
+  /** The number of bytes consumed. */
   get offset(): number {
     return this.taken;
   }
 
-  /** The next bytes without taking them: so many, or fewer at the end. */
+  /** Returns the next `count` bytes, or fewer at the end, without consuming them. */
   async peek(count: number): Promise<Uint8Array> {
     while (!this.ended && this.rest.length < count) await this.arrival();
     return this.rest.subarray(0, count);
   }
 
-  /** The next chunk. All who wait wait for the same one: a peek that was given up must not take it away. */
+  /**
+   * Waits for the next chunk. Callers share one promise, so an abandoned peek cannot lose a chunk.
+   */
   private arrival(): Promise<void> {
     this.arriving ??= this.chunks.next().then((next) => {
       this.arriving = undefined;
@@ -33,7 +35,7 @@ export class ByteQueue {
     return this.arriving;
   }
 
-  /** What is at hand, or arrives next, but no more than so many; empty at the end. */
+  /** Peeks at the buffered bytes, waiting only if there are none. Empty at the end. */
   async some(most: number): Promise<Uint8Array> {
     if (this.rest.length === 0) await this.peek(1);
     return this.rest.subarray(0, most);
@@ -44,7 +46,7 @@ export class ByteQueue {
     this.taken += count;
   }
 
-  /** All that is left, as it arrives. */
+  /** Streams the remaining bytes, then closes the source. */
   async *all(): AsyncGenerator<Uint8Array, void, undefined> {
     try {
       for (

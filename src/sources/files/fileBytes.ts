@@ -4,7 +4,7 @@ import { placedText, type LogBytes, type PlacedText } from '../../audit/scan/log
 import { HumanError } from '../humanError';
 import { shorter } from './byteChunks';
 
-/** A file is no longer the one that was indexed: what is still to be read of it is gone. */
+/** The file has changed since it was indexed, so its text can no longer be read. */
 export class ChangedFile extends HumanError {
   constructor(
     message: string,
@@ -14,18 +14,18 @@ export class ChangedFile extends HumanError {
   }
 }
 
-/** A file's bytes, read where they are needed. Threads may share its descriptor. */
+/** Reads a file's bytes on demand. Threads may share the descriptor. */
 export class FileBytes implements LogBytes {
   constructor(readonly descriptor: number) {}
 
   fill(target: Uint8Array, offset: number): number {
-    // The size was known before: whoever writes the file has cut it meanwhile.
+    // Callers stay within the known size, so a short read means truncation.
     const read = this.read(target, offset);
     if (read < target.length) throw shorter(offset + read);
     return target.length;
   }
 
-  /** @returns how many bytes there were: fewer than wanted where the file ends */
+  /** @returns the number of bytes read, which is short only at the end of the file */
   protected read(target: Uint8Array, offset: number): number {
     return readAt(this.descriptor, target, offset);
   }
@@ -37,7 +37,6 @@ export class FileBytes implements LogBytes {
   }
 }
 
-/** What was read of a file first is not there any more. */
 export function replaced(path: string): ChangedFile {
   return new ChangedFile(
     l10n.t(
@@ -47,7 +46,7 @@ export function replaced(path: string): ChangedFile {
   );
 }
 
-/** The bytes from a place of a file on, by places that count from there. */
+/** A view of `bytes` that starts at offset `from`. */
 export class BytesFrom implements LogBytes {
   constructor(
     private readonly bytes: LogBytes,
@@ -64,12 +63,14 @@ export class BytesFrom implements LogBytes {
   }
 }
 
-/** The bytes of a file that is opened again for each look at it once it is closed: thousands may be looked at together. */
+/**
+ * Stays readable after `close` by reopening the file for each read, so that thousands of files need
+ * no descriptors.
+ */
 export class ReopenedBytes extends FileBytes {
   /** The file's size in bytes when it was opened. */
   readonly size: number;
   private readonly inode: number;
-  /** When it was written to last, in ms. */
   private readonly written: number;
   private isOpen = true;
   private begin: Uint8Array = new Uint8Array(0);
@@ -85,7 +86,7 @@ export class ReopenedBytes extends FileBytes {
     this.written = mtimeMs;
   }
 
-  /** So many of the first bytes, or all. What was read before is not read again. */
+  /** The first `length` bytes, or the whole file if it is shorter. Cached. */
   head(length: number): Uint8Array {
     const wanted = Math.min(length, this.size);
     const { length: known } = this.begin;
@@ -114,7 +115,7 @@ export class ReopenedBytes extends FileBytes {
     const descriptor = this.reopened();
     try {
       const { size, ino, mtimeMs } = fstatSync(descriptor);
-      // Where a log was rotated its name is that of another file; one that goes on has grown.
+      // Rotation changes the inode. Appending is fine, and changes the size.
       const isOverwritten = size === this.size && mtimeMs !== this.written;
       if (ino !== this.inode || isOverwritten) throw replaced(this.path);
       return readAt(descriptor, target, offset);

@@ -1,6 +1,6 @@
 import { open } from 'node:fs/promises';
 
-/** The first so many bytes of a file as UTF-8 text. */
+/** Reads the start of a file as UTF-8. */
 export async function fileHead(path: string, bytes: number): Promise<string> {
   const handle = await open(path);
   try {

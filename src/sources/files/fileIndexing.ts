@@ -16,29 +16,35 @@ import {
   type WorkerTask,
 } from './partIndex';
 
-/** The worker's program, beside this one: in a bundle and compiled alike. The command line may have been copied without it. */
+/**
+ * Next to this file, whether bundled or not. It may be missing if the CLI was copied on its own.
+ */
 const workerProgram = path.join(__dirname, 'indexWorker.js');
 
-/** How many bytes a thread takes at a time: enough to be worth a message, few enough to end together. */
+/** Bytes per part: enough to be worth a message, few enough for the threads to finish together. */
 const partSize = 1 << 23;
-/** The first part is small, so that the first thousand events are there at once. */
+/** The first part is small, so that the first thousand events appear immediately. */
 const firstSize = 400_000;
-/** A file that is smaller is indexed sooner than a worker is started. */
+/** A smaller file is indexed before a worker could start. */
 const smallestForWorkers = 1 << 24;
-/** How long this thread works before others have their turn. */
+/** How long to work before yielding to the event loop. */
 const sliceMs = 8;
 
 export interface IndexingOptions {
-  /** Threads beside this one, for a file that is worth it. */
+  /** The number of worker threads for a large file. */
   readonly workers: number;
   readonly signal?: AbortSignal | undefined;
-  /** How many bytes a thread takes at a time; tests take few. */
+  /** Bytes per part. Tests use small values. */
   readonly partSize?: number | undefined;
-  /** How many parts may wait for whoever reads them; left out: all. */
+  /** How many parts may be indexed ahead of the consumer. Default: unlimited. */
   readonly ahead?: number;
 }
 
-/** Indexes a file in this thread and in workers: each takes the next part until none is left. */
+/**
+ * Indexes a file on this thread and in workers, each claiming the next free part.
+ * The work is CPU-bound, mostly in the scanner and in the kernel's copying. Larger parts, other
+ * buffer sizes and starting workers earlier made no difference.
+ */
 export class FileIndexing {
   private readonly plan: PartPlan;
   private readonly parts: FileParts;
@@ -47,10 +53,10 @@ export class FileIndexing {
   private readonly done: (IndexedPart | undefined)[] = [];
   private readonly module = compiledScan();
   private failure: { readonly error: unknown } | undefined;
-  /** Tells whoever waits for a part that a thread has done something. */
+  /** Wakes `inOrder` when it is waiting for a worker. */
   private wake: () => void = () => undefined;
 
-  /** Of the bytes [from, to) of a file. */
+  /** Indexes the bytes [from, to). */
   constructor(
     private readonly descriptor: number,
     from: number,
@@ -65,9 +71,8 @@ export class FileIndexing {
   }
 
   /**
-   * The parts in their order, each as soon as it is indexed. Whoever asks for no more ends the threads.
-   *
-   * @throws the signal's reason when it is aborted; what reading the file throws
+   * Yields the parts in order as they finish. Returning early stops the workers.
+   * @throws the signal's reason, or a read error
    */
   async *inOrder(): AsyncGenerator<IndexedPart, void, undefined> {
     const { signal, workers } = this.options;
@@ -83,14 +88,14 @@ export class FileIndexing {
           if (this.failure !== undefined) throw this.failure.error;
           part = this.done[number];
           if (part === undefined) {
-            // Another thread has this one: the next one that nobody has is done meanwhile.
+            // Instead of waiting for this part, index the next unclaimed one.
             const next = takePart(this.counters, this.parts);
             if (next === undefined) await new Promise<void>((resolve) => (this.wake = resolve));
             else await index(next);
             continue;
           }
-          // The first part alone: a thread that starts would delay it. Then the threads, before anything else, as
-          // each takes as long to start as a tenth of a gigabyte takes to index.
+          // Start the workers after the first part, which they would delay, but before yielding it:
+          // starting one takes as long as indexing 100 MB.
           for (let one = number === 0 && this.isWorthWorkers ? workers : 0; one > 0; one--) {
             threads.push(this.startWorker());
           }
@@ -105,13 +110,13 @@ export class FileIndexing {
       signal?.removeEventListener('abort', wake);
       Atomics.store(this.counters, Counter.isStopped, 1);
       this.tellRead(this.parts.count);
-      // The descriptor must not be closed under a thread. Where all parts are there none reads any more, and nobody
-      // waits for the threads' ends.
+      // The descriptor must stay open while a worker may read. Once all parts are in, none does, so
+      // there is no need to wait.
       if (!isWhole) await Promise.all(threads);
     }
   }
 
-  /** Tells the threads how many parts were read. */
+  /** Publishes the number of consumed parts to the workers. */
   private tellRead(count: number): void {
     Atomics.store(this.counters, Counter.read, count);
     Atomics.notify(this.counters, Counter.read);
@@ -123,7 +128,7 @@ export class FileIndexing {
     return isLong && existsSync(workerProgram);
   }
 
-  /** Indexes parts in this thread, with a pause after each slice. */
+  /** Returns a function that indexes a part on this thread, in time slices. */
   private indexer(): (number: number) => Promise<void> {
     const vocabulary = new Vocabulary();
     const scanner = new Scanner(this.module);
@@ -144,7 +149,7 @@ export class FileIndexing {
     };
   }
 
-  /** @returns is resolved when the thread has ended */
+  /** Resolves when the worker exits. */
   private startWorker(): Promise<void> {
     const { descriptor, plan, counters, module } = this;
     const task: WorkerTask = { module, descriptor, plan, counters };
@@ -158,7 +163,7 @@ export class FileIndexing {
     });
     return new Promise((resolve) => {
       worker.on('error', (error) => {
-        // An error comes out of a thread without its class.
+        // Errors lose their class when they cross threads.
         const isHuman = error.name === 'HumanError';
         this.failure = { error: isHuman ? new HumanError(error.message) : error };
         this.wake();

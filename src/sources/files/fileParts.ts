@@ -1,29 +1,29 @@
 import { certainStart } from '../../audit/scan/certainStart';
 import type { LogBytes } from '../../audit/scan/logBytes';
 
-/** A stretch of a file in bytes, which is indexed on its own. */
+/** A byte range of a file that is indexed independently. */
 export interface FilePart {
   readonly from: number;
   readonly to: number;
 }
 
-/** How a stretch of a file is parted: all that threads have to agree on. */
+/** How to split a byte range. This is all that the threads have to agree on. */
 export interface PartPlan {
   readonly from: number;
   readonly to: number;
-  /** About how many bytes the first part has: few, so that its events are there at once. */
+  /** Approximate size of the first part, in bytes. */
   readonly firstSize: number;
-  /** About how many the others have. */
+  /** Approximate size of the others. */
   readonly size: number;
 }
 
 /**
- * The parts of a stretch of a file, cut at lines where an event surely begins. Each is found by itself:
- * any thread finds the same one, and nothing has to be looked for before the work begins. Where no such
- * line is near, a part is longer, and the ones behind it are empty.
+ * Splits a file at `certainStart` lines, so that the parts give the same rows as a single pass. Any
+ * thread can compute a part from its number alone, with no scan up front. If there is no such line
+ * near a boundary, the part before it grows and the next is empty.
  */
 export class FileParts {
-  /** How many there are, with the empty ones. */
+  /** Includes empty parts. */
   readonly count: number;
 
   constructor(
@@ -46,13 +46,13 @@ export class FileParts {
     return { from, to: plan.to };
   }
 
-  /** Where a part would begin if events were of no length. */
+  /** A part's nominal start, before aligning it to an event. */
   private edge(number: number): number {
     const { from, to, firstSize, size } = this.plan;
     return number === 0 ? from : Math.min(to, from + firstSize + (number - 1) * size);
   }
 
-  /** The line at which a part begins; undefined where it is empty. */
+  /** A part's actual start; undefined if it is empty. */
   private start(number: number): number | undefined {
     if (number === 0) return this.plan.from;
     const start = certainStart(this.log, this.edge(number), this.plan.to);

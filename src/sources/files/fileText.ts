@@ -1,22 +1,22 @@
 import type { LogBytes } from '../../audit/scan/logBytes';
 import type { LogText } from '../../audit/text/logText';
 
-/** How much is read at once, at first and at most: events are mostly looked at in their order. */
+/** Initial and maximum read-ahead. Events are mostly read in order. */
 const firstBytes = 1 << 11;
 const windowBytes = 1 << 15;
 
-/** More than that is not read by way of it. */
+/** Larger `fill` calls bypass the cache. */
 const fewBytes = 1 << 14;
 
 const noBytes = Buffer.alloc(0);
 
-/** A stretch of the file that is in memory. */
+/** A cached range of the file. */
 class Window {
   private buffer = noBytes;
   private start = 0;
   private end = 0;
 
-  /** How much to read at a place: little for a single look, ever more for whoever reads on. */
+  /** The read size: small for random access, growing for sequential access. */
   sizeAt(start: number): number {
     const size = this.end - this.start;
     const isNear = start >= this.start && start < this.end + size;
@@ -40,7 +40,7 @@ class Window {
 
   copy(target: Uint8Array, start: number): void {
     const from = start - this.start;
-    // A plain view is made several times faster than a Buffer.
+    // A Uint8Array view is several times cheaper to create than a Buffer.
     target.set(new Uint8Array(this.buffer.buffer, this.buffer.byteOffset + from, target.length));
   }
 
@@ -50,14 +50,14 @@ class Window {
 }
 
 /**
- * The text of a file, read where it is looked at. Its places are bytes. Two stretches of it are in memory: events that
- * are there twice are compared one after the other.
+ * A file's text, read on demand and addressed by byte offsets. Two ranges are cached, because
+ * comparing duplicate events alternates between two places.
  */
 export class FileText implements LogText {
   private used: Window | undefined;
   private other: Window | undefined;
 
-  /** @param length of the file in bytes */
+  /** @param length in bytes */
   constructor(
     private source: LogBytes,
     readonly length: number,
@@ -67,13 +67,13 @@ export class FileText implements LogText {
     return this.source;
   }
 
-  /** Reads the same bytes from another place from now on. */
+  /** Switches to another source of the same bytes. */
   readFrom(source: LogBytes): void {
     this.source = source;
     this.used = this.other = undefined;
   }
 
-  /** The byte at a place. Text is looked through for ASCII only. */
+  /** Returns a byte, not a code unit. Callers only look for ASCII. */
   charCodeAt(at: number): number {
     return at >= 0 && at < this.length ? this.window(at, at + 1).at(at) : NaN;
   }
@@ -91,7 +91,7 @@ export class FileText implements LogText {
     return this.slice();
   }
 
-  /** The bytes of one event or of many. */
+  /** Copies bytes from `offset` into `target`. */
   fill(target: Uint8Array, offset: number): number {
     const end = offset + target.length;
     if (target.length > fewBytes) return this.source.fill(target, offset);

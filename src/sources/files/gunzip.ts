@@ -2,21 +2,21 @@ import { constants, crc32, createInflateRaw, type InflateRaw } from 'node:zlib';
 import type { Damage } from '../../audit/containers/container';
 import { ByteQueue } from './byteQueue';
 
-/** How much a compressed file may unpack to. */
+/** Limits against decompression bombs. */
 export interface GunzipLimits {
-  /** Bytes in all. */
+  /** Maximum output in bytes. */
   readonly size: number;
-  /** How many times as many bytes as are compressed. */
+  /** Maximum ratio of output to input. */
   readonly ratio: number;
-  /** From so many unpacked bytes on the ratio counts. */
+  /** The output size from which `ratio` applies. */
   readonly ratioFrom: number;
-  /** Of a member that cannot be read again so many bytes are kept, to unpack it once more up to a fault. */
+  /** Compressed bytes to keep per member of a pipe, to retry it up to a fault. */
   readonly kept: number;
 }
 
 /**
- * Audit logs are packed to a tenth or a thirtieth, one and the same event over and over to less than a
- * three-hundredth. What is unpacked goes through memory piece by piece: the size protects time, not room.
+ * Audit logs compress 10 to 30 times, and one repeated event about 300 times. Output is streamed,
+ * so `size` limits time rather than memory.
  */
 export const defaultLimits: GunzipLimits = {
   size: 64 * 2 ** 30,
@@ -25,18 +25,18 @@ export const defaultLimits: GunzipLimits = {
   kept: 4 << 20,
 };
 
-/** Small enough that it cannot unpack to much more than memory has room for: at most 1032 times as much. */
+/** Bounds the memory per step: deflate expands at most 1032 times. */
 const inputBytes = 1 << 14;
 
-/** How much is unpacked at a time: more calls of the library for less take three times as long. */
+/** zlib's chunk size. Small chunks take three times as long. */
 const outputBytes = 1 << 18;
-/** Less where the input comes only once: at a fault the library drops what it unpacked last. */
+/** Smaller for input that cannot be reread, since zlib drops its last chunk on an error. */
 const outputBytesOnce = 1 << 16;
 
-/** Called with damage and its place among the compressed bytes. */
+/** Reports damage at an offset in the compressed input. */
 export type OnDamage = (damage: Damage, offset: number) => void;
 
-/** Reads the compressed bytes again from an offset on. */
+/** Rereads the compressed input from an offset. */
 export type ReadAgain = (offset: number) => AsyncIterable<Uint8Array>;
 
 /** Whether the bytes begin a gzip member (RFC 1952): its magic number, deflate, no unknown flag. */
@@ -45,12 +45,9 @@ export function isGzip(head: Uint8Array): boolean {
 }
 
 /**
- * Unpacks gzip as it arrives: one member, or several back to back as Firehose writes them. What can be
- * read of a damaged member is given, and reading goes on with the next one, behind a line end that keeps
- * the two apart.
- *
- * @param again left out where the bytes come only once: then a long member that is damaged may lack the
- * 64 KiB before its fault
+ * Streams gzip, including concatenated members as Firehose writes them. For a damaged member it
+ * yields what is readable, then a newline, and continues with the next member.
+ * @param again omit for a pipe; a long damaged member may then lose the 64 KiB before its fault
  */
 export async function* gunzipped(
   input: ByteQueue,
@@ -92,9 +89,8 @@ export async function* gunzipped(
 const lineEnd = Uint8Array.of(0x0a);
 
 /**
- * Passes over what is no member, up to the next one.
- *
- * @param isTold whether what stands here has been called damaged before
+ * Skips to the next member.
+ * @param isTold whether damage at this position has already been reported
  */
 async function findMember(input: ByteQueue, isTold: boolean, onDamage: OnDamage): Promise<boolean> {
   for (let told = isTold; ;) {
@@ -104,7 +100,7 @@ async function findMember(input: ByteQueue, isTold: boolean, onDamage: OnDamage)
     const more = await input.some(inputBytes);
     let next: number;
     if (head[0] === 0) {
-      // Padding of a tape or a disk is no damage.
+      // Zero padding from a tape or disk is not damage.
       next = more.findIndex((byte) => byte !== 0);
     } else {
       if (!told) onDamage('gzip', input.offset);
@@ -120,7 +116,7 @@ class Member {
   damage: Damage | undefined;
   private checksum = 0;
   private length = 0;
-  /** The compressed data so far, unless it can be read again or is too much. */
+  /** The compressed data so far, unless it can be reread or exceeds the limit. */
   private kept: Uint8Array[] | undefined;
   private keptLength = 0;
   private dataStart = 0;
@@ -133,7 +129,7 @@ class Member {
     if (again === undefined) this.kept = [];
   }
 
-  /** @returns whether all of it is there */
+  /** @returns false if the header is truncated */
   async readHeader(): Promise<boolean> {
     const head = await this.input.peek(10);
     if (head.length < 10) return false;
@@ -164,7 +160,7 @@ class Member {
     }
   }
 
-  /** What is unpacked. Afterwards `damage` says what was wrong with it. */
+  /** Yields the decompressed data, and sets `damage` on failure. */
   async *chunks(): AsyncGenerator<Uint8Array, void, undefined> {
     this.dataStart = this.input.offset;
     const inflating = new Inflating(this.again === undefined ? outputBytesOnce : outputBytes);
@@ -224,11 +220,10 @@ class Member {
   }
 
   /**
-   * What a damaged member unpacks to before its fault and has not been given yet: the library lets go of
-   * what it has unpacked last. It is unpacked once more, at the end byte by byte.
-   *
-   * @param sound how many bytes of the data are known to have no fault
-   * @returns how many there are up to the fault, as far as they could be read again
+   * Recovers the output that zlib dropped at an error by inflating the member again, byte by byte
+   * near the fault.
+   * @param sound the number of compressed bytes known to be good
+   * @returns the number of compressed bytes reread, up to the fault
    */
   private async *upToFault(sound: number): AsyncGenerator<Uint8Array, number, undefined> {
     const data = this.again?.(this.dataStart) ?? inOrder(this.kept);
@@ -263,12 +258,12 @@ async function* inOrder(chunks: readonly Uint8Array[] = []): AsyncGenerator<Uint
 
 interface Inflated {
   readonly output: readonly Uint8Array[];
-  /** How much of the input was used. */
+  /** Input bytes consumed. */
   readonly taken: number;
   readonly state: 'more' | 'ended' | 'damaged';
 }
 
-/** Inflates piece by piece, and says at each how it went. */
+/** Wraps zlib's stream so that each write returns its output and state. */
 class Inflating {
   private readonly inflate: InflateRaw;
   private output: Uint8Array[] = [];

@@ -7,10 +7,9 @@ import { ByteQueue } from './byteQueue';
 import { type OnDamage, gunzipped, defaultLimits } from './gunzip';
 
 /**
- * Unpacks a file that is read as one text.
- *
- * @param size the most bytes: a small file must not fill the memory
- * @throws HumanError where it is damaged or too large
+ * Decompresses a whole file in memory.
+ * @param size maximum output in bytes, so that a small file cannot exhaust memory
+ * @throws HumanError if the file is damaged or too large
  */
 export function gunzippedWhole(bytes: Uint8Array, size = 500_000_000): Promise<Uint8Array> {
   const refuse: OnDamage = (damage, offset) => {

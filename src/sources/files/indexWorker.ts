@@ -12,7 +12,7 @@ import {
   type WorkerTask,
 } from './partIndex';
 
-/** The program of a worker thread: it takes parts of the file until none is left. */
+/** Worker entry point: indexes parts of the file until none are left. */
 function work({ module, descriptor, plan, counters }: WorkerTask): void {
   const vocabulary = new Vocabulary();
   const scanner = new Scanner(module);

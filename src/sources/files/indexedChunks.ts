@@ -5,24 +5,23 @@ import { AuditLog } from '../../audit/table/auditLog';
 import { indexBytes, LogSeries } from '../../audit/table/indexLog';
 import { FileText } from './fileText';
 
-/** About so many bytes are indexed at a time. */
+/** Approximate bytes per part. */
 const partSize = 1 << 20;
 
-/** A part of a log whose bytes are in memory. Its places count from its beginning. */
+/** An in-memory part of a log. Its offsets are relative to its own start. */
 export interface ChunkPart {
   readonly log: AuditLog;
   readonly bytes: FileText;
   readonly size: number;
-  /** How many bytes stand before it, and how many line ends. */
+  /** The part's byte offset and zero-based line in the whole log. */
   readonly from: number;
   readonly line: number;
 }
 
 /**
- * Indexes a log as an HSM writes it while it arrives: part by part, each cut where an event surely begins.
- *
- * @param isLive whether events are wanted as they come
- * @param begin how many bytes stand before the log
+ * Indexes a raw log from a pipe or gzip stream, in parts split at `certainStart` lines.
+ * @param isLive yield events as they arrive instead of waiting for a full part
+ * @param begin the byte offset of the first chunk
  */
 export async function* indexedChunks(
   chunks: AsyncIterable<Uint8Array>,
@@ -56,7 +55,7 @@ export async function* indexedChunks(
     if (cut > 0) yield part(bytes.subarray(0, cut));
     held = [bytes.subarray(cut)];
     length -= cut;
-    // Text without any event is looked through as often as it doubles.
+    // Without an event boundary, search again only when the text has doubled.
     wanted = length < partSize ? least : 2 * length;
   }
   const rest = held.reduce(joined, new Uint8Array(0));

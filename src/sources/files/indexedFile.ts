@@ -15,59 +15,57 @@ import { isRawLog } from './rawLog';
 import { textEncoding, type TextEncoding } from './textEncoding';
 
 /**
- * A log file on disk, indexed: the columns of all its events, and their text where it is looked at. Places are bytes of
- * the file (of a UTF-16 file they are code units behind its byte order mark, and its text is kept).
+ * An indexed log file whose text is read on demand. Offsets are bytes, except in UTF-16 files:
+ * those stay in memory and use code units after the byte order mark.
  */
 export interface IndexedFile {
   readonly path: string;
-  /** The size in bytes of the file when it was opened, or of the part of it that this is. */
+  /** The size in bytes of the file when it was opened, or of this part. */
   readonly size: number;
-  /** Where in the file the log begins, and on which line, from 0. */
+  /** The byte offset and zero-based line at which this part starts. */
   readonly from: number;
   readonly line: number;
-  /** The number of its first event, where its places are not those of a file: it was unpacked. */
+  /** The number of the first event, for decompressed text, which has no file offsets. */
   readonly record?: number;
-  /** How many of them are its byte order mark. */
+  /** The length of the byte order mark. */
   readonly mark: number;
   readonly log: AuditLog;
-  /** Its bytes; undefined where the places of the log are no bytes. */
+  /** Undefined if the log's offsets are not bytes. */
   readonly bytes: FileText | undefined;
-  /** The text from the start of one event to the end of a later one, with what stands between them. */
+  /** The text from the start of row `first` to the end of row `last`. */
   stretch(first: number, last: number): string;
-  /** Closes the file. The columns stay, and text that is looked at later is read from its path. */
+  /** Closes the descriptor. The index stays usable; later reads reopen the file. */
   close(): void;
 }
 
-/** How far the index is. `file` holds the events found so far, in the order of the file. */
+/** `file` holds the events found so far, in file order. */
 export interface IndexProgress {
   readonly file: IndexedFile;
-  /** Bytes of the file that are indexed. */
+  /** Bytes indexed so far. */
   readonly bytes: number;
 }
 
 export interface IndexOptions {
-  /** Ends the work; the promise is then rejected with the signal's reason. */
   readonly signal?: AbortSignal;
-  /** Called first as soon as the first events are there, then as parts are added in order. */
+  /** Called after each part, in order. */
   readonly onProgress?: (progress: IndexProgress) => void;
-  /** How many threads beside this one; left out: one less than there are cores. */
+  /** The number of worker threads. Default: one less than the number of cores. */
   readonly workers?: number;
-  /** About how many bytes a thread takes at a time; left out: what is fastest. */
+  /** Overrides the approximate bytes per part. */
   readonly partSize?: number;
   /** For a caller that reads many small files. */
   readonly series?: LogSeries;
 }
 
-/** So much of a file is kept in memory, where thousands of them are read together. */
+/** Files up to this size are kept in memory and closed, since there may be thousands. */
 const mostInMemory = 1 << 20;
 
-/** So many parts of a file may be indexed before they are read. */
+/** How many parts may be indexed ahead of the consumer. */
 const partsAhead = 24;
 
 /**
- * Opens and indexes a file: UTF-8 or UTF-16. A byte order mark is no part of the log.
- *
- * @throws the error of the file system where the file cannot be read, or the signal's reason
+ * Opens and indexes a UTF-8 or UTF-16 file, skipping a byte order mark.
+ * @throws a file system error, or the signal's reason
  */
 export async function openIndexedFile(
   path: string,
@@ -78,32 +76,30 @@ export async function openIndexedFile(
   return indexedWhole(bytes, options);
 }
 
-/** A log as an HSM writes it, in a file that is open. It is read in one of two ways. */
+/** An open file in the HSM's own format. Call only one of the methods. */
 export interface RawFile {
-  /** All of it. */
   whole(onProgress?: IndexOptions['onProgress']): Promise<IndexedFile>;
   /**
-   * Part by part, each with places and lines of its own, in memory that does not grow with the file. The file is open
-   * until the last part was asked for.
+   * Yields each part as a log with its own offsets and lines, in bounded memory. The file stays
+   * open until iteration ends.
    */
   parts(): AsyncGenerator<IndexedFile, void, undefined>;
 }
 
 /**
- * Opens a file that holds a log as an HSM writes it.
- *
- * @returns undefined for all other forms
- * @throws what the file system says
+ * Opens a file in the HSM's own format.
+ * @returns undefined for any other format
+ * @throws a file system error
  */
 export function openRawFile(
   path: string,
   options: Omit<IndexOptions, 'onProgress'> = {},
 ): RawFile | undefined {
-  // Thousands of small files are read one after the other: what waits for the file system's threads takes ten times as long.
+  // Synchronous: for thousands of small files, the thread pool takes ten times as long.
   const bytes = new ReopenedBytes(openSync(path, 'r'), path);
   try {
     if (!isGzip(bytes.head(headLength))) {
-      // A small file is indexed once, to recognise it and to read it.
+      // One index of a small file serves both to detect its format and to read it.
       const small = bytes.size < headLength ? loaded(bytes, options) : undefined;
       if (isRawLog(bytes.head(headLength), small?.log?.table)) {
         return {
@@ -189,7 +185,7 @@ function indexingOptions({ workers, signal, partSize }: IndexOptions): IndexingO
   return { workers: workers ?? availableParallelism() - 1, signal, partSize };
 }
 
-/** All of a file that is small, or whose characters are no bytes; of any other its size and its byte order mark. */
+/** A small or UTF-16 file, fully indexed. For other files, only the size and byte order mark. */
 type Loaded =
   IndexedFile | { readonly size: number; readonly mark: number; readonly log?: undefined };
 
@@ -226,7 +222,7 @@ function indexedFile(about: About, log: AuditLog, closeFile: () => void): Indexe
   };
 }
 
-/** A file that is small, or whose characters are no bytes: all of it is kept, and nothing stays open. */
+/** Indexes a file that has been read into memory. */
 function loadedFile(
   about: About,
   content: Uint8Array,

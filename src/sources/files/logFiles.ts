@@ -2,21 +2,21 @@ import type { Dirent } from 'node:fs';
 import { readdir, readFile, stat } from 'node:fs/promises';
 import * as path from 'node:path';
 
-/** What a task that exports to S3 leaves behind to see whether it may write. It holds no events. */
+/** The file that an S3 export task writes to test its permissions. */
 const writeTest = 'aws-logs-write-test';
 
-/** What always stands beside the logs in exported evidence: their events once more, and what is said of them. */
+/** Files that every evidence export has besides the logs. Reading them would duplicate events. */
 const alwaysBeside = ['events.ndjson', 'manifest.json', 'README.txt', 'SHA256SUMS'];
-/** What may stand there. */
+/** Includes the optional files. */
 const besidesEvidence = [...alwaysBeside, 'events.csv', 'report.html'];
 
 /**
- * The files that a path names: itself, or all files in a folder and the folders in it, by name; of exported evidence
- * the logs. A folder without any, or one that may not be listed, is given itself: reading it says what is wrong.
- *
- * @param onSkipped called with each file that is left out: those that an export writes to test its
- * permission, and hidden ones
- * @param beside all paths that were given: a shell names each file of exported evidence for `FOLDER/*`
+ * Expands a path to its files, recursively and sorted by name. From an evidence export, only the
+ * logs are taken. An empty or unreadable folder is yielded itself, so that reading it reports the
+ * error.
+ * @param onSkipped called for hidden files and S3 write tests
+ * @param beside all paths given, since a shell expands `FOLDER/*` to every file of an evidence
+ * export
  */
 export async function* logFiles(
   given: string,
@@ -48,12 +48,12 @@ async function* filesOf(
     const file = path.join(given, entry.name);
     if (entry.name === writeTest || entry.name.startsWith('.')) onSkipped?.(file);
     else if (entry.isDirectory()) yield* filesOf(file, onSkipped);
-    // A link to a folder may lead back here.
+    // Links to folders could form a cycle.
     else if (entry.isFile() || (entry.isSymbolicLink() && !(await isFolder(file)))) yield file;
   }
 }
 
-/** Whether the events of a file are in exported logs that were given too. */
+/** Whether a file accompanies exported logs that were also given. */
 async function isBesideEvidence(given: string, others: readonly string[]): Promise<boolean> {
   if (!besidesEvidence.includes(path.basename(given))) return false;
   const folder = path.dirname(given);
@@ -70,7 +70,7 @@ async function isEvidence(folder: string, entries: readonly Dirent[]): Promise<b
   return manifest.includes('"cloudhsm-evidence/');
 }
 
-/** What is in a folder; undefined for what is none, is not there or may not be listed. */
+/** Undefined if the path is not a readable folder. */
 function entriesOf(folder: string): Promise<Dirent[] | undefined> {
   return readdir(folder, { withFileTypes: true }).catch(() => undefined);
 }

@@ -2,15 +2,14 @@ import * as path from 'node:path';
 import { clusterIn, clusterInPath } from '../../audit/containers/streamNames';
 import { hsmIdIn } from '../../audit/event/hsmId';
 
-/** The names by which a file's path says where its events are from. */
 export interface PathNames {
   readonly stream: string | undefined;
   readonly cluster: string | undefined;
 }
 
 /**
- * The stream and the cluster that a path names: the file's own name first; then, for exports that make a
- * folder a stream and number the files in it, a folder that is named for nothing else.
+ * Infers stream and cluster from a path. The file name wins. For numbered files, as in exports with
+ * a folder per stream, the nearest folder named exactly like an HSM or cluster is used.
  */
 export function namesIn(file: string): PathNames {
   const { dir, base } = path.parse(path.normalize(file));

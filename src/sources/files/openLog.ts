@@ -26,44 +26,40 @@ import { otherForm } from './otherForm';
 import { recordGunzip } from './recordGunzip';
 import { asciiText, Utf8 } from './utf8';
 
-/** One file (or standard input) whose form is known and whose events are still to be read. */
+/** A file or standard input whose format has been detected but whose events are unread. */
 export interface OpenedLog extends PathNames {
   /** The path as it was given; `-` for standard input. */
   readonly path: string;
   readonly container: ContainerName;
   readonly isCompressed: boolean;
-  /** The beginning of its text in UTF-8: as much as it took to know the container. */
+  /** The UTF-8 bytes that were read to detect the container. */
   readonly head: Uint8Array;
-  /** All of its text in UTF-8, for whoever knows another kind of log in it. To be read in place of the events. */
+  /** Streams the whole text as UTF-8, for other kinds of log. Use instead of `batches`. */
   text(): AsyncIterable<Uint8Array>;
-  /** Whether the bytes of that text are those of the file. */
+  /** Whether offsets in that text are file offsets: it was neither decompressed nor transcoded. */
   readonly hasPlaces: boolean;
   /** The length of the byte order mark before that text. */
   readonly mark: number;
-  /** What has been found besides events; whole when the batches have ended. */
+  /** Everything found besides events. Complete once `batches` ends. */
   readonly reading: Reading;
   /**
-   * The events in the order of the file, some at a time, with memory that does not grow with the file.
-   * To be read once.
-   *
-   * @throws what the file system says
+   * Streams the events in file order, in bounded memory. Can be iterated once.
+   * @throws a file system error
    */
   batches(): AsyncGenerator<readonly EventRecord[], void, undefined>;
   /**
-   * The same of a log as an HSM writes it, indexed while it arrives; undefined for others.
-   *
-   * @throws what the file system says
+   * An alternative to `batches` that yields indexed parts. Only for raw logs.
+   * @throws a file system error
    */
   readonly parts: (() => AsyncGenerator<ChunkPart, void, undefined>) | undefined;
-  /** Lets go of the file without reading it. */
+  /** Closes the file without reading it. */
   close(): Promise<void>;
 }
 
 export interface OpenLogOptions {
-  /** The stream and cluster of events that nothing else names, in place of those in the path. */
+  /** Defaults for events that name no stream or cluster. They override the names in the path. */
   readonly stream?: string | undefined;
   readonly cluster?: string | undefined;
-  /** How much a compressed file may unpack to. */
   readonly limits?: Partial<GunzipLimits>;
   readonly signal?: AbortSignal;
   /** Recognises another kind of log by its beginning, so that a pipe is not waited on for events. */
@@ -72,19 +68,15 @@ export interface OpenLogOptions {
   readonly standardInput?: AsyncIterable<Uint8Array>;
 }
 
-/**
- * How long the beginning of a log may take to arrive, in ms. What comes by then is recognised as one; a pipe
- * may be silent for hours after its first event.
- */
+/** How long to wait for a full head. A pipe may be silent for hours after its first event. */
 const headMs = 100;
 
-/** Gzip in gzip in gzip: nobody packs more often. */
+/** Maximum depth of nested gzip. */
 const deepest = 3;
 
 /**
- * Opens a file, or standard input for `-`, and finds out its form by its content.
- *
- * @throws what the file system says
+ * Opens a file, or standard input for `-`, and detects its format from the content.
+ * @throws a file system error
  */
 export async function openLog(path: string, options: OpenLogOptions = {}): Promise<OpenedLog> {
   const { signal, standardInput = process.stdin } = options;
@@ -92,7 +84,7 @@ export async function openLog(path: string, options: OpenLogOptions = {}): Promi
   const stream = options.stream ?? names.stream;
   const cluster = options.cluster ?? names.cluster;
   const reading = new Reading();
-  // A pipe is read only once.
+  // A pipe cannot be reread.
   const again = (await isFile(path)) ? fromOffset(path, signal) : undefined;
   const source = path === '-' ? standardInput : byteChunks(path, signal);
   const { queue, isCompressed } = await unpacked(new ByteQueue(source), reading, options, again);
@@ -159,7 +151,7 @@ function fromOffset(path: string, signal: AbortSignal | undefined): ReadAgain {
   return (offset) => byteChunks(path, signal, offset);
 }
 
-/** Unpacks what is compressed, as often as it is. */
+/** Removes any layers of gzip. */
 async function unpacked(
   bytes: ByteQueue,
   reading: Reading,
@@ -179,7 +171,7 @@ async function unpacked(
   return { queue, isCompressed: true };
 }
 
-/** Reads as much as it takes to know the container. */
+/** Reads until the container can be detected. */
 async function recognise(
   chunks: AsyncGenerator<Uint8Array>,
   { isOtherLog }: OpenLogOptions,
@@ -192,7 +184,7 @@ async function recognise(
   for (let goesOn = true; ;) {
     const { text } = new ByteText(head.subarray(0, headLength));
     const isOther = isOtherLog?.(text) === true;
-    // To try every container takes longer than to read a short file.
+    // Trying every container takes longer than reading a short file.
     const container = isOther && head.length < headLength ? undefined : recognised(text, goesOn);
     if (container !== undefined) return { head, container, isKnown: true };
     if (!goesOn || isOther) {

@@ -5,7 +5,7 @@ import type { PieceParts, TablePiece } from '../../audit/scan/tablePiece';
 import type { Vocabulary, VocabularyNews } from '../../audit/scan/vocabulary';
 import type { FilePart, FileParts, PartPlan } from './fileParts';
 
-/** What a worker is told when it starts. */
+/** A worker's `workerData`. */
 export interface WorkerTask {
   /** The compiled scanner. */
   readonly module: object;
@@ -15,14 +15,14 @@ export interface WorkerTask {
   readonly counters: Int32Array;
 }
 
-/** The places in `counters`. */
+/** Indexes into `counters`. */
 export const Counter = {
-  /** The next part to take. */
+  /** The next unclaimed part. */
   nextPart: 0,
   isStopped: 1,
-  /** How many parts were read by whoever wants them. */
+  /** The number of parts consumed. */
   read: 2,
-  /** How many parts may be done before that. */
+  /** How far workers may run ahead of `read`. */
   ahead: 3,
 } as const;
 
@@ -35,22 +35,22 @@ export interface PartMessage {
   readonly news: VocabularyNews;
 }
 
-/** A part's rows; their lines count from the part's own first one. */
+/** The rows of a part. Lines are relative to its start. */
 export interface IndexedPart {
   readonly part: FilePart;
   readonly pieces: readonly PieceParts[];
-  /** How many line ends it has. */
+  /** The number of newlines in the part. */
   readonly lines: number;
 }
 
-/** The number of the next part that no thread has taken yet; undefined when all are, or on a stop. */
+/** Claims the next part; undefined if none is left or indexing has stopped. */
 export function takePart(counters: Int32Array, parts: FileParts): number | undefined {
   if (Atomics.load(counters, Counter.isStopped) !== 0) return undefined;
   const part = Atomics.add(counters, Counter.nextPart, 1);
   return part < parts.count ? part : undefined;
 }
 
-/** Waits until a part is wanted: where a file is read slowly its index would else fill the memory. */
+/** Backpressure: blocks a worker so that parts do not pile up for a slow consumer. */
 export function waitForTurn(counters: Int32Array, part: number): void {
   for (;;) {
     const read = Atomics.load(counters, Counter.read);
@@ -60,7 +60,7 @@ export function waitForTurn(counters: Int32Array, part: number): void {
   }
 }
 
-/** Indexes a part step by step; the last value is its index. */
+/** Indexes a part in steps. */
 export function* indexPart(
   log: LogBytes,
   part: FilePart,

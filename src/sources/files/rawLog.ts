@@ -11,10 +11,9 @@ import { beginsClientLog } from '../../client/looksLikeClientLog';
 import { textEncoding } from './textEncoding';
 
 /**
- * Whether a log that begins so is one as an HSM writes it: then its own bytes are read, and indexed in parallel.
- *
- * @param head its first bytes: `headLength`, or all
- * @param table the events in them, where they are indexed already
+ * Whether a file is in the HSM's own format, and so can be indexed in place and in parallel.
+ * @param head the first `headLength` bytes, or the whole file
+ * @param table the index of `head`, if there already is one
  */
 export function isRawLog(head: Uint8Array, table?: EventTable): boolean {
   const { name, mark } = textEncoding(head);
@@ -29,14 +28,14 @@ export function isRawLog(head: Uint8Array, table?: EventTable): boolean {
   );
 }
 
-/** The events of a file's beginning, without a last one that may go on. */
+/** Indexes the head, except for a last event that may be incomplete. */
 function wholeEvents(head: Uint8Array, isWhole: boolean): EventTable {
   const bytes = new MemoryBytes(head);
   const { length } = head;
   return indexBytes(bytes, isWhole ? length : (lastCertainStart(bytes, 0, length) ?? 0));
 }
 
-/** Whether the scanner understands all of it. That is known sooner than what all other forms would look like. */
+/** Whether the scanner understood everything. This is faster than ruling out each other format. */
 function isFlawless(table: EventTable): boolean {
   const parts = [...table.parts()];
   return (

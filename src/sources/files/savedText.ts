@@ -4,14 +4,13 @@ import { FileBytes } from './fileBytes';
 
 const carriageReturn = 0x0d;
 
-/** A file that somebody has just read comes out of memory: half a megabyte of it in a tenth of a millisecond. In ms. */
+/** A slower read suggests a slow disk: the page cache delivers 512 KiB in about 0.1 ms. */
 const slowMs = 20;
 
 /**
- * Opens a file that is read in place of a text which somebody else holds.
- *
- * @param mayReturn whether a `\r` may be a character of the text
- * @returns undefined where it cannot be read
+ * Opens a saved file as a faster source for a document's text.
+ * @param mayReturn whether the document's text can contain `\r`
+ * @returns undefined if the file cannot be read
  */
 export function openSavedText(path: string, mayReturn: boolean): SavedText | undefined {
   let descriptor: number | undefined;
@@ -19,15 +18,15 @@ export function openSavedText(path: string, mayReturn: boolean): SavedText | und
     descriptor = openSync(path, 'r');
     return new SavedText(descriptor, fstatSync(descriptor).size, mayReturn);
   } catch {
-    // Whoever holds the text gives it then.
+    // The caller falls back to the document.
     if (descriptor !== undefined) closeSync(descriptor);
     return undefined;
   }
 }
 
-/** The bytes of such a file. Reading never fails: what could not be read is zeros, and `isGood` says so. */
+/** Reads never throw: missing bytes become zeros and clear `isGood`. */
 class SavedText extends FileBytes {
-  /** Whether each byte that was read is a character, none a `\r` that the text cannot have, and all came quickly. */
+  /** True while every read was complete, fast, ASCII and free of unexpected `\r`. */
   isGood = true;
 
   /** @param size in bytes */
@@ -44,7 +43,7 @@ class SavedText extends FileBytes {
     const start = performance.now();
     const read = this.read(bytes, offset);
     bytes.fill(0, read);
-    // An editor takes a `\r` alone for the end of a line, and holds another one in its place.
+    // The editor normalises line endings, so its text would differ at a stray `\r`.
     const isText = isAscii(bytes) && (this.mayReturn || !bytes.includes(carriageReturn));
     this.isGood &&= read === bytes.length && isText && performance.now() - start < slowMs;
     return bytes.length;

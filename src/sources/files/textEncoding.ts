@@ -1,12 +1,11 @@
-/** What the first bytes of a text say of its encoding. */
 export interface TextEncoding {
-  /** A name that `TextDecoder` knows. */
+  /** A `TextDecoder` label. */
   readonly name: 'utf-8' | 'utf-16le' | 'utf-16be';
-  /** How many bytes the byte order mark is; 0 where there is none. */
+  /** The length of the byte order mark in bytes, or 0. */
   readonly mark: number;
 }
 
-/** So many bytes tell the encoding. */
+/** Bytes needed to detect the encoding. */
 export const encodingSample = 64;
 
 const marks = [
@@ -15,7 +14,7 @@ const marks = [
   { bytes: [0xfe, 0xff], name: 'utf-16be' },
 ] as const;
 
-/** The encoding of a text that begins so: what its byte order mark says, or UTF-16 that shows, else UTF-8. */
+/** Detects the encoding from a byte order mark or the zero bytes of UTF-16. Defaults to UTF-8. */
 export function textEncoding(head: Uint8Array): TextEncoding {
   const marked = marks.find(({ bytes }) => bytes.every((byte, at) => head[at] === byte));
   return marked === undefined

@@ -11,17 +11,17 @@ import { FileText } from './fileText';
 const shortest = 1024;
 
 /**
- * Moves the text of logs out of memory into a temporary file, from which they read it on demand. Only this user can read
- * the file, and it has no name by the time it is written, so nothing is left however the process ends.
+ * Moves log text from memory to a temporary file, to be read back on demand. The file is private to
+ * the user and unlinked before the first write, so no text remains however the process ends.
  */
 export class TextSpill {
   private file: FileBytes | undefined;
   private size = 0;
 
-  /** @param room how many bytes of text stay in memory before the file is made */
+  /** @param room bytes of text to keep in memory before spilling */
   constructor(private room = 16 << 20) {}
 
-  /** Takes the text of a log that is kept. One that is read from a file stays as it is. */
+  /** Spills a text once the memory budget is used up. File-backed text is left alone. */
   add(text: LogText): void {
     if (text instanceof FileText && text.bytes instanceof MemoryBytes) {
       if (!this.stays(text)) text.readFrom(this.written(text.bytes.bytes) ?? text.bytes);

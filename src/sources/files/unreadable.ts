@@ -2,7 +2,7 @@ import { lstatSync } from 'node:fs';
 import * as l10n from '@vscode/l10n';
 import { HumanError } from '../humanError';
 
-/** Why a file could not be read and what to do about it, without the words of the system. */
+/** Explains a read error and its remedy in plain words. */
 export function unreadable(error: unknown, file: string): string {
   if (error instanceof HumanError) return error.message;
   const code = (error as NodeJS.ErrnoException | undefined)?.code;
@@ -19,7 +19,7 @@ export function unreadable(error: unknown, file: string): string {
       return l10n.t('you may not read it. Allow it, or name a copy that you may read.');
     case 'ERR_FS_FILE_TOO_LARGE':
     case 'ERR_STRING_TOO_LONG':
-    case 'ERR_ENCODING_INVALID_ENCODED_DATA': // a decoder's word for more than a string can hold
+    case 'ERR_ENCODING_INVALID_ENCODED_DATA': // TextDecoder's code for an overlong string
       return l10n.t('this file is too large to be read at once. Split it and read the pieces.');
     default:
       return l10n.t(
@@ -32,7 +32,7 @@ export function unreadable(error: unknown, file: string): string {
 const address = /^[a-z][a-z0-9+.-]*:\/\//i;
 const cluster = /^(?:\/aws\/cloudhsm\/)?cluster-[a-z0-9]+$/;
 
-/** What to do about a file that is not there: what was named may be something else. */
+/** A missing file may really be a URL, a cluster or a broken link. */
 function missing(file: string): string {
   if (address.test(file)) {
     return l10n.t('this is an address, not a file. Download what is there and name the copy.');

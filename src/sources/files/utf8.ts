@@ -5,23 +5,23 @@ import { HumanError } from '../humanError';
 import type { ByteQueue } from './byteQueue';
 import { encodingSample, textEncoding } from './textEncoding';
 
-/** A text's bytes in UTF-8, whatever they were. */
+/** Streams UTF-8 or UTF-16 input as UTF-8. */
 export class Utf8 {
-  /** What ended the chunks before the text did: an error, behind all that could be read. */
+  /** The error that ended `chunks` early, to be reported after the readable text. */
   fault: { readonly error: unknown } | undefined;
   readonly chunks: AsyncGenerator<Uint8Array, void, undefined>;
 
   private constructor(
     chunks: AsyncIterable<Uint8Array>,
-    /** False where the bytes were another encoding's, so that places in them would mean nothing. */
+    /** False if the input was transcoded, so that offsets do not match the file. */
     readonly isOriginal: boolean,
-    /** The length of the byte order mark, which is no text and not in the chunks. */
+    /** The length of the byte order mark, which is stripped from the chunks. */
     readonly mark: number,
   ) {
     this.chunks = this.upToFault(chunks);
   }
 
-  /** Finds out the encoding: UTF-8 or UTF-16. */
+  /** Detects the encoding from the first bytes. */
   static async of(bytes: ByteQueue): Promise<Utf8> {
     const { name, mark } = textEncoding(await bytes.peek(encodingSample));
     bytes.take(mark);
@@ -45,7 +45,7 @@ export class Utf8 {
   }
 }
 
-/** The text of bytes that are all ASCII; undefined for others. */
+/** Decodes pure ASCII; returns undefined for anything else. */
 export function asciiText(bytes: Uint8Array): string | undefined {
   if (!isAscii(bytes)) return undefined;
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString('latin1');
@@ -61,16 +61,16 @@ async function* encoded(
   yield encoder.encode(decoder.decode());
 }
 
-/** Programs hold a few of them in a row. */
+/** Shorter runs also occur in binaries. */
 const wideText = wideLetters(12);
 
-/** Where UTF-16 begins in a text of a character a byte; undefined where none does. */
+/** The offset at which UTF-16 starts in a text decoded as Latin-1, if any. */
 export function holdsUtf16(text: string): number | undefined {
   const at = text.search(wideText);
   return at < 0 ? undefined : at;
 }
 
-/** @param offset where the other encoding begins, in bytes */
+/** @param offset the byte offset at which UTF-16 starts */
 export function changedEncoding(offset: number): HumanError {
   return new HumanError(
     l10n.t(
@@ -80,7 +80,7 @@ export function changedEncoding(offset: number): HumanError {
   );
 }
 
-/** Passes UTF-8 on, up to where the file goes on in another encoding. */
+/** Passes UTF-8 through, and throws if the file switches to UTF-16. */
 async function* ofOneEncoding(
   chunks: AsyncIterable<Uint8Array>,
   start: number,
