@@ -1,9 +1,9 @@
 import type { LogEvent } from '../event/auditEvent';
-import { decodeRow } from './decodeRow';
+import { decodeEvent } from '../event/decodeEvent';
 import { EventLookups } from './eventLookups';
 import type { TextPlace } from '../text/linePlaces';
 import { type LogText, commonStart } from '../text/logText';
-import { EventTable } from './eventTable';
+import { EventTable, Kind } from './eventTable';
 import { indexSteps, type IndexFrom } from './indexLog';
 import { lastCertainStart } from '../scan/certainStart';
 import { TextBytes } from '../scan/logBytes';
@@ -21,10 +21,10 @@ export class AuditLog {
     return this.content.toString();
   }
 
-  private orders: EventLookups | undefined;
+  private cachedLookups: EventLookups | undefined;
 
   get lookups(): EventLookups {
-    return (this.orders ??= new EventLookups(this.table));
+    return (this.cachedLookups ??= new EventLookups(this.table));
   }
 
   /**
@@ -67,7 +67,9 @@ export class AuditLog {
   private decoded(row: number, place: TextPlace): LogEvent {
     const { table } = this;
     if (row < 0 || row >= table.length) throw new RangeError(`no event ${row} of ${table.length}`);
-    return decodeRow(table, row, this.eventText(row), place);
+    const text = this.eventText(row);
+    const kind = table.kind(row) === Kind.certificate ? 'certificate' : 'audit';
+    return decodeEvent(text, { kind, start: 0, end: text.length }, place);
   }
 
   eventText(row: number): string {

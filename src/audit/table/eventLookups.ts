@@ -8,7 +8,7 @@ import { connectionOf } from '../event/sessionHandle';
 import { StartOrder } from './startOrder';
 
 /**
- * Secondary indexes by key, user, connection, time and sequence number. Each is built on first use
+ * Secondary indexes by key, user, connection and sequence number. Each is built on first use
  * and cached until the table grows. Rows are returned in log order.
  */
 export class EventLookups {
@@ -27,27 +27,14 @@ export class EventLookups {
     return this.byUser().of(name);
   }
 
-  /** The events that print exactly that session handle. */
-  ofSession(handle: bigint): Uint32Array {
-    return this.postings<ExactNumber>('session', (row) => this.table.exactSession(row)).of(
-      exactOf(handle),
-    );
-  }
-
   /** The events of all sessions of a client connection: a session handle without its low 14 bits. */
   ofConnection(connection: bigint): Uint32Array {
-    return this.postings<ExactNumber>('connection', (row) => {
-      const session = this.table.exactSession(row);
-      return session === undefined ? undefined : connectionOf(session);
-    }).of(exactOf(connection));
-  }
-
-  ofOpcode(name: string): Uint32Array {
-    return this.byOpcode().of(name);
-  }
-
-  ofResponse(code: number): Uint32Array {
-    return this.postings<number>('response', (row) => this.table.responseCode(row)).of(code);
+    return this.once('connection', () =>
+      Postings.of<ExactNumber>(this.table.length, (row, add) => {
+        const session = this.table.exactSession(row);
+        if (session !== undefined) add(connectionOf(session));
+      }),
+    ).of(exactOf(connection));
   }
 
   /** The distinct key handles except 0, in order of first appearance. */
@@ -57,15 +44,6 @@ export class EventLookups {
 
   users(): Iterable<string> {
     return this.byUser().values();
-  }
-
-  opcodes(): Iterable<string> {
-    return this.byOpcode().values();
-  }
-
-  /** The rows that have a time, stably sorted by it. */
-  byTime(): Uint32Array {
-    return this.once('time', () => rowsByTime(this.table));
   }
 
   /** The events by sequence number, for each start of an HSM. */
@@ -120,22 +98,6 @@ export class EventLookups {
     if (target !== undefined) add(target);
   };
 
-  private byOpcode(): Postings<string> {
-    return this.postings<string>('opcode', (row) => this.table.opcode(row));
-  }
-
-  private postings<Value>(
-    name: string,
-    valueOf: (row: number) => Value | undefined,
-  ): Postings<Value> {
-    return this.once(name, () =>
-      Postings.of<Value>(this.table.length, (row, add) => {
-        const value = valueOf(row);
-        if (value !== undefined) add(value);
-      }),
-    );
-  }
-
   private has(name: string): boolean {
     return this.length === this.table.length && this.orders.has(name);
   }
@@ -148,19 +110,4 @@ export class EventLookups {
     if (!this.orders.has(name)) this.orders.set(name, make());
     return this.orders.get(name) as Order;
   }
-}
-
-function rowsByTime(table: EventTable): Uint32Array {
-  const rows = new Uint32Array(table.length);
-  const times = new Float64Array(table.length);
-  let count = 0;
-  let isSorted = true;
-  for (let row = 0; row < table.length; row++) {
-    const time = (times[row] = table.time(row));
-    if (isNaN(time)) continue;
-    if (count > 0 && time < (times[rows[count - 1] ?? 0] ?? 0)) isSorted = false;
-    rows[count++] = row;
-  }
-  const timed = rows.slice(0, count);
-  return isSorted ? timed : timed.sort((a, b) => (times[a] ?? 0) - (times[b] ?? 0) || a - b);
 }

@@ -1,6 +1,6 @@
 import { EventTable } from './eventTable';
 import { Indexing } from '../scan/indexing';
-import { TextBytes, type LogBytes } from '../scan/logBytes';
+import type { LogBytes } from '../scan/logBytes';
 import { Scanner } from '../scan/scanner';
 import { compiledScan } from '../scan/scanMemory';
 import { Vocabulary } from '../scan/vocabulary';
@@ -45,11 +45,6 @@ export class LogSeries {
   }
 }
 
-/** Indexes a text in one pass, without keeping it. */
-export function indexLog(text: string): EventTable {
-  return indexBytes(new TextBytes(text), text.length);
-}
-
 /** Where to resume indexing. */
 export interface IndexFrom {
   /** New rows are appended to this table. */
@@ -60,7 +55,7 @@ export interface IndexFrom {
   readonly series?: LogSeries | undefined;
 }
 
-/** @param length in the log's units: bytes or code units */
+/** Indexes a log in one pass, without keeping its text. `length` is in the log's units: bytes or code units */
 export function indexBytes(log: LogBytes, length: number, from?: Partial<IndexFrom>): EventTable {
   return atOnce(indexSteps(log, length, from));
 }

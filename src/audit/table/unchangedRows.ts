@@ -1,5 +1,6 @@
 import { commonStart } from '../text/logText';
 import type { AuditLog } from './auditLog';
+import { firstNotLow } from './startOrder';
 
 /** The number of leading and trailing events that are the same as in an earlier version. */
 export interface UnchangedRows {
@@ -11,7 +12,7 @@ export interface UnchangedRows {
 export function unchangedRows(before: AuditLog, now: AuditLog): UnchangedRows {
   if (before === now) return { first: now.length, last: 0 };
   const same = commonStart(before.text, now.text);
-  let first = countRows(before, (row) => before.table.end(row) < same);
+  let first = firstNotLow(before.length, (row) => before.table.end(row) < same);
   // The previously last event may have gained lines.
   first = Math.min(first, now.length);
   if (first > 0 && !isSameRow(before, first - 1, now, first - 1, 0)) first = 0;
@@ -20,7 +21,7 @@ export function unchangedRows(before: AuditLog, now: AuditLog): UnchangedRows {
   const shift = now.text.length - before.text.length;
   let last =
     before.length -
-    countRows(before, (row) => before.table.start(row) <= before.text.length - sameEnd);
+    firstNotLow(before.length, (row) => before.table.start(row) <= before.text.length - sameEnd);
   last = Math.min(last, now.length - first, before.length - first);
   if (last > 0 && !isSameRow(before, before.length - last, now, now.length - last, shift)) last = 0;
   return { first: Math.max(0, first), last: Math.max(0, last) };
@@ -37,18 +38,6 @@ function isSameRow(
     before.table.start(oldRow) + shift === now.table.start(newRow) &&
     before.table.end(oldRow) + shift === now.table.end(newRow)
   );
-}
-
-/** How many rows from the first one on are so; rows behind the last such one are not. */
-function countRows({ length }: AuditLog, isSo: (row: number) => boolean): number {
-  let low = 0;
-  let high = length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (isSo(middle)) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }
 
 /** Comparing whole blocks is fast. Only the first differing block is compared by character. */

@@ -14,7 +14,7 @@ import { Wish } from '../../explorer/readableLogs';
 import { clientLineId } from '../../explorerModel/client/clientTimeline';
 import { idOfRow } from '../../explorerModel/eventIds';
 import type { Node } from '../../sidebar/nodes';
-import { fileHead } from '../../sources/files/fileHead';
+import { fileHead } from '../../sources/files/byteChunks';
 import { cursorEvent } from '../activeLog';
 import type { CommandFactory, Context } from '../context';
 import { pickClusterRow } from '../tree/rowPick';

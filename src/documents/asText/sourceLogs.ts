@@ -7,7 +7,7 @@ import type { NamedLog } from '../../audit/decoded/decodedView';
 import { hsmIdIn } from '../../audit/event/hsmId';
 import { hostSlicing, inSlices } from '../../audit/slices';
 import { namesIn } from '../../sources/files/namesIn';
-import { recordGunzip } from '../../sources/files/recordGunzip';
+import { recordGunzip } from '../../sources/files/gunzip';
 import { baseName } from '../files/tabName';
 import { streamAddress } from '../streams/streamAddress';
 import type { StreamDocuments } from '../streams/streamDocuments';

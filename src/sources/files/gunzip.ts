@@ -1,4 +1,4 @@
-import { constants, crc32, createInflateRaw, type InflateRaw } from 'node:zlib';
+import { gunzipSync, constants, crc32, createInflateRaw, type InflateRaw } from 'node:zlib';
 import type { Damage } from '../../audit/containers/container';
 import { ByteQueue } from './byteQueue';
 
@@ -292,4 +292,15 @@ class Inflating {
     this.settle = undefined;
     this.inflate.destroy();
   }
+}
+
+/** Output limit. A subscription record is at most 1 MiB, including its base64 and JSON. */
+const largestRecord = 256 << 20;
+
+/**
+ * Decompresses gzip embedded in a record.
+ * @throws RangeError above the limit, or zlib's error for invalid data
+ */
+export function recordGunzip(bytes: Uint8Array): Uint8Array {
+  return gunzipSync(bytes, { maxOutputLength: largestRecord });
 }

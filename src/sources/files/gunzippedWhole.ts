@@ -15,7 +15,7 @@ export function gunzippedWhole(bytes: Uint8Array, size = 500_000_000): Promise<U
   const refuse: OnDamage = (damage, offset) => {
     throw new HumanError(
       l10n.t(
-        'The file cannot be unpacked whole: {0}',
+        'The file cannot be fully decompressed: {0}',
         describeDamage({ damage, place: { offset, length: 0 } }),
       ),
     );

@@ -12,7 +12,7 @@ import { FileIndexing, type IndexingOptions } from './fileIndexing';
 import { FileText } from './fileText';
 import { isGzip } from './gunzip';
 import { isRawLog } from './rawLog';
-import { textEncoding, type TextEncoding } from './textEncoding';
+import { textEncoding, type TextEncoding } from './utf8';
 
 /**
  * An indexed log file whose text is read on demand. Offsets are bytes, except in UTF-16 files:

@@ -9,8 +9,8 @@ const written = (events = first ?? []): AuditLog =>
 
 /** Describes the first event that has this opcode and contains `text`. */
 function describing(log: AuditLog, opcode: string, text = '') {
-  const row = Array.from(log.lookups.ofOpcode(opcode)).find((one) =>
-    log.eventText(one).includes(text),
+  const row = [...Array(log.length).keys()].find(
+    (one) => log.table.opcode(one) === opcode && log.eventText(one).includes(text),
   );
   assert.ok(row !== undefined);
   return { row, ...describeWho(log, row) };

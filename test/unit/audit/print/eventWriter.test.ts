@@ -90,7 +90,7 @@ describe('the writer of events', () => {
       cut: fc.nat({ max: 30 }),
       put: fc.constantFrom('', '\n', '\r\n', ' ', '\t', 'x', ': ', '\nOpcode : CN_LOGIN (0xe)\n'),
     });
-    // One writer for all: what it has learned of one log must be right for the next one.
+    // Share one writer: templates learned from one log must be right for the next.
     const writer = new EventWriter(json);
     fc.assert(
       fc.property(streamLogs, fc.array(damage, { maxLength: 6 }), (log, damages) => {
@@ -116,7 +116,7 @@ describe('the writer of events', () => {
   });
 });
 
-/** @param run so many events are of one file, then as many of another one */
+/** @param run the number of events after which the file alternates */
 function writtenAndExpected(given: string, print: PrintEvent, run: number, known?: EventWriter) {
   const content = Buffer.from(given);
   const text = content.toString();

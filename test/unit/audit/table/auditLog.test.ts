@@ -6,7 +6,7 @@ import { auditLogs } from '../../../fixtures/auditLogs';
 import { tableRows } from '../../../fixtures/tableRows';
 
 describe('a log of a text that changed', () => {
-  it('has the rows of one made anew, wherever the texts part', () => {
+  it('has the rows of a fresh index, wherever the texts diverge', () => {
     fc.assert(
       fc.property(
         fc.array(auditLogs, { minLength: 1, maxLength: 3 }),

@@ -6,12 +6,12 @@ import { EventLookups } from '../../../../src/audit/table/eventLookups';
 import { sequenceGap } from '../../../../src/audit/subjects/relations';
 import { auditLogs } from '../../../fixtures/auditLogs';
 
-/** The rows for which it is so, found by looking at each. */
+/** The matching rows, by linear search. */
 function scanned({ table }: AuditLog, isSo: (row: number) => boolean): number[] {
   return Array.from({ length: table.length }, (_, row) => row).filter(isSo);
 }
 
-/** Logs whose events have few different numbers, so that they meet. */
+/** Logs with few distinct numbers, so that events share them. */
 const meetingLogs = fc
   .array(
     fc.record({
@@ -48,7 +48,7 @@ const meetingLogs = fc
   )
   .map((text) => AuditLog.of(`${text}\n`));
 
-/** The gap before an event, by looking at every other one. */
+/** The gap before an event, by linear search. */
 function scannedGap({ table }: AuditLog, row: number): unknown {
   const sequence = table.sequence(row);
   if (sequence === undefined || sequence === 0n) return undefined;
@@ -66,7 +66,7 @@ function scannedGap({ table }: AuditLog, row: number): unknown {
 }
 
 describe('the lookups', () => {
-  it('find by key, user, session, opcode, response and outcome what a search of every row finds', () => {
+  it('find by key and user what a search of every row finds', () => {
     const logs = fc.oneof(
       meetingLogs,
       auditLogs.map(({ text }) => AuditLog.of(text)),
@@ -91,41 +91,6 @@ describe('the lookups', () => {
             scanned(log, (row) => table.user(row) === user || table.targetUser(row) === user),
           );
         }
-        for (const opcode of [...lookups.opcodes(), 'CN_NONE']) {
-          assert.deepEqual(
-            [...lookups.ofOpcode(opcode)],
-            scanned(log, (row) => table.opcode(row) === opcode),
-          );
-        }
-        for (let row = 0; row < table.length; row++) {
-          const session = table.sessionHandle(row);
-          if (session !== undefined) {
-            assert.deepEqual(
-              [...lookups.ofSession(session)],
-              scanned(log, (other) => table.sessionHandle(other) === session),
-            );
-          }
-          const code = table.responseCode(row);
-          if (code !== undefined) {
-            assert.deepEqual(
-              [...lookups.ofResponse(code)],
-              scanned(log, (other) => table.responseCode(other) === code),
-            );
-          }
-        }
-      }),
-    );
-  }).timeout(20_000);
-
-  it('have the events by time as a search of every row finds', () => {
-    fc.assert(
-      fc.property(meetingLogs, (log) => {
-        const { table, lookups } = log;
-        const timed = scanned(log, (row) => !isNaN(table.time(row)));
-        assert.deepEqual(
-          [...lookups.byTime()],
-          timed.sort((a, b) => table.time(a) - table.time(b) || a - b),
-        );
       }),
     );
   }).timeout(20_000);
@@ -143,8 +108,9 @@ describe('the lookups', () => {
   it('know the events that a growing table gets', () => {
     const table = new EventTable();
     const lookups = new EventLookups(table);
-    assert.equal(lookups.ofOpcode('A').length, 0);
-    for (const { piece } of AuditLog.of('Time: x\nOpcode : A\n').table.parts()) table.add(piece);
-    assert.deepEqual([...lookups.ofOpcode('A')], [0]);
+    assert.equal(lookups.ofUser('A').length, 0);
+    for (const { piece } of AuditLog.of('Time: x\nOpcode : B\nUser Name : A\n').table.parts())
+      table.add(piece);
+    assert.deepEqual([...lookups.ofUser('A')], [0]);
   });
 });

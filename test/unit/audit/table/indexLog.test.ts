@@ -10,7 +10,7 @@ import { segments } from '../../../../src/audit/text/segments';
 import { auditLogs } from '../../../fixtures/auditLogs';
 import { decodedRow, tableRow, textBetween } from '../../../fixtures/tableRows';
 
-/** Every row of the log says what the decoder says of the event, and stands where it was cut. */
+/** Checks every row's fields and position against the decoder. */
 function assertAgrees(log: AuditLog): void {
   const events = [...segments(log.text)].filter(({ kind }) => kind !== 'between');
   assert.equal(log.length, events.length);

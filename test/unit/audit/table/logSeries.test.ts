@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { TextBytes } from '../../../../src/audit/scan/logBytes';
+import { AuditLog } from '../../../../src/audit/table/auditLog';
 import type { EventTable } from '../../../../src/audit/table/eventTable';
-import { indexBytes, indexLog, LogSeries } from '../../../../src/audit/table/indexLog';
+import { indexBytes, LogSeries } from '../../../../src/audit/table/indexLog';
 import { changedLog } from '../../../fixtures/changedLog';
 
 function rowsOf(table: EventTable): readonly unknown[] {
@@ -19,10 +20,13 @@ describe('a series of logs', () => {
     );
     const series = new LogSeries();
     const tables = texts.map((text, index) => {
-      if (index === 3) indexLog(text);
+      if (index === 3) AuditLog.of(text);
       return indexBytes(new TextBytes(text), text.length, { series });
     });
-    assert.deepEqual(tables.map(rowsOf), texts.map(indexLog).map(rowsOf));
+    assert.deepEqual(
+      tables.map(rowsOf),
+      texts.map((text) => rowsOf(AuditLog.of(text).table)),
+    );
     const { size } = new Set(tables.map((table) => [...table.parts()][0]?.piece.vocabulary));
     assert.ok(size > 2 && size < 10, `${size} vocabularies`);
   });

@@ -19,7 +19,7 @@ import {
 import { subscriptionRecord } from '../../../fixtures/containers/recordForms';
 import { storedEvents } from '../../../fixtures/containers/storedEvents';
 
-/** What the beginning of a compressed text unpacks to. */
+/** Decompresses truncated gzip. */
 function gunzippedBeginning(bytes: Uint8Array): string {
   return gunzipSync(bytes, { finishFlush: constants.Z_SYNC_FLUSH }).toString();
 }

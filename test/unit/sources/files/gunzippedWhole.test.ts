@@ -8,7 +8,7 @@ describe('a packed file', () => {
     const packed = gzipSync('a'.repeat(100_000));
     assert.ok(isGzip(packed));
     assert.equal((await gunzippedWhole(packed)).length, 100_000);
-    await assert.rejects(gunzippedWhole(packed, 10_000), /cannot be unpacked whole.*unpack/);
-    await assert.rejects(gunzippedWhole(packed.subarray(0, 40)), /cannot be unpacked whole/);
+    await assert.rejects(gunzippedWhole(packed, 10_000), /cannot be fully decompressed.*unpack/);
+    await assert.rejects(gunzippedWhole(packed.subarray(0, 40)), /cannot be fully decompressed/);
   });
 });

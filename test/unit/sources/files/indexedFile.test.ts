@@ -16,7 +16,7 @@ import { tableRows } from '../../../fixtures/tableRows';
 
 const timeoutMs = 20_000;
 
-/** Checks that a log has the same rows in parts of about these sizes, in bytes, as in one pass. */
+/** Checks that indexing in parts of these byte sizes gives the same rows as one pass. */
 function assertParts(text: string, firstSize: number, size: number): void {
   const bytes = new TextEncoder().encode(text);
   const log = new MemoryBytes(bytes);
@@ -155,7 +155,7 @@ describe('an indexed file', () => {
       partSize: 60_000,
       onProgress() {
         truncateSync(file, 0);
-        // The worker takes what is left meanwhile.
+        // Block, so that the worker takes the remaining parts.
         Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 300);
       },
     });

@@ -27,7 +27,7 @@ describe('the files that paths name', () => {
     const [events = '', log = ''] = all;
     assert.deepEqual(await named(evidence), [log]);
     assert.deepEqual(await named(...all), [log]);
-    // Whoever asks for them alone gets them.
+    // The file is read if it is named on its own.
     assert.deepEqual(await named(events), [events]);
   });
 });

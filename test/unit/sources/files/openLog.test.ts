@@ -25,11 +25,11 @@ import { recordForms } from '../../../fixtures/containers/recordForms';
 import { cluster } from '../../../fixtures/containers/storedEvents';
 import { textForms } from '../../../fixtures/containers/textForms';
 
-/** All that reading has found. What is damaged in the file and in what it unpacks to is met in no order. */
+/** Everything a read found. Damage to the gzip and to its content is reported in no fixed order. */
 function account({ log, records }: Read) {
   const { foreign, foreignBytes, foreignCount, skipped, damaged } = log.reading;
   const parts = damaged.map((part) => JSON.stringify(part)).sort();
-  // All forms of JSON are read alike: which one the head shows only names it.
+  // All JSON forms share a reader; the head only decides the name.
   const isJson = jsonContainers.some(({ name }) => name === log.container);
   const container = isJson ? 'json' : log.container;
   return { container, records, foreign, foreignBytes, foreignCount, skipped, parts };
