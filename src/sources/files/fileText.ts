@@ -28,6 +28,7 @@ class Window {
   }
 
   moveTo(start: number, end: number, bytes: LogBytes): void {
+    this.start = this.end = 0; // a failed read must not leave the old range cached
     if (this.buffer.length < end - start) this.buffer = Buffer.allocUnsafe(end - start);
     bytes.fill(this.buffer.subarray(0, end - start), start);
     this.start = start;
