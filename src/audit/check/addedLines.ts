@@ -8,7 +8,7 @@ import { Part, type EventKind, type EventKinds } from './eventKinds';
 import type { LineGroups } from './lineGroups';
 import { optionalLines } from './optionalLines';
 
-/** The fields that only events of some log types print. */
+/** Fields that only some log types print. */
 const partOfField: Readonly<Partial<Record<FieldId, number>>> = {
   userName: Part.user,
   userType: Part.userType,
@@ -20,14 +20,14 @@ const partOfField: Readonly<Partial<Record<FieldId, number>>> = {
 const keyParts = Part.privateKey | Part.publicKey | Part.key;
 const userParts = Part.user | Part.userType | Part.targetUser;
 
-/** Those that events of a log type are never known to print, in either generation of the format. */
+/** Fields that a log type is not known to print in either generation of the format. */
 const foreignParts: Readonly<Partial<Record<string, number>>> = {
   MINIMAL_LOG_ENTRY: keyParts | userParts,
   MGMT_KEY_DETAILS_LOG: userParts,
   MGMT_USER_DETAILS_LOG: keyParts,
 };
 
-/** A log type that another command has is no more than a value: the opcode says what an event is about. */
+/** The opcode decides what an event is about, even if its log type suggests otherwise. */
 const foreignToCommand: Readonly<Partial<Record<OpcodeCategory, number>>> = {
   key: userParts,
   'key deletion': userParts,
@@ -37,13 +37,16 @@ const foreignToCommand: Readonly<Partial<Record<OpcodeCategory, number>>> = {
   user: keyParts,
 };
 
-/** So many events of a log type with such a field, and most of them, are of another firmware. */
+/**
+ * If at least this many events of a log type, and most of them, have such a field, assume different
+ * firmware.
+ */
 const fewest = 3;
 
-/** How many events are decoded between two steps: about a millisecond. */
+/** About a millisecond of decoding. */
 const eventsOfStep = 256;
 
-/** An event with a line that none like it has. */
+/** An event with a line that similar events lack. */
 export interface AddedLine {
   readonly row: number;
   /** The line as printed. */
@@ -51,10 +54,9 @@ export interface AddedLine {
 }
 
 /**
- * Finds events with a line that no event of their command has: text without a label, a label that few others in the
- * log have, a user behind a command on keys. The kinds of events show where to look.
- *
- * @param cuts rows of events that are not whole: what is left of a line is none that was added
+ * Finds events with an unexpected line: unlabelled text, a rare label, a user in a key command.
+ * Only events of suspicious kinds are decoded.
+ * @param cuts rows of truncated events, whose partial lines do not count as added
  */
 export function* addedLines(
   log: AuditLog,
@@ -97,7 +99,7 @@ function otherLabels({ fields }: LogEvent): ReadonlySet<string> {
   return new Set(fields.filter(({ id }) => id === 'unknown').map(({ label }) => label));
 }
 
-/** For the numbers of kinds their parts that are foreign to their log type and not usual in this log. */
+/** By kind number, the parts that are unexpected for the log type and unusual in this log. */
 function foreignIn({ all }: EventKinds): ReadonlyMap<number, number> {
   const audit = [...all].filter(([, { facts }]) => !facts.isCertificate);
   const foreignOf = ({ facts: { logType = '', opcode = '' }, parts }: EventKind): number => {

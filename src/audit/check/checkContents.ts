@@ -12,7 +12,7 @@ import { LineGroups } from './lineGroups';
 import { shortEvents } from './shortEvents';
 import type { StreamRows } from './streamRows';
 
-/** Checks each event by itself, step by step: whether it is whole and agrees with itself and with what is known. */
+/** Checks that each event is complete, self-consistent and in line with the reference tables. */
 export function* checkContents(
   log: AuditLog,
   kinds: EventKinds,
@@ -32,7 +32,7 @@ export function* checkContents(
   checkEnds(log, kinds, streams, findings);
 }
 
-/** @returns the rows whose time lost its line end, so that the line behind it is a part of it */
+/** @returns the rows whose `Time` line lost its newline and swallowed the next line */
 function checkTimes(kinds: EventKinds, findings: Findings): readonly number[] {
   const faults = {
     different: new Set<number>(),
@@ -41,7 +41,7 @@ function checkTimes(kinds: EventKinds, findings: Findings): readonly number[] {
   };
   let timedRows = 0;
   for (const [number, { facts, parts, count }] of kinds.all) {
-    // Cut behind its time, the digits of usecs may be the first ones only.
+    // If the event ends after its time, usecs may be truncated.
     if ((parts & Part.time) === 0 || parts === Part.time) continue;
     timedRows += count;
     const { timeFault } = facts;
@@ -64,7 +64,7 @@ function checkTimes(kinds: EventKinds, findings: Findings): readonly number[] {
       ),
     { field: 'time' },
   );
-  // A log that has it so throughout has been rewritten by a tool, or is of another firmware.
+  // If every event is like this, a tool rewrote the log or the firmware differs.
   if (halves.length === timedRows) return joined;
   findings.addEach(
     'time-mismatch',
@@ -192,8 +192,8 @@ function checkRoles(kinds: EventKinds, findings: Findings): void {
 }
 
 /**
- * @param others rows that are not whole, which their kinds do not show
- * @returns the rows of all that are not whole
+ * @param others incomplete rows that cannot be detected from their kind
+ * @returns all incomplete rows
  */
 function checkCuts(
   log: AuditLog,

@@ -4,10 +4,10 @@ import * as sentences from './orderSentences';
 import { rowsOfStep } from './rowsOfStep';
 import type { StartRows } from './streamRows';
 
-/** Numbers that no event of a start has, before the event of a row. */
+/** Missing sequence numbers before the event at `row`. */
 interface Gap {
   readonly row: number;
-  /** The row of the event before; undefined where the start's first numbers are missing. */
+  /** The previous event's row; undefined if the first numbers after a boot are missing. */
   readonly previous: number | undefined;
   readonly missing: bigint;
 }
@@ -17,7 +17,7 @@ interface StartGaps {
   readonly looksFiltered: boolean;
 }
 
-/** The gaps of all starts. Those of starts that look filtered are one finding for the log. */
+/** Collects the gaps of all boots. Those that look filtered become a single finding. */
 export class Gaps {
   private readonly starts: StartGaps[] = [];
 
@@ -69,11 +69,10 @@ function reportLateStart(row: number, sequence: bigint, missing: bigint, finding
 }
 
 /**
- * Finds the numbers of a start that no event has, step by step. An event without a number that stands between two
- * others in the text fills one of the numbers between them.
- *
- * @param order the start's indexes by sequence, each number once
- * @param unnumbered rows of the stream's events without a number, in the order of the text
+ * Finds the missing sequence numbers of one boot. An unnumbered event between two others accounts
+ * for one of them.
+ * @param order indexes sorted by sequence number, without duplicates
+ * @param unnumbered the stream's rows without a sequence number, ascending
  */
 export function* checkGaps(
   { table }: AuditLog,
@@ -84,7 +83,7 @@ export function* checkGaps(
   found: Gaps,
 ): Generator<undefined, void, undefined> {
   const gaps: Gap[] = [];
-  // Where the text is in order, only what follows a jump can be missing.
+  // In an ordered log, gaps occur only at jumps.
   for (const at of start.isAscending ? start.jumps : order.keys()) {
     if (at % rowsOfStep === 0) yield;
     const index = order[at] ?? 0;
@@ -105,7 +104,7 @@ export function* checkGaps(
   found.add({ gaps, looksFiltered: isWidespread(gaps.length, start.length) });
 }
 
-/** How many of the ascending rows lie between two rows, in whichever order those are. */
+/** Counts the sorted `rows` strictly between two rows, given in either order. */
 function countBetween(rows: readonly number[], one: number, other: number): number {
   if (rows.length === 0) return 0;
   return firstAtLeast(rows, Math.max(one, other)) - firstAtLeast(rows, Math.min(one, other) + 1);

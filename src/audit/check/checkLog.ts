@@ -10,19 +10,17 @@ import { streamRows } from './streamRows';
 export type { CheckOptions } from './findings';
 
 /**
- * Tests a log's integrity: whether its events are all there, once, in order, whole, and in agreement
- * with themselves. Sequence numbers count per log stream and start of the HSM (reboot counter), so
- * that is how they are checked; the order of the lines does not matter.
- *
- * It reads columns and decodes only what is suspicious: about a quarter of a µs an event.
- *
- * @returns the findings in the order of the text
+ * Checks a log's integrity: that its events are all present, unique, ordered, complete and
+ * self-consistent. Sequence numbers are checked per log stream and boot (reboot counter), whatever
+ * the order of the text. It reads columns and decodes only suspicious events: about 0.25 µs per
+ * event.
+ * @returns the findings in text order
  */
 export function checkLog(log: AuditLog, options: CheckOptions = {}): Finding[] {
   return atOnce(checkSteps(log, options));
 }
 
-/** `checkLog` in steps of about a millisecond, so that others can work in between. */
+/** Like `checkLog`, but yields about every millisecond. */
 export function* checkSteps(
   log: AuditLog,
   options: CheckOptions = {},

@@ -8,7 +8,7 @@ import * as sentences from './orderSentences';
 import { rowsOfStep } from './rowsOfStep';
 import { TimesBack, type StartRows, type StreamRows } from './streamRows';
 
-/** Checks what sequence numbers, reboot counters and times say together, step by step. */
+/** Checks sequence numbers, reboot counters and times against each other. */
 export function* checkOrder(
   log: AuditLog,
   streams: readonly StreamRows[],
@@ -19,14 +19,14 @@ export function* checkOrder(
   gaps.report(log, findings);
 }
 
-/** What a start's numbers say of one another. */
+/** The sequence numbers of one boot. */
 interface Numbering {
   readonly start: StartRows;
-  /** Indexes by sequence, each number once. */
+  /** Indexes sorted by sequence number, without duplicates. */
   readonly order: Uint32Array;
-  /** Indexes of events that are there before, with the index of the first. */
+  /** Maps the index of a duplicate event to that of its first copy. */
   readonly repeated: ReadonlyMap<number, number>;
-  /** Indexes of events whose number another event has, with the index of that. */
+  /** Maps an event's index to that of a different event with the same number. */
   readonly conflicting: ReadonlyMap<number, number>;
 }
 
@@ -80,7 +80,7 @@ function* numbering(log: AuditLog, start: StartRows): Generator<undefined, Numbe
   return { start, order: order.subarray(0, length), repeated, conflicting };
 }
 
-/** Events in a row that are all there before are one finding: a page that was saved twice. */
+/** A run of duplicates is one finding: typically a page saved twice. */
 function reportRepeated({ start, repeated }: Numbering, findings: Findings): void {
   const indexes = [...repeated.keys()].sort((a, b) => a - b);
   for (let from = 0; from < indexes.length;) {
@@ -97,8 +97,8 @@ function reportRepeated({ start, repeated }: Numbering, findings: Findings): voi
 }
 
 /**
- * One HSM never gives a number twice. Where many numbers are there twice, and nothing says which
- * HSM's event it is, two HSMs' logs are in one text.
+ * An HSM never reuses a number, so many conflicts in an unnamed stream suggest logs from several
+ * HSMs.
  */
 function looksMixed(numberings: readonly Numbering[]): boolean {
   return numberings.some(
@@ -136,7 +136,7 @@ function reportConflicts(
   }
 }
 
-/** In a log that is in no order, about as many numbers are lower than the one before as are higher. */
+/** Requires a clear majority: a shuffled log has about as many falls as rises. */
 function isNewestFirst(starts: readonly StartRows[]): boolean {
   const rises = starts.reduce((sum, start) => sum + start.rises, 0);
   const falls = starts.reduce((sum, start) => sum + start.falls, 0);

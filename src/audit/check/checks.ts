@@ -5,7 +5,7 @@ import { table } from '../reference/table';
 /** `information` is no reason to doubt a log. */
 export type Severity = 'error' | 'warning' | 'information';
 
-/** What `checkLog` looks for. The codes are public and stay; docs/checks.md explains each. */
+/** The codes are public and stable; docs/checks.md explains each. */
 export type CheckCode =
   | 'sequence-gap'
   | 'late-start'
@@ -29,11 +29,11 @@ export type CheckCode =
 
 export interface Check {
   readonly code: CheckCode;
-  /** Without anything known of the log: `CheckOptions` may lower it. */
+  /** The default; `CheckOptions` may lower it. */
   readonly severity: Severity;
   /** A few words. Shown through `checkTitle`. */
   readonly title: string;
-  /** A page of the AWS CloudHSM user guide on what the check rests on. */
+  /** The page of the AWS CloudHSM user guide that the check is based on. */
   readonly link: string;
 }
 
@@ -41,7 +41,6 @@ function check(code: CheckCode, severity: Severity, title: string, link = interp
   return { code, severity, title, link };
 }
 
-/** Every check, a row a code. */
 export const checks: readonly Check[] = table([
   check('sequence-gap', 'warning', 'Events are missing'),
   check('late-start', 'warning', 'The beginning is missing'),
@@ -66,12 +65,11 @@ export const checks: readonly Check[] = table([
 
 const byCode: ReadonlyMap<string, Check> = new Map(checks.map((one) => [one.code, one]));
 
-/** The row of a code; undefined for a word that is none. */
 export function checkByCode(code: string): Check | undefined {
   return byCode.get(code);
 }
 
-/** A check's title in the reader's language. */
+/** The localised title. */
 export function checkTitle(one: Check): string {
   return l10n.t(one.title);
 }

@@ -3,12 +3,11 @@ import { timeUnit } from '../event/timeFault';
 import type { AuditLog } from '../table/auditLog';
 
 /**
- * Whether two events say different things: a field that both have is not the same in them. How it is printed, in which
- * order and with which blanks, is nothing that an event says; nor is a line that a tool has left out, a part of a second
- * that one of them does not know, or a letter that was lost.
+ * Whether two events differ in a field that both have. Ignores formatting, field order, omitted
+ * lines, time precision and characters lost in re-encoding.
  */
 export function contradict(log: AuditLog, one: number, other: number): boolean {
-  // Most copies are the same to the letter.
+  // Most copies are identical.
   if (log.eventText(one) === log.eventText(other)) return false;
   const events = [log.event(one), log.event(other)] as const;
   const apart = Math.abs(log.table.time(one) - log.table.time(other));
@@ -21,7 +20,7 @@ export function contradict(log: AuditLog, one: number, other: number): boolean {
   return false;
 }
 
-/** How exact the time of an event is, in µs. */
+/** The precision of an event's time, in µs. */
 function unitOf(event: LogEvent): number {
   if (event.kind === 'certificate') return 1000;
   const time = fieldOf(event, 'time');
@@ -29,7 +28,7 @@ function unitOf(event: LogEvent): number {
   return isExact && time?.usecs !== undefined ? 1 : timeUnit(time?.text ?? '');
 }
 
-/** What an event says, by field; of a label that is there twice the first one counts, as everywhere. */
+/** An event's values by field. The first of duplicate labels wins, as elsewhere. */
 function saidIn(event: LogEvent): ReadonlyMap<string, string> {
   const said = new Map<string, string>();
   const add = (field: string, value: string | bigint | undefined): void => {
@@ -69,11 +68,11 @@ function addField(
   }
 }
 
-/** What stands for letters that a code page did not have, or that were read in another one. */
+/** Replacements for characters lost in a code page conversion. */
 const lostLetters = /[?\ufffd]+/g;
 const otherLetters = /[^\0-\x7f]+/g;
 
-/** Whether two texts are the same but for letters beyond ASCII that were lost in one of them. */
+/** Compares two texts, allowing for non-ASCII characters lost in either. */
 function mayBeSame(one: string, other: string): boolean {
   if (one === other) return true;
   const isLost = /[?\ufffd]/.test(one) || /[?\ufffd]/.test(other);

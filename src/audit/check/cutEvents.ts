@@ -1,7 +1,7 @@
 import type { AuditEvent, AuditField } from '../event/auditEvent';
+import { Ended } from '../event/ended';
 import type { AuditLog } from '../table/auditLog';
 import { labels } from '../text/labels';
-import { Ended } from '../table/eventTable';
 import { CutNames } from './cutNames';
 import {
   commandOf,
@@ -13,13 +13,12 @@ import {
   type EventKinds,
 } from './eventKinds';
 
-/** So many events show what is usual. In fewer, the documented parts are expected. */
+/** Events needed to learn what is usual. With fewer, the documented parts are expected. */
 const enoughEvents = 8;
 
 /**
- * The rows of events that lack what the others of the log have. Firmware differs in the lines that it
- * prints, so that the log itself says what is usual. The last event is looked at closely: a text
- * may end in the middle of a line.
+ * Finds the rows that lack parts the other events have. Firmware versions print different lines, so
+ * the log itself sets the baseline. The last event is decoded too, as the text may end mid-line.
  */
 export function cutEvents(log: AuditLog, kinds: EventKinds): readonly number[] {
   const audit = [...kinds.all.values()].filter(({ facts }) => !facts.isCertificate);
@@ -48,8 +47,8 @@ export function cutEvents(log: AuditLog, kinds: EventKinds): readonly number[] {
 }
 
 /**
- * The labels that an HSM prints in each event, and none of these has: a tool has left them out. Of a few events each is
- * said to be cut.
+ * Mandatory labels that no event has, presumably dropped by a tool. In a very short log, each event
+ * is reported as cut instead.
  */
 export function missingLabels(kinds: EventKinds): readonly string[] {
   let events = 0;
@@ -74,21 +73,21 @@ const commonLabels = [
   [Part.logType, 'Log type'],
 ] as const;
 
-/**
- * What events of a log type print, where no others of the log show what is usual. Those on keys print one
- * line or several: nothing can be expected of them.
- */
+/** Expected parts by log type, if the log gives no baseline. Key events vary too much to list. */
 const documentedDetails: Readonly<Partial<Record<string, number>>> = {
   MGMT_USER_DETAILS_LOG: Part.user | Part.userType,
 };
 
-/** Whether a command on keys succeeded and no key is named. Firmware differs only in which labels it prints. */
+/**
+ * Whether a successful key command names no key. Firmware versions differ only in the label they
+ * use.
+ */
 function lacksKey({ logType, ended }: EventKind['facts'], parts: number): boolean {
   const isOnKeys = logType === 'MGMT_KEY_DETAILS_LOG' && ended === Ended.success;
   return isOnKeys && (parts & (Part.privateKey | Part.publicKey | Part.key)) === 0;
 }
 
-/** Whether most responses have words behind their number. */
+/** Whether most responses have text after their code. */
 function responsesAreWhole(kinds: readonly EventKind[]): boolean {
   let all = 0;
   let cut = 0;
@@ -99,10 +98,10 @@ function responsesAreWhole(kinds: readonly EventKind[]): boolean {
   return cut * 2 < all;
 }
 
-/** How often each part is printed in some events. */
+/** Counts how often each part occurs. */
 class PartCounts {
   events = 0;
-  /** By the parts of an event: events have few different ones. */
+  /** Keyed by bit mask; there are few distinct ones. */
   private readonly counts = new Map<number, number>();
 
   add({ parts, count }: EventKind): void {
@@ -110,7 +109,7 @@ class PartCounts {
     this.counts.set(parts, (this.counts.get(parts) ?? 0) + count);
   }
 
-  /** The parts that at least such a share of the events has. */
+  /** The parts present in at least `share` of the events. */
   usual(share: number): number {
     let usual = 0;
     for (let bit = 1; bit < 1 << partCount; bit <<= 1) {
@@ -129,7 +128,7 @@ function usualParts(kinds: readonly EventKind[]): number {
   return counts.events < enoughEvents ? commonParts : commonParts & counts.usual(0.5);
 }
 
-/** For each command the parts that nine in ten events of it have; undefined where there are too few of it. */
+/** By command, the parts that 90% of its events have; undefined if there are too few events. */
 function usualDetails(
   kinds: readonly EventKind[],
 ): ReadonlyMap<string | undefined, number | undefined> {
@@ -159,7 +158,7 @@ function endsEarly(log: AuditLog, row: number, cutNames: CutNames): boolean {
   return isHalf(event.fields.at(-1), event, cutNames);
 }
 
-/** Whether a field's value lacks its end. */
+/** Whether a field's value is truncated. */
 function isHalf(
   field: AuditField | undefined,
   { fields }: AuditEvent,
@@ -175,7 +174,7 @@ function isHalf(
     case 'response':
       return field.verdict === undefined;
     case 'text':
-      // A column that somebody has added to a table may be empty.
+      // A user-added column may be empty.
       return field.value === '' && field.id !== 'unknown';
     case undefined:
       return false;

@@ -17,15 +17,15 @@ const publicNames: Readonly<Record<NameField, readonly { readonly name: string }
 
 const fields = Object.keys(publicNames) as readonly NameField[];
 
-/** How the names under a label are printed in a log. */
+/** How a log prints the names in one field. A bare name has no number after it. */
 interface NamesOfField {
   readonly field: NameField;
   readonly areUsuallyBare: boolean;
-  /** Those with a number, and the public ones. */
+  /** Names known to be complete: published, or seen with a number. */
   readonly whole: () => WholeNames;
 }
 
-/** Names that are looked up: a log may have very many of its own, so that each pair would take minutes. */
+/** Prefix lookup for names. A log can have so many that comparing all pairs would take minutes. */
 class WholeNames {
   private readonly sorted: readonly string[];
   private readonly lengths: readonly number[];
@@ -35,7 +35,7 @@ class WholeNames {
     this.lengths = [...new Set(this.sorted.map(({ length }) => length))];
   }
 
-  /** Whether a name is the beginning of one of them, or begins with one. */
+  /** Whether `name` is a prefix of a known name, or the reverse. */
   resemble(name: string): boolean {
     let [from, to] = [0, this.sorted.length];
     while (from < to) {
@@ -50,7 +50,10 @@ class WholeNames {
   }
 }
 
-/** Tells names that end before their number, or run on into the next line, from those that never had one. */
+/**
+ * Distinguishes names that were truncated or joined to the next line from names that never had a
+ * number.
+ */
 export class CutNames {
   private readonly names: readonly NamesOfField[];
 
@@ -58,14 +61,14 @@ export class CutNames {
     this.names = fields.map((field) => namesOf(field, kinds));
   }
 
-  /** Whether a log prints most names under a label without a number. */
+  /** Whether most names in this field have no number. */
   areUsuallyBare(id: FieldId): boolean {
     return this.names.some(({ field, areUsuallyBare }) => field === id && areUsuallyBare);
   }
 
   /**
-   * Whether a name stands without a number, where most of that label have one, and is the beginning of a name
-   * that the log or a public source has, or begins with one. What nothing else resembles may have no number.
+   * Whether a shape has a cut name: bare in a field that usually has numbers, and resembling a
+   * known name. An unfamiliar name may simply have no number.
    */
   isIn(facts: ShapeFacts): boolean {
     if (facts.bare === 0) return false;
@@ -88,12 +91,12 @@ function namesOf(field: NameField, kinds: readonly EventKind[]): NamesOfField {
     if ((facts.bare & Bare[field]) !== 0) bare += count;
     else if (name !== '') numbered.push(name);
   }
-  // Few logs need it, and one file may hold many thousand streams.
+  // Lazy: few logs need it, and a file can hold thousands of streams.
   let known: WholeNames | undefined;
   const whole = (): WholeNames =>
     (known ??= new WholeNames(
       new Set([...publicNames[field].map(({ name }) => name), ...numbered]),
     ));
-  // A single one may be the only event, cut there.
+  // A single bare name may be the log's only event, truncated.
   return { field, areUsuallyBare: bare > 1 && bare * 2 > all, whole };
 }

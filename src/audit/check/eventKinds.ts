@@ -4,7 +4,7 @@ import { Has, type ShapeFacts } from '../scan/shape';
 import type { TablePiece } from '../scan/tablePiece';
 import { shapeKey, type Vocabulary } from '../scan/vocabulary';
 
-/** The parts of an audit event that say whether it is whole, a bit each. */
+/** Bit flags for the parts of an audit event. */
 export const Part = {
   time: 1,
   sequence: 2,
@@ -22,19 +22,15 @@ export const Part = {
   targetUser: 8192,
 } as const;
 
-/** The parts that every event has, of both generations of the format. */
+/** The parts that every event has, in both generations of the format. */
 export const commonParts = 255;
 
-/**
- * Printed by some firmware only, and nothing public says whether in each event of a command: `shortEvents.ts` looks at
- * them.
- */
+/** Only some firmware prints these, and it is not documented when. `shortEvents` checks them. */
 export const optionalParts = Part.key | Part.targetUser;
 
-/** How many parts there are. */
 export const partCount = 14;
 
-/** Events that print the same but for their numbers and names: what is so of one is so of all. */
+/** Events that differ only in numbers and names, and so can be checked together. */
 export interface EventKind {
   readonly facts: ShapeFacts;
   /** Bits of `Part`; 0 for certificate events. */
@@ -43,11 +39,11 @@ export interface EventKind {
   readonly firstRow: number;
 }
 
-/** The kinds of event in a log: few, however many events there are. */
+/** The kinds of event in a log. There are few, however large the log is. */
 export class EventKinds {
   /**
-   * @param numbers for each row the number of its kind
-   * @param all the kinds by their numbers
+   * @param numbers each row's kind number
+   * @param all the kinds by number
    */
   constructor(
     private readonly numbers: Uint32Array,
@@ -59,7 +55,7 @@ export class EventKinds {
     return this.numbers[row] ?? 0;
   }
 
-  /** The rows of some kinds, in the order of the text. */
+  /** The rows of the given kinds, ascending. */
   rowsOf(numbers: ReadonlySet<number>): readonly number[] {
     const rows: number[] = [];
     if (numbers.size === 0) return rows;
@@ -70,18 +66,18 @@ export class EventKinds {
   }
 }
 
-/** What decides on an event's last lines: its opcode, its log type, and whether the command failed. */
+/** A key for what determines an event's last lines: opcode, log type and failure. */
 export function commandOf({ opcode, logType, ended }: ShapeFacts): string | undefined {
   if (opcode === undefined || logType === undefined) return undefined;
   return `${ended === Ended.failure} ${logType}\n${opcode}`;
 }
 
-/** Finds the kinds of event in a log, step by step. */
+/** Groups a log's events by kind. */
 export function* eventKinds(table: EventTable): Generator<undefined, EventKinds, undefined> {
-  // A shape has four numbers: its events may say a time or not, and a reboot counter or not.
+  // Each shape gets four numbers: with or without a time, and with or without a reboot counter.
   const numbers = new Uint32Array(table.length);
   const known = new Map<string, { readonly facts: ShapeFacts; readonly first: number }>();
-  /** Each thread and each part of a joined log numbers the shapes in its own way. */
+  /** Shape numbers differ between threads and between the parts of a joined log. */
   const numberings = new Map<Vocabulary, number[]>();
   const counts: number[] = [];
   const firstRows: number[] = [];
@@ -135,7 +131,7 @@ export function* eventKinds(table: EventTable): Generator<undefined, EventKinds,
   return new EventKinds(numbers, all);
 }
 
-/** @param said 1 where the events have a time, and 2 where they have a reboot counter */
+/** @param variant bit flags: 1 if the events have a time, 2 if they have a reboot counter */
 function partsOf(facts: ShapeFacts, said: number): number {
   const { has, commandType, opcode, ended, logType, userType, isCertificate } = facts;
   if (isCertificate) return 0;

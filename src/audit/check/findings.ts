@@ -2,15 +2,15 @@ import type { FieldId } from '../event/auditEvent';
 import { checkByCode, type CheckCode, type Severity } from './checks';
 import type { Finding } from './finding';
 
-/** What is known of a log besides its text. */
+/** What the caller knows about a log. */
 export interface CheckOptions {
-  /** A part of a stream: that its beginning is not there is no news. */
+  /** The log is part of a stream, so a missing beginning is expected. */
   readonly partial?: boolean;
-  /** Some of a stream's events, chosen by a filter or a query: gaps are there by design. */
+  /** The log was filtered or queried, so gaps are expected. */
   readonly filtered?: boolean;
   /**
-   * All events are of one log stream: that is `known` from records or an address, or `assumed` by the name of a file,
-   * on whose word nobody is accused. Left out: each is of the stream that its prefix says.
+   * All events are from one log stream: `known` from records or a URI, or `assumed` from a file
+   * name, which is too weak to claim tampering. By default each event's prefix names its stream.
    */
   readonly oneStream?: 'known' | 'assumed';
 }
@@ -21,16 +21,19 @@ interface FindingDetails {
   readonly severity?: Severity;
 }
 
-/** More findings of one kind than this, and more than one event in ten, are one finding. */
+/**
+ * Findings of one kind are merged if there are more than four and they affect over one event in
+ * ten.
+ */
 const fewest = 4;
 const oneIn = 10;
 
-/** Whether that many events of a log share a peculiarity that then is the log's, not the event's. */
+/** Whether an anomaly is common enough to be a property of the whole log. */
 export function isWidespread(count: number, events: number): boolean {
   return count > fewest && count * oneIn > events;
 }
 
-/** Gathers what the checks notice. */
+/** Collects the findings of all checks. */
 export class Findings {
   private readonly found: Finding[] = [];
 
@@ -52,9 +55,8 @@ export class Findings {
   }
 
   /**
-   * Adds a finding for each row, or one for all where so many share it that it is the log's way.
-   *
-   * @param related the row that each is compared with
+   * Adds one finding per row, or a single one if the anomaly is widespread.
+   * @param details `related` holds the row that each was compared with
    */
   addEach(
     code: CheckCode,
@@ -77,7 +79,7 @@ export class Findings {
     rows.forEach((row, index) => this.add(code, row, one(row, index), about(index)));
   }
 
-  /** In the order of the text. */
+  /** In text order. */
   sorted(): Finding[] {
     return this.found.sort((a, b) => a.row - b.row);
   }

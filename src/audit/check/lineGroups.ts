@@ -2,21 +2,21 @@ import type { TablePiece } from '../scan/tablePiece';
 import type { EventTable } from '../table/eventTable';
 import type { EventKinds } from './eventKinds';
 
-/** Events of one start of an HSM that are of one kind and have the next event as far behind them: they have the same lines. */
+/** Events with the same boot, kind and line count, which therefore have the same labels. */
 export interface LineGroup {
   readonly start: string;
   readonly kind: number;
-  /** How many lines behind each the next event begins; -1 for the last event of the log. */
+  /** Lines up to the next event; -1 for the log's last event. */
   readonly lines: number;
   readonly firstRow: number;
   count: number;
 }
 
-/** Sorts the events of a log into such groups. The index keeps nothing of some lines; their number shows them. */
+/** Groups events by line count, which reveals lines that the index does not store. */
 export class LineGroups {
-  /** In the order of their first events. */
+  /** In order of first occurrence. */
   readonly all: LineGroup[] = [];
-  /** By start, kind and one more than the lines. */
+  /** Indexed by boot, kind and `lines + 1`. */
   private readonly known = new Map<string, LineGroup[][]>();
 
   private constructor(

@@ -6,7 +6,7 @@ import type { LineGroup as Group, LineGroups } from './lineGroups';
 
 /** Lines that newer firmware prints in every event. */
 const ofAll: ReadonlySet<FieldId> = new Set(['versionNo', 'userId']);
-/** Lines that it prints in events on users, nothing public says in which. */
+/** Lines that newer firmware prints in some user events; which ones is not documented. */
 const ofUsers: ReadonlySet<FieldId> = new Set([
   'mechanism',
   'mfaEnabled',
@@ -16,12 +16,12 @@ const ofUsers: ReadonlySet<FieldId> = new Set([
 ]);
 const onUsers = 'MGMT_USER_DETAILS_LOG';
 
-/** So many events alike show that they do not have a line, where a quarter of them at most has it. */
+/** A line counts as added if at most one in this many similar events has it. */
 const fewest = 4;
-/** The same with newer firmware, where a fiftieth at most has it. */
+/** Replaces `fewest` for newer firmware. */
 const fewestInNewer = 50;
 
-/** No log has so many kinds and lengths of events; more of them are not looked at. */
+/** More groups than any real log has; the rest are ignored. */
 const mostGroups = 4096;
 
 /** How many events could have a line, and how many have it. */
@@ -31,8 +31,8 @@ interface Share {
 }
 
 /**
- * Finds lines that only some firmware prints in events of a start of an HSM whose other events do not have them: the
- * firmware stays the same from one start to the next one. The index keeps nothing of most of these lines.
+ * Finds firmware-specific lines that the other events of the same boot lack: firmware cannot change
+ * without a reboot. The index does not store most of these lines.
  */
 export function* optionalLines(
   log: AuditLog,
@@ -50,7 +50,7 @@ export function* optionalLines(
     return known;
   };
   const logTypeOf = ({ kind }: Group): string => kinds.all.get(kind)?.facts.logType ?? '';
-  /** The events that a line is compared in: all of a start, of a log type, or of a command on users. */
+  /** A key for the events to compare with: the whole boot, one log type, or one user command. */
   const peersOf = (group: Group, id: FieldId): string => {
     const facts = kinds.all.get(group.kind)?.facts;
     if (ofAll.has(id) || facts === undefined) return '';

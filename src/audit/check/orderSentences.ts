@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { duration } from '../time/moments';
 import { printable } from '../text/printable';
 
-/** What each finding about the order of events may and may not mean, in one or two sentences. */
+/** Messages for the findings about event order. */
 
 function hex(number: bigint): string {
   return `0x${number.toString(16)}`;
@@ -64,7 +64,7 @@ export function repeated(count: number): string {
       );
 }
 
-/** @param isSure whether both are surely of one HSM and one start of it */
+/** @param isSure whether both events are known to come from the same HSM and boot */
 export function conflict(sequence: bigint, other: string | undefined, isSure: boolean): string {
   const words = [
     other === undefined ? l10n.t('without an opcode') : printable(other, 60),
@@ -109,7 +109,7 @@ export function unordered(count: number): string {
   );
 }
 
-/** @param isOneHsm whether both events are known to be of one HSM */
+/** @param isOneHsm whether both events are known to come from one HSM */
 export function backwards(usecs: number, isOneHsm: boolean): string {
   const earlier = duration(BigInt(Math.round(usecs)));
   return isOneHsm
@@ -144,7 +144,7 @@ export function rebootChange(from: bigint, to: bigint): string {
       );
 }
 
-/** @param isOneHsm whether the events are known to be of one HSM */
+/** @param isOneHsm whether the events are known to come from one HSM */
 export function rebootDecrease(from: bigint, to: bigint, isOneHsm: boolean): string {
   return isOneHsm
     ? l10n.t(

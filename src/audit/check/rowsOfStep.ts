@@ -1,2 +1,2 @@
-/** How many rows are looked at between two steps: some tenths of a millisecond. */
+/** Rows checked between yields: a fraction of a millisecond. */
 export const rowsOfStep = 2048;

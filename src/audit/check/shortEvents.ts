@@ -3,20 +3,20 @@ import type { AuditLog } from '../table/auditLog';
 import { commandOf, optionalParts, type EventKinds } from './eventKinds';
 import type { LineGroup, LineGroups } from './lineGroups';
 
-/** So many events of a command show which lines all of them have: some lines are printed for some events only. */
+/** Events of a command needed to tell mandatory lines from occasional ones. */
 const enoughEvents = 50;
 
-/** The share of them in which a line may be missing and still be one that all have. */
+/** A line still counts as mandatory if at most this share of events lacks it. */
 const mostShort = 0.02;
 
-/** Events of a command that have the next event so many lines behind them. */
+/** A command's events with the same number of lines up to the next event. */
 interface Distance {
   readonly lines: number;
   readonly firstRow: number;
   events: number;
 }
 
-/** How many lines behind the events of a command the next event begins. */
+/** A histogram of line counts for one command. */
 class Distances {
   private readonly all: Distance[] = [];
 
@@ -26,7 +26,7 @@ class Distances {
     else known.events += count;
   }
 
-  /** The usual distance, where a few events have a shorter one; undefined where none has, or many. */
+  /** The most common distance, but only if a few events fall short of it. */
   get usual(): Distance | undefined {
     const sum = (some: readonly Distance[]): number =>
       some.reduce((events, one) => events + one.events, 0);
@@ -39,9 +39,9 @@ class Distances {
 }
 
 /**
- * Finds events that lack a line that only some firmware prints, or of which the index keeps nothing: the next event
- * begins sooner behind them than behind nearly all others of their command, and a label that those have is not there.
- * Each start of an HSM counts by itself, as its firmware may be another one.
+ * Finds events missing a firmware-specific or unindexed line: they are shorter than nearly all
+ * others of their command and lack one of their labels. Each boot is checked separately, as its
+ * firmware may differ.
  */
 export function* shortEvents(
   log: AuditLog,
@@ -72,7 +72,7 @@ export function* shortEvents(
   return found;
 }
 
-/** For the number of each kind of audit event one that kinds of the same command and parts share. */
+/** Maps each audit kind to an id shared by kinds with the same command and parts. */
 function commandNumbers(kinds: EventKinds): readonly (number | undefined)[] {
   const known = new Map<string, number>();
   const numbers: (number | undefined)[] = [];

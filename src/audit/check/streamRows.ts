@@ -5,14 +5,14 @@ import type { ExactNumber } from '../text/exactNumber';
 import { Has } from '../scan/shape';
 import { Part, type EventKinds } from './eventKinds';
 
-/** Of events in some order, the rows of those whose time is before that of the one before, with its row. */
+/** Collects the rows at which time goes backwards, each with the row before it. */
 export class TimesBack {
   readonly rows: number[] = [];
   readonly before: number[] = [];
   private last = -Infinity;
   private lastRow = -1;
 
-  /** @param time NaN where the event has none: then it is passed over */
+  /** @param time NaN if the event has none, in which case it is skipped */
   add(row: number, time: number): void {
     if (time < this.last) {
       this.rows.push(row);
@@ -25,20 +25,22 @@ export class TimesBack {
   }
 }
 
-/** The events of one start of an HSM (one reboot counter in one stream), by sequence number. */
+/** The events of one HSM boot: one reboot counter in one stream. */
 export class StartRows {
-  /** Runs of events whose rows and numbers count up by one: the first index, row and number of each. Most starts are one. */
+  /**
+   * Run-length encoding: the first index, row and number of each consecutive run. Most boots are a
+   * single run.
+   */
   private readonly firsts: number[] = [];
   private readonly rows: number[] = [];
   private readonly numbers: number[] = [];
   private nextRow = -1;
   private count = 0;
-  /** How often the number of an event is higher or lower than that of the one before it in the text. */
+  /** How often the sequence number rises or falls, in text order. */
   rises = 0;
   falls = 0;
-  /** The indexes of the events whose number is not the next one after that of the event before. */
+  /** Indexes at which the sequence number does not increase by exactly one. */
   readonly jumps: number[] = [];
-  /** The events whose time is before that of the event before. */
   readonly backs = new TimesBack();
   private next = NaN;
 
@@ -73,7 +75,7 @@ export class StartRows {
     this.backs.add(row, time);
   }
 
-  /** The sequence number of the index-th event in the order of the text, exact below 2^53. */
+  /** The sequence number at `index` in text order; exact below 2^53. */
   number(index: number): number {
     return this.counted(this.numbers, index);
   }
@@ -83,7 +85,7 @@ export class StartRows {
     return (ofRuns[run] ?? 0) + (index - (this.firsts[run] ?? 0));
   }
 
-  /** How a number compares with the one of another index: negative where it is lower. */
+  /** Compares the sequence numbers at two indexes. */
   compare(one: number, other: number): number {
     const first = this.number(one);
     const second = this.number(other);
@@ -115,7 +117,7 @@ export class StartRows {
     return this.rises === this.length - 1;
   }
 
-  /** The indexes of the events by sequence; of equal ones the first in the text comes first. */
+  /** Indexes, stably sorted by sequence number. */
   bySequence(): Uint32Array {
     const order = new Uint32Array(this.length);
     for (let index = 0; index < order.length; index++) order[index] = index;
@@ -128,16 +130,15 @@ export class StartRows {
   }
 }
 
-/** The audit events of one log stream, as far as the log says which stream an event is of. */
+/** The audit events of one log stream, as far as the log names streams. */
 export interface StreamRows {
   readonly stream: string | undefined;
-  /** By reboot counter, the lowest first; a start whose counter is not printed comes before them. */
+  /** Sorted by reboot counter; a boot without one comes first. */
   readonly starts: readonly StartRows[];
-  /** Rows of events without a number that can be relied on, in the order of the text. */
+  /** Rows without a reliable sequence number, ascending. */
   readonly unnumbered: readonly number[];
 }
 
-/** A stream while its events are gathered. */
 class Gathered {
   readonly starts = new Map<bigint | undefined, StartRows>();
   readonly unnumbered: number[] = [];
@@ -157,10 +158,9 @@ class Gathered {
 }
 
 /**
- * Parts the audit events of a log by stream and start, step by step. Certificate events have no number:
- * none is in it.
- *
- * @param isOneStream whether all are of one stream, whatever their prefixes say
+ * Groups audit events by stream and boot. Certificate events have no sequence number and are left
+ * out.
+ * @param isOneStream whether to ignore the streams named in prefixes
  */
 export function* streamRows(
   table: EventTable,
@@ -208,15 +208,15 @@ export function* streamRows(
   return Array.from(streams, ([name, gathered]) => gathered.of(name));
 }
 
-/** What the sequence numbers of a kind are; certificate events have none. */
+/** The type of a kind's sequence numbers; certificate events have none. */
 const Counter = { none: 0, unreliable: 1, small: 2, wide: 3 } as const;
 
-/** What is printed behind the counters. */
+/** The parts printed after the counters. */
 const behind = Part.opcode | Part.commandType | Part.response;
 
 /**
- * For each kind, by its number, a value of `Counter`. Where most events of the log have lines behind their
- * counters, those without any were cut there: what is left of the counter may be its first digits only.
+ * The `Counter` of each kind. If most events have lines after their counters, one without was
+ * truncated and its counter may be missing digits.
  */
 function countersOfKinds(kinds: EventKinds, events: number): readonly number[] {
   const isWhole = (parts: number): boolean => (parts & Part.reboot) !== 0 && (parts & behind) !== 0;

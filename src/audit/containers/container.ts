@@ -1,8 +1,8 @@
 import type { ContainerHead } from './containerHead';
 
 /**
- * What wraps the events of a log on its way to a reader: nothing, the prefix of a command-line tool, a
- * JSON answer, a table. A container is recognised by its content, never by its name.
+ * A container is whatever wraps a log's events: nothing, a tool's line prefix, a JSON response, a
+ * table. It is detected by content, never by file name.
  */
 
 /** A place in the original file. */
@@ -15,7 +15,7 @@ export interface SourcePlace {
   readonly line: number;
 }
 
-/** A place that a note is about. Inside compressed bytes there are no lines. */
+/** The place of a note. Compressed data has no line numbers. */
 export interface NotePlace extends Omit<SourcePlace, 'line'> {
   readonly line?: number | undefined;
 }
@@ -25,24 +25,24 @@ export interface EventRecord {
   readonly kind: 'audit' | 'certificate';
   /** The event's own text, as CloudWatch Logs stores it: without prefix, indentation or escapes. */
   readonly message: string;
-  /** The log stream (an HSM's id, or the cluster's for certificate events), where it is known. */
+  /** The log stream, if known: an HSM id, or the cluster id for certificate events. */
   readonly stream: string | undefined;
-  /** `cluster-…`, where it is known. */
+  /** `cluster-…`, if known. */
   readonly cluster: string | undefined;
   /**
-   * Where the event stands in the original. For JSON and CSV: the string that holds it, with its
-   * quotes. Undefined where a place means nothing: in compressed or re-encoded containers.
+   * The event's place in the original; for JSON and CSV, the enclosing string with its quotes.
+   * Undefined in compressed or re-encoded containers.
    */
   readonly source: SourcePlace | undefined;
   /** The number of the event in its file, from 0. */
   readonly record: number;
 }
 
-/** What an unwrapper has to say about what is no event. Nothing is passed over in silence. */
+/** Reports input that is not an event. Nothing is skipped silently. */
 export type ContainerNote =
   /**
-   * Text that belongs to no event, and its beginning. Where the container escapes it, `place` is that of
-   * the string; `bytes` are those of the text.
+   * Text outside any event; `text` is its start. If the container escapes it, `place` covers the
+   * enclosing string and `bytes` counts the text itself.
    */
   | {
       readonly kind: 'foreign';
@@ -50,13 +50,13 @@ export type ContainerNote =
       readonly bytes: number;
       readonly text: string;
     }
-  /** Blanks, line ends and brackets between events, all of a text's in one. */
+  /** Total whitespace and brackets between events. */
   | { readonly kind: 'blank'; readonly bytes: number }
-  /** A record that holds no events by its own word, like a CONTROL_MESSAGE. */
+  /** A control record, such as CONTROL_MESSAGE. */
   | { readonly kind: 'skipped'; readonly place: NotePlace | undefined; readonly what: string }
   /**
-   * A part that could not be read. Everything before it and, as far as possible, behind it was. `lost` are
-   * its bytes where it gave neither an event nor other text.
+   * An unreadable part; reading resumes after it if possible. `lost` counts the bytes that yielded
+   * neither an event nor foreign text.
    */
   | {
       readonly kind: 'damaged';
@@ -65,75 +65,77 @@ export type ContainerNote =
       readonly lost?: number;
     };
 
-/** What is wrong with a damaged part. `describeDamage.ts` has the sentences. */
+/** What is wrong with a damaged part. See `describeDamage` for the messages. */
 export type Damage =
-  /** The file ends in the middle of something. */
+  /** The file is truncated. */
   | 'cut'
-  /** What stands there is no JSON. */
+  /** Invalid JSON. */
   | 'json'
-  /** A quoted cell of a CSV file does not end. */
+  /** An unterminated quoted CSV cell. */
   | 'csv'
   /** An event, a record or a cell is longer than the limit. */
   | 'long'
-  /** Arrays or objects inside each other, deeper than any log has them. */
+  /** Arrays or objects are nested too deeply. */
   | 'deep'
   /** Base64 or gzip inside a record that could not be unpacked. */
   | 'packed'
   /** Gzip that unpacks to more than the limit. */
   | 'bomb'
-  /** Bytes in a compressed file that are no gzip. */
+  /** Invalid gzip data in a compressed file. */
   | 'gzip'
-  /** Unpacked, but not to what was packed by its checksum. */
+  /** A gzip checksum mismatch. */
   | 'checksum'
-  /** The whole file is packed in a way that is not read: zip, for one. */
+  /** Unsupported compression, such as zip. */
   | 'archive'
-  /** The whole file holds others: a tar, also one that was compressed. */
+  /** A tar archive, compressed or not. */
   | 'tar'
-  /** The whole file is a table of Parquet. */
+  /** A Parquet file. */
   | 'parquet'
-  /** The whole file is a log of Azure Cloud HSM. */
+  /** An Azure Cloud HSM log. */
   | 'azure'
-  /** The whole file is a workbook of a spreadsheet. */
+  /** A spreadsheet workbook. */
   | 'workbook'
-  /** Letters of a log stream's name are no UTF-8. */
+  /** A log stream name is not valid UTF-8. */
   | 'letters'
-  /** The lines of events are there, but not as they belong together, or without their beginnings. */
+  /** Event lines are out of order or have lost their beginnings. */
   | 'lines'
-  /** The whole file is events as Python prints a dictionary. */
+  /** Events printed as a Python dictionary. */
   | 'python'
-  /** The whole file is our own table for people. */
+  /** Our own human-readable table output. */
   | 'table'
-  /** The whole file is events as the AWS command line prints them for people. */
+  /** AWS CLI YAML or table output. */
   | 'output';
 
-/** What the events and notes of a container go to. */
+/** Receives a container's events and notes. */
 export interface ContainerSink {
   event(record: EventRecord): void;
   note(note: ContainerNote): void;
 }
 
-/** What an unwrapper needs to know. */
 export interface UnwrapOptions {
-  /** The text of bytes that are all ASCII, else undefined: for a host that is faster at it than `TextDecoder`. */
+  /**
+   * A faster alternative to `TextDecoder`, if the host has one. Returns undefined unless all bytes
+   * are ASCII.
+   */
   readonly asciiText?: (bytes: Uint8Array) => string | undefined;
-  /** The stream and cluster by the file's name, for events whose container says nothing. */
+  /** Default stream and cluster, from the file name. */
   readonly stream?: string | undefined;
   readonly cluster?: string | undefined;
-  /** False inside a compressed or re-encoded container, where a place would mean nothing. */
+  /** False inside a compressed or re-encoded container, where offsets are meaningless. */
   readonly places?: boolean;
-  /** Where the first byte stands in the file, behind a byte order mark. */
+  /** File offset of the first byte, after any byte order mark. */
   readonly offset?: number;
-  /** Unpacks gzip that stands inside a record; throws a RangeError where that is more than it may be. */
+  /** Decompresses gzip inside a record. Throws a RangeError if the output exceeds the limit. */
   readonly gunzip?: (bytes: Uint8Array) => Uint8Array;
-  /** Unwraps what is inside of a container, in whatever form it is; `containers.ts` gives it. */
+  /** Unwraps nested content of any form. Supplied by `unwrapperOf`. */
   readonly inside?: (sink: ContainerSink, options: UnwrapOptions) => Unwrapper;
-  /** How many containers are around this one. */
+  /** Nesting depth. */
   readonly depth?: number;
 }
 
 /**
- * Takes a container apart as its bytes arrive, in chunks of any size: how they are cut makes no
- * difference to the events. It holds one event or record at a time.
+ * A streaming parser for a container. Chunk boundaries do not affect the result, and only one event
+ * or record is buffered at a time.
  */
 export interface Unwrapper {
   push(bytes: Uint8Array): void;
@@ -142,9 +144,11 @@ export interface Unwrapper {
 
 /** A form that logs come in: its detector and its unwrapper. */
 export interface Container {
-  /** Stable, for messages of the command line: `log-events`. */
+  /** Stable: it appears in command-line messages. */
   readonly name: ContainerName;
-  /** Whether events are read in place: text, whose prefixes `linePrefix.ts` knows. */
+  /**
+   * Whether events are read in place: plain text, optionally with a prefix from `linePrefix.ts`.
+   */
   readonly isText: boolean;
   recognises(head: ContainerHead): boolean;
   unwrap(sink: ContainerSink, options: UnwrapOptions): Unwrapper;
@@ -173,5 +177,5 @@ export type ContainerName =
   | 'prefixed-json'
   | 'messages'
   | 'fields'
-  /** JSON that none of the others is recognised in. */
+  /** JSON in no known form. */
   | 'json';

@@ -7,26 +7,26 @@ import { formedValues } from './json/formedValues';
 import { JsonValue } from './json/jsonValue';
 import { readPrefix, type LinePrefix } from './prefixes/linePrefix';
 
-/** The beginning of a file, as the detectors look at it. What several ask for is found once. */
+/** The start of a file, for detectors. Caches what several of them need. */
 export class ContainerHead {
   private prefix: { readonly first: LinePrefix | undefined } | undefined;
   private json: { readonly form: ContainerName | undefined } | undefined;
 
-  /** @param text a character a byte, without a byte order mark */
+  /** @param text one character per byte, without a byte order mark */
   constructor(readonly text: string) {}
 
-  /** Whether it may be JSON: text in brackets, like a time, is not, nor is quoted text with lines of its own. */
+  /** Whether it looks like JSON. A bracketed time or multi-line quoted text does not. */
   get isJson(): boolean {
     return json.test(this.text);
   }
 
-  /** The prefix of the first event; undefined where no event begins or it has none. */
+  /** The prefix of the first event, if any. */
   get firstPrefix(): LinePrefix | undefined {
     this.prefix ??= { first: findPrefix(this.text) };
     return this.prefix.first;
   }
 
-  /** The form of the first JSON value that has one, whole or cut. */
+  /** The form of the first recognised JSON value, even if truncated. */
   get firstForm(): ContainerName | undefined {
     this.json ??= { form: this.isJson ? findForm(this.text) : formBehindText(this.text) };
     return this.json.form;
@@ -34,13 +34,13 @@ export class ContainerHead {
 }
 
 /**
- * A string of JSON that is an event, as `jq` prints messages: its lines end with escapes. Its key is there where `grep`
- * took the line out of an answer.
+ * An event as a JSON string, as `jq` prints it. The key is included if `grep` took the line from a
+ * response.
  */
 const quotedEvent =
   /(?:"[^"\\\n]{1,64}"[ \t]{0,8}:[ \t]{0,8}(?="(?:Time[ \t]*:[ \t]*\d\d\/|\{)))?"(?:\\[nrt]|[ \t])*(?:Time(?:\\t|[ \t])*:[^"\\\n]{1,4096}["\\]|\{(?:\\[nrt]|[ \t])*\\"(?:object_handle|op_code)\\")/
     .source;
-/** A quoted cell with another one behind it: a record of a table, which JSON does not begin with. */
+/** Rules out a quoted cell followed by another: that is CSV. */
 const noCells = /(?!"[^"\n]{0,4096}"[,;\t][^\r\n])/.source;
 const json = new RegExp(`^\\s*${noCells}(?:[[{]\\s*(?:["[\\]{}]|$)|${quotedEvent})`);
 const jsonLine = new RegExp(`^[ \\t]*${noCells}(?:[[{]\\s*["[{]|${quotedEvent})`, 'm');
@@ -53,10 +53,12 @@ function findPrefix(text: string): LinePrefix | undefined {
   return undefined;
 }
 
-/** More text before JSON than a command line and its complaints is a document of its own. */
+/**
+ * Allows for a command line and its warnings before JSON. Anything longer is a different document.
+ */
 const mostText = 4096;
 
-/** The form of JSON behind other text: the command that printed it, or a damaged first record. */
+/** Detects JSON after other text, such as the command that printed it or a damaged first record. */
 function formBehindText(text: string): ContainerName | undefined {
   const start = text.slice(0, mostText).search(jsonLine);
   if (start <= 0) return undefined;
@@ -68,7 +70,7 @@ function formBehindText(text: string): ContainerName | undefined {
 }
 
 function findForm(text: string): ContainerName | undefined {
-  // Only ASCII is looked at: what other bytes mean makes no difference.
+  // Only ASCII matters for detection.
   const ascii = text.trimStart().replace(/[^\0-\x7f]/g, '?');
   const bytes = new ByteText(new TextEncoder().encode(ascii), ascii);
   let form: ContainerName | undefined;

@@ -17,54 +17,53 @@ import { LineFeeds, withLineFeeds } from './text/bareReturns';
 import { rawText } from './text/rawText';
 import { countLineEnds } from '../text/linePlaces';
 
-/** Every form that logs come in. The first that recognises a file's beginning counts. */
+/** Every supported container. The first to recognise the start of a file wins. */
 export const containers: readonly Container[] = [
   ...refusedFiles,
-  ...colouredTexts, // before all that its text may be without the colours
-  awsCliText, // before JSON: certificate events are such, with words behind them
+  ...colouredTexts, // before any form that can be coloured
+  awsCliText, // before JSON: a row can start with a certificate event
   certificateText,
-  quotedLines, // before JSON, whose strings begin so too
+  quotedLines, // before JSON, which can also start with a quote
   ...jsonContainers,
   ...csvTable,
   prefixedJson,
   packedText,
   awsCliOutput,
-  escapedLines, // before text: their beginnings are those of events with a time alone
-  changedLines, // before text: the prefix of its first line may be a known one
+  escapedLines, // before text, which would see events with only a time
+  changedLines, // before text: the first line may have a known prefix
   ...prefixedTexts,
   rawText,
 ];
 
-/** How many bytes of a file are enough to recognise it. */
+/** Bytes needed to detect a container. */
 export const headLength = 1 << 16;
 
 /**
- * The container of a file that begins so.
- *
- * @param head a character a byte, without a byte order mark
- * @param goesOn whether more of it may come, up to `headLength`
- * @returns undefined where no form is recognised (yet)
+ * Detects the container from the start of a file.
+ * @param head one character per byte, without a byte order mark
+ * @param hasMore whether more input may follow, up to `headLength`
+ * @returns undefined if no form is recognised yet
  */
 export function recognised(head: string, goesOn = false): Container | undefined {
   const text = withLineFeeds(head);
   const looked = new ContainerHead(text);
   const found = containers.find((container) => container.recognises(looked));
-  // Of JSON whose first record is damaged only the next one shows the form.
+  // If the first JSON record is damaged, wait for the next one.
   const isDamaged = looked.isJson && found?.isText === true && found !== certificateText;
   const mayBeText = found === rawText || found === certificateText;
-  // The rest of an event and the time of the next one look changed until more of that has come.
+  // The tail of one event plus the next one's time looks like changed lines until more arrives.
   const isShort = found === changedLines && countLineEnds(text, 0, text.length) < leastLines;
   const isTooEarly =
     goesOn && (isDamaged || isShort || (mayBeText && mayGetWords(text, looked.isJson)));
   return isTooEarly ? undefined : found;
 }
 
-/** What a file is read as that no form recognises: events may stand anywhere in a text. */
+/** The fallback container: events may still appear anywhere in the text. */
 export function unrecognised(head: string): Container {
   return new ContainerHead(head).isJson ? otherJson : rawText;
 }
 
-/** Begins to unwrap a container, and what stands inside of its records. */
+/** Creates an unwrapper that also handles nested containers. */
 export function unwrapperOf(
   container: Container,
   sink: ContainerSink,
@@ -74,7 +73,7 @@ export function unwrapperOf(
   return new LineFeeds(container.unwrap(sink, { ...options, inside }));
 }
 
-/** Unwraps bytes of any form, which their beginning shows. */
+/** Buffers input until its container is detected, then unwraps it. */
 class AnyForm implements Unwrapper {
   private head: Uint8Array = new Uint8Array(0);
   private to: Unwrapper | undefined;
@@ -98,7 +97,6 @@ class AnyForm implements Unwrapper {
     this.to?.end();
   }
 
-  /** @param goesOn whether more may come that shows the form */
   private begin(goesOn: boolean): void {
     const { text } = new ByteText(this.head.subarray(0, headLength));
     const container = recognised(text, goesOn) ?? (goesOn ? undefined : unrecognised(text));

@@ -2,25 +2,25 @@ import type { Label } from '../text/labels';
 import { placeOf } from './fieldPlaces';
 import type { Said } from './recordOrigin';
 
-/** What databases, data frames and reports write where there is nothing. */
+/** Null placeholders written by databases, data frames and reports. */
 const emptyWord =
   /^(?:null|nan|nat|none|nil|n\/?a|#n\/a|undefined|\\n|<(?:null|na)>|\(null\)|[-\u2013\u2014]{1,2})$/i;
 const longestWord = 9;
 
-/** Whether a text may stand for nothing. */
 export function mayBeEmpty(text: string): boolean {
   return text.length <= longestWord && emptyWord.test(text);
 }
 
-/** What an HSM always prints beside a name. */
+/** An HSM always prints a user type with a user name. */
 const typeOf: Readonly<Partial<Record<Label['id'], Label['id']>>> = {
   userName: 'userType',
   targetUserName: 'targetUserType',
 };
 
 /**
- * Leaves out what stands for nothing. A user may be called `NULL`: where such a word stands in a place that cannot hold it,
- * as one for numbers, it shows how the record writes nothing. A user whose type is there is one all the same.
+ * Drops null placeholders. A user can be called `NULL`, so this applies only if the record also has
+ * a placeholder in a field that is not free text. A user name is always kept if its type is
+ * present.
  */
 export function withoutEmptyWords(said: readonly Said[]): readonly Said[] {
   const isWord = ([, text]: Said): boolean => text !== undefined && mayBeEmpty(text);
@@ -37,7 +37,7 @@ export function withoutEmptyWords(said: readonly Said[]): readonly Said[] {
   });
 }
 
-/** Whether a name stands for a number, a time or a name that only HSMs give. */
+/** Whether a field holds a number, a time or an HSM-defined name rather than free text. */
 function isValue(name: string): boolean {
   const place = placeOf(name);
   return place !== undefined && place.label.form !== 'text' && place.part !== 'text';

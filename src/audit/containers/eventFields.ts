@@ -16,7 +16,7 @@ export interface WrittenEvent {
   readonly origin: Origin;
 }
 
-/** Two of these make an event of any record. */
+/** A record with any two of these fields is an event. */
 const telling: ReadonlySet<Label['id']> = new Set([
   'opcode',
   'sequence',
@@ -27,18 +27,15 @@ const telling: ReadonlySet<Label['id']> = new Set([
 const ofHsm = /^(?:CN_[A-Z]|(?:\d+:)?HSM (?:Return|Error))/;
 
 /**
- * The event whose fields stand under names, as members of JSON or columns of a table: as forwarders to Splunk and the
- * like write them, and as our own exports do (docs/command-line.md), whole or picked from. A name that no label is known
- * for becomes a label itself.
- *
+ * Rebuilds an event from JSON members or table columns, as written by log forwarders and by our own
+ * exports (docs/command-line.md). Fields may be missing. An unknown name becomes a label.
  * Source: alphagov/cyber-cloudwatch-fluentd-to-hec, fluentdhec/hsmdecoder.py.
- *
- * @returns undefined where the names and values are no event's
+ * @returns undefined if the values do not describe an event
  */
 export function eventOfFields(given: readonly Said[]): WrittenEvent | undefined {
   const said = withoutEmptyWords(given);
   const isOwn = isOwnExport(said);
-  // What a collector has put beside our own export is the time when it came there.
+  // Any other timestamp next to our own `time` is a collector's ingestion time.
   const hasTime = isOwn && said.some(([name, text]) => name === 'time' && text !== undefined);
   const told = new Set<Label['id']>();
   const fields = new Map<Label, Value>();
@@ -59,7 +56,7 @@ export function eventOfFields(given: readonly Said[]): WrittenEvent | undefined 
     const value = fields.get(label);
     if (value === undefined) fields.set(label, { [part]: text });
     else if (value[part] === undefined) value[part] = text;
-    // With the label of a time another event would begin.
+    // A second `Time` label would start a new event.
     else others.push([label.id === 'time' ? 'Other time' : label.text, text]);
   }
   // A row of units below a header has no number.
@@ -70,7 +67,7 @@ export function eventOfFields(given: readonly Said[]): WrittenEvent | undefined 
   return told.size > 1 || isOfHsm ? auditEvent(said, fields, others, isOwn) : undefined;
 }
 
-/** What is said of a part of a value; undefined for what that cannot be: `#VALUE!` for a number. */
+/** Normalises part of a value; undefined if invalid, such as `#VALUE!` for a number. */
 function partText({ label, part }: Place, printed: string): string | undefined {
   switch (part) {
     case 'code':
@@ -92,7 +89,9 @@ function isOfCertificate(name: string, text: string | undefined): boolean {
   );
 }
 
-/** What our own exports have of the lines that have no place there, each under its label where a tool has joined names. */
+/**
+ * Where our exports keep lines that have no column. Flattening tools append the label to the name.
+ */
 const ownParts = /^(other|unparsed|warnings)(?:[^a-z0-9](.+))?$/i;
 
 function auditEvent(
@@ -134,19 +133,19 @@ function auditEvent(
     const text = valueText(label, isTable ? withLeftOut(label, value) : value, isOwn);
     lines.set(label.text, hasUsecs || label.id !== 'time' ? text : text.replace(/,.*/, ''));
   }
-  // As the log has it, where the export could not say it otherwise.
+  // Verbatim lines win: the export kept them because it could not represent them otherwise.
   for (const [label, value] of printed) lines.set(label, value);
   const text = eventText([...lines, ...beside.filter((one) => !saysOrigin(one, origin))]);
   return { kind: 'audit', text: [text, ...unparsed].join('\n'), origin };
 }
 
-/** The members of an object or list that an export has written as one text; of any other text that alone. */
+/** Entries of a JSON-encoded object or array. Any other text is a single entry. */
 function membersOf(text: string): readonly (readonly [name: string, value: unknown])[] {
   let value: unknown;
   try {
     value = JSON.parse(text);
   } catch {
-    // It was cut, or is of another export.
+    // Truncated, or not from our export.
   }
   if (typeof value !== 'object' || value === null) return [['0', text]];
   return Object.entries(value);
@@ -156,13 +155,13 @@ function wordsOf(value: unknown): string {
   return typeof value === 'string' ? value : JSON.stringify(value);
 }
 
-/** The response where only its success was kept: any other one than `OK` is a failure. */
+/** Rebuilds the response from the success flag. Anything but `OK` is a failure. */
 function successJson(said: string | undefined): string | undefined {
   const isSuccess = said === undefined ? undefined : truthOf(said);
   return isSuccess === undefined ? undefined : JSON.stringify(isSuccess ? 'OK' : '');
 }
 
-/** The JSON as it is stored: the exports keep all of it under names of their own. */
+/** Rebuilds a certificate event's stored JSON from the names used in our exports. */
 function certificate(said: readonly Said[]): WrittenEvent {
   const own = new Map(said);
   const json = (...names: readonly string[]): string | undefined => {

@@ -1,22 +1,18 @@
 import { longestLabel } from '../text/labels';
 
-/** A line of an event: its label and its value. */
 export type EventLine = readonly [label: string, value: string];
 
-/**
- * The text of an event whose fields came apart: a line a field. What would break a line or its label is
- * escaped, so that a value stays one value.
- */
+/** Renders an event, one line per field. Escapes anything that would break a line or a label. */
 export function eventText(lines: readonly EventLine[]): string {
   const seen = new Set<string>();
   return lines
     .map(([label, value]) => {
       const own = labelText(label);
-      // A label that it has had would begin another event.
+      // A repeated label would start a new event.
       const line = `${seen.has(own) ? `Other ${own}` : own} : ${oneLine(value)}`;
       seen.add(own);
-      // A time at a line's end may begin the next event, where its line end was lost; before a blank it
-      // does not.
+      // A time at the end of a line reads as a new event after a lost newline. A trailing space
+      // prevents that.
       return endsInTime.test(line) ? `${line} ` : line;
     })
     .join('\n');
@@ -24,7 +20,7 @@ export function eventText(lines: readonly EventLine[]): string {
 
 const endsInTime = /(?!^)Time[ \t]*:.*usecs:\d{1,19}$/;
 
-/** Text on one line, with its line ends and backslashes before them as escapes. */
+/** Escapes CR and LF, and replaces other line breaks with a space. */
 export function oneLine(text: string): string {
   return text.replace(/[\r\n\u0085\u2028\u2029]/g, (end) => lineEnds.get(end) ?? ' ');
 }
@@ -44,13 +40,13 @@ function labelText(label: string): string {
 }
 
 /**
- * Unix µs as an event's `Time` line has them: `03/12/26 03:12:07.140812, usecs:1773285127140812`.
- *
- * @param digits how many of the second's fraction are known
+ * Formats Unix µs for a `Time` line: `03/12/26 03:12:07.140812, usecs:1773285127140812`. Undefined
+ * after 2099, as the year has two digits.
+ * @param digits number of known fractional digits
  */
 export function timeText(usecs: bigint, digits = 6): string | undefined {
   const ms = Number(usecs / 1000n);
-  if (!(ms >= 0 && ms < 4_102_444_800_000)) return undefined; // the two digits of a year: to 2099
+  if (!(ms >= 0 && ms < 4_102_444_800_000)) return undefined;
   const iso = new Date(ms).toISOString();
   const fraction = `.${String(usecs % 1_000_000n).padStart(6, '0')}`.slice(0, digits + 1);
   const date = `${iso.slice(5, 7)}/${iso.slice(8, 10)}/${iso.slice(2, 4)}`;

@@ -1,9 +1,9 @@
 import { labels, type Label } from '../text/labels';
 
-/** What of a label's value a name stands for. */
+/** The part of a field's value that a column or member holds. */
 export type Part = 'value' | 'code' | 'text' | 'usecs' | 'success';
 
-/** What is said of a label's value: whole, or its parts. */
+/** A field's value, whole or in parts. */
 export type Value = Partial<Record<Part, string | undefined>>;
 
 export interface Place {
@@ -11,7 +11,7 @@ export interface Place {
   readonly part: Part;
 }
 
-/** Names beside those of the labels, without case and punctuation. */
+/** Aliases for labels, in `plainName` form. */
 const otherNames: Readonly<Partial<Record<Label['id'], readonly string[]>>> = {
   time: ['timestamp', 'eventtime', 'datetime'],
   versionNo: ['version'],
@@ -23,7 +23,7 @@ const otherNames: Readonly<Partial<Record<Label['id'], readonly string[]>>> = {
   key: ['key', 'keyskey'],
 };
 
-/** The parts that stand under names of their own, by the end of those. */
+/** Name suffixes that select a part of the value. */
 const partNames: Readonly<Partial<Record<Label['form'], Readonly<Record<string, Part>>>>> = {
   time: { usecs: 'usecs' },
   named: { name: 'value', code: 'code' },
@@ -42,13 +42,13 @@ const places: ReadonlyMap<string, Place> = new Map(
   ]),
 );
 
-/** A name without case and punctuation, which forwarders choose as they like. */
+/** Drops case and punctuation, which vary between forwarders. */
 export function plainName(name: string): string {
   return name.toLowerCase().replace(/[^a-z0-9]/g, '');
 }
 
-/** The place in an event of what stands under a name; undefined where no label is known for it. */
+/** Maps a column or member name to an event field, if it is one. */
 export function placeOf(name: string): Place | undefined {
-  // Logstash has a version of its own.
+  // `@version` is Logstash's own.
   return name === '@version' ? undefined : places.get(plainName(name));
 }

@@ -1,10 +1,10 @@
 import { plainName } from './fieldPlaces';
 import type { Said } from './recordOrigin';
 
-/** Names that our own tables alone have, without case and punctuation. */
+/** Column names unique to our CSV, in `plainName` form. */
 const ofTables: ReadonlySet<string> = new Set(['opcodecode', 'responsecode', 'responsetext']);
 
-/** The same of our own JSON lines, whose members other tools join with any sign. */
+/** Names unique to our JSON lines, however another tool flattened them. */
 const ofLines: ReadonlySet<string> = new Set([
   'timeusecs',
   'opcodename',
@@ -13,7 +13,7 @@ const ofLines: ReadonlySet<string> = new Set([
   'commandtypename',
   'logtypename',
 ]);
-/** Those that others have too, where they join them in another way. */
+/** Names that identify our export only when joined with dots. */
 const members: ReadonlySet<string> = new Set([
   'user.name',
   'user.type.name',
@@ -23,11 +23,11 @@ const members: ReadonlySet<string> = new Set([
   'keys.key',
 ]);
 
-/** What our own exports say beside the lines of an event: where it stands, who acted. */
+/** Metadata that our exports add to an event: its place and who acted. */
 const remark =
   /^(?:v|kind|file|line|offset|length|record|source(?:file|line|offset|length|record)|opcodeknown|by(?:name|sure|login\w*)?|sure|login(?:stream|rebootcounter|sequence)|copyof\w*)$/;
 
-/** Whether our own export has written a record, whole or picked from. */
+/** Whether a record comes from one of our exports, even with fields removed. */
 export function isOwnExport(said: readonly Said[]): boolean {
   return said.some(([name]) => {
     const plain = plainName(name);
@@ -35,17 +35,17 @@ export function isOwnExport(said: readonly Said[]): boolean {
   });
 }
 
-/** Whether it is a table with the names of our own, which leave some of a value out. */
+/** Whether a record comes from our CSV, which omits parts of some values. */
 export function isOwnTable(said: readonly Said[]): boolean {
   return said.some(([name]) => !name.includes('.') && ofTables.has(plainName(name)));
 }
 
-/** Whether what stands under a name in our own export is no line of an event. */
+/** Whether a name in our export is metadata rather than an event field. */
 export function isOwnRemark(name: string): boolean {
   return remark.test(plainName(name));
 }
 
-/** Whether our own tables have a column of that name which is no field with a place of its own. */
+/** Whether a name is one of our CSV columns that maps to no single field. */
 export function isOwnName(name: string): boolean {
   return isOwnRemark(name) || /^(?:attributes|other|unparsed|warnings)$/i.test(name);
 }

@@ -1,14 +1,13 @@
 import type { Container, Damage } from './container';
 import type { ContainerHead } from './containerHead';
 
-/** Names that no other log has together: columns of the table CHSMManagementAuditLogs, members of its records. */
+/** Column names of CHSMManagementAuditLogs that no other log combines. */
 const azureNames = /\b(?:MemberId|OperationName|SequenceNo|RebootCounter|AdditionalFields)\b/g;
 const leastNames = 3;
 
 /**
- * Whether the log is one of Azure Cloud HSM. Only names decide: between quotes of their own in JSON, or in the header of
- * a table; nobody who logs in has a name of that length.
- *
+ * Detects an Azure Cloud HSM log by its JSON keys or CSV header. A user name is too short to fake
+ * enough of them.
  * Source: Azure Monitor Logs reference, CHSMManagementAuditLogs.
  */
 function isAzure({ text, isJson }: ContainerHead): boolean {
@@ -18,7 +17,7 @@ function isAzure({ text, isJson }: ContainerHead): boolean {
   return new Set(names.match(azureNames)).size >= leastNames;
 }
 
-/** Files that hold a log in a form that is not read, although parts of them may look like events. */
+/** Unsupported formats, parts of which may look like events. */
 const refused: readonly (readonly [Damage, (head: ContainerHead) => boolean])[] = [
   ['tar', ({ text }) => text.startsWith('ustar', 257)],
   ['parquet', ({ text }) => text.startsWith('PAR1')],
@@ -26,7 +25,6 @@ const refused: readonly (readonly [Damage, (head: ContainerHead) => boolean])[] 
   ['python', ({ text }) => /^\[*\{'/.test(text) && /': '(?:\\n)?Time ?:/.test(text)],
 ];
 
-/** Each is told for what it is, and nothing of it is read. */
 export const refusedFiles: readonly Container[] = refused.map(([damage, recognises]) => ({
   name: 'refused',
   isText: false,

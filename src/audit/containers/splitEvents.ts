@@ -3,7 +3,7 @@ import type { SourcePlace } from './container';
 import type { Origin } from './json/jsonForm';
 import type { RecordOutput } from './records/recordOutput';
 
-/** An event of which some lines have come. */
+/** An event still waiting for more lines. */
 interface OpenEvent {
   readonly lines: string[];
   readonly labels: Set<string>;
@@ -12,26 +12,26 @@ interface OpenEvent {
   end: number;
 }
 
-/** More events than these are not open at once: so many sources write into one file. */
+/** Limit on open events, and so on sources interleaved in one file. */
 const mostOpen = 64;
 
-/** Whether a text has no line end but a last one. */
+/** Allows one trailing newline. */
 export function isOneLine(text: string): boolean {
   const end = text.search(/[\r\n]/);
   return end < 0 || /^(?:\r?\n|\r)$/.test(text.slice(end));
 }
 
 /**
- * Joins events of which each line came as a record of its own, as container runtimes and collectors cut what is printed.
- * All other messages pass through.
+ * Reassembles events that container runtimes and collectors split into one record per line. Other
+ * messages pass through.
  */
 export class SplitEvents {
-  /** By where they are from: lines of several sources may come in turn. */
+  /** Keyed by origin, as sources can interleave. */
   private readonly open = new Map<string, OpenEvent>();
 
   constructor(private readonly output: RecordOutput) {}
 
-  /** Whether no event waits for its next line. */
+  /** True if no event is waiting for more lines. */
   get isIdle(): boolean {
     return this.open.size === 0;
   }
@@ -61,12 +61,12 @@ export class SplitEvents {
   }
 
   private pass(text: string, place: SourcePlace | undefined, origin: Origin): void {
-    // A line of which the time is not known is no event by itself.
+    // A field without a preceding time is not an event.
     if (isFieldAlone(text)) this.output.foreign(text.trim(), undefined, place);
     else this.output.message(text, place, origin);
   }
 
-  /** Gives the events whose end nothing has shown. */
+  /** Flushes all open events. */
   end(): void {
     for (const [source, event] of this.open) this.close(source, event);
   }
@@ -81,8 +81,8 @@ export class SplitEvents {
 const line = newFieldLine();
 
 /**
- * Whether a line goes on with an event. Behind the time stands a number or a version: in lines that come in another
- * order, as newest first, it is another event's.
+ * Whether a line continues an event. The sequence or version number must follow the time; otherwise
+ * the lines are in another order, such as newest first, and this one belongs to a different event.
  */
 function isNext(text: string, { labels }: OpenEvent): boolean {
   if (!isOneLine(text) || !readLine(text, 0, lineEnd(text, 0), line)) return false;
@@ -96,7 +96,7 @@ function isNext(text: string, { labels }: OpenEvent): boolean {
 
 const timeAlone = /^\d\d\/\d\d\/\d\d [\d:.]{8,15}(?:,[ \t]*usecs:\d{1,19})?$/;
 
-/** No line of an event is longer, with its prefix. */
+/** Upper bound for an event line, including its prefix. */
 const longestLine = 512;
 
 /** Whether a text is one line of an event, but not its first. */

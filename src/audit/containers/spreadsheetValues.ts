@@ -1,8 +1,8 @@
 import { plainText, typedDate } from '../time/typedDate';
 
 /**
- * A whole number as spreadsheets write it: `7.0`, `262,152`, `1.31079E+05`, with digits of any script. Undefined for
- * any other text, and where it may be two numbers (`1.000`) or has lost digits (`2.4904E+06`).
+ * Parses an integer as spreadsheets write it: `7.0`, `262,152`, `1.31079E+05`, full-width digits.
+ * Undefined if it is ambiguous (`1.000`), has lost digits (`2.4904E+06`) or is not an integer.
  */
 export function wholeNumber(text: string): string | undefined {
   if (/^\d{1,20}$/.test(text)) return text;
@@ -21,11 +21,11 @@ export function wholeNumber(text: string): string | undefined {
   return /^0*$/.test(fraction.slice(Number(exponent))) ? String(BigInt(digits)) : undefined;
 }
 
-/** As spreadsheets write it in the languages of their users. */
+/** Spreadsheets localise booleans. */
 const yes = /^(?:true|yes|1|wahr|ja|vrai|oui|verdadero|sí|vero|verdadeiro|waar)$/i;
 const no = /^(?:false|no|0|falsch|nein|faux|non|falso|onwaar)$/i;
 
-/** Whether a cell says yes or no; undefined for any other text. */
+/** Parses a boolean cell. */
 export function truthOf(text: string): boolean | undefined {
   const plain = text.normalize('NFKC').trim();
   if (yes.test(plain)) return true;
@@ -33,10 +33,9 @@ export function truthOf(text: string): boolean | undefined {
 }
 
 /**
- * A date and time in any of the ways that people and spreadsheets write one, in words as an HSM does, with as much of
- * the second as there is. Undefined where the date may be two days, or its zone is not known.
- *
- * @param isUtc whether it is in UTC where it names no zone
+ * Converts a hand-typed or spreadsheet time to the HSM's format, keeping its precision. Undefined
+ * if the date is ambiguous or the zone unknown.
+ * @param isUtc whether to assume UTC if no zone is given
  */
 export function typedTime(text: string, isUtc: boolean): string | undefined {
   const typed = typedDate(plainText(text));
@@ -48,7 +47,7 @@ export function typedTime(text: string, isUtc: boolean): string | undefined {
     Date.UTC(year, month - 1, day, hour, minute - (offset ?? 0), second ?? 0),
   );
   const iso = moment.toISOString();
-  // Of a fraction whole thousandths are said.
+  // Keep zero, three or six fractional digits.
   const fraction = `.${String(micros).padStart(6, '0')}`.replace(/(?:000){1,2}$/, '');
   const seconds =
     second === undefined ? '' : `${iso.slice(16, 19)}${fraction === '.' ? '' : fraction}`;

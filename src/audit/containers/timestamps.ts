@@ -1,11 +1,11 @@
 const iso = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d(?:\.\d{1,9})?)(Z|[+-]\d\d:?\d\d)$/;
 
-/** An ISO time that is in UTC without saying so, as Logs Insights writes it, with its zone; other text as it is. */
+/** Appends `Z` to an ISO time without a zone, as Logs Insights writes it. */
 export function utcTime(text: string): string {
   return /^[-\d]{10}[T ][\d:.]+$/.test(text) ? `${text}Z` : text;
 }
 
-/** `2021-05-06T07:08:10.123456Z` in Unix µs; undefined where it names no zone, or is no time. */
+/** Parses `2021-05-06T07:08:10.123456Z` to Unix µs; undefined if invalid or without a zone. */
 export function isoMicroseconds(text: string): bigint | undefined {
   const parts = iso.exec(text);
   if (parts === null) return undefined;

@@ -5,38 +5,40 @@ import type { EventRecord, SourcePlace, UnwrapOptions } from './container';
 import { headLength, recognised, unwrapperOf } from './containers';
 import { Reading } from './account/reading';
 
-/** Where a row's event stands in what its log was made of. */
+/** Where a row's event came from in its container. */
 export interface EventPlace {
-  /** From 1; undefined where there is no such line. */
+  /** From 1, if known. */
   readonly line?: number | undefined;
   /** The number of its record, from 0. */
   readonly record?: number | undefined;
-  /** As the record says it. */
+  /** The cluster named by the record. */
   readonly cluster?: string | undefined;
-  /** Where the event's own text begins in the log, behind what was put before it. */
+  /** Offset of the event's own text in the log, after its prefix. */
   readonly start?: number;
 }
 
-/** A log made of the events in a container, and the way back to it. */
+/** A log built from a container's events, with a mapping back to the container. */
 export interface UnwrappedLog {
-  /** The events as text, each behind the stream and cluster that the container says, for the one index. */
+  /**
+   * The events as text, each prefixed with its cluster and stream so that the normal index can read
+   * them.
+   */
   readonly log: AuditLog;
   readonly reading: Reading;
-  /** Where a row's event stands in the container's text: a UTF-16 offset. Undefined where nowhere. */
+  /** UTF-16 offset of a row's event in the container's text, if it has one. */
   readonly offsetOf: (row: number) => number | undefined;
   readonly placeOf: (row: number) => EventPlace;
 }
 
-/** Whether a text begins as JSON or CSV that holds events; its head decides. */
+/** Whether a text starts like a container that needs unwrapping, such as JSON or CSV. */
 export function isWrappedLog(text: string): boolean {
   const container = recognised(withSpaces(text.slice(0, headLength)));
   return container !== undefined && !container.isText;
 }
 
 /**
- * The events of a text whose container cannot be read in place: JSON, CSV.
- *
- * @returns undefined for any other text: it is a log itself
+ * Unwraps a container that cannot be read in place, such as JSON or CSV.
+ * @returns undefined for any other text
  */
 export function unwrappedLog(
   text: string,
@@ -76,10 +78,7 @@ export function unwrappedLog(
   };
 }
 
-/**
- * Where places in UTF-8 stand in its text, in UTF-16 code units: found in one pass, as places follow
- * each other.
- */
+/** Converts UTF-8 offsets to UTF-16, in one pass if they ascend. */
 function utf16Offsets(
   bytes: Uint8Array,
   places: readonly (SourcePlace | undefined)[],
@@ -96,9 +95,9 @@ function utf16Offsets(
   });
 }
 
-const word = /^[^ \t\r\n:*()\u001b]{1,512}$/; // eslint-disable-line no-control-regex -- no escape either
+const word = /^[^ \t\r\n:*()\u001b]{1,512}$/; // eslint-disable-line no-control-regex -- ESC is intended
 
-/** The prefix of awslogs: group and stream, as the readers of text know it. */
+/** An awslogs-style prefix, which the text parser already understands. */
 function prefixOf({ stream, cluster }: EventRecord): string {
   if (stream === undefined || !word.test(stream)) return '';
   return `/aws/cloudhsm/${cluster ?? '-'} ${stream} `;

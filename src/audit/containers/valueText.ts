@@ -12,9 +12,8 @@ import { truthOf, typedTime, wholeNumber } from './spreadsheetValues';
 import { isoMicroseconds, utcTime } from './timestamps';
 
 /**
- * What an HSM prints behind a label, of all that is said of it.
- *
- * @param isOwn whether our own export says it, whose times are in UTC
+ * Renders a field's value as an HSM prints it.
+ * @param isOwn whether it comes from our own export, whose times are in UTC
  */
 export function valueText({ form }: Label, said: Value, isOwn: boolean): string {
   const { value, code } = said;
@@ -30,7 +29,7 @@ export function valueText({ form }: Label, said: Value, isOwn: boolean): string 
   }
 }
 
-/** Of two times that are not the same moment both are printed, as an HSM's own line would have them. */
+/** If the date and `usecs` disagree, keeps both, as the original line would. */
 function eventTime({ value, usecs }: Value, isUtc: boolean): string {
   const words = value === undefined ? undefined : momentText(value, isUtc);
   if (usecs === undefined) return words ?? value ?? '';
@@ -42,7 +41,7 @@ function eventTime({ value, usecs }: Value, isUtc: boolean): string {
   return apart < timeUnit(inWords) ? exact : `${inWords}, usecs:${usecs}`;
 }
 
-/** A time in Unix s, ms or µs, in ISO 8601 or as people write one; undefined for any other text. */
+/** Converts Unix s, ms or µs, ISO 8601 or a hand-typed time to the HSM's format. */
 function momentText(text: string, isUtc: boolean): string | undefined {
   const [, seconds, fraction = ''] = /^(\d{10})\.?(\d{1,6})?$/.exec(text) ?? [];
   if (seconds !== undefined) {
@@ -55,10 +54,10 @@ function momentText(text: string, isUtc: boolean): string | undefined {
   );
 }
 
-/** The only words of a success. */
+/** The only response text that means success. */
 const success = 'SUCCESS';
 
-/** Where nothing but the success is said, as an HSM begins to say it. */
+/** Given only the success flag, renders just the verdict. */
 function response({ code, text, success: said }: Value): string {
   const isSuccess = said === undefined ? undefined : truthOf(said);
   if (code === undefined && text === undefined && isSuccess !== undefined)
@@ -66,7 +65,7 @@ function response({ code, text, success: said }: Value): string {
   return [code, text].filter((part) => part !== undefined).join(':');
 }
 
-/** What our own tables leave out of a value, as the rest says it: the number of a name, the verdict of a response. */
+/** Restores what our CSV omits: the code for a name, and a response's verdict. */
 export function withLeftOut({ id }: Label, value: Value): Value {
   const { value: name = '', code } = value;
   switch (id) {
@@ -91,7 +90,7 @@ function withVerdict({ code, text, success: said }: Value): string | undefined {
   const isNamedSo = text.toUpperCase() === success;
   const isSaid = said === undefined ? undefined : truthOf(said);
   const isZero = code === '0' && responseByText(text) === undefined;
-  // A number other than 0 is that of a failure, whatever stands behind it.
+  // With a non-zero code, the success flag is ignored.
   const isSuccess =
     code === undefined || code === '0' ? (isSaid ?? (isNamedSo || isZero)) : isNamedSo;
   return `HSM ${isSuccess ? 'Return' : 'Error'}: ${text}`;

@@ -2,10 +2,10 @@ import * as l10n from '@vscode/l10n';
 import type { Damage } from '../container';
 import type { DamagedPart } from './reading';
 
-/** Of so many parts with the same damage the place is said; the others are counted. */
+/** Places listed for each kind of damage; the rest are only counted. */
 const mostPlaces = 3;
 
-/** Damage of which there is no place: it is all of the file. */
+/** Damage that applies to the whole file and so has no place. */
 const wholeFile: ReadonlySet<Damage> = new Set([
   'archive',
   'tar',
@@ -19,11 +19,9 @@ const wholeFile: ReadonlySet<Damage> = new Set([
 ]);
 
 /**
- * What is wrong with a damaged part, where, and what to do, in one or two sentences that a file's name
- * goes before.
- *
- * @param others the next parts with the same damage
- * @param count how many parts with it there are in all
+ * Says what is damaged, where, and what to do. The message is meant to follow a file name.
+ * @param others further parts with the same damage
+ * @param count total number of parts with this damage
  */
 export function describeDamage(
   part: DamagedPart,
@@ -39,7 +37,7 @@ export function describeDamage(
   ].join(' ');
 }
 
-/** Where a part is: in compressed bytes, which have no places of their own, behind which event. */
+/** Compressed data has no offsets, so the preceding event locates a part there. */
 function placeOf({ place, damage, event }: DamagedPart): string | undefined {
   if (wholeFile.has(damage)) return undefined;
   if (place === undefined) {
@@ -52,10 +50,7 @@ function placeOf({ place, damage, event }: DamagedPart): string | undefined {
     : l10n.t('line {0}, byte {1}', place.line, place.offset);
 }
 
-/**
- * A sentence on the further places of the same damage, of which the first are named; none where there
- * are none.
- */
+/** Lists further places with the same damage, if any. */
 function samePlaces(places: readonly (string | undefined)[], count: number): readonly string[] {
   if (count <= 0) return [];
   const named = places.join('; ');

@@ -1,40 +1,41 @@
 import { withSpaces } from '../../text/blanks';
 import type { ContainerNote, ContainerSink, Damage, EventRecord, NotePlace } from '../container';
 
-/** No more places than that are kept of one kind of note; all are counted. */
+/** Places kept for each kind of note; the rest are only counted. */
 const mostPlaces = 100;
 
 /** Text that belongs to no event. */
 export interface ForeignText {
   readonly place: NotePlace | undefined;
-  /** Its beginning. Hostile text. */
+  /** The start of the text. Untrusted. */
   readonly text: string;
 }
 
 export interface DamagedPart {
   readonly place: NotePlace | undefined;
   readonly damage: Damage;
-  /** Where it has no place of its own: how many events were read before it. */
+  /** Number of events read before it; set only if it has no place. */
   readonly event?: number;
 }
 
-/** What reading one file has found so far: the events not taken yet, and an account of all else. */
+/**
+ * Collects the result of reading one file: pending events, and a tally of everything that is not an
+ * event.
+ */
 export class Reading implements ContainerSink {
   private batch: EventRecord[] = [];
-  /** How many events there were. */
   events = 0;
-  /** Bytes that belong to no event: text and blanks between events, messages without one, damaged parts. */
+  /** Bytes outside events: text and whitespace between them, other messages, damaged parts. */
   foreignBytes = 0;
-  /** The first stretches of them. */
+  /** The first runs of foreign text; `foreignCount` counts them all. */
   readonly foreign: ForeignText[] = [];
-  /** How many stretches there are. */
   foreignCount = 0;
-  /** Records that hold no events by their own word, by what they call themselves. Hostile text. */
+  /** Counts of control records by type. The keys are untrusted. */
   readonly skipped = new Map<string, number>();
   skippedCount = 0;
-  /** The first damaged parts of each kind, in the order in which they were found. */
+  /** The first damaged parts of each kind, in the order found. */
   readonly damaged: DamagedPart[] = [];
-  /** How many parts there are of each kind of damage, by its first one. */
+  /** Counts by kind of damage, in order of first occurrence. */
   readonly damages = new Map<Damage, number>();
 
   private lostStream: string | undefined;
@@ -62,20 +63,19 @@ export class Reading implements ContainerSink {
         this.skipped.set(note.what, (this.skipped.get(note.what) ?? 0) + 1);
         return;
       case 'damaged':
-        if (isSame(note, this.damaged.at(-1))) return; // a fault may be met from both sides
+        if (isSame(note, this.damaged.at(-1))) return; // a fault can be reported from both sides
         this.foreignBytes += note.lost ?? 0;
         this.damagedPart(note);
     }
   }
 
-  /** How many damaged parts there are. */
   get damagedCount(): number {
     let sum = 0;
     for (const count of this.damages.values()) sum += count;
     return sum;
   }
 
-  /** The events since the last call. */
+  /** Returns the events read since the last call. */
   take(): readonly EventRecord[] {
     const { batch } = this;
     this.batch = [];
@@ -84,7 +84,7 @@ export class Reading implements ContainerSink {
 
   private foreignText({ place, text, bytes }: ForeignText & { readonly bytes: number }): void {
     this.foreignBytes += bytes;
-    // An empty line of a table. That a record has no message is another matter.
+    // Ignore a blank table row, but do report a record with an empty message.
     if (bytes > 0 && withSpaces(text).trim() === '') return;
     this.foreignCount++;
     if (this.foreign.length < mostPlaces) this.foreign.push({ place, text });

@@ -4,7 +4,7 @@ import { withoutSecrets } from '../../text/secrets';
 import { describeDamage } from './describeDamage';
 import type { Reading } from './reading';
 
-/** A sentence on records that hold no events by their own word; undefined for none. */
+/** The message for skipped control records, if there were any. */
 export function skippedSentence(count: number): string | undefined {
   switch (count) {
     case 0:
@@ -19,7 +19,7 @@ export function skippedSentence(count: number): string | undefined {
   }
 }
 
-/** What is damaged, each kind of damage once: its sentences, and the places where it is. */
+/** One message for each kind of damage, with its places. */
 export function damageNotes({ damaged, damages }: Reading): readonly string[] {
   return [...damages].flatMap(([damage, count]) => {
     const [first, ...others] = damaged.filter((part) => part.damage === damage);
@@ -27,7 +27,7 @@ export function damageNotes({ damaged, damages }: Reading): readonly string[] {
   });
 }
 
-/** What a container holds besides events, a sentence each: text, skipped records, damage. */
+/** Messages for everything that was not an event: foreign text, skipped records, damage. */
 export function readingNotes(reading: Reading): readonly string[] {
   const { foreign, foreignCount, skippedCount } = reading;
   const texts = foreign.map(({ place, text }) =>

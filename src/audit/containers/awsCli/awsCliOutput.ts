@@ -5,8 +5,8 @@ const yaml =
 const boxes = /^-{16,}\r?\n\|\s+(?:Get|Filter)LogEvents\s+\|/;
 
 /**
- * Events as the AWS command line prints them with `--output yaml` and `table`. They are not read: the first
- * folds the lines of a message by rules of its own, the second draws a frame through it.
+ * AWS CLI `--output yaml` and `table`. Refused because YAML refolds a message's lines and the table
+ * draws borders through it.
  */
 export const awsCliOutput: Container = {
   name: 'aws-cli-output',

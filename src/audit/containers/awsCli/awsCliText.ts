@@ -14,11 +14,9 @@ import {
 } from './cliTextRow';
 
 /**
- * The events of `aws logs get-log-events` and `filter-log-events` with `--output text`: the members of an
- * event in the order of their names, with tabs between them, so that a message over several lines stands in
- * the middle. Also what a `--query` makes of them: a list a line, with the message first, last or between
- * others, or rows without the first word.
- *
+ * `aws logs get-log-events` and `filter-log-events` with `--output text`. Members are tab-separated
+ * and sorted by name, so the multi-line message is in the middle of its row. With `--query`, the
+ * message can be in any column and the leading `EVENTS` may be absent.
  * Source: aws-cli, awscli/text.py, awscli/formatter.py.
  */
 export const awsCliText: Container = {
@@ -28,7 +26,7 @@ export const awsCliText: Container = {
   unwrap: (sink, options) => new CliTextRecords(sink, options),
 };
 
-/** Whether the first event stands in such a row. */
+/** Whether the first event is inside a row of CLI output. */
 function beginsWithRecord(text: string): boolean {
   for (let at = 0; at < text.length;) {
     if (recordAt(text, at) !== undefined) return true;
@@ -39,7 +37,7 @@ function beginsWithRecord(text: string): boolean {
   return false;
 }
 
-/** Whether words may still come behind the first event of a text that goes on. */
+/** Whether more input could still add columns after the first event. */
 export function mayGetWords(text: string, isJson: boolean): boolean {
   if (isJson) return isOpenMessage(text, 0);
   for (let at = 0; at < text.length;) {
@@ -51,23 +49,20 @@ export function mayGetWords(text: string, isJson: boolean): boolean {
   return true;
 }
 
-/** A record is an event at most (1 MiB). */
+/** In bytes. A record holds one event of at most 1 MiB. */
 const longestRecord = 4 << 20;
 
-/** The event's own time behind its message. In a file that was cut, some digits of it are left. */
+/** The timestamp column after a message. A truncated file may have only some of its digits. */
 const rowEnd = new RegExp(`\\t(\\d{12,13})${lineEndAhead}`, 'g');
 const rowEndCut = /[ \t\r\n]*\t\d{0,13}$/;
 
-/** Lines around the events: tokens of the next page, streams that were searched. */
+/** Rows that are not events: page tokens and searched streams. */
 const aroundRows =
   /^(?:(?:SEARCHEDLOGSTREAMS|NEXTTOKEN)\t.*|[bf]\/\d+(?:\/s)?\t[bf]\/\d+(?:\/s)?) {0,512}\r{0,2}(?:\n|$)/gm;
 
-/**
- * Takes events out of the text output of the AWS command line as it arrives. It holds one record at a
- * time.
- */
+/** Streams events out of AWS CLI text output, one record at a time. */
 class CliTextRecords extends WindowedRecords {
-  /** How many words stand behind each message that begins its row; known with the first one. */
+  /** Number of columns after a message that starts its row, taken from the first such row. */
   private behind: number | undefined;
 
   constructor(sink: ContainerSink, options: UnwrapOptions) {
@@ -80,7 +75,7 @@ class CliTextRecords extends WindowedRecords {
     let start = 0;
     let record = this.recordAt(text, 0);
     for (let at = text.indexOf('\n') + 1; at > 0; at = text.indexOf('\n', at) + 1) {
-      // A line that has not ended may turn out to be another one.
+      // An incomplete line cannot be classified yet.
       if (!ended && !text.includes('\n', at)) break;
       const next = this.recordAt(text, at, record);
       if (next === undefined) continue;
@@ -99,7 +94,7 @@ class CliTextRecords extends WindowedRecords {
     this.window.drop(start);
   }
 
-  /** @param open the record that the line may be of */
+  /** @param open the record that the line may belong to */
   private recordAt(text: string, at: number, open?: RecordStart): RecordStart | undefined {
     const row = recordAt(text, at);
     if (row !== undefined || open?.isRow === true || !beginsMessage(text, at)) return row;
@@ -136,7 +131,7 @@ class CliTextRecords extends WindowedRecords {
     if (isCut) this.sink.note({ kind: 'damaged', place: placeOf(end, end), damage: 'cut' });
   }
 
-  /** A message and the words behind it. */
+  /** Emits a row that starts with its message. */
   private giveFirst(seen: WindowText, start: number, end: number, isLast: boolean): void {
     const { bytes, text, placeOf } = seen;
     this.behind ??= wordsBehind(text.slice(0, end), start);
@@ -155,7 +150,7 @@ class CliTextRecords extends WindowedRecords {
     }
   }
 
-  /** Text of no record. */
+  /** Reports text outside any record. */
   private giveOther({ bytes, text, placeOf }: WindowText, from: number, to: number): void {
     const other = text.slice(from, to).replace(aroundRows, (line) => ' '.repeat(line.length));
     const end = from + other.trimEnd().length;
@@ -170,7 +165,7 @@ function wordsAtLineEnd(count: number): RegExp {
   return new RegExp(`(?<![: \\t])(?:\\t[^\\s:]{1,512}){${count}}${lineEndAhead}`, 'g');
 }
 
-/** How long the message is that a row without its own time begins with. */
+/** Length of the message in a row that has no timestamp column. */
 function lengthOf(row: string, isCut: boolean): number {
   if (isCut) return row.replace(rowEndCut, '').length;
   const around = row.search(aroundRows);

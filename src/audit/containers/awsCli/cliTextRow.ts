@@ -1,40 +1,39 @@
 import { lineEnd, newFieldLine, readLine } from '../../text/fieldLine';
 import { streamAmong } from '../streamNames';
 
-/** Terminals and editors leave blanks at the ends of copied lines, and some tools a second return. */
+/** Terminals and editors leave trailing spaces on copied lines, and some tools add a second CR. */
 export const lineEndAhead = '(?=[ \\r]{0,512}(?:\\n|$))';
 
 /**
- * What stands before a message: of `get-log-events` the time of its ingestion, of `filter-log-events` the
- * event's id, that time and the stream.
+ * Columns before the message: ingestion time (`get-log-events`), or event id, ingestion time and
+ * stream (`filter-log-events`).
  */
 const rowStart = /EVENTS\t(?:\d{1,64}\t\d{12,13}\t([^\t\r\n]{1,512})\t|\d{12,13}\t)/y;
 
-/** How an event begins where a query has put its message first. */
+/** The start of an event in the first column. */
 const messageStart = /Time[ \t]*:[ \t]*\d\d\/|\{\s*"(?:object_handle|op_code)"/y;
 
-/** Words that may stand behind a message, where one of them at least is a time, an id or a stream. */
+/** Columns after a message. At least one must be a time, an id or a stream. */
 const wordsAtEnd = new RegExp(`(?<![: \\t])(?:\\t[^\\s:]{1,512}){1,4}${lineEndAhead}`, 'g');
 const wordOfRecord = /\t(?:1\d{12}|\d{50,64}|(?:hsm|cluster)-[0-9a-zA-Z]{6,20})(?=\t|$)/;
 
-/** The words that a query has put before an event. */
+/** Columns that `--query` put before a message. */
 const queriedStart = /((?:[^\s]{1,512}\t){1,4})(?=Time[ \t]*:[ \t]*\d\d\/|\{\s{0,16}")/y;
 
-/** A time of CloudWatch Logs in Unix ms. */
+/** A CloudWatch Logs timestamp in Unix ms. */
 const milliseconds = /^\d{12,13}$/;
 
-/** The beginning of a record. */
 export interface RecordStart {
-  /** Where the message begins. */
+  /** Offset of the message. */
   readonly message: number;
   readonly stream: string | undefined;
-  /** Whether the time surely stands behind the message. */
+  /** True for an `EVENTS` row, which always ends with a timestamp. */
   readonly isRow: boolean;
-  /** Whether the message stands before the words. */
+  /** Whether the message is the first column. */
   readonly isFirst?: boolean;
 }
 
-/** What begins at `start`, the beginning of a line; undefined where no record does. */
+/** Parses the start of a record on the line at `start`, if there is one. */
 export function recordAt(text: string, start: number): RecordStart | undefined {
   rowStart.lastIndex = start;
   const row = rowStart.exec(text);
@@ -52,16 +51,13 @@ export function recordAt(text: string, start: number): RecordStart | undefined {
   };
 }
 
-/**
- * How many words a query has put behind the message that begins at `start`; 0 where no message does, or
- * none stand there.
- */
+/** Counts the columns after the message at `start`; 0 if no message starts there. */
 export function wordsBehind(text: string, start: number): number {
   if (!beginsMessage(text, start)) return 0;
   const message = text.slice(start, nextMessage(text, start));
   for (const { 0: words, index } of message.matchAll(wordsAtEnd)) {
     if (!wordOfRecord.test(words)) continue;
-    // Before another field they are of a value: a user's name may hold any.
+    // If another field follows, these are part of a value: a user name can contain anything.
     if (!isField(message, message.indexOf('\n', index) + 1)) return words.split('\t').length - 1;
   }
   return 0;
@@ -74,19 +70,19 @@ function isField(text: string, at: number): boolean {
 
 const line = newFieldLine();
 
-/** Whether the message that begins at `start` goes on to the end of the text. */
+/** Whether the message at `start` runs to the end of the text. */
 export function isOpenMessage(text: string, start: number): boolean {
   return beginsMessage(text, start) && nextMessage(text, start) === undefined;
 }
 
-/** Where the next line stands with which a message begins; undefined where none does. */
+/** Offset of the next line that starts a message. */
 function nextMessage(text: string, start: number): number | undefined {
   let at = text.indexOf('\n', start) + 1;
   while (at > 0 && !beginsMessage(text, at)) at = text.indexOf('\n', at) + 1;
   return at === 0 ? undefined : at;
 }
 
-/** Whether an event stands there without anything before it. */
+/** Whether an event starts exactly at `at`. */
 export function beginsMessage(text: string, at: number): boolean {
   messageStart.lastIndex = at;
   return messageStart.test(text);

@@ -6,18 +6,18 @@ import { labelPlace } from '../lines/repeatedPrefix';
 import { TextRecords } from '../text/textRecords';
 import { Colourless } from './colourless';
 
-/** Text between a colour and its end. */
-const coloured = /\u001b\[[\d;]{1,16}m[^\n]*\u001b\[(?:0{0,2}|[234]9|2[2-9])m/; // eslint-disable-line no-control-regex -- colours are such
+/** Text between a colour code and its reset. */
+const coloured = /\u001b\[[\d;]{1,16}m[^\n]*\u001b\[(?:0{0,2}|[234]9|2[2-9])m/; // eslint-disable-line no-control-regex -- ESC is intended
 
-/** What `grep --color` has found on a line. */
-const foundByGrep = /\u001b\[[\d;]{1,16}m\u001b\[K([^\u001b\n]+)\u001b\[m\u001b\[K/g; // eslint-disable-line no-control-regex -- so too
+/** A match highlighted by `grep --color`. */
+const foundByGrep = /\u001b\[[\d;]{1,16}m\u001b\[K([^\u001b\n]+)\u001b\[m\u001b\[K/g; // eslint-disable-line no-control-regex -- ESC is intended
 
-/** So many lines show it. */
+/** Lines sampled for detection. */
 const mostLines = 400;
-/** A pattern finds few words in names. */
+/** A grep pattern matches only a few distinct words in names. */
 const mostWords = 16;
 
-/** Codes that are made of others when those are taken out, again and again. */
+/** Limits recursion: removing codes can form new ones. */
 const deepest = 2;
 
 function container(recognises: (text: string) => boolean, tells: boolean): Container {
@@ -35,9 +35,9 @@ function container(recognises: (text: string) => boolean, tells: boolean): Conta
 }
 
 /**
- * Logs in any form that a tool has coloured: `grep --color`, `jq -C`. Behind a known prefix colours are its own. In the
- * name of a user they are text that somebody may have typed: they are a tool's where the same name never stands without
- * them, and what is taken out there is told.
+ * Logs in any form coloured by a tool such as `grep --color` or `jq -C`. Known prefixes handle
+ * their own colours. Codes in a user name may have been typed, so they are removed only if that
+ * name never appears without them, and each removal is reported.
  */
 export const colouredTexts: readonly Container[] = [
   container((text) => isColouredJson(text) || hasColouredLines(text), false),
@@ -52,7 +52,7 @@ function hasColouredLines(text: string): boolean {
   return text.split('\n', mostLines).some(isColouredLine);
 }
 
-/** Whether a line has colours where no HSM prints anything. */
+/** Whether a line has colour codes outside free-text values. */
 function isColouredLine(line: string): boolean {
   const own = line.slice(contentStart(line, 0, line.length));
   if (!coloured.test(own)) return false;

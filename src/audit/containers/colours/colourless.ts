@@ -8,18 +8,18 @@ const longestCode = 19;
 
 const oneByte = new TextDecoder('latin1');
 
-/** Takes terminal codes out of a log as it arrives, and hands on the rest with its places in the original. */
+/** Strips terminal codes from a stream and maps places back to the original. */
 export class Colourless implements Unwrapper {
   private readonly to: Unwrapper;
   private readonly removed = new RemovedBytes();
-  /** Where in the rest the next byte stands, and the last code that was taken out. */
+  /** Offsets in the stripped text: the next byte, and the last removed code. */
   private given: number;
   private last = -1;
   private line = 1;
-  /** What may be the beginning of a code. */
+  /** Buffered bytes that may be the start of a code. */
   private cut: Uint8Array = new Uint8Array(0);
 
-  /** @param tells whether what is taken out may be text of the log */
+  /** @param reportsRemovals true if the codes may be part of the log's own text */
   constructor(
     private readonly sink: ContainerSink,
     private readonly options: UnwrapOptions,
@@ -64,11 +64,11 @@ export class Colourless implements Unwrapper {
 
   private remove(text: string): void {
     const { length } = text;
-    // Codes right behind each other are told once.
+    // Report adjacent codes once.
     if (this.tells && this.last !== this.given) {
       const offset = this.removed.original(this.given);
       const place = this.options.places === false ? undefined : { offset, length, line: this.line };
-      // Its bytes are among those of the event that it stands in.
+      // These bytes are already counted with the enclosing event.
       this.sink.note({ kind: 'foreign', place, bytes: 0, text });
     }
     this.last = this.given;

@@ -1,16 +1,16 @@
 import type { NotePlace } from '../container';
 
-/** More are not kept: events are given long before so many codes stand behind them. */
+/** Older entries can be dropped: an event is emitted long before this many removals follow it. */
 const mostKept = 1 << 17;
 
-/** Where bytes were taken out of a file, and so which place of it a place of the rest is. */
+/** Maps offsets in stripped text back to the original file. */
 export class RemovedBytes {
-  /** Places in the rest, in order, and how much is gone up to each. */
+  /** Ascending offsets in the stripped text, and the total bytes removed up to each. */
   private places: number[] = [];
   private counts: number[] = [];
   private before = 0;
 
-  /** @param at a place in the rest, not before the last one */
+  /** @param at offset in the stripped text; must not decrease between calls */
   add(at: number, count: number): void {
     if (this.places.length === mostKept) {
       this.before = this.counts[mostKept / 2 - 1] ?? 0;
@@ -21,7 +21,7 @@ export class RemovedBytes {
     this.counts.push((this.counts.at(-1) ?? this.before) + count);
   }
 
-  /** The place in the file of one in the rest: behind what is gone there. */
+  /** The file offset for `at`, after any bytes removed there. */
   original(at: number): number {
     let low = 0;
     let high = this.places.length;
@@ -33,7 +33,7 @@ export class RemovedBytes {
     return at + (this.counts[low - 1] ?? this.before);
   }
 
-  /** The same of a stretch. */
+  /** Maps a range back to the file. */
   placed<Place extends NotePlace>(place: Place): Place {
     const offset = this.original(place.offset);
     const last = this.original(place.offset + place.length - 1);

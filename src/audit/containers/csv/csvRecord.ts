@@ -1,29 +1,31 @@
-/** What stands between cells: spreadsheets write `;` where numbers have a comma, and tabs into text files. */
+/** Spreadsheets use `;` in locales with a decimal comma, and tabs in text files. */
 export type Separator = ',' | ';' | '\t';
 
-/** A cell of a record: where its text stands, without the quotes. */
+/** The range of a cell's text, excluding quotes. */
 export interface CsvCell {
   readonly start: number;
   readonly end: number;
-  /** Whether quotes stand around it, and two of them for each one inside. */
+  /** If true, quotes inside the cell are doubled. */
   readonly quoted: boolean;
 }
 
-/** A record of a CSV text and where the next one begins. */
+/** A CSV record and the offset of the next one. */
 export interface CsvRecord {
   readonly cells: readonly CsvCell[];
   readonly next: number;
-  /** Where the last cell lacks its closing quote: whether the text ends in it, or another record follows. */
+  /**
+   * Set if the last cell has no closing quote: `cut` at the end of the text, `csv` if another
+   * record follows.
+   */
   readonly lost?: 'cut' | 'csv';
 }
 
 /**
- * Reads the record that begins at `start` (RFC 4180; any line end, and any separator).
- *
- * A quote with more text behind it closes nothing: it opens a cell of the next record, whose line then
- * ends this one. So does a line that begins as records do, in a cell that is longer than it should be.
- *
- * @returns undefined where the text ends before it
+ * Parses the record at `start` (RFC 4180, with any line ending and separator).
+ * Recovers from a missing closing quote in two ways. A quote followed by more text is taken to open
+ * a cell of the next record. In an overlong cell, a line that looks like the start of a record ends
+ * this one.
+ * @returns undefined if more input is needed
  */
 export function csvRecord(
   text: string,
@@ -36,12 +38,12 @@ export function csvRecord(
     let stop: number;
     if (text[at] === '"') {
       const quote = closingQuote(text, at + 1);
-      // A quote at the end may still prove to be a double one.
+      // A final quote may be the first of an escaped pair.
       const isOpen = quote === undefined || quote + 1 === text.length;
       if (isOpen && !ended && text.length - at < longestCell) return undefined;
       const isClosed = quote !== undefined && isCellEnd(text, quote + 1, separator);
       if (!isClosed || quote - at > longestCell) {
-        // Only the cell is looked at: a record may have very many, and the text many records.
+        // Search only this cell, to stay linear.
         const cell = text.slice(at, quote);
         const line = quote === undefined || isClosed ? 0 : cell.lastIndexOf('\n') + 1;
         const next = at + (recordInside(cell) ?? line);
@@ -57,7 +59,7 @@ export function csvRecord(
       }
       if (quote + 1 === text.length && !ended) return undefined;
       stop = cellEnd(text, quote + 1, separator);
-      // What stands behind a quote that closes nothing is of the cell.
+      // Text after a stray quote belongs to the cell.
       cells.push({ start: at + 1, end: isClosed ? quote : stop, quoted: true });
     } else {
       stop = cellEnd(text, at, separator);
@@ -74,14 +76,14 @@ export function csvRecord(
   }
 }
 
-/** Longer than any event that an HSM writes: a cell that is not has most likely lost its quote. */
+/** Longer than any HSM event. A longer cell has probably lost its closing quote. */
 const longestCell = 1 << 16;
 
-/** What a record begins with: a time as Logs Insights or the console write it, a log, a stream of an HSM. */
+/** A typical first cell: a Logs Insights or console timestamp, a log group, or an HSM's stream. */
 const recordStart =
   /\n(?:\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d(?:\.\d{1,9})?Z?|\d{13}|\d{12}:[^\s,;"]{1,512}|hsm-[a-z0-9]{1,64})[,;\t]/;
 
-/** The first line of a cell behind its first one that begins as a record does. */
+/** Offset of the first later line in a cell that looks like the start of a record. */
 function recordInside(cell: string): number | undefined {
   const index = cell.search(recordStart);
   return index < 0 ? undefined : index + 1;

@@ -9,18 +9,18 @@ import { eventOfCells, hasMoreNames, isHeader, messageColumn, OriginColumns } fr
 import { csvRecord, type CsvCell, type CsvRecord, type Separator } from './csvRecord';
 import { eventCell, isEvent, isLineOfEvent, isOfEvent } from './eventCell';
 
-/** A record is an event at most (1 MiB). */
+/** In bytes. A record holds one event of at most 1 MiB. */
 const longestRecord = 4 << 20;
 
-/** Takes events out of CSV as it arrives. It holds one record at a time. */
+/** Streams events out of CSV, one record at a time. */
 export class CsvRecords extends WindowedRecords {
   private columns: readonly string[] | undefined;
-  /** Which of them holds the events; -1 where each holds a field. */
+  /** Index of the message column; -1 if each column holds one field. */
   private messages = -1;
   private origins: OriginColumns | undefined;
-  /** Whether the text begins in the middle of an event: then no line of it is a header, whatever it says. */
+  /** True if the text starts mid-event, in which case no line is taken for a header. */
   private isCut = false;
-  /** The record above the events that has the most names: a title, or the header. */
+  /** The best header candidate so far: the record before the events with the most names. */
   private above: { readonly names: readonly string[]; readonly tell: () => void } | undefined;
   private readonly events = new SplitEvents(this.output);
   private alike: AlikeRecords | undefined;
@@ -55,7 +55,7 @@ export class CsvRecords extends WindowedRecords {
     }
     const isTooLong = !ended && text.length - at >= longestRecord;
     if (isTooLong) {
-      // A quote was lost. What follows its line is read as records again.
+      // A closing quote is missing. Resume on the next line.
       this.sink.note({ kind: 'damaged', place: placeOf(at, text.length), damage: 'long' });
       const lineEnd = text.indexOf('\n', at);
       at = lineEnd < 0 ? text.length : lineEnd + 1;
@@ -78,12 +78,15 @@ export class CsvRecords extends WindowedRecords {
     else this.giveCells(seen, record, said);
   }
 
-  /** Whether a record stands above the events: as a title, the header, or the rest of an event that was cut. */
+  /**
+   * Consumes a title, a header or the tail of a truncated event. Returns false for any other
+   * record.
+   */
   private isAbove(seen: WindowText, record: CsvRecord, said: readonly string[]): boolean {
     const names = said.map((name) => name.trim());
     const isLine = isLineOfEvent(seen.text, record.cells[0]?.start ?? 0);
     const { names: header } = this.above ?? {};
-    // A user name with a line end in it looks like the rest of an event.
+    // A user name containing a newline looks like the tail of an event.
     if (!isLine && !this.isCut && header && eventOfCells(header, said)) return false;
     const isRest = isLine || said.some(isOfEvent);
     if (!isRest && isHeader(names)) {
@@ -104,7 +107,7 @@ export class CsvRecords extends WindowedRecords {
     return true;
   }
 
-  /** The events begin, below the names of their columns. */
+  /** Starts a table with these column names. */
   private begin(names: readonly string[]): void {
     this.columns = names;
     this.messages = messageColumn(names);
@@ -113,7 +116,7 @@ export class CsvRecords extends WindowedRecords {
     this.beginAlike();
   }
 
-  /** What is known of records counts as long as the columns mean the same. */
+  /** Resets the templates, which are valid for one column layout only. */
   private beginAlike(): void {
     const { columns, messages, options, separator } = this;
     this.alike = new AlikeRecords((sink) => {
@@ -124,7 +127,7 @@ export class CsvRecords extends WindowedRecords {
     }, options);
   }
 
-  /** A record with a column a field. */
+  /** Emits a record with one column per field. */
   private giveFields(seen: WindowText, { cells }: CsvRecord, said: readonly string[]): void {
     const event = eventOfCells(this.columns ?? [], said);
     const place = seen.placeOf(cells[0]?.start ?? 0, cells.at(-1)?.end ?? 0);
@@ -150,7 +153,7 @@ export class CsvRecords extends WindowedRecords {
     cells.forEach((cell, at) => {
       // Kibana has the message in `event.original` too.
       if (at !== index && hasMessage && said[at] === said[index]) return;
-      // Where a line end or a quote was lost, a record has cells of another one.
+      // After a missing newline or quote, a record includes cells of the next one.
       if (at === index || isEvent(text, cell)) {
         this.giveMessage(seen, cell, said[at] ?? '', at === index ? origin : {});
       } else if (cell.end > cell.start && (at >= columns.length || isOfEvent(said[at] ?? ''))) {
@@ -169,7 +172,10 @@ export class CsvRecords extends WindowedRecords {
     this.events.message(message, place, origin);
   }
 
-  /** Tells of cells that are no event's; the empty ones behind them are those of a spreadsheet. */
+  /**
+   * Returns a callback that reports cells as foreign text, ignoring a spreadsheet's empty trailing
+   * cells.
+   */
   private other({ bytes, placeOf }: WindowText, cells: readonly CsvCell[]): () => void {
     const start = cells[0]?.start ?? 0;
     const end = cells.findLast((cell) => cell.end > cell.start)?.end ?? start;

@@ -6,11 +6,10 @@ import { CsvRecords } from './csvRecords';
 import { eventCell, isEvent, isLineOfEvent } from './eventCell';
 
 /**
- * Tables in whose one column events stand, in quotes over several lines, and tables with a column a field. Results of a
- * Logs Insights query have `@message` and, as they were asked for, `@timestamp`, `@logStream`, `@log` and `@ptr`, the
- * console's events `timestamp,message`; collectors, Athena and our own exports have columns of their own. A container
- * for each separator.
- *
+ * CSV with either a quoted message column or one column per field; one container per separator.
+ * Logs Insights exports `@message` and optionally `@timestamp`, `@logStream`, `@log` and `@ptr`.
+ * The console exports `timestamp,message`. Collectors, Athena and our own exports use other
+ * columns.
  * Source: Amazon CloudWatch Logs user guide, "Export Logs Insights query results".
  */
 export const csvTable: readonly Container[] = ([',', ';', '\t'] as const).map((separator) => ({
@@ -28,25 +27,28 @@ function isTable(head: string, separator: Separator): boolean {
   if (!isLineOfEvent(head, 0)) {
     if (eventCell(head, header) >= 0) return true; // it has no header
     const names = header.cells.map(({ start, end }) => head.slice(start, end).trim());
-    // One word on a line may be any text, but for what stands below it.
+    // A single word is a header only if an event follows.
     if (names.length === 1 && isBelow(head, header.next, separator)) return true;
     if (messageColumn(names) >= 0) return names.length > 1 || names[0] === '@message';
   }
   return holdsEvent(head, header.next, separator) || holdsFields(head, separator);
 }
 
-/** Whether nothing stands between a cell's closing quote and the next cell, as it does in a line of JSON. */
+/** Whether a closing quote is directly followed by a separator or newline, unlike in JSON. */
 function endsWhole(head: string, { end, quoted }: CsvCell, separator: Separator): boolean {
   return !quoted || (head[end] === '"' && [separator, '\r', '\n'].includes(head.charAt(end + 1)));
 }
 
-/** Whether the record there is nothing but an event in quotes. */
+/** Whether the record at `start` is a single quoted event. */
 function isBelow(head: string, start: number, separator: Separator): boolean {
   const [cell, ...others] = csvRecord(head, start, true, separator)?.cells ?? [];
   return cell !== undefined && others.length === 0 && isEvent(head, cell);
 }
 
-/** Where the first record is damaged, each line of its event is one; titles may stand above the header. */
+/**
+ * Records sampled. Allows for titles, and for a damaged first event whose lines each parse as a
+ * record.
+ */
 const mostLooked = 32;
 
 function holdsEvent(head: string, start: number, separator: Separator): boolean {
@@ -56,7 +58,7 @@ function holdsEvent(head: string, start: number, separator: Separator): boolean 
     if (record === undefined) return false;
     const cell = record.cells[eventCell(head, record)];
     if (cell !== undefined && record.cells.length > 1 && !isLineOfEvent(head, at)) {
-      // A line of JSON that has not come to its first escape begins alike.
+      // A JSON line looks the same up to its first escape.
       return (
         csvRecord(head, at, false, separator) !== undefined ||
         /[\r\n]/.test(head.slice(cell.start, cell.end))
@@ -67,7 +69,7 @@ function holdsEvent(head: string, start: number, separator: Separator): boolean 
   return false;
 }
 
-/** Whether a record is an event by the names in the one before it. */
+/** Whether some record forms an event when an earlier one is used as the header. */
 function holdsFields(head: string, separator: Separator): boolean {
   let names: readonly string[] = [];
   let at = 0;

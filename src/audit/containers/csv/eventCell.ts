@@ -3,27 +3,27 @@ import type { CsvCell, CsvRecord } from './csvRecord';
 
 const line = newFieldLine();
 
-/** With an escaped line end behind its time it is a string of JSON. */
+/** An escaped newline after the time indicates a JSON string instead. */
 const eventStart =
   /\s*(?:Time[ \t]*:[ \t]*\d\d\/\d\d\/\d\d(?![ \d:.]{1,20},[ \t]*usecs:\d{1,19}\\)|\{\s*""(?:object_handle|op_code)"")/y;
 
-/** Whether a cell is an event. Without quotes it may be any text. */
+/** Whether a cell holds an event. Only quoted cells count. */
 export function isEvent(text: string, { start, quoted }: CsvCell): boolean {
   eventStart.lastIndex = start;
   return quoted && eventStart.test(text);
 }
 
-/** Which cell of a record is an event; -1 where none is. */
+/** Index of the first cell that holds an event, or -1. */
 export function eventCell(text: string, { cells }: CsvRecord): number {
   return cells.findIndex((cell) => isEvent(text, cell));
 }
 
 const shortestLine = 12;
 
-/** Whether lines of an event stand in a cell, whose beginning was lost. */
+/** Whether a cell holds the tail of an event. */
 export function isOfEvent(cell: string): boolean {
   if (cell.length < shortestLine) return false;
-  // The labels that an event has first begin with a capital; a time and a stream do not.
+  // Fast path: an event's first labels are capitalised, unlike times and stream names.
   const mayBeLabel = /^[A-Z]/.test(cell);
   if (mayBeLabel && readLine(cell, 0, lineEnd(cell, 0), line) && line.label !== undefined) {
     return true;
@@ -32,13 +32,13 @@ export function isOfEvent(cell: string): boolean {
 }
 
 /**
- * Whether the line that begins there has a label of an event. What looks like a cell is in its value then: whoever
- * tries to log in chooses a name, and must not decide how the log is read.
+ * Whether the line at `at` has an event label. If so, anything that looks like a cell is part of
+ * its value: a user name is attacker-controlled and must not affect how the log is parsed.
  */
 export function isLineOfEvent(text: string, at: number): boolean {
   const end = lineEnd(text, at);
   let start = at;
-  // Control characters stand where a file was damaged.
+  // Skip control characters left by file damage.
   while (start < end && text.charCodeAt(start) < 0x20) start++;
   return readLine(text, start, end, line) && line.label !== undefined;
 }

@@ -5,18 +5,21 @@ import { isoTime } from '../prefixes/prefixPattern';
 import { WindowedRecords } from '../records/windowedRecords';
 import { escapedEvent } from '../records/writtenEscapes';
 
-/** What syslog puts before a message: time, host and program. A blank beyond ASCII is two or three bytes. */
+/** The syslog header: time, host and program. A non-ASCII space takes two or three bytes. */
 const header = `(?:[A-Z][a-z]{2} {1,6}\\d{1,2} {1,3}\\d\\d:\\d\\d:\\d\\d|${isoTime}) {1,3}\\S{1,255} {1,3}\\S{1,128}: {1,3}`;
 
-/** What stands before an event on its line. A certificate event may have nothing to escape, but has the header. */
+/**
+ * The text before an event on its line. A certificate event may have no escapes, so the header is
+ * enough.
+ */
 const beforeEvent = `^(?:(?:${header})?(?=${escapedEvent})|${header}(?=\\{"(?:object_handle|op_code)"))`;
 const firstOnLine = new RegExp(beforeEvent);
 const eachLine = new RegExp(beforeEvent, 'gm');
 
 /**
- * Events on a line each, whose line ends a tool has written out: `\n` in strings of JSON that were copied without their
- * quotes, `#012` in syslog. The first event of a file decides, so that nothing in a log as an HSM writes it can make it
- * one of these.
+ * One event per line, with escaped newlines: `\n` in JSON strings copied without their quotes,
+ * `#012` in syslog. Only the first event decides, so no value in a normal log can trigger this
+ * form.
  */
 export const escapedLines: Container = {
   name: 'escaped-lines',
@@ -35,10 +38,10 @@ function isFirstEscaped(text: string): boolean {
   return false;
 }
 
-/** So much text without such an event is given as it is: a file of syslog may hold little else. */
+/** Flush after this many bytes without an event: a syslog file may be mostly other text. */
 const longestText = 4 << 20;
 
-/** Takes the events out as the lines arrive. Other text is read as what it is: it may hold events too. */
+/** Streams the escaped events. Text between them is parsed too, as it may hold plain events. */
 class EscapedLines extends WindowedRecords {
   protected override read(ended: boolean): void {
     const { bytes, text, placeOf } = this.window.look();
@@ -54,7 +57,7 @@ class EscapedLines extends WindowedRecords {
       give(told, index);
       const end = lineEnd(text, index);
       give(index + before.length, end);
-      told = Math.min(end + 1, whole); // what follows begins on the next line
+      told = Math.min(end + 1, whole); // resume on the next line
     }
     if (ended || (isFull && told === 0)) give(told, whole);
     this.window.drop(told);

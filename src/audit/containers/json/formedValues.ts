@@ -5,20 +5,19 @@ import { readForm } from './jsonForms';
 import type { JsonValue } from './jsonValue';
 import { membersOf, saidIn } from './saidIn';
 
-/** A value of a form inside of another value. */
+/** A JSON value and the form it matched. */
 export interface FormedValue {
   readonly value: JsonValue;
-  /** Undefined, as what gives its events, for one of no form that stands in a list beside others. */
+  /** Undefined, like `give`, for an unrecognised array element among recognised ones. */
   readonly form?: ContainerName;
   readonly give?: GiveEvents;
-  /** What the members around it say of where it is from. */
+  /** The origin given by enclosing objects. */
   around: Origin;
 }
 
 /**
- * Finds the values of any form in a value, at any depth: itself, or those inside of it.
- *
- * @param isWhole whether nothing of it was damaged
+ * Finds every value with a known form, at any depth.
+ * @param isWhole whether the value is undamaged
  */
 export function formedValues(value: JsonValue, isWhole: boolean): readonly FormedValue[] {
   const found: FormedValue[] = [];
@@ -26,9 +25,9 @@ export function formedValues(value: JsonValue, isWhole: boolean): readonly Forme
   return found;
 }
 
-/** @returns what the value says to those around it; nothing where a value of a form is in it */
+/** @returns the value's members as context for its parent, or none if it contains a match */
 function find(value: JsonValue, isWhole: boolean, found: FormedValue[]): readonly Said[] {
-  // A string by itself may have lost its end with the rest.
+  // A bare string in a damaged value may be truncated.
   if (!isWhole && value.type === 'string') return [];
   const { members } = value;
   const formed = readForm(value, members);

@@ -2,10 +2,7 @@ import type { Container } from '../container';
 import { jsonForms } from './jsonForms';
 import { JsonRecords } from './jsonRecords';
 
-/**
- * The forms of JSON, a container each. All are unwrapped alike, each value by the form that it has: a file
- * may hold several.
- */
+/** One container per JSON form. They share an unwrapper, because a file can mix forms. */
 export const jsonContainers: readonly Container[] = jsonForms.map(({ name }) => ({
   name,
   isText: false,
@@ -13,7 +10,7 @@ export const jsonContainers: readonly Container[] = jsonForms.map(({ name }) => 
   unwrap: (sink, options) => new JsonRecords(sink, options),
 }));
 
-/** JSON that none of the forms is recognised in: a file that was cut early, or another file. */
+/** JSON in no known form: truncated early, or not a log. */
 export const otherJson: Container = {
   name: 'json',
   isText: false,

@@ -1,41 +1,38 @@
 import type { Damage } from '../container';
 
-/** What the cutter finds in a JSON text, as offsets into the text it was given. */
+/** A range of the text passed to `JsonCutter.cut`. */
 export type JsonPiece =
-  /** A value that may hold events: an object, or an array inside another one. */
+  /** A value that may hold events. */
   | { readonly kind: 'value'; readonly start: number; readonly end: number }
-  /** What is no JSON, from the beginning of the value that it is in. */
+  /** Invalid JSON, from the start of the enclosing value. */
   | {
       readonly kind: 'damage';
       readonly start: number;
       readonly end: number;
       readonly damage: Damage;
     }
-  /** Text on lines of its own, or behind damage up to the next record. */
+  /** Non-JSON lines (`text`), or input skipped between damage and the next record (`lost`). */
   | { readonly kind: 'text' | 'lost'; readonly start: number; readonly end: number };
 
-/**
- * The members of an answer whose elements are given one by one: pages of events may be joined to
- * gigabytes.
- */
+/** Response arrays that are streamed element by element: concatenated pages can reach gigabytes. */
 const streamed = /"(?:events|results)"\s*:\s*\[/y;
 const streamedCut = /"(?:events|results)"\s*(?::\s*)?$/y;
 
 /**
- * What a log event, a record of them, a row or a message on a line of its own begins with: where to go on
- * behind damage. None is longer than `longestStart` with what must stand before it.
+ * Where to resume after damage: the start of a log event, record, row or bare message. A match and
+ * its lookbehind fit in `longestStart`.
  */
 const recordStart =
   /\{\s{0,64}"(?:timestamp|message|ingestionTime|eventId|id|logStreamName|messageType|owner|logGroup|awslogs|object_handle|op_code|v|sequence_number|@timestamp|@message|events)"\s{0,64}:|\[\s{0,64}(?:1\d{12}\s{0,64},|"(?:hsm|cluster)-[0-9a-zA-Z]{6,20}"\s{0,64},|\{\s{0,64}"field"|"Time(?:\\t|[ \t]){0,8}:)|(?<=\n[ \t]{0,64})(?:"[^"\\\n]{1,64}"[ \t]{0,8}:[ \t]{0,8})?"(?:Time(?:\\t|[ \t]){0,8}:|\{(?:\\[nrt]|[ \t]){0,16}\\"(?:object_handle|op_code)\\")/g;
 const longestStart = 320;
-/** A list that is one of them: a row. */
+/** The start of an array that is a single row. */
 const rowStart =
   /\[\s{0,64}(?:1\d{12}\s{0,64},|"(?:hsm|cluster)-[0-9a-zA-Z]{6,20}"\s{0,64},|\{\s{0,64}"field")/y;
 
-/** How a value begins that is more than a number; the end of the text may hide the rest. */
+/** The start of a string, object or array, possibly cut off by the end of the text. */
 const valueStart =
   /"|\{\s{0,64}(?:["}]|$)|\[\s{0,64}(?:["[\]{]|$|(?:-?[\d.]{1,20}|true|false|null)\s{0,64}(?:[,\]]|$))/y;
-/** The same on a line of its own: where to go on behind other text. */
+/** Where to resume after non-JSON text: a value at the start of a line. */
 const lineOfValue = new RegExp(`(?<=\\n[ \\t]{0,64})(?:${valueStart.source})`, 'g');
 
 /** The key of a member that `grep` took out of its object. */
@@ -45,28 +42,28 @@ const keyCut = /"[^"\\\n]{0,64}(?:"[ \t]{0,8})?$/y;
 const shortestEvent = 48;
 const ofEvent = /Time(?:\\t|[ \t])*:|"object_handle/;
 
-/** Arrays and objects inside each other, deeper than any log has them, would overflow a parser's stack. */
+/** Nesting limit: more than any log needs, and low enough to protect the parser's stack. */
 const deepest = 64;
 
 /**
- * Cuts a JSON text, as it arrives, into the values that may hold events. Values stand back to back, on
- * lines, in a list, or in the list of an answer; what stands around them is passed over.
+ * Splits streaming JSON into the values that may hold events. They can be concatenated, one per
+ * line, in an array, or in the array of an API response. The envelope is skipped.
  */
 export class JsonCutter {
-  /** What is open around the next value. */
+  /** Stack of open arrays and API responses. */
   private readonly around: ('list' | 'answer')[] = [];
-  /** Whether a colon stands before what is next in an answer. */
+  /** Whether the last token in a response was a colon. */
   private behindColon = false;
-  /** Behind damage the brackets no longer add up. */
+  /** After damage, brackets may be unbalanced. */
   private damaged = false;
-  /** Whether members stand by themselves, without the braces around them. */
+  /** Whether members have appeared outside any object. */
   private hasMembers = false;
-  /** Whether a value stands before what is next: of a list whose brackets were lost, a comma is left. */
+  /** Whether the last token was a value. An array that lost its brackets still has commas. */
   private behindValue = false;
-  /** What the text from here on is to be searched for, where it is no JSON. */
+  /** While skipping invalid input, the pattern at which to resume. */
   private lost: RegExp | undefined;
 
-  /** Whether a list or an answer has not ended, as far as brackets still add up. */
+  /** Whether an array or response is still open. Always false after damage. */
   get isOpen(): boolean {
     return this.around.length > 0 && !this.damaged;
   }
@@ -76,12 +73,12 @@ export class JsonCutter {
   }
 
   /**
-   * @param text begins where the last call ended
-   * @param ended whether nothing follows the text
-   * @param give gets each piece
-   * @param known reads the objects that stand one behind the other from a place on, as far as they are known, and gives the
-   * place behind them
-   * @returns where what was not understood yet begins: it is to be given again with more behind it
+   * @param text starts at the offset returned by the last call
+   * @param ended whether this is the end of the input
+   * @param emit called for each piece
+   * @param known fast path: consumes objects that match a template and returns the offset after
+   * them
+   * @returns the offset of the unconsumed text, to be passed again with more input
    */
   cut(
     text: string,
@@ -118,7 +115,7 @@ export class JsonCutter {
     }
   }
 
-  /** @returns where to go on; undefined where the text is too short to tell */
+  /** @returns the next offset, or undefined if more input is needed */
   private step(
     text: string,
     at: number,
@@ -168,7 +165,7 @@ export class JsonCutter {
     return this.value(text, at, ended, give, code === '{');
   }
 
-  /** The keys and values of an answer beside its events. */
+  /** Steps over a response's members other than its events. */
   private stepInAnswer(
     text: string,
     at: number,
@@ -181,7 +178,7 @@ export class JsonCutter {
     }
     const isValue = this.behindColon;
     if (!isValue && (text[at] === '{' || text[at] === '[')) {
-      // Its end was lost: here begins another one.
+      // The response was never closed, and another starts here.
       this.around.pop();
       give({ kind: 'damage', start: at, end: at, damage: 'json' });
       return at;
@@ -194,7 +191,7 @@ export class JsonCutter {
     if (end === undefined && !ended) return undefined;
     this.behindColon = false;
     if (typeof end === 'number') {
-      // Beside the events stand tokens and streams: an event there has lost what was around it.
+      // Only tokens and streams belong here, so an event must have lost its envelope.
       if (end - at > shortestEvent && ofEvent.test(text.slice(at, end))) {
         give({ kind: 'value', start: at, end });
       }
@@ -211,7 +208,7 @@ export class JsonCutter {
     give: (piece: JsonPiece) => void,
     isObject: boolean,
   ): number | undefined {
-    /** Where the list of an answer's events begins, once its key has been found. */
+    /** Offset of the response's event array, once its key is found. */
     const list: { at: number | undefined | 'none' } = { at: 'none' };
     const end = valueEnd(text, at, ended, (key) => {
       if (!isObject) return undefined;
@@ -220,7 +217,7 @@ export class JsonCutter {
     });
     if (list.at !== 'none') {
       const key = typeof end === 'number' ? end : at;
-      // An answer begins with its events, or with words about them: an event is none.
+      // Only metadata precedes a response's events. A message there is left from a damaged record.
       if (list.at !== undefined && /"@?message"\s*:/.test(text.slice(at, key))) {
         give({ kind: 'lost', start: at, end: key });
       }
@@ -235,7 +232,7 @@ export class JsonCutter {
     return this.fault(at, end.at, end.damage, give);
   }
 
-  /** Opens the list of events whose key stands there, and gives the place behind its bracket. */
+  /** Enters the event array whose key is at `at` and returns the offset after its bracket. */
   private streamedAt(text: string, at: number, ended: boolean): number | undefined | 'none' {
     streamed.lastIndex = streamedCut.lastIndex = at;
     if (streamed.test(text)) {
@@ -259,7 +256,7 @@ export class JsonCutter {
   }
 }
 
-/** Where a record may begin of which more has to be there. */
+/** The earliest offset at which an incomplete record start could begin. */
 function mayBeCut(text: string, at: number): number {
   return Math.max(at, text.length - longestStart);
 }
@@ -281,10 +278,8 @@ const literal = /[-+.\w]+/y;
 const validLiteral = /^(?:true|false|null|-?\d[-+.\deE]*)$/;
 
 /**
- * Where the value that begins at `start` ends; undefined where the text ends before it.
- *
- * @param key called with the place of every string directly in the value; ends the search when it gives
- * a place
+ * Finds the end of the value at `start`; undefined if more input is needed.
+ * @param key called with the offset of each top-level string; returning an offset stops the search
  */
 function valueEnd(
   text: string,
@@ -293,7 +288,7 @@ function valueEnd(
   key: (at: number) => number | undefined,
 ): number | Fault | undefined {
   const open: string[] = [];
-  /** What stands before `at`: a sign, or the first character of a value. */
+  /** First character of the previous token. */
   let behind = '';
   for (let at = start; ;) {
     at = skipSpace(text, at);
@@ -305,7 +300,7 @@ function valueEnd(
       if (typeof end !== 'number') return end;
       at = end;
     } else if (code === '{' || code === '[') {
-      // Behind a value, or where a key stands, another record begins: the end of this one was lost.
+      // A bracket after a value or in place of a key starts a new record: this one was truncated.
       const isInObject = open.at(-1) === '}';
       const follows = at === start || behind === ':' || (!isInObject && /[[,]/.test(behind));
       if (!follows) return { at, damage: 'json' };
@@ -322,7 +317,7 @@ function valueEnd(
       if (!literal.test(text)) return { at, damage: 'json' };
       const end = literal.lastIndex;
       if (end === text.length && !ended) return undefined;
-      // Inside of an object it is one member that cannot be read.
+      // Inside an object, a bad literal only spoils one member.
       if (open.length === 0 && !validLiteral.test(text.slice(at, end))) {
         return { at: end, damage: 'json' };
       }
@@ -333,11 +328,11 @@ function valueEnd(
   }
 }
 
-/** Where the string that begins at `start` ends; undefined where the text ends before it. */
+/** Finds the end of the string at `start`; undefined if more input is needed. */
 function stringEnd(text: string, start: number): number | Fault | undefined {
   for (let from = start + 1; ;) {
     const quote = text.indexOf('"', from);
-    // JSON has no line end in a string: the string was cut, or its quote was lost.
+    // A raw newline means the string was truncated or lost its quote.
     const newLine = text.slice(from, quote < 0 ? text.length : quote).indexOf('\n');
     if (newLine >= 0) return { at: from + newLine, damage: 'json' };
     if (quote < 0) return undefined;

@@ -2,35 +2,34 @@ import type { ContainerName } from '../container';
 import type { WrittenEvent } from '../eventFields';
 import type { JsonValue } from './jsonValue';
 
-/** What a wrapper says about the events in it. */
+/** Where a container says its events come from. */
 export interface Origin {
   readonly stream?: string | undefined;
   readonly cluster?: string | undefined;
-  /** Other places that it names: lines of one event come from the same. */
+  /** Other sources named, such as a host or file. All lines of one event share them. */
   readonly places?: string | undefined;
 }
 
-/** Where a form of JSON puts what it has taken apart. */
+/** Receives what a JSON form extracts. */
 export interface JsonOutput {
-  /** A log event's message: the events in it, or a container in its turn. */
+  /** A log message: events, or a nested container. */
   message(message: JsonValue, origin: Origin): void;
-  /** An event that the value says in members. */
+  /** An event rebuilt from the value's members. */
   written(event: WrittenEvent, value: JsonValue): void;
-  /** A record that holds no events by its own word. */
+  /** A control record. */
   skipped(what: string, value: JsonValue): void;
-  /** Base64 of a file, compressed or not. */
+  /** A base64-encoded file, compressed or not. */
   packed(base64: JsonValue): void;
 }
 
-/** Gives what a value holds. */
 export type GiveEvents = (output: JsonOutput) => void;
 
-/** A form of JSON that logs come in. */
+/** A JSON layout that carries events. */
 export interface JsonForm {
   readonly name: ContainerName;
   /**
-   * @param members of the value, none for an array
-   * @returns undefined where the value is of another form
+   * @param members the value's members; empty for an array
+   * @returns undefined if the value does not have this form
    */
   read(value: JsonValue, members: ReadonlyMap<string, JsonValue>): GiveEvents | undefined;
 }

@@ -8,7 +8,7 @@ import { subscriptionRecord } from './forms/subscriptionRecord';
 import type { GiveEvents, JsonForm } from './jsonForm';
 import type { JsonValue } from './jsonValue';
 
-/** Every form of JSON. The first that a value is of counts. */
+/** Every JSON form. The first match wins. */
 export const jsonForms: readonly JsonForm[] = [
   subscriptionRecord,
   lambdaEvent,
@@ -18,7 +18,7 @@ export const jsonForms: readonly JsonForm[] = [
   messageText,
 ];
 
-/** Reads a value by the form that it has; undefined where it has none. */
+/** Matches a value against the known forms. */
 export function readForm(
   value: JsonValue,
   members: ReadonlyMap<string, JsonValue>,

@@ -11,28 +11,28 @@ import { OtherText } from '../records/otherText';
 import type { WindowText } from '../records/recordWindow';
 import { WindowedRecords } from '../records/windowedRecords';
 
-/** A record is a page of events at most (1 MiB), or some of them in base64. */
+/** In bytes. A record holds one page of events (1 MiB), or several in base64. */
 const longestRecord = 64 << 20;
 
-/** Takes events out of JSON as it arrives, whatever forms stand in it. It holds one record at a time. */
+/** Streams events out of JSON in any mix of forms, one record at a time. */
 export class JsonRecords extends WindowedRecords implements JsonOutput {
   private readonly cutter = new JsonCutter();
-  /** Where the values of the piece begin that have been given. */
+  /** Offsets of the values already emitted from the current piece. */
   private readonly taken = new Set<number>();
   private takenMiddles = 0;
-  /** The values of the piece that were given with each text, in their order. */
+  /** The current piece's emitted messages by text, in source order. */
   private readonly given = new Map<string, JsonValue[]>();
   private readonly messages = new SplitEvents(this.output);
-  /** What is said around the value that is given. */
+  /** The origin inherited by the value being emitted. */
   private around: Origin = {};
   private readonly text = new OtherText(/\S/);
-  /** Text behind damage; what stands between records, brackets too, is nothing to tell. */
+  /** Text skipped after damage. Brackets and commas alone are not reported. */
   private readonly lost = new OtherText(/[^\s[\]{},]/);
 
-  /** Records by themselves and in a list: other text may stand between them. */
+  /** Separate templates for top-level records and array elements, whose separators differ. */
   private readonly alone: AlikeRecords;
   private readonly listed: AlikeRecords;
-  /** The value that was read last. */
+  /** Range of the last object parsed. */
   private last: { readonly start: number; readonly end: number } | undefined;
 
   constructor(sink: ContainerSink, options: UnwrapOptions) {
@@ -68,7 +68,7 @@ export class JsonRecords extends WindowedRecords implements JsonOutput {
     this.read(true);
   }
 
-  /** Gives the records from a place on that are like earlier ones. */
+  /** Emits consecutive records that match a template and returns the offset after them. */
   private giveAlike(seen: WindowText, at: number): number {
     if (!this.messages.isIdle) return at;
     const alike = this.cutter.isOpen ? this.listed : this.alone;
@@ -96,14 +96,14 @@ export class JsonRecords extends WindowedRecords implements JsonOutput {
     this.takenMiddles = 0;
     if (value !== undefined) {
       this.nested(value, piece.kind === 'value');
-      // Of a repeated key, or where a key was damaged, an event may be left.
+      // A duplicate or damaged key can hide an event.
       const isLeft =
         countOf(eventString, text, start, end) > this.taken.size ||
         countOf(middle, text, start, end) > this.takenMiddles;
       if (isLeft && (piece.kind === 'value' || value.type !== 'string')) this.giveLeft(value);
     }
     if (piece.kind !== 'damage' && isWhole) return;
-    // What stands behind the last event of a damaged record is lost with it.
+    // Everything after the last event of a damaged record counts as lost.
     const place = placeOf(start, end);
     const told = this.output.count === before ? 0 : this.output.end - (place?.offset ?? Infinity);
     const lost = place === undefined && told !== 0 ? 0 : end - start - Math.max(0, told);
@@ -135,8 +135,7 @@ export class JsonRecords extends WindowedRecords implements JsonOutput {
   }
 
   /**
-   * Gives the events in strings of a value that no form has asked for.
-   *
+   * Emits events from strings that no form claimed.
    * @returns whether there were any
    */
   private giveLeft(value: JsonValue): boolean {
@@ -196,19 +195,21 @@ export class JsonRecords extends WindowedRecords implements JsonOutput {
   }
 }
 
-/** What a value says of its origin counts before what stands around it. */
+/** A value's own origin overrides the inherited one. */
 function withDefault(origin: Origin, around: Origin): Origin {
   if (around.stream === undefined && around.cluster === undefined) return origin;
   const { stream = around.stream, cluster = around.cluster } = origin;
   return { ...origin, stream, cluster };
 }
 
-/** The beginning of a string that is an event, and what stands in the middle of most events. */
+/** Match the start of an event string, and text found in the middle of most events. */
 const eventString =
   /"(?:\\[nrt]|[ \t])*(?:Time(?:\\t|[ \t])*:|\{(?:\\[nrt]|[^"\\]){0,16}\\"(?:object_handle|op_code)\\")/g;
 const middle = /Session Handle|"object_handle/g;
 
-/** Looks at [start, end) alone: to search on to the end of the text for each piece would be quadratic. */
+/**
+ * Searches only [start, end): scanning to the end of the text for each piece would be quadratic.
+ */
 function countOf(sign: RegExp, text: string, start: number, end: number): number {
   const piece = text.slice(start, end);
   let count = 0;

@@ -2,14 +2,14 @@ import { getNodePath, parseTree, type Node, type ParseError } from 'jsonc-parser
 import type { ByteText } from '../records/byteText';
 import type { SourcePlace } from '../container';
 
-/** Where a stretch of the bytes at hand stands in the file; undefined where that means nothing. */
+/** Maps a buffer range to its place in the file, if places apply. */
 export type PlaceOf = (start: number, end: number) => SourcePlace | undefined;
 
 const noMembers: ReadonlyMap<string, JsonValue> = new Map();
 
 /**
- * A value of a JSON text, with its place. Numbers are as printed: handles pass 2^53. What is behind a
- * fault of the text is not there.
+ * A JSON value with its place. Numbers stay text because handles can exceed 2^53. Anything after a
+ * syntax error is omitted.
  */
 export class JsonValue {
   private known: Map<string, JsonValue> | undefined;
@@ -22,11 +22,7 @@ export class JsonValue {
     private readonly placeOf: PlaceOf,
   ) {}
 
-  /**
-   * Reads the value in [start, end).
-   *
-   * @returns undefined where there is none; `isWhole` is false where some of it could not be read
-   */
+  /** Parses the value in [start, end). `isWhole` is false after a syntax error. */
   static read(
     bytes: ByteText,
     start: number,
@@ -34,7 +30,7 @@ export class JsonValue {
     placeOf: PlaceOf,
   ): { readonly value: JsonValue | undefined; readonly isWhole: boolean } {
     const errors: ParseError[] = [];
-    // A character a byte: the places of its nodes are those of the bytes.
+    // With one character per byte, node offsets are byte offsets.
     const node = parseTree(bytes.text.slice(start, end), errors);
     const whole = errors.length === 0 ? Infinity : Math.min(...errors.map(({ offset }) => offset));
     const value = node && new JsonValue(bytes, start, node, whole, placeOf);
@@ -47,7 +43,6 @@ export class JsonValue {
     return 'other';
   }
 
-  /** Whether nothing can be inside of it. */
   get isLeaf(): boolean {
     return this.node.children === undefined;
   }
@@ -56,12 +51,12 @@ export class JsonValue {
     return this.placeOf(this.start, this.to);
   }
 
-  /** How many bytes it takes. */
+  /** In bytes. */
   get length(): number {
     return this.node.length;
   }
 
-  /** Where it begins in the bytes at hand. */
+  /** Offset in the buffer. */
   get start(): number {
     return this.base + this.node.offset;
   }
@@ -70,15 +65,15 @@ export class JsonValue {
     return this.start + this.node.length;
   }
 
-  /** The value as printed. */
+  /** The source text. */
   get printed(): string {
     return this.bytes.decode(this.start, this.to);
   }
 
-  /** What a string says; undefined for any other value. */
+  /** The decoded string; undefined for other types. */
   get string(): string | undefined {
     if (this.node.type !== 'string') return undefined;
-    // The parser has read it already, and what is ASCII is what it has read.
+    // For ASCII, the parser's value is already correct.
     if (this.whole === Infinity && this.bytes.isAscii) return String(this.node.value);
     const { printed } = this;
     try {
@@ -88,12 +83,12 @@ export class JsonValue {
     }
   }
 
-  /** What a string says, or any other value but `null` as printed. */
+  /** The decoded string, or the source text of any other value except `null`. */
   get words(): string | undefined {
     return this.type === 'null' ? undefined : (this.string ?? this.printed);
   }
 
-  /** The members of an object in their order, each once: of a key that is repeated the first counts. */
+  /** An object's members in order. The first of duplicate keys wins. */
   get members(): ReadonlyMap<string, JsonValue> {
     if (this.node.type !== 'object') return noMembers;
     if (this.known === undefined) {
@@ -105,7 +100,7 @@ export class JsonValue {
     return this.known;
   }
 
-  /** The same with those whose key is there already. */
+  /** Like `members`, but keeps duplicate keys. */
   get entries(): readonly (readonly [key: string, value: JsonValue])[] {
     const entries: (readonly [string, JsonValue])[] = [];
     if (this.node.type === 'object') {
@@ -123,7 +118,6 @@ export class JsonValue {
     }
   }
 
-  /** The elements of an array. */
   get elements(): readonly JsonValue[] {
     if (this.node.type !== 'array') return [];
     return (this.node.children ?? [])
@@ -132,8 +126,8 @@ export class JsonValue {
   }
 
   /**
-   * Whether it and another value of the same document are different members of one record. The same member of two
-   * records is not, nor are elements of a list or members that are numbered like them.
+   * Whether this value and `other` are different members of one record. False for the same member
+   * of two records, array elements, and members with numeric keys.
    */
   isBeside(other: JsonValue): boolean {
     const [own, others] = [getNodePath(this.node), getNodePath(other.node)];
@@ -148,7 +142,7 @@ export class JsonValue {
     return below === '[]' || below === '' || below !== belowOther;
   }
 
-  /** A value that a fault is inside of still has what stands before the fault; a cut string has not. */
+  /** An object or array keeps its contents up to a syntax error; a truncated scalar is dropped. */
   private isRead(node: Node): boolean {
     if (node.offset > this.whole) return false;
     return (

@@ -2,10 +2,9 @@ import type { Said } from '../recordOrigin';
 import type { JsonValue } from './jsonValue';
 
 /**
- * What the members of a value say, those inside of others too, the outer ones first. A list is one text, but one of
- * names and values is as good as an object.
- *
- * @param isAsked whether a member is asked for, by its name with those before it
+ * Flattens members to dotted names, outermost first. An array stays one value unless it holds
+ * name-value pairs.
+ * @param isWanted filters members by dotted name
  */
 export function saidIn(
   members: Iterable<readonly [name: string, value: JsonValue]>,
@@ -25,7 +24,7 @@ function add(
   let inner: [name: string, members: ReadonlyMap<string, JsonValue>][] | undefined;
   for (const [name, value] of members) {
     const path = before + name;
-    // What the fields of an export have no name for stands there as it is.
+    // Our exports keep unknown fields in `other`; leave it intact.
     const own = value.isLeaf || name === 'other' ? undefined : membersOf(value);
     if (own !== undefined && own.size > 0) (inner ??= []).push([`${path}.`, own]);
     else if (isAsked(path, value)) said.push([path, value.words]);
@@ -33,10 +32,10 @@ function add(
   if (inner !== undefined) for (const [path, own] of inner) add(own, path, isAsked, said);
 }
 
-/** Under which names lists of pairs have the name of each, as in rows of Logs Insights and in OpenTelemetry. */
+/** Keys for the name in a name-value pair, as in Logs Insights rows and OpenTelemetry. */
 const pairNames = ['field', 'key', 'name'];
 
-/** The members of an object, or those that a list of names and values stands for; none for another list. */
+/** The members of an object or of an array of name-value pairs; empty for other arrays. */
 export function membersOf(value: JsonValue): ReadonlyMap<string, JsonValue> {
   if (value.type !== 'array') return value.members;
   const pairs = new Map<string, JsonValue>();

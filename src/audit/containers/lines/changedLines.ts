@@ -8,8 +8,8 @@ import { isRestOf, lineChangeOf, type LineChange } from './lineChange';
 import { labelPlace, RepeatedPrefix, type LineStart } from './repeatedPrefix';
 
 /**
- * Logs whose lines a tool has changed: with something before each, in reverse order, broken at a column, or pieces that
- * end in the time of another event.
+ * Logs whose lines a tool has prefixed, reversed, wrapped, or cut into excerpts that run into the
+ * next event.
  */
 export const changedLines: Container = {
   name: 'changed-lines',
@@ -18,29 +18,29 @@ export const changedLines: Container = {
   unwrap: (sink, options) => new ChangedLines(sink, options),
 };
 
-/** The same of lines in quotes, which look like JSON. */
+/** Changed lines in quotes, which would otherwise be taken for JSON. */
 export const quotedLines: Container = {
   ...changedLines,
   recognises: ({ text }) => lineChangeOf(text)?.isQuoted === true,
 };
 
-/** An event is no longer (1 MiB). */
+/** In bytes. An event is at most 1 MiB. */
 const longestEvent = 4 << 20;
 
-/** Two events at least: they show what was done to the lines. */
+/** Detecting the change takes at least two events. */
 export const leastLines = 32;
 
-/** A line of a log without what was put before it. */
+/** A log line without its prefix. */
 interface OwnLine {
-  /** Where the line begins, and where its own text does. */
+  /** Offset of the whole line; `start` is after the prefix. */
   readonly line: number;
   readonly start: number;
   readonly end: number;
-  /** Whether it was one line with the line before. */
+  /** Whether it continues a wrapped line. */
   readonly goesOn: boolean;
 }
 
-/** Gives the lines between two events' beginnings together, as they were. */
+/** Undoes the change and regroups the lines into events. */
 class ChangedLines extends WindowedRecords {
   private change: LineChange | undefined;
   private readonly prefix = new RepeatedPrefix();
@@ -112,11 +112,11 @@ class ChangedLines extends WindowedRecords {
     const inOrder = this.change?.isReversed === true ? lines.toReversed() : lines;
     const text = inOrder
       .map(({ start, end, goesOn }, index) => {
-        // A blank at which a line was broken is text.
+        // Keep a space at a hard wrap: it is part of the text.
         const isBroken = !isWrapped && inOrder[index + 1]?.goesOn === true;
         const printed = bytes.decode(start, end);
         const line = isBroken ? printed.replace(/\r$/, '') : printed.trimEnd();
-        // Of an empty line in a frame the prefix has taken the blanks.
+        // On an empty line inside a frame, the prefix has consumed the padding.
         const isEmpty = line === suffix.trimStart();
         const own = isEmpty
           ? ''

@@ -3,38 +3,36 @@ import { labelPlace } from './repeatedPrefix';
 
 /** What a tool has done to the lines of a log. */
 export interface LineChange {
-  /** Something stands before every line. */
   readonly hasPrefix: boolean;
-  /** What stands behind every line: `$`, `<br>`, `,`. */
+  /** Text appended to every line: `$`, `<br>`, `,`. */
   readonly suffix: string;
   /** The last line comes first, as `tac` prints them. */
   readonly isReversed: boolean;
   /**
-   * The label that each piece begins with, where it ends in the time of the next event, whose other lines are not
-   * there: `grep -A`.
+   * The first label of each excerpt, if excerpts run into the start of the next event, as with
+   * `grep -A`.
    */
   readonly pieceLabel: string | undefined;
-  /** Lines with a comma stand in quotes, as a spreadsheet writes a text that it took for a table. */
+  /** Lines containing a comma are quoted, as when a spreadsheet saves plain text as CSV. */
   readonly isQuoted: boolean;
-  /** Where a terminal or `fold` has broken long lines, in columns. */
+  /** The column at which a terminal or `fold` wrapped long lines. */
   readonly width: number | undefined;
-  /** Long lines are broken at blanks, as mail programs and `fold -s` do. */
+  /** Long lines are wrapped at spaces, as by mail programs and `fold -s`. */
   readonly isWrapped: boolean;
-  /** Lines with the same label stand together: which belong to one event cannot be told. */
+  /** Lines are sorted, so events cannot be reassembled. */
   readonly isSorted: boolean;
 }
 
-/** So many lines show it. */
+/** Lines sampled for detection. */
 const mostLines = 400;
 /** Narrower lines would break the labels too. */
 const leastWidth = 20;
-/** So many lines that end alike are no chance. */
+/** Lines needed to rule out a shared suffix by chance. */
 const leastAlike = 8;
 
-/** What stands behind the time of an event. */
+/** Labels that directly follow `Time`. */
 const secondLabels: ReadonlySet<string | undefined> = new Set(['Sequence No', 'Version No']);
 
-/** A line with a label of an event. */
 interface LabelledLine {
   readonly index: number;
   readonly text: string;
@@ -43,10 +41,9 @@ interface LabelledLine {
 }
 
 /**
- * Finds out what was done to the lines of a text.
- *
- * @param head its beginning, a character a byte
- * @returns undefined where they are as an HSM prints them, or no event is in it
+ * Detects how a tool changed a log's lines.
+ * @param head the start of the text, one character per byte
+ * @returns undefined if the lines are unchanged or hold no event
  */
 export function lineChangeOf(head: string): LineChange | undefined {
   const lines = head.split('\n', mostLines + 1);
@@ -95,7 +92,7 @@ function areReversed(labels: readonly string[]): boolean {
   return before > behind;
 }
 
-/** The lines that follow the time of an event, in their order. */
+/** The labels after `Time`, in order. */
 const headLabels: readonly (string | undefined)[] = [
   'Version No',
   'Sequence No',
@@ -105,7 +102,10 @@ const headLabels: readonly (string | undefined)[] = [
   'Session Handle',
 ];
 
-/** Whether pieces begin behind the time of their event, and end in the first lines of the next one: with which label they begin. */
+/**
+ * Detects excerpts that start after one event's time and end in the next event's first lines.
+ * Returns their first label.
+ */
 function pieceLabelOf(labels: readonly string[]): string | undefined {
   const [first] = labels;
   const place = headLabels.indexOf(first);
@@ -115,14 +115,14 @@ function pieceLabelOf(labels: readonly string[]): string | undefined {
     if (label !== 'Time') return true;
     let next = at + 1;
     while (headLabels.includes(labels[next]) && labels[next] !== first) next++;
-    // Between the last line of the next event and the next piece some are missing.
+    // Lines must be missing between one excerpt and the next.
     const last = headLabels.indexOf(labels[next - 1]);
     return [first, undefined].includes(labels[next]) && (place < 0 || last + 1 < place);
   });
   return areCut ? first : undefined;
 }
 
-/** Whether the time stands among the other lines of its event, as where they were sorted. */
+/** Whether `Time` appears in the middle of its event, as after sorting. */
 function areScrambled(labelled: readonly LabelledLine[]): boolean {
   let times = 0;
   let inside = 0;
@@ -138,7 +138,7 @@ function areScrambled(labelled: readonly LabelledLine[]): boolean {
   return times > 1 && inside * 2 > times;
 }
 
-/** Whether each time goes on in the next line, with its `usecs`. */
+/** Whether every `Time` line wraps before `usecs`. */
 function areWrapped(lines: readonly string[], labelled: readonly LabelledLine[]): boolean {
   const times = labelled.filter(({ label, index }) => label === 'Time' && index + 1 < lines.length);
   return (
@@ -155,7 +155,10 @@ function areQuoted(labelled: readonly LabelledLine[]): boolean {
   return times.length > 0 && times.every(isQuoted) && !labelled.every(isQuoted);
 }
 
-/** What all texts end with and no value of an event does: those end with letters, digits or a bracket. */
+/**
+ * The suffix shared by all texts, unless it could be part of a value: values end in a letter, digit
+ * or bracket.
+ */
 function commonEnd(texts: readonly string[]): string {
   const [first = '', ...others] = texts;
   if (texts.length < leastAlike) return '';
@@ -171,8 +174,8 @@ function commonEnd(texts: readonly string[]): string {
 }
 
 /**
- * The column at which long lines are broken: every line without a label follows one that is so long. Such a line may
- * be as an HSM prints it, behind the longest name of a user: that times are broken too shows what was done.
+ * The wrap column: every unlabelled line follows a line of this width. A long user name could look
+ * the same, so a `Time` line must be wrapped too.
  */
 function widthOf(
   lines: readonly string[],
@@ -195,22 +198,22 @@ function widthOf(
   return areBroken ? width : undefined;
 }
 
-/** Lines that are wrapped at blanks have room for the time in words at least. */
+/** Word-wrapped lines are at least wide enough for the date and time. */
 const timeWidth = 'Time: 03/12/26 03:12:07.140812,'.length;
 
-/** Whether a line was the end of the one before it. */
+/** Whether `line` continues `before`. */
 export function isRestOf(before: string, line: string, { width, isWrapped }: LineChange): boolean {
   if (isWrapped) {
     const hadRoom = before.trim() === '' || columnsOf(`${before} ${line}`) <= timeWidth;
     return !hadRoom && /^\s*(?:usecs:|[^:\s][^:]*$)/.test(line);
   }
   if (width === undefined) return false;
-  // Terminals count columns, other tools characters: tabs differ.
+  // Terminals count columns and other tools count characters, which differ for tabs.
   const isFull = charactersOf(before) === width || columnsOf(before) === width;
   return isFull && labelPlace(line) === undefined;
 }
 
-/** How many columns of a terminal a line takes: tabs go to the next eighth one. */
+/** Width in terminal columns, with tab stops every eight. */
 function columnsOf(line: string): number {
   if (!line.includes('\t')) return line.length;
   let columns = 0;

@@ -5,10 +5,10 @@ import { clusterIn } from '../streamNames';
 
 const labelAnywhere = new RegExp(`(?<![A-Za-z])(?:${labelPattern(labels)})(?=${blankClass}*:)`);
 
-/** No tool puts more before a line. */
+/** No known tool writes a longer prefix. */
 const longestPrefix = 400;
 
-/** Where the first known label of a line stands; undefined where it has none. */
+/** Finds the first known label in a line. */
 export function labelPlace(
   line: string,
 ): { readonly at: number; readonly label: string } | undefined {
@@ -16,14 +16,14 @@ export function labelPlace(
   return found === null ? undefined : { at: found.index, label: found[0] };
 }
 
-/** A file that a prefix names, as `grep` does before the lines of several. */
+/** A file name in a prefix, as `grep` prints for multiple files. */
 const fileName = /[^\s:]*[^\s:\d][^\s:]*\.[A-Za-z]\w{0,8}(?=[:-])/;
 
-/** What stands before a line. */
+/** A parsed line prefix. */
 export interface LineStart {
-  /** Where the line's own text begins. */
+  /** Offset after the prefix. */
   readonly at: number;
-  /** What tells the lines of one log from those of another: a file's name, an HSM. */
+  /** The file name or HSM id that distinguishes interleaved logs. */
   readonly source: string | undefined;
   readonly stream: string | undefined;
   readonly cluster: string | undefined;
@@ -32,15 +32,15 @@ export interface LineStart {
 const none = { source: undefined, stream: undefined, cluster: undefined };
 
 /**
- * What a tool has put before every line: a file's name by `grep`, a number by `cat -n`, a header by syslog, `>` by a
- * mail. Its end is known by the label behind it. A line without a label has the prefix of the line before, with other
- * numbers.
+ * Learns the prefix that a tool put on every line: a file name (`grep`), a number (`cat -n`), a
+ * syslog header, a `>` quote. The prefix ends at the label. An unlabelled line is matched against
+ * the previous prefix, allowing different numbers.
  */
 export class RepeatedPrefix {
   private pattern: RegExp | undefined;
   private start: Omit<LineStart, 'at'> = none;
 
-  /** @param placeOf finds what stands first in a line's own text */
+  /** @param placeOf finds where a line's own text starts */
   constructor(
     private readonly placeOf: (line: string) => { readonly at: number } | undefined = labelPlace,
   ) {}
@@ -60,10 +60,10 @@ export class RepeatedPrefix {
     const pattern = prefix
       .replace(/[.*+?^${}()|[\]\\/]/g, '\\$&')
       .replace(/\d+/g, '\\d+')
-      // Numbers that nothing has to part could share a long one in too many ways.
+      // Require whitespace between numbers to avoid catastrophic backtracking.
       .replace(/\\d\+\s+(?=\\d)/g, '\\d+\\s+')
       .replace(/\s+/g, '\\s*')
-      // Before a line that it was not asked for `grep` has dashes.
+      // `grep` uses dashes on context lines.
       .replace(/[:-](\\d\+[:-])?$/, (end) => (end.length > 1 ? '[:-]\\d+[:-]' : '[:-]'));
     this.pattern = new RegExp(`^${pattern}`);
     const stream = hsmIdIn(prefix);

@@ -1,16 +1,14 @@
 import type { Container } from '../container';
 import { RecordOutput } from '../records/recordOutput';
 
-/** So much is unpacked at most: a record of a subscription is far shorter. */
+/** Input limit in bytes, far above the size of a subscription record. */
 const longest = 64 << 20;
 
-/** How gzip begins in base64. What is damaged behind it is said, and does not make another form of it. */
+/** The gzip magic number in base64. Later damage is reported and does not affect detection. */
 const gzip = /^\s*H4sI[\w+/]{32}/;
 
 /**
- * The `data` of a subscription's record by itself: compressed records in base64, one behind the other on
- * lines of their own, or folded.
- *
+ * Bare subscription `data`: compressed records in base64, one per line or wrapped.
  * Source: AWS Lambda developer guide, "Using Lambda with CloudWatch Logs".
  */
 export const packedText: Container = {

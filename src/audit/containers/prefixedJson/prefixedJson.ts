@@ -4,17 +4,17 @@ import { labelPlace, RepeatedPrefix } from '../lines/repeatedPrefix';
 import { TextRecords } from '../text/textRecords';
 import { jsonPlace, Prefixless } from './prefixless';
 
-/** So many lines show it. */
+/** Lines sampled for detection. */
 const mostLines = 100;
-/** Behind more text than that stands a document of its own. */
+/** The JSON must start within this many bytes. */
 const mostText = 4096;
 
-/** Prefixes inside each other: what a container has printed, found by `grep`. */
+/** Prefixes can nest, as when `grep` runs on container output. */
 const deepest = 3;
 
 /**
- * JSON with something before each line: a file's name by `grep`, a service's by `docker compose`, a header by syslog, `>`
- * by a mail. What is inside is read in any form.
+ * JSON of any form with a prefix on every line: a file name (`grep`), a service (`docker compose`),
+ * a syslog header, a `>` quote.
  */
 export const prefixedJson: Container = {
   name: 'prefixed-json',
@@ -35,7 +35,7 @@ function isPrefixed(text: string): boolean {
     .split('\n')
     .findIndex((line) => (jsonPlace(line)?.at ?? 0) > 0);
   if (index < 0 || index >= mostLines) return false;
-  // In a value of an event it is text: whoever tries to log in chooses a name.
+  // JSON inside an event's value is just text: user names are attacker-controlled.
   if (lines.slice(0, index + 1).some(hasLabelBefore)) return false;
   const prefix = new RepeatedPrefix(jsonPlace);
   const inside = lines.slice(index).map((line) => line.slice(prefix.read(line).at));

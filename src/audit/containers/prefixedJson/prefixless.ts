@@ -3,35 +3,34 @@ import type { ContainerSink, UnwrapOptions, Unwrapper } from '../container';
 import { labelPlace, RepeatedPrefix, type LineStart } from '../lines/repeatedPrefix';
 import { joined } from '../records/byteText';
 
-/** No tool puts more before a line. */
+/** No known tool writes a longer prefix. */
 const longestPrefix = 400;
 const lineFeed = 0x0a;
 
 const oneByte = new TextDecoder('latin1');
 
-/** The beginning of JSON that a line of it has first. */
 const jsonStart = /\{\s*(?:"(?!")|\}|$)|\[\s*(?:"(?!")|[{[\]]|$)|"(?:Time[ \t]*:|\{\\")/;
 
-/** Where the JSON of a line begins; undefined where the line goes on with what began before. */
+/** Finds where JSON starts on a line; undefined if the line continues an earlier value. */
 export function jsonPlace(line: string): { readonly at: number } | undefined {
   const text = line.slice(0, longestPrefix);
   const at = text.search(jsonStart);
-  // Behind a key, or another value, it is inside of what began before.
+  // After a key or another value, this is nested JSON.
   return at < 0 || /"\s*[:,]\s*$/.test(text.slice(0, at)) ? undefined : { at };
 }
 
-/** Takes what stands before each line out of JSON as it arrives, and hands on the rest with its places in the original. */
+/** Strips line prefixes from streaming JSON and maps places back to the original. */
 export class Prefixless implements Unwrapper {
   private readonly to: Unwrapper;
   private readonly prefix = new RepeatedPrefix(jsonPlace);
   private readonly removed = new RemovedBytes();
-  /** Where in the rest the next byte stands, and on which line. */
+  /** Offset of the next byte in the stripped text. */
   private given: number;
   private line = 1;
-  /** What lines say of the HSM, from each on which that is another one. */
+  /** The lines at which the prefix's stream or cluster changes. */
   private readonly starts: (Pick<LineStart, 'stream' | 'cluster'> & { readonly line: number })[] =
     [];
-  /** A line's beginning of which more has to come. */
+  /** The buffered start of an incomplete line. */
   private cut: Uint8Array = new Uint8Array(0);
   private isInLine = false;
 
@@ -42,7 +41,7 @@ export class Prefixless implements Unwrapper {
   ) {
     this.given = options.offset ?? 0;
     const { depth = 0 } = options;
-    // What a record says comes before its line's prefix, and that before the file's name.
+    // Origin precedence: the record, then the line prefix, then the file name.
     const own = { stream: undefined, cluster: undefined, places: true };
     this.to = unwrapper(this.withPlaces(), { ...options, ...own, depth: depth + 1 });
   }
@@ -78,13 +77,13 @@ export class Prefixless implements Unwrapper {
     this.to.push(kept.subarray(0, this.given - begin));
   }
 
-  /** @returns how much stands before a line */
+  /** @returns the length of the prefix */
   private remove(text: string): number {
     const { at, stream, cluster } = this.prefix.read(text);
     const last = this.starts.at(-1);
     if (stream !== last?.stream || cluster !== last?.cluster)
       this.starts.push({ line: this.line, stream, cluster });
-    // The rest of a record that was cut stands where a prefix would.
+    // This is the tail of a truncated record, not a prefix.
     if (labelPlace(text.slice(0, at).replace(/\\[nrt]/g, ' ')) !== undefined) {
       const place = { offset: this.given, length: at, line: this.line };
       this.withPlaces().note({ kind: 'foreign', place, bytes: at, text: text.slice(0, at) });
@@ -118,7 +117,7 @@ export class Prefixless implements Unwrapper {
     };
   }
 
-  /** What the prefix of a line says: events come in their order. */
+  /** The origin from a line's prefix. Lines must be requested in order. */
   private startOf(line: number): Pick<LineStart, 'stream' | 'cluster'> | undefined {
     while ((this.starts[1]?.line ?? Infinity) <= line) this.starts.shift();
     return this.starts[0];

@@ -9,16 +9,15 @@ import {
   streamWord,
 } from './prefixPattern';
 
-/** A name: neither the label of the event's first line nor the `[` of a list of JSON. */
+/** A stream after its group: not the `Time` label or the `[` of a JSON array. */
 const word = `(?!Time[ \\t]|\\[)${streamWord}`;
 
-/** By itself a stream is known by its name only: any other word may be a value that was cut. */
+/** Without a group, a stream must look like an id: any other word could be a truncated value. */
 const named = `(?=(?:hsm|cluster)-)${streamWord}`;
 
 /**
- * awslogs: `group stream time ingestion-time message`, of which the options take any away. Names are
- * padded and coloured.
- *
+ * `group stream time ingestion-time message`; options can omit any part. Names are padded and
+ * coloured.
  * Source: jorgebastida/awslogs, awslogs/core.py.
  */
 export const awslogsPrefix: PrefixForm = {

@@ -11,8 +11,7 @@ import {
 const dash = `${colours} - `;
 
 /**
- * cw: `time - group - stream - event-id - message`, of which the options take any away.
- *
+ * `time - group - stream - event-id - message`; options can omit any part.
  * Source: lucagrulla/cw, main.go.
  */
 export const cwPrefix: PrefixForm = {

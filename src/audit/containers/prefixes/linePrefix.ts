@@ -6,18 +6,17 @@ import { tailPrefix } from './awsLogsTail';
 import { toolkitPrefix } from './toolkit';
 import { clusterIn } from '../streamNames';
 
-/** A line's beginning that a tool has put before the first line of an event. */
+/** A prefix that a tool puts on the first line of each event. */
 export interface PrefixForm {
   readonly name: 'aws-logs-tail' | 'awslogs' | 'saw' | 'cw' | 's3-export' | 'toolkit';
   /**
-   * Anchored (`y`) at the first character that is not blank, bounded, ends where the event's own text
-   * begins. Groups, each optional: `group` (the log group), `stream`, or `alone` for
-   * a stream that stands without its group.
+   * Sticky and bounded. Matches from the first non-blank character up to the event's own text.
+   * Optional groups: `group` (the log group), `stream`, and `alone` for a stream without its group.
    */
   readonly pattern: RegExp;
 }
 
-/** What a prefix says. */
+/** A parsed prefix. */
 export interface LinePrefix {
   readonly form: PrefixForm['name'];
   /** Where the event's own text begins. */
@@ -26,7 +25,10 @@ export interface LinePrefix {
   readonly cluster: string | undefined;
 }
 
-/** Every known prefix. The first that fits counts: those that say more come first. */
+/**
+ * Every known prefix, shared by the containers, the decoder and the index. The first match wins, so
+ * more specific ones come first.
+ */
 export const prefixForms: readonly PrefixForm[] = [
   tailPrefix,
   sawPrefix,
@@ -37,8 +39,8 @@ export const prefixForms: readonly PrefixForm[] = [
 ];
 
 /**
- * Whether a prefix can begin with what stands at `at`: a digit, `[`, a log group's `/`, an escape
- * sequence, or a stream's name. Labels never do, so that reading a log without prefixes costs nothing.
+ * Fast rejection: a prefix starts with a digit, `[`, `/`, an escape sequence or a stream name.
+ * Labels never do, so logs without prefixes pay nothing.
  */
 function mayBegin(text: string, at: number): boolean {
   const code = text.charCodeAt(at);
@@ -52,7 +54,6 @@ function mayBegin(text: string, at: number): boolean {
   );
 }
 
-/** No two of them fit at one place, so that it makes no difference which is tried first. */
 const exclusive: ReadonlySet<PrefixForm> = new Set([
   tailPrefix,
   sawPrefix,
@@ -60,10 +61,10 @@ const exclusive: ReadonlySet<PrefixForm> = new Set([
   cwPrefix,
 ]);
 
-/** The one that has fitted last: the next line has most likely the same. */
+/** The last exclusive form that matched. The next line probably has it too. */
 let likely = tailPrefix;
 
-/** The form that fits at `first`, whose pattern then ends where the prefix does. */
+/** Finds the form matching at `first` and leaves its `lastIndex` at the end of the prefix. */
 function formAt(text: string, first: number): PrefixForm | undefined {
   if (!mayBegin(text, first)) return undefined;
   likely.pattern.lastIndex = first;
@@ -76,19 +77,19 @@ function formAt(text: string, first: number): PrefixForm | undefined {
   return form;
 }
 
-/** Where the text behind the prefix at `first` begins; `first` where there is none. */
+/** The offset after the prefix at `first`, or `first` if there is none. */
 export function prefixEnd(text: string, first: number, end: number): number {
   const behind = formAt(text, first)?.pattern.lastIndex;
   return behind !== undefined && behind < end ? behind : first;
 }
 
-/** No tool puts more before an event, as a rule: it is looked for where a line end was lost. */
+/** How far to search back for a prefix after a lost newline. */
 const longestPrefix = 400;
 
-/** A time that a prefix begins with. Other digits before it are of the value whose line end was lost. */
+/** A time that starts a prefix. Earlier digits belong to the value that lost its newline. */
 const timeAhead = /\d\d(?:\d\d-\d\d-\d\d[T ]|:\d\d:\d\d\t)/y;
 
-/** Where the prefix begins that ends at `end`, not before `from`; `end` where none does. */
+/** The start of the prefix that ends at `end`, no earlier than `from`; `end` if there is none. */
 export function prefixStart(text: string, from: number, end: number): number {
   for (let at = Math.max(from, end - longestPrefix); at < end; at++) {
     const code = text.charCodeAt(at);
@@ -101,10 +102,8 @@ export function prefixStart(text: string, from: number, end: number): number {
 }
 
 /**
- * Reads the prefix of a line.
- *
- * @param first the line's first character that is not blank
- * @returns undefined where there is none
+ * Parses a line's prefix, if it has one.
+ * @param first offset of the line's first non-blank character
  */
 export function readPrefix(text: string, first: number): LinePrefix | undefined {
   const form = formAt(text, first);

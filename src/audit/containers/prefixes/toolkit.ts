@@ -2,9 +2,8 @@ import type { PrefixForm } from './linePrefix';
 import { isoTime, prefixPattern } from './prefixPattern';
 
 /**
- * The log documents of the AWS Toolkit for VS Code: a time with its zone and a tab before an event's first
- * line, and 29 blanks and a tab before the others; in its live tail the time of day and a tab.
- *
+ * AWS Toolkit for VS Code: a time and a tab before an event's first line, 29 spaces and a tab
+ * before the others. Its live tail prints only the time of day.
  * Source: aws/aws-toolkit-vscode, packages/core/src/awsService/cloudWatchLogs.
  */
 export const toolkitPrefix: PrefixForm = {

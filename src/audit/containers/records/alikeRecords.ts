@@ -5,23 +5,23 @@ import type { ContainerSink, EventRecord, UnwrapOptions, Unwrapper } from '../co
 import type { RecordOutput } from './recordOutput';
 import type { WindowText } from './recordWindow';
 
-/** What is the same of the events in all records that are as one template. */
+/** What the events of all records matching one template share. */
 interface AlikeEvents extends Pick<EventRecord, 'kind' | 'stream' | 'cluster'> {
-  /** Where an event's place begins, from that of its record, and how far before the end of that it ends. */
+  /** The event's distance from the start and from the end of its record. */
   readonly place: { readonly from: number; readonly before: number } | undefined;
-  /** How many line ends the record has from that place on, or in all. */
+  /** Newlines in the record from the event's start, or in total if it has no place. */
   readonly lineEnds: number;
 }
 
 /**
- * To make a template takes as long as to read ten records. A file with few records has no use for it, and where
- * templates do not fit they are tried ever more seldom.
+ * The budget for building templates, each of which costs about ten records. Small files never build
+ * one, and attempts back off if templates do not match.
  */
 const triesOfRecord = 1 / 16;
 const triesAtFirst = -4;
 const costOfTried = 1 / 256;
 
-/** No record of one event is longer. */
+/** Upper bound for a single-event record, in bytes. */
 const longestRecord = 8192;
 
 const group = 0;
@@ -30,31 +30,31 @@ const encoder = new TextEncoder();
 const decoder = new TextDecoder();
 
 /**
- * Reads records that are like earlier ones but for their numbers, times and names. How such a record is read is found out by
- * its own reader, which is given one with marks in those places: the event that comes out is a template for all of them.
+ * Fast path for records that differ from earlier ones only in numbers, times and names. The normal
+ * parser is run on a record with markers in those places, and its output becomes the template, so
+ * the two paths agree.
  */
 export class AlikeRecords {
   private memory: PrintMemory | undefined;
   private readonly events = new Map<number, AlikeEvents>();
   private tried = 0;
   private tries = triesAtFirst;
-  /** What of a text is in the memory. */
+  /** The range of input currently in WebAssembly memory. */
   private loaded: { readonly bytes: Uint8Array; readonly from: number; readonly to: number } = {
     bytes: new Uint8Array(0),
     from: 0,
     to: 0,
   };
 
-  /** @param begin gives a reader that reads what it is given as this text's next record */
+  /** @param begin creates a parser that treats its input as this file's next record */
   constructor(
     private readonly begin: (sink: ContainerSink) => Unwrapper,
     private readonly options: UnwrapOptions,
   ) {}
 
   /**
-   * Gives the events of the records that stand one behind the other from a place on, as long as they are known.
-   *
-   * @returns behind the last one
+   * Emits consecutive records that match a template, starting at `from`.
+   * @returns the offset after the last one
    */
   give(
     { bytes: { bytes }, lines, placeOf }: WindowText,
@@ -71,7 +71,7 @@ export class AlikeRecords {
       const count = memory.exports.row.value;
       if (count === 0 && isAtEnd) return at;
       if (count === 0) {
-        // The last record that is loaded is cut there.
+        // The loaded range may end mid-record.
         if (this.loaded.to - at > longestRecord) return at;
         this.loaded = { bytes, from: at, to: at };
         continue;
@@ -99,9 +99,8 @@ export class AlikeRecords {
   }
 
   /**
-   * Puts what stands at a place into the memory, where it is not there.
-   *
-   * @returns whether the text ends with it
+   * Copies the input at `at` into memory unless it is already there.
+   * @returns whether the loaded range reaches the end of the input
    */
   private load(memory: PrintMemory, bytes: Uint8Array, at: number): boolean {
     const { loaded } = this;
@@ -114,9 +113,8 @@ export class AlikeRecords {
   }
 
   /**
-   * Learns to read records like one that was read, where that may be worth it.
-   *
-   * @param record with what stands between it and the next one
+   * Builds a template from a record if the budget allows.
+   * @param record including the separator that follows it
    */
   learn(record: string): void {
     this.tries += triesOfRecord;
@@ -135,7 +133,7 @@ export class AlikeRecords {
     if (template === undefined || events !== others) return;
     const memory = (this.memory ??= new PrintMemory());
     if (!memory.addTemplate(group, template)) return;
-    // What came out right with marks must do so with the record's own values.
+    // Verify the template against the original record.
     memory.source.set(encoder.encode(record));
     this.loaded = { bytes: new Uint8Array(0), from: 0, to: 0 };
     const isRead = memory.exports.rewrite(0, record.length) === record.length;
@@ -147,7 +145,7 @@ export class AlikeRecords {
     } else memory.dropTemplate(group);
   }
 
-  /** The event of a record, where its reader has nothing else to say of it. */
+  /** Parses a record; undefined unless it yields exactly one event and no notes. */
   private readAlone(record: string): EventRecord | undefined {
     const events: EventRecord[] = [];
     let notes = 0;
@@ -168,19 +166,19 @@ function alikeEvents({ kind, stream, cluster, source }: EventRecord, record: str
   return { kind, stream, cluster, place, lineEnds };
 }
 
-/** Values of records that may be others: times, words and numbers. */
+/** The values that can vary between records. */
 const values: readonly (readonly [hole: keyof typeof Hole, pattern: string])[] = [
   ['date', String.raw`\d\d/\d\d/\d\d \d\d:\d\d:\d\d\.\d{6}`],
   ['iso', String.raw`20\d\d-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{6}Z`],
   ['usecs', String.raw`(?<=usecs?:|"timeUsecs":")[1-9]\d{15}(?!\d)`],
   ['hex', String.raw`(?<=\b0x)[\da-fA-F]{1,8}(?!\w)`],
-  // A word that is all of a value, but for a number in brackets.
+  // A word that is the whole value, apart from a number in brackets.
   [
     'name',
     String.raw`(?<= : |HSM (?:Return|Error): |"name":")[A-Za-z][\w.@-]{0,62}(?= \(|\\?[nr"]|\s)`,
   ],
   ['name', String.raw`(?<= : \d+:HSM )(?:Return|Error)(?=:)`],
-  // A user's name in our own tables stands before the type.
+  // In our CSV, the user name precedes the user type.
   ['name', String.raw`(?<=,)(?!CN_)[A-Za-z][\w.@-]{0,62}(?=,CN_\w+,)`],
   ['decimal', String.raw`(?<![\w.-]|\d:)[1-9]\d{0,10}(?![\w.-]|:\d)`],
   ['digits', String.raw`(?<!\w)\d+(?![A-Za-z_])`],
@@ -190,18 +188,19 @@ const anyValue = new RegExp(values.map(([, pattern]) => `(${pattern})`).join('|'
 const messageStart = /"Time ?: [\d/ :.]{24}, usecs:\d{16}(?:\\[nr]|[\n\r])/;
 const beforeNumber = /(?:[^"] : |\\t: |\t: | \()(?:0x)?$/;
 
-/** The fixed text of a record and its holes. */
+/** Splits a record into fixed text and holes. */
 function recordParts(record: string): readonly TemplatePart[] {
   const parts: TemplatePart[] = [];
   let fixed = 0;
   const message = record.search(messageStart);
   for (const { 0: value, index, ...found } of record.matchAll(anyValue)) {
-    // A message is copied whatever its numbers are. Elsewhere 0 may mean success, or no key.
+    // Numbers in a message are copied verbatim. Elsewhere 0 can mean success or no key, so it stays
+    // fixed.
     const isCopied =
       message >= 0 && /^\d{1,8}$/.test(value) && beforeNumber.test(record.slice(fixed, index));
     if (value === '0' && !isCopied) continue;
     const [hole] = values.find((_, at) => found[at + 1] !== undefined) ?? ['digits'];
-    // The message has the same place in all records of a template.
+    // Fixed widths keep the message at the same offset in every matching record.
     const hasWidth = hole === 'digits' || (hole === 'decimal' && index < message);
     const next = hasWidth ? numbered(Hole.digits, value.length) : Hole[hole];
     parts.push({ text: record.slice(fixed, index), next: isCopied ? Hole.hex : next });

@@ -2,29 +2,28 @@ import { wideBlanks } from '../../text/blanks';
 import { skipBlanks } from '../../text/fieldLine';
 
 /**
- * Bytes as a text with one character a byte: what is looked for in it is ASCII, and its offsets are those
- * of the file, whatever its bytes mean or fail to mean. What has been found is decoded from the bytes.
+ * A view of bytes with one character per byte, so string offsets equal file offsets whatever the
+ * encoding. Search `text` for ASCII, then `decode` the range found.
  */
 export class ByteText {
-  /** Whether a character is a byte in UTF-8 too. */
   readonly isAscii: boolean;
   readonly text: string;
 
-  /** @param ascii their text, where it is known to be ASCII */
+  /** @param ascii the decoded text, if already known to be ASCII */
   constructor(
     readonly bytes: Uint8Array,
     ascii?: string,
   ) {
-    // ASCII, which most logs are, is decoded as UTF-8 many times sooner.
+    // Most logs are ASCII, which the UTF-8 decoder handles many times faster.
     const text = ascii ?? utf8.decode(bytes);
-    // Any other character takes more bytes than it has units, and what is none becomes U+FFFD.
+    // Non-ASCII characters have more bytes than code units, and invalid bytes become U+FFFD.
     this.isAscii = text.length === bytes.length && !text.includes('\ufffd');
     this.text = this.isAscii
       ? text
       : oneByte.decode(bytes).replace(blankBytes, (blank) => ' '.repeat(blank.length));
   }
 
-  /** The text of [start, end); bytes that are no UTF-8 become U+FFFD. */
+  /** Decodes [start, end). Invalid UTF-8 becomes U+FFFD. */
   decode(start = 0, end = this.bytes.length): string {
     return this.isAscii
       ? this.text.slice(start, end)
@@ -41,9 +40,9 @@ export class ByteText {
   }
 }
 
-// windows-1252 by another name: every byte is one character, and those below 0x80 are themselves.
+// Really windows-1252: one character per byte, with ASCII unchanged.
 const oneByte = new TextDecoder('latin1');
-/** What is blank in text that was decoded is blank here too. */
+/** The bytes of Unicode spaces, which must count as blank here too. */
 const blankBytes = new RegExp(
   Array.from(wideBlanks, (one) => oneByte.decode(new TextEncoder().encode(one))).join('|'),
   'g',
@@ -58,13 +57,13 @@ const byteOf: ReadonlyMap<string, number> = new Map(
   ]),
 );
 
-/** What a piece of such a text says, where nobody knows its place any more. */
+/** Decodes a substring of `ByteText.text` whose offset is no longer known. */
 export function textOfBytes(piece: string): string {
   if (!beyondAscii.test(piece)) return piece;
   return utf8.decode(Uint8Array.from(piece, (one) => byteOf.get(one) ?? 0x3f));
 }
 
-/** Joins what is left over with what has arrived. */
+/** Concatenates two buffers, without copying if the first is empty. */
 export function joined(first: Uint8Array, second: Uint8Array): Uint8Array {
   if (first.length === 0) return second;
   const both = new Uint8Array(first.length + second.length);

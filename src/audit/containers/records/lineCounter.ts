@@ -1,8 +1,8 @@
-/** The lines of places in a text. From one to the next it reads what stands between them, once. */
+/** Maps offsets to line numbers, scanning only the text between successive calls. */
 export class LineCounter {
   private counted = 0;
   private lines = 0;
-  /** The first line end not before `counted`; Infinity where there is none. */
+  /** The first newline at or after `counted`, or Infinity. */
   private nextEnd: number;
 
   /** @param first the number of the text's first line */
@@ -27,7 +27,7 @@ export class LineCounter {
     return this.first + this.lines;
   }
 
-  /** Passes over [from, to), in which the number of line ends is known. */
+  /** Skips [from, to), whose number of newlines is already known. */
   skip(from: number, to: number, lineEnds: number): void {
     this.at(from);
     this.lines += lineEnds;

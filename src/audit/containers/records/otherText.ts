@@ -1,37 +1,33 @@
 import { ByteText, joined } from './byteText';
 import type { ContainerNote, SourcePlace } from '../container';
 
-/** More than that of other text is not kept for a note, in UTF-16 units. */
+/** How much foreign text a note keeps, in UTF-16 code units. */
 export const longestNote = 200;
 
-/** No character takes more bytes in UTF-8 for each of its UTF-16 units. */
+/** UTF-8 needs at most three bytes per UTF-16 code unit. */
 const longestHead = 3 * longestNote;
 
 const blank = /[\t-\r ]/;
 
-/**
- * Text that belongs to no event. It comes in pieces, as the bytes arrive, and is one from the first
- * character that means something to the last one: how the bytes were cut makes no difference.
- */
+/** Accumulates foreign text into one trimmed note, regardless of chunk boundaries. */
 export class OtherText {
   private place: SourcePlace | undefined;
   private head: Uint8Array = new Uint8Array(0);
-  /** With the blanks at its end. */
+  /** Length including trailing whitespace. */
   private total = 0;
   private shown = 0;
 
-  /** @param something finds the first character that is more than nothing: a blank, a bracket of a list */
+  /** @param significant matches a character worth reporting, unlike whitespace or array brackets */
   constructor(private readonly something: RegExp) {}
 
-  /** In bytes, without the blanks at its end; 0 where there is none. */
+  /** In bytes, excluding trailing whitespace. */
   get length(): number {
     return this.shown;
   }
 
   /**
-   * The stretch [start, end) follows what came before.
-   *
-   * @param placeOf says where the text begins, with any length
+   * Appends [start, end).
+   * @param placeOf locates the start of the text; its length is ignored
    */
   add(
     { bytes, text }: ByteText,
@@ -60,10 +56,8 @@ export class OtherText {
   }
 
   /**
-   * It ends here, and another one may begin.
-   *
-   * @param length how much of it is meant
-   * @returns undefined where there was none
+   * Returns the note, if there was any text, and resets.
+   * @param length how many bytes to report
    */
   take(length = this.shown): ContainerNote | undefined {
     const { place, head } = this;

@@ -1,7 +1,9 @@
-/** So many bytes become text at a time. A string above 128 kB gets new pages from the kernel, which is slow. */
+/**
+ * Bytes decoded at a time. A string above 128 kB needs fresh pages from the kernel, which is slow.
+ */
 const longestPortion = 1 << 16;
 
-/** Bytes that have arrived and are not read yet. They are joined when they are looked at, not before. */
+/** A buffer of unread chunks, concatenated lazily. */
 export class PendingBytes {
   private parts: Uint8Array[] = [];
   private total = 0;
@@ -11,14 +13,13 @@ export class PendingBytes {
   }
 
   /**
-   * Adds bytes, in portions, so that there are never more than `most` of them.
-   *
-   * @param look called after each portion; it drops some where there are so many
+   * Appends in portions, so the buffer never exceeds `limit`.
+   * @param onPortion called after each portion; must drop bytes if the buffer is full
    */
   add(bytes: Uint8Array, most: number, look: () => void): void {
     for (let at = 0; at < bytes.length;) {
       const portion = bytes.subarray(at, at + Math.min(longestPortion, most - this.total));
-      // What is left of the same bytes needs no copy to be joined.
+      // No copy is needed if all pending bytes come from this chunk.
       if (this.total <= at) this.parts = [bytes.subarray(at - this.total, at + portion.length)];
       else this.parts.push(portion);
       this.total += portion.length;
@@ -27,7 +28,6 @@ export class PendingBytes {
     }
   }
 
-  /** All of them as one. */
   get bytes(): Uint8Array {
     const [first, ...more] = this.parts;
     if (first === undefined) return new Uint8Array(0);
@@ -42,7 +42,7 @@ export class PendingBytes {
     return joined;
   }
 
-  /** Lets go of the first ones. */
+  /** Discards the first `count` bytes. */
   drop(count: number): void {
     const rest = this.bytes.subarray(count);
     this.parts = rest.length === 0 ? [] : [rest];

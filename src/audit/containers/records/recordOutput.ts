@@ -6,10 +6,10 @@ import { readPrefix } from '../prefixes/linePrefix';
 import { longestNote } from './otherText';
 import { withLineEnds } from './writtenEscapes';
 
-/** Containers inside each other, deeper than any service makes them. */
+/** Nesting limit for containers, more than any service produces. */
 const deepest = 4;
 
-/** Turns what a record holds (a message, packed bytes, an event in members) into events and notes. */
+/** Turns a record's payload (a message, packed bytes or a rebuilt event) into events and notes. */
 export class RecordOutput {
   private record = 0;
   private given = 0;
@@ -20,20 +20,20 @@ export class RecordOutput {
     private readonly options: UnwrapOptions,
   ) {}
 
-  /** How many events and stretches of other text there have been. */
+  /** Number of events and runs of other text emitted. */
   get count(): number {
     return this.given;
   }
 
-  /** Where in the file the last of them ends; 0 where places mean nothing. */
+  /** File offset after the last one emitted; 0 if places do not apply. */
   get end(): number {
     return this.last;
   }
 
-  /** A log event's message: as a rule one event and nothing else. */
+  /** Emits a log message, which is usually exactly one event. */
   message(message: string, place: SourcePlace | undefined, origin: Origin): void {
     const lines = withLineEnds(message);
-    // Some collectors turn line feeds into carriage returns. Where both are there, the latter are text.
+    // Some collectors turn LF into CR. If both occur, CR is just text.
     const text = lines.includes('\n') ? lines : lines.replaceAll('\r', '\n');
     const parts = Array.from(segments(text));
     if (parts.every(({ kind }) => kind === 'between') && /^\s*[[{]/.test(text)) {
@@ -70,10 +70,10 @@ export class RecordOutput {
     });
   }
 
-  /** @param bytes how many it takes in the file; left out: as many as the text has in UTF-8 */
+  /** @param bytes size in the file; defaults to the text's UTF-8 length */
   foreign(text: string, bytes: number | undefined, place: SourcePlace | undefined): void {
     this.told(place);
-    // A byte that is no character is shown as one of three.
+    // An invalid byte re-encodes as three, so cap the size.
     const most = place?.length ?? Infinity;
     this.sink.note({
       kind: 'foreign',
@@ -88,7 +88,7 @@ export class RecordOutput {
     if (place !== undefined) this.last = place.offset + place.length;
   }
 
-  /** Base64 of a file, compressed or not. */
+  /** Unwraps a base64-encoded file, compressed or not. */
   packed(base64: string, place: SourcePlace | undefined): void {
     try {
       const bytes = Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
@@ -105,17 +105,15 @@ export class RecordOutput {
     }
   }
 
-  /** What gives nothing, and how many bytes it takes. */
   private damaged(damage: Damage, lost: number, place: SourcePlace | undefined): void {
     this.told(place);
     this.sink.note({ kind: 'damaged', place, damage, lost });
   }
 
   /**
-   * A container in its turn.
-   *
-   * @param place that of its events: of what holds them, as far as that means something
-   * @param notePlace where to look for what a note is about
+   * Unwraps a nested container.
+   * @param place the place given to its events
+   * @param notePlace the place given to its notes
    */
   private inside(
     bytes: Uint8Array,
@@ -134,7 +132,7 @@ export class RecordOutput {
         this.told(notePlace);
       },
       note: (note) => {
-        // Its bytes are told here: they are not lost with what is around them.
+        // Mark these bytes as reported, so the outer record does not count them as lost.
         if (note.kind === 'foreign' || (note.kind === 'damaged' && (note.lost ?? 0) > 0))
           this.told(notePlace);
         this.sink.note(note.kind === 'blank' ? note : { ...note, place: notePlace });

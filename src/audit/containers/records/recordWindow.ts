@@ -3,26 +3,29 @@ import type { SourcePlace, UnwrapOptions } from '../container';
 import { LineCounter } from './lineCounter';
 import { PendingBytes } from './pendingBytes';
 
-/** What has arrived of a document of records and is not read yet. */
+/** The buffered, unread input. */
 export interface WindowText {
   readonly bytes: ByteText;
   readonly text: string;
   readonly lines: LineCounter;
-  /** Where a stretch of the text stands in the file; undefined where a place would mean nothing. */
+  /** Maps a range of the text to its place in the file, if places apply. */
   readonly placeOf: (start: number, end: number) => SourcePlace | undefined;
 }
 
-/** Moves over the bytes of a document as they arrive, a record at least at a time. */
+/** A sliding window over streaming input, large enough for one record. */
 export class RecordWindow {
   private readonly rest = new PendingBytes();
-  /** A shorter rest is a record that has not ended: looking again at each chunk would be quadratic. */
+  /**
+   * Buffer size to reach before parsing again. Retrying an incomplete record on every chunk would
+   * be quadratic.
+   */
   private enough = 0;
   private offset: number;
   private line = 1;
-  /** Of the text that was looked at last. */
+  /** For the text last returned by `peek`. */
   private lines = new LineCounter('', 1);
 
-  /** @param longest what no record is longer than, in bytes */
+  /** @param longest maximum record length in bytes */
   constructor(
     private readonly options: UnwrapOptions,
     private readonly longest: number,
@@ -30,14 +33,13 @@ export class RecordWindow {
     this.offset = options.offset ?? 0;
   }
 
-  /** @param look called whenever there is enough to look at; it lets go of some where it is too long */
+  /** @param onReady called when there is enough to parse; must drop bytes if `isTooLong` */
   add(bytes: Uint8Array, look: () => void): void {
     this.rest.add(bytes, this.longest, () => {
       if (this.rest.length >= this.enough) look();
     });
   }
 
-  /** Whether the rest is longer than a record may be. */
   get isTooLong(): boolean {
     return this.rest.length >= this.longest;
   }
@@ -59,7 +61,7 @@ export class RecordWindow {
     };
   }
 
-  /** Lets go of the first characters of the text that was looked at last. */
+  /** Discards the start of the text last returned by `peek`. */
   drop(count: number): void {
     this.line = this.lines.at(count);
     this.offset += count;

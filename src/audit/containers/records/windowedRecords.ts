@@ -2,12 +2,12 @@ import type { ContainerSink, UnwrapOptions, Unwrapper } from '../container';
 import { RecordOutput } from './recordOutput';
 import { RecordWindow } from './recordWindow';
 
-/** Takes events out of a document of records as it arrives. It holds one record at a time. */
+/** Base class for unwrappers that parse one record at a time. */
 export abstract class WindowedRecords implements Unwrapper {
   protected readonly output: RecordOutput;
   protected readonly window: RecordWindow;
 
-  /** @param longest what no record is longer than, in bytes */
+  /** @param longest maximum record length in bytes */
   constructor(
     protected readonly sink: ContainerSink,
     options: UnwrapOptions,
@@ -25,6 +25,6 @@ export abstract class WindowedRecords implements Unwrapper {
     this.read(true);
   }
 
-  /** Gives the records that have arrived whole; at the end the last one too. */
+  /** Emits the complete records in the window and, if `ended`, the remainder. */
   protected abstract read(ended: boolean): void;
 }

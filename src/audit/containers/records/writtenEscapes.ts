@@ -4,17 +4,16 @@ import { segments } from '../../text/segments';
 const time = `Time${blankClass}*:${blankClass}*\\d\\d/\\d\\d/\\d\\d${blankClass}{1,3}\\d\\d:\\d\\d:\\d\\d\\.\\d{1,6},${blankClass}*usecs:\\d{1,19}`;
 
 /**
- * How an event begins that a tool has put on one line: `\n` stands for a line end as in a string of JSON, `\\n` where
- * that was done twice, or `#012` as in syslog. The first one, right behind the time or the brace, decides: nobody who
- * logs in can write there, and an event with its line ends has none.
- *
+ * The start of an event whose newlines are escaped as in JSON (possibly twice) or as `#012` by
+ * syslog. Only the escape right after the time or brace decides: user input cannot appear there,
+ * and a normal event has none.
  * Source: RFC 8259, section 7; rsyslog, `escapeControlCharactersOnReceive`.
  */
 export const escapedEvent = `(?:${time}(?=\\\\{1,4}[nr]|#01[25])|\\{[\\\\#][\\\\nrt#0-5 ]{0,40}"(?:object_handle|op_code))`;
 
 const escapedStart = new RegExp(`^\\s*${escapedEvent}`);
 
-/** The text of an event on one line as it was before a tool escaped it; any other text as it is. */
+/** Unescapes a one-line event. Other text is returned unchanged. */
 export function withLineEnds(text: string): string {
   if (!escapedStart.test(text)) return text;
   if (/[\\#]/.exec(text)?.[0] === '#') return syslogMessage(text);
@@ -24,7 +23,10 @@ export function withLineEnds(text: string): string {
   return before === text ? text : withLineEnds(before);
 }
 
-/** Syslog escapes no `#`: what looks like another event on the line is a value, as a user's name. */
+/**
+ * Syslog does not escape `#`, so what looks like a second event on the line is a value, such as a
+ * user name.
+ */
 function syslogMessage(line: string): string {
   const text = line.replace(/#01[125]/g, (escape) =>
     String.fromCharCode(parseInt(escape.slice(1), 8)),

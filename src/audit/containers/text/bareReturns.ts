@@ -1,21 +1,22 @@
 import type { Unwrapper } from '../container';
 import { joined } from '../records/byteText';
 
-/** How much is looked at to find out whether carriage returns alone end the lines. */
+/** Bytes sampled to detect CR-only line endings. */
 export const lineEndSample = 1 << 16;
-/** More of them before the first line feed are no text: a first line holds the time only. */
+/**
+ * More CRs than this before the first LF must be line endings: a first line holds only the time.
+ */
 const mostInText = 4;
 
 const lineFeed = 0x0a;
 const carriageReturn = 0x0d;
 
 /**
- * Whether carriage returns alone end the lines of a log. One in a log with line feeds is text; a line feed
- * behind lines that returns end, as a last one by an editor, changes nothing.
- *
+ * Whether a log uses CR-only line endings. A stray CR in an LF log is text, and a final LF added to
+ * a CR log is ignored.
  * @param head the log's first bytes
- * @param isWhole whether no more of them come that would be looked at
- * @returns undefined where more have to be seen
+ * @param isWhole whether the sample is complete
+ * @returns undefined if more input is needed
  */
 export function hasBareReturns(head: Uint8Array, isWhole: boolean): boolean | undefined {
   const sample = head.subarray(0, lineEndSample);
@@ -27,7 +28,7 @@ export function hasBareReturns(head: Uint8Array, isWhole: boolean): boolean | un
   return count > mostInText;
 }
 
-/** The beginning of a log with line feeds where carriage returns alone end its lines. */
+/** Converts CR-only line endings to LF in the start of a log. */
 export function withLineFeeds(head: string): string {
   const feed = head.indexOf('\n');
   const first = feed < 0 ? head : head.slice(0, feed - 1);
@@ -35,10 +36,10 @@ export function withLineFeeds(head: string): string {
   return first.split('\r', least + 1).length > least ? head.replaceAll('\r', '\n') : head;
 }
 
-/** Hands on a log's bytes with line feeds where carriage returns alone end its lines: places stay the same. */
+/** Converts CR-only line endings to LF in a stream. Offsets do not change. */
 export class LineFeeds implements Unwrapper {
   private hasBareReturns: boolean | undefined;
-  /** What has come since the first carriage return, as long as it is not known what one is. */
+  /** Input buffered from the first CR until the line ending is known. */
   private held: Uint8Array = new Uint8Array(0);
 
   constructor(private readonly to: Unwrapper) {}

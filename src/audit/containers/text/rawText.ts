@@ -1,7 +1,9 @@
 import { isEventStart, lineEnd } from '../../text/fieldLine';
 import { textContainer } from './textContainer';
 
-/** Events back to back, or with other text between them: a copy of a console, a saved stream. */
+/**
+ * Plain events, possibly with other text between them: a saved stream or a copy from the console.
+ */
 export const rawText = textContainer('raw', ({ text }) => holdsEventStart(text));
 
 function holdsEventStart(head: string): boolean {

@@ -9,28 +9,36 @@ import { PendingBytes } from '../records/pendingBytes';
 
 type EventSegment = Segment & { readonly kind: 'audit' | 'certificate' };
 
-/** CloudWatch Logs takes no event of more than 1 MiB: what goes on for longer is none any more. */
+/** In bytes. CloudWatch Logs limits an event to 1 MiB. */
 const longestEvent = 4 << 20;
 
 /**
- * Takes events out of text as it arrives, in all text containers alike. The last event is kept until the
- * next one begins or the text ends, so that it makes no difference how the text is cut into chunks.
+ * Streams events out of any text container. The last event is held until the next one starts or the
+ * input ends, so chunk boundaries do not matter.
  */
 export class TextRecords implements Unwrapper {
   private readonly rest = new PendingBytes();
-  /** A shorter rest is one event that has not ended: looking again at each chunk would be quadratic. */
+  /**
+   * Buffer size to reach before parsing again. Retrying an incomplete event on every chunk would be
+   * quadratic.
+   */
   private enough = 0;
   private offset: number;
   private line = 1;
   private record = 0;
-  /** How many bytes there are, and how many of them are an event's or told. */
+  /** Total bytes, and those emitted as events or notes. */
   private length = 0;
   private accounted = 0;
-  /** Where what was too long has been read up to: what goes on there is the same. */
+  /** End of the last overlong run, so that its continuation is not reported again. */
   private longEnd: number | undefined;
-  /** Text of no event since the last one; the brackets and commas of a JSON list and lines of dashes are nothing to tell. */
+  /**
+   * Foreign text since the last event. JSON array punctuation and lines of dashes are not reported.
+   */
   private readonly other = new OtherText(/[^\s[\],-]/);
-  /** A prefix on the last line of it: the next lines' event is its, or else it is text like the rest. */
+  /**
+   * A prefix alone on the last line of `other`. It belongs to the next event if one follows
+   * directly.
+   */
   private lone: LonePrefix | undefined;
 
   constructor(
@@ -64,7 +72,7 @@ export class TextRecords implements Unwrapper {
     this.rest.drop(kept);
     this.enough = Math.min(2 * this.rest.length, longestEvent);
     if (ended || this.rest.length < longestEvent) return;
-    // An event of the usual length and blanks behind it are nothing to tell.
+    // Do not report a normal event followed by lots of whitespace.
     const length = text.slice(kept).trimEnd().length;
     const isLong = length > longestEvent / 4;
     if (isLong && this.offset !== this.longEnd) {
@@ -74,7 +82,7 @@ export class TextRecords implements Unwrapper {
     if (isLong) this.longEnd = this.offset;
   }
 
-  /** Gives what is certain, and where the rest begins. */
+  /** Emits the complete segments and returns the offset of the rest. */
   private give(bytes: ByteText, text: string, ended: boolean): number {
     let lines = 0;
     let counted = 0;
@@ -85,7 +93,7 @@ export class TextRecords implements Unwrapper {
       if (kind === 'between') this.giveOther(bytes, text, segment, lines);
       else this.giveEvent(bytes, text, { ...segment, kind }, lines);
     };
-    /** An event that may go on, as long as nothing but blanks stands behind it. */
+    /** An event may continue as long as only whitespace follows it. */
     let open: Segment | undefined;
     for (const segment of segments(text)) {
       if (open !== undefined && goesOn(bytes, open, segment)) continue;
@@ -119,7 +127,7 @@ export class TextRecords implements Unwrapper {
     });
   }
 
-  /** The event's text without what a tool has put before its lines. */
+  /** Removes the indentation that a tool added. */
   private message(text: string, indentation: string, prefix: LinePrefix | undefined): string {
     if (prefix?.form === 'toolkit') return text.replaceAll(`\n${toolkitIndentation}`, '\n');
     return indentation === '' ? text : text.replaceAll(`\n${indentation}`, '\n');
@@ -143,7 +151,7 @@ export class TextRecords implements Unwrapper {
     this.lone = prefix && { prefix, before };
   }
 
-  /** @param lone a prefix that belongs to an event, and so not to the text */
+  /** @param lone a trailing prefix to exclude, because it belongs to the next event */
   private tellOther(lone?: LonePrefix): void {
     this.lone = undefined;
     this.accounted += this.other.length;
@@ -157,38 +165,35 @@ export class TextRecords implements Unwrapper {
   }
 }
 
-/** Whether the event before a segment may go on behind it: nothing but blanks stand there. */
+/** Whether an event may continue after the segment `next`. */
 function goesOn(bytes: ByteText, { kind }: Segment, next: Segment): boolean {
   if (next.kind !== 'between') return false;
   if (bytes.isBlank(next.start, next.end)) return true;
-  // An object that is cut ends before control characters, which more of it may follow.
+  // A truncated object stops at control characters, but may continue after them.
   return kind === 'certificate' && !/[^\0-\x20]/.test(bytes.text.slice(next.start, next.end));
 }
 
 interface LonePrefix {
   readonly prefix: LinePrefix;
-  /** How much other text stands before it, in bytes. */
+  /** Bytes of foreign text before it. */
   readonly before: number;
 }
 
-/** The prefix that is all of a line. */
+/** Parses a line that holds only a prefix. */
 function lonePrefix(line: string): LinePrefix | undefined {
   const prefix = readPrefix(`${line} `, skipBlanks(line, 0, line.length));
   return prefix !== undefined && prefix.end > line.length ? prefix : undefined;
 }
 
-/** What the AWS Toolkit puts before the lines of an event but the first. */
+/** The AWS Toolkit indents all but the first line of an event with this. */
 const toolkitIndentation = `${' '.repeat(29)}\t`;
 
-/**
- * How much of a text that goes on is certain: a line that has not ended may turn out to be another
- * one.
- */
+/** How much of an unfinished text is safe to parse: an incomplete line cannot be classified yet. */
 function wholeLines(text: string): number {
   for (let whole = text.lastIndexOf('\n') + 1; ;) {
     const last = text.slice(0, whole).trimEnd();
-    // Only its first key tells whether an object is a certificate event, and that may stand before a
-    // brace too. Behind other text a time begins an event if the next line goes on as one.
+    // Hold back lines that depend on the next one. A brace starts a certificate event only if the
+    // right key follows, and a time after other text starts an event only if a field follows.
     const start = last.lastIndexOf('\n') + 1;
     const hasTime = /usecs:\d{1,19}$/.test(last.slice(-32));
     const isOpen = last.endsWith('{') || (hasTime && !isEventStart(last, start, last.length));
@@ -197,9 +202,9 @@ function wholeLines(text: string): number {
   }
 }
 
-/** The blanks before a place on its line; none where other text stands there. */
+/** The whitespace before `at`, or nothing if other text precedes it on the line. */
 function indentationBefore(text: string, at: number): string {
-  // Very many events may stand on one line: its beginning is not looked for.
+  // Do not search for the start of the line: it may hold a huge number of events.
   const start = trimBlanks(text, 0, at);
   return start === 0 || text[start - 1] === '\n' ? text.slice(start, at) : '';
 }

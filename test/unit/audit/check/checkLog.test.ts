@@ -26,7 +26,7 @@ function codes(findings: readonly Finding[]): readonly string[] {
   return findings.map(({ code }) => code);
 }
 
-/** A log and the place of an event inside of its last start, with one before and one after it. */
+/** A log and the index of an event in the middle of its last boot. */
 const logWithPlace = streamLogs.chain((log) => {
   const { rebootCounter } = log.events.at(-1)!;
   const first = log.events.findIndex((event) => event.rebootCounter === rebootCounter);
@@ -44,7 +44,7 @@ interface Written {
   readonly more?: string;
 }
 
-/** A whole event; its second of the minute is its number unless `usecs` says another. */
+/** A complete event. Its seconds equal its sequence number unless `usecs` is given. */
 function event({
   sequence = '0x0',
   reboot = '0x1',
@@ -169,7 +169,7 @@ describe('the check of a log', () => {
         const whole = texts[at]!;
         const lines = [...whole.matchAll(/\r?\n/g)].map(({ index }) => index);
         texts[at] = whole.slice(0, lines[Math.floor(part * (lines.length - 1))]);
-        // Where no event of its log type is left to compare with, its last lines are not missed.
+        // Missing last lines go unnoticed without another event of the same log type.
         const found = alarms(joined(texts));
         if (found.length > 0 || /Log type/.exec(texts[at]) === null) {
           assert.deepEqual(found, [`cut-event@${at}`]);
@@ -183,7 +183,7 @@ describe('the check of a log', () => {
     const before = numbered(...upTo(9))
       .map((text) => `${text}\n\n`)
       .join('');
-    // Behind the date, from where on it is an event at all.
+    // Anything shorter than the date is not an event.
     for (let length = 'Time: 03/12/26'.length; length < last.length; length++) {
       assert.deepEqual(
         alarms(AuditLog.of(before + last.slice(0, length))),

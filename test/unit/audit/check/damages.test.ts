@@ -10,13 +10,13 @@ import {
   type EventForm,
 } from '../../../fixtures/sample/eventText';
 
-/** What the check says of each line of an event, in each way that a line can be damaged. */
+/** Damages each line of an event in every way and checks the findings. */
 
 /** Each takes the lines of an event and the number of the damaged one. */
 const damages = {
   /** The text ends in the middle of its value. */
   cut: (lines, at) => [...lines.slice(0, at), shortened(lines[at] ?? '')],
-  /** Its value lacks its end, the lines behind it are there. */
+  /** The value is truncated, but later lines remain. */
   short: (lines, at) => lines.with(at, shortened(lines[at] ?? '')),
   joined: (lines, at) => lines.toSpliced(at, 2, `${lines[at]}${lines[at + 1] ?? ''}`),
   label: (lines, at) => lines.with(at, (lines[at] ?? '').replace(/^./, '#')),
@@ -60,7 +60,7 @@ const commands: readonly Command[] = [
   },
 ];
 
-/** The events of one HSM from 0x20 on: so that the first digit of a number is not all of it. */
+/** Events of one HSM, numbered from 0x20 so that truncating a number changes it. */
 function eventsOf(form: EventForm): readonly string[] {
   return Array.from({ length: 180 }, (_, index) => {
     const command = commands[index % commands.length]!;
@@ -83,7 +83,7 @@ function eventsOf(form: EventForm): readonly string[] {
 
 const damagedRow = 30;
 
-/** What is found that is not found in the whole log, without a repetition. */
+/** The distinct findings that the undamaged log does not have. */
 function found(texts: readonly string[]): string {
   const log = AuditLog.of(texts.map((text) => `${text}\n\n`).join(''));
   const codes = checkLog(log, { partial: true })
@@ -92,18 +92,18 @@ function found(texts: readonly string[]): string {
   return [...new Set(codes)].join(' ');
 }
 
-/** The codes by damage, in the order of `damages`; `-` where nothing is found: see the comments. */
+/** Expected codes in the order of `damages`; `-` means no finding. */
 type Expected = Readonly<Partial<Record<string, string>>>;
 
 const cut = 'cut-event';
 const everywhere = `${cut}, ${cut}, ${cut}, ${cut}, ${cut}, ${cut}`;
-/** A shorter number or name is another one. */
+/** A truncated number or name is still a valid one. */
 const anyValue = `${cut}, -, ${cut}, ${cut}, ${cut}, ${cut}`;
-/** Not in every firmware, and nothing of it in the index: that it is missing is seen by the lines of the others. */
+/** Firmware-specific and not indexed: its absence shows only in the line count. */
 const optional = `${cut}, -, ${cut}, added-line, ${cut}, ${cut}`;
-/** Behind everything else that is missed. */
+/** Comes after every line whose absence is noticed. */
 const last = `-, -, -, added-line, ${cut}, ${cut}`;
-/** The same where the index has the line. */
+/** Like `last`, for an indexed line. */
 const lastKnown = `-, -, -, ${cut}, ${cut}, ${cut}`;
 
 const common: Expected = {
@@ -154,7 +154,7 @@ describe('the check of a damaged event', () => {
           labels.add(label);
           const wanted = (expected[label] ?? '').split(', ');
           Object.entries(damages).forEach(([damage, change], index) => {
-            // No line is behind the last one.
+            // The last line has nothing to be joined to.
             if (damage === 'joined' && at === lines.length - 1) return;
             const codes = found(whole.with(row, change(lines, at).join('\n')));
             assert.equal(codes, (wanted[index] ?? '').replace(/^-$/, ''), `${line}: ${damage}`);

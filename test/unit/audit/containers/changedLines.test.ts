@@ -14,7 +14,7 @@ const isAudit = ({ message }: StoredEvent): boolean => message.startsWith('Time'
 const lines = (events: readonly StoredEvent[]): readonly string[] =>
   events.flatMap(({ message }) => message.split('\n'));
 
-/** Each line as `write` prints it, with its number from 1. */
+/** Rewrites each line with `write`, numbering from 1. */
 const eachLine =
   (write: (line: string, number: number) => string) =>
   (events: readonly StoredEvent[]): string =>
@@ -22,7 +22,7 @@ const eachLine =
       .map((line, index) => `${write(line, index + 1)}\n`)
       .join('');
 
-/** As `fold` and terminals break lines, where tabs go to the next eighth column. */
+/** Wraps lines like `fold` or a terminal, with tab stops every eight columns. */
 const broken = (width: number) =>
   eachLine((line) => {
     let text = '';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readBytes } from '../../../fixtures/containers/readBytes';
 
-/** A login whose user name is chosen by whoever tries to log in. */
+/** A login with an attacker-controlled user name. */
 const login = (name: string): string =>
   [
     'Time: 03/12/26 03:12:07.140812, usecs:1773285127140812',

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { decodeEvent } from '../../../../src/audit/event/decodeEvent';
+import { Ended } from '../../../../src/audit/event/ended';
 import { csvHeader, csvLine } from '../../../../src/audit/export/csv';
 import { ndjsonLine } from '../../../../src/audit/export/ndjson';
 import { AuditLog } from '../../../../src/audit/table/auditLog';
-import { Ended } from '../../../../src/audit/table/eventTable';
 import { readBytes } from '../../../fixtures/containers/readBytes';
 import { flatObject } from '../../../fixtures/containers/recordForms';
 import {
@@ -50,7 +50,7 @@ describe('flat JSON', () => {
         const events = stored.filter(isAudit);
         const objects = events.map((event) => {
           const json = JSON.stringify(flatObject(event), null, indent);
-          // Exact handles pass what a number of JavaScript can hold.
+          // Handles can exceed JavaScript's safe integers.
           return areNumbers ? json.replace(/(?<=":\s?)"(0|[1-9]\d*)"/g, '$1') : json;
         });
         const [before = '', between = '', behind = ''] = around;
@@ -92,7 +92,7 @@ describe('flat JSON', () => {
     const member = fc.tuple(key, fc.oneof(text, scalar, fc.array(scalar)));
     fc.assert(
       fc.property(fc.array(member, { maxLength: 8 }), chunkSizes, (more, sizes) => {
-        // Keys may be there twice, which no object of JavaScript can have.
+        // Pairs, because an object cannot have duplicate keys.
         const all = [['opcode', 'CN_LOGIN (0xd)'], ['session_handle', '0x7'], ...more] as const;
         const json = all.map(([name, value]) => `${JSON.stringify(name)}:${JSON.stringify(value)}`);
         const { container, records, reading } = readBytes(`{${json.join()}}`, sizes);
@@ -124,7 +124,7 @@ describe('flat JSON', () => {
     );
   });
 
-  /** An object has a key once. */
+  /** Keeps the first of duplicate labels, as object keys are unique. */
   function firstFields(message: string): readonly string[] {
     const labels = new Set<string>();
     return fields(message).filter((field) => {
@@ -141,7 +141,7 @@ describe('flat JSON', () => {
   }
 });
 
-/** What of our own JSON lines the tests look at. */
+/** The members of our JSON lines that these tests use. */
 interface OwnLine {
   readonly kind: string;
   readonly time: string;
@@ -153,7 +153,7 @@ function isAudit({ kind }: OwnLine): boolean {
   return kind === 'audit';
 }
 
-/** The members of an object at any depth, with one name each. */
+/** Flattens an object, joining names with `sign`. */
 function joinedMembers(value: object, before: string, sign: string): Record<string, unknown> {
   return Object.fromEntries(
     Object.entries(value).flatMap(([name, own]: [string, unknown]) =>
@@ -312,7 +312,7 @@ describe('our own exports', () => {
     const table = csvHeader() + written.map(({ csv }) => csv).join('');
     const semicolons = table.replace(/"(?:[^"]|"")*"|,/g, (part) => (part === ',' ? ';' : part));
     const titled = `Logins in March${';'.repeat(31)}\r\n${';'.repeat(31)}\r\n${semicolons}`;
-    // No column says that a member is null, nor the number of a log type that no table knows.
+    // CSV cannot represent a null member or the code of an unknown log type.
     const inColumns = lines.map((line) =>
       line.replace(/,"(?:objectHandle|attributes)":null|,"code":126/g, ''),
     );

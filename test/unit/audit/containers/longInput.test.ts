@@ -6,10 +6,10 @@ const time = 'Time: 03/12/26 03:12:07.140812, usecs:1773285127140812';
 
 const message = `${time}\nSequence No : 0x1\nSession Handle : 0x1\n`;
 
-/** Copied without its line ends: very many events on one line. */
+/** Many events on one line, as if copied without newlines. */
 const oneLine = (events: number): string => message.replaceAll('\n', ' ').repeat(events);
 
-/** Long inputs in which a search that is made anew from each place would take minutes to hours. */
+/** Inputs on which a quadratic search would take minutes or hours. */
 const inputs: Readonly<Record<string, readonly [content: string, events: number]>> = {
   'small JSON objects without an event': ['{"v":1}\n'.repeat(100_000), 0],
   'indented objects with an event': [

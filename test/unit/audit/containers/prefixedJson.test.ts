@@ -6,7 +6,7 @@ import { sampleEvents } from '../../../fixtures/containers/storedEvents';
 const events = sampleEvents(1, 4);
 const stored = events.map(({ message }) => message);
 
-/** What tools put before a line, by its number. */
+/** Each tool's prefix for a given line number. */
 const prefixes: Readonly<Record<string, (line: number) => string>> = {
   'a file’s name by grep': () => 'logs/a.jsonl:',
   'a number by grep': (line) => `${line}:`,

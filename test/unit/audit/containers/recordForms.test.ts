@@ -70,7 +70,7 @@ describe('record containers', () => {
       for (let length = 0; length < bytes.length; length++) {
         const { records, reading } = read(bytes.subarray(0, length));
         const found = records.map(({ message }) => message);
-        // CSV and lines of JSON may be cut between records; text that is too short to know is other text.
+        // CSV and JSON lines can end between records. Text too short to detect is foreign text.
         if (isLines && found.length > 0) found.pop();
         assert.deepEqual(found, whole.slice(0, found.length), `cut at ${length}`);
         const isSaid = reading.damagedCount > 0 || reading.foreignCount > 0 || records.length > 0;

@@ -7,7 +7,7 @@ const messages = sampleEvents(1, 4)
   .filter((message) => message.startsWith('Time'));
 const lines = messages.flatMap((message) => [...message.split('\n'), '']);
 
-/** How container runtimes and collectors write what is printed, a line each. */
+/** How container runtimes and collectors wrap each line of output. */
 const writers: Readonly<Record<string, (line: string) => object>> = {
   'the json-file driver of Docker': (line) => ({ log: `${line}\n`, stream: 'stdout', time: 'x' }),
   'CRI as JSON': (line) => ({ time: 'x', stream: 'stdout', _p: 'F', message: line }),

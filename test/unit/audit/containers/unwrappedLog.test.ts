@@ -21,7 +21,7 @@ describe('a log taken out of its container', () => {
         const { offset, length } = log.event(row).span;
         assert.ok(log.text.slice(offset, offset + length).endsWith(message));
         assert.equal(log.table.stream(row), says.stream ? stream : undefined);
-        // Without what was put before it.
+        // The prefix is excluded.
         assert.equal(log.text.slice(placeOf(row).start, offset + length), message);
         const start = offsetOf(row);
         assert.equal(placeOf(row).line === undefined, start === undefined);
@@ -51,7 +51,7 @@ describe('a log taken out of its container', () => {
     for (const content of [text, `\ufeff${text}`]) {
       const unwrapped = unwrappedLog(content);
       assert.ok(unwrapped);
-      // The later one first: that it stands behind the other makes no difference.
+      // Ask for the later row first: the order must not matter.
       assert.equal(unwrapped.offsetOf(1), content.lastIndexOf('"Time'));
       assert.equal(unwrapped.offsetOf(0), content.indexOf('"Time'));
     }

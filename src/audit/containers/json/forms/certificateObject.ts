@@ -1,6 +1,9 @@
 import type { JsonForm } from '../jsonForm';
 
-/** A certificate-storage event among other JSON. A file of nothing else is read in place. */
+/**
+ * A certificate-storage event among other JSON. A file with only these events is read in place
+ * instead.
+ */
 export const certificateObject: JsonForm = {
   name: 'certificates',
   read: (value, members) => {

@@ -3,14 +3,14 @@ import type { JsonForm } from '../jsonForm';
 import { saidIn } from '../saidIn';
 import { holdsEvent } from './messageText';
 
-/** A value of a field is shorter than the shortest message. */
+/** Field values are shorter than this, messages longer. */
 const shortestMessage = 100;
 
-/** An event whose fields are members: flat JSON of forwarders, our own JSON lines. */
+/** An event with one member per field: flat JSON from forwarders, or our own JSON lines. */
 export const fieldMembers: JsonForm = {
   name: 'fields',
   read: (value, members) => {
-    // Beside a message they are what a tool has read out of it.
+    // Prefer the original message to fields extracted from it.
     const hasMessage = [...members.values()].some(
       (one) => one.length > shortestMessage && holdsEvent(one),
     );

@@ -2,13 +2,13 @@ import type { JsonForm } from '../jsonForm';
 import type { JsonValue } from '../jsonValue';
 
 /**
- * What a subscription hands to a Lambda function, directly or through a Kinesis stream or Firehose:
- * `{"awslogs": {"data": …}}`, `{"Records": [{"kinesis": {"data": …}}]}`, `{"records": [{"data": …}]}`,
- * the data being compressed records in base64; as `aws kinesis get-records` prints it:
- * `{"Records": [{"Data": …}]}`.
- *
- * Source: AWS Lambda developer guide, "Using Lambda with CloudWatch Logs", "… with Kinesis"; Kinesis API
- * reference, GetRecords.
+ * Base64-encoded, compressed subscription records:
+ * - Lambda: `{"awslogs": {"data": …}}`
+ * - Kinesis: `{"Records": [{"kinesis": {"data": …}}]}`
+ * - Firehose: `{"records": [{"data": …}]}`
+ * - `aws kinesis get-records`: `{"Records": [{"Data": …}]}`
+ * Source: AWS Lambda developer guide, "Using Lambda with CloudWatch Logs", "… with Kinesis";
+ * Kinesis API reference, GetRecords.
  */
 export const lambdaEvent: JsonForm = {
   name: 'lambda',

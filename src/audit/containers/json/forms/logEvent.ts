@@ -3,7 +3,7 @@ import type { JsonForm, Origin } from '../jsonForm';
 import type { JsonValue } from '../jsonValue';
 import { membersOf, saidIn } from '../saidIn';
 
-/** What stands beside a message of CloudWatch Logs. */
+/** Members that mark an object with a `message` as a CloudWatch Logs event. */
 const besideMessage = [
   'timestamp',
   'ingestionTime',
@@ -13,10 +13,10 @@ const besideMessage = [
 ];
 
 /**
- * An event as the APIs of CloudWatch Logs give it, alone, in a list or in an answer: of `get-log-events`, of
- * `filter-log-events` and of a live tail, which say the stream, and a row of Logs Insights, also as a list of fields.
- *
- * Source: CloudWatch Logs API reference, OutputLogEvent, FilteredLogEvent, LiveTailSessionLogEvent, GetQueryResults.
+ * An event from `get-log-events`, `filter-log-events` or Live Tail, or a Logs Insights row (an
+ * object or a list of fields).
+ * Source: CloudWatch Logs API reference, OutputLogEvent, FilteredLogEvent, LiveTailSessionLogEvent,
+ * GetQueryResults.
  */
 export const logEvent: JsonForm = {
   name: 'log-events',
@@ -29,7 +29,7 @@ export const logEvent: JsonForm = {
   },
 };
 
-/** What the members beside messages say of where they are from. */
+/** Reads the origin from the members next to the messages. */
 export function originBeside(
   messages: readonly JsonValue[],
   members: ReadonlyMap<string, JsonValue>,

@@ -6,10 +6,9 @@ import { isFieldAlone } from '../../splitEvents';
 import { originBeside } from './logEvent';
 
 /**
- * Messages without the members of an event of CloudWatch Logs: strings (`events[].message`) or lists with
- * the stream or the time in Unix ms beside the message, as a `--query` of the AWS command line leaves them;
- * objects with a message, or a line of one, under any key, as collectors and container runtimes write them.
- *
+ * Messages without a CloudWatch Logs envelope. AWS CLI `--query` produces strings
+ * (`events[].message`) or arrays that add the stream or timestamp. Collectors and container
+ * runtimes write objects with a message, or one line of it, under any key.
  * Source: JMESPath specification, "List and slice projections", "MultiSelect list".
  */
 export const messageText: JsonForm = {
@@ -53,27 +52,30 @@ function ofRow(elements: readonly JsonValue[]): GiveEvents {
 const eventStart =
   /(?:^|\n)[ \t]*Time[ \t]*:[ \t]*\d\d\/\d\d\/\d\d|^\s*\{\s*"(?:object_handle|op_code)"/;
 
-/** Splunk and Sumo Logic keep a forwarded record of JSON as a string. */
+/** Splunk and Sumo Logic store a forwarded JSON record as a string. */
 const recordWithEvent =
   /^\s*[[{][^]*?"(?:(?:\\[nr])*Time ?: ?\d\d\\?\/\d\d|\{(?:\\[nrt]| )*\\"(?:object_handle|op_code)\\")/;
 
-/** Whether a value is a string that an event stands in. */
+/** Whether a value is a string containing an event. */
 export function holdsEvent(value: JsonValue): boolean {
   const text = value.string ?? '';
-  // What a tool has put before the event is on its first line.
+  // A prefix can only be on the first line.
   return (
     eventStart.test(text) || isEventStart(text, 0, lineEnd(text, 0)) || recordWithEvent.test(text)
   );
 }
 
-/** Whether a value is a line of an event, or the blank one behind it: container runtimes write an object a line. */
+/**
+ * Whether a value is one line of an event, or the blank line after it. Container runtimes write one
+ * object per line.
+ */
 function isEventLine(value: JsonValue): boolean {
   const text = value.string ?? '';
   if (text === '\n' || text === '\r\n') return true;
   return isFieldAlone(text);
 }
 
-/** A list of nothing but strings and numbers. */
+/** Whether a value is an array of scalars. */
 function isRow({ type, elements }: JsonValue): boolean {
   return type === 'array' && elements.every((one) => one.type !== 'array' && one.type !== 'object');
 }

@@ -2,10 +2,9 @@ import type { JsonForm } from '../jsonForm';
 import { clusterIn } from '../../streamNames';
 
 /**
- * A record of a subscription filter: `{"messageType", "owner", "logGroup", "logStream",
- * "subscriptionFilters", "logEvents": [{"id", "timestamp", "message"}]}`. Firehose writes them back to
- * back, each compressed by itself. A record of another type than DATA_MESSAGE holds no events.
- *
+ * A subscription filter record: `{"messageType", "logGroup", "logStream", "logEvents":
+ * [{"message"}], …}`. Firehose concatenates them, each compressed separately. Only DATA_MESSAGE
+ * records hold events.
  * Source: Amazon CloudWatch Logs user guide, "Real-time processing of log data with subscriptions".
  */
 export const subscriptionRecord: JsonForm = {

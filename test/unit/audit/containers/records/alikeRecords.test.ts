@@ -73,7 +73,7 @@ const forms: readonly Form[] = [
   },
 ];
 
-/** Reads some bytes, with or without templates, and says how many bytes were read by templates. */
+/** Reads with or without templates, and counts the bytes that templates handled. */
 function read(
   content: Uint8Array,
   hasTemplates: boolean,
@@ -96,7 +96,7 @@ function read(
   }
 }
 
-/** Events of which some are not as an HSM prints them, of two streams. */
+/** Events from two streams, some of them malformed. */
 function storedEvents(seed: number): readonly StoredEvent[] {
   return changedLog(1000, seed)
     .split('\n\n')
@@ -108,7 +108,7 @@ function storedEvents(seed: number): readonly StoredEvent[] {
     }));
 }
 
-/** Lists of strings, and of lists, are read one by one, and members whose names no table knows. */
+/** Templates do not cover arrays of strings or arrays, or unknown member names. */
 const isUnknown = /query|rows|back to back|jq|forwarder|alone/;
 
 describe('records that are alike', () => {

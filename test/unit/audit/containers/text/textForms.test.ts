@@ -53,14 +53,14 @@ describe('text containers', () => {
         const last = found.length - 1;
         found.forEach((message, index) => {
           const stored = whole[index] ?? '';
-          // Of the first line that an event begins with, what is left may be any line of the one before.
+          // A truncated first line can pass for a line of the previous event.
           const isAllOf =
             message.startsWith(stored) && !message.slice(stored.length + 1).includes('\n');
           if (index < last) assert.equal(message, stored, `cut at ${length}`);
           else assert.ok(stored.startsWith(message) || isAllOf, `cut at ${length}: ${message}`);
         });
         const isSaid = found.length > 0 || reading.foreignCount > 0;
-        // Brackets are nothing to tell, as those of a JSON list.
+        // Brackets are not reported, as they may belong to a JSON array.
         const isNothing = !/[^\s[\],]/.test(bytes.subarray(0, length).toString());
         assert.ok(isSaid || isNothing, `cut at ${length}`);
       }
