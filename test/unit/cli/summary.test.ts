@@ -359,7 +359,7 @@ describe('the summary of what is in a container', () => {
     });
     const { summary, complaints, code } = await summaryOnDisk('s.json', control + data + control);
     assert.equal(summary.files[0]?.recordsWithoutEvents, 2);
-    assert.match(complaints, /s\.json: 2 records say themselves that they hold no events/);
+    assert.match(complaints, /s\.json: Skipped 2 control records/);
     assert.equal(code, 0);
   });
 

@@ -10,12 +10,9 @@ export function skippedSentence(count: number): string | undefined {
     case 0:
       return undefined;
     case 1:
-      return l10n.t('1 record says itself that it holds no events, and is passed over.');
+      return l10n.t('Skipped 1 control record, which holds no events.');
     default:
-      return l10n.t(
-        '{0} records say themselves that they hold no events, and are passed over.',
-        count,
-      );
+      return l10n.t('Skipped {0} control records, which hold no events.', count);
   }
 }
 
@@ -42,7 +39,7 @@ export function readingNotes(reading: Reading): readonly string[] {
   const more = foreignCount - foreign.length;
   return [
     ...texts,
-    ...(more > 0 ? [l10n.t('More text is no audit event, in {0} places.', more)] : []),
+    ...(more > 0 ? [l10n.t('More places with text that is not an audit event: {0}.', more)] : []),
     skippedSentence(skippedCount),
     ...damageNotes(reading),
   ].filter((note) => note !== undefined);

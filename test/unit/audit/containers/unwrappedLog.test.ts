@@ -66,7 +66,7 @@ describe('a log taken out of its container', () => {
     assert.ok(unwrapped);
     const notes = readingNotes(unwrapped.reading);
     assert.equal(notes[0], 'line 2 is no audit event: GET /\\u001b[2J');
-    assert.match(notes[1] ?? '', /^1 record says itself that it holds no events/);
+    assert.match(notes[1] ?? '', /^Skipped 1 control record/);
     assert.match(notes[2] ?? '', /^line 3, byte \d+: this is no valid JSON/);
     assert.ok(notes.slice(2).every((note) => note.startsWith('line 3, ')));
   });
@@ -78,7 +78,7 @@ describe('a log taken out of its container', () => {
     const notes = readingNotes(unwrappedLog(text)!.reading);
     assert.deepEqual(
       [notes.length, notes.at(-1)],
-      [101, 'More text is no audit event, in 3 places.'],
+      [101, 'More places with text that is not an audit event: 3.'],
     );
   });
 
