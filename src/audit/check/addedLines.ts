@@ -6,7 +6,7 @@ import type { AuditLog } from '../table/auditLog';
 import { isOtherText } from '../table/otherText';
 import { Part, type EventKind, type EventKinds } from './eventKinds';
 import type { LineGroups } from './lineGroups';
-import { optionalLines } from './optionalLines';
+import { optionalLines, type AddedLine } from './optionalLines';
 
 /** Fields that only some log types print. */
 const partOfField: Readonly<Partial<Record<FieldId, number>>> = {
@@ -45,13 +45,6 @@ const fewest = 3;
 
 /** About a millisecond of decoding. */
 const eventsOfStep = 256;
-
-/** An event with a line that similar events lack. */
-export interface AddedLine {
-  readonly row: number;
-  /** The line as printed. */
-  readonly text: string;
-}
 
 /**
  * Finds events with an unexpected line: unlabelled text, a rare label, a user in a key command.

@@ -3,12 +3,13 @@ import type { AuditLog } from '../table/auditLog';
 import type { EventTable } from '../table/eventTable';
 import { printable, quoted } from '../text/printable';
 import { opcodeByCode, opcodeByName, opcodeDisagrees } from '../reference/opcodes';
-import { addedLines, type AddedLine } from './addedLines';
+import { addedLines } from './addedLines';
 import { cutEvents, missingLabels } from './cutEvents';
 import { Has, otherRole } from '../scan/shape';
 import { Part, type EventKinds } from './eventKinds';
 import type { Findings } from './findings';
 import { LineGroups } from './lineGroups';
+import type { AddedLine } from './optionalLines';
 import { shortEvents } from './shortEvents';
 import type { StreamRows } from './streamRows';
 

@@ -1,8 +1,7 @@
 import type { AuditLog } from '../table/auditLog';
 import { isWidespread, type Findings } from './findings';
 import * as sentences from './orderSentences';
-import { rowsOfStep } from './rowsOfStep';
-import type { StartRows } from './streamRows';
+import { type StartRows, rowsOfStep } from './streamRows';
 
 /** Missing sequence numbers before the event at `row`. */
 interface Gap {

@@ -3,8 +3,7 @@ import { atOnce } from '../slices';
 import { checkContents } from './checkContents';
 import { checkOrder } from './checkOrder';
 import { eventKinds } from './eventKinds';
-import { Findings, type CheckOptions } from './findings';
-import type { Finding } from './finding';
+import { Findings, type CheckOptions, type Finding } from './findings';
 import { streamRows } from './streamRows';
 
 export type { CheckOptions } from './findings';

@@ -5,8 +5,7 @@ import { checkGaps, Gaps } from './checkGaps';
 import { contradict } from './contradiction';
 import type { Findings } from './findings';
 import * as sentences from './orderSentences';
-import { rowsOfStep } from './rowsOfStep';
-import { TimesBack, type StartRows, type StreamRows } from './streamRows';
+import { TimesBack, type StartRows, type StreamRows, rowsOfStep } from './streamRows';
 
 /** Checks sequence numbers, reboot counters and times against each other. */
 export function* checkOrder(

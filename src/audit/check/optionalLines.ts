@@ -1,6 +1,5 @@
 import type { FieldId } from '../event/auditEvent';
 import type { AuditLog } from '../table/auditLog';
-import type { AddedLine } from './addedLines';
 import { commandOf, type EventKinds } from './eventKinds';
 import type { LineGroup as Group, LineGroups } from './lineGroups';
 
@@ -23,6 +22,13 @@ const fewestInNewer = 50;
 
 /** More groups than any real log has; the rest are ignored. */
 const mostGroups = 4096;
+
+/** An event with a line that similar events lack. */
+export interface AddedLine {
+  readonly row: number;
+  /** The line as printed. */
+  readonly text: string;
+}
 
 /** How many events could have a line, and how many have it. */
 interface Share {

@@ -1,9 +1,12 @@
+import { Has } from '../scan/shape';
+import type { TablePiece } from '../scan/tablePiece';
 import type { EventTable } from '../table/eventTable';
 import { lastAtOrBefore } from '../text/chainedText';
-import type { TablePiece } from '../scan/tablePiece';
 import type { ExactNumber } from '../text/exactNumber';
-import { Has } from '../scan/shape';
-import { Part, type EventKinds } from './eventKinds';
+import { type EventKinds, Part } from './eventKinds';
+
+/** Rows checked between yields: a fraction of a millisecond. */
+export const rowsOfStep = 2048;
 
 /** Collects the rows at which time goes backwards, each with the row before it. */
 export class TimesBack {

@@ -147,7 +147,7 @@ export interface Container {
   /** Stable: it appears in command-line messages. */
   readonly name: ContainerName;
   /**
-   * Whether events are read in place: plain text, optionally with a prefix from `linePrefix.ts`.
+   * Whether events are read in place: plain text, optionally with a prefix from `prefixForms.ts`.
    */
   readonly isText: boolean;
   recognises(head: ContainerHead): boolean;

@@ -1,21 +1,18 @@
-import { awsCliOutput } from './awsCli/awsCliOutput';
 import { awsCliText, mayGetWords } from './awsCli/awsCliText';
-import { certificateText } from './text/certificateText';
 import type { Container, ContainerSink, UnwrapOptions, Unwrapper } from './container';
 import { colouredTexts } from './colours/colouredText';
 import { ContainerHead } from './containerHead';
 import { csvTable } from './csv/csvTable';
 import { escapedLines } from './escaped/escapedLines';
+import { jsonContainers, otherJson } from './json/jsonRecords';
 import { changedLines, leastLines, quotedLines } from './lines/changedLines';
-import { jsonContainers, otherJson } from './json/jsonContainers';
 import { packedText } from './packed/packedText';
 import { prefixedJson } from './prefixedJson/prefixedJson';
-import { prefixedTexts } from './prefixes/prefixedTexts';
 import { ByteText, joined } from './records/byteText';
-import { refusedFiles } from './refusedFiles';
+import { refusedFiles, awsCliOutput } from './refusedFiles';
 import { LineFeeds, withLineFeeds } from './text/bareReturns';
-import { rawText } from './text/rawText';
 import { countLineEnds } from '../text/linePlaces';
+import { certificateText, prefixedTexts, rawText } from './text/textContainers';
 
 /** Every supported container. The first to recognise the start of a file wins. */
 export const containers: readonly Container[] = [

@@ -2,12 +2,10 @@ import { labels, type Label } from '../text/labels';
 import { withoutEmptyWords } from './emptyWords';
 import { eventText, type EventLine } from './eventLines';
 import { placeOf, type Place, type Value } from './fieldPlaces';
-import type { Origin } from './json/jsonForm';
 import { isOwnExport, isOwnRemark, isOwnTable } from './ownNames';
-import { originOf, saysOrigin, type Said } from './recordOrigin';
+import { originOf, saysOrigin, type Said, type Origin } from './recordOrigin';
 import { truthOf, wholeNumber } from './spreadsheetValues';
-import { isoMicroseconds } from './timestamps';
-import { valueText, withLeftOut } from './valueText';
+import { valueText, withLeftOut, isoMicroseconds } from './valueText';
 
 /** An event as the HSM would have written it. */
 export interface WrittenEvent {

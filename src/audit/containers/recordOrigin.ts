@@ -1,8 +1,15 @@
 import { hsmIdIn } from '../event/hsmId';
 import { terminalCodes } from '../text/printable';
 import { mayBeEmpty } from './emptyWords';
-import type { Origin } from './json/jsonForm';
 import { clusterIn } from './streamNames';
+
+/** Where a container says its events come from. */
+export interface Origin {
+  readonly stream?: string | undefined;
+  readonly cluster?: string | undefined;
+  /** Other sources named, such as a host or file. All lines of one event share them. */
+  readonly places?: string | undefined;
+}
 
 /** A JSON member or CSV cell. Nested members have dotted names; `null` becomes undefined. */
 export type Said = readonly [name: string, text: string | undefined];

@@ -1,4 +1,4 @@
-import type { Container, Damage } from './container';
+import type { Container, Damage, ContainerName } from './container';
 import type { ContainerHead } from './containerHead';
 
 /** Column names of CHSMManagementAuditLogs that no other log combines. */
@@ -25,15 +25,40 @@ const refused: readonly (readonly [Damage, (head: ContainerHead) => boolean])[] 
   ['python', ({ text }) => /^\[*\{'/.test(text) && /': '(?:\\n)?Time ?:/.test(text)],
 ];
 
-export const refusedFiles: readonly Container[] = refused.map(([damage, recognises]) => ({
-  name: 'refused',
-  isText: false,
-  recognises,
-  unwrap: (sink) => {
-    let length = 0;
-    return {
-      push: (bytes) => void (length += bytes.length),
-      end: () => sink.note({ kind: 'damaged', place: undefined, damage, lost: length }),
-    };
-  },
-}));
+export const refusedFiles: readonly Container[] = refused.map(([damage, recognises]) =>
+  refusal('refused', damage, recognises),
+);
+
+const yaml =
+  /^(?:(?:-\s+)?events:\s*\n\s*)?-\s+(?:(?:eventId|ingestionTime|logStreamName|message|timestamp): |['"]Time[ \t]*:)/;
+const boxes = /^-{16,}\r?\n\|\s+(?:Get|Filter)LogEvents\s+\|/;
+
+/**
+ * AWS CLI `--output yaml` and `table`. Refused because YAML refolds a message's lines and the table
+ * draws borders through it.
+ */
+export const awsCliOutput = refusal(
+  'aws-cli-output',
+  'output',
+  ({ text }) => yaml.test(text) || boxes.test(text),
+);
+
+/** A container that reads nothing and reports the whole file as `damage`. */
+function refusal(
+  name: ContainerName,
+  damage: Damage,
+  recognises: Container['recognises'],
+): Container {
+  return {
+    name,
+    isText: false,
+    recognises,
+    unwrap: (sink) => {
+      let length = 0;
+      return {
+        push: (bytes) => void (length += bytes.length),
+        end: () => sink.note({ kind: 'damaged', place: undefined, damage, lost: length }),
+      };
+    },
+  };
+}

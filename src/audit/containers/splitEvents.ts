@@ -1,6 +1,6 @@
 import { lineEnd, newFieldLine, readLine } from '../text/fieldLine';
 import type { SourcePlace } from './container';
-import type { Origin } from './json/jsonForm';
+import type { Origin } from './recordOrigin';
 import type { RecordOutput } from './records/recordOutput';
 
 /** An event still waiting for more lines. */

@@ -1,8 +1,7 @@
 import * as l10n from '@vscode/l10n';
-import type { CheckOptions } from '../../audit/check/findings';
+import type { CheckOptions, Finding } from '../../audit/check/findings';
 import type { AuditLog } from '../../audit/table/auditLog';
 import { checkLog } from '../../audit/check/checkLog';
-import type { Finding } from '../../audit/check/finding';
 import type { EventOrigin } from '../../audit/export/exportedEvent';
 import { lastAtOrBefore } from '../../audit/text/logText';
 import type { FileBatch } from '../input/eventBatch';

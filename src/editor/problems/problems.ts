@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import type { CheckOptions } from '../../audit/check/findings';
+import type { CheckOptions, Finding } from '../../audit/check/findings';
 import type { AuditLog } from '../../audit/table/auditLog';
 import {
   firstOtherLine,
@@ -11,7 +11,6 @@ import { headLength } from '../../audit/containers/containers';
 import { isWrappedLog } from '../../audit/containers/unwrappedLog';
 import { checkSteps } from '../../audit/check/checkLog';
 import { checkByCode, type Severity } from '../../audit/check/checks';
-import type { Finding } from '../../audit/check/finding';
 import { unclearParts } from '../../audit/decoded/unclearParts';
 import type { Span } from '../../audit/event/auditEvent';
 import { hostSlicing, inSlices } from '../../audit/slices';

@@ -1,7 +1,6 @@
 import { eventOfFields, type WrittenEvent } from '../eventFields';
-import { maySayOrigin, originOf, type Said } from '../recordOrigin';
+import { maySayOrigin, originOf, type Said, type Origin } from '../recordOrigin';
 import { placeOf } from '../fieldPlaces';
-import type { Origin } from '../json/jsonForm';
 import { isOwnName } from '../ownNames';
 
 /** Names of the message column in Logs Insights, the console and Splunk. */

@@ -1,9 +1,8 @@
 import type { ContainerSink, UnwrapOptions } from '../container';
-import type { Origin } from '../json/jsonForm';
+import type { Origin } from '../recordOrigin';
 import { AlikeRecords } from '../records/alikeRecords';
 import type { ByteText } from '../records/byteText';
-import type { WindowText } from '../records/recordWindow';
-import { WindowedRecords } from '../records/windowedRecords';
+import { WindowedRecords, type WindowText } from '../records/windowedRecords';
 import { SplitEvents } from '../splitEvents';
 import { eventOfCells, hasMoreNames, isHeader, messageColumn, OriginColumns } from './columns';
 import { csvRecord, type CsvCell, type CsvRecord, type Separator } from './csvRecord';

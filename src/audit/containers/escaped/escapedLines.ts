@@ -1,9 +1,9 @@
 import { lineEnd } from '../../text/fieldLine';
 import { surelyBegins } from '../../text/segments';
 import type { Container } from '../container';
-import { isoTime } from '../prefixes/prefixPattern';
 import { WindowedRecords } from '../records/windowedRecords';
 import { escapedEvent } from '../records/writtenEscapes';
+import { isoTime } from '../text/prefixForms';
 
 /** The syslog header: time, host and program. A non-ASCII space takes two or three bytes. */
 const header = `(?:[A-Z][a-z]{2} {1,6}\\d{1,2} {1,3}\\d\\d:\\d\\d:\\d\\d|${isoTime}) {1,3}\\S{1,255} {1,3}\\S{1,128}: {1,3}`;

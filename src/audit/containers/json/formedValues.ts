@@ -1,7 +1,6 @@
-import { originOf, type Said } from '../recordOrigin';
+import { originOf, type Said, type Origin } from '../recordOrigin';
 import type { ContainerName } from '../container';
-import type { GiveEvents, Origin } from './jsonForm';
-import { readForm } from './jsonForms';
+import { readForm, type GiveEvents } from './jsonForms';
 import type { JsonValue } from './jsonValue';
 import { membersOf, saidIn } from './saidIn';
 

@@ -1,15 +1,30 @@
-import type { ContainerSink, UnwrapOptions } from '../container';
-import { JsonCutter, type JsonPiece } from './jsonCutter';
-import { AlikeRecords } from '../records/alikeRecords';
+import type { Container, ContainerSink, UnwrapOptions } from '../container';
 import type { WrittenEvent } from '../eventFields';
+import type { Origin } from '../recordOrigin';
+import { AlikeRecords } from '../records/alikeRecords';
+import { OtherText } from '../records/otherText';
+import { WindowedRecords, type WindowText } from '../records/windowedRecords';
 import { SplitEvents } from '../splitEvents';
 import { formedValues } from './formedValues';
-import type { JsonOutput, Origin } from './jsonForm';
+import { JsonCutter, type JsonPiece } from './jsonCutter';
+import { jsonForms, type JsonOutput, holdsEvent } from './jsonForms';
 import { JsonValue } from './jsonValue';
-import { holdsEvent } from './forms/messageText';
-import { OtherText } from '../records/otherText';
-import type { WindowText } from '../records/recordWindow';
-import { WindowedRecords } from '../records/windowedRecords';
+
+/** One container per JSON form. They share an unwrapper, because a file can mix forms. */
+export const jsonContainers: readonly Container[] = jsonForms.map(({ name }) => ({
+  name,
+  isText: false,
+  recognises: ({ firstForm }) => firstForm === name,
+  unwrap: (sink, options) => new JsonRecords(sink, options),
+}));
+
+/** JSON in no known form: truncated early, or not a log. */
+export const otherJson: Container = {
+  name: 'json',
+  isText: false,
+  recognises: ({ isJson }) => isJson,
+  unwrap: (sink, options) => new JsonRecords(sink, options),
+};
 
 /** In bytes. A record holds one page of events (1 MiB), or several in base64. */
 const longestRecord = 64 << 20;

@@ -2,8 +2,7 @@ import { isEventStart, lineEnd, skipBlanks } from '../../text/fieldLine';
 import { countLineEnds } from '../../text/linePlaces';
 import { isPieceEnd } from '../../text/segments';
 import type { Container, ContainerSink, UnwrapOptions } from '../container';
-import type { WindowText } from '../records/recordWindow';
-import { WindowedRecords } from '../records/windowedRecords';
+import { WindowedRecords, type WindowText } from '../records/windowedRecords';
 import { isRestOf, lineChangeOf, type LineChange } from './lineChange';
 import { labelPlace, RepeatedPrefix, type LineStart } from './repeatedPrefix';
 

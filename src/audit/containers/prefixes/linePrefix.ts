@@ -1,20 +1,5 @@
-import { awslogsPrefix } from './awslogs';
-import { cwPrefix } from './cw';
-import { exportPrefix } from './s3Export';
-import { sawPrefix } from './saw';
-import { tailPrefix } from './awsLogsTail';
-import { toolkitPrefix } from './toolkit';
 import { clusterIn } from '../streamNames';
-
-/** A prefix that a tool puts on the first line of each event. */
-export interface PrefixForm {
-  readonly name: 'aws-logs-tail' | 'awslogs' | 'saw' | 'cw' | 's3-export' | 'toolkit';
-  /**
-   * Sticky and bounded. Matches from the first non-blank character up to the event's own text.
-   * Optional groups: `group` (the log group), `stream`, and `alone` for a stream without its group.
-   */
-  readonly pattern: RegExp;
-}
+import { type PrefixForm, prefixForms } from '../text/prefixForms';
 
 /** A parsed prefix. */
 export interface LinePrefix {
@@ -24,19 +9,6 @@ export interface LinePrefix {
   readonly stream: string | undefined;
   readonly cluster: string | undefined;
 }
-
-/**
- * Every known prefix, shared by the containers, the decoder and the index. The first match wins, so
- * more specific ones come first.
- */
-export const prefixForms: readonly PrefixForm[] = [
-  tailPrefix,
-  sawPrefix,
-  awslogsPrefix,
-  cwPrefix,
-  toolkitPrefix,
-  exportPrefix,
-];
 
 /**
  * Fast rejection: a prefix starts with a digit, `[`, `/`, an escape sequence or a stream name.
@@ -54,15 +26,8 @@ function mayBegin(text: string, at: number): boolean {
   );
 }
 
-const exclusive: ReadonlySet<PrefixForm> = new Set([
-  tailPrefix,
-  sawPrefix,
-  awslogsPrefix,
-  cwPrefix,
-]);
-
 /** The last exclusive form that matched. The next line probably has it too. */
-let likely = tailPrefix;
+let likely = prefixForms[0];
 
 /** Finds the form matching at `first` and leaves its `lastIndex` at the end of the prefix. */
 function formAt(text: string, first: number): PrefixForm | undefined {
@@ -73,7 +38,7 @@ function formAt(text: string, first: number): PrefixForm | undefined {
     pattern.lastIndex = first;
     return pattern.test(text);
   });
-  if (form !== undefined && exclusive.has(form)) likely = form;
+  if (form?.isExclusive === true) likely = form;
   return form;
 }
 

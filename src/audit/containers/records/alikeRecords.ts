@@ -3,7 +3,7 @@ import { Hole, numbered, textTemplate, type TemplatePart } from '../../print/tex
 import { countLineEnds } from '../../text/linePlaces';
 import type { ContainerSink, EventRecord, UnwrapOptions, Unwrapper } from '../container';
 import type { RecordOutput } from './recordOutput';
-import type { WindowText } from './recordWindow';
+import type { WindowText } from './windowedRecords';
 
 /** What the events of all records matching one template share. */
 interface AlikeEvents extends Pick<EventRecord, 'kind' | 'stream' | 'cluster'> {

@@ -1,8 +1,8 @@
 import { contentStart, skipBlanks } from '../../text/fieldLine';
 import { segments } from '../../text/segments';
 import type { ContainerSink, Damage, SourcePlace, UnwrapOptions } from '../container';
-import type { Origin } from '../json/jsonForm';
 import { readPrefix } from '../prefixes/linePrefix';
+import type { Origin } from '../recordOrigin';
 import { longestNote } from './otherText';
 import { withLineEnds } from './writtenEscapes';
 

@@ -1,6 +1,8 @@
-import type { ContainerSink, UnwrapOptions, Unwrapper } from '../container';
+import type { ContainerSink, SourcePlace, UnwrapOptions, Unwrapper } from '../container';
+import { ByteText } from './byteText';
+import { LineCounter } from './lineCounter';
+import { PendingBytes } from './pendingBytes';
 import { RecordOutput } from './recordOutput';
-import { RecordWindow } from './recordWindow';
 
 /** Base class for unwrappers that parse one record at a time. */
 export abstract class WindowedRecords implements Unwrapper {
@@ -27,4 +29,71 @@ export abstract class WindowedRecords implements Unwrapper {
 
   /** Emits the complete records in the window and, if `ended`, the remainder. */
   protected abstract read(ended: boolean): void;
+}
+
+/** The buffered, unread input. */
+export interface WindowText {
+  readonly bytes: ByteText;
+  readonly text: string;
+  readonly lines: LineCounter;
+  /** Maps a range of the text to its place in the file, if places apply. */
+  readonly placeOf: (start: number, end: number) => SourcePlace | undefined;
+}
+
+/** A sliding window over streaming input, large enough for one record. */
+class RecordWindow {
+  private readonly rest = new PendingBytes();
+  /**
+   * Buffer size to reach before parsing again. Retrying an incomplete record on every chunk would
+   * be quadratic.
+   */
+  private enough = 0;
+  private offset: number;
+  private line = 1;
+  /** For the text last returned by `peek`. */
+  private lines = new LineCounter('', 1);
+
+  /** @param longest maximum record length in bytes */
+  constructor(
+    private readonly options: UnwrapOptions,
+    private readonly longest: number,
+  ) {
+    this.offset = options.offset ?? 0;
+  }
+
+  /** @param onReady called when there is enough to parse; must drop bytes if `isTooLong` */
+  add(bytes: Uint8Array, onReady: () => void): void {
+    this.rest.add(bytes, this.longest, () => {
+      if (this.rest.length >= this.enough) onReady();
+    });
+  }
+
+  get isTooLong(): boolean {
+    return this.rest.length >= this.longest;
+  }
+
+  look(): WindowText {
+    const bytes = new ByteText(this.rest.bytes, this.options.asciiText?.(this.rest.bytes));
+    const { text } = bytes;
+    const { offset } = this;
+    const lines = (this.lines = new LineCounter(text, this.line));
+    const hasPlaces = this.options.places !== false;
+    return {
+      bytes,
+      text,
+      lines,
+      placeOf: (start, end) =>
+        hasPlaces
+          ? { offset: offset + start, length: end - start, line: lines.at(start) }
+          : undefined,
+    };
+  }
+
+  /** Discards the start of the text last returned by `peek`. */
+  drop(count: number): void {
+    this.line = this.lines.at(count);
+    this.offset += count;
+    this.rest.drop(count);
+    this.enough = Math.min(2 * this.rest.length, this.longest);
+  }
 }

@@ -1,9 +1,8 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import type { CheckOptions } from '../../../../src/audit/check/findings';
+import type { CheckOptions, Finding } from '../../../../src/audit/check/findings';
 import { AuditLog } from '../../../../src/audit/table/auditLog';
 import { checkLog, checkSteps } from '../../../../src/audit/check/checkLog';
-import type { Finding } from '../../../../src/audit/check/finding';
 import { type EventFacts, clockText } from '../../../fixtures/sample/eventText';
 import { streamLogs, type StreamLog } from '../../../fixtures/streamLogs';
 

@@ -5,7 +5,7 @@ import * as path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describeDamage } from '../../../../src/audit/containers/account/describeDamage';
-import { jsonContainers } from '../../../../src/audit/containers/json/jsonContainers';
+import { jsonContainers } from '../../../../src/audit/containers/json/jsonRecords';
 import { logFiles } from '../../../../src/sources/files/logFiles';
 import { openLog } from '../../../../src/sources/files/openLog';
 import { seededRandom } from '../../../fixtures/sample/random';

@@ -1,2 +1,0 @@
-/** Rows checked between yields: a fraction of a millisecond. */
-export const rowsOfStep = 2048;
