@@ -8,13 +8,13 @@ import type { SearchedTime } from '../audit/search/searchTimes';
 import type { Chart } from './shown';
 
 const bars = 120;
-/** So many are counted between two steps: about a millisecond, where events are spread evenly. */
+/** About a millisecond of work if events are spread evenly. */
 const barsOfStep = 8;
 const second = 1000;
 const minute = 60 * second;
 const hour = 60 * minute;
 const day = 24 * hour;
-/** How far apart the times below the chart may be, in ms. */
+/** Possible tick intervals, in ms. */
 const distances = [
   ...[1, 2, 5, 10, 30].map((count) => count * second),
   ...[1, 2, 5, 10, 30].map((count) => count * minute),
@@ -23,7 +23,7 @@ const distances = [
 ];
 const mostTicks = 6;
 
-/** The time that a chart shows, Unix ms; undefined where no event has a time. */
+/** The chart's time range, Unix ms; undefined if no event has a time. */
 export function chartSpan(
   explored: Explored,
   { from, to }: SearchedTime,
@@ -35,7 +35,7 @@ export function chartSpan(
   return { from: start, to: Math.max(end, start + bars) };
 }
 
-/** The events that are found in a time, bar by bar. */
+/** Counts the matching events and client rows per bar. */
 export function* barsOf(
   { events: all, clients, counts, clock }: Explored,
   found: Uint8Array,
@@ -78,7 +78,7 @@ export function* barsOf(
   return { from, to, events, failed, labels, ticks: ticksOf(from, to, clock) };
 }
 
-/** How many of some ascending places are found, from one place up to another. */
+/** Counts the matches among those ascending `places` that lie in [from, to). */
 function countAmong(found: Uint8Array, places: Uint32Array, from: number, to: number): number {
   let count = 0;
   let at = lastNotAbove(places.length, (index) => places[index] ?? 0, from - 1) + 1;
@@ -86,7 +86,7 @@ function countAmong(found: Uint8Array, places: Uint32Array, from: number, to: nu
   return count;
 }
 
-/** Round times, few enough to be read beside each other. */
+/** Round times, few enough that their labels do not overlap. */
 function ticksOf(from: number, to: number, clock: Clock): Chart['ticks'] {
   const distance = distances.find((one) => (to - from) / one <= mostTicks) ?? to - from;
   const midnight = clock.dayStart(from * 1000) / 1000;

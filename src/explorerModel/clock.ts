@@ -1,19 +1,18 @@
 import * as l10n from '@vscode/l10n';
 import type { Words } from './shown';
 
-/** The clock that times are shown by. */
 export interface ClockOptions {
   /** Unix ms. */
   readonly now: () => number;
   /** A BCP 47 tag. */
   readonly locale: string;
-  /** An IANA name; left out: UTC. */
+  /** An IANA name. Defaults to UTC. */
   readonly timeZone?: string;
 }
 
 const dayMs = 86_400_000;
 
-/** Writes the times of events, Unix µs, as a table has them. It keeps its formats, which take long to make. */
+/** Formats event times, Unix µs. Holds on to its `Intl` formats, which are slow to create. */
 export class Clock {
   readonly name: string;
   readonly now: () => number;
@@ -61,14 +60,14 @@ export class Clock {
     return Number.isFinite(usecs) ? this.minuteFormat.format(usecs / 1000) : '';
   }
 
-  /** With its day and all digits. */
+  /** Date, time with microseconds, and zone. */
   full(usecs: number): string {
     if (!Number.isFinite(usecs)) return l10n.t('no time');
     const fraction = String(((usecs % 1e6) + 1e6) % 1e6).padStart(6, '0');
     return `${this.dateFormat.format(usecs / 1000)}, ${this.time(usecs)}.${fraction} ${this.name}`;
   }
 
-  /** `Saturday, 18 April`; of another year with it. */
+  /** `Saturday, 18 April`, with the year unless it is the current one. */
   day(usecs: number): string {
     if (!Number.isFinite(usecs)) return l10n.t('Without a time');
     const ms = usecs / 1000;
@@ -80,7 +79,7 @@ export class Clock {
     return new Date(ms + this.offset(ms * 1000)).getUTCFullYear();
   }
 
-  /** A heading: the day, and `today` behind that of now. */
+  /** The day, followed by `today` or `yesterday` if that applies. */
   heading(usecs: number): Words {
     const name = { text: this.day(usecs), look: 'strong' } as const;
     const today = this.dayStart(this.now() * 1000);
@@ -92,7 +91,7 @@ export class Clock {
     return [name];
   }
 
-  /** `03:05` of today, `yesterday 03:14`, `12 March`. */
+  /** `03:05` for today, `yesterday 03:14`, `12 March, 03:12`. */
   moment(usecs: number): string {
     if (!Number.isFinite(usecs)) return l10n.t('an unknown time');
     const today = this.dayStart(this.now() * 1000);
@@ -112,7 +111,7 @@ export class Clock {
       : `${this.date(first)} – ${this.date(last)}`;
   }
 
-  /** When something happened, in a sentence: `at 03:05`, `yesterday at 03:14`, `on 12 March at 03:12`. */
+  /** For use in a sentence: `at 03:05`, `yesterday at 03:14`, `on 12 March at 03:12`. */
   at(usecs: number): string {
     if (!Number.isFinite(usecs)) return l10n.t('at an unknown time');
     const today = this.dayStart(this.now() * 1000);
@@ -123,7 +122,7 @@ export class Clock {
     return l10n.t('on {0} at {1}', this.date(usecs), minute);
   }
 
-  /** `12 March`; of another year with it. */
+  /** `12 March`, with the year unless it is the current one. */
   date(usecs: number): string {
     if (!Number.isFinite(usecs)) return l10n.t('an unknown day');
     const ms = usecs / 1000;
@@ -131,21 +130,21 @@ export class Clock {
     return (isThisYear ? this.shortDayFormat : this.dateFormat).format(ms);
   }
 
-  /** When the day of a moment began, Unix µs. */
+  /** The preceding midnight, Unix µs. */
   dayStart(usecs: number): number {
     const offset = this.offset(usecs);
     const start = Math.floor((usecs / 1000 + offset) / dayMs) * dayMs;
-    // Where clocks changed since, midnight had another offset.
+    // Midnight has a different offset on a day when the clocks change.
     const there = this.offset((start - offset) * 1000);
     return (start - there) * 1000;
   }
 
-  /** When the next day begins, Unix µs. */
+  /** The next midnight, Unix µs. */
   nextDay(usecs: number): number {
     return this.dayStart(this.dayStart(usecs) + 1.5 * dayMs * 1000);
   }
 
-  /** Milliseconds that the clock is ahead of UTC at a moment. */
+  /** The zone's offset from UTC at that time, in ms. */
   private offset(usecs: number): number {
     if (this.name === 'UTC') return 0;
     const ms = Math.floor(usecs / 1e6) * 1000;

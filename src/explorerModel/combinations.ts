@@ -1,10 +1,10 @@
 /**
- * Numbers combinations of five signed numbers of 32 bits, from 0 on: the same number for the same one. A `Map` takes several
- * times as long, and there is a look-up for each event.
+ * Interns tuples of five signed 32-bit integers as numbers from 0. There is one lookup per event,
+ * and a `Map` is several times slower.
  */
 export class Combinations {
   private values = new Int32Array(width * 64);
-  /** Of each place of the table the number of its combination, and 1; 0 for an empty one. */
+  /** Open-addressing hash table: the tuple's number plus 1, or 0 for an empty slot. */
   private slots = new Int32Array(256);
   private count = 0;
 

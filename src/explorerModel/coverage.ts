@@ -9,10 +9,10 @@ import { fetchAgain, type MissingEvents } from './missingEvents';
 import type { SearchedTime } from '../audit/search/searchTimes';
 import type { Coverage, Note } from './shown';
 
-/** What only those know who read the logs. */
+/** Loading progress, supplied by the code that reads the logs. */
 export interface Reading {
   readonly isReading: boolean;
-  /** `Read up to 03:14:20`, or how far the reading is. */
+  /** `Read up to 03:14:20`, or the progress so far. */
   readonly readTo: string;
   /** Whether missing events can be fetched. */
   readonly canFetch: boolean;
@@ -20,28 +20,27 @@ export interface Reading {
   readonly unread?: readonly SearchedTime[];
 }
 
-/** What the count and all else speak of. */
 export interface Covered {
   readonly logs: readonly ExploredLog[];
-  /** How many events are shown, and how many there are. */
+  /** Event counts. */
   readonly shown: number;
   readonly all: number;
   /** The times of the first and the last event, Unix µs. */
   readonly first: number;
   readonly last: number;
   readonly hsms: readonly string[];
-  /** How many events stand in several logs. */
+  /** The number of duplicates dropped. */
   readonly repeats: number;
-  /** In the time that is searched. */
+  /** Within the searched time range. */
   readonly missing: readonly MissingEvents[];
-  /** Undefined until the logs are understood. */
+  /** Undefined until the replay has finished. */
   readonly record: ClusterRecord | undefined;
   readonly isJudged: boolean;
   readonly clients: ExploredClients;
   readonly shownClientRows: number;
 }
 
-/** Says which events are shown, and which are not there to be shown. */
+/** Describes which events are shown and which are missing. */
 export function coverageOf(covered: Covered, reading: Reading, clock: Clock): Coverage {
   const { shown, all, logs, record } = covered;
   const notes: Note[] = [];
@@ -107,7 +106,7 @@ function spanWords({ hsms, first, last }: Covered, clock: Clock): string {
   return l10n.t('{0}, {1}', which, clock.span(first, last));
 }
 
-/** So many gaps are fetched by one click, the newest ones. */
+/** One click fetches at most this many gaps, the newest ones. */
 const mostFetched = 200;
 
 function missingNote({ missing }: Covered, { canFetch, unread = [] }: Reading, clock: Clock): Note {

@@ -5,7 +5,7 @@ import { correctionOf, type KnownValue } from '../audit/search/suggestions';
 import type { Explored } from './explored';
 import type { Action, Overview } from './shown';
 
-/** What is said where no event is shown: what was meant by a word that no event has, or what there is instead. */
+/** The message for an empty table. Offers a spelling correction or a wider time range. */
 export function emptyWords(
   { events, clients: { rows } }: Explored,
   search: Search,
@@ -36,12 +36,12 @@ export function emptyWords(
   };
 }
 
-/** What shows the events of another search; its id is read by `searchedFor`. */
+/** An action that runs another search. `searchOfAction` parses its id. */
 function searchFor(search: string, label: string): Action {
   return { id: `search ${search}`, label };
 }
 
-/** The search that the action of an id asks for; undefined for any other action. */
+/** The search in an action id; undefined for other actions. */
 export function searchedFor(id: string): string | undefined {
   return id.startsWith('search ') ? id.slice('search '.length) : undefined;
 }

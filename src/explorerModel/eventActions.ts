@@ -7,40 +7,40 @@ import type { EventColumns } from './eventColumns';
 import { inParts } from '../audit/inParts';
 import { WrongPasswords } from './wrongPasswords';
 
-/** So many events are looked at between two steps: about a millisecond. */
+/** About a millisecond of work. */
 const eventsOfStep = 1024;
-/** So much earlier, in µs, the first event of an action may be: no HSM copies later. */
+/** The longest that an HSM takes to copy a command, in µs. */
 const longestDelay = 6_000_000;
-/** No more events stand between two of one action. */
+/** The maximum distance between two events of an action: `rootDistance` has 16 bits. */
 const furthest = 0xffff;
-/** So soon after it connects, in µs, a client logs in. */
+/** A client logs in within this many µs of connecting. */
 const connecting = 2_000_000;
 
-/** What begins something that another event of the same HSM ends. */
+/** Maps an end command to its begin command. */
 const beginnings: Readonly<Partial<Record<Command, Command>>> = {
   'backup-end': 'backup-begin',
   'restore-end': 'restore-begin',
 };
 
 /**
- * Says of events what the record knows: who sent their command, and which of them are one action. That is a command with
- * its copies on other HSMs, a login with the connection that it came on, a new key that is sent to the other HSMs, the
- * begin and end of a backup.
+ * Annotates events from the record: who sent each command, and which events form one _action_. An
+ * action is a command with its copies on other HSMs, a login with its connection, a new key with
+ * its transfer to the other HSMs, or the start and end of a backup.
  */
 export class EventActions {
-  /** How many events are explained. */
+  /** The number of events annotated so far. */
   private length = 0;
   readonly wrongPasswords = new WrongPasswords();
-  /** Backups and restores that go on, with the place of their event. */
+  /** Backups and restores in progress, with the place of their first event. */
   private readonly begun = new Map<string, number>();
-  /** Of each key the place of the event that made it, plus 1, until it is copied out. */
+  /** By key: the place of the event that created it, plus 1. Cleared when the key is copied out. */
   private made = new Uint32Array(0);
-  /** Connections on which nobody has logged in yet, the oldest first. */
+  /** Connections without a login yet, oldest first. */
   private connections = new Map<string, number>();
 
   constructor(private readonly events: EventColumns) {}
 
-  /** Explains the events that are not yet, in steps. */
+  /** Annotates the events added since the last call. */
   *explain(record: ClusterRecord): Generator<undefined, void, undefined> {
     const { events } = this;
     yield* events.named.learn(record.keys);
@@ -80,11 +80,10 @@ export class EventActions {
   }
 
   /**
-   * A client connects to all HSMs, and logs in on the others only once one has let it in: connections without a login are
-   * those of the login that follows at once.
-   *
-   * @param now the place of the last event that was looked at
-   * @param before up to which time a login would have come
+   * A client connects to all HSMs, but logs in on the rest only after one has accepted it. So a
+   * connection without a login is joined to the login right after it.
+   * @param now the place of the last event processed
+   * @param before connections up to this time no longer expect a login
    */
   private joinConnections(now: number, before: number): void {
     const { columns, kinds } = this.events;
@@ -169,7 +168,7 @@ export class EventActions {
     this.join(first, place, place);
   }
 
-  /** Where the event of a row stands, shortly before another one. */
+  /** Finds a row's place by scanning back from the place `before`. */
   private placeOf(log: number, row: number, before: number): number | undefined {
     const { columns, kinds } = this.events;
     const { times, rows } = columns;
@@ -182,9 +181,8 @@ export class EventActions {
   }
 
   /**
-   * Makes one action of those of two events. It is known by the earliest event of both.
-   *
-   * @param now the place of the last event that was looked at
+   * Merges the actions of two events. The earliest event becomes the root.
+   * @param now the place of the last event processed
    */
   private join(one: number, other: number, now: number): void {
     const { behind } = this.events.columns;

@@ -8,19 +8,19 @@ import type { ExploredLog } from './exploredLog';
 import { inParts } from '../audit/inParts';
 import { NamedKeys } from './namedKeys';
 
-/** So many events are read between two steps: about a millisecond. */
+/** About a millisecond of work. */
 const eventsOfStep = 8192;
 
 /** Events as columns, 22 bytes each. */
 class Columns {
-  /** Unix µs; of an event without a time that of the one before it. */
+  /** Unix µs. An event without a time inherits the previous one's. */
   readonly times: Float64Array;
   readonly rows: Uint32Array;
-  /** Numbers of `EventKinds`. */
+  /** Indexes into `EventKinds`. */
   readonly kinds: Uint32Array;
-  /** Numbers of `NamedKeys`. */
+  /** Indexes into `NamedKeys`. */
   readonly keys: Uint32Array;
-  /** How many places before it the first event of its action stands; 0 for that event itself. */
+  /** The distance back to the first event (the root) of its action; 0 for the root itself. */
   readonly behind: Uint16Array;
 
   constructor(readonly room: number) {
@@ -48,27 +48,28 @@ class Columns {
 }
 
 /**
- * The events of several logs in the order of time, as columns. Events of one log keep their order where their times are
- * the same, and one without a time stays behind the one before it. The clocks of HSMs differ a little, so that the order
- * across them is as good as they are.
- *
- * What grows is only read where it is new. Whoever looks at it meanwhile has the columns as they were.
+ * The events of several logs, merged by time into columns. A _place_ is an index into them. Events
+ * of one log with equal times keep their order, and one without a time follows its predecessor.
+ * Across HSMs the order is only as accurate as their clocks.
+ * Only the new rows of a growing log are read; the old columns stay valid meanwhile. Loops over
+ * events are plain functions run by `inParts`, because V8 runs loops in generators many times
+ * slower.
  */
 export class EventColumns {
   readonly kinds = new EventKinds();
   readonly named = new NamedKeys();
   length = 0;
   columns = new Columns(0);
-  /** Counts how often events came between others: all that stood behind them has another place then. */
+  /** Incremented when events are inserted between others, which invalidates later places. */
   moves = 0;
-  /** How many events were left out that are in it already: logs may overlap. */
+  /** The number of duplicates dropped, as logs may overlap. */
   repeats = 0;
-  /** Whether any action has several events: none has until they are explained. */
+  /** Whether any action has several events. False until the replay. */
   hasJoined = false;
-  /** Of each log how many rows are in it, and when the last one of them was. */
+  /** By log: the number of rows read, and the time of the last one. */
   private readonly taken: { readonly rows: number; readonly last: number }[] = [];
 
-  /** Whether logs still have what was taken of them: a file may be another one by now. */
+  /** Whether the logs still contain the rows already read. A file may have been replaced. */
   isOf(logs: readonly ExploredLog[]): boolean {
     return this.taken.every(({ rows, last }, log) => {
       const table = logs[log]?.table;
@@ -76,19 +77,18 @@ export class EventColumns {
     });
   }
 
-  /** The log and the row of the event at a place. */
   eventAt(place: number): ShownEvent {
     const { kinds, rows } = this.columns;
     return { log: this.kinds.all[kinds[place] ?? 0]?.log ?? 0, row: rows[place] ?? 0 };
   }
 
-  /** The place of the first event that is not before a time, Unix µs. */
+  /** The first place at or after a time, Unix µs. */
   placeAt(time: number): number {
     const { times } = this.columns;
     return lastNotAbove(this.length, (place) => times[place] ?? 0, time - 0.5) + 1;
   }
 
-  /** The places of the events of some kinds, from a time up to another without that, Unix µs. */
+  /** The places of events of the wanted kinds in [from, to), Unix µs. */
   *placesOf(
     isWanted: (kind: EventKind) => boolean,
     from = -Infinity,
@@ -102,7 +102,7 @@ export class EventColumns {
     for (; place < end; place = nextWanted(kinds, wanted, place + 1, end)) yield place;
   }
 
-  /** Takes the rows of logs that are not in it yet. */
+  /** Adds the rows that have not been read yet. */
   *read(logs: readonly ExploredLog[]): Generator<undefined, void, undefined> {
     for (const [log, explored] of logs.entries()) {
       const { table } = explored;
@@ -139,7 +139,7 @@ export class EventColumns {
     return sorted.includes(false) ? inOrder(added) : added;
   }
 
-  /** Writes the keys of the rows [from, to) of a piece into a column, from the place `start` on. */
+  /** Writes the keys of a piece's rows [from, to) to `column`, starting at `start`. */
   private readKeys(
     { explored, piece, first }: LogPiece,
     from: number,
@@ -148,7 +148,7 @@ export class EventColumns {
     start: number,
   ): void {
     const { vocabulary, shapes, extras, extrasAt } = piece;
-    // Events on one key often follow each other.
+    // Consecutive events often name the same key.
     let lastHandle = 0;
     let number = 0;
     for (let at = from, place = start; at < to; at++, place++) {
@@ -166,7 +166,7 @@ export class EventColumns {
     let first: ExactNumber = 0;
     let others: ExactNumber[] | undefined;
     table.visitKeys(row, (handle, isOther) => {
-      // `Key Handle` stands beside the two others in some logs, with a number of its own.
+      // Some logs print `Key Handle` next to the other two labels, with a different number.
       if (handle === 0 || handle === first) return;
       if (first === 0) first = handle;
       else if (isOther) this.named.hasUnlisted = true;
@@ -177,9 +177,8 @@ export class EventColumns {
   }
 
   /**
-   * Takes out sorted events that are there already.
-   *
-   * @returns how many are left, at the beginning
+   * Removes duplicates from the sorted `added`, compacting it in place.
+   * @returns the number of events left
    */
   private *dropKnown(
     logs: readonly ExploredLog[],
@@ -215,7 +214,7 @@ export class EventColumns {
     return count;
   }
 
-  /** Puts sorted events where they belong. */
+  /** `added` must be sorted. */
   private *merge(added: Columns, count: number): Generator<undefined, void, undefined> {
     const { columns: old, length } = this;
     if (length === 0) {
@@ -225,7 +224,7 @@ export class EventColumns {
     const earliest = added.times[0] ?? 0;
     const same = lastNotAbove(length, (index) => old.times[index] ?? 0, earliest) + 1;
     const isBehind = same === length;
-    // Where all of them are later, nothing that is there moves.
+    // Appending moves no existing event, so it can be done in place.
     const hasRoom = isBehind && old.room >= length + count;
     const room = Math.max(old.room, Math.ceil((length + count) * 1.25));
     const merged = hasRoom ? old : new Columns(room);
@@ -235,7 +234,7 @@ export class EventColumns {
     } else {
       this.moves++;
       let [one, other] = [same, 0];
-      /** Where the old events are, from `same` on: those of one action stay together. */
+      /** The new places of the old events from `same` on, to keep their actions linked. */
       const places = new Uint32Array(length - same);
       for (let to = same; to < length + count; to++) {
         if (to % (eventsOfStep * 8) === 0) yield;
@@ -258,9 +257,8 @@ export class EventColumns {
 }
 
 /**
- * Writes the times and numbers of the rows [from, to) of a piece into columns, from the place `start` on.
- *
- * @returns whether they are in the order of time
+ * Writes the times and row numbers of a piece's rows [from, to), starting at `start`.
+ * @returns whether they are sorted by time
  */
 function readTimes(
   { piece, first }: LogPiece,
@@ -286,7 +284,7 @@ function hasKeys(shape: Shape): boolean {
   return shape.privateKey >= 0 || shape.publicKey >= 0 || shape.key >= 0;
 }
 
-/** The handle of an event that names one secret or private key of 32 bits, as nearly all do; else 0. */
+/** Fast path: the handle if the event names just one 32-bit secret or private key, otherwise 0. */
 function onlyKey(
   { privateKey, publicKey, key, wideKeys }: Shape,
   extras: Uint32Array,

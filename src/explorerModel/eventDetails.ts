@@ -28,7 +28,7 @@ import { whatHappened } from './sentences';
 import type { Details, Words } from './shown';
 import { timeTerms } from './timeTerms';
 
-/** What is said of an event that is selected: what it means, what to do, and how it is known who did it. */
+/** The details of the selected event: what it means, what to do, and how its actor is known. */
 export function eventDetails(
   { logs, folds, clock, locked }: LineContext,
   record: ClusterRecord | undefined,
@@ -67,7 +67,7 @@ export function eventDetails(
   };
 }
 
-/** `Raw text, 79 of 79`: which time it is of those that its line counts, or else which event of one action. */
+/** `Raw text, 79 of 79`. Counts the fold's actions, or the events if it has only one action. */
 function rawTitle(folds: EventFolds, index: number, clock: Clock): string {
   const [from, to] = folds.eventsOf(folds.foldOf(index));
   const actionsUpTo = (end: number): number => lineEvents(folds, from, end, 'first').actions;
@@ -85,7 +85,7 @@ function lockedSentence(): string {
   );
 }
 
-/** What the operation does, or of one that failed why. */
+/** Describes the operation, or the response if it failed. */
 function descriptionOf(event: LogEvent): Pick<Description, 'sentences' | 'facts'> {
   const isFailure = outcomeOf(event) === 'failure';
   if (event.kind === 'certificate') {
@@ -101,7 +101,7 @@ function descriptionOf(event: LogEvent): Pick<Description, 'sentences' | 'facts'
   return opcode === undefined ? { sentences: [], facts: [] } : describeOpcode(opcode);
 }
 
-/** What to do, and the usual cause where the log does not show one. */
+/** What to do, plus the usual cause unless the log shows the actual one. */
 function adviceOf(facts: Description['facts'], hasCause: boolean): readonly Words[] {
   const wanted = [...(hasCause ? [] : [l10n.t('Usual cause')]), l10n.t('What to do')];
   return facts.flatMap(([name, value]): Words[] =>
@@ -109,7 +109,7 @@ function adviceOf(facts: Description['facts'], hasCause: boolean): readonly Word
   );
 }
 
-/** Who changed the password shortly before it no longer fitted. */
+/** Names who changed the password before a login failed with a wrong one. */
 function passwordWords(
   kind: EventKind,
   time: number,
@@ -128,7 +128,7 @@ function passwordWords(
   return [filledWords(sentence, who, duration(BigInt(Math.round(time - change.time))))];
 }
 
-/** How it is known who did it, or why it is not. */
+/** Explains how the actor was inferred, or why it is unknown. */
 function actorWords(
   record: ClusterRecord,
   kind: EventKind,
@@ -139,7 +139,7 @@ function actorWords(
   const actor = record.by(kind.log, row);
   if (actor.name === undefined) {
     const why = {
-      'no-login': undefined, // mostly a command of the HSM itself
+      'no-login': undefined, // usually the HSM's own command
       gap: l10n.t('Who did it is not known: somebody may have logged in while events are missing.'),
       'several-hsms': l10n.t(
         'Who did it is not known: the log mixes several HSMs and does not say which wrote what.',

@@ -4,15 +4,12 @@ import { Folding } from './folding';
 import { gatheredLines, type GatheredLines } from './gatheredLines';
 import { lineEvents, type LineEvents } from './lineEvents';
 
-/** So many events are looked at between two steps: about a millisecond. */
+/** About a millisecond of work. */
 const eventsOfStep = 32_768;
-/** The summary of a line with so many events is kept. */
+/** Summaries of folds with at least this many events are cached. */
 const manyEvents = 256;
 
-/**
- * Events that are shown, and which of them one line stands for: an action on however many HSMs, and actions that follow
- * each other and say the same.
- */
+/** The matching events, grouped into folds of one table line each. `Folding` has the rules. */
 export class EventFolds {
   private readonly summaries = new Map<number, LineEvents>();
 
@@ -22,7 +19,7 @@ export class EventFolds {
     private readonly order: 'newest' | 'oldest' = 'newest',
   ) {}
 
-  /** The places of the events that are shown, line by line. */
+  /** The places of the matching events, fold by fold. */
   get shown(): Uint32Array {
     return this.lines.shown;
   }
@@ -31,10 +28,10 @@ export class EventFolds {
     new EventFolds(events, gatheredLines(new Uint32Array(0), new Uint32Array(0), [], 'newest'));
 
   /**
-   * @param shown as `shownEvents` gives them
-   * @param order whether a line has the place of its last events, or of its first ones
-   * @param nextDay when the next day begins after a time
-   * @param alone failures that no line may hide among others
+   * @param shown from `shownEvents`
+   * @param order whether a scattered fold is positioned at its last or its first events
+   * @param nextDay returns the next midnight
+   * @param alone the places of failures that need their own line
    */
   static *of(
     events: EventColumns,
@@ -49,17 +46,16 @@ export class EventFolds {
     return new EventFolds(events, gatheredLines(shown, firsts, folding.moved, order), order);
   }
 
-  /** How many lines there are. */
   get length(): number {
     return this.lines.firsts.length;
   }
 
-  /** The events of a line: from one index up to another, without that. */
+  /** A fold's range [from, to) in `shown`. */
   eventsOf(fold: number): readonly [from: number, to: number] {
     return [this.lines.firsts[fold] ?? 0, this.lines.firsts[fold + 1] ?? this.shown.length];
   }
 
-  /** What the events of a line have in common. The newest or the oldest speaks for them, as the order is. */
+  /** The newest or the oldest action represents the fold, depending on the sort order. */
   summaryOf(fold: number): LineEvents {
     const [from, to] = this.eventsOf(fold);
     const summary =
@@ -73,24 +69,23 @@ export class EventFolds {
     return lastNotAbove(this.length, (fold) => this.lines.firsts[fold] ?? 0, event);
   }
 
-  /** The place by which a line stands among the others: they ascend. */
+  /** The place that a fold is sorted by. */
   private anchorOf(fold: number): number {
     const { shown, firsts, anchors } = this.lines;
     const behind = anchors.size === 0 ? 0 : (anchors.get(fold) ?? 0);
     return shown[(firsts[fold] ?? 0) + behind] ?? 0;
   }
 
-  /** The time by which a line stands among the others, Unix µs. */
+  /** The time that a fold is sorted by, Unix µs. */
   timeOf(fold: number): number {
     return this.events.columns.times[this.anchorOf(fold)] ?? NaN;
   }
 
-  /** The place of a line's first event. */
   firstPlace(fold: number): number {
     return this.shown[this.lines.firsts[fold] ?? 0] ?? 0;
   }
 
-  /** Where among those that are shown the event of a place stands; undefined where it is not shown. */
+  /** The index of a place in `shown`, or undefined. */
   indexOf(place: number): number | undefined {
     const { behind } = this.events.columns;
     const root = place - (behind[place] ?? 0);
@@ -99,7 +94,7 @@ export class EventFolds {
       const index = this.shown.subarray(from, to).indexOf(place);
       return index < 0 ? undefined : from + index;
     };
-    // It stands beside the first event of its action that is shown, which may be itself.
+    // An event is in the same fold as the first shown event of its action.
     for (let first = root; first <= place; first++) {
       if (first - (behind[first] ?? 0) !== root) continue;
       const fold = lastNotAbove(this.length, (one) => this.anchorOf(one), first);

@@ -3,13 +3,13 @@ import type { EventTable } from '../audit/table/eventTable';
 import type { EventColumns } from './eventColumns';
 import type { ExploredLog } from './exploredLog';
 
-/** What an event is known by, over every selection and reload. It begins with its time. */
+/** An event id that is stable across searches and reloads. It starts with the time. */
 export function idOf(logs: readonly ExploredLog[], events: EventColumns, place: number): string {
   const { log, row } = events.eventAt(place);
   return idAt(events.columns.times[place] ?? NaN, logs[log]?.table, row);
 }
 
-/** The same for a row of a log. An event without a time takes that of the one before it. */
+/** The event id of a log row. An event without a time inherits the previous one's. */
 export function idOfRow(table: EventTable, row: number): string {
   let timed = row;
   while (timed >= 0 && Number.isNaN(table.time(timed))) timed--;
@@ -20,7 +20,7 @@ function idAt(time: number, table: EventTable | undefined, row: number): string 
   return `${time} ${table?.sequence(row) ?? `row ${row}`} ${String(table?.exactSession(row) ?? '')}`;
 }
 
-/** The place of the event that is known by an id; undefined where there is none. */
+/** Looks up an event by its id. */
 export function placeWith(
   id: string,
   logs: readonly ExploredLog[],

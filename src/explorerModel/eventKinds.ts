@@ -8,26 +8,28 @@ import { Combinations } from './combinations';
 import type { ExploredLog } from './exploredLog';
 import { KindSamples } from './kindSamples';
 
-/** All that events have in common which say the same of the same users on the same HSM: one object for all of them. */
+/**
+ * Shared by all events with the same command, outcome, users and HSM. Kinds are few, so searches,
+ * sentences and counts are evaluated per kind, and loops over events only compare numbers.
+ */
 export interface EventKind {
-  /** The number of its log. */
+  /** The index of its log. */
   readonly log: number;
   readonly facts: ShapeFacts;
   readonly command: Command;
   readonly hsm: string;
-  /** As printed. Hostile text. */
+  /** As printed. Untrusted. */
   readonly user: string | undefined;
   readonly target: string | undefined;
-  /** Who sent the command, as far as it is known yet. Hostile text. */
+  /** Who sent the command, if known yet. Untrusted. */
   readonly who: string | undefined;
   readonly isInferred: boolean;
-  /** Whether its events say when they were. */
   readonly isTimed: boolean;
-  /** The same for kinds that differ in nothing but their log and HSM. */
+  /** Equal for kinds that can share a line, such as those that differ only in log and HSM. */
   readonly alike: number;
 }
 
-/** A piece of a log's table, and the row at which it begins. */
+/** A piece of a log's table. `first` is its first row. */
 export interface LogPiece {
   readonly explored: ExploredLog;
   readonly log: number;
@@ -35,7 +37,7 @@ export interface LogPiece {
   readonly first: number;
 }
 
-/** Gives numbers to the kinds of events. */
+/** Interns event kinds. */
 export class EventKinds {
   readonly all: EventKind[] = [];
   readonly samples = new KindSamples();
@@ -43,12 +45,14 @@ export class EventKinds {
   private readonly kindOfCombination: number[] = [];
   private readonly byText = new Map<string, number>();
   private readonly alike = new Map<string, number>();
-  /** Of each kind those that differ in what the record says, by who sent the command. */
+  /** By kind and actor: the variants that `explained` has derived. */
   private readonly withWho: (Map<string | undefined, number[]> | undefined)[] = [];
   private lastSource = 0;
   private readonly sources = new Map<Vocabulary, Map<string, number>>();
 
-  /** A number for where events come from whose numbers of words mean the same; an even one. */
+  /**
+   * An even id for a log, vocabulary and stream. The next odd number is for events without a time.
+   */
   private source(log: number, vocabulary: Vocabulary, stream: string | undefined): number {
     const ofVocabulary = this.sources.get(vocabulary) ?? new Map<string, number>();
     this.sources.set(vocabulary, ofVocabulary);
@@ -58,7 +62,7 @@ export class EventKinds {
     return source;
   }
 
-  /** Writes the kinds of the rows [from, to) of a piece into a column, from the place `start` on. */
+  /** Writes the kinds of a piece's rows [from, to) to `column`, starting at `start`. */
   read(part: LogPiece, from: number, to: number, column: Uint32Array, start: number): void {
     const { log, piece, first, explored } = part;
     const { vocabulary, shapes, reboots, times, extras, extrasAt } = piece;
@@ -104,7 +108,7 @@ export class EventKinds {
     return number;
   }
 
-  /** The kind of an event of which the record says who sent it, and on which HSM. */
+  /** The variant of a kind with the actor and HSM that the record found. */
   explained(number: number, { name, sure }: Actor, hsm: string): number {
     const kind = this.all[number];
     if (kind === undefined) return number;
@@ -137,7 +141,7 @@ export class EventKinds {
     } = facts;
     const common = JSON.stringify([
       isCertificate,
-      // What is not there differs from an empty one.
+      // An absent value differs from an empty one.
       ...[opcode, commandType, userType, responseCode, responseText, user, target, who].map(
         (one) => one ?? null,
       ),
@@ -156,5 +160,5 @@ export class EventKinds {
   }
 }
 
-/** In the place of a name that an event does not have. */
+/** Placeholder for an absent name. */
 const none = -1;

@@ -1,25 +1,25 @@
-/** Work on arrays with a 0 or a 1 for each event, four events at a time. */
+/** Marks are arrays with a 0 or 1 for each event. These functions process four at a time. */
 import { inParts } from '../audit/inParts';
 
-/** The marks of four events in each number, the first in its lowest byte; the last few may be in none. */
+/** A view with four marks per word, the first in the lowest byte. Omits up to three at the end. */
 function wordsOf(marks: Uint8Array): Int32Array {
   return new Int32Array(marks.buffer, marks.byteOffset, marks.length >>> 2);
 }
 
-/** How many of the events [from, to) are marked. */
+/** Counts the marks in [from, to). */
 export function countMarked(marks: Uint8Array, from: number, to: number): number {
   const words = wordsOf(marks);
   let count = 0;
   let place = from;
   for (; place < to && place % 4 !== 0; place++) count += marks[place] ?? 0;
-  // The product has the sum of the four bytes in its highest one.
+  // The product's top byte is the sum of the four bytes.
   for (; place + 4 <= to; place += 4)
     count += Math.imul(words[place >>> 2] ?? 0, 0x01010101) >>> 24;
   for (; place < to; place++) count += marks[place] ?? 0;
   return count;
 }
 
-/** The places of the marked events, ascending. Goes on in steps. */
+/** The places of the marked events, ascending. */
 export function* markedPlaces(marks: Uint8Array): Generator<undefined, Uint32Array, undefined> {
   const words = wordsOf(marks);
   const all = countMarked(marks, 0, marks.length);
@@ -34,7 +34,10 @@ export function* markedPlaces(marks: Uint8Array): Generator<undefined, Uint32Arr
   return places.subarray(0, all);
 }
 
-/** Appends the places that the words [from, to) mark to a list. @returns its new length */
+/**
+ * Appends the places marked in the words [from, to) to `places`.
+ * @returns its new length
+ */
 function listMarked(
   words: Int32Array,
   from: number,
@@ -43,7 +46,7 @@ function listMarked(
   length: number,
 ): number {
   let count = length;
-  // Each place is written and only the marked ones are counted: a branch on that cannot be predicted.
+  // Writes every place but advances only on a mark, to avoid an unpredictable branch.
   for (let word = from; word < to; word++) {
     const four = words[word] ?? 0;
     const place = word << 2;
@@ -56,7 +59,6 @@ function listMarked(
   return count;
 }
 
-/** Those of some places that are marked. */
 export function markedAmong(marks: Uint8Array, places: Uint32Array): Uint32Array {
   const marked = new Uint32Array(places.length);
   let count = 0;
@@ -69,10 +71,8 @@ export function markedAmong(marks: Uint8Array, places: Uint32Array): Uint32Array
 }
 
 /**
- * Of the events [from, to) leaves those marked whose number is wanted.
- *
- * @param numbers a column
- * @param wanted 0 or 1 for each number
+ * Unmarks the events in [from, to) whose value in the column `numbers` is not wanted.
+ * @param wanted 0 or 1 for each value
  */
 export function keepMarked(
   marks: Uint8Array,

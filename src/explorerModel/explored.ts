@@ -11,25 +11,24 @@ import type { SeriousFinding } from './seriousFindings';
 import type { Overview } from './shown';
 import type { KindCounts } from './valueCounts';
 
-/** What only those know who read the logs. */
+/** State that the tab supplies. */
 export interface ExplorerState extends Reading {
   readonly live: Overview['live'];
-  /** Columns behind the explorer's own. */
+  /** Extra columns after the built-in ones. */
   readonly columns?: readonly EventColumn[];
 }
 
-/** All that is known of the logs, whatever is searched for. */
+/** Everything known about the logs that does not depend on the search. */
 export interface Explored {
   readonly logs: readonly ExploredLog[];
   readonly events: EventColumns;
   readonly clients: ExploredClients;
-  /** How many events there are of each kind. */
   readonly counts: KindCounts;
-  /** Undefined until the logs are explained. */
+  /** Undefined until the replay has finished. */
   readonly record: ClusterRecord | undefined;
   readonly missing: readonly MissingEvents[];
   readonly ruleFindings: readonly SeriousFinding[];
-  /** Whether the rules have been checked on these logs, if only when they were shorter. */
+  /** Whether the rules have been checked at least once. The logs may have grown since. */
   readonly isJudged: boolean;
   readonly state: ExplorerState;
   readonly clock: Clock;

@@ -27,7 +27,7 @@ import type { Details, Line, Overview } from './shown';
 import { timeTerms } from './timeTerms';
 import { countKinds, knownValues } from './valueCounts';
 
-/** So many selections are kept for searches that find the same, each up to 9 bytes an event. */
+/** The size of the selection cache. Each entry takes up to 9 bytes per event. */
 const keptSelections = 3;
 
 const nothingFound = { missing: [], ruleFindings: [], isJudged: false } as const;
@@ -40,10 +40,11 @@ const noReading: ExplorerState = {
 };
 
 /**
- * All that the explorer's page asks, from the logs and the search. It does not read logs nor wait: whoever has them gives
- * them to `take`, again whenever they have grown. What may take longer is written as steps, for `inSlices`; until they are
- * done, everything is answered as before. One such work at a time, but a whole `search` may run between two steps of
- * `explain` or `judge`.
+ * Computes everything that the explorer page shows from the logs and one search. It does no I/O:
+ * the caller passes logs to `setLogs`, and again whenever they grow.
+ * Slow methods are generators for `inSlices`; until one finishes, the model answers from its
+ * previous state. Run one at a time, except that a whole `search` may run between two steps of
+ * `explain` or `checkRules`.
  */
 export class ExplorerModel {
   private explored: Explored;
@@ -51,9 +52,11 @@ export class ExplorerModel {
   private table: ExplorerTable;
   private current: Overview;
   private known: readonly KnownValue[] | undefined;
-  /** The latest selections and that of all events, while the events and their order stay the same. */
+  /**
+   * Caches the latest selections and the unfiltered one, until the events or their order change.
+   */
   private reusable: readonly Selection[] = [];
-  /** How many searches have begun. */
+  /** The number of searches started. */
   private searches = 0;
 
   constructor(options: ClockOptions) {
@@ -74,7 +77,7 @@ export class ExplorerModel {
     this.current = this.told(atOnce(overviewOf(this.explored, selection, () => this.values)), 0);
   }
 
-  /** What stands around the lines. Another one has another version. */
+  /** Everything but the table's lines. Each change increments its version. */
   get overview(): Overview {
     return this.current;
   }
@@ -94,9 +97,8 @@ export class ExplorerModel {
   }
 
   /**
-   * Takes the logs as they are: more of them, or with more events. Of those that have grown only the new part is read.
-   *
-   * @param isRewritten whether rows that were taken before have changed
+   * Loads new logs, and the new rows of those that have grown.
+   * @param isRewritten whether rows loaded earlier have changed
    */
   *take(
     logs: readonly ExploredLog[],
@@ -106,7 +108,7 @@ export class ExplorerModel {
     const before = this.explored.clients;
     const clientRows = before.rows.isOf(clients) ? before.rows : yield* ClientTimeline.of(clients);
     const known = this.explored.events;
-    // Reading a few events again is quicker than copying very many behind them.
+    // Rereading a few events is faster than appending very many to them.
     const rows = logs.reduce((sum, { table }) => sum + table.length, 0);
     const isWorthKeeping = this.explored.record !== undefined || known.length * 16 > rows;
     const isGrown = !isRewritten && isWorthKeeping && known.isOf(logs);
@@ -126,12 +128,11 @@ export class ExplorerModel {
     return yield* this.anew({ ruleFindings: yield* seriousFindings(findings, this.explored) });
   }
 
-  /** Whether these are the client logs that were taken last. */
+  /** Whether these client logs are already loaded. */
   hasClients({ clients, hsms }: ClientInput): boolean {
     return this.explored.clients.rows.isOf(clients) && this.explored.clients.hsms === hsms;
   }
 
-  /** Takes how far the logs are read. */
   tell(state: ExplorerState): Overview {
     this.explored = { ...this.explored, state };
     const { selection, order, open } = this.table;
@@ -141,12 +142,12 @@ export class ExplorerModel {
   }
 
   /**
-   * Finds out who did what, what is missing, and which events are one action, by a replay of all that was taken: a second
-   * for a million events. Until it is done, or where it is given up, lines say what is printed.
+   * Replays the logs to find actors, gaps and actions: about a second per million events. Until it
+   * finishes, or if it is cancelled, lines show only what the events print.
    */
   *explain(): Generator<undefined, Overview, undefined> {
     const { record: before, logs, events } = this.explored;
-    this.explored = { ...this.explored, record: undefined }; // it is used up
+    this.explored = { ...this.explored, record: undefined }; // the replay consumes it
     const record = yield* ClusterRecord.inSteps(logs, before);
     if (record.answers !== before?.answers) this.actions = new EventActions(events);
     yield* this.actions.explain(record);
@@ -160,7 +161,7 @@ export class ExplorerModel {
     });
   }
 
-  /** Looks for what the rules find, once the logs are explained: on a large log that takes longer than all else. */
+  /** Call after `explain`. On a large log this is the slowest step. */
   *judge(
     rules: RuleSet = { rules: bundledRules, exceptions: [] },
   ): Generator<undefined, Overview, undefined> {
@@ -180,7 +181,7 @@ export class ExplorerModel {
     return yield* this.search(this.current.search);
   }
 
-  /** Shows what the search finds where more is known of the logs. */
+  /** Applies new facts, clears the caches and repeats the search. */
   private *anew(known: Partial<Explored>): Generator<undefined, Overview, undefined> {
     const counts = yield* countKinds(this.explored.events);
     this.explored = { ...this.explored, ...known, counts };
@@ -189,7 +190,6 @@ export class ExplorerModel {
     return yield* this.search(this.current.search);
   }
 
-  /** Shows the events that a search finds. */
   *search(text: string): Generator<undefined, Overview, undefined> {
     const { explored } = this;
     const { locked } = this.actions.wrongPasswords;
@@ -198,7 +198,7 @@ export class ExplorerModel {
     const { order } = this.table;
     const selection = yield* selectionOf(search, explored, order, locked, this.reusable);
     const said = yield* overviewOf(explored, selection, () => this.values);
-    if (number !== this.searches) return this.current; // a later one has overtaken it
+    if (number !== this.searches) return this.current; // superseded by a later search
     if (order !== this.table.order) return yield* this.search(text);
     const whole = fingerprintOf(this.parse(''), explored.events, explored.counts.kinds);
     const others = this.reusable.filter(({ fingerprint }) => fingerprint !== selection.fingerprint);
@@ -211,7 +211,7 @@ export class ExplorerModel {
     return (this.current = this.told(said));
   }
 
-  /** What typed times go from: now where events may still come, else the last one. */
+  /** Typed times are relative to now if events can still arrive, otherwise to the last event. */
   private get searchClock(): SearchClock {
     const { clock, state } = this.explored;
     const now = clock.now() * 1000;
@@ -219,7 +219,6 @@ export class ExplorerModel {
     return { now, near: state.live === 'unavailable' ? last : now, first, last };
   }
 
-  /** Shows the newest or the oldest events first. */
   sort(order: Overview['order']): Overview {
     const { selection, open } = this.table;
     const { locked } = this.actions.wrongPasswords;
@@ -228,7 +227,7 @@ export class ExplorerModel {
     return (this.current = this.told(this.current));
   }
 
-  /** Opens a line that stands for several events, or closes it. */
+  /** Expands or collapses a fold. */
   fold(line: number, isOpen: boolean): Overview {
     const place = this.table.openedBy(line);
     if (place === undefined) return this.current;
@@ -239,17 +238,17 @@ export class ExplorerModel {
     return (this.current = this.told(this.current));
   }
 
-  /** Lines of the table, from 0 on; fewer at its end. */
+  /** Up to `count` lines, starting at the zero-based `first`. */
   lines(first: number, count: number): readonly Line[] {
     return this.table.lines(first, count);
   }
 
-  /** Lines as text, one below the other. */
+  /** The given lines as plain text. */
   copy(lines: readonly number[]): string {
     return lines.flatMap((line) => this.table.lines(line, 1).map(lineText)).join('\n');
   }
 
-  /** The first lines of the table as text, in steps. */
+  /** The first lines of the table as plain text. */
   *text(most: number): Generator<undefined, string, undefined> {
     const { table } = this;
     const lines: string[] = [];
@@ -259,7 +258,7 @@ export class ExplorerModel {
     return lines.join('\n');
   }
 
-  /** What is said of the event of a line; undefined where it has none. */
+  /** Undefined for a heading, a gap or a note. */
   details(line: number): Details | undefined {
     return this.table.details(line);
   }
@@ -268,25 +267,24 @@ export class ExplorerModel {
     return this.table.clientRow(line);
   }
 
-  /** The line of an event by its `id`; undefined where the search does not show it. */
+  /** The line of an event by its `id`; undefined if the search does not show it. */
   lineOf(id: string): number | undefined {
     return this.table.lineOf(id);
   }
 
-  /** The events of all lines, and where among them one line is. */
+  /** All shown events, and the index of the given line's event among them. */
   events(line: number | undefined): ReturnType<ExplorerTable['events']> {
     return this.table.events(line);
   }
 
-  /** Reads a search, with its times taken against these logs. */
+  /** Parses a search, resolving relative times against these logs. */
   parse(text: string): Search {
     return parseSearch(text, this.searchClock);
   }
 
   /**
-   * The search with a term, or without it where it is there.
-   *
-   * @param not to show all others
+   * The current search with a term toggled.
+   * @param not whether to exclude the term's matches
    */
   withTerm(term: string, not = false): string {
     const { search } = this.current;
@@ -294,12 +292,12 @@ export class ExplorerModel {
     return withTerm(search, term, stateOf(search, term) === wanted ? 'none' : wanted);
   }
 
-  /** The search with a time of the menu in the place of its own. */
+  /** The current search with its time range replaced by one from the menu. */
   withTime(term: string): string {
     return allOf(withoutTime(this.parse(this.current.search)), term);
   }
 
-  /** The search with a time chosen in the chart, Unix ms. */
+  /** The current search with a range selected in the chart, Unix ms. */
   withRange(from: number, to: number): string {
     return timeTerms(from * 1000, to * 1000 - 1).reduce<string>(
       (text, term) => withTerm(text, term, 'only'),
@@ -307,12 +305,11 @@ export class ExplorerModel {
     );
   }
 
-  /** What the search line offers while somebody types. */
   suggest(text: string, caret: number): Suggestions {
     return suggestions(text, caret, this.values);
   }
 
-  /** All values that there are, whatever is searched for. */
+  /** All values in the logs, regardless of the search. */
   private get values(): readonly KnownValue[] {
     const { events, counts } = this.explored;
     return (this.known ??= knownValues(events, counts));

@@ -13,7 +13,7 @@ import type { Selection } from './selection';
 import type { Details, Line, Overview } from './shown';
 import { TableLines, type LineOf, type InsertedLine } from './tableLines';
 
-/** More gaps than this are counted, and do not stand between the lines. */
+/** With more gaps than this, they are only counted and get no lines. */
 const mostGaps = 200;
 
 /** A fold, or one event of an open fold. */
@@ -21,7 +21,7 @@ interface Row extends SideFold {
   readonly inner: number | undefined;
 }
 
-/** The lines of the events that a search shows, in an order, with some of them open. */
+/** The table for a selection, a sort order and a set of open folds. Lines are built on demand. */
 export class ExplorerTable {
   private readonly index: TableLines;
   private readonly context: LineContext;
@@ -77,7 +77,7 @@ export class ExplorerTable {
     return failureMarks(this.explored, this.selection, this.length, (line) => this.rowAt(line));
   }
 
-  /** Lines from 0 on; fewer at the end. */
+  /** Up to `count` lines, starting at the zero-based `first`. */
   lines(first: number, count: number): readonly Line[] {
     const lines: Line[] = [];
     const { explored, index } = this;
@@ -160,7 +160,7 @@ export class ExplorerTable {
       : undefined;
   }
 
-  /** The audit event that a line shows, by its number among those that are shown. */
+  /** The audit event of a line, as an index into `shown`. */
   private eventOf(line: number): number | undefined {
     const row = this.rowAt(line);
     if (row?.side !== 'audit') return undefined;
@@ -196,7 +196,7 @@ export class ExplorerTable {
     return this.index.lineOf(this.merged.positionOf({ side: 'client', fold }), inner);
   }
 
-  /** The events of all lines from top to bottom, and the number among them of one line's event; -1 for none. */
+  /** All shown events from top to bottom, and the index of the given line's event, or -1. */
   events(line: number | undefined): { readonly events: ShownEvents; readonly at: number } {
     const { logs, record } = this.explored;
     const { events, shown } = this.context.folds;

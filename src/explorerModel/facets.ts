@@ -6,11 +6,10 @@ import { stateOf, termOf } from '../audit/search/searchTerms';
 import type { Facet } from './shown';
 import type { CountedValues } from './valueCounts';
 
-/** What events can be filtered by, in the order of the page. */
+/** In display order. */
 export const facetFields = ['is', 'by', 'what', 'hsm', 'key'] as const;
 export type FacetField = (typeof facetFields)[number];
 
-/** So many values of a field are shown. */
 const mostValues = 5;
 
 const titles: Readonly<Record<FacetField, () => string>> = {
@@ -21,7 +20,9 @@ const titles: Readonly<Record<FacetField, () => string>> = {
   key: () => l10n.t('Key'),
 };
 
-/** The values of a field, those that the search asks for first, then the most frequent; undefined where there is none. */
+/**
+ * Lists the values named in the search first, then the most frequent. Undefined if there are none.
+ */
 export function facetOf(
   field: FacetField,
   { values, all }: CountedValues,
@@ -29,7 +30,7 @@ export function facetOf(
   clock: Clock,
 ): Facet | undefined {
   if (all === 0) return undefined;
-  // Reading the search once for each of a thousand keys would take longer than the search.
+  // Tokenizing the search for each of a thousand keys would take longer than running it.
   const candidates = values.filter(
     ([value], index) => field !== 'key' || index < mostValues || search.includes(value),
   );

@@ -1,6 +1,6 @@
 import type { Part, Words } from './shown';
 
-/** A sentence with parts in the places of `{0}`, `{1}`, so that each may have its own look. */
+/** Substitutes styled parts for `{0}`, `{1}` in a sentence. */
 export function filledWords(
   sentence: string,
   ...values: readonly (string | Part | Words)[]

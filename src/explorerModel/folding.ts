@@ -4,9 +4,9 @@ import type { EventColumns } from './eventColumns';
 import type { EventKind } from './eventKinds';
 import type { MovedEvents } from './gatheredLines';
 
-/** What is further apart, in µs, stands on two lines. */
+/** A longer pause, in µs, starts a new line. */
 const longestPause = 3_600_000_000;
-/** So many actions of everyday work are one line, also where they are not equal. */
+/** A run of this many routine actions folds into one line even if they differ. */
 const fewestRoutine = 6;
 
 const everyday: ReadonlySet<Command> = new Set<Command>([
@@ -22,7 +22,7 @@ const onKeys: ReadonlySet<Command> = new Set<Command>([
   'destroy-key',
 ]);
 
-/** Whether a line may stand for it among unequal events: the work of a crypto user that leaves nothing behind. */
+/** Routine work is what a crypto user does successfully and without lasting effect. */
 function isRoutine({ facts, command }: EventKind, isOnSessionKey: boolean): boolean {
   if (facts.ended !== Ended.success) return false;
   if (onKeys.has(command)) return isOnSessionKey;
@@ -30,7 +30,10 @@ function isRoutine({ facts, command }: EventKind, isOnSessionKey: boolean): bool
   return everyday.has(command) && isOfUser;
 }
 
-/** Two numbers a kind, the second for events on session keys: the user whose everyday work it is, or 0. */
+/**
+ * Two entries per kind, the second for session keys: the user's number if it is routine work,
+ * otherwise 0.
+ */
 function routineUsers(kinds: readonly EventKind[]): Int32Array {
   const numbers = new Map<string | undefined, number>([[undefined, 0]]);
   const users = new Int32Array(kinds.length * 2);
@@ -43,21 +46,25 @@ function routineUsers(kinds: readonly EventKind[]): Int32Array {
   return users;
 }
 
-/** -1 where two numbers that are not negative are equal, else 0. */
+/** -1 if two non-negative numbers are equal, otherwise 0. */
 const equalMask = (one: number, other: number): number => ((one ^ other) - 1) >> 31;
 
-/** Finds out where lines begin, some events at a time. */
+/**
+ * Finds where each table line starts, in batches. A line is one action, consecutive equal actions,
+ * a failure that recurs between other events, or one user's routine work. The wrong password that
+ * locks a user gets its own line.
+ */
 export class Folding {
   firsts = new Uint32Array(0);
   length = 0;
   readonly moved: MovedEvents[] = [];
   private index = 0;
-  /** What the last action said: its kind and its keys; -1 where nothing may be added to it. */
+  /** The previous action's `alike`, or -1 if nothing may join its line. */
   private lastAlike = -1;
   private lastKey = 0;
   private lastTime = -Infinity;
   private midnight = -Infinity;
-  /** Who does everyday work, the line that began it, and how many actions there were since. */
+  /** The current run of routine work: its user, first line and length. */
   private runUser = 0;
   private runLine = 0;
   private runActions = 0;
@@ -65,9 +72,9 @@ export class Folding {
   private readonly isConnection: Uint8Array;
   private readonly users: Int32Array;
   private readonly ofSessions: Uint8Array;
-  /** Kinds whose events are added to their line also where others came between. */
+  /** By kind: 1 if it joins an earlier line even across other events. */
   private readonly joins: Uint8Array;
-  /** Of what is alike the last such line, its keys, and when its last event came. */
+  /** By `alike`: the latest such line, its keys and the time of its last event. */
   private readonly openLine: Uint32Array;
   private readonly openKey: Uint32Array;
   private readonly openTime: Float64Array;
@@ -82,7 +89,8 @@ export class Folding {
     this.alike = Int32Array.from(all, (kind) => kind.alike);
     this.isConnection = Uint8Array.from(all, (kind) => Number(kind.command === 'connect'));
     this.users = routineUsers(all);
-    // As long as there are keys, also before all are explained: a read past the end slows the loop for good.
+    // Sized for all keys even before the replay: one out-of-bounds read deoptimizes the loop for
+    // good.
     this.ofSessions = new Uint8Array(events.named.length);
     this.ofSessions.set(events.named.ofSessions);
     this.joins = Uint8Array.from(all, ({ facts, command }) =>
@@ -95,9 +103,8 @@ export class Folding {
   }
 
   /**
-   * Goes on over about so many events.
-   *
-   * @returns whether there are more
+   * Processes about `count` events.
+   * @returns whether any remain
    */
   next(count: number): boolean {
     const { length } = this.shown;
@@ -109,7 +116,9 @@ export class Folding {
     return this.index < length;
   }
 
-  /** Expects the remaining events to fold like those so far: large arrays bring on garbage collections. */
+  /**
+   * Extrapolates the size from the lines so far, because large arrays trigger garbage collection.
+   */
   private makeRoom(more: number): void {
     const { firsts, length, index, shown } = this;
     if (firsts.length >= length + more) return;
@@ -126,14 +135,14 @@ export class Folding {
     const root = first - (behind[first] ?? 0);
     let face = first;
     let last = first;
-    // Only failures stand alone, and a look into the set takes longer than all else here.
+    // Only failures are in `alone`, and the set lookup is the slowest operation here.
     let isAlone = joins[kinds[first] ?? 0] === 1 && alone.has(first);
     let index = start + 1;
     for (; index < shown.length; index++) {
       const place = shown[index] ?? 0;
       const distance = behind[place] ?? 0;
       if (distance === 0 || place - distance !== root) break;
-      // A connection is there for the login that comes on it.
+      // A login, not its connection, represents the action.
       if (this.isConnection[kinds[face] ?? 0] === 1) face = place;
       isAlone ||= joins[kinds[place] ?? 0] === 1 && alone.has(place);
       last = place;
@@ -172,7 +181,7 @@ export class Folding {
     return true;
   }
 
-  /** Adds the action at an index to an earlier line of equal ones, or begins such a line. */
+  /** Adds the action at index `from` to an earlier line of equal actions, or starts one. */
   private joinOrOpen(from: number, alike: number, key: number, time: number): void {
     if (this.openKey[alike] === key && time - (this.openTime[alike] ?? 0) <= longestPause) {
       this.moved.push({ line: this.openLine[alike] ?? 0, from });
@@ -183,8 +192,8 @@ export class Folding {
   }
 
   /**
-   * Does what `addAction` does, as long as each action is one event, follows no pause and joins no earlier line. It
-   * computes with masks (-1 for yes, 0 for no), as the processor cannot predict whose event is next.
+   * Fast path of `addAction` for single events that follow no pause and join no earlier line. Uses
+   * masks (-1 for true, 0 for false) because branches on the next event's user are unpredictable.
    */
   private addPlainEvents(end: number): void {
     const { shown, firsts, alike, joins, users, ofSessions } = this;

@@ -11,10 +11,7 @@ import { numberFields } from '../audit/search/termTests';
 import { rowMarks } from './rowMarks';
 import { keepMatching, type TermMarks } from './termMarks';
 
-/**
- * Of each event, by its place, whether a search finds it: 1 where it does. What all events of a kind have in common is
- * asked once a kind. Goes on in steps.
- */
+/** By place, 1 if the event matches. Terms are evaluated per kind whenever possible. */
 export function* foundEvents(
   search: Search,
   logs: readonly ExploredLog[],
@@ -39,9 +36,8 @@ export function* foundEvents(
 }
 
 /**
- * The same for searches that surely find the same events, and made without a look at any event.
- *
- * @param counts how many events there are of each kind
+ * A cache key: searches with equal fingerprints match the same events. Reads no events.
+ * @param counts the number of events by kind
  */
 export function fingerprintOf(search: Search, events: EventColumns, counts: Uint32Array): string {
   const answers = foundKinds(search, events).filter((_answer, kind) => counts[kind] !== 0);
@@ -51,7 +47,7 @@ export function fingerprintOf(search: Search, events: EventColumns, counts: Uint
   return [answers.join(''), search.time.from, search.time.to, ...others].join('\n');
 }
 
-/** Whether what a term asks for is the same for all events of a kind. */
+/** Whether the kind alone decides if an event matches. */
 function isOfKind({ wanted }: Term): boolean {
   switch (wanted.kind) {
     case 'word':
@@ -74,7 +70,7 @@ function isOfKind({ wanted }: Term): boolean {
   }
 }
 
-/** Of each kind whether its events may be found. */
+/** By kind, 1 if its events can match. */
 function foundKinds({ terms, time }: Search, events: EventColumns): Uint8Array {
   const answers = kindMarks(terms.filter(isOfKind), events);
   if (time.from !== -Infinity || time.to !== Infinity) {
@@ -87,7 +83,7 @@ function searchOf(terms: readonly Term[]): Search {
   return { text: '', terms, time: allTimes, faults: [] };
 }
 
-/** 1 for the kinds that match all terms by what their events have in common. */
+/** By kind, 1 if its sample matches all terms. */
 function kindMarks(terms: readonly Term[], { kinds }: EventColumns): Uint8Array {
   const marks = new Uint8Array(kinds.all.length);
   if (terms.length === 0) return marks.fill(1);
@@ -103,7 +99,7 @@ function kindMarks(terms: readonly Term[], { kinds }: EventColumns): Uint8Array 
   return marks;
 }
 
-/** Whether the column of keys tells which events have these handles. */
+/** Whether the key column is enough to find these handles. */
 function areListed(handles: readonly bigint[], { named }: EventColumns): boolean {
   return !named.hasUnlisted && !handles.includes(0n);
 }
@@ -112,7 +108,7 @@ function termOf(wanted: Wanted, isNot = false): Term {
   return { wanted, isNot, from: 0, to: 0 };
 }
 
-/** Where the numbers of a field occur, or a bare number. */
+/** Finds the matches of a numeric field or a bare number. */
 function* marksOf(
   wanted: Wanted,
   logs: readonly ExploredLog[],
@@ -124,7 +120,7 @@ function* marksOf(
   const number = numberIn(word);
   if (number === undefined) return { rows: yield* rowMarks([searchOf([termOf(wanted)])], logs) };
   const numbers = [number];
-  // Rows that match by their kind are not looked for: nearly all have the response 0.
+  // Skip rows that already match by kind: nearly all have the response 0.
   const searches = numberFields
     .filter((kind) => kind !== 'key' || !areListed(numbers, events))
     .map((kind) => searchOf([termOf({ kind, numbers }), termOf(wanted, true)]));
@@ -135,7 +131,7 @@ function* marksOf(
   };
 }
 
-/** Takes out the events that lack the exact texts of a search. Only those that are still found are read. */
+/** Applies the quoted-text terms, reading only the events that still match. */
 function* keepTexts(
   { terms }: Search,
   logs: readonly ExploredLog[],

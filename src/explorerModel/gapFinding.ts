@@ -7,7 +7,7 @@ import type { MissingEvents } from './missingEvents';
 import type { Finding } from './shown';
 import { timeTerms } from './timeTerms';
 
-/** What every HSM of a cluster records. */
+/** Commands that every HSM in a cluster logs. */
 const everywhere: ReadonlySet<string> = new Set([
   'login',
   'create-user',
@@ -17,15 +17,15 @@ const everywhere: ReadonlySet<string> = new Set([
   'approve-token',
   'tombstone-key',
 ]);
-/** No more events are looked through for what others have recorded. */
+/** Limits the scan for copies on other HSMs. */
 const mostEvents = 100_000;
 
-/** What is missing, and what other HSMs recorded meanwhile. */
+/** Describes a gap, and how many of its events other HSMs may have logged. */
 export function gapFinding(missing: MissingEvents, events: EventColumns, clock: Clock): Finding {
   const { hsm, count, from, to } = missing;
   const { columns, kinds } = events;
   const { behind, kinds: kindOf } = columns;
-  /** The actions of others, and whether this HSM has them too. */
+  /** By action: whether this HSM logged it too. */
   const actions = new Map<number, boolean>();
   const first = events.placeAt(from + 1);
   const end = Math.min(events.placeAt(to + 1), first + mostEvents);

@@ -1,29 +1,28 @@
 import { lastNotAbove } from '../audit/record/numberList';
 
-/** Events that belong to a line before them. They end where a line or others begin. */
+/** Events that belong to an earlier line. They extend to the next line or the next moved events. */
 export interface MovedEvents {
   readonly line: number;
   readonly from: number;
 }
 
-/** Events of a line that stand together. */
+/** A contiguous part of a line. */
 interface Stretch extends MovedEvents {
   readonly to: number;
 }
 
-/** The events of lines, those of each together. */
+/** Events reordered so that each line is contiguous. */
 export interface GatheredLines {
   readonly shown: Uint32Array;
-  /** The first event of each line, as an index among those that are shown. */
+  /** The start of each line in `shown`. */
   readonly firsts: Uint32Array;
-  /** Of lines whose events stood apart, how far behind the first one the event is by which the line has its place. */
+  /** For each line that was scattered, the offset of the event that it is sorted by. */
   readonly anchors: ReadonlyMap<number, number>;
 }
 
 /**
- * Puts the events of each line together, within `shown` and `firsts` themselves.
- *
- * @param order whether a line has the place of its last events, or of its first ones
+ * Makes each line contiguous, changing `shown` and `firsts` in place.
+ * @param order whether a line is positioned at its last or its first events
  */
 export function gatheredLines(
   shown: Uint32Array,
@@ -33,7 +32,7 @@ export function gatheredLines(
 ): GatheredLines {
   if (moved.length === 0) return { shown, firsts, anchors: new Map() };
   const partsOf = new Map<number, Stretch[]>();
-  /** What leaves its place, in the order of time. */
+  /** The parts to move. */
   const apart: Stretch[] = [];
   const stretch = (line: number, from: number): Stretch => {
     const nextLine = lastNotAbove(firsts.length, (one) => firsts[one] ?? 0, from) + 1;
@@ -52,14 +51,14 @@ export function gatheredLines(
   const offset = apart[0]?.from ?? 0;
   const before = shown.slice(offset, apart.at(-1)?.to);
   const anchors = new Map<number, number>();
-  // Lines before the first part and behind the last one stay as they are.
+  // Lines before the first part and after the last one do not move.
   const firstLine = apart[0]?.line ?? 0;
   let [lines, end, nextLine, nextEvent] = [firstLine, offset, firstLine, offset];
   const copy = (from: number, to: number): void => {
     if (from !== end) shown.set(before.subarray(from - offset, to - offset), end);
     end += to - from;
   };
-  /** Takes over the lines before an event as they are. */
+  /** Copies the unaffected lines up to an event. */
   const keepUpTo = (event: number): void => {
     for (; nextLine < firsts.length && (firsts[nextLine] ?? 0) < event; nextLine++) {
       firsts[lines++] = end + (firsts[nextLine] ?? 0) - nextEvent;

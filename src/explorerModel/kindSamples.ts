@@ -3,11 +3,10 @@ import { TablePiece } from '../audit/scan/tablePiece';
 import type { Vocabulary } from '../audit/scan/vocabulary';
 import { EventTable } from '../audit/table/eventTable';
 
-/** So many events are in one piece; none has more than 16 extras. */
+/** The capacity of a piece. No event has more than 16 extras. */
 const rowsOfPiece = 256;
 const mostExtras = 16;
 
-/** Some events that stand for their kinds. */
 export interface Samples {
   readonly table: EventTable;
   /** The kind of each row. */
@@ -21,11 +20,11 @@ interface Part {
   extras: number;
 }
 
-/** One event of each kind, as a table of their own: what all events of a kind have in common is asked of that one. */
+/** A table with one sample event per kind, so that a search can test kinds instead of events. */
 export class KindSamples {
   private readonly parts: Part[] = [];
   private readonly open = new Map<Vocabulary, Part>();
-  /** Of each kind where its event is. */
+  /** By kind. */
   private readonly places: { readonly part: Part; readonly row: number }[] = [];
 
   /** @param at the event's row in its piece */
@@ -59,7 +58,7 @@ export class KindSamples {
     this.places[kind] = { part, row };
   }
 
-  /** Adds the event of a kind for another one, which differs in what no event prints. */
+  /** Reuses the sample of `known` for a kind that differs only in inferred facts. */
   addLike(kind: number, known: number): void {
     const place = this.places[known];
     if (place === undefined) return;

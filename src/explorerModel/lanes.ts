@@ -9,7 +9,7 @@ import type { Chart } from './shown';
 
 type Lane = Chart['lanes'][number];
 
-/** A line for each HSM: where its events are, with breaks where some are missing or not read, its restarts and its end. */
+/** A chart lane per HSM, with its restarts, its end, and breaks for missing or unread events. */
 export function hsmLanes(
   { hsms }: ClusterRecord,
   missing: readonly MissingEvents[],
@@ -30,7 +30,7 @@ export function hsmLanes(
         if (gap.from >= from) spans.push([inSpan(from), inSpan(gap.from)]);
         from = Math.max(from, gap.to);
       }
-      // What an HSM does not write is no gap, as long as it is there.
+      // A silent HSM has no gap, so the lane continues until the HSM ends.
       spans.push([inSpan(from), hsm.ended === undefined ? span.to : inSpan(hsm.ended)]);
       const restarts = hsm.restarts.filter(isIn).map((time) => ({
         time: time / 1000,

@@ -20,9 +20,8 @@ import type { InsertedLine } from './tableLines';
 
 type Lane = Chart['lanes'][number];
 
-/** No more marks stand on the lines. */
 const mostMarks = 200;
-/** What is done to a key and leaves a mark; to a user that is what is about users. */
+/** The categories that get a mark in a key's lanes. */
 const onKeys: ReadonlySet<string | undefined> = new Set([
   'key',
   'key deletion',
@@ -30,7 +29,6 @@ const onKeys: ReadonlySet<string | undefined> = new Set([
   'key import',
 ]);
 
-/** The words above the marks. */
 const labels: Readonly<Partial<Record<Command, () => string>>> = {
   'generate-key': () => l10n.t('made'),
   'derive-key': () => l10n.t('derived'),
@@ -48,7 +46,9 @@ function labelOf(kind: EventKind): string | undefined {
   return isExport(kind) ? l10n.t('exported') : labels[kind.command]?.();
 }
 
-/** A line for each HSM on which a key or a user was: from when to when, and what was done to it there. */
+/**
+ * A chart lane for each HSM that held a key or user: for how long, and what was done to it there.
+ */
 export function lifeLanes(
   record: ClusterRecord,
   subject: Subject,
@@ -101,7 +101,7 @@ export function lifeLanes(
   });
 }
 
-/** For the life of one key, what happened to it without an event of its own. */
+/** Table notes for what happened to a key without an event of its own. */
 export function keyNotes(
   { record, events, logs, clock }: Explored,
   search: Search,
@@ -148,7 +148,7 @@ function markedPlaces(
   return places;
 }
 
-/** When an HSM had it, Unix ms. */
+/** The ranges in which an HSM held the key or user, Unix ms. */
 function spansOf(
   life: Life,
   hsm: Hsm,

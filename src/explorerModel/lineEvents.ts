@@ -2,18 +2,18 @@ import type { Command } from '../audit/record/commands';
 import type { EventColumns } from './eventColumns';
 import type { EventKind } from './eventKinds';
 
-/** What the events of a line have in common, and in what they differ. */
+/** A summary of a line's events. */
 export interface LineEvents {
-  /** The place of the event that speaks for the line, and its kind. */
+  /** The place of the event that represents the line. */
   readonly face: number;
   readonly kind: EventKind;
-  /** The commands of its action: a copy on another HSM has the same one. */
+  /** The commands in that event's action. */
   readonly commands: ReadonlySet<Command>;
-  /** How many events there are, and how many actions. */
+  /** The number of events. */
   readonly count: number;
   readonly actions: number;
   readonly hsms: readonly string[];
-  /** Of several actions that are not equal, all their commands. */
+  /** All commands in the line, if its actions differ. */
   readonly mixed: ReadonlySet<Command> | undefined;
   /** The first and the last event, Unix µs. */
   readonly from: number;
@@ -21,9 +21,8 @@ export interface LineEvents {
 }
 
 /**
- * Looks at the events from one index up to another among those that are shown.
- *
- * @param speaker which of several actions speaks for the line
+ * Summarizes the range [from, to) of `shown`.
+ * @param speaker which action represents the line
  */
 export function lineEvents(
   { events, shown }: { readonly events: EventColumns; readonly shown: Uint32Array },
@@ -44,7 +43,7 @@ export function lineEvents(
   const commandAt = (place: number): Command =>
     kinds.all[columns.kinds[place] ?? 0]?.command ?? 'other';
   const commands = new Set(Array.from(places.subarray(start, end), commandAt));
-  // A client connects to HSMs on which nothing comes of it.
+  // A client also connects to HSMs that it never uses.
   const hsms = all.filter(({ command }) => command !== 'connect').map(({ hsm }) => hsm);
   const kind = kinds.all[columns.kinds[face] ?? 0];
   if (kind === undefined) throw new RangeError(`no event ${from}`);
@@ -54,7 +53,7 @@ export function lineEvents(
     commands,
     count: to - from,
     actions,
-    // The one that executed the command first.
+    // The HSM that executed the command comes first.
     hsms: [...new Set([kind.hsm, ...hsms])],
     mixed: isMixed ? new Set(all.map(({ command }) => command)) : undefined,
     from: times[shown[from] ?? 0] ?? NaN,
@@ -63,9 +62,8 @@ export function lineEvents(
 }
 
 /**
- * A line may stand for millions of events, so this is all that is done for each.
- *
- * @param numbers gets their kinds, in the order in which they first occur
+ * A line can hold millions of events, so this loop does as little as possible.
+ * @param numbers receives their kinds, in order of first occurrence
  */
 function countActions(
   { columns, kinds }: EventColumns,
@@ -89,7 +87,7 @@ function countActions(
   return actions;
 }
 
-/** The index of the first (-1) or the last (1) event of the action that has the event at an index. */
+/** The index of the first (-1) or last (1) event of the action at `index`. */
 function edgeOfAction(
   { columns: { behind } }: EventColumns,
   places: Uint32Array,
@@ -106,7 +104,7 @@ function edgeOfAction(
   return next - step;
 }
 
-/** The place of the event that speaks for an action. A connection is there for the login that comes on it. */
+/** The place of the event that represents an action: the first that is not a connection. */
 function faceOf(
   { columns, kinds }: EventColumns,
   places: Uint32Array,
@@ -122,7 +120,7 @@ function faceOf(
   return places[index] ?? 0;
 }
 
-/** Whether the actions of some events are not all alike. */
+/** Whether any two of the actions differ. */
 function differ(events: EventColumns, places: Uint32Array): boolean {
   const { columns, kinds } = events;
   let first: number | undefined;

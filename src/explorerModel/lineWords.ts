@@ -14,7 +14,6 @@ import { whatHappened, whatHappenedIn } from './sentences';
 import type { EventLine, Line, Part, Words } from './shown';
 import { termOf } from '../audit/search/searchTerms';
 
-/** What lines are made from. */
 export interface LineContext {
   readonly logs: readonly ExploredLog[];
   readonly folds: EventFolds;
@@ -26,7 +25,6 @@ export interface LineContext {
   readonly missing: readonly MissingEvents[];
 }
 
-/** A line that stands for all events of a fold. */
 export function foldLine(context: LineContext, fold: number, isOpen: boolean): EventLine {
   const { folds, clock, order } = context;
   const { named, columns } = folds.events;
@@ -46,7 +44,7 @@ export function foldLine(context: LineContext, fold: number, isOpen: boolean): E
   return { ...eventLine(context, line.face, line.kind, what, line.hsms, repeated), fold: fold_ };
 }
 
-/** The line of one event of a fold that is open. */
+/** The line for one event inside an open fold. */
 export function innerLine(context: LineContext, event: number): EventLine {
   const { folds } = context;
   const { columns, kinds, named } = folds.events;
@@ -104,14 +102,14 @@ function eventLine(
   };
 }
 
-/** Who sent the command, as far as that is known. */
+/** Who sent the command; empty if unknown. */
 export function whoWords({ who, isInferred }: EventKind): readonly Part[] {
   if (who === undefined) return [];
   const part = { text: printable(who, 64), term: termOf('user', who) };
   return [isInferred ? { ...part, look: 'inferred' } : part];
 }
 
-/** How often it happened, on however many HSMs each time. */
+/** `79×`, `since 03:05:07, every 7 s`. Counts actions, not their copies on other HSMs. */
 export function repetition(
   { actions, from, to }: Pick<LineEvents, 'actions' | 'from' | 'to'>,
   pause: number,
@@ -148,7 +146,7 @@ function pauseWords(seconds: number): string {
     : l10n.t('{0} min', Math.round(seconds / 60));
 }
 
-/** The beginning of an HSM's id, which tells it from the others: `a4tz`. */
+/** Abbreviates an HSM id: `a4tz`. */
 export function shortHsm(name: string): string {
   return printable(/^hsm-(\w{4})\w+$/.exec(name)?.[1] ?? name, 32);
 }
@@ -157,7 +155,7 @@ export function textOf(words: Words): string {
   return words.map(({ text }) => text).join('');
 }
 
-/** A line of the table as text. */
+/** A table line as tab-separated text. */
 export function lineText(line: Line): string {
   if (line.kind !== 'event') return line.words.map(({ text }) => text).join(' ');
   const { time, who, what, repeated, hsms } = line;

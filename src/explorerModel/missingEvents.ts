@@ -8,17 +8,17 @@ import type { SearchedTime } from '../audit/search/searchTimes';
 import { mayFindIn } from '../audit/search/termTests';
 import type { Action, GapLine } from './shown';
 
-/** Events that an HSM wrote between two others, and that are not there. */
+/** A gap in an HSM's sequence numbers. */
 export interface MissingEvents extends Pick<Gap, 'hsm' | 'first' | 'last'> {
   readonly count: number;
-  /** When the events beside them came, Unix µs. */
+  /** The times of the events on either side, Unix µs. */
   readonly from: number;
   readonly to: number;
 }
 
 /**
- * What is missing between the events of each HSM, in the order of time. What came before the first event of an HSM is not
- * missing: the log begins there. Nor is what lies in a time that was not read.
+ * The gaps of all HSMs, sorted by time. Events before an HSM's first one, or in an unread range, do
+ * not count as missing.
  */
 export function missingIn(
   { gaps, hsms }: ClusterRecord,
@@ -26,7 +26,7 @@ export function missingIn(
 ): readonly MissingEvents[] {
   const began = new Map(hsms.map(({ name, first }) => [name, first]));
   const missing = gaps.flatMap(({ hsm, first, last, from, to }): MissingEvents[] => {
-    // Of a start whose first events are missing, whatever came before may be the last one that is there.
+    // If the first events after a reboot are missing, the gap may start at any earlier event.
     const since = Number.isFinite(from) ? from : (began.get(hsm) ?? to);
     return since < to && !unread.some((time) => time.from <= to && time.to > since)
       ? [{ hsm, first, last, count: Number(last - first) + 1, from: since, to }]
@@ -35,7 +35,7 @@ export function missingIn(
   return missing.sort((one, other) => one.from - other.from);
 }
 
-/** Those that are of the HSMs of a search and lie in its time, if only in part. */
+/** The gaps that match a search's HSMs and overlap its time range. */
 export function missingWithin(
   missing: readonly MissingEvents[],
   search: Search,
@@ -44,7 +44,7 @@ export function missingWithin(
   return missing.filter((one) => one.to >= from && one.from < to && mayFindIn(search, one.hsm));
 }
 
-/** What fetches them again; its id is read by `fetchedAgain`. */
+/** An action that fetches the gaps. `gapsOfAction` parses its id. */
 export function fetchAgain(...gaps: readonly MissingEvents[]): Action {
   const lines = gaps.map(
     ({ hsm, from, to }) => `fetch ${Math.floor(from / 1000)} ${Math.ceil(to / 1000)} ${hsm}`,
@@ -52,7 +52,7 @@ export function fetchAgain(...gaps: readonly MissingEvents[]): Action {
   return { id: lines.join('\n'), label: l10n.t('Fetch again') };
 }
 
-/** What the action of that id is to fetch, Unix ms; nothing for any other action. */
+/** The ranges in an action id, Unix ms; empty for other actions. */
 export function fetchedAgain(id: string): readonly Pick<MissingEvents, 'hsm' | 'from' | 'to'>[] {
   return Array.from(id.matchAll(/^fetch (\d+) (\d+) (.+)$/gm), ([, from, to, hsm = '']) => ({
     hsm,
@@ -61,7 +61,7 @@ export function fetchedAgain(id: string): readonly Pick<MissingEvents, 'hsm' | '
   }));
 }
 
-/** The line where missing events begin, or where they end. */
+/** The table line for the start or the end of a gap. */
 export function gapLine(
   missing: MissingEvents,
   isEnd: boolean,

@@ -3,23 +3,25 @@ import type { KeyLife } from '../audit/record/keys';
 import type { ExactNumber } from '../audit/text/exactNumber';
 import { inParts } from '../audit/inParts';
 
-/** So many keys are looked at between two steps: about a millisecond. */
+/** About a millisecond of work. */
 const keysOfStep = 8192;
 
-/** Gives a number to the keys that an event names: nearly always one, of a pair two. 0 is for events that name none. */
+/**
+ * Interns the key handles that an event names (usually one, two for a key pair) as one number. 0
+ * means none.
+ */
 export class NamedKeys {
   private readonly first: ExactNumber[] = [0];
-  /** All handles of the numbers that stand for several. */
+  /** By number, for those with several handles. */
   private readonly several = new Map<number, readonly ExactNumber[]>();
   private readonly ofOne = new Map<ExactNumber, number>();
   private readonly ofSeveral = new Map<string, number>();
   private lives: KeyLives | undefined;
-  /** 1 for the numbers of handles that only session keys are known to have had. */
+  /** By number: 1 if the handle is only known to have belonged to session keys. */
   ofSessions = new Uint8Array(0);
-  /** Whether an event has a handle that its number does not stand for. */
+  /** Whether any event has a handle that its number omits. */
   hasUnlisted = false;
 
-  /** All numbers are below it. */
   get length(): number {
     return this.first.length;
   }
@@ -53,7 +55,7 @@ export class NamedKeys {
     return number;
   }
 
-  /** 1 for the numbers that stand for one of some handles. */
+  /** By number: 1 if it includes one of the handles. */
   marksOf(handles: readonly ExactNumber[]): Uint8Array {
     const marks = new Uint8Array(this.length);
     for (const number of handles.flatMap((handle) => this.ofOne.get(handle) ?? []))
@@ -64,7 +66,7 @@ export class NamedKeys {
     return marks;
   }
 
-  /** Gives the counts of numbers that stand for several keys to those of each. */
+  /** Moves the count of each key pair to its individual keys. */
   spread(counts: Uint32Array): void {
     for (const [number, handles] of this.several) {
       const count = counts[number] ?? 0;
@@ -77,7 +79,7 @@ export class NamedKeys {
     }
   }
 
-  /** Takes what the record knows of keys, in steps. */
+  /** Loads the record's key lifetimes. */
   *learn(keys: KeyLives): Generator<undefined, void, undefined> {
     const ofSessions = new Uint8Array(this.length);
     const ofTokens = new Uint8Array(this.length);
@@ -96,12 +98,12 @@ export class NamedKeys {
     this.ofSessions = ofSessions;
   }
 
-  /** The keys that had a handle, the oldest first. */
+  /** The keys that have had a handle, oldest first. */
   livesOf(handle: ExactNumber): readonly KeyLife[] {
     return [...(this.lives?.withHandle(handle) ?? [])];
   }
 
-  /** The key that had the handle of a number at a time, Unix µs: an HSM uses handles again. */
+  /** The key that had the handle at a time, Unix µs. HSMs reuse handles. */
   lifeOf(number: number, time: number): KeyLife | undefined {
     const [handle, second] = this.handles(number);
     if (handle === undefined || second !== undefined) return undefined;

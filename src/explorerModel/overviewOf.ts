@@ -14,13 +14,12 @@ import { subjectOf } from './subjectFinding';
 import { timeChoices } from './timeChoices';
 import { whatMatters } from './whatMatters';
 
-/** A chart shows all that there is around a chosen time, up to so many times as long. */
+/** The chart zooms in on a selected range if the logs span more than this multiple of it. */
 const mostTimesLonger = 50;
 
-/** What is said about the lines, without what depends on how they are laid out. */
+/** The part of the overview that does not depend on the table's layout. */
 export type Said = Omit<Overview, 'version' | 'lines' | 'marks' | 'order'>;
 
-/** Says what stands around the lines, in steps. */
 export function* overviewOf(
   explored: Explored,
   selection: Selection,
@@ -40,7 +39,7 @@ export function* overviewOf(
   };
 }
 
-/** What changes as logs are read, also where no event comes. */
+/** The part of the overview that changes during loading, even without new events. */
 export function readingOf(
   explored: Explored,
   { search, folds, clientRows }: Selection,
@@ -90,7 +89,7 @@ function* chartOf(
   const whole = chartSpan(explored, allTimes);
   const own = chartSpan(explored, time);
   if (whole === undefined || own === undefined) return undefined;
-  // A range between two times is chosen in all that there is, unless nobody could see it there.
+  // Highlight a closed range within the whole chart, unless it would be too narrow to see.
   const isChosen =
     found !== foundEver && own.to - own.from >= (whole.to - whole.from) / mostTimesLonger;
   const span = isChosen ? whole : own;

@@ -3,7 +3,7 @@ import { outcomeOf } from '../audit/event/outcome';
 import { printableLines } from '../audit/text/printable';
 import type { Details, RawLook } from './shown';
 
-/** The text of an event, line by line, in the colours of the grammar. */
+/** An event's text as lines, highlighted like the grammar does. */
 export function rawLines(event: LogEvent, text: string): Details['raw'] {
   const lines: { readonly text: string; readonly look: RawLook }[][] = [[]];
   let at = 0;

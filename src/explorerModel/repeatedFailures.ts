@@ -12,27 +12,27 @@ import { failureReason, failureWords } from './sentences';
 import type { Finding, Words } from './shown';
 import { timeTerms } from './timeTerms';
 
-/** Failures further apart, in µs, are two stories. */
+/** A longer pause, in µs, starts a new series. */
 const longestPause = 3_600_000_000;
-/** So many equal failures are told of. */
+/** Shorter series are not reported. */
 const fewest = 3;
-/** Failures that were so shortly before the last event, in µs, go on. */
+/** A series is ongoing if it ends within this many µs of the last event. */
 const justNow = 600_000_000;
 
 type Known = Pick<Explored, 'events' | 'record' | 'clock'>;
 
-/** The same failure of the same user, again and again. */
+/** A series of equal failures by one user. */
 export interface RepeatedFailure {
   readonly kind: EventKind;
   readonly count: number;
   /** Unix µs. */
   readonly from: number;
   readonly to: number;
-  /** Whether it goes on where the log ends. */
+  /** Whether it is still ongoing at the end of the log. */
   readonly goesOn: boolean;
 }
 
-/** Of the failures at some places those that are repeated, those that matter most first: what goes on, then what is most frequent. */
+/** Groups the failures at the given places into series: ongoing ones first, then by count. */
 export function* repeatedFailures(
   { columns, kinds, length }: EventColumns,
   failures: Uint32Array,
@@ -43,7 +43,7 @@ export function* repeatedFailures(
   );
   const room = alike.reduce((most, number) => Math.max(most, number), 0) + 1;
   if (room === 1) return [];
-  // Of each failure since when it is repeated, when it was last, and how often.
+  // The current series of each distinct failure.
   const [from, to] = [new Float64Array(room), new Float64Array(room).fill(-Infinity)];
   const counts = new Uint32Array(room);
   const faces = new Uint32Array(room);
@@ -119,7 +119,7 @@ export function failureFinding(
   };
 }
 
-/** Who changed the password that no longer fits: since then nobody has logged in with it. */
+/** Names who changed the password, if no login has succeeded since. */
 function passwordBefore(name: string, failure: number, { events, record, clock }: Known): Words {
   const change = passwordChange(name, failure, record, events);
   const by = change === undefined ? undefined : record?.actor(change.event);

@@ -5,7 +5,10 @@ import type { Search } from '../audit/search/search';
 import type { EventTable } from '../audit/table/eventTable';
 import type { ExploredLog } from './exploredLog';
 
-/** The rows of each log that any of some searches finds, or that have a user id; undefined for a log without one. */
+/**
+ * By log, marks the rows that match any of the searches or have the user id; undefined if none
+ * does.
+ */
 export function* rowMarks(
   searches: readonly Search[],
   logs: readonly ExploredLog[],
@@ -50,7 +53,7 @@ function* userIdMarks(
   return marks;
 }
 
-/** @param number that of the id in the piece's vocabulary */
+/** @param number the id's number in the piece's vocabulary */
 function markUserId(marks: Uint8Array, piece: TablePiece, number: number): void {
   const { vocabulary, shapes, extras, extrasAt } = piece;
   for (let at = 0; at < marks.length; at++) {

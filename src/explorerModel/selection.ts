@@ -11,12 +11,12 @@ import type { Facet } from './shown';
 import { shownEvents } from './shownEvents';
 import { type KindCounts, countsOf, countFound } from './valueCounts';
 
-/** What a search finds, and all that is counted of it. */
+/** The result of a search, with its counts. */
 export interface Selection {
   readonly search: Search;
   readonly fingerprint: string;
   readonly folds: EventFolds;
-  /** Of each event, by its place, whether it is found; the second one whatever its time. */
+  /** By place, 1 for a match. `foundEver` ignores a closed time range. */
   readonly found: Uint8Array;
   readonly foundEver: Uint8Array;
   readonly counts: KindCounts;
@@ -26,10 +26,9 @@ export interface Selection {
 }
 
 /**
- * Finds events, and counts them. Goes on in steps.
- *
- * @param alone the places of events that no line may hide among others
- * @param earlier selections of the same events in the same order: most typed letters find what one of them has found
+ * Runs a search. Searches that match the same events share their folds and counts.
+ * @param alone the places of events that need their own line
+ * @param earlier cached selections for the same events and order; most keystrokes hit one
  */
 export function* selectionOf(
   search: Search,
@@ -56,7 +55,7 @@ export function* selectionOf(
   const facets: (Facet | undefined)[] = [];
   for (const field of facetFields) {
     yield;
-    // Beside a value that is chosen stand the others, to choose them instead.
+    // A facet ignores its own field's terms, so that it still offers the other values.
     const terms = search.terms.filter(({ wanted }) => wanted.kind !== field);
     let own = counts;
     if (terms.length < search.terms.length) {
@@ -87,7 +86,7 @@ export function* selectionOf(
   };
 }
 
-/** The same selection in another order: some lines have another place then. */
+/** Folds a selection again, because the position of a scattered fold depends on the order. */
 export function inOrder(
   selection: Selection,
   { events, clients, clock }: Explored,
@@ -106,7 +105,7 @@ export function inOrder(
   };
 }
 
-/** What is shown before there is anything. */
+/** The selection before any log is loaded. */
 export function noSelection(
   search: Search,
   { events, clients, counts, clock }: Explored,

@@ -15,7 +15,10 @@ import { duration } from '../audit/time/moments';
 import type { Part, Words } from './shown';
 import { termOf } from '../audit/search/searchTerms';
 
-/** What happened, in a sentence: `Changed the password of payments_app`, `Login failed · wrong password`. */
+/**
+ * `Changed the password of payments_app`, `Login failed · wrong password`. The wording comes from
+ * `done`, `failed` and `short` in the reference tables.
+ */
 export function whatHappened(kind: EventKind, keys: readonly ExactNumber[], life?: KeyLife): Words {
   const { facts, user, target, who } = kind;
   const opcode = facts.opcode ?? '';
@@ -51,7 +54,7 @@ export function whatHappened(kind: EventKind, keys: readonly ExactNumber[], life
   return [...words, { text: ` · ${l10n.t('after {0}', lasted)}`, look: 'quiet' }];
 }
 
-/** What happened in all events of a line. */
+/** The sentence for a whole fold. */
 export function whatHappenedIn(
   line: LineEvents,
   keys: readonly ExactNumber[],
@@ -82,7 +85,6 @@ export function whatHappenedIn(
   return words;
 }
 
-/** The work of one user that leaves nothing behind. */
 function routineWords(commands: ReadonlySet<Command>): string {
   const makes = commands.has('generate-key') || commands.has('import-key');
   const deletes = commands.has('destroy-key');
@@ -110,7 +112,7 @@ function reason(facts: ShapeFacts): Words {
   return [{ text: ` · ${failureReason(facts)}`, look: 'failed' }];
 }
 
-/** Why it failed, in a few words; as printed where no table knows it. */
+/** A short reason, or the printed text for an unknown response. */
 export function failureReason({ responseCode, responseText = '' }: ShapeFacts): string {
   const known =
     (responseCode === undefined ? undefined : responseByCode(BigInt(responseCode))) ??
@@ -119,7 +121,7 @@ export function failureReason({ responseCode, responseText = '' }: ShapeFacts): 
   return known?.short === undefined ? printed : l10n.t(known.short);
 }
 
-/** A sentence with words in the place of `{0}`; without it where there are none. */
+/** Fills in `{0}`, or drops it if `words` is empty. */
 function done(sentence: string, words: Words): Words {
   return words.length === 0
     ? [{ text: sentence.replace(/ ?\{0\}/, '') }]

@@ -4,7 +4,7 @@ import type { EventColumns } from './eventColumns';
 import { idOfRow, placeWith } from './eventIds';
 import type { ExploredLog } from './exploredLog';
 
-/** A finding of a rule that may stand on top. */
+/** A high or critical rule finding that no exception covers. */
 export interface SeriousFinding {
   readonly finding: Finding;
   /** The places of its events. */
@@ -14,7 +14,7 @@ export interface SeriousFinding {
   readonly to: number;
 }
 
-/** Picks the serious findings and looks up their events, once for all searches. Goes on in steps. */
+/** Picks the serious findings and looks up their events, once for all searches. */
 export function* seriousFindings(
   findings: readonly Finding[],
   { logs, events }: { readonly logs: readonly ExploredLog[]; readonly events: EventColumns },

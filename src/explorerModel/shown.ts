@@ -1,31 +1,30 @@
 /**
- * What the explorer shows, in words and numbers. All text in it may be hostile: whoever shows it keeps it text. All of
- * it survives structured cloning.
+ * The view model that is sent to the explorer page. All text is untrusted and must be rendered as
+ * text. Everything survives structured cloning. The page imports this file, so it has no run-time
+ * imports.
  */
 
-/** How a part of a text is drawn. */
 export type Look = 'strong' | 'quiet' | 'failed' | 'code' | 'inferred';
 
-/** A part of a text. */
 export interface Part {
   readonly text: string;
   readonly look?: Look;
-  /** The key or user whose life a click on it shows: `user:payments_app`. */
+  /** A click shows the life of this key or user: `user:payments_app`. */
   readonly term?: string;
-  /** The search that a click on it shows, where it is no key or user. */
+  /** A click runs this search. For links other than keys and users. */
   readonly search?: string;
 }
 
 /** A sentence or a cell. */
 export type Words = readonly Part[];
 
-/** Something that a click does; `id` means something to the extension only. */
+/** A button. `id` is opaque to the page. */
 export interface Action {
   readonly id: string;
   readonly label: string;
 }
 
-/** A sentence on top, about what matters in the events that are shown. */
+/** A sentence at the top of the page that points out something important. */
 export interface Finding {
   readonly words: Words;
   readonly level: 'high' | 'medium' | 'low';
@@ -35,50 +34,50 @@ export interface Finding {
   readonly link: string;
 }
 
-/** A remark on what is covered. */
+/** A remark in the coverage line. */
 export interface Note {
   readonly words: Words;
   readonly isWarning: boolean;
   readonly action?: Action;
 }
 
-/** What is covered: it is there with every answer. */
+/** What the result covers. Always shown. */
 export interface Coverage {
   /** `79 of 96 events` */
   readonly count: string;
   readonly shown: number;
-  /** `Both HSMs, since yesterday 03:14`, `None missing`: each a sentence of its own. */
+  /** Separate sentences: `Both HSMs, since yesterday 03:14`, `None missing`. */
   readonly notes: readonly Note[];
-  /** `Read up to 03:14:20`, or how far the reading is. */
+  /** `Read up to 03:14:20`, or the progress so far. */
   readonly readTo: string;
   readonly isReading: boolean;
 }
 
-/** The events by time. */
+/** A histogram of events over time. */
 export interface Chart {
-  /** Unix ms of the first bar's beginning, and of the last one's end. */
+  /** The start of the first bar and the end of the last, Unix ms. */
   readonly from: number;
   readonly to: number;
-  /** The time that the search chooses, Unix ms, where the bars show more than that. */
+  /** The searched range, Unix ms, if the bars cover more than that. */
   readonly chosen?: readonly [from: number, to: number];
   /** Times that were not read, Unix ms. */
   readonly unread?: readonly (readonly [from: number, to: number])[];
-  /** Whether the lanes say all, as they do of one key. */
+  /** True if the lanes are enough, as for a single key. */
   readonly hidesBars?: boolean;
-  /** How many events each bar has, and how many of them failed. */
+  /** Counts by bar. */
   readonly events: readonly number[];
   readonly failed: readonly number[];
-  /** Times below the chart, each at its place. */
+  /** The labels of the time axis. */
   readonly ticks: readonly { readonly time: number; readonly label: string }[];
-  /** A line for each HSM (or for a key, where it existed): the times in which nothing is missing, in pairs. */
+  /** One per HSM. `spans` are the ranges without gaps, or those in which a key or user existed. */
   readonly lanes: readonly {
     readonly name: string;
     readonly title: string;
-    /** Whether it is where a key or user was, and not what is known of an HSM. */
+    /** Whether the lane shows a key or user instead of the HSM's coverage. */
     readonly isLife?: boolean;
-    /** Whether no event says that it came to this HSM. */
+    /** True if no event shows it arriving on this HSM. */
     readonly isInferred?: boolean;
-    /** What stands before and behind the line: `from a backup`, `HSM ended`. */
+    /** Captions at either end: `from a backup`, `HSM ended`. */
     readonly before?: string;
     readonly after?: string;
     readonly spans: readonly (readonly [from: number, to: number])[];
@@ -90,7 +89,7 @@ export interface Chart {
       readonly isWarning: boolean;
     }[];
   }[];
-  /** What a screen reader hears of each bar. */
+  /** Screen reader text, by bar. */
   readonly labels: readonly string[];
 }
 
@@ -100,22 +99,22 @@ export interface Facet {
   readonly values: readonly {
     readonly label: string;
     readonly count: string;
-    /** The term of the search that shows only these: `is:failed`. */
+    /** The search term for this value: `is:failed`. */
     readonly term: string;
     readonly state: 'only' | 'not' | 'none';
     readonly isFailed?: boolean;
   }[];
-  /** How many values there are beyond these. */
+  /** The number of values not listed. */
   readonly more: number;
 }
 
 /** Everything but the lines of the table. */
 export interface Overview {
-  /** Lines are asked for by it: those of an older one are of another selection. */
+  /** Sent with requests for lines, to detect stale ones. */
   readonly version: number;
-  /** The search in force. The page takes it over unless somebody is typing. */
+  /** The current search. The page adopts it unless the user is typing. */
   readonly search: string;
-  /** What of the search is not understood, by its place in it. */
+  /** Syntax errors, with their offsets in the search. */
   readonly faults: readonly {
     readonly from: number;
     readonly to: number;
@@ -125,19 +124,19 @@ export interface Overview {
   readonly coverage: Coverage;
   readonly chart: Chart | undefined;
   readonly facets: readonly Facet[];
-  /** How many lines the table has. */
+  /** The number of table lines. */
   readonly lines: number;
-  /** Where among them failures are, from 0 to 1. */
+  /** The positions of failures in the table, from 0 to 1. */
   readonly marks: readonly number[];
-  /** `UTC`, or the person's time zone: the head of the first column. */
+  /** The first column's header: `UTC` or the user's time zone. */
   readonly clock: string;
   /** The columns that the settings add, with their widths in characters. */
   readonly columns: readonly { readonly title: string; readonly width: number }[];
   readonly order: 'newest' | 'oldest';
-  /** What is said in the place of lines. */
+  /** Shown instead of an empty table. */
   readonly empty: { readonly words: Words; readonly actions: readonly Action[] } | undefined;
   readonly live: 'off' | 'on' | 'paused' | 'unavailable';
-  /** What the menu of times offers: searches such as `since:24h`. */
+  /** The items of the time menu, with terms such as `since:24h`. */
   readonly times: readonly {
     readonly label: string;
     readonly term: string;
@@ -145,21 +144,20 @@ export interface Overview {
   }[];
 }
 
-/** The heading of a day. */
 export interface DayLine {
   readonly kind: 'day';
   readonly words: Words;
 }
 
-/** One event, or one line for many. */
+/** An event or a fold. */
 export interface EventLine {
   readonly kind: 'event';
-  /** The same for the same event in every selection. */
+  /** Stable across searches. */
   readonly id: string;
-  /** The day that it stands under, which stays on top while its heading is scrolled away. */
+  /** For the sticky day heading. */
   readonly day: string;
   readonly time: string;
-  /** The whole time, as a title. */
+  /** For the tooltip. */
   readonly fullTime: string;
   readonly who: Words;
   readonly what: Words;
@@ -171,13 +169,12 @@ export interface EventLine {
   readonly isFailed: boolean;
   /** The HSMs whose events are missing at its time. */
   readonly missing?: EventLine['hsms'];
-  /** Whether it stands for several events; of those that it stands for, `inner`. */
+  /** `inner` is an event inside an open fold. */
   readonly fold: 'none' | 'closed' | 'open' | 'inner';
-  /** What a screen reader hears. */
+  /** Screen reader text. */
   readonly label: string;
 }
 
-/** Events that are missing. */
 export interface GapLine {
   readonly kind: 'gap';
   readonly id: string;
@@ -194,10 +191,9 @@ export interface NoteLine {
 
 export type Line = DayLine | EventLine | GapLine | NoteLine;
 
-/** How a part of the raw text is coloured. */
 export type RawLook = 'label' | 'number' | 'constant' | 'string' | 'failed' | 'plain';
 
-/** The event that is selected. */
+/** The details pane for the selected line. */
 export interface Details {
   readonly id: string;
   readonly title: string;

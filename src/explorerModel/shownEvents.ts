@@ -3,10 +3,8 @@ import { markedPlaces } from './eventMarks';
 import { inParts } from '../audit/inParts';
 
 /**
- * The places of the events that are found, in the order of time, but those of one action beside each other. Goes on in
- * steps.
- *
- * @param found as `foundEvents` gives it
+ * The places of the matching events, sorted by time but with each action's events adjacent.
+ * @param found from `foundEvents`
  */
 export function* shownEvents(
   { columns, hasJoined }: EventColumns,
@@ -18,7 +16,7 @@ export function* shownEvents(
   return shown;
 }
 
-/** Moves each of the shown events [from, to) behind the earlier ones of its action. */
+/** Moves each event in [from, to) next to the earlier events of its action. */
 function gatherActions(shown: Uint32Array, behind: Uint16Array, from: number, to: number): void {
   for (let index = from; index < to; index++) {
     const place = shown[index] ?? 0;
@@ -30,7 +28,9 @@ function gatherActions(shown: Uint32Array, behind: Uint16Array, from: number, to
   }
 }
 
-/** Where the last event of an action ends among those that are shown; behind all where none of it is. */
+/**
+ * The index after an action's last event among the first `count`, or `count` if it has none there.
+ */
 function endOfAction(
   shown: Uint32Array,
   behind: Uint16Array,

@@ -12,7 +12,7 @@ import { filledWords } from './filledWords';
 import type { Search } from '../audit/search/search';
 import type { Finding, Part, Words } from './shown';
 
-/** What a search is about, where it is about one key or one user. */
+/** The single key or user that a search is about. */
 export type Subject =
   | { readonly key: ExactNumber; readonly user?: never }
   | { readonly user: string; readonly key?: never };
@@ -26,10 +26,10 @@ export function subjectOf({ terms }: Search): Subject | undefined {
   return subjects.length === 1 ? subjects[0] : undefined;
 }
 
-/** So many exports are named with their time. */
+/** Up to this many exports are listed by date. */
 const mostNamed = 2;
 
-/** The life of a key or a user in a sentence; undefined where the record has none. */
+/** Summarizes the life of a key or user; undefined if the record does not have it. */
 export function subjectFinding(
   subject: Subject,
   record: ClusterRecord,
@@ -76,12 +76,11 @@ export function subjectFinding(
   };
 }
 
-/** Whether a key has left the HSM by such an event. */
 export function isExport({ facts }: EventKind): boolean {
   return facts.ended === Ended.success && categoryOf(facts.opcode ?? '') === 'key export';
 }
 
-/** When a key was exported, whatever else the search asks for. Unix µs. */
+/** The times of a key's exports, Unix µs, regardless of the search. */
 function exportsOf(
   key: ExactNumber,
   { made }: SubjectLife,

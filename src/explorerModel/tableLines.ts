@@ -3,11 +3,10 @@ import type { Clock } from './clock';
 import type { TimedFolds } from './mergedFolds';
 import type { Line } from './shown';
 
-/** What a line of the table stands for. */
 export type LineOf =
   | { readonly kind: 'day'; readonly time: number }
   | ({ readonly kind: 'inserted' } & InsertedLine)
-  /** A fold, or the event alone. */
+  /** A fold or a single event. */
   | { readonly kind: 'fold'; readonly fold: number }
   /** One event of an open fold, counted from its oldest. */
   | { readonly kind: 'inner'; readonly fold: number; readonly event: number };
@@ -19,13 +18,15 @@ export interface InsertedLine {
   readonly line: () => Line;
 }
 
-/** Lines that follow each other. */
+/** Consecutive lines. */
 interface Block {
   readonly count: number;
   readonly at: (index: number) => LineOf;
 }
 
-/** Which line of the table is what: folds in the order chosen, under headings for days, with gaps between. */
+/**
+ * Lays out folds, day headings and gaps. Finds any line by its number without building the others.
+ */
 export class TableLines {
   private readonly blocks: Block[] = [];
   /** The number of each block's first line. */
@@ -45,7 +46,7 @@ export class TableLines {
     const gaps = edges
       .toSorted((one, other) => one.time - other.time)
       .map((edge) => ({ fold: this.firstFrom(edge.time), edge, day: dayOf(edge.time) }));
-    // A gap may lie on a day of which no event is shown.
+    // A gap may fall on a day without shown events.
     for (const { fold, day } of gaps) {
       if (!days.some(({ time }) => dayOf(time) === day))
         days.push({ from: fold, to: fold, time: day });
@@ -79,7 +80,7 @@ export class TableLines {
     }
   }
 
-  /** The first fold that does not begin before a time. */
+  /** The first fold at or after a time. */
   private firstFrom(time: number): number {
     const { folds } = this;
     return lastNotAbove(folds.length, (fold) => folds.timeOf(fold), time - 0.5) + 1;
@@ -130,10 +131,10 @@ export class TableLines {
     return this.blocks[block]?.at(line - (this.firsts[block] ?? 0));
   }
 
-  /** The line that shows an event: its own where its fold is open. */
+  /** The event's own line if its fold is open, otherwise the fold's. */
   lineOf(fold: number, event: number): number {
     let found = -1;
-    // Which block it is in is not sorted by event where the newest is first, and there are few blocks.
+    // A linear scan works for either sort order, and there are few blocks.
     for (const [index, { count, at }] of this.blocks.entries()) {
       const first = at(0);
       const last = at(count - 1);

@@ -2,7 +2,7 @@ import { inParts } from '../audit/inParts';
 import type { EventColumns } from './eventColumns';
 import { keepMarked } from './eventMarks';
 
-/** 1 for what matches a term. An event matches where its kind, its keys or its row does. */
+/** The matches of a term. An event matches if its kind, its keys or its row is marked. */
 export interface TermMarks {
   readonly kinds?: Uint8Array;
   readonly keys?: Uint8Array;
@@ -10,7 +10,7 @@ export interface TermMarks {
   readonly rows?: readonly (Uint8Array | undefined)[];
 }
 
-/** Of the events [first, end) leaves those found that match, or with `isNot` those that do not. */
+/** Unmarks the events in [first, end) that do not match, or with `isNot` those that do. */
 export function* keepMatching(
   found: Uint8Array,
   { columns, kinds: { all }, named }: EventColumns,

@@ -6,7 +6,7 @@ import { timeTerms } from './timeTerms';
 import { stateOf } from '../audit/search/searchTerms';
 import type { Overview } from './shown';
 
-/** What the menu of times offers, with the time of the search where that is another one. */
+/** The items of the time menu: the presets, plus the searched range if it is a custom one. */
 export function timeChoices({ text, time }: Search, clock: Clock): Overview['times'] {
   const choices = [
     [l10n.t('Last hour'), 'since:1h'],

@@ -1,6 +1,9 @@
 import { timeTerm } from '../audit/search/filterSearch';
 
-/** The terms for all between two times, Unix µs, both included: whole seconds, so that they can be read. An infinite one is left open. */
+/**
+ * The terms for an inclusive range, Unix µs, widened to whole seconds for readability. An infinite
+ * end is omitted.
+ */
 export function timeTerms(from: number, to: number): readonly string[] {
   const second = (usecs: number): bigint => BigInt(Math.floor(usecs / 1e6)) * 1_000_000n;
   return [

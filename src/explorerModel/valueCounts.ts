@@ -6,21 +6,19 @@ import { keepMarked, markedAmong, markedPlaces } from './eventMarks';
 import { inParts } from '../audit/inParts';
 import type { KnownValue } from '../audit/search/suggestions';
 
-/** The fields of the search whose values are counted. */
 export type CountedField = 'is' | 'by' | 'user' | 'what' | 'hsm' | 'opcode' | 'key';
 
-/** Of very many keys only the most frequent ones are told. */
+/** Only the most frequent keys are listed. */
 const mostKeys = 1000;
 
-/** How many events are of each kind, and name each key. */
+/** Event counts by kind and by key. */
 export interface KindCounts {
   readonly kinds: Uint32Array;
   readonly keys: Uint32Array;
-  /** The places of those that failed, ascending. */
+  /** The places of the failed events, ascending. */
   readonly failures: Uint32Array;
 }
 
-/** Counts all events, in steps. */
 export function* countKinds(events: EventColumns): Generator<undefined, KindCounts, undefined> {
   const counts = yield* countBy(events, events.length, addUp);
   const hasFailed = Uint8Array.from(events.kinds.all, ({ facts }) =>
@@ -33,10 +31,9 @@ export function* countKinds(events: EventColumns): Generator<undefined, KindCoun
 }
 
 /**
- * Counts the events that are found, in steps.
- *
+ * Counts the matching events.
  * @param all the counts of all events
- * @param known the places of those found, in any order, where they are at hand
+ * @param known the places of the matches in any order, if already computed
  */
 export function* countFound(
   events: EventColumns,
@@ -107,13 +104,12 @@ function valuesIn(
   }
 }
 
-/** The values of a field, the most frequent first, and how many there are in all. */
+/** A field's values, most frequent first. `all` also counts those not listed. */
 export interface CountedValues {
   readonly values: readonly (readonly [value: string, count: number])[];
   readonly all: number;
 }
 
-/** How many of the events that were counted have each value of a field. */
 export function countsOf(
   { kinds, named }: EventColumns,
   counts: KindCounts,
@@ -139,7 +135,7 @@ export function countsOf(
   return { values, all: values.length };
 }
 
-/** The numbers with the highest counts, and how many have any; 0 stands for no key. */
+/** The most frequent key numbers, and how many occur at all. Skips 0, which means no key. */
 function mostFrequent(counts: Uint32Array): { readonly numbers: number[]; readonly all: number } {
   let all = 0;
   let least = 1;
@@ -163,7 +159,7 @@ function mostFrequent(counts: Uint32Array): { readonly numbers: number[]; readon
 
 const suggested = ['user', 'by', 'what', 'is', 'key', 'hsm', 'opcode'] as const;
 
-/** The values that the search line offers. */
+/** The values that the search line suggests. */
 export function knownValues(events: EventColumns, counts: KindCounts): readonly KnownValue[] {
   return suggested.flatMap((field) =>
     countsOf(events, counts, field).values.map(([value, count]) => ({ field, value, count })),

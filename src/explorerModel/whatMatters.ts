@@ -13,10 +13,9 @@ import type { Finding } from './shown';
 import { subjectFinding, subjectOf } from './subjectFinding';
 import { timeTerms } from './timeTerms';
 
-/** No more sentences stand on top. */
 const most = 3;
 
-/** What matters in the events that are shown, the most important first. */
+/** Chooses the findings at the top of the page, most important first. */
 export function* whatMatters(
   explored: Explored,
   { search, folds, found, counts, clientRows }: Selection,
@@ -51,7 +50,7 @@ export function* whatMatters(
   return [...(life === undefined ? [] : [life]), ...others].slice(0, most);
 }
 
-/** The findings of each rule that are about events that are shown. */
+/** Groups the findings that involve matching events by rule. */
 function byRule(
   findings: readonly SeriousFinding[],
   { terms, time: { from, to } }: Search,
@@ -69,7 +68,7 @@ function byRule(
   return [...rules.values()];
 }
 
-/** What a rule has found, in the words of the latest case. */
+/** Sums up a rule's findings with the sentence of the latest. */
 function ruleFinding(all: readonly SeriousFinding[], { text }: Search): Finding {
   const last = all.at(-1)?.finding;
   const from = all.reduce((least, one) => Math.min(least, one.from), Infinity);

@@ -2,13 +2,13 @@ import { Ended } from '../audit/event/ended';
 import type { Command } from '../audit/record/commands';
 import type { EventKind } from './eventKinds';
 
-/** So many wrong passwords in a row lock a user. */
+/** This many wrong passwords in a row lock a user. */
 const most = 5;
 const wrongPassword = 163;
 
 /**
- * Counts the wrong passwords of each user on each HSM, as the log does not say when they lock the user: it prints the same
- * failure before and after.
+ * Counts wrong passwords per user and HSM to infer lockouts. The log prints the same failure before
+ * and after one.
  */
 export class WrongPasswords {
   /** The places of the events that most likely locked a user. */
@@ -16,7 +16,7 @@ export class WrongPasswords {
   /** By user and HSM. */
   private readonly inRow = new Map<string, Map<string, number>>();
 
-  /** A login may have succeeded among events that are not there. */
+  /** Resets the counts, since a login may have succeeded in the gap. */
   afterGap(hsm: string): void {
     for (const counts of this.inRow.values()) counts.delete(hsm);
   }

@@ -1,12 +1,14 @@
-/** Rules out rows by the numbers that a search asks for: searching a column is far quicker than testing its rows. */
 import type { TablePiece } from '../scan/tablePiece';
 import type { Term } from './search';
 import { startTest } from './termTests';
 
-/** Columns hold numbers up to this one whole. */
+/** The largest number that fits in a column. */
 const widest = 0xffffffffn;
 
-/** False where a piece surely lacks the numbers of a term. */
+/**
+ * False if a piece cannot match a numeric term. Scanning a column is much faster than testing its
+ * rows.
+ */
 export function mayFindInPiece({ isNot, wanted }: Term, piece: TablePiece): boolean {
   if (isNot) return true;
   if (wanted.kind === 'start') return startTest(piece.vocabulary, wanted.numbers) !== false;
@@ -15,7 +17,10 @@ export function mayFindInPiece({ isNot, wanted }: Term, piece: TablePiece): bool
   return wanted.numbers.some((number) => number > widest || column.includes(Number(number)));
 }
 
-/** The session handle that all rows must have, if any. An HSM uses handles again, so most pieces have each. */
+/**
+ * The session handle that all rows must have, if any. HSMs reuse handles, so few pieces can be
+ * skipped.
+ */
 export function neededSession(terms: readonly Term[]): number | undefined {
   for (const { isNot, wanted } of terms) {
     if (isNot || wanted.kind !== 'session') continue;

@@ -5,17 +5,17 @@ import { opcodeName, opcodeNames } from '../cloudwatchSearch/opcodeWord';
 import type { Search, Term, Wanted } from './search';
 import { isWholeHsm } from './searchTerms';
 
-/** What a filter and a text say of a search. */
+/** A search approximated by a filter and a text. */
 export interface SaidSearch {
-  /** Shows every event that the search finds, and others where there is a rest. */
+  /** Passes every match of the search, and more if `rest` is not empty. */
   readonly filter: EventFilter;
-  /** Exact text that stands in the events. */
+  /** Exact text that the events must contain. */
   readonly text?: string;
-  /** What they leave out, or say too widely. */
+  /** The terms that are omitted or only approximated. */
   readonly rest: readonly Term[];
 }
 
-/** The part of a search that can be said without its language: of each field its first term. */
+/** Converts as much of a search as a filter can express: the first term of each field. */
 export function filterOfSearch({ terms }: Search): SaidSearch {
   const filter: Record<string, unknown> = {};
   const rest: Term[] = [];
@@ -30,7 +30,7 @@ export function filterOfSearch({ terms }: Search): SaidSearch {
     const [[kind, values] = []] = Object.entries(said ?? {});
     const isFree = kind !== undefined && !Object.hasOwn(filter, kind);
     if (isFree) filter[kind] = values;
-    // Whoever has a name need not be the one who acted.
+    // A user named in an event is not necessarily its actor.
     if (!isFree || wanted.kind === 'by') rest.push(term);
   }
   return { filter, ...(text !== undefined && { text }), rest };
@@ -61,7 +61,7 @@ function filterOf(wanted: Wanted): EventFilter | undefined {
         : undefined;
     case 'opcode': {
       const names = wanted.values.map(({ text, isQuoted }) => (isQuoted ? text : opcodeName(text)));
-      // A number, or a part of a name, is not what is printed.
+      // A filter needs the full printed name, not a number or a fragment.
       const isSure =
         wanted.numbers.length === 0 && names.every((name) => opcodeNames.includes(name));
       return isSure ? { opcodes: names } : undefined;

@@ -13,7 +13,7 @@ const ended: Readonly<Record<Outcome, string>> = {
   unknown: 'unknown',
 };
 
-/** The search that finds what a filter shows. */
+/** The search equivalent to a filter. */
 export function searchOfFilter(filter: EventFilter): string {
   const { from, to } = filter;
   const hex = (number: bigint): string => `0x${number.toString(16)}`;
@@ -34,13 +34,13 @@ export function searchOfFilter(filter: EventFilter): string {
     several('start', filter.reboots?.map(hex)),
     several('hsm', filter.streams),
     from === undefined ? undefined : timeTerm('since', from),
-    // The last moment of a filter belongs to it.
+    // A filter's end is inclusive.
     to === undefined ? undefined : timeTerm('until', to + 1n),
   ];
   return terms.filter((term) => term !== undefined).join(' ');
 }
 
-/** The search for a time. An open end is left out. */
+/** The search for a time range. An open end is omitted. */
 export function searchOfTime({ from, to }: SearchedTime): string {
   const term = (field: 'since' | 'until', usecs: number): string =>
     usecs > 0 && usecs <= Number.MAX_SAFE_INTEGER
@@ -49,12 +49,12 @@ export function searchOfTime({ from, to }: SearchedTime): string {
   return allOf(term('since', from), term('until', to));
 }
 
-/** The text of a search for an address: `since:2h` becomes the time that it means now. */
+/** Makes relative times such as `since:2h` absolute, for use in a URI. */
 export function withFixedTimes(search: Search): string {
   return allOf(withoutTime(search), searchOfTime(search.time));
 }
 
-/** A time as a search has it where it is kept: the same on every day and in every zone. */
+/** An absolute UTC term, safe to store. */
 export function timeTerm(field: 'since' | 'until', usecs: bigint): string | undefined {
   const time = isoMicroseconds(usecs)?.replace(/\.?0+Z$/, 'Z');
   return time === undefined ? undefined : `${field}:${time}`;

@@ -6,18 +6,17 @@ import { mayFindInPiece, neededSession } from './candidateRows';
 import type { Search, Wanted } from './search';
 import { termTest, type RowTest, type SearchedLog, type TermTest } from './termTests';
 
-/** What is left to ask the events of a shape. */
+/** Which events of a shape match. `some` needs a test per row. */
 const Plan = { unknown: 0, none: 1, all: 2, some: 3 } as const;
 
-/** So many events are tested between two steps where their text is read, which may be on the disk. */
+/** The batch size when event text has to be read, possibly from disk. */
 export const textsOfStep = 512;
 
-/** The rows of a log that a search finds, in its order: 10 ms for three million, as a rule. */
+/** The matching rows, ascending. Typically 10 ms for three million. */
 export function matchingRows(search: Search, log: SearchedLog): Uint32Array {
   return atOnce(matchingRowsInSteps(search, log));
 }
 
-/** The same in steps. */
 export function* matchingRowsInSteps(
   search: Search,
   log: SearchedLog,
@@ -26,7 +25,7 @@ export function* matchingRowsInSteps(
   const terms = [...search.terms].sort((one, other) => cost(one.wanted) - cost(other.wanted));
   const found = new FoundRows(search.time, neededSession(terms));
   let first = 0;
-  /** Threads that indexed parts of the log have a vocabulary each. */
+  /** Each indexing thread has its own vocabulary. */
   const plansOf = new Map<Vocabulary, ShapePlans>();
   // The table may grow between two steps.
   for (const { piece, rows } of [...log.table.parts()]) {
@@ -61,7 +60,7 @@ class FoundRows {
     this.rows.set(rows);
   }
 
-  /** Tests the rows [start, end) of a piece that begins at the row `first` of its table. */
+  /** Tests a piece's rows [start, end). `first` is the piece's first row in its table. */
   add(plans: ShapePlans, piece: TablePiece, first: number, start: number, end: number): void {
     this.makeRoom(end - start);
     const { from, to } = this.time;
@@ -85,7 +84,7 @@ class FoundRows {
   }
 }
 
-/** What each shape of a vocabulary leaves to ask. */
+/** Caches the plan and the remaining row test for each shape. */
 class ShapePlans {
   readonly kinds: Uint8Array;
   readonly left: RowTest[] = [];
@@ -116,7 +115,7 @@ class ShapePlans {
   }
 }
 
-/** Text is read last, and who acted is asked before it. */
+/** Orders terms so that the expensive ones run last: actor lookups, then text. */
 function cost({ kind }: Wanted): number {
   return kind === 'text' ? 2 : kind === 'by' || kind === 'user' || kind === 'word' ? 1 : 0;
 }

@@ -7,22 +7,21 @@ import { allTimes } from './searchTimes';
 import { correctionOf, type Correction, type KnownValue } from './suggestions';
 import type { SearchedLog } from './termTests';
 
-/** Why a search finds nothing in logs that are looked at one after the other. */
+/** Works out why a search found nothing, one log at a time. */
 export class NothingFound {
-  /** How many events there are. */
   events = 0;
-  /** How many match at other times, and the last one of them, Unix µs. */
+  /** The number of matches outside the time range. `last` is the time of the latest, Unix µs. */
   atOtherTimes = 0;
   last = NaN;
   private readonly lonely: Set<Term>;
   private readonly counts = new Map<KnownValue['field'], Map<string, number>>();
 
   constructor(private readonly search: Search) {
-    // Exact text would have to be read once more.
+    // Skip exact text, which would mean reading the logs again.
     this.lonely = new Set(search.terms.filter(({ wanted }) => wanted.kind !== 'text'));
   }
 
-  /** Looks through a log in which the search found nothing. */
+  /** Adds a log without matches. */
   add(log: SearchedLog): void {
     const { search, lonely } = this;
     const { table } = log;
@@ -39,7 +38,7 @@ export class NothingFound {
     this.count(log);
   }
 
-  /** What was meant by a word that no event has; undefined where each of them is somewhere, or nothing is near. */
+  /** A spelling correction for a term that matches nothing, if a value is close enough. */
   get correction(): Correction | undefined {
     const values = [...this.counts].flatMap(([field, counts]) =>
       Array.from(counts, ([value, count]): KnownValue => ({ field, value, count })),

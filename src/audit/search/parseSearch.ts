@@ -20,8 +20,8 @@ const outcomes: Readonly<Record<string, Outcome>> = {
 };
 
 /**
- * Reads a search: words, `"exact text"` and `field:value`, all of which an event must match, and `-` before what it must
- * not. Never throws: what is not understood is told with its place, and the rest counts.
+ * Parses words, `"exact text"` and `field:value`. All must match, and `-` negates one. Never
+ * throws: errors are returned in `faults`, and the other terms still apply.
  */
 export function parseSearch(text: string, clock: SearchClock): Search {
   const terms: Term[] = [];
@@ -53,7 +53,7 @@ export function parseSearch(text: string, clock: SearchClock): Search {
   return { text, terms, time: timeOf(times, clock, faults), faults };
 }
 
-/** A term without a field, or with one that does not exist; undefined for one that says nothing. */
+/** Parses a token without a known field; undefined for empty quotes. */
 function wordOf({ field, values }: Token): Wanted | undefined {
   const [value] = values;
   if (field === undefined && value?.isQuoted === true) {
@@ -63,7 +63,7 @@ function wordOf({ field, values }: Token): Wanted | undefined {
   return { kind: 'word', word: field === undefined ? word : `${field}:${word}` };
 }
 
-/** What a field asks for, or what is wrong with its values. */
+/** Parses a field's values, or returns an error message. */
 function valuesOf(
   field: Exclude<SearchField, 'since' | 'until'>,
   values: readonly TypedValue[],

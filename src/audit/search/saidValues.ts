@@ -7,19 +7,19 @@ import type { Wanted } from './search';
 import type { TypedValue } from './searchTokens';
 import { operationWords, responseWords } from './shapeWords';
 
-/** Whether events say what was typed for a field. */
+/** Compares the values typed in a search with those of events. */
 
-/** A number as it is printed, in hex or in decimal. */
+/** Parses a hex or decimal number. */
 export function exactNumberOf(text: string): bigint | undefined {
   return parseHex(text.toLowerCase()) ?? parseDecimal(text);
 }
 
-/** The same with what stands around it in a line: `(0xd)`. */
+/** Parses a number that may be pasted with its punctuation: `(0xd)`. */
 export function numberIn(word: string): bigint | undefined {
   return exactNumberOf(word.replace(/^[([]|[)\],;]+$/g, ''));
 }
 
-/** Whether an HSM is the one that is named: whole between quotes, else by the beginning of its name. */
+/** Matches an HSM name: exactly if quoted, otherwise by prefix. */
 export function isHsm(stream: string, { text, isQuoted }: TypedValue): boolean {
   if (isQuoted) return stream === text;
   const [name, typed] = [stream.toLowerCase(), text.toLowerCase()];
@@ -28,14 +28,16 @@ export function isHsm(stream: string, { text, isQuoted }: TypedValue): boolean {
 
 const categories: ReadonlySet<string | undefined> = new Set(opcodeNames.map(categoryOf));
 
-/** A category by its whole name; else any words for it. */
+/** Matches a category by its full name, otherwise any part of the operation's wording. */
 export function isAbout(facts: ShapeFacts, { text }: TypedValue): boolean {
   const typed = text.toLowerCase();
   if (categories.has(typed)) return categoryOf(facts.opcode ?? '') === typed;
   return operationWords(facts).some((words) => words.toLowerCase().includes(typed));
 }
 
-/** An opcode by its number, or as it is printed; without quotes also as people call it, or a part of a name. */
+/**
+ * Matches an opcode by number or printed name. Unquoted, a short name or a fragment also matches.
+ */
 export function isOpcode(
   { opcode, opcodeCode }: ShapeFacts,
   { numbers, values }: Extract<Wanted, { kind: 'opcode' | 'response' }>,

@@ -4,23 +4,23 @@ import type { SearchedTime } from './searchTimes';
 import type { TypedValue } from './searchTokens';
 
 interface Place {
-  /** In the text of the search, a minus or NOT included. */
+  /** Offsets in the search text, including a minus or NOT. */
   readonly from: number;
   readonly to: number;
 }
 
-/** Something in a search that is not understood. */
+/** A syntax error. */
 export interface SearchFault extends Place {
   readonly sentence: string;
-  /** Whether the search goes on without it; else it is searched for as a word. */
+  /** Whether the term is ignored. Otherwise it is searched for as typed. */
   readonly isLeftOut: boolean;
 }
 
-/** What a term asks of an event. Of several values any may match. */
+/** A term's condition. Any one of several values may match. */
 export type Wanted =
-  /** Stands in what is printed, or in the words for it; case does not count. */
+  /** Occurs in the printed values or their descriptions, ignoring case. */
   | { readonly kind: 'word'; readonly word: string }
-  /** Stands in the raw text as it is. */
+  /** Occurs verbatim in the raw text. */
   | { readonly kind: 'text'; readonly text: string }
   | { readonly kind: 'user' | 'by'; readonly names: readonly string[] }
   | { readonly kind: 'hsm' | 'what'; readonly values: readonly TypedValue[] }
@@ -40,7 +40,7 @@ export interface Term extends Place {
   readonly wanted: Wanted;
 }
 
-/** A search as it was understood. An event is found where every term says so, within the time. */
+/** A parsed search. An event matches if it is in the time range and satisfies every term. */
 export interface Search {
   readonly text: string;
   readonly terms: readonly Term[];
@@ -53,7 +53,6 @@ export function isEmptySearch({ terms, time }: Search): boolean {
   return terms.length === 0 && time.from === -Infinity && time.to === Infinity;
 }
 
-/** Whether a search has a term of one of these fields. */
 export function asksFor({ terms }: Search, ...fields: readonly SearchField[]): boolean {
   return terms.some(({ wanted }) => (fields as readonly string[]).includes(wanted.kind));
 }
@@ -63,7 +62,7 @@ export function withoutTime({ terms, text }: Search): string {
   return terms.map(({ from, to }) => text.slice(from, to)).join(' ');
 }
 
-/** The search that finds what all of these do. */
+/** Combines searches with AND. */
 export function allOf(...searches: readonly string[]): string {
   return [...new Set(searches)].filter((text) => text !== '').join(' ');
 }

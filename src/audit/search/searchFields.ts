@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 
-/** What can stand before a colon in a search, and what it finds. */
+/** The search fields and their descriptions. */
 export const searchFields = {
   user: () => l10n.t('done by or to this user'),
   by: () => l10n.t('done by this user'),
@@ -22,7 +22,7 @@ export type SearchField = keyof typeof searchFields;
 
 export const searchFieldNames = Object.keys(searchFields) as readonly SearchField[];
 
-/** What people type for a field that has another name. */
+/** Common wrong guesses at field names. */
 const otherNames: Readonly<Record<string, SearchField>> = {
   actor: 'by',
   who: 'by',
@@ -53,7 +53,7 @@ export function searchFieldOf(name: string): SearchField | undefined {
   return searchFieldNames.find((field) => field === lower);
 }
 
-/** The field that is meant by a name that is none. */
+/** Suggests a field for an unknown name. */
 export function likelyField(name: string): SearchField | undefined {
   const lower = name.toLowerCase();
   const other = Object.hasOwn(otherNames, lower) ? otherNames[lower] : undefined;

@@ -3,17 +3,17 @@ import { unprintable } from '../text/printable';
 import { searchFieldOf, type SearchField } from './searchFields';
 import { quotedValueOf, searchTokens, type Token } from './searchTokens';
 
-/** What a search says of a term: only such events, all others, or nothing. */
+/** Whether a search requires a term, excludes it or does not have it. */
 export type TermState = 'only' | 'not' | 'none';
 
-/** Nobody takes it for anything but a value. */
+/** A value that needs no quotes. */
 const plainValue = /^[^\s,"“”]+$/;
-/** Whether it is a whole name of an HSM: none is longer, so that no other one begins with it. */
+/** Whether a name is a full HSM id, which cannot be the prefix of another. */
 export function isWholeHsm(name: string): boolean {
   return /^hsm-[0-9a-z]{11}$/.test(name);
 }
 
-/** A term that finds a value as it is printed, whatever is in it: `user:payments_app`, `user:"a b"`. */
+/** The term that matches a value exactly, quoted if needed: `user:payments_app`, `user:"a b"`. */
 export function termOf(field: SearchField | 'text', value: string | bigint | number): string {
   const text = String(value);
   if (field === 'text') return quotedValueOf(text);
@@ -26,9 +26,8 @@ export function termOf(field: SearchField | 'text', value: string | bigint | num
 }
 
 /**
- * A search with a term added, with it excluded, or without it.
- *
- * `only` takes the place of other values of the same field: who clicks on one user after another sees each.
+ * Adds, excludes or removes a term. `only` replaces the field's other values, so clicking users in
+ * turn shows each one.
  */
 export function withTerm(search: string, term: string, state: TermState): string {
   const [asked] = searchTokens(term);
@@ -54,7 +53,6 @@ export function withTerm(search: string, term: string, state: TermState): string
   return kept.join(' ');
 }
 
-/** What a search says of a term. */
 export function stateOf(search: string, term: string): TermState {
   const [asked] = searchTokens(term);
   if (asked === undefined) return 'none';
@@ -67,7 +65,7 @@ export function stateOf(search: string, term: string): TermState {
 function isSame(token: Token, value: string, asked: Token): boolean {
   const [{ text, isQuoted } = { text: '', isQuoted: false }] = asked.values;
   if (!isSameField(token, asked) || value !== text) return false;
-  // Exact text is another thing than a word.
+  // Quoted text and a bare word are different terms.
   return asked.field !== undefined || token.values[0]?.isQuoted === isQuoted;
 }
 

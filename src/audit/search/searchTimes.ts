@@ -1,9 +1,9 @@
 import { isMoment, nextTimeOfDay, parseTimeBack, type TimeContext } from '../time/timeInput';
 
-/** What times are typed against: all of it in Unix µs. */
+/** The reference for relative times, Unix µs. */
 export type SearchClock = TimeContext & { readonly now: number };
 
-/** A range of time in Unix µs: `from` belongs to it, `to` does not. */
+/** The range [from, to), Unix µs. */
 export interface SearchedTime {
   readonly from: number;
   readonly to: number;
@@ -11,16 +11,15 @@ export interface SearchedTime {
 
 export const allTimes: SearchedTime = { from: -Infinity, to: Infinity };
 
-/** The clock where no log is known: times go from now. */
+/** The reference when there is no log: times are relative to now. */
 export function clockOfNow(now: number): SearchClock {
   return { near: now, first: 0, last: now, now };
 }
 
 /**
- * Reads a time in all forms of `parseTimeBack`: `2h`, `now-3d`, `yesterday`, `2026-03-12T03:12Z`.
- *
- * @param since what it is the end of: a time of day is then the first one after that
- * @returns Unix µs; undefined for anything else
+ * Parses any form that `parseTimeBack` accepts: `2h`, `now-3d`, `yesterday`, `2026-03-12T03:12Z`.
+ * @param since the start of the range; a time of day then means its next occurrence
+ * @returns Unix µs, or undefined if invalid
  */
 export function readTime(text: string, clock: SearchClock, since?: number): number | undefined {
   const typed = text.trim();
@@ -31,10 +30,10 @@ export function readTime(text: string, clock: SearchClock, since?: number): numb
 }
 
 /**
- * Reads where a range ends. A time of day and `+10m` go from where it begins, but `2d` names no day: until `04:00` is
- * then the last one.
- *
- * @param start what was typed for the beginning, and `from` the time that it is
+ * Parses the end of a range. A time of day and `+10m` are relative to its start. If the start is
+ * itself relative, like `2d`, then `04:00` means the most recent 04:00.
+ * @param start the start as typed
+ * @param from the parsed start
  */
 export function readEnd(
   end: string,
@@ -50,7 +49,7 @@ export function readEnd(
   return isDistance && last !== undefined && last > from ? last : readTime(end, clock, from);
 }
 
-/** Whether a text names a time only together with a clock, as `2h` does. */
+/** Whether a time is relative, like `2h`. */
 function isFromClock(text: string, clock: SearchClock): boolean {
   const later = {
     near: clock.near + 1,

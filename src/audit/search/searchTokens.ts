@@ -1,36 +1,35 @@
 import { unprintable } from '../text/printable';
 
-/** A value as it was typed. */
 export interface TypedValue {
   readonly text: string;
-  /** What stands between quotes is meant as it is printed. */
+  /** A quoted value is taken literally. */
   readonly isQuoted: boolean;
   /** With its quotes. */
   readonly typed: string;
 }
 
-/** A part of a search between two blanks: `-user:"a b",c`, with a NOT before it. */
+/** One term as typed, such as `-user:"a b",c`, including a preceding NOT. */
 export interface Token {
-  /** Where it stands in the text, its minus or NOT included. */
+  /** Offsets in the text, including a minus or NOT. */
   readonly from: number;
   readonly to: number;
   readonly isNot: boolean;
-  /** What stands before a colon, as typed: letters only. */
+  /** The letters before the colon, as typed. */
   readonly field: string | undefined;
-  /** Without a field there is one. */
+  /** Exactly one if there is no field. */
   readonly values: readonly TypedValue[];
-  /** Whether a quote has no end. */
+  /** Whether a closing quote is missing. */
   readonly isOpen: boolean;
 }
 
 const blank = /\s/;
 const opening = /["“”]/;
 const fieldName = /([a-z]+):(?!\/\/)/iy;
-/** Until the quote that ends it, or the end of the text. */
+/** Up to the closing quote or the end of the text. */
 const quotedValue = /["“”]((?:\\["\\]|[^"“”])*)(["“”]?)/y;
 const escapes = /\\(?:(["\\])|u\{([\da-f]{1,6})\})/gi;
 
-/** Takes a search apart. An AND says nothing, nor does a NOT before nothing. */
+/** Tokenizes a search. AND and a trailing NOT are ignored. */
 export function searchTokens(text: string): readonly Token[] {
   const tokens: Token[] = [];
   let at = 0;
@@ -83,7 +82,7 @@ function tokenAt(text: string, from: number): Token {
   return { from, to: at, isNot, field, values, isOpen };
 }
 
-/** Other backslashes are what they are: `"DOMAIN\name"`. */
+/** Other backslashes are literal: `"DOMAIN\name"`. */
 function unescaped(text: string): string {
   return text.replace(escapes, (escape, plain: string | undefined, code: string | undefined) => {
     if (plain !== undefined) return plain;
@@ -92,7 +91,7 @@ function unescaped(text: string): string {
   });
 }
 
-/** A value between quotes, with everything in it visible. `searchTokens` reads it back as it was. */
+/** Quotes a value and escapes unprintable characters. Round-trips through `searchTokens`. */
 export function quotedValueOf(text: string): string {
   const escaped = text
     .replace(/["\\]/g, '\\$&')

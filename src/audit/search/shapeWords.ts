@@ -8,8 +8,8 @@ import { userTypeByName } from '../reference/userTypes';
 import type { ShapeFacts } from '../scan/shape';
 
 /**
- * All that many equal events say, as printed and in the words that views have for it, in English and in the reader's
- * language. In lower case, a line each.
+ * The searchable text of a shape: its printed values and their descriptions, in English and in the
+ * user's language. Lower case, one per line.
  */
 export function shapeWords(facts: ShapeFacts): string {
   const { commandType, opcode, logType, userType = '', responseText } = facts;
@@ -21,7 +21,7 @@ export function shapeWords(facts: ShapeFacts): string {
   return [...printed, ...known].join('\n').toLowerCase();
 }
 
-/** What an operation is about, and what it is called in views. */
+/** An operation's category and display name. */
 export function operationWords(facts: ShapeFacts): readonly string[] {
   const { opcode = '' } = facts;
   return [categoryOf(opcode), operationOf(facts)?.short].filter((words) => words !== undefined);
@@ -31,7 +31,7 @@ function operationOf({ opcode = '', isCertificate }: ShapeFacts) {
   return isCertificate ? certificateOperationByName(opcode) : opcodeByName(opcode);
 }
 
-/** What happened, as the explorer's table says it. */
+/** The sentence in the explorer's table. */
 function sentence(facts: ShapeFacts): string | undefined {
   const known = operationOf(facts);
   if (facts.ended !== Ended.failure) return known?.done;
@@ -45,7 +45,7 @@ function endWords({ ended, isCertificate }: ShapeFacts): readonly string[] {
   return isCertificate ? [word] : [word, verdict];
 }
 
-/** What a response is called, by any firmware, and why the command failed. */
+/** A response's name, whichever firmware printed it, and its short reason. */
 export function responseWords(facts: ShapeFacts): readonly string[] {
   const known = facts.isCertificate ? undefined : knownResponse(facts);
   return known === undefined

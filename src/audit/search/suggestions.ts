@@ -6,28 +6,26 @@ import { searchFieldNames, searchFieldOf, searchFields, type SearchField } from 
 import { searchTokens } from './searchTokens';
 import { termOf } from './searchTerms';
 
-/** A value that events have, and how many. */
+/** A value that occurs in the logs. */
 export interface KnownValue {
   readonly field: SearchField;
-  /** As printed. Hostile text. */
+  /** As printed. Untrusted. */
   readonly value: string;
   readonly count: number;
 }
 
-/** What the search line offers at a place of it. */
 export interface Suggestions {
-  /** What is inserted replaces the text from here on to the caret. */
+  /** A suggestion replaces the text from this offset to the caret. */
   readonly from: number;
   readonly items: readonly Suggestion[];
 }
 
-/** So many are offered at once. */
 const most = 8;
 const usualTimes = ['1h', '24h', '7d', '30d'];
 
 /**
- * What may be meant by the word before the caret: fields that begin so, and values that hold it, the most frequent
- * first.
+ * Completes the word before the caret: fields that start with it, then values that contain it, most
+ * frequent first.
  */
 export function suggestions(
   text: string,
@@ -68,19 +66,18 @@ function countWords(count: number): string {
   return count === 1 ? l10n.t('1 event') : l10n.t('{0} events', count.toLocaleString('en'));
 }
 
-/** A term that no event has, and what is nearest to it. */
+/** A term that matches nothing, and the closest known value. */
 export interface Correction {
-  /** As it was typed. */
   readonly typed: string;
   readonly known: KnownValue;
-  /** The search with it. */
+  /** The corrected search. */
   readonly search: string;
 }
 
-/** Of one letter in so many another one may be meant. */
+/** Allows one typo per this many letters. */
 const lettersOfMistake = 3;
 
-/** What was meant by a search that finds nothing: the first of its words that no value has, and the nearest one. */
+/** Corrects the first term that matches no known value but is close to one. */
 export function correctionOf(
   search: Search,
   values: readonly KnownValue[],
@@ -124,11 +121,10 @@ function typedIn(wanted: Wanted): string | undefined {
   }
 }
 
-/** What the search line offers while somebody types. */
 export interface Suggestion {
   readonly label: string;
   readonly detail: string;
-  /** What replaces the text from `from` on to the caret. */
+  /** Replaces the text from `from` to the caret. */
   readonly insert: string;
   /** Whether it replaces the whole search instead. */
   readonly replacesAll?: boolean;

@@ -10,31 +10,30 @@ import { isAbout, isHsm, isOpcode, numberIn, saysResponse } from './saidValues';
 import type { Term, Wanted, Search } from './search';
 import { shapeWords } from './shapeWords';
 
-/** A log that is searched. */
 export interface SearchedLog {
   readonly table: EventTable;
-  /** The HSM of events that do not say theirs. */
+  /** The HSM for events that name none. */
   readonly name?: string | undefined;
-  /** The log stream of an event as what wraps it says it, where the table does not have it. */
+  /** The log stream from an event's container, if the table does not have it. */
   readonly streamOf?: ((row: number) => string | undefined) | undefined;
-  /** The text of an event: read for exact text alone. */
+  /** Only called for quoted-text terms. */
   readonly textOf?: ((row: number) => string) | undefined;
-  /** Who sent a command, where that is known; left out: only what events print counts. */
+  /** Who sent a command, if known. Defaults to what the event prints. */
   readonly by?: ((row: number) => string | undefined) | undefined;
-  /** Leaves the `numberFields` and user ids out of what a bare number is compared with: the caller asks for those itself. */
+  /** Do not compare a bare number with `numberFields` and user ids; the caller does that itself. */
   readonly skipsNumberFields?: boolean;
 }
 
-/** The fields in which a bare number is looked for, besides user ids and what equal events have in common. */
+/** The fields that a bare number is compared with, besides user ids and the shape's values. */
 export const numberFields = ['key', 'session', 'seq', 'start'] as const;
 
-/** @param at the row's place in its piece, and `row` that in the table */
+/** `at` is the row in the piece, `row` the row in the table. */
 export type RowTest = (piece: TablePiece, at: number, row: number) => boolean;
 
-/** What a term says of the events of a shape: all or none match, or it takes a look at each. */
+/** Returns whether all events of a shape match or none, or else a test for each row. */
 export type TermTest = (shape: Shape) => boolean | RowTest;
 
-/** @param vocabulary that of the pieces whose rows are tested */
+/** @param vocabulary the vocabulary of the pieces to be tested */
 export function termTest(
   { isNot, wanted }: Term,
   log: SearchedLog,
@@ -117,7 +116,7 @@ function isResponse({ responseCode }: ShapeFacts, numbers: readonly bigint[]): b
   return responseCode !== undefined && numbers.includes(BigInt(responseCode));
 }
 
-/** Whether one of several says so. */
+/** Combines tests with OR. */
 function either(tests: readonly (boolean | RowTest)[]): boolean | RowTest {
   if (tests.includes(true)) return true;
   const [one, other, ...more] = tests.filter((test) => typeof test === 'function');
@@ -127,7 +126,7 @@ function either(tests: readonly (boolean | RowTest)[]): boolean | RowTest {
   return either([both, ...more]);
 }
 
-/** A word is tested once a shape and once a name. Of numbers the whole value counts, printed in hex or in decimal. */
+/** Tests a word once per shape and per name. A number matches whole values, in hex or decimal. */
 function wordTest(word: string, log: SearchedLog, vocabulary: Vocabulary): TermTest {
   const { table } = log;
   const typed = word.toLowerCase();
@@ -157,7 +156,7 @@ function wordTest(word: string, log: SearchedLog, vocabulary: Vocabulary): TermT
   };
 }
 
-/** Asks for `User Name` and `Target User Name`, each name once. */
+/** Tests `User Name` and `Target User Name` by default, once per distinct name. */
 function nameTest(
   vocabulary: Vocabulary,
   isOne: (name: string) => boolean,
@@ -179,7 +178,7 @@ function nameTest(
   };
 }
 
-/** Which numbers of a vocabulary stand for what is wanted; undefined where none does. */
+/** Marks the matching numbers of a vocabulary; undefined if there are none. */
 function answersOf(
   { room }: Vocabulary,
   numbers: Iterable<number>,
@@ -198,7 +197,7 @@ function byTest(by: SearchedLog['by'], isOne: (name: string) => boolean): false 
   return (_piece, _at, row) => asked(by(row));
 }
 
-/** A question to texts of which there are few different ones. */
+/** Memoizes a predicate over a small set of strings. */
 function remembered(ask: (text: string) => boolean): (text: string | undefined) => boolean {
   const answers = new Map<string, boolean>();
   return (text) => {
@@ -229,7 +228,7 @@ function streamTest(
   };
 }
 
-/** False where no start of a vocabulary has one of these reboot counters. */
+/** False if the vocabulary has none of these reboot counters. */
 export function startTest(vocabulary: Vocabulary, counters: readonly bigint[]): false | RowTest {
   const answers = answersOf(vocabulary, vocabulary.startNumbers, (number) => {
     const counter = vocabulary.start(number)?.counter;
@@ -238,17 +237,16 @@ export function startTest(vocabulary: Vocabulary, counters: readonly bigint[]): 
   return answers !== undefined && (({ reboots }, at) => answers[reboots[at] ?? 0] === 1);
 }
 
-/** The columns of numbers that a term may ask. */
+/** The numeric columns to compare. */
 interface Columns {
   readonly sequence?: true;
   readonly session?: true;
-  /** On whichever of the key labels. */
+  /** Under any of the key labels. */
   readonly keys?: true;
 }
 
 const allColumns: Columns = { sequence: true, session: true, keys: true };
 
-/** Compares numbers of events with those that are wanted. */
 function numberTest(
   table: EventTable,
   shape: Shape,
@@ -264,7 +262,7 @@ function numberTest(
       : [];
   if (!hasSequence && !hasSession && keys.length === 0) return false;
   if (sequenceHigh >= 0 || sessionHigh >= 0 || wideKeys) {
-    // What is wider than 32 bits is read by the table: hardly any number is.
+    // Slow path for the rare numbers wider than 32 bits.
     return (_piece, _at, row) => {
       let isThere =
         (hasSequence && wanted.includes(table.exactSequence(row) ?? NaN)) ||
@@ -291,7 +289,7 @@ function numberTest(
   };
 }
 
-/** Whether the `hsm:` terms of a search let events of a stream through. */
+/** Whether a stream passes a search's `hsm:` terms. */
 export function mayFindIn({ terms }: Search, stream: string): boolean {
   return terms.every(
     ({ isNot, wanted }) =>

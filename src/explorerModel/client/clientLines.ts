@@ -15,7 +15,7 @@ import type { ExploredClients } from './clientSelection';
 
 /** How far above a failed call its cause is looked for, in rows. */
 const mostAbove = 500;
-/** A link to the events around a line reaches this many µs to both sides. */
+/** A link to the events around a line covers this many µs on each side. */
 const margin = 30e6;
 
 /** A client row as a line of the table. */

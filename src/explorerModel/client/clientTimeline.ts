@@ -8,7 +8,7 @@ import { matchingClientRows } from '../../client/clientSearch';
 
 export interface NamedClientLog {
   readonly log: ClientLog;
-  /** Of its file or log stream. */
+  /** The name of its file or log stream. */
   readonly name: string;
   /** The address of the file or document that has its lines, if there is one. */
   readonly origin?: string;

@@ -82,7 +82,7 @@ describe('the explorer', () => {
     const [typed, pasted] = [exploredCluster(cluster), exploredCluster(cluster)];
     const text = 'app -by:admin key:262145';
     for (let length = 1; length <= text.length; length++) {
-      pasted.sort('newest'); // forgets what earlier searches have found
+      pasted.sort('newest'); // clears the selection cache
       const [one, other] = [typed, pasted].map((model) => ({
         ...atOnce(model.search(text.slice(0, length))),
         version: 0,
