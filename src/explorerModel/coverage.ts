@@ -55,14 +55,16 @@ export function coverageOf(covered: Covered, reading: Reading, clock: Clock): Co
     if (isJudging) add(l10n.t('Checking the rules…'));
   }
   if (record?.isMixed === true) {
-    add(l10n.t('A log mixes several HSMs and does not say which wrote what'), true);
+    add(l10n.t('A log mixes events from several HSMs without naming them'), true);
   }
   if (covered.repeats > 0) {
     add(l10n.t('Duplicates left out: {0}', clock.count(covered.repeats)));
   }
   if (areOfSeveralClusters(logs)) {
     add(
-      l10n.t('These logs are of several clusters. Explore one for its findings, keys and users'),
+      l10n.t(
+        'These logs are from several clusters. Explore one to see its findings, keys and users',
+      ),
       true,
     );
   }

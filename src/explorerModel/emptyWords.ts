@@ -12,7 +12,7 @@ export function emptyWords(
   values: readonly KnownValue[],
 ): Overview['empty'] {
   if (events.length + rows.length === 0) {
-    return { words: [{ text: l10n.t('There is no audit event in it.') }], actions: [] };
+    return { words: [{ text: l10n.t('No audit events found.') }], actions: [] };
   }
   const correction = correctionOf(search, values);
   if (correction !== undefined) {
@@ -20,7 +20,7 @@ export function emptyWords(
     const name = printable(known.value, 64);
     return {
       words: [
-        { text: `${l10n.t('No event says {0}.', printable(typed, 64))} ` },
+        { text: `${l10n.t('No event contains {0}.', printable(typed, 64))} ` },
         { text: l10n.t('Did you mean {0}?', name) },
       ],
       actions: [searchFor(meant, name)],
@@ -31,7 +31,7 @@ export function emptyWords(
   const after = events.length - events.placeAt(to) + rows.length - rows.placeAt(to);
   if (before + after === 0) return { words: [{ text: l10n.t('No event matches.') }], actions: [] };
   return {
-    words: [{ text: l10n.t('No event of this time matches.') }],
+    words: [{ text: l10n.t('No event matches in this time range.') }],
     actions: [searchFor(withoutTime(search), l10n.t('Search all times'))],
   };
 }

@@ -140,9 +140,9 @@ function actorWords(
   if (actor.name === undefined) {
     const why = {
       'no-login': undefined, // usually the HSM's own command
-      gap: l10n.t('Who did it is not known: somebody may have logged in while events are missing.'),
+      gap: l10n.t('The user is unknown: a login may be among the missing events.'),
       'several-hsms': l10n.t(
-        'Who did it is not known: the log mixes several HSMs and does not say which wrote what.',
+        'The user is unknown: the log mixes events from several HSMs without naming them.',
       ),
     }[actor.why];
     return why === undefined ? [] : [[{ text: why }]];

@@ -74,7 +74,7 @@ function labelOf(field: FacetField, value: string): string {
       ? l10n.t('Succeeded')
       : value === 'failed'
         ? l10n.t('Failed')
-        : l10n.t('Does not say');
+        : l10n.t('Unknown');
   }
   if (field === 'hsm') return shortHsm(value);
   const label = printable(value, 64);

@@ -72,11 +72,11 @@ export function gapLine(
   const name = shortHsm(hsm);
   const numbers = [first, last].map((number) => `0x${number.toString(16)}`);
   const text = !isEnd
-    ? l10n.t('After {0} events of {1} are missing', clock.time(from), name)
+    ? l10n.t('Gap starts: events from {1} are missing after {0}', clock.time(from), name)
     : count === 1
-      ? l10n.t('Here ends 1 missing event of {0}, number {1}', name, numbers[0] ?? '')
+      ? l10n.t('Gap ends: 1 event missing from {0}, number {1}', name, numbers[0] ?? '')
       : l10n.t(
-          'Here end {0} missing events of {1}, numbers {2} to {3}',
+          'Gap ends: {0} events missing from {1}, numbers {2} to {3}',
           clock.count(count),
           name,
           ...numbers,

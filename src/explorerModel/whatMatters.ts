@@ -74,7 +74,7 @@ function ruleFinding(all: readonly SeriousFinding[], { text }: Search): Finding 
   const from = all.reduce((least, one) => Math.min(least, one.from), Infinity);
   const to = all.reduce((latest, one) => Math.max(latest, one.to), -Infinity);
   const others = all.length - 1;
-  const more = others === 0 ? '' : ` ${l10n.t('And {0} more before.', others)}`;
+  const more = others === 0 ? '' : ` ${l10n.t('And {0} more earlier.', others)}`;
   return {
     words: [
       { text: `${l10n.t(last?.rule.title ?? '')}: `, look: 'strong' },

@@ -35,7 +35,11 @@ export function parseSearch(text: string, clock: SearchClock): Search {
       continue;
     }
     if (token.isOpen)
-      faults.push({ ...place, isLeftOut: false, sentence: l10n.t('This quote has no end.') });
+      faults.push({
+        ...place,
+        isLeftOut: false,
+        sentence: l10n.t('The closing quote is missing.'),
+      });
     const field = token.field === undefined ? undefined : searchFieldOf(token.field);
     if (field === 'since' || field === 'until') {
       if (isNot) faults.push({ ...place, isLeftOut: true, sentence: noOtherTimes(field) });
@@ -69,7 +73,7 @@ function valuesOf(
   values: readonly TypedValue[],
 ): Wanted | string {
   if (values.length === 0) {
-    return l10n.t('{0}: needs a value right behind it, without a blank.', field);
+    return l10n.t('{0}: needs a value right after the colon, with no space.', field);
   }
   switch (field) {
     case 'user':
@@ -146,9 +150,7 @@ function timeOf(
     } else if (usecs <= from) {
       faults.push({
         ...place,
-        sentence: l10n.t(
-          'until: has to be after since:, and does not include the time that it names.',
-        ),
+        sentence: l10n.t('until: must be later than since:. The end time is not included.'),
       });
     } else {
       to = Math.min(to, usecs);
@@ -159,22 +161,20 @@ function timeOf(
 
 function noTime(field: string, typed: string): string {
   return typed === ''
-    ? l10n.t('{0}: needs a value right behind it, without a blank.', field)
+    ? l10n.t('{0}: needs a value right after the colon, with no space.', field)
     : l10n.t(
-        '{0} is no time. Write 2h, 03:05, 2026-03-12 or 2026-03-12T03:12:07Z; quotes go around one with blanks.',
+        '{0} is not a time. Use 2h, 03:05, 2026-03-12 or 2026-03-12T03:12:07Z, and quote a time that contains spaces.',
         quoted(typed, 32),
       );
 }
 
 function noOr(): string {
-  return l10n.t(
-    'There is no OR. A field takes several values, with commas between: user:alice,bob.',
-  );
+  return l10n.t('There is no OR. Separate the values of a field with commas: user:alice,bob.');
 }
 
 function noOtherTimes(field: 'since' | 'until'): string {
   return l10n.t(
-    'There is no -{0}:. Write {1}: for the other side.',
+    'There is no -{0}:. Use {1}: instead.',
     field,
     field === 'since' ? 'until' : 'since',
   );
@@ -183,9 +183,9 @@ function noOtherTimes(field: 'since' | 'until'): string {
 function noField(name: string): string {
   const likely = likelyField(name);
   return likely === undefined
-    ? l10n.t('There is no field {0}:, so that this is searched for as it is.', name)
+    ? l10n.t('There is no field {0}:, so this is searched for as a word.', name)
     : l10n.t(
-        'There is no field {0}:, so that this is searched for as it is. Did you mean {1}:?',
+        'There is no field {0}:, so this is searched for as a word. Did you mean {1}:?',
         name,
         likely,
       );

@@ -10,7 +10,7 @@ function clockAt(now: string, timeZone?: string): Clock {
 }
 
 describe('the clock of the explorer', () => {
-  it('says today and yesterday, and the year where it is another one', () => {
+  it('says today and yesterday, and the year unless it is the current one', () => {
     const clock = clockAt('2026-04-18T03:14:20Z');
     const heading = (time: string): string => textOf(clock.heading(usecs(time)));
     assert.equal(heading('2026-04-18T00:00:00Z'), 'Saturday 18 Apriltoday');
@@ -20,7 +20,7 @@ describe('the clock of the explorer', () => {
     assert.equal(clock.at(usecs('2026-03-12T03:12:07Z')), 'on 12 March at 03:12');
   });
 
-  it('begins a day at midnight of its zone, also where clocks change', () => {
+  it('begins a day at midnight of its zone, even when clocks change', () => {
     const clock = clockAt('2026-04-18T03:14:20Z', 'Europe/Berlin');
     const day = (time: string): string =>
       new Date(clock.dayStart(usecs(time)) / 1000).toISOString();

@@ -77,7 +77,7 @@ describe('the explorer', () => {
     }
   });
 
-  it('shows the same of a search that is typed letter by letter as of one that is pasted', () => {
+  it('shows the same whether a search is typed or pasted', () => {
     const cluster = clusterStory(3);
     const [typed, pasted] = [exploredCluster(cluster), exploredCluster(cluster)];
     const text = 'app -by:admin key:262145';
@@ -115,7 +115,7 @@ describe('the explorer', () => {
     }
   });
 
-  it('says the same of logs that came in parts, the newest first, as of whole ones', () => {
+  it('shows the same whether logs arrive whole or in parts, newest first', () => {
     const cluster = clusterStory(2);
     const whole = exploredCluster(cluster);
     const model = emptyExplorer(cluster);
@@ -137,7 +137,7 @@ describe('the explorer', () => {
     assert.equal(lines(model), lines(whole));
   });
 
-  it('counts events once that stand in two logs', () => {
+  it('counts an event once if two logs contain it', () => {
     const cluster = clusterStory();
     const logs = recordLogs(cluster.events);
     const whole = exploredCluster(cluster);
@@ -153,7 +153,7 @@ describe('the explorer', () => {
     assert.ok(notes.includes(`Duplicates left out: ${repeats}`), notes.join());
   });
 
-  it('begins anew where a file is another one by now', () => {
+  it('starts over when a file has been replaced', () => {
     const [old, cluster] = [clusterStory(7), clusterStory(8)];
     const model = exploredCluster(old);
     atOnce(model.take(recordLogs(cluster.events).slice(0, 2)));
@@ -163,7 +163,7 @@ describe('the explorer', () => {
     assert.deepEqual(eventLinesOf(model).map(sentenceOf), eventLinesOf(whole).map(sentenceOf));
   });
 
-  it('reads on where a log has grown, and knows then who did what', () => {
+  it('reads the new events of a growing log and finds their actors', () => {
     const cluster = clusterStory(6);
     const model = emptyExplorer(cluster);
     const ends = cluster.states.filter((_, at) => at % 25 === 0).map(({ time }) => BigInt(time));
@@ -256,7 +256,7 @@ describe('a line of the explorer', () => {
     assert.equal(model.fold(line, false).lines, lines);
   });
 
-  it('shows the events that its text and its exports have, also where logs overlap', () => {
+  it('shows the events that its text and its exports have, even if logs overlap', () => {
     const cluster = clusterStory();
     const once = recordLogs(cluster.events).map(({ log, name }) => ({ log, name }));
     const logs = [...once, once[0]!];

@@ -87,7 +87,7 @@ describe('what matters in the explorer', () => {
     assert.doesNotMatch(kinds(`-hsm:${hsm.name}`), /end|start/);
   });
 
-  it('tells only of findings whose events the search shows', () => {
+  it('reports only findings whose events the search shows', () => {
     const model = exploredCluster(clusterStory());
     const ofRules = (search: string): number =>
       atOnce(model.search(search)).findings.filter(({ link }) => link === 'Show this time').length;
@@ -95,7 +95,7 @@ describe('what matters in the explorer', () => {
     assert.equal(ofRules('opcode:CN_BACKUP_END'), 0);
   });
 
-  it('does not call a key exported where the export failed', () => {
+  it('does not call a key exported if the export failed', () => {
     const cluster = smallCluster();
     const key = cluster.connect().logIn('payments_app').makeTokenKey();
     cluster.hsms[0]?.write({
@@ -203,23 +203,23 @@ describe('what matters in the explorer', () => {
     assert.equal(missing?.isWarning, true);
     const gaps = linesOf(model).flatMap((line) => (line.kind === 'gap' ? textOf(line.words) : []));
     assert.equal(gaps.length, 2);
-    assert.match(gaps[0] ?? '', new RegExp(`^Here end ${lost} missing events of aaaa`));
-    assert.match(gaps[1] ?? '', /^After \d\d:\d\d:\d\d events of aaaa are missing$/);
+    assert.match(gaps[0] ?? '', new RegExp(`^Gap ends: ${lost} events missing from aaaa`));
+    assert.match(gaps[1] ?? '', /^Gap starts: events from aaaa are missing after \d\d:\d\d:\d\d$/);
     const said = findings.map(({ words }) => textOf(words)).join('\n');
     assert.match(said, /events of aaaa are missing between .* Other HSMs may have copies/);
     assert.equal(chart?.lanes.find(({ name }) => name === 'aaaa')?.spans.length, 2);
   });
 
-  it('asks what was meant where nothing matches', () => {
+  it('suggests a correction if nothing matches', () => {
     const { empty } = atOnce(exploredCluster(clusterStory()).search('paymets_app'));
-    assert.equal(textOf(empty?.words), 'No event says paymets_app. Did you mean payments_app?');
+    assert.equal(textOf(empty?.words), 'No event contains paymets_app. Did you mean payments_app?');
     assert.equal(searchedFor(empty?.actions[0]?.id ?? ''), 'user:payments_app');
   });
 
-  it('offers all times where nothing matches in the one that is searched', () => {
+  it('offers all times if nothing matches in the searched range', () => {
     const model = exploredCluster(clusterStory());
     const { empty } = atOnce(model.search('is:failed since:2026-03-02T08:29:50Z'));
-    assert.equal(textOf(empty?.words), 'No event of this time matches.');
+    assert.equal(textOf(empty?.words), 'No event matches in this time range.');
     assert.equal(searchedFor(empty?.actions[0]?.id ?? ''), 'is:failed');
   });
 });

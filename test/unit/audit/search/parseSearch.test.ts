@@ -28,7 +28,7 @@ describe('the language of searches', () => {
     ]);
   });
 
-  it('excludes behind a minus or NOT, and reads AND', () => {
+  it('excludes after a minus or NOT, and reads AND', () => {
     const backup = { not: { kind: 'word', word: 'backup' } };
     assert.deepEqual(wanted('-backup AND NOT user:app_user'), [
       backup,
@@ -48,8 +48,8 @@ describe('the language of searches', () => {
       { kind: 'word', word: 'usr:bob' },
     ]);
     assert.deepEqual(faults('x category:login nothing:1'), [
-      'category:login | There is no field category:, so that this is searched for as it is. Did you mean what:?',
-      'nothing:1 | There is no field nothing:, so that this is searched for as it is.',
+      'category:login | There is no field category:, so this is searched for as a word. Did you mean what:?',
+      'nothing:1 | There is no field nothing:, so this is searched for as a word.',
     ]);
   });
 
@@ -57,10 +57,10 @@ describe('the language of searches', () => {
     assert.deepEqual(faults('key:abc is:bad user: a OR b since:soon -since:2h'), [
       'key:abc | key: takes a number such as 262152, not "abc".',
       'is:bad | is: takes failed, ok or unknown, not "bad".',
-      'user: | user: needs a value right behind it, without a blank.',
-      'OR | There is no OR. A field takes several values, with commas between: user:alice,bob.',
-      '-since:2h | There is no -since:. Write until: for the other side.',
-      'since:soon | "soon" is no time. Write 2h, 03:05, 2026-03-12 or 2026-03-12T03:12:07Z; quotes go around one with blanks.',
+      'user: | user: needs a value right after the colon, with no space.',
+      'OR | There is no OR. Separate the values of a field with commas: user:alice,bob.',
+      '-since:2h | There is no -since:. Use until: instead.',
+      'since:soon | "soon" is not a time. Use 2h, 03:05, 2026-03-12 or 2026-03-12T03:12:07Z, and quote a time that contains spaces.',
     ]);
     assert.deepEqual(wanted('key:abc is:bad user: x'), [{ kind: 'word', word: 'x' }]);
   });

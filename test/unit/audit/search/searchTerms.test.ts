@@ -26,7 +26,7 @@ describe('a term of a search', () => {
     );
   });
 
-  it('is added, turned around and taken back, and the rest stays as it was typed', () => {
+  it('is added, negated and removed, and the rest stays as it was typed', () => {
     const rest = 'wrong  "a b"';
     assert.equal(withTerm(rest, 'is:failed', 'only'), 'wrong "a b" is:failed');
     assert.equal(withTerm('is:failed x', 'is:failed', 'not'), 'x -is:failed');

@@ -20,7 +20,7 @@ const offered = (text: string, caret = text.length) => {
 const corrected = (text: string) => correctionOf(parseSearch(text, clockOfNow(0)), values)?.search;
 
 describe('what the search line offers', () => {
-  it('is the fields where nothing is typed yet', () => {
+  it('is the fields if nothing is typed yet', () => {
     assert.ok(offered('').includes('user:'));
     assert.ok(offered('failed ').includes('failed since:'));
   });
@@ -37,7 +37,7 @@ describe('what the search line offers', () => {
 });
 
 describe('a search that finds nothing', () => {
-  it('is told what was meant', () => {
+  it('gets a spelling correction', () => {
     assert.equal(corrected('failed paymets_app'), 'failed user:payments_app');
     assert.equal(corrected('paymets_app is:failed'), 'user:payments_app is:failed');
     assert.equal(corrected('user:Admin'), 'user:admin');
