@@ -8,10 +8,6 @@ export class Combinations {
   private slots = new Int32Array(256);
   private count = 0;
 
-  get length(): number {
-    return this.count;
-  }
-
   numberOf(a: number, b: number, c: number, d: number, e: number): number {
     const { slots, values } = this;
     const last = slots.length - 1;

@@ -2,7 +2,12 @@ import * as l10n from '@vscode/l10n';
 import { describeOpcode } from '../audit/describe/describeName';
 import { describeResponse } from '../audit/describe/describeResponse';
 import { adviceFacts, factSentences, type Description } from '../audit/describe/description';
-import { fieldOf, type LogEvent } from '../audit/event/auditEvent';
+import {
+  fieldOf,
+  type LogEvent,
+  type AuditField,
+  type CertificateField,
+} from '../audit/event/auditEvent';
 import { outcomeOf } from '../audit/event/outcome';
 import type { ClusterRecord } from '../audit/record/clusterRecord';
 import { roleOf } from '../audit/record/clusterState';
@@ -11,22 +16,20 @@ import {
   certificateOperationByName,
   certificateResponseByName,
 } from '../audit/reference/certificateEvents';
+import { timeTerms } from '../audit/search/filterSearch';
 import { duration } from '../audit/time/moments';
-import { printable } from '../audit/text/printable';
+import { printable, printableLines } from '../audit/text/printable';
 import type { Clock } from './clock';
 import type { EventColumns } from './eventColumns';
 import type { EventFolds } from './eventFolds';
 import { idOf } from './eventIds';
 import type { EventKind } from './eventKinds';
-import { filledWords } from './filledWords';
 import { lineEvents } from './lineEvents';
 import { textOf, whoWords, type LineContext } from './lineWords';
-import { rawLines } from './rawLines';
 import { passwordChange } from './repeatedFailures';
 import { termOf } from '../audit/search/searchTerms';
-import { whatHappened } from './sentences';
-import type { Details, Words } from './shown';
-import { timeTerms } from './timeTerms';
+import { whatHappened, filledWords } from './sentences';
+import type { Details, Words, RawLook } from './shown';
 
 /** The details of the selected event: what it means, what to do, and how its actor is known. */
 export function eventDetails(
@@ -200,4 +203,42 @@ function factsOf(event: LogEvent, kind: EventKind, time: string): Details['facts
           },
         ]),
   ];
+}
+
+/** An event's text as lines, highlighted like the grammar does. */
+function rawLines(event: LogEvent, text: string): Details['raw'] {
+  const lines: { readonly text: string; readonly look: RawLook }[][] = [[]];
+  let at = 0;
+  const add = (end: number, look: RawLook): void => {
+    if (end <= at) return;
+    for (const [index, piece] of printableLines(text.slice(at, end)).split('\n').entries()) {
+      if (index > 0) lines.push([]);
+      if (piece !== '') lines.at(-1)?.push({ text: piece, look });
+    }
+    at = end;
+  };
+  for (const field of event.fields) {
+    const { labelSpan, valueSpan } = field;
+    add(labelSpan.offset, 'plain');
+    add(labelSpan.offset + labelSpan.length, 'label');
+    add(valueSpan.offset, 'plain');
+    add(valueSpan.offset + valueSpan.length, lookOf(field, event));
+  }
+  add(text.length, 'plain');
+  return lines;
+}
+
+function lookOf(field: AuditField | CertificateField, event: LogEvent): RawLook {
+  if (field.id === 'response') return outcomeOf(event) === 'failure' ? 'failed' : 'number';
+  if (!('form' in field)) return /^[\d-]/.test(field.value) ? 'number' : 'string';
+  switch (field.form) {
+    case 'time':
+    case 'number':
+      return 'number';
+    case 'named':
+      return 'constant';
+    case 'response':
+    case 'text':
+      return 'string';
+  }
 }

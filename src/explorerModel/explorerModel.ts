@@ -2,6 +2,7 @@ import { findingsInSteps } from '../audit/findings/findings';
 import { type RuleSet, bundledRules } from '../audit/findings/rule';
 import { inParts } from '../audit/inParts';
 import { ClusterRecord } from '../audit/record/clusterRecord';
+import { timeTerms } from '../audit/search/filterSearch';
 import { atOnce } from '../audit/slices';
 import { AuditLinks } from '../client/auditLinks';
 import type { ClientInput } from './client/clientSelection';
@@ -24,7 +25,6 @@ import { suggestions, type KnownValue, type Suggestions } from '../audit/search/
 import { inOrder, noSelection, selectionOf, type Selection } from './selection';
 import { seriousFindings } from './seriousFindings';
 import type { Details, Line, Overview } from './shown';
-import { timeTerms } from './timeTerms';
 import { countKinds, knownValues } from './valueCounts';
 
 /** The size of the selection cache. Each entry takes up to 9 bytes per event. */

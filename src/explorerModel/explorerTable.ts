@@ -5,7 +5,7 @@ import { eventDetails } from './eventDetails';
 import { placeWith } from './eventIds';
 import type { Explored } from './explored';
 import { failureMarks } from './failureMarks';
-import { keyNotes } from './lifeLanes';
+import { keyNotes } from './lanes';
 import { foldLine, innerLine, type LineContext, repetition } from './lineWords';
 import { type SideFold, MergedFolds, byLastEvent } from './mergedFolds';
 import { gapLine, missingWithin } from './missingEvents';

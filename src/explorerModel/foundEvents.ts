@@ -8,8 +8,7 @@ import { numberIn } from '../audit/search/saidValues';
 import type { Search, Term, Wanted } from '../audit/search/search';
 import { allTimes } from '../audit/search/searchTimes';
 import { numberFields } from '../audit/search/termTests';
-import { rowMarks } from './rowMarks';
-import { keepMatching, type TermMarks } from './termMarks';
+import { keepMatching, type TermMarks, rowMarks } from './termMarks';
 
 /** By place, 1 if the event matches. Terms are evaluated per kind whenever possible. */
 export function* foundEvents(

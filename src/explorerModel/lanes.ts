@@ -2,10 +2,23 @@ import * as l10n from '@vscode/l10n';
 import type { ClusterRecord } from '../audit/record/clusterRecord';
 import { printable } from '../audit/text/printable';
 import type { Clock } from './clock';
-import { shortHsm } from './lineWords';
+import { shortHsm, textOf } from './lineWords';
 import type { MissingEvents } from './missingEvents';
 import type { SearchedTime } from '../audit/search/searchTimes';
 import type { Chart } from './shown';
+import { Ended } from '../audit/event/ended';
+import type { Command } from '../audit/record/commands';
+import type { Hsm } from '../audit/record/hsms';
+import { isOn, type Life } from '../audit/record/presence';
+import { categoryOf } from '../audit/event/category';
+import type { Search } from '../audit/search/search';
+import type { EventFolds } from './eventFolds';
+import type { EventKind } from './eventKinds';
+import type { Explored } from './explored';
+import { areOfSeveralClusters } from './exploredLog';
+import { whatHappened } from './sentences';
+import { type Subject, isExport, subjectOf } from './subjectFinding';
+import type { InsertedLine } from './tableLines';
 
 type Lane = Chart['lanes'][number];
 
@@ -50,4 +63,162 @@ export function hsmLanes(
         marks: [...restarts, ...ended],
       };
     });
+}
+
+const mostMarks = 200;
+/** The categories that get a mark in a key's lanes. */
+const onKeys: ReadonlySet<string | undefined> = new Set([
+  'key',
+  'key deletion',
+  'key export',
+  'key import',
+]);
+
+const labels: Readonly<Partial<Record<Command, () => string>>> = {
+  'generate-key': () => l10n.t('made'),
+  'derive-key': () => l10n.t('derived'),
+  'import-key': () => l10n.t('imported'),
+  'change-key': () => l10n.t('changed'),
+  'destroy-key': () => l10n.t('deleted'),
+  'tombstone-key': () => l10n.t('deleted'),
+  'create-user': () => l10n.t('made'),
+  'change-password': () => l10n.t('new password'),
+  'delete-user': () => l10n.t('deleted'),
+};
+
+function labelOf(kind: EventKind): string | undefined {
+  if (kind.facts.ended !== Ended.success) return undefined;
+  return isExport(kind) ? l10n.t('exported') : labels[kind.command]?.();
+}
+
+/**
+ * A chart lane for each HSM that held a key or user: for how long, and what was done to it there.
+ */
+export function lifeLanes(
+  record: ClusterRecord,
+  subject: Subject,
+  { events, shown }: EventFolds,
+  span: { readonly from: number; readonly to: number },
+  clock: Clock,
+): readonly Lane[] {
+  const lives: readonly Life[] =
+    subject.key === undefined
+      ? record.users.filter(({ name }) => name === subject.user)
+      : events.named.livesOf(subject.key);
+  const { columns, kinds, named } = events;
+  const marks = new Map<string, Lane['marks'][number][]>();
+  const isMarked = Uint8Array.from(kinds.all, ({ facts, user, target }) => {
+    const category = categoryOf(facts.opcode ?? '');
+    return Number(
+      subject.key === undefined
+        ? category === 'user' && (target ?? user) === subject.user
+        : onKeys.has(category),
+    );
+  });
+  for (const place of placesToMark(shown, columns.kinds, isMarked)) {
+    const kind = kinds.all[columns.kinds[place] ?? 0];
+    if (kind === undefined) continue;
+    const time = columns.times[place] ?? NaN;
+    const what = textOf(whatHappened(kind, named.handles(columns.keys[place] ?? 0)));
+    const mark = {
+      time: time / 1000,
+      title: l10n.t('{0}: {1}', clock.moment(time), what),
+      label: labelOf(kind),
+      isWarning: kind.facts.ended === Ended.failure || isExport(kind),
+    };
+    marks.set(kind.hsm, [...(marks.get(kind.hsm) ?? []), mark]);
+  }
+  return record.hsms.flatMap((hsm) => {
+    const spans = lives.flatMap((life) => spansOf(life, hsm, span));
+    const own = marks.get(hsm.name) ?? [];
+    if (spans.length === 0 && own.length === 0) return [];
+    const isRestored = hsm.fillings.some(({ at }) => at / 1000 === spans[0]?.[0]);
+    const hasEnded = hsm.ended !== undefined && hsm.ended / 1000 === spans.at(-1)?.[1];
+    return {
+      name: shortHsm(hsm.name),
+      title: printable(hsm.name),
+      isLife: true,
+      spans,
+      marks: own,
+      ...(isRestored && { isInferred: true, before: l10n.t('from a backup') }),
+      ...(hasEnded && { after: l10n.t('HSM ended') }),
+    };
+  });
+}
+
+/** Table notes for what happened to a key without an event of its own. */
+export function keyNotes(
+  { record, events, logs, clock }: Explored,
+  search: Search,
+): readonly InsertedLine[] {
+  const key = subjectOf(search)?.key;
+  const [life, ...others] = key === undefined ? [] : events.named.livesOf(key);
+  if (record === undefined || life === undefined || others.length > 0 || areOfSeveralClusters(logs))
+    return [];
+  const note = (ms: number, text: string): InsertedLine => ({
+    time: ms * 1000,
+    line: () => ({ kind: 'note', time: clock.time(ms * 1000), words: [{ text }] }),
+  });
+  const span = { from: search.time.from / 1000, to: search.time.to / 1000 };
+  return record.hsms.flatMap((hsm) =>
+    spansOf(life, hsm, span).flatMap(([from, to]) => [
+      ...(hsm.fillings.some(({ at }) => at / 1000 === from)
+        ? [
+            note(
+              from,
+              l10n.t(
+                '{0} was restored from a backup, most likely with the key',
+                shortHsm(hsm.name),
+              ),
+            ),
+          ]
+        : []),
+      ...((hsm.ended ?? NaN) / 1000 === to
+        ? [note(to, l10n.t('{0} ended, and its copy with it', shortHsm(hsm.name)))]
+        : []),
+    ]),
+  );
+}
+
+function placesToMark(
+  shown: Uint32Array,
+  kinds: Uint32Array,
+  isMarked: Uint8Array,
+): readonly number[] {
+  const places: number[] = [];
+  for (let at = 0; at < shown.length && places.length < mostMarks; at++) {
+    const place = shown[at] ?? 0;
+    if (isMarked[kinds[place] ?? 0] === 1) places.push(place);
+  }
+  return places;
+}
+
+/** The ranges in which an HSM held the key or user, Unix ms. */
+function spansOf(
+  life: Life,
+  hsm: Hsm,
+  { from, to }: { readonly from: number; readonly to: number },
+): readonly (readonly [number, number])[] {
+  const changes = [
+    hsm.first,
+    life.made?.time,
+    life.ended?.time,
+    hsm.ended,
+    ...hsm.fillings.map(({ at }) => at),
+    ...life.marks.flatMap((mark) => (mark.hsm === hsm ? mark.time : [])),
+  ].flatMap((time) => (time !== undefined && Number.isFinite(time) ? time : []));
+  const times = [...new Set([from * 1000, ...changes, to * 1000])].sort(
+    (one, other) => one - other,
+  );
+  const spans: [number, number][] = [];
+  times.forEach((time, index) => {
+    const next = times[index + 1];
+    if (next === undefined || next / 1000 <= from || time / 1000 >= to) return;
+    if (life.made !== undefined && time < life.made.time) return;
+    if (!isOn(life, hsm, time)) return;
+    const last = spans.at(-1);
+    if (last?.[1] === time / 1000) last[1] = Math.min(next / 1000, to);
+    else spans.push([Math.max(time / 1000, from), Math.min(next / 1000, to)]);
+  });
+  return spans;
 }

@@ -10,9 +10,8 @@ import type { EventKind } from './eventKinds';
 import type { ExploredLog } from './exploredLog';
 import type { LineEvents } from './lineEvents';
 import type { MissingEvents } from './missingEvents';
-import { whatHappened, whatHappenedIn } from './sentences';
+import { whatHappened, whatHappenedIn, userPart } from './sentences';
 import type { EventLine, Line, Part, Words } from './shown';
-import { termOf } from '../audit/search/searchTerms';
 
 export interface LineContext {
   readonly logs: readonly ExploredLog[];
@@ -105,7 +104,7 @@ function eventLine(
 /** Who sent the command; empty if unknown. */
 export function whoWords({ who, isInferred }: EventKind): readonly Part[] {
   if (who === undefined) return [];
-  const part = { text: printable(who, 64), term: termOf('user', who) };
+  const part = userPart(who);
   return [isInferred ? { ...part, look: 'inferred' } : part];
 }
 

@@ -1,18 +1,21 @@
 import { columnTitle, widest } from '../audit/decoded/decodedColumns';
+import { timeTerms } from '../audit/search/filterSearch';
 import { barsOf, chartSpan } from './chart';
 import { coverageOf } from './coverage';
 import { emptyWords } from './emptyWords';
 import type { Explored } from './explored';
-import { hsmLanes } from './lanes';
-import { lifeLanes } from './lifeLanes';
+import { hsmLanes, lifeLanes } from './lanes';
 import { missingWithin } from './missingEvents';
-import { allTimes } from '../audit/search/searchTimes';
+import { allTimes, type SearchedTime } from '../audit/search/searchTimes';
 import type { KnownValue } from '../audit/search/suggestions';
 import type { Selection } from './selection';
 import type { Chart, Overview } from './shown';
 import { subjectOf } from './subjectFinding';
-import { timeChoices } from './timeChoices';
 import { whatMatters } from './whatMatters';
+import * as l10n from '@vscode/l10n';
+import type { Clock } from './clock';
+import type { Search } from '../audit/search/search';
+import { stateOf } from '../audit/search/searchTerms';
 
 /** The chart zooms in on a selected range if the logs span more than this multiple of it. */
 const mostTimesLonger = 50;
@@ -116,4 +119,27 @@ function* chartOf(
           ? hsmLanes(record, missing, state.unread ?? [], span, clock)
           : lifeLanes(record, subject, folds, span, clock),
   };
+}
+
+/** The items of the time menu: the presets, plus the searched range if it is a custom one. */
+function timeChoices({ text, time }: Search, clock: Clock): Overview['times'] {
+  const choices = [
+    [l10n.t('Last hour'), 'since:1h'],
+    [l10n.t('Last 24 hours'), 'since:24h'],
+    [l10n.t('Last 7 days'), 'since:7d'],
+    [l10n.t('Last 30 days'), 'since:30d'],
+  ] as const;
+  const usual = choices.map(([label, term]) => ({
+    label,
+    term,
+    isChosen: stateOf(text, term) === 'only' && time.to === Infinity,
+  }));
+  const term = timeTerms(time.from, time.to - 1).join(' ');
+  if (term === '' || usual.some(({ isChosen }) => isChosen)) return usual;
+  return [...usual, { label: timeWords(time, clock), term, isChosen: true }];
+}
+
+function timeWords({ from, to }: SearchedTime, clock: Clock): string {
+  if (to === Infinity) return l10n.t('Since {0}', clock.moment(from));
+  return from === -Infinity ? l10n.t('Until {0}', clock.moment(to)) : clock.span(from, to - 1);
 }

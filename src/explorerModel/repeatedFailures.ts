@@ -1,16 +1,15 @@
 import * as l10n from '@vscode/l10n';
 import { Ended } from '../audit/event/ended';
 import type { ClusterRecord } from '../audit/record/clusterRecord';
+import { timeTerms } from '../audit/search/filterSearch';
 import { printable } from '../audit/text/printable';
 import type { EventColumns } from './eventColumns';
 import type { EventKind } from './eventKinds';
 import type { Explored } from './explored';
-import { filledWords } from './filledWords';
 import { inParts } from '../audit/inParts';
 import { termOf, withTerm } from '../audit/search/searchTerms';
-import { failureReason, failureWords } from './sentences';
+import { failureReason, failureWords, filledWords } from './sentences';
 import type { Finding, Words } from './shown';
-import { timeTerms } from './timeTerms';
 
 /** A longer pause, in µs, starts a new series. */
 const longestPause = 3_600_000_000;

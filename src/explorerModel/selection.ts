@@ -1,14 +1,13 @@
 import { atOnce } from '../audit/slices';
 import { ClientFolds } from './client/clientFolds';
 import { type FoundClientRows, findClientRows, clientValues } from './client/clientSelection';
-import { EventFolds } from './eventFolds';
+import { EventFolds, shownEvents } from './eventFolds';
 import type { Explored } from './explored';
 import { facetFields, facetOf, withValues } from './facets';
 import { fingerprintOf, foundEvents } from './foundEvents';
 import { isEmptySearch, type Search } from '../audit/search/search';
 import { allTimes } from '../audit/search/searchTimes';
 import type { Facet } from './shown';
-import { shownEvents } from './shownEvents';
 import { type KindCounts, countsOf, countFound } from './valueCounts';
 
 /** The result of a search, with its counts. */

@@ -1,18 +1,15 @@
 import * as l10n from '@vscode/l10n';
 import { Ended } from '../audit/event/ended';
 import type { Command } from '../audit/record/commands';
-import { certificateOperationByName } from '../audit/reference/certificateEvents';
-import { opcodeByName } from '../audit/reference/opcodes';
-import { responseByCode, responseByText } from '../audit/reference/responses';
 import type { ShapeFacts } from '../audit/scan/shape';
 import type { ExactNumber } from '../audit/text/exactNumber';
 import { printable } from '../audit/text/printable';
 import type { EventKind } from './eventKinds';
-import { filledWords } from './filledWords';
 import type { LineEvents } from './lineEvents';
 import type { KeyLife } from '../audit/record/keys';
 import { duration } from '../audit/time/moments';
 import type { Part, Words } from './shown';
+import { knownResponse, operationOf } from '../audit/search/shapeWords';
 import { termOf } from '../audit/search/searchTerms';
 
 /**
@@ -22,7 +19,7 @@ import { termOf } from '../audit/search/searchTerms';
 export function whatHappened(kind: EventKind, keys: readonly ExactNumber[], life?: KeyLife): Words {
   const { facts, user, target, who } = kind;
   const opcode = facts.opcode ?? '';
-  const known = facts.isCertificate ? certificateOperationByName(opcode) : opcodeByName(opcode);
+  const known = operationOf(facts);
   const named =
     target ??
     (known !== undefined && 'users' in known && known.users === 'target' ? user : undefined);
@@ -97,9 +94,9 @@ function routineWords(commands: ReadonlySet<Command>): string {
 }
 
 /** `Login failed` */
-export function failureWords({ opcode = '', isCertificate }: ShapeFacts): string {
-  const known = isCertificate ? certificateOperationByName(opcode) : opcodeByName(opcode);
-  if (known === undefined) return l10n.t('{0} failed', printable(opcode, 64));
+export function failureWords(facts: ShapeFacts): string {
+  const known = operationOf(facts);
+  if (known === undefined) return l10n.t('{0} failed', printable(facts.opcode ?? '', 64));
   const failed = 'failed' in known ? known.failed : undefined;
   return failed === undefined ? l10n.t('{0} failed', l10n.t(known.short)) : l10n.t(failed);
 }
@@ -113,10 +110,9 @@ function reason(facts: ShapeFacts): Words {
 }
 
 /** A short reason, or the printed text for an unknown response. */
-export function failureReason({ responseCode, responseText = '' }: ShapeFacts): string {
-  const known =
-    (responseCode === undefined ? undefined : responseByCode(BigInt(responseCode))) ??
-    responseByText(responseText);
+export function failureReason(facts: ShapeFacts): string {
+  const { responseCode, responseText = '' } = facts;
+  const known = knownResponse(facts);
   const printed = printable(responseText, 64) || l10n.t('response {0}', responseCode ?? '?');
   return known?.short === undefined ? printed : l10n.t(known.short);
 }
@@ -132,6 +128,22 @@ export function userPart(name: string): Part {
   return { text: printable(name, 64), term: termOf('user', name) };
 }
 
-export function keyPart(handle: ExactNumber): Part {
+function keyPart(handle: ExactNumber): Part {
   return { text: String(handle), term: termOf('key', handle) };
+}
+
+/** Substitutes styled parts for `{0}`, `{1}` in a sentence. */
+export function filledWords(
+  sentence: string,
+  ...values: readonly (string | Part | Words)[]
+): Words {
+  return sentence
+    .split(/(\{\d\})/)
+    .flatMap((piece): Words => {
+      const [, number] = /^\{(\d)\}$/.exec(piece) ?? [];
+      const value = number === undefined ? piece : (values[Number(number)] ?? '');
+      if (typeof value === 'string') return [{ text: value }];
+      return Array.isArray(value) ? (value as Words) : [value as Part];
+    })
+    .filter(({ text }) => text !== '');
 }

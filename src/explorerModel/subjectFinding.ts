@@ -8,8 +8,8 @@ import { printable } from '../audit/text/printable';
 import type { Clock } from './clock';
 import type { EventColumns } from './eventColumns';
 import type { EventKind } from './eventKinds';
-import { filledWords } from './filledWords';
 import type { Search } from '../audit/search/search';
+import { filledWords } from './sentences';
 import type { Finding, Part, Words } from './shown';
 
 /** The single key or user that a search is about. */

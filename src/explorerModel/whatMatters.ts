@@ -1,19 +1,23 @@
 import * as l10n from '@vscode/l10n';
+import { Ended } from '../audit/event/ended';
+import { timeTerms } from '../audit/search/filterSearch';
 import { clientFindings } from './client/clientFindings';
 import type { Explored } from './explored';
 import { areOfSeveralClusters } from './exploredLog';
-import { gapFinding } from './gapFinding';
-import { missingWithin } from './missingEvents';
+import { missingWithin, type MissingEvents } from './missingEvents';
 import { failureFinding, repeatedFailures } from './repeatedFailures';
 import type { Search } from '../audit/search/search';
 import { withTerm } from '../audit/search/searchTerms';
 import type { Selection } from './selection';
+import { filledWords } from './sentences';
 import type { SeriousFinding } from './seriousFindings';
 import type { Finding } from './shown';
 import { subjectFinding, subjectOf } from './subjectFinding';
-import { timeTerms } from './timeTerms';
+import type { Clock } from './clock';
+import type { EventColumns } from './eventColumns';
+import { shortHsm } from './lineWords';
 
-const most = 3;
+const maxFindings = 3;
 
 /** Chooses the findings at the top of the page, most important first. */
 export function* whatMatters(
@@ -31,7 +35,7 @@ export function* whatMatters(
       : subjectFinding(subject, record, events, clock);
   const repeated = yield* repeatedFailures(events, counts.failures);
   const failures = repeated
-    .slice(0, most)
+    .slice(0, maxFindings)
     .map((one) => failureFinding(one, search.text, { events, record, clock }));
   const ofRules = byRule(ruleFindings, search, found).map((all) => ruleFinding(all, search));
   const missing = missingWithin(all, search);
@@ -47,7 +51,7 @@ export function* whatMatters(
     ...ofRules,
     ...ofClients.slice(1),
   ].sort((one, other) => rank[one.level] - rank[other.level]);
-  return [...(life === undefined ? [] : [life]), ...others].slice(0, most);
+  return [...(life === undefined ? [] : [life]), ...others].slice(0, maxFindings);
 }
 
 /** Groups the findings that involve matching events by rule. */
@@ -85,6 +89,63 @@ function ruleFinding(all: readonly SeriousFinding[], { text }: Search): Finding 
       (search, term) => withTerm(search, term, 'only'),
       text,
     ),
+    link: l10n.t('Show this time'),
+  };
+}
+
+/** Commands that every HSM in a cluster logs. */
+const everywhere: ReadonlySet<string> = new Set([
+  'login',
+  'create-user',
+  'delete-user',
+  'change-password',
+  'set-quorum',
+  'approve-token',
+  'tombstone-key',
+]);
+/** Limits the scan for copies on other HSMs. */
+const mostEvents = 100_000;
+
+/** Describes a gap, and how many of its events other HSMs may have logged. */
+function gapFinding(missing: MissingEvents, events: EventColumns, clock: Clock): Finding {
+  const { hsm, count, from, to } = missing;
+  const { columns, kinds } = events;
+  const { behind, kinds: kindOf } = columns;
+  /** By action: whether this HSM logged it too. */
+  const actions = new Map<number, boolean>();
+  const first = events.placeAt(from + 1);
+  const end = Math.min(events.placeAt(to + 1), first + mostEvents);
+  for (let index = first; index < end; index++) {
+    const kind = kinds.all[kindOf[index] ?? 0];
+    if (kind === undefined || !everywhere.has(kind.command) || kind.facts.ended !== Ended.success)
+      continue;
+    const action = index - (behind[index] ?? 0);
+    actions.set(action, actions.get(action) === true || kind.hsm === hsm);
+  }
+  const elsewhere = Math.min(count, [...actions.values()].filter((isHere) => !isHere).length);
+  const subject = {
+    text:
+      count === 1
+        ? l10n.t('1 event of {0} is missing', shortHsm(hsm))
+        : l10n.t('{0} events of {1} are missing', clock.count(count), shortHsm(hsm)),
+    look: 'strong',
+  } as const;
+  const others =
+    elsewhere === 0
+      ? l10n.t('These logs have no copies of them.')
+      : l10n.t('Other HSMs may have copies of {0}.', clock.count(elsewhere));
+  return {
+    words: [
+      ...filledWords(
+        l10n.t('{0} between {1} and {2}.'),
+        subject,
+        clock.moment(from),
+        clock.moment(to),
+      ),
+      { text: ` ${others}` },
+    ],
+    level: 'medium',
+    search: timeTerms(from, to).join(' '),
     link: l10n.t('Show this time'),
   };
 }

@@ -65,3 +65,15 @@ function several(field: SearchField, values: readonly string[] = []): string | u
   const terms = values.map((value) => termOf(field, value).slice(field.length + 1));
   return `${field}:${terms.join(',')}`;
 }
+
+/**
+ * The terms for an inclusive range, Unix µs, widened to whole seconds for readability. An infinite
+ * end is omitted.
+ */
+export function timeTerms(from: number, to: number): readonly string[] {
+  const second = (usecs: number): bigint => BigInt(Math.floor(usecs / 1e6)) * 1_000_000n;
+  return [
+    Number.isFinite(from) ? timeTerm('since', second(from)) : undefined,
+    Number.isFinite(to) ? timeTerm('until', second(to) + 1_000_000n) : undefined,
+  ].filter((term) => term !== undefined);
+}

@@ -2,9 +2,8 @@ import type { TablePiece } from '../scan/tablePiece';
 import type { Vocabulary } from '../scan/vocabulary';
 import { atOnce } from '../slices';
 import { inParts } from '../inParts';
-import { mayFindInPiece, neededSession } from './candidateRows';
-import type { Search, Wanted } from './search';
-import { termTest, type RowTest, type SearchedLog, type TermTest } from './termTests';
+import type { Search, Wanted, Term } from './search';
+import { termTest, type RowTest, type SearchedLog, type TermTest, startTest } from './termTests';
 
 /** Which events of a shape match. `some` needs a test per row. */
 const Plan = { unknown: 0, none: 1, all: 2, some: 3 } as const;
@@ -118,4 +117,32 @@ class ShapePlans {
 /** Orders terms so that the expensive ones run last: actor lookups, then text. */
 function cost({ kind }: Wanted): number {
   return kind === 'text' ? 2 : kind === 'by' || kind === 'user' || kind === 'word' ? 1 : 0;
+}
+
+/** The largest number that fits in a column. */
+const widest = 0xffffffffn;
+
+/**
+ * False if a piece cannot match a numeric term. Scanning a column is much faster than testing its
+ * rows.
+ */
+function mayFindInPiece({ isNot, wanted }: Term, piece: TablePiece): boolean {
+  if (isNot) return true;
+  if (wanted.kind === 'start') return startTest(piece.vocabulary, wanted.numbers) !== false;
+  if (wanted.kind !== 'key' && wanted.kind !== 'session' && wanted.kind !== 'seq') return true;
+  const column = { key: piece.extras, session: piece.sessions, seq: piece.sequences }[wanted.kind];
+  return wanted.numbers.some((number) => number > widest || column.includes(Number(number)));
+}
+
+/**
+ * The session handle that all rows must have, if any. HSMs reuse handles, so few pieces can be
+ * skipped.
+ */
+function neededSession(terms: readonly Term[]): number | undefined {
+  for (const { isNot, wanted } of terms) {
+    if (isNot || wanted.kind !== 'session') continue;
+    const [handle, other] = wanted.numbers;
+    if (handle !== undefined && other === undefined && handle <= widest) return Number(handle);
+  }
+  return undefined;
 }

@@ -27,7 +27,7 @@ export function operationWords(facts: ShapeFacts): readonly string[] {
   return [categoryOf(opcode), operationOf(facts)?.short].filter((words) => words !== undefined);
 }
 
-function operationOf({ opcode = '', isCertificate }: ShapeFacts) {
+export function operationOf({ opcode = '', isCertificate }: ShapeFacts) {
   return isCertificate ? certificateOperationByName(opcode) : opcodeByName(opcode);
 }
 
@@ -53,7 +53,10 @@ export function responseWords(facts: ShapeFacts): readonly string[] {
     : [known.name, ...(known.short === undefined ? [] : [known.short])];
 }
 
-function knownResponse({ responseCode, responseText = '' }: ShapeFacts): HsmResponse | undefined {
+export function knownResponse({
+  responseCode,
+  responseText = '',
+}: ShapeFacts): HsmResponse | undefined {
   return (
     (responseCode === undefined ? undefined : responseByCode(BigInt(responseCode))) ??
     responseByText(responseText)

@@ -20,7 +20,7 @@ export interface Suggestions {
   readonly items: readonly Suggestion[];
 }
 
-const most = 8;
+const maxSuggestions = 8;
 const usualTimes = ['1h', '24h', '7d', '30d'];
 
 /**
@@ -48,12 +48,12 @@ export function suggestions(
     .filter((known) => field === undefined || known.field === field)
     .filter(({ value }) => value.toLowerCase().includes(typed))
     .sort((one, other) => other.count - one.count);
-  const items = fitting.slice(0, most).map((known) => {
+  const items = fitting.slice(0, maxSuggestions).map((known) => {
     const term = termOf(known.field, known.value);
     return { label: printable(term, 80), detail: countWords(known.count), insert: `${term}${end}` };
   });
   const fields = token.field === undefined ? fieldsFor(typed) : [];
-  return { from, items: [...fields, ...items].slice(0, most) };
+  return { from, items: [...fields, ...items].slice(0, maxSuggestions) };
 }
 
 function fieldsFor(typed: string): readonly Suggestion[] {

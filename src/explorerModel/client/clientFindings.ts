@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { timeTerms } from '../../audit/search/filterSearch';
 import { termOf, withTerm } from '../../audit/search/searchTerms';
 import { printable } from '../../audit/text/printable';
 import { clockSentence } from '../../client/auditLinks';
@@ -8,7 +9,6 @@ import { explanationOf } from '../../client/describeClientLine';
 import type { Clock } from '../clock';
 import type { Finding, Note } from '../shown';
 import type { Explored } from '../explored';
-import { timeTerms } from '../timeTerms';
 import { isConnecting } from './clientFolds';
 import type { FoundClientRows, ExploredClients } from './clientSelection';
 import type { ClientTimeline } from './clientTimeline';

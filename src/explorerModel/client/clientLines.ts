@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { timeTerms } from '../../audit/search/filterSearch';
 import { termOf } from '../../audit/search/searchTerms';
 import { printable, printableLines } from '../../audit/text/printable';
 import type { ClientLine } from '../../client/clientLine';
@@ -10,7 +11,6 @@ import type { Details, EventLine, Part, Words } from '../shown';
 import type { Explored } from '../explored';
 import { shortHsm, textOf } from '../lineWords';
 import { causeOf, clientOutcome } from '../../client/clientFailures';
-import { timeTerms } from '../timeTerms';
 import type { ExploredClients } from './clientSelection';
 
 /** How far above a failed call its cause is looked for, in rows. */

@@ -4,7 +4,7 @@ import { atOnce } from '../../../src/audit/slices';
 import { EventActions } from '../../../src/explorerModel/eventActions';
 import { EventColumns } from '../../../src/explorerModel/eventColumns';
 import { Folding } from '../../../src/explorerModel/folding';
-import { shownEvents } from '../../../src/explorerModel/shownEvents';
+import { shownEvents } from '../../extension/storedStreams';
 import { recordLogs, smallCluster, work } from '../../fixtures/cluster/clusterStory';
 
 describe('folding', () => {
