@@ -16,7 +16,7 @@ import { ExplorerTable } from './explorerTable';
 import { fingerprintOf } from './foundEvents';
 import { lineText } from './lineWords';
 import { missingIn } from './missingEvents';
-import { overviewOf, readingOf, type Said } from './overviewOf';
+import { overviewOf, readingOf, type Said, knownValues } from './overviewOf';
 import { parseSearch } from '../audit/search/parseSearch';
 import { type Search, allOf, withoutTime } from '../audit/search/search';
 import { stateOf, withTerm } from '../audit/search/searchTerms';
@@ -25,7 +25,7 @@ import { suggestions, type KnownValue, type Suggestions } from '../audit/search/
 import { inOrder, noSelection, selectionOf, type Selection } from './selection';
 import { seriousFindings } from './seriousFindings';
 import type { Details, Line, Overview } from './shown';
-import { countKinds, knownValues } from './valueCounts';
+import { countKinds } from './valueCounts';
 
 /** The size of the selection cache. Each entry takes up to 9 bytes per event. */
 const keptSelections = 3;
@@ -311,7 +311,6 @@ export class ExplorerModel {
 
   /** All values in the logs, regardless of the search. */
   private get values(): readonly KnownValue[] {
-    const { events, counts } = this.explored;
-    return (this.known ??= knownValues(events, counts));
+    return (this.known ??= knownValues(this.explored));
   }
 }

@@ -1,9 +1,11 @@
 import { columnTitle, widest } from '../audit/decoded/decodedColumns';
 import { timeTerms } from '../audit/search/filterSearch';
 import { barsOf, chartSpan } from './chart';
+import { clientValues } from './client/clientSelection';
 import { coverageOf } from './coverage';
 import { emptyWords } from './emptyWords';
 import type { Explored } from './explored';
+import { withValues } from './facets';
 import { hsmLanes, lifeLanes } from './lanes';
 import { missingWithin } from './missingEvents';
 import { allTimes, type SearchedTime } from '../audit/search/searchTimes';
@@ -11,6 +13,7 @@ import type { KnownValue } from '../audit/search/suggestions';
 import type { Selection } from './selection';
 import type { Chart, Overview } from './shown';
 import { subjectOf } from './subjectFinding';
+import { type CountedField, countsOf } from './valueCounts';
 import { whatMatters } from './whatMatters';
 import * as l10n from '@vscode/l10n';
 import type { Clock } from './clock';
@@ -142,4 +145,21 @@ function timeChoices({ text, time }: Search, clock: Clock): Overview['times'] {
 function timeWords({ from, to }: SearchedTime, clock: Clock): string {
   if (to === Infinity) return l10n.t('Since {0}', clock.moment(from));
   return from === -Infinity ? l10n.t('Until {0}', clock.moment(to)) : clock.span(from, to - 1);
+}
+
+const suggested = ['user', 'by', 'what', 'is', 'key', 'hsm', 'opcode'] as const;
+
+/** The values of all events and client rows, for suggestions and spelling corrections. */
+export function knownValues({ events, counts, clients }: Explored): readonly KnownValue[] {
+  const ofClients = (field: CountedField): ReadonlyMap<string, number> => {
+    if (field === 'user' || field === 'opcode') return new Map();
+    // An HSM is suggested both by its id and by its address.
+    const asPrinted =
+      field === 'hsm' ? clientValues({ ...clients, hsms: [] }, clients.rows, field) : [];
+    return new Map([...clientValues(clients, clients.rows, field), ...asPrinted]);
+  };
+  return suggested.flatMap((field) => {
+    const { values } = withValues(countsOf(events, counts, field), ofClients(field));
+    return values.map(([value, count]) => ({ field, value, count }));
+  });
 }

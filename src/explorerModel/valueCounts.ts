@@ -4,7 +4,6 @@ import type { EventColumns } from './eventColumns';
 import type { EventKind } from './eventKinds';
 import { keepMarked, markedAmong, markedPlaces } from './eventMarks';
 import { inParts } from '../audit/inParts';
-import type { KnownValue } from '../audit/search/suggestions';
 
 export type CountedField = 'is' | 'by' | 'user' | 'what' | 'hsm' | 'opcode' | 'key';
 
@@ -63,7 +62,7 @@ function* countBy(
   return { kinds, keys };
 }
 
-function addUp(sums: Uint32Array, column: Uint32Array, from: number, to: number): void {
+export function addUp(sums: Uint32Array, column: Uint32Array, from: number, to: number): void {
   for (let place = from; place < to; place++) {
     const number = column[place] ?? 0;
     sums[number] = (sums[number] ?? 0) + 1;
@@ -155,13 +154,4 @@ function mostFrequent(counts: Uint32Array): { readonly numbers: number[]; readon
   }
   sort();
   return { numbers, all };
-}
-
-const suggested = ['user', 'by', 'what', 'is', 'key', 'hsm', 'opcode'] as const;
-
-/** The values that the search line suggests. */
-export function knownValues(events: EventColumns, counts: KindCounts): readonly KnownValue[] {
-  return suggested.flatMap((field) =>
-    countsOf(events, counts, field).values.map(([value, count]) => ({ field, value, count })),
-  );
 }

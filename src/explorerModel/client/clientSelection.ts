@@ -64,7 +64,7 @@ const outcomes = { success: 'ok', failure: 'failed', unknown: 'unknown' } as con
 /** How many of the rows have each value of a facet. */
 export function clientValues(
   { rows, hsms = [] }: ExploredClients,
-  { counts }: FoundClientRows,
+  { counts }: Pick<FoundClientRows, 'counts'>,
   field: FacetField,
 ): ReadonlyMap<string, number> {
   const valueOf = {

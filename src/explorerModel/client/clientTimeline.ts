@@ -5,6 +5,7 @@ import { clientOutcome } from '../../client/clientFailures';
 import type { ClientLine } from '../../client/clientLine';
 import type { ClientLog } from '../../client/clientLog';
 import { matchingClientRows } from '../../client/clientSearch';
+import { addUp } from '../valueCounts';
 
 export interface NamedClientLog {
   readonly log: ClientLog;
@@ -35,7 +36,9 @@ export class ClientTimeline {
   readonly isMixed: readonly boolean[];
   /** By kind: 1 for a failure. */
   readonly isFailed: Uint8Array;
-  /** Where each log starts in that count. */
+  /** By kind: the number of rows. */
+  readonly counts: Uint32Array;
+  /** Where each log starts in the numbering of `rows`. */
   readonly starts: readonly number[];
   private lastText: { readonly key: string; readonly found: Uint8Array } | undefined;
 
@@ -47,6 +50,7 @@ export class ClientTimeline {
     this.kinds = new Uint32Array(length);
     this.rows = new Uint32Array(length);
     this.samples = logs.flatMap(({ log }) => log.samples);
+    this.counts = new Uint32Array(this.samples.length);
     this.isMixed = logs.flatMap(({ log }) => log.samples.map((_, kind) => log.isMixed(kind)));
     this.isFailed = Uint8Array.from(this.samples, (line) =>
       Number(clientOutcome(line) === 'failure'),
@@ -79,6 +83,7 @@ export class ClientTimeline {
         merged.kinds[place] = kinds[rows[place] ?? 0] ?? 0;
       }
     });
+    yield* inParts(0, length, (from, to) => addUp(merged.counts, kinds, from, to));
     return merged;
   }
 

@@ -171,6 +171,31 @@ describe('client lines in the explorer', () => {
     assert.equal(count('is:failed 4711'), 1);
   });
 
+  it('supply suggestions, each with the number of lines that it finds', () => {
+    const message = 'Key 987654 does not meet the availability requirements';
+    const model = explored(smallCluster(), [
+      connecting('10.0.1.10'),
+      connecting('10.0.1.10'),
+      connecting('10.0.2.20'),
+      clientRecord({ message }),
+    ]);
+    for (const [typed, terms] of [
+      ['what:cli', ['what:client']],
+      ['10.0.', ['hsm:"10.0.1.10"', 'hsm:"10.0.2.20"']],
+      ['9876', ['key:987654']],
+      [hsmNames.first, [`hsm:${hsmNames.first}`]],
+      ['is:f', ['is:failed']],
+    ] as const) {
+      const { items } = model.suggest(typed, typed.length);
+      assert.deepEqual(
+        items.map(({ label }) => label),
+        terms,
+      );
+      for (const { insert, detail } of items)
+        assert.equal(parseInt(detail), atOnce(model.search(insert)).coverage.shown, insert);
+    }
+  });
+
   it('lead from an address to the events of its HSM', () => {
     const model = explored(smallCluster(), [connecting('10.0.1.10')]);
     assert.match(follow(model, 'Show its events'), /10\.0\.1\.10 is now the address of hsm-aaaa/);
