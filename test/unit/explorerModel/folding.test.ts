@@ -4,7 +4,7 @@ import { atOnce } from '../../../src/audit/slices';
 import { EventActions } from '../../../src/explorerModel/eventActions';
 import { EventColumns } from '../../../src/explorerModel/eventColumns';
 import { Folding } from '../../../src/explorerModel/folding';
-import { shownEvents } from '../../extension/storedStreams';
+import { shownEvents } from '../../../src/explorerModel/eventFolds';
 import { recordLogs, smallCluster, work } from '../../fixtures/cluster/clusterStory';
 
 describe('folding', () => {
