@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import type { Option } from './command';
 import { exitCodes } from './exitCodes';
 
-/** For scripts that ask whether anything matched. */
+/** Makes the exit code work like that of grep. */
 export const exitCodeOption: Option = {
   about: () =>
     l10n.t(
@@ -10,7 +10,7 @@ export const exitCodeOption: Option = {
     ),
 };
 
-/** @param isWhole whether all was read */
+/** @param isWhole whether all input could be read */
 export function matchCode(hasMatch: boolean, isWhole: boolean): number {
   if (hasMatch) return exitCodes.done;
   return isWhole ? exitCodes.found : exitCodes.failed;

@@ -14,17 +14,17 @@ export const commonOptions: Readonly<Record<string, Option>> = {
   },
 };
 
-/** The input and output with the colours that `--color` asks for. */
+/** Applies `--color`. */
 export function withColours(io: Io, { values: { color } }: CommandWords): Io {
   return color === 'always' || color === 'never' ? { ...io, hasColours: color === 'always' } : io;
 }
 
-/** A text of one line, without its end, in a style where there are colours. What a log holds is escaped before. */
+/** Styles one line if colours are on. The caller must escape text from logs first. */
 export function styled(
   { hasColours }: Pick<Io, 'hasColours'>,
   style: 'red' | 'magenta' | 'bold',
   text: string,
 ): string {
-  // Newer versions of Node.js would ask the standard output, and not --color.
+  // Newer Node.js versions would check standard output and override --color.
   return hasColours === true ? styleText(style, text, { validateStream: false }) : text;
 }

@@ -1,56 +1,60 @@
 import type { Io } from './io';
 
-/** An option of a command: its help, its completion and what it takes. Without a value or choices it is a switch. */
+/**
+ * Defines an option for parsing, help and completion. Without `value` or `choices` it is a switch.
+ */
 export interface Option {
-  /** What it does, in a few words. Left out where its choices say it. */
+  /** A short description. Omit it if the choices explain the option. */
   readonly about?: () => string;
-  /** What stands for its value in the help, such as `NAME`. It may then have any value. */
+  /** The placeholder in the help, such as `NAME`. If set, values are not limited to `choices`. */
   readonly value?: string;
-  /** The words that it may have, each with what it means. */
+  /** The allowed values and their descriptions. */
   readonly choices?: () => Readonly<Record<string, string>>;
   readonly short?: string;
   /** For a switch: the file or folder that it stands for. */
   readonly operand?: string;
-  /** What is wrong with a value, said behind the option's name; undefined where nothing is. */
+  /** Returns an error message to follow the option's name, or undefined if the value is valid. */
   readonly mistake?: (value: string) => string | undefined;
-  /** It may be given several times. */
+  /** Whether it can be repeated. */
   readonly multiple?: boolean;
-  /** It selects events and takes one value: of two, one would be left out in silence. Of other options the last counts. */
+  /**
+   * A single-valued filter: a second value is an error rather than silently dropped. For other
+   * options the last value wins.
+   */
   readonly selects?: boolean;
 }
 
-/** What was asked for behind the command's name. */
+/** The parsed arguments after the command name. */
 export interface CommandWords {
   readonly values: Readonly<Record<string, string | boolean | readonly string[] | undefined>>;
-  /** What is no option: files, as a rule. */
+  /** The operands, usually files. */
   readonly words: readonly string[];
 }
 
-/** A command of the command line. A new one is a file of its own and a row in `commands.ts`. */
+/** A subcommand. To add one, create its file and list it in `commands.ts`. */
 export interface Command {
   readonly name: string;
-  /** What stands behind its options: `FILE…`, `GROUP`, `bash|zsh`; left out where nothing does. */
+  /** The operands in the usage line: `FILE…`, `GROUP`, `bash|zsh`. */
   readonly operands?: string;
   readonly options: Readonly<Record<string, Option>>;
-  /** What it does, in a few words. */
+  /** One line for the list of commands. */
   summary(): string;
-  /** What it does, in paragraphs. */
+  /** The paragraphs of its help. */
   about(): string;
-  /** When it ends with 0, with 1 and with 2. */
+  /** The meanings of exit codes 0, 1 and 2. */
   exits(): readonly [done: string, found: string, failed: string];
-  /** What is wrong with the words; undefined where nothing is. */
+  /** Returns an error message, or undefined if the arguments are valid. */
   mistake(words: CommandWords): string | undefined;
-  /** Does it and gives the exit code. */
+  /** @returns the exit code */
   run(words: CommandWords, io: Io): Promise<number>;
 }
 
-/** A string option's value. */
 export function stringValue({ values }: CommandWords, name: string): string | undefined {
   const value = values[name];
   return typeof value === 'string' ? value : undefined;
 }
 
-/** The values of an option that may be given several times, in their order. */
+/** The values of a repeatable option, in order. */
 export function stringValues({ values }: CommandWords, name: string): readonly string[] {
   const value = values[name];
   if (typeof value === 'string') return [value];

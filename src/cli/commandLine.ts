@@ -5,14 +5,13 @@ import { commonOptions } from './colours';
 import type { Command, CommandWords, Option } from './command';
 import { commandHelp, usage } from './help';
 
-/** What was asked for on the command line. */
 export type CommandLine =
   | { readonly kind: 'run'; readonly command: Command; readonly words: CommandWords }
   | { readonly kind: 'help'; readonly text: string }
   | { readonly kind: 'version' }
   | { readonly kind: 'mistake'; readonly message: string; readonly usage: string };
 
-/** @param words the arguments behind the program's name */
+/** @param words the arguments after the program name */
 export function parseCommandLine(
   words: readonly string[],
   commands: readonly Command[],
@@ -62,7 +61,7 @@ function parseWords(command: Command, args: readonly string[]): CommandLine {
   const mistake = (message: string): CommandLine => ({
     kind: 'mistake',
     message: `${command.name}: ${message}`,
-    // The whole help would push the sentence off the screen.
+    // The full help would push the error off the screen.
     usage: l10n.t('cloudhsm-logs {0} --help says what it takes.\n', command.name),
   });
   const values: Record<string, string | boolean | readonly string[]> = {};
@@ -119,7 +118,7 @@ function isSwitch({ value, choices }: Option): boolean {
   return value === undefined && choices === undefined;
 }
 
-/** What is wrong with the value of an option, which is empty where there is none. */
+/** Validates an option's value. A missing value is passed as an empty string. */
 function valueMistake(option: Option, name: string, value: string): string | undefined {
   if (value === '') return l10n.t('{0} needs a value', name);
   const choices = Object.keys(option.choices?.() ?? {});

@@ -14,7 +14,7 @@ import { life } from './record/lifeCommand';
 import { state } from './record/stateCommand';
 import { summary } from './summary/summaryCommand';
 
-/** Every command, in the order in which the help lists them. */
+/** All commands, in help order. Help and shell completion are generated from this table. */
 export const commands: readonly Command[] = [
   decode,
   summary,

@@ -13,64 +13,63 @@ import { OutOfMemory } from './memory';
 import { ChangedFile } from '../sources/files/fileBytes';
 import { unreadable } from '../sources/files/unreadable';
 
-/** The beginning of an event as text, or of a record with one. */
+/** The start of a raw event, or of a JSON record that holds one. */
 const ofOtherForm = /Time\s*:\s*\d\d\/\d\d\/\d\d|^\s*\{.*"(?:opcode|message|@message)"\s*:/;
 
-/** Such a record right below an event, which has taken it for a line of its own. */
+/** A JSON record directly below an event, which was parsed as one of the event's lines. */
 const recordBelow = /\n.*usecs:\d{16}\\[nr]|\n\{.*"(?:opcode|message|@message)"\s*:/;
 
-/** A file as a person knows it. */
+/** A file name for messages. */
 export function shownName(file: string): string {
   if (file === '') return '""';
   return file === '-' ? l10n.t('standard input') : printable(file);
 }
 
-/** What is known of a file while it is read. */
 interface FileState {
   events: number;
-  /** Places with text of no event, and how many of them the batches name. */
+  /** The number of places with stray text, and how many of them the batches list. */
   places: number;
   named: number;
   skipped: number;
   firstLine: number | undefined;
   firstText: string;
   failed: boolean;
-  /** How many events are not as an HSM prints them, and the line of the first. */
+  /** Irregular events by kind: their count and the line of the first. */
   readonly doubts: Map<EventDoubt, { count: number; readonly line: number | undefined }>;
-  /** Why not all of it could be read, a sentence or two each. */
+  /** Why parts of the file could not be read. */
   readonly unread: string[];
 }
 
-/** What became of a file, for a report. */
+/** The result of reading a file, for reports. */
 export interface FileAccount {
   readonly file: string;
   readonly events: number;
-  /** Places with text of no event, and where the first one is: a line, from 1, as far as it has one. */
+  /**
+   * The number of places with stray text. `firstLine` is the 1-based line of the first, if known.
+   */
   readonly places: number;
   readonly firstLine: number | undefined;
-  /** Its beginning. Hostile text. */
+  /** The start of the first stray text. Untrusted. */
   readonly firstText: string;
-  /** Records that hold no events by their own word. */
+  /** Records that declare that they hold no events. */
   readonly skipped: number;
-  /** Why not all of it could be read, in sentences; none where all was. */
+  /** Why parts of the file could not be read; empty if all of it was. */
   readonly unread: readonly string[];
 }
 
-/** Gathers what is wrong with files, says it, and knows the exit code that comes of it. */
+/** Collects problems with input files, prints them and derives the exit code. */
 export class Complaints {
   private readonly files = new Map<string, FileState>();
-  /** The folder that led to a file, where no file was named. */
+  /** Maps a file to the folder operand in which it was found. */
   private readonly folders = new Map<string, string>();
   private highest: number = exitCodes.done;
 
   constructor(private readonly io: Io) {}
 
-  /** A file that is to be read. */
   begin(file: string): void {
     this.state(file);
   }
 
-  /** Events of a file were read. */
   read(file: string, given: FileBatch): void {
     const { whole: batch = given } = given;
     const state = this.state(file);
@@ -89,7 +88,7 @@ export class Complaints {
     if (events !== undefined) this.otherForm(file, events.line);
     const isBeginning = state.events === batch.length;
     for (const { row, doubt: own } of doubtfulEvents(batch.log.table)) {
-      // `tail` leaves the end of an event before the others.
+      // Output of `tail` starts in the middle of an event.
       const isCut = isBeginning && row === 0 && Number.isNaN(batch.time(row));
       const doubt = own === 'no-command' && isCut && state.events > 1 ? 'cut-beginning' : own;
       const known = state.doubts.get(doubt);
@@ -100,12 +99,12 @@ export class Complaints {
       const text = batch.eventText(row);
       const below = text.search(recordBelow);
       if (below >= 0) this.otherForm(file, line && line + countLineEnds(text, 0, below + 1));
-      // The reader of a file says it of UTF-16 in other text.
+      // UTF-16 embedded in other text is reported by the file reader.
       if (isInUtf16(text)) this.otherEncoding(file, line);
     }
   }
 
-  /** Events stand there in another form than that of the file's beginning. */
+  /** Reports a file that changes format partway through. */
   private otherForm(file: string, line: number | undefined): void {
     if (this.state(file).failed) return;
     const sentence =
@@ -120,15 +119,14 @@ export class Complaints {
     this.failed(file, new DamagedFile([sentence]));
   }
 
-  /** What follows was written in another encoding. */
+  /** Reports a file that changes encoding partway through. */
   private otherEncoding(file: string, line: number | undefined): void {
     this.failed(file, new DamagedFile([otherEncodingSentence(line)]));
   }
 
   /**
-   * A file could not be read, or not to its end.
-   *
-   * @throws OutOfMemory, which is no fault of the file
+   * Reports a file that could not be read completely.
+   * @throws OutOfMemory, which is not the file's fault
    */
   failed(file: string, error: unknown): void {
     if (error instanceof OutOfMemory) throw error;
@@ -143,9 +141,8 @@ export class Complaints {
   }
 
   /**
-   * Text of a file is gone that was still to be read behind its index.
-   *
-   * @throws any other error
+   * Reports a file that changed after it was indexed.
+   * @throws any error other than a `ChangedFile`
    */
   changed(error: unknown): void {
     if (!(error instanceof ChangedFile)) throw error;
@@ -153,14 +150,13 @@ export class Complaints {
   }
 
   /**
-   * Says which events are not as an HSM prints them. One that was not understood counts as not read.
-   *
-   * @param shown what the output shows itself
+   * Reports irregular events. One that could not be parsed counts as a read failure.
+   * @param shown the kinds that the output already shows
    */
   tellDoubts(shown: readonly EventDoubt[] = []): void {
     for (const [file, { doubts, events }] of this.files) {
       for (const [doubt, { count, line }] of doubts) {
-        // Newer firmware and collectors have labels of their own.
+        // Newer firmware and log collectors add their own labels.
         if (shown.includes(doubt) || (doubt === 'other-label' && count * 4 > events)) continue;
         if (doubt === 'no-command') this.raise(exitCodes.failed);
         this.say(file, doubtSentence(doubt, count, line));
@@ -168,29 +164,26 @@ export class Complaints {
     }
   }
 
-  /** How many events were read. */
   get events(): number {
     let sum = 0;
     for (const { events } of this.files.values()) sum += events;
     return sum;
   }
 
-  /** What became of each file so far. */
   get accounts(): readonly FileAccount[] {
     return Array.from(this.files, ([file, state]) => ({ file, ...state }));
   }
 
-  /** A file that nobody named but its folder. */
   foundIn(folder: string, file: string): void {
     this.folders.set(file, folder);
   }
 
-  /** A file that was named before. */
+  /** Reports a file that was given twice. */
   again(file: string): void {
     this.say(file, l10n.t('this file is named twice; it is read once.'));
   }
 
-  /** Files of a folder that are not read: each may hold a log all the same. */
+  /** Reports the skipped files of a folder, since they might be logs. */
   leftOut(folder: string, files: readonly string[]): void {
     const [first = ''] = files;
     this.say(
@@ -214,9 +207,8 @@ export class Complaints {
   }
 
   /**
-   * Says which files have no event, and which hold text besides.
-   *
-   * @param saysBetween whether the output shows text of no event itself
+   * Reports files with no events or with stray text.
+   * @param saysBetween whether the output already shows stray text
    * @returns the exit code
    */
   end(saysBetween: boolean): number {
@@ -239,7 +231,7 @@ export class Complaints {
     return this.highest;
   }
 
-  /** A folder may hold very many files that are no logs: they are said together. */
+  /** One message per folder, since it may hold many files that are not logs. */
   private sayEventless(name: string, files: readonly string[]): void {
     const [first = ''] = files;
     if (files.length === 1) {

@@ -1,9 +1,9 @@
-/** What a script learns from a command. The highest of all files counts. */
+/** With several files, the highest code wins. */
 export const exitCodes = {
-  /** Everything was done; for `check`: nothing to worry about was found. */
+  /** Success; for `check`, no errors or warnings. */
   done: 0,
-  /** A file holds no audit event, or `check` found something. */
+  /** A file has no audit events, or `check` found a problem. */
   found: 1,
-  /** Something could not be read, or the command line is wrong. */
+  /** A read error or a usage error. */
   failed: 2,
 } as const;

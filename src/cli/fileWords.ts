@@ -2,7 +2,6 @@ import * as l10n from '@vscode/l10n';
 import { sampleLogFolder } from '../sources/sample/sampleFiles';
 import type { CommandWords, Option } from './command';
 
-/** Names the HSM of files; all commands that read files have it. */
 export const fileStreamOption: Option = {
   value: 'NAME',
   about: () => l10n.t('the log stream (HSM) of files that do not name theirs'),
@@ -13,7 +12,7 @@ export const sampleOption: Option = {
   about: () => l10n.t('read the logs of the bundled sample cluster'),
 };
 
-/** What is wrong with words that name files. */
+/** Validates the file operands. */
 export function filesMistake({ words }: CommandWords): string | undefined {
   if (words.length === 0) return l10n.t('it needs a file');
   if (words.indexOf('-') !== words.lastIndexOf('-')) {

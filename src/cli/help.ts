@@ -2,10 +2,8 @@ import * as l10n from '@vscode/l10n';
 import { commonOptions } from './colours';
 import type { Command, Option } from './command';
 
-/** Lines of the help are at most so long, as the narrowest usual terminal is wide. */
 const lineWidth = 80;
 
-/** The help on the whole program. */
 export function usage(commands: readonly Command[]): string {
   return [
     l10n.t('usage: cloudhsm-logs COMMAND [OPTION…] FILE… or GROUP'),
@@ -31,7 +29,6 @@ export function usage(commands: readonly Command[]): string {
   ].join('\n');
 }
 
-/** The help on a command: how it is called, what the options do, the exit codes. */
 export function commandHelp(command: Command): string {
   const { name, operands = '', options } = command;
   const hasOptions = Object.keys(options).length > 0;
@@ -61,7 +58,7 @@ function optionsHelp(options: Readonly<Record<string, Option>>): string {
   return rows(Object.entries(options).flatMap(([name, option]) => optionRows(`--${name}`, option)));
 }
 
-/** A line for the option, and one for each word that it may have. */
+/** One row per choice, and one for the option itself. */
 function optionRows(name: string, { about, value, choices }: Option): readonly Row[] {
   return [
     ...Object.entries(choices?.() ?? {}).map(([word, meaning]): Row => [
@@ -72,7 +69,7 @@ function optionRows(name: string, { about, value, choices }: Option): readonly R
   ];
 }
 
-/** Terms and what they mean, under each other. */
+/** Lays out terms and descriptions in two columns. */
 function rows(pairs: readonly Row[]): string {
   const indent = Math.max(...pairs.map(([term]) => term.length)) + 4;
   return pairs
@@ -80,7 +77,7 @@ function rows(pairs: readonly Row[]): string {
     .join('\n');
 }
 
-/** @param indent the column in which the text begins, and each further line of it */
+/** @param indent the column at which every line starts */
 function wrapped(text: string, indent = 0): string {
   const lines: string[] = [];
   for (const word of text.split(' ')) {

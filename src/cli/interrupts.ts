@@ -1,9 +1,9 @@
-/** The last one comes when the terminal is closed. */
+/** SIGHUP is sent when the terminal closes. */
 const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 /**
- * The interrupts of this process. Listened to from its start on: one that comes while commands are loaded
- * waits for the command.
+ * Handles signals from start-up on. One that arrives while commands are loading is held for the
+ * command.
  */
 export class Interrupts {
   private taker: (() => void) | undefined;
@@ -15,9 +15,8 @@ export class Interrupts {
   }
 
   /**
-   * Takes the next interrupt, or the one that waits; the one after it ends the process.
-   *
-   * @returns takes none any more
+   * Handles the pending or next interrupt. A second one ends the process.
+   * @returns a function that removes the handler
    */
   take(interrupted: () => void): () => void {
     this.taker = interrupted;
@@ -27,7 +26,10 @@ export class Interrupts {
     };
   }
 
-  /** The command has begun. Where it takes no interrupts, they end the process, also in the middle of its work. */
+  /**
+   * Call once the command has started. If it set no handler, signals end the process, even during
+   * synchronous work.
+   */
   begun(): void {
     this.hasBegun = true;
     if (this.waiting !== undefined) this.interrupted(this.waiting);

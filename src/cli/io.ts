@@ -2,66 +2,64 @@ import type { RawFile } from '../sources/files/indexedFile';
 import type { OpenedLog } from '../sources/files/openLog';
 
 export interface FileIdentity {
-  /** The same for each path and link that leads to a file; undefined for what is none. */
+  /** Equal for all paths and links to one file; undefined if it is not a regular file. */
   readonly id: string | undefined;
-  /** Whether it can be read only once, as it comes. */
+  /** Whether it can be read only once. */
   readonly isPipe: boolean;
 }
 
-/** What the commands read from and write to; a test gives its own. */
+/** The commands' interface to the process. Tests supply their own. */
 export interface Io {
-  /** The bytes of a file, or of standard input for `-`. Reading a file twice begins anew. */
+  /** Reads a file from its start, or standard input for `-`. */
   read(file: string): AsyncIterable<Uint8Array>;
   /**
-   * The files that a word names: itself, or those in a folder and in the folders in it, by name.
-   *
-   * @param onSkipped called with each file of a folder that is left out: hidden ones, and what an export to
-   * S3 writes to test its permission
-   * @param beside all words that name files
+   * Expands an operand: a file to itself, a folder to its files, recursively and sorted by name.
+   * @param onSkipped called for hidden files and for the permission test file of an S3 export
+   * @param beside all file operands
    */
   filesOf(
     word: string,
     onSkipped?: (file: string) => void,
     beside?: readonly string[],
   ): Promise<readonly string[]>;
-  /** What a path leads to; undefined where reading it says what is wrong. Left out: another file for each path. */
+  /**
+   * Returns undefined if the path is inaccessible. Without this method, every path counts as a
+   * different file.
+   */
   identify?(file: string): FileIdentity | undefined;
-  /** Opens a log as an HSM writes it; undefined for a file in any other form. */
+  /** Opens a raw log; undefined for any other format. */
   openRaw(file: string): RawFile | undefined;
-  /** Opens a file in whatever container it is, or standard input. */
+  /** Opens a file or standard input, in any container. */
   open(file: string): Promise<OpenedLog>;
-  /** Whether a terminal shows what is written: control characters of a log must not reach it. */
+  /** Whether output goes to a terminal, which control characters from logs must not reach. */
   readonly isTerminal: boolean;
-  /** How many columns that terminal has. Left out: there is none. */
+  /** The terminal's width in columns, if there is one. */
   readonly width?: number;
-  /** Whether colours are written. Left out: none. */
   readonly hasColours?: boolean;
-  /** How many bytes a file holds; undefined where only reading tells: for a pipe, a compressed file. */
+  /** The size in bytes; undefined for a pipe or a compressed file. */
   sizeOf?(file: string): Promise<number | undefined>;
   /**
-   * Shows a line under all output, until the next output, in place of the one before; an empty one takes it
-   * away. Undefined where no terminal shows the errors.
+   * Sets the status line, which lasts until the next output. An empty string clears it. Undefined
+   * if standard error is not a terminal.
    */
   readonly status?: ((line: string) => void) | undefined;
-  /** Writes text, or UTF-8 that may change when this resolves. */
+  /** Writes text or UTF-8. The caller may reuse the buffer once this resolves. */
   write(text: string | Uint8Array): Promise<void>;
   complain(text: string): void;
   /**
-   * Asks whoever sits at the terminal. Undefined where nobody does.
-   *
-   * @returns what was typed; undefined at the end of the input, and when the signal aborts
+   * Prompts the user. Undefined without a terminal.
+   * @returns the answer; undefined at the end of input or on abort
    */
   readonly ask?:
     ((question: string, signal?: AbortSignal) => Promise<string | undefined>) | undefined;
   /**
-   * Takes the next interrupt (Ctrl-C); the one after it ends the process, as any does that nobody takes.
-   *
-   * @returns takes none any more
+   * Handles the next interrupt (Ctrl-C). A second or unhandled one ends the process.
+   * @returns a function that removes the handler
    */
   onInterrupt(interrupted: () => void): () => void;
 }
 
-/** Writes texts as they are made, some at a time: all of them may be more than a string holds. */
+/** Writes strings in chunks, since together they may exceed the maximum string length. */
 export async function writeAll(io: Pick<Io, 'write'>, texts: Iterable<string>): Promise<void> {
   let held = '';
   for (const text of texts) {

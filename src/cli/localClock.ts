@@ -1,12 +1,10 @@
 import * as l10n from '@vscode/l10n';
 import { type CommandWords, type Option, stringValue } from './command';
 
-/** Every command that shows times to people has it. */
 export const localOption: Option = {
   about: () => l10n.t('the times on the clock of this machine (default: UTC)'),
 };
 
-/** What is wrong with `--local`. */
 export function localMistake(words: CommandWords): string | undefined {
   const format = stringValue(words, 'format');
   return words.values.local !== true || [undefined, 'text', 'table'].includes(format)
@@ -15,11 +13,10 @@ export function localMistake(words: CommandWords): string | undefined {
 }
 
 /**
- * Unix µs on this machine's clock with its offset: `2017-12-19T13:01:17.140812-08:00`; undefined beyond the
- * years of the calendar.
- *
- * @param digits of the second's fraction
- * @param ahead minutes ahead of UTC, if not those that the clock had at that time
+ * Formats Unix µs as local time: `2017-12-19T13:01:17.140812-08:00`. Undefined outside the range of
+ * `Date`.
+ * @param digits the number of fractional digits
+ * @param ahead overrides the UTC offset, in minutes
  */
 export function localClock(usecs: number, digits = 6, ahead?: number): string | undefined {
   const micros = ((usecs % 1e6) + 1e6) % 1e6;

@@ -4,7 +4,7 @@ import { exitCodes } from './exitCodes';
 import { Interrupts } from './interrupts';
 import { onReaderGone } from './pipeReader';
 
-/** A sentence about what should not have happened. */
+/** Reports an unexpected error. */
 function complain(error: unknown): void {
   const reason = printable(error instanceof Error ? error.message : String(error));
   process.stderr.write(
@@ -21,7 +21,7 @@ function endQuietly(): never {
 }
 
 onReaderGone(endQuietly);
-// A reader that goes away (`| head`) ends the command quietly; a full disk does not.
+// A closed pipe (`| head`) ends the command quietly; a full disk does not.
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   if (isClosedPipe(error)) endQuietly();
   const reason = error.code ?? printable(error.message);
@@ -30,24 +30,27 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   );
   process.exit(exitCodes.failed);
 });
-// Where nobody listens there is nobody to tell.
+// There is nowhere left to report this.
 process.stderr.on('error', () => process.exit(exitCodes.failed));
 
 const interrupts = new Interrupts();
 
-/** What takes time to load comes after that. */
+/** Loads the program only after the signal handlers are installed. */
 async function run(words: readonly string[]): Promise<number> {
   const [{ runProgram }, { processIo }] = await Promise.all([
     import(/* webpackMode: "eager" */ './program.js'),
     import(/* webpackMode: "eager" */ './processIo.js'),
   ]);
-  // Not before an interrupt that came meanwhile has been told of.
+  // setImmediate lets a signal that arrived during loading be delivered first.
   return runProgram(words, processIo(process, interrupts), () =>
     setImmediate(() => interrupts.begun()),
   );
 }
 
-/** Ends the process when all is written. By itself it would wait for whoever never answers, such as a proxy. */
+/**
+ * Exits once the output is flushed. Otherwise an unresponsive peer, such as a proxy, would keep the
+ * process alive.
+ */
 function end(code: number): void {
   process.exitCode = code;
   process.stdout.write('', () => process.stderr.write('', () => process.exit()));

@@ -1,17 +1,19 @@
 import { getHeapStatistics } from 'node:v8';
 import * as l10n from '@vscode/l10n';
 
-/** The heap's limit includes the young generation, in which nothing stays: about so many bytes, less on small machines. */
+/**
+ * The approximate size of the young generation (less on small machines). It counts towards the heap
+ * limit but retains nothing.
+ */
 const youngBytes = 48 << 20;
 /** Node.js gives up before the heap is full, and a table that grows needs room for its copy. */
 const mostUsed = 0.8;
 
-/** The command cannot go on, with this file or any other. */
+/** Ends the whole command, not just the current file. */
 export class OutOfMemory extends Error {}
 
 /**
- * Ends a command while there is room to say why: a full heap cannot be caught.
- *
+ * Fails while there is still room to explain why, since heap exhaustion cannot be caught.
  * @throws OutOfMemory
  */
 export function assertMemory(): void {

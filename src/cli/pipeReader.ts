@@ -1,6 +1,5 @@
 import { fstatSync } from 'node:fs';
 
-/** So often the pipe is looked at, in ms. */
 const everyMs = 250;
 
 /**
@@ -11,8 +10,8 @@ const pollModule =
   'AGFzbQEAAAABDAJgBH9/f38Bf2AAAAImARZ3YXNpX3NuYXBzaG90X3ByZXZpZXcxC3BvbGxfb25lb2ZmAAADAgEBBQMBAAEHGgMGbWVtb3J5AgAEcG9sbAAABl9zdGFydAABCgQBAgAL';
 
 /**
- * Calls when nobody reads the pipe any more that the standard output is. Node.js itself would tell with the
- * next write, which a tail may make in an hour; only what it offers to WebAssembly asks the system before.
+ * Calls back when the reader of standard output closes the pipe. Node.js only notices on the next
+ * write, which for `tail` may be an hour away. WASI is its only way to poll the descriptor.
  */
 export function onReaderGone(gone: () => void): void {
   if (process.platform === 'win32' || !fstatSync(1).isFIFO()) return;
@@ -22,13 +21,13 @@ export function onReaderGone(gone: () => void): void {
       look ??= pipeLook();
       if (look()) gone();
     } catch {
-      clearInterval(timer); // This Node.js has no WASI: the next write tells.
+      clearInterval(timer); // No WASI: the next write will fail instead.
     }
   }, everyMs);
   timer.unref();
 }
 
-/** What is used of WebAssembly, which the types of Node.js leave out. */
+/** The parts of WebAssembly used here, which the Node.js types lack. */
 interface Engine {
   readonly Module: new (bytes: Uint8Array) => object;
   readonly Instance: new (
@@ -42,7 +41,7 @@ interface Engine {
   };
 }
 
-/** @returns whether the standard output has lost its reader */
+/** @returns a function that checks whether standard output has lost its reader */
 function pipeLook(): () => boolean {
   const wasi = quietly(() => {
     const { WASI } = process.getBuiltinModule('node:wasi');
@@ -55,7 +54,8 @@ function pipeLook(): () => boolean {
   wasi.start(instance);
   const { memory, poll } = instance.exports;
   const view = new DataView(memory.buffer);
-  // Two subscriptions of 48 bytes: whether descriptor 1 can be written to, and 1 ms, for a pipe may be full.
+  // Two 48-byte subscriptions: descriptor 1 is writable, and a 1 ms timeout in case the pipe is
+  // full.
   view.setUint8(8, 2);
   view.setUint32(16, 1, true);
   view.setUint32(48 + 16, 1, true);
@@ -63,13 +63,13 @@ function pipeLook(): () => boolean {
   const [events, found] = [128, 512];
   return () => {
     if (poll(0, events, 2, found) !== 0) throw new Error('The system does not tell.');
-    // An event of 32 bytes has its error at 8 and its kind at 10.
+    // A 32-byte event has its error at offset 8 and its type at 10.
     const isOfPipe = view.getUint32(found, true) > 0 && view.getUint8(events + 10) === 2;
     return isOfPipe && view.getUint16(events + 8, true) !== 0;
   };
 }
 
-/** Without the warning that something is experimental, which is nothing for the reader of a log. */
+/** Suppresses the ExperimentalWarning for WASI. */
 function quietly<Result>(make: () => Result): Result {
   const emitWarning = process.emitWarning.bind(process);
   process.emitWarning = () => undefined;

@@ -11,7 +11,6 @@ import { beginsClientLog } from '../client/looksLikeClientLog';
 import type { Interrupts } from './interrupts';
 import type { FileIdentity, Io } from './io';
 
-/** The files and streams of a process, and its interrupts. */
 export function processIo(
   { stdin, stdout, stderr }: Pick<NodeJS.Process, 'stdin' | 'stdout' | 'stderr'>,
   interrupts: Pick<Interrupts, 'take'>,
@@ -55,19 +54,19 @@ export function processIo(
   };
 }
 
-/** A terminal that does not say how wide it is, as on a serial line, has 0 columns. */
+/** A terminal of unknown width, as on a serial line, reports 0 columns. */
 function columnsOf({ columns }: Pick<NodeJS.WriteStream, 'columns'>): number {
   return columns > 0 ? columns : 80;
 }
 
-/** The answer is not written where the output goes: that may be a file. */
+/** Prompts on a separate stream, since standard output may be a file. */
 async function ask(
   input: NodeJS.ReadableStream,
   output: NodeJS.WritableStream,
   question: string,
   signal: AbortSignal | undefined,
 ): Promise<string | undefined> {
-  // The terminal edits the line: an interrupt stays one.
+  // Leave line editing to the terminal, so that Ctrl-C still sends a signal.
   const lines = createInterface({ input, output, terminal: false });
   const gone = new AbortController();
   lines.once('close', () => gone.abort());
@@ -95,7 +94,7 @@ async function filesOf(
 function sizeOf(file: string): Promise<number | undefined> {
   return stat(file).then(
     (one) => (one.isFile() && !/\.t?gz$/i.test(file) ? one.size : undefined),
-    () => undefined, // reading it says what is wrong
+    () => undefined, // reading the file reports the error
   );
 }
 
@@ -105,10 +104,10 @@ function identify(file: string): FileIdentity | undefined {
     const isFile = one.isFile();
     return {
       id: isFile ? `${one.dev}:${one.ino}` : undefined,
-      // What another program writes while it is read: `<(zcat log.gz)`, `/dev/stdin`.
+      // For example `<(zcat log.gz)` or `/dev/stdin`.
       isPipe: !isFile && !one.isDirectory(),
     };
   } catch {
-    return undefined; // reading it says what is wrong
+    return undefined; // reading the file reports the error
   }
 }

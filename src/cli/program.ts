@@ -7,10 +7,9 @@ import { OutOfMemory } from './memory';
 import { version } from './version';
 
 /**
- * Runs the command line and gives its exit code.
- *
- * @param words the arguments behind the program's name
- * @param onLoaded called right before the command begins
+ * Runs the command line and returns the exit code.
+ * @param words the arguments after the program name
+ * @param onLoaded called just before the command starts
  */
 export async function runProgram(
   words: readonly string[],
@@ -41,7 +40,7 @@ export async function runProgram(
   }
 }
 
-/** The commands that read files fastest are loaded alone: loading all takes as long as reading 50 MB. */
+/** Loads the speed-critical commands individually: loading all takes as long as reading 50 MB. */
 async function commandsFor(name: string | undefined): Promise<readonly Command[]> {
   switch (name) {
     case 'decode':

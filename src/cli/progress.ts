@@ -4,19 +4,19 @@ import { sizeWords } from '../audit/figures/sizeWords';
 import { type Clock, systemClock } from '../sources/clock';
 import type { Io } from './io';
 
-/** What ends sooner says nothing of itself, in ms. */
+/** Shorter tasks show no progress. */
 const quietMs = 2000;
 const betweenMs = 200;
 
 /**
- * How far something long is, on the last line of the terminal: `1.2 GB (31 %), 310 MB/s, 9 s left`. Whatever
- * takes long makes one and tells it whenever it has done a piece.
+ * Shows the progress of a long task on the terminal's last line: `1.2 GB (31 %), 310 MB/s, 9 s
+ * left`.
  */
 export class Progress {
   private readonly begun: number;
   private next: number;
 
-  /** @param words an amount as people read it: bytes, events */
+  /** @param words formats an amount, such as bytes or events */
   constructor(
     private readonly io: Pick<Io, 'status'>,
     private readonly clock: Pick<Clock, 'now'>,
@@ -27,8 +27,8 @@ export class Progress {
   }
 
   /**
-   * @param amount all that is done
-   * @param part of the whole, up to 1; left out, NaN or more: nobody knows
+   * @param amount the total done so far
+   * @param part the fraction done; unknown unless in (0, 1]
    */
   reached(amount: number, part = NaN): void {
     const now = this.clock.now();
@@ -49,9 +49,8 @@ export class Progress {
 }
 
 /**
- * Tells how much of some files is read.
- *
- * @returns is told of each batch
+ * Shows progress through a set of files.
+ * @returns a callback for each batch read
  */
 export async function readingProgress(
   io: Pick<Io, 'status' | 'sizeOf'>,

@@ -22,13 +22,13 @@ export interface SarifResult {
   readonly sentence: string;
   readonly origin: EventOrigin;
   readonly sequence: bigint | undefined;
-  /** What else it rests on. */
+  /** Other events that support the result. */
   readonly related: readonly EventOrigin[];
-  /** Why it is accepted; left out: it is not. */
+  /** The justification, if the result is suppressed. */
   readonly accepted?: string | undefined;
 }
 
-/** Results in SARIF 2.1.0, for code scanning and viewers of it, a result at a time. */
+/** Streams a SARIF 2.1.0 log, one result at a time. */
 export function* sarifParts(
   rules: readonly SarifRule[],
   results: readonly SarifResult[],
@@ -94,7 +94,7 @@ export function* sarifParts(
   yield `${results.length === 0 ? '' : '\n      '}${frame.slice(inList)}\n`;
 }
 
-/** What a reader of the report must know of a file: without it the report would seem to be of all of it. */
+/** Lists a file's read problems, so that the report does not appear complete when it is not. */
 function notifications(account: FileAccount): readonly object[] {
   const { file, places, firstLine, unread } = account;
   const about = (level: string, text: string, line?: number): object => ({
@@ -116,7 +116,7 @@ function locations({ source, stream }: EventOrigin): readonly object[] {
     ...(offset === undefined ? {} : { byteOffset: offset, byteLength: length }),
   };
   const name = stream === undefined ? undefined : printable(stream);
-  // In a compressed file the number of the record is all that leads to the event.
+  // In a compressed file only the record number locates the event.
   const number = record === undefined ? undefined : `record ${record}`;
   const names = [name, number].filter((one) => one !== undefined);
   return [
@@ -133,7 +133,7 @@ function locations({ source, stream }: EventOrigin): readonly object[] {
   ];
 }
 
-/** A path as the address that SARIF asks for: relative ones stay relative. */
+/** Converts a path to a SARIF URI. Relative paths stay relative. */
 function fileAddress(file: string): string {
   if (file === '-') return 'stdin:';
   if (path.isAbsolute(file)) return pathToFileURL(file).href;

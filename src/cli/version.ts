@@ -1,2 +1,2 @@
-/** The version of the package: the bundler writes it here. What runs unbundled is of none. */
+/** The package version, injected by the bundler. */
 export const version = process.env.CLOUDHSM_LOGS_VERSION ?? '0.0.0';

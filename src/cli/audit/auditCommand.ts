@@ -21,7 +21,6 @@ import { ReadEvents } from './readEvents';
 import { reportFiles, writeReport } from './reportOutput';
 import { readRulesFile } from './rulesFile';
 
-/** Says what an auditor would ask about, and writes the report. */
 export const audit: Command = {
   name: 'audit',
   operands: clusterOperands,
@@ -127,7 +126,7 @@ function isReport(format: string): format is ReportFormat {
   return reportFormats.some((one) => one === format);
 }
 
-/** The time that is reported, Unix µs. */
+/** The reporting period, in Unix µs. */
 function periodOf(words: CommandWords): { readonly from: number; readonly to: number } {
   const { from, to } = timeRangeOf(words, Date.now());
   return {

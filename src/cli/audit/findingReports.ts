@@ -17,10 +17,10 @@ import { localClock } from '../localClock';
 import { sarifParts, type SarifLevel } from '../sarif';
 import type { ReadEvents } from './readEvents';
 
-/** No more findings of a rule are listed on a terminal. */
+/** Findings listed per rule in the text output. */
 const mostListed = 20;
 
-/** Findings for people, by rule, the most important first. */
+/** Renders findings as text, grouped by rule, most severe first. */
 export function findingsText(
   findings: readonly Finding[],
   record: ClusterRecord,
@@ -68,7 +68,7 @@ const sarifLevels: Readonly<Record<Level, SarifLevel>> = {
   critical: 'error',
 };
 
-/** Findings in SARIF, each at its event. */
+/** Renders findings as SARIF, each located at its event. */
 export async function findingsSarif(
   findings: readonly Finding[],
   record: ClusterRecord,

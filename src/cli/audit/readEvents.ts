@@ -6,7 +6,7 @@ import type { FileBatch } from '../input/eventBatch';
 import type { LogFile } from '../input/logFile';
 import { HumanError } from '../../sources/humanError';
 
-/** An event as its file has it. */
+/** An event's original text and location. */
 export interface ReadEvent {
   readonly place: Place;
   readonly origin: EventOrigin;
@@ -15,19 +15,19 @@ export interface ReadEvent {
 
 interface ReadFile {
   readonly file: LogFile;
-  /** Of each log of the record that the file became, its number and how many events of the file are before it. */
+  /** For each batch: its log index in the record, and the number of earlier events in the file. */
   readonly logs: { readonly log: number; readonly before: number; readonly table: EventTable }[];
-  /** What can be read once only stays. */
+  /** The batches of a pipe or log group, which cannot be read again. */
   readonly kept: FileBatch[];
   events: number;
 }
 
-/** The files that a record was read from, so that the text of some events can be read again. */
+/** Tracks the files behind a record, so that events cited as evidence can be read again. */
 export class ReadEvents {
   private readonly files = new Map<LogFile, ReadFile>();
   private logs = 0;
 
-  /** Events of a file became the next log of the record. */
+  /** Registers a batch as the record's next log. */
   add(file: LogFile, batch: FileBatch): void {
     let read = this.files.get(file);
     if (read === undefined) {
@@ -39,16 +39,11 @@ export class ReadEvents {
     if (file.isOnce) read.kept.push(batch);
   }
 
-  /** Whether a name is that of a file that stays as it is. */
   canReadAgain(name: string): boolean {
     return [...this.files.keys()].some((file) => file.name === name && !file.isOnce);
   }
 
-  /**
-   * Reads events again, in their order.
-   *
-   * @param places in ascending order
-   */
+  /** @param places in ascending order */
   async *read(places: ArrayLike<Place>): AsyncGenerator<ReadEvent, void, undefined> {
     let next = 0;
     for (const { file, logs, kept } of this.files.values()) {

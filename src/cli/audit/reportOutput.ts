@@ -9,10 +9,10 @@ import type { FileAccount } from '../complaints';
 import type { Io } from '../io';
 import type { ReadEvents } from './readEvents';
 
-/** Pieces of a report are gathered up to so many characters. */
+/** The output buffer size, in characters. */
 const pieceLength = 1 << 16;
 
-/** Writes a report with the events that it rests on, which are read again one by one. */
+/** Streams a report, rereading the cited events one at a time. */
 export async function writeReport(
   request: ReportRequest,
   format: ReportFormat,
@@ -42,7 +42,7 @@ export async function writeReport(
   return findings;
 }
 
-/** The files of a report, with checksums of those that can be read again. */
+/** Lists a report's input files, with checksums for those that can be read again. */
 export async function reportFiles(
   accounts: readonly FileAccount[],
   isFile: (name: string) => boolean,

@@ -8,9 +8,8 @@ import type { Io } from '../io';
 import { unreadable } from '../../sources/files/unreadable';
 
 /**
- * Reads the file of `--rules`.
- *
- * @returns the bundled rules where none is named; undefined where something is wrong with it, which it says
+ * Reads the `--rules` file.
+ * @returns the bundled rules if no file is given; undefined after printing an error
  */
 export async function readRulesFile(
   file: string | undefined,

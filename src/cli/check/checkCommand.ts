@@ -16,7 +16,6 @@ import { whereOption } from '../where/whereOption';
 import { CheckedStream, type PlacedFinding } from './checkedStream';
 import { reportJson, reportSarif, reportText } from './reports';
 
-/** Tests the integrity of logs. */
 export const check: Command = {
   name: 'check',
   operands: 'FILE…',
@@ -94,7 +93,7 @@ export const check: Command = {
     spill.close();
     const files = complaints.accounts;
     await writeAll(io, report(stringValue(words, 'format'), findings, files, io));
-    // Where text is no event, one may have been damaged until it was none any more.
+    // Stray text may be an event damaged beyond recognition.
     const hasOther = files.some(({ places }) => places > 0);
     if (hasOther || findings.some(({ finding }) => finding.severity !== 'information')) {
       complaints.raise(exitCodes.found);
@@ -119,7 +118,7 @@ function report(
   }
 }
 
-/** Gives the events of a batch to their streams. */
+/** Adds each event of a batch to its stream. */
 function deal(
   batch: FileBatch,
   streams: Map<string, CheckedStream>,
@@ -138,7 +137,7 @@ function deal(
   });
 }
 
-/** Files of which nobody knows the stream are checked each by itself. */
+/** A file whose stream is unknown is checked on its own. */
 function streamOf(
   streams: Map<string, CheckedStream>,
   stream: string | undefined,

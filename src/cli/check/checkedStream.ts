@@ -11,12 +11,11 @@ import { JoinedTexts } from '../../audit/table/joinedTexts';
 import type { LogSeries } from '../../audit/table/indexLog';
 import { TextSpill } from '../../sources/files/textSpill';
 
-/** A finding with the place of its event in the file that holds it. */
+/** A finding with the file location of its event. */
 export interface PlacedFinding {
   readonly finding: Finding;
   readonly origin: EventOrigin;
   readonly related: EventOrigin | undefined;
-  /** The number as printed, for a place that a person understands. */
   readonly sequence: bigint | undefined;
 }
 
@@ -24,13 +23,13 @@ type ReportedRows = (log: AuditLog, stream: string | undefined) => ReadonlySet<n
 
 interface Piece {
   readonly batch: FileBatch;
-  /** The rows of the batch that it is; undefined for all of them. */
+  /** Undefined for the whole batch. */
   readonly rows: number[] | undefined;
 }
 
-/** All that is there of one log stream, from however many files: an export comes in parts. */
+/** The events of one log stream across all files, since exports come in parts. */
 export class CheckedStream {
-  /** Whether it is known of all events that they are of this stream, and not only by the names of their files. */
+  /** False if the stream of any event was only guessed from a file name. */
   isKnown = true;
   private readonly pieces: Piece[] = [];
 
@@ -47,12 +46,11 @@ export class CheckedStream {
     else this.pieces.push({ batch, rows: [row] });
   }
 
-  /** How many events it has. */
   get length(): number {
     return this.pieces.reduce((sum, { batch, rows }) => sum + (rows ?? batch).length, 0);
   }
 
-  /** Unix µs of its last event; -Infinity where none has a time. */
+  /** The time of the latest event in Unix µs; -Infinity if none has a time. */
   get last(): number {
     let latest = -Infinity;
     for (const { batch, rows } of this.pieces) {
@@ -64,7 +62,7 @@ export class CheckedStream {
     return latest;
   }
 
-  /** @param reported the rows whose findings are told; left out: all */
+  /** @param reported selects the rows whose findings are reported; defaults to all */
   check(
     options: CheckOptions,
     series: LogSeries,
@@ -93,7 +91,7 @@ export class CheckedStream {
       related: finding.related === undefined ? undefined : origin(finding.related),
       sequence: log.table.sequence(finding.row),
     }));
-    // Files stand one behind the other in no order of their own.
+    // The order of files is arbitrary, so a decrease between two files means nothing.
     return withRunsFolded(
       findings.filter(
         ({ finding, origin, related }) =>
@@ -102,7 +100,7 @@ export class CheckedStream {
     );
   }
 
-  /** All of it as one log. Batches are read in place, however large they are. */
+  /** Joins the pieces into one log without copying whole batches. */
   private joined(series: LogSeries, spill: TextSpill): PlacedLog {
     const parts = this.pieces.map((piece) => logOf(piece, series, spill));
     let length = 0;
@@ -117,7 +115,7 @@ export class CheckedStream {
   }
 }
 
-/** So many findings in a row are one. */
+/** A run of at least this many findings of one kind is folded into one. */
 const shortestRun = 1000;
 
 function withRunsFolded(findings: readonly PlacedFinding[]): readonly PlacedFinding[] {
@@ -126,7 +124,7 @@ function withRunsFolded(findings: readonly PlacedFinding[]): readonly PlacedFind
     const { code, severity, row } = placed.finding;
     const run = runs.at(-1);
     const last = run?.at(-1)?.finding;
-    // Where each event is doubled, every second one has the finding.
+    // If every event is duplicated, the finding is on every second row.
     if (last?.code === code && last.severity === severity && row - last.row <= 2) run?.push(placed);
     else runs.push([placed]);
   }

@@ -10,7 +10,6 @@ import type { Io } from '../io';
 import { sarifParts, type SarifLevel } from '../sarif';
 import type { PlacedFinding } from './checkedStream';
 
-/** Findings for people, a line each: place, severity, code, sentence. */
 export function* reportText(
   findings: readonly PlacedFinding[],
   files: readonly FileAccount[],
@@ -31,7 +30,7 @@ export function* reportText(
   yield verdictText(findings, files);
 }
 
-/** `a.log:31`, as editors and terminals link it. */
+/** `a.log:31`, which editors and terminals turn into a link. */
 function place({ source, stream }: EventOrigin): string {
   if (source === undefined) return printable(stream ?? '');
   const at =
@@ -39,7 +38,6 @@ function place({ source, stream }: EventOrigin): string {
   return `${shownName(source.file)}:${at}`;
 }
 
-/** What was found, in a line. */
 function verdictText(findings: readonly PlacedFinding[], files: readonly FileAccount[]): string {
   const count = (severity: Severity): number =>
     findings.filter(({ finding }) => finding.severity === severity).length;
@@ -63,7 +61,7 @@ function eventsIn(files: readonly FileAccount[]): number {
   return files.reduce((sum, { events }) => sum + events, 0);
 }
 
-/** Findings for programs: one JSON object. */
+/** Streams the findings as one JSON object. */
 export function* reportJson(
   findings: readonly PlacedFinding[],
   files: readonly FileAccount[],
@@ -113,7 +111,6 @@ const levels: Readonly<Record<Severity, SarifLevel>> = {
   information: 'note',
 };
 
-/** Findings in SARIF 2.1.0, for code scanning and viewers of it. */
 export function reportSarif(
   findings: readonly PlacedFinding[],
   files: readonly FileAccount[],

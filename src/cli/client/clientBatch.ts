@@ -26,10 +26,10 @@ export async function* clientBatches(
 }
 
 /**
- * A line that is slightly late keeps its place: to sort the file, a merge would hold all of it in memory.
- *
+ * Computes the times to merge by. A slightly late line keeps its position, because sorting would
+ * hold the whole file in memory.
  * @param before the result for the previous piece
- * @param into gets the time of each row in Unix µs, for a row without one that of the row before
+ * @param into receives each row's time in Unix µs; a row without one inherits the previous row's
  */
 function mergeTimes(
   { columns: { times } }: ClientPiece,
@@ -45,10 +45,9 @@ function mergeTimes(
   return latest;
 }
 
-/** No event of an audit log is in it. */
 const noEvents = AuditLog.of('');
 
-/** Some lines of a log of the client, in the order of the file. */
+/** A batch of client log lines, in file order. */
 export class ClientBatch implements FileBatch {
   readonly log = noEvents;
   readonly betweens = [];
@@ -62,8 +61,8 @@ export class ClientBatch implements FileBatch {
   private times: Float64Array | undefined;
 
   /**
-   * @param before Unix ms that the lines before the piece have reached
-   * @param wanted by row of the piece, 0 for a line that is left out
+   * @param before the time reached before this piece, in Unix ms
+   * @param wanted a mask over the piece's rows; 0 excludes the line
    */
   constructor(
     readonly piece: ClientPiece,
@@ -83,7 +82,10 @@ export class ClientBatch implements FileBatch {
     return this.piece.bytes.length;
   }
 
-  /** The lines that a search finds. A line without a time, such as one of a stack trace, has that of the line before. */
+  /**
+   * Filters by a search. A line without a time, as in a stack trace, inherits that of the previous
+   * line.
+   */
   select({ terms, time: { from, to } }: Pick<Search, 'terms' | 'time'>): ClientBatch {
     const { piece } = this;
     const wanted = atOnce(matchingClientRows(piece, terms));

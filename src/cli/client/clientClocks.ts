@@ -6,7 +6,7 @@ import type { Complaints } from '../complaints';
 import type { FileBatch } from '../input/eventBatch';
 import { ClientBatch } from './clientBatch';
 
-/** Warns when a merge by time misleads because the clock of a client is off. */
+/** Warns when a client's clock skew makes a merge by time misleading. */
 export class ClientClocks {
   private readonly clients = new Map<string, ClientMentions>();
   /** Unix ms. */

@@ -22,15 +22,15 @@ class ClientLog {
   readonly mentions = new ClientMentions();
 }
 
-/** What failed in logs of the client, each failure once, and what the audit log adds. */
+/** The distinct failures in client logs, and their links to the audit log. */
 export class ClientReport {
-  /** By file: numbers of processes are those of one machine. */
+  /** Per file, because process ids are only unique on one machine. */
   private readonly files = new Map<string, ClientLog>();
   private lines = 0;
   private group: LogFile | undefined;
   private links: RecordTable | undefined;
 
-  /** Whether any of the files was a log of a client. */
+  /** True if none of the files was a client log. */
   get isEmpty(): boolean {
     return this.files.size === 0;
   }
@@ -92,7 +92,7 @@ export class ClientReport {
     return this.links === undefined ? [this.table] : [this.table, this.links];
   }
 
-  /** For people. Messages and remedies are too long for columns, so each row is a paragraph. */
+  /** Messages and remedies are too long for columns, so each row is a paragraph. */
   text(io: Pick<Io, 'hasColours'>, isLocal: boolean): string {
     return this.tables
       .map(

@@ -7,7 +7,7 @@ import { perSample, type ClientLine } from '../../client/clientLine';
 import { explanationOf } from '../../client/describeClientLine';
 import type { PlacedClientLine } from '../input/eventBatch';
 
-/** What a line of a client says in the columns of events. */
+/** A client line's value for a column of the event table. */
 export function clientCell(line: ClientLine, column: EventColumn): string {
   if (column === 'time') return timeOf(line) ?? none;
   if (column === 'outcome') return line.level?.toLowerCase() ?? none;
@@ -15,7 +15,7 @@ export function clientCell(line: ClientLine, column: EventColumn): string {
 }
 
 const messageCells = perSample((line): Partial<Record<EventColumn, string>> => {
-  // `cloudhsm_pkcs11::session::C_OpenSession` is the function at its end.
+  // Shortens `cloudhsm_pkcs11::session::C_OpenSession` to the function name.
   const part = line.function ?? line.module?.split('::').at(-1);
   const meaning = explanationOf(line)?.fact.meaning;
   const { context = [], messageCode } = line;
@@ -31,20 +31,19 @@ const messageCells = perSample((line): Partial<Record<EventColumn, string>> => {
   };
 });
 
-/** With microseconds, as events have it. */
+/** Padded to microseconds, to match audit events. */
 function timeOf({ time, printedTime }: ClientLine): string | undefined {
   return time === undefined ? undefined : `${utcTime(time, printedTime).slice(0, -1)}000Z`;
 }
 
-/** Whether the client says that something failed. */
 export function isClientError({ level = '' }: ClientLine): boolean {
   return /^(?:ERR|CRI|FAT)/.test(level);
 }
 
-/** The line in the columns of events. What has none is in `other`. */
+/** Formats a client line as an event CSV row. Fields without a column go into `other`. */
 export function clientCsv({ line, source }: PlacedClientLine): string {
   const { file, line: number = '', offset = '', length = '' } = source;
-  // With the closing quote of the cell.
+  // Includes the cell's closing quote.
   const rest = csvCell(`${messageMembers(line, undefined)}}`).slice(1);
   const other = `"{${headerMembers(line).replaceAll('"', '""')}${rest}`;
   const place = `${csvCell(file)},${number},${offset},${length}`;

@@ -8,15 +8,21 @@ import type { ClientBatch } from './clientBatch';
 const none = -1;
 const encoder = new TextEncoder();
 
-/** Prints client lines: those with a pattern by a template of the formatter's own output, the others by the formatter. */
+/**
+ * Prints client lines. Lines that match a pattern use a template learned from the formatter; the
+ * rest call the formatter.
+ */
 export class ClientWriter {
   private readonly memory = new ClientMemory();
-  /** Their places in the memory. A pattern belongs to one file, whose name is in the template. */
+  /**
+   * Template addresses in `memory`. A pattern belongs to one file, whose name is part of the
+   * template.
+   */
   private templates = new WeakMap<LinePattern, number>();
   private minute = { number: NaN, bytes: new Uint8Array(0) };
-  /** How many minutes the times of the templates are ahead of UTC. */
+  /** The UTC offset of the templates, in minutes. */
   private ahead = 0;
-  /** How much is in the memory's output. */
+  /** Bytes used in the output buffer. */
   private at = 0;
 
   constructor(
@@ -24,7 +30,7 @@ export class ClientWriter {
     private readonly writer: Pick<EventWriter, 'add' | 'addBytes' | 'isFull'>,
   ) {}
 
-  /** Writes the rows [from, to), and stops with the next one whenever there is much to take. */
+  /** Writes rows [from, to). Yields the next row whenever the writer needs flushing. */
   *write(batch: ClientBatch, from: number, to: number): Generator<number, void, undefined> {
     for (let row = from; row < to;) {
       row = this.writeSome(batch, row, to);
@@ -33,7 +39,7 @@ export class ClientWriter {
     }
   }
 
-  /** @returns the first row for which there was no room */
+  /** @returns the first row that did not fit */
   private writeSome(batch: ClientBatch, from: number, to: number): number {
     const { source, output, exports } = this.memory;
     const { isLocal = false } = this.format;
@@ -91,7 +97,7 @@ export class ClientWriter {
   }
 
   private add(text: string): void {
-    // No character takes more than three bytes.
+    // A UTF-16 code unit takes at most three bytes.
     if (3 * text.length <= longestPrinted) {
       this.at += encoder.encodeInto(text, this.memory.output.subarray(this.at)).written;
     } else {

@@ -12,8 +12,8 @@ import { ClientReport } from './clientReport';
 type Selection = Pick<Search, 'terms' | 'time'>;
 
 /**
- * The client lines that `state` reports: those up to `--at` that match `--where`. A time such as 03:12 is one of the logs,
- * so for it the lines are read again once their times are known.
+ * The client lines that `state` reports: those up to `--at` that match `--where`. A time such as
+ * 03:12 is relative to the logs, so it needs a second pass once their time span is known.
  */
 export class ClientsAt {
   private readonly report = new ClientReport();
@@ -35,7 +35,7 @@ export class ClientsAt {
     this.known = one.time.from === from && one.time.to === to ? one : undefined;
   }
 
-  /** Of the client logs, if the options depend on them. */
+  /** The time span of the client logs, if the options depend on it. */
   get times(): LogTimes | undefined {
     return this.first <= this.last ? { first: this.first, last: this.last } : undefined;
   }

@@ -11,31 +11,28 @@ import { clusterOf, complain, sourceOf } from './connectionOptions';
 import { EventPrinter } from './eventPrinter';
 import { timeRangeOf } from './timeOption';
 
-/** The streams of which events are printed. */
 export const streamsOption: Option = {
   value: 'NAME',
   about: () => l10n.t('only this stream; may be given several times (default: all)'),
   multiple: true,
 };
 
-/** What the options and the log group come to. */
+/** The resolved options of `fetch` and `tail`. */
 export interface AskedEvents {
   readonly source: LogSource;
   readonly cluster: Cluster;
   readonly range: TimeRange;
   readonly printer: EventPrinter;
-  /** The streams that are named, so that no others are asked for; none: all. */
+  /** The `--stream` values; empty means all streams. */
   readonly named: readonly string[];
-  /** Those that are named, or else those that are there now. */
+  /** The named streams, or else all current ones. */
   streams(signal: AbortSignal): Promise<readonly StreamName[]>;
 }
 
 /**
- * Reads what is asked for.
- *
  * @param now Unix ms
- * @param since where it begins when nothing is said, Unix ms; left out: at the start of the log
- * @throws HumanError where the options lead nowhere
+ * @param since the default start in Unix ms; if omitted, the start of the log
+ * @throws HumanError if the connection options are unusable
  */
 export async function askedEvents(
   words: CommandWords,
@@ -57,9 +54,8 @@ export async function askedEvents(
   };
 }
 
-/** What came of asking CloudWatch. */
 export interface Answer {
-  /** All that was asked for could be read. */
+  /** Whether everything requested could be read. */
   readonly isWhole: boolean;
   readonly hasMatch: boolean;
 }
@@ -70,9 +66,8 @@ function exitCodeOf(words: CommandWords, { isWhole, hasMatch }: Answer): number 
 }
 
 /**
- * Runs a command until it is done or interrupted, says what went wrong and gives the exit code.
- *
- * @param run gets what an interrupt aborts
+ * Runs a command until it ends or is interrupted, prints any error and returns the exit code.
+ * @param run receives the controller that an interrupt aborts
  */
 export async function untilInterrupted(
   words: CommandWords,

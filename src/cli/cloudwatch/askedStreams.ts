@@ -6,12 +6,12 @@ import {
 } from '../../sources/logSource';
 import { type CommandWords, stringValues } from '../command';
 
-/** The streams that `--stream` names, each once; none where it names none. */
+/** The distinct `--stream` values. */
 export function namedStreams(words: CommandWords): readonly string[] {
   return [...new Set(stringValues(words, 'stream'))];
 }
 
-/** The streams that `--stream` names, or else those of the log group that can have events since then. */
+/** The `--stream` values, or else the streams that may have events after `since` (Unix ms). */
 export async function askedStreams(
   words: CommandWords,
   source: LogSource,

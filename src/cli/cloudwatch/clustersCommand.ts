@@ -6,7 +6,6 @@ import type { Command } from '../command';
 import { connectionOf, connectionOptions } from './connectionOptions';
 import { listExits, listFormatOption, printListing } from './listing';
 
-/** Lists the clusters that have logs. */
 export const clusters: Command = {
   name: 'clusters',
   options: { format: listFormatOption, ...connectionOptions },

@@ -16,7 +16,6 @@ import type { Cluster, LogSource } from '../../sources/logSource';
 import { type CommandWords, type Option, stringValue } from '../command';
 import type { Io } from '../io';
 
-/** The options that say which account and region is asked. */
 export const connectionOptions: Readonly<Record<string, Option>> = {
   profile: {
     value: 'NAME',
@@ -48,11 +47,7 @@ export const connectionOptions: Readonly<Record<string, Option>> = {
   },
 };
 
-/**
- * The connection that the options name.
- *
- * @throws HumanError where they cannot be used
- */
+/** @throws HumanError if the options give no usable region */
 export async function connectionOf(words: CommandWords): Promise<AwsConnection> {
   const profile = stringValue(words, 'profile');
   const endpoint = stringValue(words, 'endpoint');
@@ -66,7 +61,7 @@ export async function connectionOf(words: CommandWords): Promise<AwsConnection> 
   const region = stringValue(words, 'region') ?? (await defaultRegion(profile));
   if (region === undefined) {
     const inUse = await profileInUse(profile);
-    // A name that is misspelt has no region either.
+    // A misspelt profile has no region either, so report the real cause.
     if (inUse.named && inUse.found === undefined) {
       throw new HumanError(noSuchProfile(given, inUse.name).message);
     }
@@ -86,10 +81,9 @@ export async function connectionOf(words: CommandWords): Promise<AwsConnection> 
 }
 
 /**
- * The source that the options name. Where its profile asks for an MFA code, so does the terminal.
- *
- * @param signal ends that question
- * @throws HumanError where they cannot be used
+ * Connects to CloudWatch. Prompts on the terminal if the profile needs an MFA code.
+ * @param signal cancels the prompt
+ * @throws HumanError if the options are unusable
  */
 export async function sourceOf(
   words: CommandWords,
@@ -97,7 +91,7 @@ export async function sourceOf(
   signal?: AbortSignal,
 ): Promise<LogSource> {
   const connection = await connectionOf(words);
-  // The SDK would tell whoever runs this that it wants a newer Node.js one day.
+  // Silences the SDK's warning about future Node.js support.
   process.env.AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED = 'true';
   return new CloudWatchSource(connection, {
     mfa: new MfaSessions((name, device) => askForMfaCode(io, name, device, signal)),
@@ -108,10 +102,10 @@ export async function sourceOf(
   });
 }
 
-/** As often as that, what was typed may be no code. */
+/** Attempts at entering a well-formed MFA code. */
 const mostMistakes = 3;
 
-/** @throws HumanError where nobody can be asked */
+/** @throws HumanError if there is no terminal */
 async function askForMfaCode(
   { ask, complain: say }: Pick<Io, 'ask' | 'complain'>,
   profile: string,
@@ -141,14 +135,14 @@ async function askForMfaCode(
   return undefined;
 }
 
-/** The cluster of a log group, which may be named by its ARN, or by the cluster's id alone. */
+/** Resolves a log group name, a log group ARN or a cluster id. */
 export function clusterOf(name: string): Cluster {
   const bare = /^arn:[\w-]+:logs:[^:]*:[^:]*:log-group:([^:]+)(?::\*)?$/.exec(name)?.[1] ?? name;
   const logGroup = /^cluster-[^/]+$/.test(bare) ? defaultLogGroupPrefix + bare : bare;
   return { logGroup, name: logGroup.slice(logGroup.lastIndexOf('/') + 1), arn: undefined };
 }
 
-/** What is wrong with words that name log groups, as many as may be named. */
+/** Validates the log group operands. */
 export function groupMistake({ words }: CommandWords, most = 1): string | undefined {
   if (words.length === 0) return l10n.t('it needs a log group');
   if (words.length > most) {
@@ -162,12 +156,12 @@ export function groupMistake({ words }: CommandWords, most = 1): string | undefi
     : l10n.t('{0} is no log group: write its name, its ARN or the id of a cluster', quoted(odd));
 }
 
-/** Says what went wrong in the words of a `HumanError`; anything else is a fault of ours. */
+/** Prints a `HumanError`. Anything else is a bug and is rethrown. */
 export function complain(io: Pick<Io, 'complain'>, error: unknown): void {
   if (!(error instanceof HumanError)) throw error;
   io.complain(`cloudhsm-logs: ${printable(error.message, 2048)}\n`);
   if (error.remedy !== 'showLog') return;
-  // What the editor has in its log: here there is none.
+  // The editor would log the cause; the command line has no log.
   const [reason = ''] = String(error.cause).split('\n');
   io.complain(`${printable(reason, 2048)}\n`);
 }

@@ -8,7 +8,6 @@ import type { Io } from '../io';
 import { WhoLogs } from '../record/whoLogs';
 import { FetchedBatch, type PrintedEvent } from './fetchedBatch';
 
-/** The options that say how fetched events are printed. */
 export const fetchedOptions: Readonly<Record<string, Option>> = {
   format: {
     choices: () => ({
@@ -23,20 +22,19 @@ export const fetchedOptions: Readonly<Record<string, Option>> = {
   ...printOptions,
 };
 
-/** So many events are one text. */
+/** Raw events per write. */
 const writtenAtOnce = 200;
 
-/** Prints fetched events as they come. */
+/** Prints fetched events as they arrive. */
 export class EventPrinter {
   private readonly limit: number;
-  /** Undefined: the text as it is stored. */
+  /** Undefined for raw output. */
   private readonly format: Format | undefined;
   private readonly output: FormattedOutput | undefined;
-  /** Who sent each command, by the events that came before. */
+  /** Attributes commands to users from the events seen so far. */
   private readonly who: WhoLogs;
-  /** How many events have come. */
   count = 0;
-  /** How many fetched events were no audit events and had no place in the output. */
+  /** Entries dropped because they are not audit events and the format cannot show them. */
   leftOut = 0;
 
   constructor(
@@ -52,7 +50,7 @@ export class EventPrinter {
     this.output = this.format && new FormattedOutput(this.format, io);
   }
 
-  /** Whether as many are printed as were asked for. */
+  /** Whether `--limit` has been reached. */
   get isFull(): boolean {
     return this.count >= this.limit;
   }
@@ -73,7 +71,7 @@ export class EventPrinter {
     await output.flush();
   }
 
-  /** Says what was left out. */
+  /** Reports dropped entries. */
   end(): void {
     if (this.leftOut === 0) return;
     const sentence =

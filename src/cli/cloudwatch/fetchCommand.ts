@@ -16,7 +16,6 @@ import { whereOption } from '../where/whereOption';
 import { FetchedRange } from './fetchedRange';
 import { clockNotes, sayRange, sinceOption, timeMistake, untilOption } from './timeOption';
 
-/** Prints the events of a cluster in CloudWatch. */
 export const fetch: Command = {
   name: 'fetch',
   operands: 'GROUP',
@@ -45,7 +44,7 @@ export const fetch: Command = {
 
 async function run(words: CommandWords, io: Io, signal: AbortSignal): Promise<Answer> {
   const query = searchQuery(words);
-  // CloudWatch sends less where it can filter.
+  // Filtering on the server transfers less.
   if (queryPattern(query) !== '') return printFound(words, io, signal, Infinity);
   for (const doubt of searchDoubts(words)) io.complain(`cloudhsm-logs: ${doubt}\n`);
   const asked = await askedEvents(words, io, systemClock.now(), signal);

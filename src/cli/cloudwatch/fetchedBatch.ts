@@ -5,23 +5,22 @@ import type { Between } from '../input/eventBatch';
 import { JoinedTexts } from '../../audit/table/joinedTexts';
 import { LogBatch } from '../input/logBatch';
 
-/** An event as it is printed. */
 export interface PrintedEvent extends StreamEvent {
-  /** Whether events that are newer may stand before it, because it came late. */
+  /** The event arrived late, so newer ones may have been printed already. */
   readonly isLate?: boolean;
 }
 
-/** So much of a text of no event is shown. */
+/** Characters of stray text to show. */
 const shownLength = 200;
 
-/** Fetched events as they are printed: each row knows its stream, and what no audit event is stands between. */
+/** Fetched events as a batch. Entries that are not audit events become stray text. */
 export class FetchedBatch extends LogBatch {
-  /** As every stream says its own. */
+  /** CloudWatch gives the stream of every event. */
   readonly isNamed = true;
   readonly betweens: readonly Between[];
-  /** Who sent the command of a row; left out where nobody asks. */
+  /** Who sent a row's command. Only set if the format needs it. */
   whoOf: ((row: number) => Who) | undefined;
-  /** The fetched event of each row. */
+  /** Each row's index in `events`. */
   private readonly fetched: readonly number[];
 
   constructor(private readonly events: readonly PrintedEvent[]) {

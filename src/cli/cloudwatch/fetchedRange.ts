@@ -7,7 +7,6 @@ import type { Io } from '../io';
 import { scratchSpool } from './scratchSpool';
 import { waitedOut } from './waitedOut';
 
-/** What is read of CloudWatch. */
 export interface AskedRange {
   readonly source: LogSource;
   readonly streams: readonly StreamName[];
@@ -16,7 +15,10 @@ export interface AskedRange {
   readonly onProgress?: (progress: FetchProgress) => void;
 }
 
-/** The events of streams in a time range, oldest first. Pages that come before their turn wait on the disk. */
+/**
+ * Fetches a time range of several streams, oldest first. Pages that arrive early are spooled to
+ * disk.
+ */
 export class FetchedRange {
   private left: readonly Unread[] = [];
 
@@ -25,7 +27,7 @@ export class FetchedRange {
     private readonly io: Io,
   ) {}
 
-  /** What could not be read, once all events are given. */
+  /** What could not be read. Valid once `events` has finished. */
   get unread(): readonly Unread[] {
     return this.left;
   }

@@ -16,15 +16,17 @@ import { FetchedRange } from './fetchedRange';
 
 const groupName = /^(?:cluster-[\w-]+|\/aws\/.+)$/;
 
-/** Whether a word names a log group in CloudWatch: the id of a cluster or a name of AWS's, unless there is such a file. */
+/**
+ * Whether an operand names a log group: a cluster id or `/aws/…`, unless a file of that name
+ * exists.
+ */
 export function isGroup(word: string, { identify }: Pick<Io, 'identify'>): boolean {
   return groupName.test(word) && identify !== undefined && identify(word) === undefined;
 }
 
 /**
- * The events of a log group from the first one on, in the order of time, as a log that is read once.
- *
- * @param words with the options that say which account is asked, and the only stream that is wanted, if any
+ * Presents a whole log group, in time order, as a file that can be read once.
+ * @param words supplies the connection options and `--stream`
  */
 export function groupLog(name: string, words: CommandWords, io: Io): LogFile {
   let source: LogSource | undefined;
@@ -58,7 +60,7 @@ export function groupLog(name: string, words: CommandWords, io: Io): LogFile {
   };
 }
 
-/** Fetched events as those of a file. They have streams, and no places. */
+/** Fetched events as a `FileBatch`. They have streams but no file locations. */
 class GroupBatch extends FetchedBatch implements FileBatch {
   readonly isOneStream: boolean;
   readonly bytes: number;

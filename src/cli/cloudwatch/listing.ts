@@ -12,7 +12,6 @@ export const listFormatOption: Option = {
   }),
 };
 
-/** The exit codes of the commands that list what is there. */
 export function listExits(): readonly [string, string, string] {
   return [
     l10n.t('all are listed'),
@@ -21,19 +20,18 @@ export function listExits(): readonly [string, string, string] {
   ];
 }
 
-/** What is listed, and how. */
 export interface Listing<Item> {
   /** The key of the list in the JSON object. */
   readonly key: string;
   readonly pages: (source: LogSource) => AsyncIterable<{ readonly items: readonly Item[] }>;
-  /** An item for people, without a line end. */
+  /** An item as text, without a newline. */
   readonly line: (item: Item) => string;
   readonly json: (item: Item) => string;
-  /** Why nothing may be there, in a sentence. */
+  /** The message for an empty list. */
   readonly none: () => string | Promise<string>;
 }
 
-/** Lists it, page by page, and gives the exit code. JSON comes whole or not at all. */
+/** Prints a list page by page and returns the exit code. JSON is printed whole or not at all. */
 export async function printListing<Item>(
   words: CommandWords,
   io: Io,

@@ -36,10 +36,9 @@ import {
 } from './timeOption';
 import { waitedOut } from './waitedOut';
 
-/** How far back most queries begin, in ms. */
+/** The default lookback, in ms. */
 const usualBack = 86_400_000;
 
-/** Asks CloudWatch Logs Insights. */
 export const query: Command = {
   name: 'query',
   operands: 'GROUP…',
@@ -79,7 +78,7 @@ export const query: Command = {
   run: (words, io) => untilInterrupted(words, io, ({ signal }) => run(words, io, signal)),
 };
 
-/** What comes from standard input may name its log groups itself. */
+/** A query on standard input may name its log groups in its header. */
 function isDocument({ values, words }: CommandWords): boolean {
   return values.query === '-' && words.length === 0;
 }
@@ -104,10 +103,8 @@ async function run(words: CommandWords, io: Io, signal: AbortSignal): Promise<An
 }
 
 /**
- * The query that is asked for. One with the header of a query document keeps what that says, as far as the command
- * line says nothing else.
- *
- * @throws HumanError where the header cannot be read
+ * Builds the query. Command-line options override the header of a query document.
+ * @throws HumanError if the header is invalid
  */
 async function askedQuery(
   words: CommandWords,
@@ -133,11 +130,11 @@ async function askedQuery(
   if (!('text' in asked)) {
     throw new HumanError(asked.map(({ message }) => message).join(' '));
   }
-  // With its header, so that the places of mistakes are those of the text that was given.
+  // Keep the header, so that error positions match the user's text.
   return { ...asked, text };
 }
 
-/** What a query scans at most, in a sentence. */
+/** Describes the most that a query can scan, and its cost. */
 async function estimate(
   insights: InsightsSource,
   { logGroups, range }: InsightsQuery,
@@ -171,7 +168,7 @@ async function tableOf(
   }
 }
 
-/** The service counts in the text that it got; a person in lines. */
+/** Converts the service's character offset to a line and column. */
 function withPlace(mistake: QueryMistake, text: string): HumanError {
   if (mistake.place === undefined) return mistake;
   const before = text.slice(0, mistake.place.from).split('\n');
@@ -183,7 +180,7 @@ function withPlace(mistake: QueryMistake, text: string): HumanError {
   );
 }
 
-/** What was not read, and what all of it cost. */
+/** Closing notes: what could not be read, and the cost. */
 function* notes(
   { rows, statistics, unread }: InsightsTable,
   { range }: InsightsQuery,

@@ -7,7 +7,6 @@ import { ByteQueue } from '../../sources/files/byteQueue';
 import { Utf8 } from '../../sources/files/utf8';
 import type { Io } from '../io';
 
-/** A query of the library, or a text. */
 export const queryOption: Option = {
   choices: () => Object.fromEntries(queryLibrary().map(({ id, title }) => [id, title])),
   value: 'TEXT',
@@ -17,7 +16,6 @@ export const queryOption: Option = {
     ),
 };
 
-/** What is wrong with `--query`. */
 export function queryMistake(words: CommandWords): string | undefined {
   const query = stringValue(words, 'query');
   const names = queryLibrary().map(({ id }) => id);
@@ -32,19 +30,17 @@ export function queryMistake(words: CommandWords): string | undefined {
   );
 }
 
-/** The query of the library that is asked for. */
 export function askedLibraryQuery(words: CommandWords): LibraryQuery | undefined {
   return queryLibrary().find(({ id }) => id === stringValue(words, 'query'));
 }
 
-/** The text of the query that is asked for. */
 export async function queryTextOf(words: CommandWords, io: Io): Promise<string> {
   const query = stringValue(words, 'query') ?? '';
   if (query === '-') return text((await Utf8.of(new ByteQueue(io.read('-')))).chunks);
   return askedLibraryQuery(words)?.text ?? query;
 }
 
-/** The library's names have no blanks, and no command of a query is a word alone. */
+/** Library ids contain no whitespace, while every valid query does. */
 function isText(query: string): boolean {
   return /\s/.test(query.trim());
 }

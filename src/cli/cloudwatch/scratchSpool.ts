@@ -9,18 +9,17 @@ import { HumanError } from '../../sources/humanError';
 import { Spool } from '../../sources/spool/spool';
 import { nodeSpoolFiles } from '../../sources/spool/spoolFiles';
 
-/** Pages that wait for their turn, in a folder that is there as long as they are. */
 export interface ScratchSpool {
   readonly spool: Spool;
   /** Removes the folder. */
   readonly remove: () => void;
 }
 
-/** Makes a spool in a folder of its own, so that pages that come before their turn take no memory. */
+/** Creates a spool in a temporary folder, so that pages that arrive early take no memory. */
 export async function scratchSpool(clock: Clock): Promise<ScratchSpool> {
   const folder = await scratchFolder();
   const clear = (): void => rmSync(folder, { recursive: true, force: true });
-  // A reader that goes away (`| head`) ends the process in the middle.
+  // A closed pipe (`| head`) exits the process mid-fetch.
   process.once('exit', clear);
   const files = nodeSpoolFiles;
   return {

@@ -30,10 +30,9 @@ import {
 } from './timeOption';
 import { waitedOut } from './waitedOut';
 
-/** How far back it begins, in ms. */
+/** The default lookback, in ms. */
 const defaultBack = 86_400_000;
 
-/** Searches the events of a cluster in CloudWatch, and prints what it finds. */
 export const search: Command = {
   name: 'search',
   operands: 'GROUP',
@@ -64,9 +63,8 @@ export const search: Command = {
 };
 
 /**
- * Searches CloudWatch for what the options say, and prints it.
- *
- * @param back how far back it begins when nothing is said, in ms
+ * Searches CloudWatch and prints the matches.
+ * @param back the default lookback, in ms
  */
 export async function printFound(
   words: CommandWords,

@@ -18,7 +18,7 @@ import {
   opcodeNames,
 } from '../../audit/cloudwatchSearch/opcodeWord';
 
-/** The options that say which events are wanted. */
+/** The event filters that `search` and `tail` share. */
 export const wantedOptions: Readonly<Record<string, Option>> = {
   failed: { about: () => l10n.t('only commands that failed') },
   opcode: {
@@ -50,7 +50,6 @@ export const wantedOptions: Readonly<Record<string, Option>> = {
   where: whereOption,
 };
 
-/** The options that say what is searched for. */
 export const searchOptions: Readonly<Record<string, Option>> = {
   ...wantedOptions,
   pattern: {
@@ -60,7 +59,6 @@ export const searchOptions: Readonly<Record<string, Option>> = {
   },
 };
 
-/** What is wrong with them. */
 export function wantedMistake(words: CommandWords): string | undefined {
   const key = stringValues(words, 'key').find((text) => !/^\d{1,19}$/.test(text));
   if (key !== undefined) {
@@ -78,7 +76,6 @@ export function wantedMistake(words: CommandWords): string | undefined {
   return undefined;
 }
 
-/** What is wrong with a search. */
 export function searchMistake(words: CommandWords): string | undefined {
   const mistake = wantedMistake(words);
   if (mistake !== undefined) return mistake;
@@ -92,7 +89,7 @@ export function searchMistake(words: CommandWords): string | undefined {
   );
 }
 
-/** What they search for: of one option any value may match, of several options each must. */
+/** Values of one option are combined with OR, different options with AND. */
 export function searchQuery(words: CommandWords): SearchQuery {
   const [text, pattern] = [stringValue(words, 'text'), stringValue(words, 'pattern')];
   const where = askedSearch(words, Date.now());
@@ -106,12 +103,12 @@ export function searchQuery(words: CommandWords): SearchQuery {
     },
     ...(text !== undefined && { text }),
     ...(pattern !== undefined && { pattern }),
-    // Its times are those of the range that is asked for, by CloudWatch's clock.
+    // Its time terms are applied through the request's range, by CloudWatch's timestamps.
     ...(where !== undefined && { where: { ...where, time: allTimes } }),
   };
 }
 
-/** What to know of what is searched for, in sentences: of opcodes that are not known, of terms, of what CloudWatch reads. */
+/** Notes about a search: unknown opcodes, doubtful terms, and how much CloudWatch can filter. */
 export function searchDoubts(words: CommandWords): readonly string[] {
   const opcodes = stringValues(words, 'opcode').flatMap(
     (word) => opcodeDoubt(opcodeName(word)) ?? [],

@@ -6,7 +6,6 @@ import { localClock, localMistake, localOption } from '../localClock';
 import { clusterOf, connectionOptions, groupMistake } from './connectionOptions';
 import { listExits, listFormatOption, printListing } from './listing';
 
-/** Lists the streams of a cluster. */
 export const streams: Command = {
   name: 'streams',
   operands: 'GROUP',

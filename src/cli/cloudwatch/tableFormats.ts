@@ -2,13 +2,12 @@ import type { InsightsTable } from '../../sources/insights/insightsTable';
 import { tableLines, resultNdjson, resultCsv } from '../../sources/insights/tableLines';
 import { localClock } from '../localClock';
 
-/** As the service writes each time of a result, in UTC. */
+/** The timestamp format of Logs Insights, in UTC. */
 const insightsTime = /^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{3}$/;
 
 /**
- * A result as text in a format.
- *
- * @param isLocal whether the times of the table are on this machine's clock
+ * Renders a query result.
+ * @param isLocal whether the table format shows local time
  */
 export function tableText(
   table: InsightsTable,

@@ -12,10 +12,9 @@ import { fetchedOptions } from './eventPrinter';
 import { searchDoubts, searchQuery, wantedMistake, wantedOptions } from './searchWords';
 import { sayRange, sinceOption, timeMistake, timeRangeOf } from './timeOption';
 
-/** How far back it begins, in ms. */
+/** The default lookback, in ms. */
 const defaultBack = 600_000;
 
-/** Prints the events of a cluster as they come. */
 export const tail: Command = {
   name: 'tail',
   operands: 'GROUP',
@@ -66,7 +65,7 @@ export const tail: Command = {
     }),
 };
 
-/** Says on the error output how the tail goes, whenever that is another than before. */
+/** Reports changes of the tail's state on standard error. */
 class StateTeller {
   private told: TailState | undefined;
 

@@ -10,12 +10,12 @@ import type { LogSource } from '../../sources/logSource';
 import { allTime, type TimeRange } from '../../sources/timeRange';
 
 /**
- * Reads all forms of `parseTimeBack`: `2h`, `now-3d`, `yesterday`, `2026-03-12T03:12Z`, `12. März 2026`. A time without
- * an offset is UTC, as those of the log; `local` behind it means this machine's clock.
- *
+ * Parses `2h`, `now-3d`, `yesterday`, `2026-03-12T03:12Z`, `12. März 2026` and the like. A time
+ * without an offset is UTC, as in the log, unless `local` follows it.
  * @param now Unix ms
- * @param since what it is the end of, Unix ms: a time of day is then the first one after that
- * @returns Unix ms; undefined for anything else
+ * @param since when parsing the end of a range, its start in Unix ms: a time of day is the first
+ * one after it
+ * @returns Unix ms; undefined if the text is not a time
  */
 export function parseTimeOption(text: string, now: number, since?: number): number | undefined {
   const clock = clockOfNow(now * 1000);
@@ -26,7 +26,7 @@ function inMs(usecs: number | undefined): number | undefined {
   return usecs === undefined ? undefined : Math.floor(usecs / 1000);
 }
 
-/** @param usual where it begins when nothing is said, such as `1d`; left out: at the start of the log */
+/** @param usual the default to show in the help, such as `1d` */
 export function sinceOption(usual?: () => string): Option {
   const about = (): string =>
     l10n.t(
@@ -43,7 +43,7 @@ export const untilOption: Option = {
   about: () => l10n.t('up to this time, without it'),
 };
 
-/** What is wrong with `--since` and `--until`. */
+/** Validates `--since` and `--until`. */
 export function timeMistake(words: CommandWords): string | undefined {
   const now = Date.now();
   for (const name of ['since', 'until']) {
@@ -64,14 +64,13 @@ export function timeMistake(words: CommandWords): string | undefined {
 }
 
 /**
- * The range of `--since` and `--until`, and of the times in `--where`.
- *
- * @param since where it begins when nothing is said, Unix ms
+ * Intersects `--since` and `--until` with the time terms of `--where`.
+ * @param since the default start, in Unix ms
  */
 export function timeRangeOf(words: CommandWords, now: number, since = allTime.from): TimeRange {
   const { from, to } = askedSearch(words, now)?.time ?? allTimes;
   const isSince = from !== -Infinity;
-  // Of an earlier end as far back as of now.
+  // The default lookback counts from the end of the range.
   const back = Math.min(0, Math.ceil(to / 1000) - now);
   const range = optionsRange(
     words,
@@ -85,10 +84,10 @@ export function timeRangeOf(words: CommandWords, now: number, since = allTime.fr
 }
 
 /**
- * The range of `--since` (with it) and `--until` (without it). A time of day and `+10m` go from where the range begins,
- * but `2d` names no day: until `04:00` is then the last one.
- *
- * @param since where it begins when nothing is said, Unix ms
+ * The range from `--since` (inclusive) to `--until` (exclusive). An end such as `04:00` or `+10m`
+ * is relative to the start. A start such as `2d` names no day, so `04:00` is then the most recent
+ * one.
+ * @param since the default start, in Unix ms
  */
 function optionsRange(words: CommandWords, now: number, since: number): TimeRange {
   const start = stringValue(words, 'since');
@@ -97,24 +96,23 @@ function optionsRange(words: CommandWords, now: number, since: number): TimeRang
   if (end === undefined) return { from: from ?? since, to: allTime.to };
   const last = parseTimeOption(end, now) ?? allTime.to;
   if (start === undefined || from === undefined) {
-    // Of an earlier end as far back as of now.
+    // The default lookback counts from the end of the range.
     return { from: Math.max(allTime.from, since + Math.min(0, last - now)), to: last };
   }
   const to = inMs(readEnd(end, start, from * 1000, clockOfNow(now * 1000)));
   return { from, to: to ?? allTime.to };
 }
 
-/** Says how the times were understood, before anything is read; nothing where all of the log is meant. */
+/** Prints how the times were interpreted, unless the range is the whole log. */
 export function sayRange(io: Pick<Io, 'complain'>, range: TimeRange): void {
   if (range.from === allTime.from && range.to === allTime.to) return;
   io.complain(`cloudhsm-logs: ${l10n.t('Time: {0}.', rangeWords(range))}\n`);
 }
 
 /**
- * What to know of the times that were asked for where this machine's clock is not the service's: `2h` goes back
- * from now. Nothing where the clocks agree, or where no time goes by them.
- *
- * @param back how far back it begins when nothing is said, in ms; left out: at the start of the log
+ * Warns if this machine's clock differs from the service's and the range depends on it, as `2h`
+ * does.
+ * @param back the default lookback, in ms
  */
 export function clockNotes(
   words: CommandWords,

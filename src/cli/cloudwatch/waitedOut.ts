@@ -3,7 +3,7 @@ import { printable } from '../../audit/text/printable';
 import type { HumanError } from '../../sources/humanError';
 import type { Io } from '../io';
 
-/** Says on the error output what a command waits out, each thing once: an outage can take a minute or more. */
+/** Prints each distinct error that is being retried, since an outage can last a minute or more. */
 export function waitedOut({ complain }: Pick<Io, 'complain'>): (trouble: HumanError) => void {
   const told = new Set<string>();
   return ({ message }) => {

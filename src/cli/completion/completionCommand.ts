@@ -5,11 +5,7 @@ import { exitCodes } from '../exitCodes';
 import { scripts } from './scripts';
 import { wordLists } from './wordLists';
 
-/**
- * Prints what makes a shell complete the commands.
- *
- * @param commands those that there are, this one too
- */
+/** @param commands returns all commands, including this one */
 export function completion(commands: () => readonly Command[]): Command {
   const shells = Object.keys(scripts).join(', ');
   return {

@@ -1,8 +1,8 @@
 import type { WordList } from './wordLists';
 
-/** The scripts that complete `cloudhsm-logs`, by the names of the shells. */
+/** Completion script generators, by shell. */
 export const scripts: Readonly<Record<string, (lists: readonly WordList[]) => string>> = {
-  // There `=` is a word of its own, and files are what stands where no word fits.
+  // bash treats `=` as a separate word, and falls back to files if nothing matches.
   bash: (lists) => `_cloudhsm_logs() {
   local word=\${COMP_WORDS[COMP_CWORD]} before=\${COMP_WORDS[COMP_CWORD-1]} words=
   if [ "$before" = = ]; then before=\${COMP_WORDS[COMP_CWORD-2]}; fi
@@ -85,7 +85,7 @@ ${lists
 `,
 };
 
-/** For shells that know \`case\`: the first place that fits counts. */
+/** The `case` branches for bash and zsh. The first match wins. */
 function cases(lists: readonly WordList[], body: (list: WordList) => string): string {
   return lists
     .map((list) => {
@@ -105,7 +105,7 @@ function fishQuoted(text: string): string {
   return `'${text.replaceAll(/[\\']/g, String.raw`\$&`)}'`;
 }
 
-/** It takes typographic quotes for quotes too. */
+/** PowerShell also treats typographic quotes as quotes. */
 function powershellQuoted(text: string): string {
   return `'${text.replaceAll(/['\u2018-\u201b]/g, '$&$&')}'`;
 }

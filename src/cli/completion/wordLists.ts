@@ -1,28 +1,28 @@
 import { commonOptions } from '../colours';
 import type { Command, Option } from '../command';
 
-/** A word that can be typed, and what it means. */
 export type Word = readonly [word: string, meaning: string];
 
-/** What can stand at a place of the command line. */
+/** The completions for one position on the command line. */
 export interface WordList {
-  /** The command; left out: it is the command that is typed. */
+  /** Omitted when completing the command itself. */
   readonly command?: string;
-  /** The option whose value is typed, such as `--format`; left out: options of the command, or its operands. */
+  /**
+   * The option whose value is completed, such as `--format`. Omitted for option names and operands.
+   */
   readonly option?: string;
-  /** None where any other text stands there. */
+  /** Empty for free text. */
   readonly words: readonly Word[];
-  /** Files can stand there as well. */
   readonly takesFiles: boolean;
 }
 
-/** What every place of the command line takes, from the table of commands and their options. */
+/** Derives the completions for every position from the command table. */
 export function wordLists(commands: readonly Command[]): readonly WordList[] {
   return [
     { words: commands.map((command) => [command.name, command.summary()]), takesFiles: false },
     ...commands.flatMap((command) => {
       const { name, operands = '', options } = command;
-      // `bash|zsh` are words, `CODE|TEXT…` stands for some.
+      // `bash|zsh` are literals; `CODE|TEXT…` are placeholders.
       const choices = /^[a-z|]+$/.test(operands) ? operands.split('|') : [];
       const all = Object.entries({ ...options, ...commonOptions });
       const values = all.flatMap(([option, { choices, value }]): readonly WordList[] =>

@@ -18,7 +18,6 @@ import type { Format } from './format';
 import { FormattedOutput } from './formattedOutput';
 import { eventFormat, eventLimit, printMistake, printOptions } from './printOptions';
 
-/** Prints events, decoded. */
 export const decode: Command = {
   name: 'decode',
   operands: 'FILE…',
@@ -103,7 +102,7 @@ async function print(
   let isShown = false;
   for await (const some of runs) {
     for (const { batch, from, to } of some) {
-      // Files that are merged have been read before the first event of them is printed.
+      // A merge has read all files before it yields, so the total is known.
       if (isMerged) all ??= complaints.events;
       output.begin(batch, from, to);
       const last = Math.min(to, from + limit - printed);
@@ -116,7 +115,7 @@ async function print(
       printed += last - from;
       if (printed >= limit) return output.flush();
     }
-    // Nobody waits for more than the first events, and what comes from a slow writer is shown as it comes.
+    // Show the first events at once, and piped input as it arrives.
     if (!isShown || only?.isOnce === true) await output.flush();
     isShown = output.hasBegun;
   }
@@ -124,7 +123,7 @@ async function print(
   clocks.warn(complaints);
 }
 
-/** Reads a file once before its events are printed: later events tell who sent earlier ones. */
+/** A first pass over the file, because later events can reveal who sent earlier ones. */
 async function readBefore(
   file: LogFile,
   reading: (batch: { readonly bytes: number }) => void,
@@ -135,11 +134,11 @@ async function readBefore(
       reading(batch);
     }
   } catch {
-    // Whoever reads it again says what is wrong.
+    // The second pass reports the error.
   }
 }
 
-/** The events of one file in its own order. */
+/** The events of one file, in file order. */
 async function* fileRuns(
   file: LogFile,
   complaints: Complaints,

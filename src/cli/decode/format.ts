@@ -2,24 +2,26 @@ import type { EventDoubt } from '../../audit/event/eventDoubt';
 import type { PrintedCell, PrintWho } from '../../audit/print/textTemplate';
 import type { EventBatch, PlacedClientLine } from '../input/eventBatch';
 
-/** How events are printed. A batch's rows are asked for in ascending runs. */
+/** An output format for events. A batch's rows are requested in ascending runs. */
 export interface Format {
-  /** What comes before everything else, for the first events to come. */
+  /** The header, given the first rows to be printed. */
   head(batch: EventBatch, from: number, to: number): string;
-  /** An event, with its line end. */
+  /** Formats an event, including the newline. */
   cells(batch: EventBatch, row: number): readonly PrintedCell[];
-  /** A line of a log of the client, with its line end. For `ahead`, see `localClock`. */
+  /** Formats a client line, including the newline. For `ahead`, see `localClock`. */
   client(line: PlacedClientLine, ahead?: number): string;
-  /** Whether times are on this machine's clock. */
+  /** Whether it prints local time. */
   readonly isLocal?: boolean;
-  /** Whether events have to say who sent their command. */
+  /** Whether it prints who sent each command. */
   readonly needsWho: boolean;
-  /** Whether it prints the login and the original of an event too, beside the name. */
+  /** Whether it also prints the login behind that name, and the original of a replicated event. */
   readonly needsEvidence?: true;
-  /** What is printed of that; undefined where it is not a piece of its own. */
+  /**
+   * Formats the sender. Undefined if that cannot be printed independently of the rest of the line.
+   */
   readonly printWho?: PrintWho | undefined;
-  /** What it shows itself of events that are not as an HSM prints them. */
+  /** The irregularities that are visible in the output and need no warning. */
   readonly shows: readonly EventDoubt[];
-  /** Text of no event as its own line; undefined for a format that has no place for it. */
+  /** Formats stray text as a line. Undefined if the format cannot show it. */
   readonly between: ((text: string, line: number | undefined) => string) | undefined;
 }

@@ -6,7 +6,7 @@ import type { Io } from '../io';
 import type { Format } from './format';
 import { OneEvent } from './oneEvent';
 
-/** Writes events in a format, wherever they come from, and waits where the reader is slow. */
+/** Writes events from any source in a format, with backpressure. */
 export class FormattedOutput {
   private readonly writer: EventWriter;
   private clientWriter: ClientWriter | undefined;
@@ -22,12 +22,12 @@ export class FormattedOutput {
     );
   }
 
-  /** Whether there were events to begin with. */
+  /** Whether the header has been written. */
   get hasBegun(): boolean {
     return this.hasHead;
   }
 
-  /** Writes what stands before all events, when the first ones are there. */
+  /** Writes the header once there are events. */
   begin(batch: EventBatch, from: number, to: number): void {
     if (this.hasHead || to === from) return;
     this.writer.add(this.format.head(batch, from, to));
@@ -35,10 +35,9 @@ export class FormattedOutput {
   }
 
   /**
-   * Writes the rows [from, to).
-   *
-   * @param hasBetween whether text that is no event is written where it stands, in a format that has a place for it
-   * @param reached called with the next row whenever some were written
+   * Writes rows [from, to).
+   * @param hasBetween whether to include stray text, if the format can show it
+   * @param reached called with the next row after each flush
    */
   async write(
     batch: EventBatch,
@@ -59,9 +58,8 @@ export class FormattedOutput {
   }
 
   /**
-   * Writes a run of a few rows without waiting, as a merge has millions of them.
-   *
-   * @returns false if they are left to `write`
+   * Writes a short run synchronously, since a merge has millions of them.
+   * @returns false if the caller must use `write`
    */
   tryWrite({ own }: EventBatch, from: number, to: number): boolean {
     if (own === undefined || to - from >= fewRows || this.writer.isFull) return false;
@@ -74,7 +72,10 @@ export class FormattedOutput {
   }
 }
 
-/** Writes rows with the text between them, and stops with the next one whenever there is much to take. */
+/**
+ * Writes rows and the stray text between them. Yields the next row whenever the writer needs
+ * flushing.
+ */
 function* written(
   writer: EventWriter,
   format: Format,
@@ -85,7 +86,7 @@ function* written(
 ): Generator<number, void, undefined> {
   let row = from;
   for (const { before, text, line } of between === undefined ? [] : batch.betweens) {
-    // The last event of those that are wanted ends the output.
+    // Nothing is printed after the event that reaches `--limit`.
     if (before > to || (before === to && to < batch.length)) break;
     yield* writtenRows(writer, format, batch, row, before);
     row = before;

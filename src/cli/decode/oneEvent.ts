@@ -3,7 +3,7 @@ import { decodeEvent } from '../../audit/event/decodeEvent';
 import type { EventOrigin } from '../../audit/export/exportedEvent';
 import type { EventBatch } from '../input/eventBatch';
 
-/** An event by itself, from its own text. */
+/** A batch of one event, decoded from its text. */
 export class OneEvent implements EventBatch {
   readonly length = 1;
   readonly betweens = [];

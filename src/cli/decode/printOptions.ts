@@ -8,7 +8,7 @@ import type { Format } from './format';
 import { csvFormat, csvWhoFormat, ndjsonFormat, ndjsonWhoFormat } from './rowFormats';
 import { TableFormat } from './tableFormat';
 
-/** The options of every command that prints events, but for their formats. */
+/** The options shared by all commands that print events, except `--format`. */
 export const printOptions: Readonly<Record<string, Option>> = {
   columns: {
     value: 'NAMES',
@@ -43,7 +43,6 @@ export const printOptions: Readonly<Record<string, Option>> = {
   },
 };
 
-/** What is wrong with them. */
 export function printMistake(words: CommandWords): string | undefined {
   const { columns, local, utc } = words.values;
   if (utc === true && local === true) return l10n.t('choose one of --utc and --local');
@@ -53,16 +52,11 @@ export function printMistake(words: CommandWords): string | undefined {
   return localMistake(words);
 }
 
-/** How many events are printed at most. */
 export function eventLimit(words: CommandWords): number {
   return Number(stringValue(words, 'limit') ?? Infinity);
 }
 
-/**
- * How decoded events are printed.
- *
- * @param isMerged whether they are of several files
- */
+/** @param isMerged whether the events come from several files */
 export function eventFormat(
   name: string | undefined,
   words: CommandWords,

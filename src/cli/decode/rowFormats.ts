@@ -4,10 +4,10 @@ import { clientJson } from '../../client/clientJson';
 import { clientCsv } from '../client/clientRow';
 import type { Format } from './format';
 
-/** Formats for programs have a place for whatever an event holds. */
+/** JSON and CSV keep unrecognised lines. */
 const otherLines = ['other-text', 'other-label'] as const;
 
-/** The public JSON format, a line an event. */
+/** The public JSON format, one event per line. */
 export const ndjsonFormat: Format = {
   shows: otherLines,
   needsWho: false,
@@ -31,7 +31,7 @@ export const csvFormat: Format = {
   between: undefined,
 };
 
-/** The same with who sent each command: version 2 of the JSON format, and columns behind the others. */
+/** `--who` selects version 2 of the JSON format, and appends columns to CSV. */
 export const ndjsonWhoFormat: Format = {
   ...ndjsonFormat,
   needsWho: true,

@@ -21,7 +21,7 @@ import type { Io } from '../io';
 import { localClock } from '../localClock';
 import type { Format } from './format';
 
-/** Events are seldom wider, also those that come later. */
+/** Column widths that later events rarely exceed. */
 const usual: Partial<Record<EventColumn, number>> = {
   time: 27,
   outcome: 10,
@@ -36,35 +36,33 @@ const usual: Partial<Record<EventColumn, number>> = {
 /** A local time is longer than one in UTC. */
 const localTimeWidth = 32;
 
-/** Between two columns. */
 const gap = '  ';
 
-/** So many events are looked at for the widths, which then stay: the output is printed as it comes. */
+/** Widths are measured on this many events and then fixed, because output is streamed. */
 const measuredEvents = 500;
 
-/** A column is left out where a terminal has not even so much room for it. */
+/** A column is dropped if it would be cut to fewer characters than this. */
 const fewest = 16;
 
-/** What a table shows. */
 export interface TableChoice {
-  /** Those that a person chose; left out: the usual ones, on a terminal as many as it has room for. */
+  /** From `--columns`. By default, as many of the standard columns as fit the terminal. */
   readonly columns?: readonly EventColumn[];
-  /** Times are on this machine's clock; else in UTC. */
+  /** Local time instead of UTC. */
   readonly isLocal?: boolean;
-  /** Events of several files are shown: those whose HSM is not known are told apart by their names. */
+  /** Several files are merged, so the file name stands in for an unknown HSM. */
   readonly isMerged?: boolean;
 }
 
 /**
- * The decoded view as it comes: one line an event, its columns under a header. On a terminal no line is
- * longer than it is wide, unless the columns were chosen.
+ * A streaming table with one line per event. Lines are cut to the terminal's width, unless
+ * `--columns` is given.
  */
 export class TableFormat implements Format {
   private columns: readonly EventColumn[];
   private widths: readonly number[] = [];
-  /** So wide is a line at most. */
+  /** The maximum line width. */
   private readonly room: number;
-  /** There is no room for all columns: times end at the second, and a long cell moves those behind it. */
+  /** Not all columns fit: times lose their fraction, and a long cell shifts the following ones. */
   private isNarrow = false;
 
   constructor(
@@ -75,7 +73,7 @@ export class TableFormat implements Format {
     this.room = choice.columns === undefined ? (io.width ?? Infinity) : Infinity;
   }
 
-  /** Text without a label stands behind the meaning, where that is shown whole. */
+  /** Unlabelled text follows the meaning, so it is only visible if that column is not cut. */
   get shows(): readonly EventDoubt[] {
     return this.columns.includes('meaning') && this.room === Infinity ? ['other-text'] : [];
   }
@@ -92,7 +90,7 @@ export class TableFormat implements Format {
         left -= width + gap.length;
         return !fits;
       });
-      // What stands last matters least.
+      // The last columns matter least.
       if (count > 0) this.columns = this.columns.slice(0, count);
     }
     return `${styled(this.io, 'bold', this.line(this.titles()))}\n`;
@@ -114,7 +112,7 @@ export class TableFormat implements Format {
         index === last
           ? [{ text: `${text}\n`, width: 0 }]
           : [
-              // Who it was is one piece with its blanks, as `printWho` has it.
+              // The sender's cell includes its padding, to match `printWho`.
               this.columns[index] === 'by'
                 ? { text: padToWidth(text, this.widths[index] ?? 0), width: 0 }
                 : { text, width: this.widths[index] ?? 0 },
@@ -134,7 +132,7 @@ export class TableFormat implements Format {
         ? this.clock(shown, line.time * 1000, ahead)
         : shown;
     };
-    // The usual columns begin with these two.
+    // The default columns start with these two.
     const text = this.line(
       this.choice.columns?.map(cellOf) ?? [
         cellOf('time'),
@@ -145,7 +143,10 @@ export class TableFormat implements Format {
     return `${isClientError(line) ? styled(this.io, 'red', text) : text}\n`;
   }
 
-  /** What follows time and outcome. On a terminal that is the message: its own column would be cut off. */
+  /**
+   * The text after time and outcome. A terminal gets just the message, whose own column would be
+   * cut off.
+   */
   private clientRest(line: PlacedClientLine['line']): string {
     if (this.room < Infinity) return l10n.t('client: {0}', clientCell(line, 'meaning'));
     return this.columns
@@ -163,7 +164,7 @@ export class TableFormat implements Format {
     return this.columns.includes('by');
   }
 
-  /** Undefined on a terminal: where a line is cut depends on it. */
+  /** Undefined on a terminal, where the name affects where the line is cut. */
   get printWho(): PrintWho | undefined {
     if (!this.needsWho || this.room < Infinity) return undefined;
     const at = this.columns.indexOf('by');
@@ -180,7 +181,7 @@ export class TableFormat implements Format {
     return `${cutToWidth(`! ${sentence}`, this.room)}\n`;
   };
 
-  /** How wide the columns are for some events and those to come. */
+  /** Estimates column widths from a sample of rows. */
   private measured(batch: EventBatch, from: number, to: number): readonly number[] {
     const lines = [this.titles()];
     for (let row = from; row < to && batch.client === undefined; row++)
@@ -216,7 +217,6 @@ export class TableFormat implements Format {
     });
   }
 
-  /** A time in UTC as it is shown. */
   private clock(utc: string, usecs: number, ahead?: number): string {
     const time = this.choice.isLocal === true ? (localClock(usecs, 6, ahead) ?? none) : utc;
     return this.isNarrow ? time.replace(/\.\d+/, '') : time;

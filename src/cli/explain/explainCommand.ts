@@ -11,7 +11,6 @@ import type { Io } from '../io';
 import { unreadable } from '../../sources/files/unreadable';
 import { describeCode, isCode } from './explainedCode';
 
-/** Says what a code or a line of a log means. */
 export const explain: Command = {
   name: 'explain',
   operands: 'CODE|TEXT…',
@@ -89,7 +88,7 @@ async function* linesOf(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<strin
   yield line;
 }
 
-/** What is to be said about a text: what failed in it, and where nothing did, whatever is known. */
+/** Explains the failures in a text or, if there are none, everything it recognises. */
 class ExplainedText {
   private readonly failures = new ClientFailures();
   private readonly others = new Map<string, Description>();
@@ -116,14 +115,13 @@ class ExplainedText {
   }
 }
 
-/** What a line names, of either log. */
+/** Describes the opcodes and client messages in a line. */
 function describeLine(line: string): readonly Description[] {
   const opcodes = line.match(/\bCN_\w+/g) ?? [];
   const descriptions = decodeClientLines(line).flatMap((one) => describeClientLine(one) ?? []);
   return [...opcodes.flatMap(describeCode), ...descriptions];
 }
 
-/** A description for a terminal. */
 function descriptionText({ title, sentences, facts, link }: Description): string {
   const lines = [
     ...sentences,

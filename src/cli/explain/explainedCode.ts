@@ -10,12 +10,12 @@ import { opcodeName } from '../../audit/cloudwatchSearch/opcodeWord';
 const printedNumber = /^(?:0x[\da-f]{1,16}|\d{1,20})$/i;
 const printedName = /^(?:CKR|RET|ERR|CN)_\w+$/i;
 
-/** Whether a word is a code: by its form, or as a list has it. */
+/** Whether a word looks like a code or is a known one. */
 export function isCode(word: string): boolean {
   return printedNumber.test(word) || printedName.test(word) || describeCode(word).length > 0;
 }
 
-/** Everything that a code may be: one of PKCS #11, one of an HSM, an opcode of the audit log. */
+/** Every meaning of a code: as a PKCS #11 return value, an HSM response and an opcode. */
 export function describeCode(word: string): readonly Description[] {
   const number = printedNumber.test(word) ? BigInt(word) : undefined;
   const name = word.toUpperCase();

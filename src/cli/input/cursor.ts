@@ -1,23 +1,23 @@
 import type { EventBatch } from './eventBatch';
 import { compareKeys, orderKey, type OrderKey } from './timeOrder';
 
-/** Events of one batch that stand together in the merged order: rows [from, to). */
+/** Rows [from, to) of a batch that are adjacent in the merged order. */
 export interface EventRun {
   readonly batch: EventBatch;
   readonly from: number;
   readonly to: number;
 }
 
-/** Where the merge stands in one file. */
+/** The merge's position in one file. */
 export class Cursor {
   private batch: EventBatch | undefined;
   private row = 0;
   private hasEnded = false;
 
   /**
-   * @param key of the next event
-   * @param index the file's place among the others
-   * @param batches its events in order; nothing is read before the first run is asked for
+   * @param key the key of the next event
+   * @param index the file's position, which breaks ties
+   * @param batches the file's events in order, read lazily
    */
   constructor(
     private key: OrderKey,
@@ -33,12 +33,15 @@ export class Cursor {
     return (compareKeys(this.key, other.key) || this.index - other.index) < 0;
   }
 
-  /** Whether `fill` has to be waited for before the next run. */
+  /** Whether `fill` must be awaited before the next run. */
   get isEmpty(): boolean {
     return this.batch === undefined;
   }
 
-  /** The events of this file up to the first one of another cursor's, as far as they are at hand; undefined for none. */
+  /**
+   * Takes the buffered events that precede the other cursor's next one. Undefined if none are
+   * buffered.
+   */
   nextRun(other: Cursor | undefined): EventRun | undefined {
     const { batch } = this;
     if (batch === undefined) return undefined;
@@ -53,7 +56,7 @@ export class Cursor {
     return { batch, from, to };
   }
 
-  /** Reads on. Afterwards there are events, or the file has ended. */
+  /** Reads the next non-empty batch, or reaches the end of the file. */
   async fill(): Promise<void> {
     this.row = 0;
     for (;;) {
@@ -71,7 +74,7 @@ export class Cursor {
   }
 }
 
-/** Cursors with the one in front that comes first. */
+/** A min-heap of cursors. */
 export class CursorHeap {
   private readonly cursors: Cursor[];
 
@@ -83,13 +86,13 @@ export class CursorHeap {
     return this.cursors[0];
   }
 
-  /** The one that comes first but for `least`. */
+  /** The next cursor after `least`. */
   get second(): Cursor | undefined {
     const [, left, right] = this.cursors;
     return left === undefined || right === undefined || left.isBefore(right) ? left : right;
   }
 
-  /** Puts the first one where it belongs after it went on. */
+  /** Restores the heap after `least` has advanced. */
   settle(): void {
     const { cursors } = this;
     const [first] = cursors;

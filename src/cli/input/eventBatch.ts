@@ -4,61 +4,61 @@ import type { AuditLog } from '../../audit/table/auditLog';
 import type { EventOrigin, EventSource } from '../../audit/export/exportedEvent';
 import type { ClientLine } from '../../client/clientLine';
 
-/** A line of a client's log, and where it stands. */
+/** A client log line and its location. */
 export interface PlacedClientLine {
   readonly line: ClientLine;
   readonly source: EventSource;
 }
 
-/** Text of a file that belongs to no event. */
+/** Stray text: text in a file that belongs to no event. */
 export interface Between {
-  /** The row of the batch that it stands before; the batch's length for what follows the last one. */
+  /** The row that it precedes; the batch's length if it follows the last row. */
   readonly before: number;
-  /** Where it begins, from 1; undefined where the original has no lines of its own. */
+  /** 1-based; undefined if the container has no line numbers. */
   readonly line: number | undefined;
-  /** Its beginning, without blanks around it. Hostile text. */
+  /** The start of the text, trimmed. Untrusted. */
   readonly text: string;
 }
 
-/** Some events of a file that were read together, in the order of the file. */
+/** Events that were read together, in file order. */
 export interface EventBatch {
   readonly length: number;
-  /** Unix µs; NaN where the event has no time. */
+  /** Unix µs; NaN if the event has no time. */
   time(row: number): number;
   sequence(row: number): bigint | undefined;
-  /** Its spans count in its own text. */
+  /** Spans are relative to `eventText`. */
   event(row: number): LogEvent;
-  /** The event's own text. */
   eventText(row: number): string;
-  /** The log stream, as far as it is known. */
   stream(row: number): string | undefined;
   origin(row: number): EventOrigin;
-  /** The same for whoever prints very many, where all are of one stream and the table's places are bytes. */
+  /**
+   * The fast path for printing. Set if all events share a stream and the table's offsets address
+   * its bytes.
+   */
   readonly own?: WritableEvents | undefined;
-  /** Whether events that are newer may stand before a row, because it came late. */
+  /** Whether the row arrived late, so that newer events may precede it. */
   isLate?(row: number): boolean;
-  /** What is no event and more than blanks. */
+  /** Stray text other than whitespace. */
   readonly betweens: readonly Between[];
-  /** Of a log of the client: its line. Such a row is no event. */
+  /** Set for a client log, whose rows are lines rather than events. */
   readonly client?: ((row: number) => PlacedClientLine) | undefined;
 }
 
-/** Events as they were read from a file, in its order. */
+/** A batch with its columns and statistics about the part of the file that it covers. */
 export interface FileBatch extends EventBatch {
-  /** The rows below `length` are the batch's, with the same numbers. */
+  /** Uses the same row numbers as the batch. */
   readonly log: AuditLog;
-  /** Whether all its events are of one stream. */
   readonly isOneStream: boolean;
-  /** Whether the stream of each event stands beside it: else it is a guess by the name of the file. */
+  /** Whether the input names each event's stream. Otherwise it is guessed from the file name. */
   readonly isNamed: boolean;
-  /** Bytes of the file that the batch is. */
+  /** The number of input bytes covered. */
   readonly bytes: number;
-  /** Those of them that belong to no event, blanks between events too. */
+  /** Bytes outside events, including whitespace. */
   readonly bytesBetween: number;
-  /** How many places hold text of no event: `betweens` has the first ones of very many. */
+  /** The number of places with stray text. The list may hold only the first ones. */
   readonly placesBetween: number;
-  /** Records that hold no events by their own word. */
+  /** Records that declare that they hold no events. */
   readonly skipped: number;
-  /** All that was read, where only some of its events are given on. */
+  /** The unfiltered batch, if this is a selection. */
   readonly whole?: FileBatch;
 }

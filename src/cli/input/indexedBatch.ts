@@ -8,25 +8,25 @@ import type { WritableEvents } from '../../audit/print/eventWriter';
 import type { Between, FileBatch } from './eventBatch';
 import { LogBatch } from './logBatch';
 
-/** No more places with text of no event are named; all are counted. */
+/** Stray texts beyond this many are counted but not listed. */
 const mostPlaces = 1000;
-/** So much of such a text is shown. */
+/** Characters of stray text to show. */
 const shownLength = 200;
 
-/** The events of a log file as an HSM writes it, or of a part of it: their columns, and text where it is asked for. */
+/** An indexed part of a raw log. Its columns are in memory; text is read on demand. */
 export class IndexedBatch extends LogBatch implements FileBatch {
   readonly skipped = 0;
   readonly bytes: number;
   readonly bytesBetween: number;
   readonly placesBetween: number;
-  /** Where in the file it begins. */
+  /** The byte offset in the file. */
   readonly from: number;
   readonly own: WritableEvents | undefined;
   readonly betweens: readonly Between[];
   readonly isOneStream: boolean;
   readonly isNamed: boolean;
 
-  /** @param names what the name of the file says, for events that no prefix names the stream of */
+  /** @param names from the file name, for events without a stream prefix */
   constructor(
     private readonly file: Omit<IndexedFile, 'stretch' | 'close'>,
     private readonly names: Pick<EventOrigin, 'stream' | 'cluster'>,
@@ -55,7 +55,7 @@ export class IndexedBatch extends LogBatch implements FileBatch {
       if (place === undefined) continue;
       const { row, start, end } = place;
       const text = log.content.slice(start, Math.min(end, start + shownLength)).trim();
-      if (withSpaces(text).trim() === '') continue; // a byte order mark, blanks of other letters
+      if (withSpaces(text).trim() === '') continue; // a byte order mark or Unicode spaces
       places++;
       if (places > mostPlaces) continue;
       const line =
@@ -92,7 +92,7 @@ export class IndexedBatch extends LogBatch implements FileBatch {
   }
 }
 
-/** How many bytes the events take, and the streams that prefixes name. */
+/** The total bytes of the events, and the streams in their prefixes. */
 function measured({ table }: AuditLog): {
   readonly length: number;
   readonly streams: ReadonlySet<string | undefined>;

@@ -3,7 +3,7 @@ import type { EventOrigin } from '../../audit/export/exportedEvent';
 import { lastAtOrBefore } from '../../audit/text/chainedText';
 import type { Between, EventBatch } from './eventBatch';
 
-/** Batches of one file as one, in an order of our own. */
+/** Joins the batches of one file, optionally reordering the rows. */
 export class JoinedBatch implements EventBatch {
   readonly length: number;
   readonly betweens: readonly Between[] = [];
@@ -11,7 +11,7 @@ export class JoinedBatch implements EventBatch {
   /** The first row of each batch. */
   private readonly firsts: readonly number[];
 
-  /** @param rows in the order wanted; left out: as they come */
+  /** @param rows the row order; defaults to file order */
   constructor(
     private readonly batches: readonly EventBatch[],
     private readonly rows?: Uint32Array,

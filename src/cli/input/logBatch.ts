@@ -3,7 +3,7 @@ import type { AuditLog } from '../../audit/table/auditLog';
 import type { EventOrigin } from '../../audit/export/exportedEvent';
 import type { Between, EventBatch } from './eventBatch';
 
-/** The events of a log as a batch, with the same numbers. Where they come from is the batch's affair. */
+/** A batch backed by an `AuditLog`. Subclasses supply the origins. */
 export abstract class LogBatch implements EventBatch {
   abstract readonly betweens: readonly Between[];
 

@@ -14,21 +14,20 @@ import { openedBatches } from './openedBatches';
 /** A log that a command reads. */
 export interface LogFile {
   readonly name: string;
-  /** Its events in the order of the file. A second time begins anew, where `isOnce` is not set. */
+  /** The events in file order. Each call starts from the beginning, unless `isOnce` is set. */
   batches(): AsyncIterable<FileBatch>;
-  /** It can be read once only: standard input, a pipe. */
+  /** Whether it can be read only once, like standard input or a pipe. */
   readonly isOnce: boolean;
   /** For a log group that was read: asks AWS for the HSMs of its cluster; undefined if there is no such cluster. */
   readonly hsms?: () => Promise<readonly ListedHsm[] | undefined>;
 }
 
 /**
- * The logs that the words on the command line name: a folder names all files in it, itself where none are.
- * A file that several names lead to is one log.
- *
- * @param otherwise the name of the stream where neither the input nor its name says it
- * @param hasClients whether logs of the client are read too: to others they are files without events
- * @param complaints hears of each further name of a file, of the files of a folder and of those that it leaves out
+ * Resolves operands to logs. A folder expands to its files, or to itself if empty. A file reached
+ * by several paths is read once.
+ * @param otherwise the stream name to use if neither the content nor the file name gives one
+ * @param hasClients whether to read client logs; otherwise they count as files without events
+ * @param complaints is notified of duplicates, and of files found or skipped in folders
  */
 export async function namedLogs(
   words: readonly string[],
@@ -101,7 +100,7 @@ function logFile(
   };
 }
 
-/** Where the file goes on in another encoding, as PowerShell appends it: in lines that no event has. */
+/** The offset at which a file switches to UTF-16, as happens when PowerShell appends to it. */
 function otherEncodingIn({ log, from }: IndexedBatch): number | undefined {
   for (const { row } of doubtfulEvents(log.table)) {
     const at = holdsUtf16(log.eventText(row));

@@ -7,23 +7,22 @@ import type { LogFile } from './logFile';
 import { DamagedFile } from './openedBatches';
 import { beforeAll, compareKeys, orderKey, rowsByTime, type OrderKey } from './timeOrder';
 
-/** Whoever reads the files is told, in the order of the files. */
 export interface MergeWatcher {
-  /** A file that was looked through: what is in it. */
+  /** Called for each batch of the first pass, in file order. */
   looked(file: LogFile, batch: FileBatch): void;
-  /** A file that could not be read, or not to its end. */
+  /** Called if a file could not be read completely. */
   failed(file: LogFile, error: unknown): void;
 }
 
-/** So many runs are given at once. */
+/** Runs per yield. */
 const mostRuns = 1000;
 
 /**
- * The events of several files by time, then stream, then sequence number; what is equal in all of them
- * stays in the order of the files. An event without a time stays behind the one before it.
+ * Merges files by time, then stream, then sequence number; ties keep the order of the files. An
+ * event without a time stays after its predecessor.
  *
- * Each file is looked through once before, which tells whether it is in this order already. Of a pipe, and of a file
- * that is not in order, the columns stay in memory, not the text.
+ * A first pass checks whether each file is already sorted. For pipes and unsorted files the columns
+ * stay in memory, but not the text.
  */
 export async function* mergedEvents(
   files: readonly LogFile[],
@@ -43,7 +42,7 @@ export async function* mergedEvents(
 }
 
 async function* runsOf(heap: CursorHeap): AsyncGenerator<readonly EventRun[], void, undefined> {
-  // Most runs are short: to wait for each would take longer than to print it.
+  // Most runs are short, so awaiting each would take longer than printing it.
   let runs: EventRun[] = [];
   for (let cursor = heap.least; cursor !== undefined; cursor = heap.least) {
     const run = cursor.nextRun(heap.second);
@@ -58,13 +57,13 @@ async function* runsOf(heap: CursorHeap): AsyncGenerator<readonly EventRun[], vo
 }
 
 interface Looked {
-  /** The lowest key of its events; undefined for a file without any. */
+  /** The lowest key; undefined if the file has no events. */
   readonly least: OrderKey | undefined;
-  /** Its events in the merged order. */
+  /** Reads the events in sorted order. */
   readonly open: () => AsyncIterator<EventBatch>;
 }
 
-/** Finds out what is in a file and whether it is in order. */
+/** The first pass over a file. */
 async function lookThrough(
   file: LogFile,
   watcher: MergeWatcher,
@@ -109,7 +108,7 @@ async function lookThrough(
       }
       if (left > 0) throw new DamagedFile([replaced(file.name).message]);
     } catch (error) {
-      // The place where it ended early the first time is known already.
+      // The first pass has already reported a damaged file.
       if (!isBroken) watcher.failed(file, error);
     }
   }

@@ -10,22 +10,21 @@ import { IndexedBatch } from './indexedBatch';
 import { RecordBatch } from './recordBatch';
 import { RecordColumns, StreamNames } from './recordColumns';
 
-/** Parts of a file that could not be read. All else of it was. */
+/** Parts of a file could not be read; the rest was. */
 export class DamagedFile extends Error {
-  /** @param notes a sentence or two on each kind of damage */
+  /** @param notes one message per kind of damage */
   constructor(readonly notes: readonly string[]) {
     super('damaged');
   }
 }
 
-/** So many events are one batch, where they come in smaller portions. */
+/** Smaller batches are combined up to this size. */
 const fewestEvents = 256;
 
 /**
- * The events of an opened file as batches.
- *
- * @param isLive what comes is passed on as it comes
- * @throws DamagedFile behind the last batch, where parts of the file could not be read
+ * Reads an opened file in batches.
+ * @param isLive whether to yield events as soon as they arrive
+ * @throws DamagedFile after the last batch, if parts of the file could not be read
  */
 export async function* openedBatches(
   opened: OpenedLog,
@@ -60,7 +59,7 @@ function tellDamage(reading: Reading): void {
   if (notes.length > 0) throw new DamagedFile(notes);
 }
 
-/** Makes the batches of a file, and knows how much of what is no event they have passed on. */
+/** Builds a file's batches, giving each the stray text found since the previous one. */
 class Account {
   private readonly series = new LogSeries();
   private readonly streams = new StreamNames();

@@ -7,19 +7,19 @@ import type { JoinedTexts } from '../../audit/table/joinedTexts';
 import { LogBatch } from './logBatch';
 import type { RecordColumns } from './recordColumns';
 
-/** What stands among the events of a batch and is none. */
+/** Everything in a batch that is not an event. */
 export interface AmongRecords {
-  /** The text of no event; the first ones of very many. */
+  /** Stray text; only the first places if there are many. */
   readonly foreign: readonly ForeignText[];
-  /** How many there are. */
+  /** The total number of places. */
   readonly places: number;
-  /** All bytes of it, blanks too. */
+  /** Includes whitespace. */
   readonly bytes: number;
-  /** Records that hold no events by their own word. */
+  /** Records that declare that they hold no events. */
   readonly skipped: number;
 }
 
-/** Events that were taken out of a container, as one text with a blank line between them. */
+/** Events extracted from a container, joined into one text with blank lines between them. */
 export class RecordBatch extends LogBatch implements FileBatch {
   readonly bytes: number;
   readonly bytesBetween: number;
@@ -59,7 +59,7 @@ export class RecordBatch extends LogBatch implements FileBatch {
     }));
   }
 
-  /** The first row whose event stands behind a place of the file. */
+  /** The first row after a file offset. */
   private rowBehind(offset: number): number {
     let low = 0;
     let high = this.length;

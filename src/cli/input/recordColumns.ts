@@ -4,7 +4,10 @@ import { lastAtOrBefore } from '../../audit/text/chainedText';
 
 type Names = Pick<EventRecord, 'stream' | 'cluster'>;
 
-/** One object for each stream of a file. The name in a record is a slice, which keeps the text around it in memory. */
+/**
+ * Interns stream names. The name in a record is a sliced string, which keeps its whole parent in
+ * memory.
+ */
 export class StreamNames {
   private readonly known = new Map<string | undefined, Names>();
 
@@ -17,17 +20,17 @@ export class StreamNames {
   }
 }
 
-/** Where records come from, without their text and without an object for each. */
+/** The origins of records, stored in columns without their text. */
 export class RecordColumns {
-  /** How many bytes of the file they take. */
+  /** Their total size in the file. */
   readonly bytes: number;
   readonly isOneStream: boolean;
   readonly isNamed: boolean;
-  /** Whether all have the same stream and cluster, and all or none a place. */
+  /** Whether all share a stream and cluster, and either all or none have a location. */
   readonly areAlike: boolean;
-  /** Offset, length and line of each record; of one without a place -1, 0 and its number. */
+  /** Offset, length and line per record; -1, 0 and the record number if it has no location. */
   private readonly places: Float64Array;
-  /** The names of each run of records that have the same, and the first record of each run. */
+  /** Run-length encoded: `firsts` holds the first record of each run. */
   private readonly names: Names[] = [];
   private readonly firsts: number[] = [];
 
@@ -58,7 +61,7 @@ export class RecordColumns {
     return this.names[lastAtOrBefore(this.firsts, index)];
   }
 
-  /** -1 for a record without a place. */
+  /** -1 for a record without a location. */
   offsetOf(index: number): number {
     return this.places[3 * index] ?? -1;
   }

@@ -1,6 +1,6 @@
 import type { EventBatch } from './eventBatch';
 
-/** What the order of events is made of. Rows without a time stand behind the event before them. */
+/** The sort key of an event. */
 export interface OrderKey {
   /** Unix µs; -Infinity for events before the first one that has a time. */
   readonly time: number;
@@ -10,14 +10,14 @@ export interface OrderKey {
 
 export const beforeAll: OrderKey = { time: -Infinity, stream: '', sequence: -1n };
 
-/** @param before the key of the event before it, which one without a time shares */
+/** @param before the previous event's key, which an event without a time inherits */
 export function orderKey(batch: EventBatch, row: number, before: OrderKey): OrderKey {
   const time = batch.time(row);
   if (Number.isNaN(time)) return before;
   return new RowKey(time, batch, row);
 }
 
-/** Streams and numbers are read only where times are equal. */
+/** Reads stream and sequence number lazily, since they only break ties. */
 class RowKey implements OrderKey {
   constructor(
     readonly time: number,
@@ -34,17 +34,17 @@ class RowKey implements OrderKey {
   }
 }
 
-/** Negative where the one comes before the other: by time, then stream, then sequence number. */
+/** Compares by time, then stream, then sequence number. */
 export function compareKeys(one: OrderKey, other: OrderKey): number {
   if (one.time !== other.time) return one.time < other.time ? -1 : 1;
   if (one.stream !== other.stream) return one.stream < other.stream ? -1 : 1;
   return one.sequence < other.sequence ? -1 : one.sequence > other.sequence ? 1 : 0;
 }
 
-/** The rows of a batch in that order; of equal ones the first comes first. */
+/** Returns a batch's rows, stably sorted by key. */
 export function rowsByTime(batch: EventBatch): Uint32Array {
   const times = new Float64Array(batch.length);
-  /** Of a row without a time the one that it stays behind, of any other itself. */
+  /** For each row, the nearest row at or before it that has a time. */
   const leaders = new Uint32Array(batch.length);
   let time = -Infinity;
   let leader = 0;

@@ -9,7 +9,7 @@ import type { FoundInRecord } from '../where/foundInRecord';
 import { momentWords } from './momentOption';
 import { tableText } from './tableText';
 
-/** What changed between two moments, in a format. */
+/** Renders the changes between two times. */
 export function changesText(
   record: ClusterRecord,
   from: number,

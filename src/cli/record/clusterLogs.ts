@@ -7,10 +7,8 @@ import { sampleOption } from '../fileWords';
 import { namedLogs, type LogFile } from '../input/logFile';
 import type { Io } from '../io';
 
-/** What a command takes that reads the logs of a cluster: files, or a log group. */
 export const clusterOperands = 'FILE…|GROUP';
 
-/** The options that say where they are. */
 export const clusterOptions: Readonly<Record<string, Option>> = {
   stream: {
     value: 'NAME',
@@ -24,10 +22,9 @@ export const clusterOptions: Readonly<Record<string, Option>> = {
 };
 
 /**
- * The logs of a cluster that the words of a command name. `cluster-…` and `/aws/…` are log groups in CloudWatch, unless
- * there is such a file; they are read from the first event on.
- *
- * @param hasClients whether files may be logs of the client too
+ * Resolves operands to a cluster's logs. `cluster-…` and `/aws/…` are log groups, read from their
+ * first event, unless a file of that name exists.
+ * @param hasClients whether to read client logs too
  */
 export async function clusterLogs(
   words: CommandWords,

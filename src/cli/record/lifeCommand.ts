@@ -16,10 +16,9 @@ import { momentWords } from './momentOption';
 import { readRecord, recordOptions } from './readRecord';
 import { tableText } from './tableText';
 
-/** As the log prints it, or as newer tools print a key reference. */
+/** Decimal as in the log, or hexadecimal like the key references of newer tools. */
 const keyHandle = /^(?:\d{1,20}|0x[0-9a-f]{1,16})$/i;
 
-/** Tells all that happened to a key or a user. */
 export const life: Command = {
   name: 'life',
   operands: clusterOperands,

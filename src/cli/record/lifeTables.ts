@@ -7,7 +7,10 @@ import { lifeOf, type LifeEvent, type LifeSubject, livesOf } from '../../audit/r
 import type { RecordTable } from '../../audit/report/recordTable';
 import { gapColumns } from '../../audit/report/stateTables';
 
-/** Its lives, their events, and the gaps that may hold more: columns have the names of the JSON, in its order. */
+/**
+ * A subject's lifetimes, their events, and gaps that may hide more. Column names and order define
+ * the JSON output.
+ */
 export function lifeTables(
   record: ClusterRecord,
   subject: LifeSubject,

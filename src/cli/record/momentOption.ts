@@ -10,7 +10,7 @@ export function momentOption(about: () => string): Option {
   return { value: 'TIME', about };
 }
 
-/** What is wrong with options that take a moment. */
+/** Validates options that take a time. */
 export function momentMistake(words: CommandWords, names: readonly string[]): string | undefined {
   for (const name of names) {
     const text = stringValue(words, name);
@@ -27,7 +27,7 @@ export function momentMistake(words: CommandWords, names: readonly string[]): st
   return undefined;
 }
 
-/** Unix µs in UTC, or on this machine's clock. */
+/** Formats Unix µs as UTC or local time. */
 export function momentWords(usecs: number, isLocal = false): string {
   const local = isLocal ? localClock(usecs) : undefined;
   return local ?? isoMicroseconds(BigInt(Math.trunc(usecs))) ?? String(usecs);

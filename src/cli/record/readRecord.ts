@@ -24,18 +24,16 @@ export const recordOptions: Readonly<Record<string, Option>> = {
   ...clusterOptions,
 };
 
-/** Who wants to know what is read. */
 interface OnRead {
-  /** Takes the lines of logs of the client; left out: to the command these are files without events. */
+  /** Receives client log batches. If omitted, client logs count as files without events. */
   readonly onClient?: (file: LogFile, batch: FileBatch) => void;
-  /** Takes the events that are the next log of the record. */
+  /** Receives each batch as it becomes the record's next log. */
   readonly onLog?: (file: LogFile, batch: FileBatch) => void;
 }
 
 /**
- * Reads the logs that the words of a command name, all as those of one cluster. Of what it reads the columns stay.
- *
- * @returns undefined where they are of several clusters, which it says
+ * Reads the operands as the logs of one cluster, keeping only their columns.
+ * @returns undefined, after printing an error, if they come from several clusters
  */
 export async function readRecord(
   words: CommandWords,
@@ -92,7 +90,7 @@ function recordLog(file: string, batch: FileBatch): RecordLog {
   const name = batch.stream(0) ?? file;
   if (!batch.isNamed || table.stream(0) !== undefined) return { table, name };
   if (batch.isOneStream) return { table, name, streamOf: () => name };
-  // The batch holds its text, which is not to stay.
+  // Copy the names, since a reference to the batch would keep its text in memory.
   const streams = Array.from({ length: batch.length }, (_, row) => batch.stream(row));
   return { table, name, streamOf: (row) => streams[row] };
 }

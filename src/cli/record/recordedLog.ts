@@ -2,13 +2,12 @@ import type { ClusterLog } from '../../audit/record/clusterRecords';
 import { EventTable } from '../../audit/table/eventTable';
 import type { FileBatch } from '../input/eventBatch';
 
-/** What is kept of a batch. */
 export type RecordedBatch = Pick<FileBatch, 'log' | 'length' | 'isNamed' | 'stream' | 'origin'>;
 
-/** The columns of all events of a file, which is read in batches, as a log of the record. Its text is not kept. */
+/** Accumulates the columns of a file's batches into one log for the record, without their text. */
 export class RecordedLog {
   private readonly table = new EventTable();
-  /** Of each event its stream, where what wraps it says it and the table does not have it. */
+  /** Each event's stream, if it comes from the container rather than the table. */
   private streams: (string | undefined)[] | undefined;
   private named: string | undefined;
   private cluster: string | undefined;
@@ -37,12 +36,12 @@ export class RecordedLog {
     for (const { piece, rows } of table.parts()) this.table.add(piece, rows);
   }
 
-  /** The log stream of an event, as far as the file or its name says it. */
+  /** An event's stream, from the content or the file name. */
   streamOf(row: number): string | undefined {
     return this.table.stream(row) ?? this.streams?.[row] ?? this.named;
   }
 
-  /** The log as far as it is read. */
+  /** The log read so far. */
   get log(): ClusterLog {
     const { table, streams, cluster, named: name = this.file } = this;
     return { table, name, cluster, ...(streams && { streamOf: (row: number) => streams[row] }) };

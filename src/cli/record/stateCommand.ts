@@ -21,7 +21,6 @@ import { momentMistake, momentOption, momentWords } from './momentOption';
 import { readRecord, recordOptions } from './readRecord';
 import { tableText } from './tableText';
 
-/** Says what there was in a cluster at a time. */
 export const state: Command = {
   name: 'state',
   operands: clusterOperands,

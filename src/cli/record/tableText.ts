@@ -4,7 +4,6 @@ import { styled } from '../colours';
 import type { Io } from '../io';
 import { momentWords } from './momentOption';
 
-/** A table for a terminal. */
 export function tableText(
   table: RecordTable,
   io: Pick<Io, 'hasColours'>,

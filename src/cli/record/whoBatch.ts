@@ -5,7 +5,7 @@ import type { Who } from '../../audit/record/who';
 import type { AuditLog } from '../../audit/table/auditLog';
 import type { Between, FileBatch } from '../input/eventBatch';
 
-/** A batch whose events say who sent each command. */
+/** Adds the sender of each command to a batch. */
 export class WhoBatch implements FileBatch {
   readonly length: number;
   readonly log: AuditLog;
@@ -19,7 +19,6 @@ export class WhoBatch implements FileBatch {
   readonly own: WritableEvents | undefined;
 
   constructor(
-    /** The same events without it. */
     readonly batch: FileBatch,
     readonly whoOf: (row: number) => Who,
   ) {

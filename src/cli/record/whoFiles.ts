@@ -3,10 +3,9 @@ import { WhoBatch } from './whoBatch';
 import { WhoLogs } from './whoLogs';
 
 /**
- * Files whose events say who sent each command, by all that has been read of all of them: later events tell it of
- * earlier ones, so that whoever reads a file for the second time knows more.
- *
- * @param needsEvidence whether they also name their login and the event that they are a copy of
+ * Wraps files so that events carry their sender, based on everything read so far. Later events can
+ * reveal who sent earlier ones, so a second pass knows more.
+ * @param needsEvidence whether to include the login, and the original of a replicated event
  */
 export function whoFiles(files: readonly LogFile[], needsEvidence: boolean): readonly LogFile[] {
   const logs = new WhoLogs(

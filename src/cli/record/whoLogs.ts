@@ -3,15 +3,15 @@ import { nobody, WhoActed, type Who } from '../../audit/record/who';
 import { atOnce } from '../../audit/slices';
 import { RecordedLog, type RecordedBatch } from './recordedLog';
 
-/** Says who sent each command of logs, by all that has been read of them when it is asked. */
+/** Attributes commands to users, based on the events added so far. */
 export class WhoLogs {
   private readonly logs: readonly RecordedLog[];
   private who: WhoActed | undefined;
   private records: ClusterRecords | undefined;
 
   /**
-   * @param names of the logs, for events that do not say their stream
-   * @param needsEvidence whether answers have `login` and `copyOf`
+   * @param names the log names, used for events without a stream
+   * @param needsEvidence whether results include `login` and `copyOf`
    */
   constructor(
     names: readonly string[],
@@ -20,19 +20,17 @@ export class WhoLogs {
     this.logs = names.map((name) => new RecordedLog(name));
   }
 
-  /** How many events of a log have been read. */
   lengthOf(log: number): number {
     return this.logs[log]?.length ?? 0;
   }
 
-  /** Events of a log that stand behind those that have been read. */
   add(log: number, batch: RecordedBatch): void {
     this.logs[log]?.add(batch);
     this.who = undefined;
   }
 
   of(log: number, row: number): Who {
-    // A file that has grown since has events of which nothing is known.
+    // The file has grown since the first pass.
     if (row >= this.lengthOf(log)) return nobody;
     const who = (this.who ??= this.ask());
     return this.needsEvidence ? who.of(log, row) : who.withoutEvidence(log, row);

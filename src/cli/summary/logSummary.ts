@@ -6,40 +6,38 @@ import { tallyOf } from '../../audit/table/pieceTally';
 import { ClientReport } from '../client/clientReport';
 import type { FileBatch } from '../input/eventBatch';
 
-/** What a log file is made of. */
 export interface FileSummary {
   readonly file: string;
   bytes: number;
-  /** Bytes that belong to no event, blanks between events too. */
+  /** Bytes outside events, including whitespace. */
   bytesBetween: number;
-  /** Places with text that belongs to no event. */
+  /** The number of places with stray text. */
   places: number;
-  /** Records that hold no events by their own word. */
+  /** Records that declare that they hold no events. */
   skipped: number;
   events: number;
-  /** Those of them that were not understood. */
+  /** Events that could not be parsed. */
   unclear: number;
-  /** Those of them whose stream is not known. */
+  /** Events whose stream is unknown. */
   readonly unnamed: Count;
   isBroken: boolean;
 }
 
-/** How often something occurs, and how often it failed. */
 export interface Count {
   events: number;
   failures: number;
 }
 
-/** Counts what is in logs, from columns: only the words of a response are decoded, once for each. */
+/** Counts events from the columns. Only response texts are decoded, once per code. */
 export class LogSummary {
   readonly files: FileSummary[] = [];
   events = 0;
   failures = 0;
   certificates = 0;
   withoutTime = 0;
-  /** Events that should say whether their command failed, and do not. */
+  /** Events that should have a result but do not. */
   withoutResult = 0;
-  /** Unix µs; NaN where no event has a time. */
+  /** Unix µs; NaN if no event has a time. */
   first = NaN;
   last = NaN;
   readonly streams = new Map<string | undefined, Count>();
@@ -47,7 +45,6 @@ export class LogSummary {
   readonly users = new Map<string, Count>();
   /** By code and text: `163: RET_USER_LOGIN_FAILURE`. */
   readonly responses = new Map<string, Count>();
-  /** What failed in the logs of clients among the files. */
   readonly client = new ClientReport();
   private readonly responseWords = new Map<number, string>();
 
@@ -90,7 +87,7 @@ export class LogSummary {
     }
   }
 
-  /** Lines of a client are no events. */
+  /** Client lines do not count as events. */
   addClient(file: FileSummary, batch: FileBatch): void {
     file.bytes += batch.bytes;
     this.client.add(file.file, batch);
@@ -108,7 +105,7 @@ export class LogSummary {
     file.unnamed.failures += failures;
   }
 
-  /** Takes over what is in a piece: each kind of event is looked at once. */
+  /** Adds a piece's tally, visiting each kind of event once. */
   private addPiece(
     file: FileSummary,
     batch: FileBatch,
@@ -141,7 +138,7 @@ export class LogSummary {
     }
   }
 
-  /** Of certificate events no column has the response. */
+  /** The response of a certificate event is not in the columns. */
   private addCertificates(batch: FileBatch, from: number, to: number): void {
     const { table } = batch.log;
     for (let row = from; row < to; row++) {
@@ -155,7 +152,7 @@ export class LogSummary {
     if (response !== undefined) add(this.responses, response, events, failures);
   }
 
-  /** The response in words. Firmware words a code in one way as a rule: the first one counts. */
+  /** The response text. Firmware normally has one text per code, so the first is cached. */
   private response(batch: FileBatch, row: number): string | undefined {
     const { table } = batch.log;
     const code = table.responseCode(row);
@@ -177,7 +174,7 @@ function add<Key>(counts: Map<Key, Count>, key: Key, events: number, failures: n
   known.failures += failures;
 }
 
-/** The most frequent first; of equally frequent ones the one that was seen first. */
+/** Most frequent first; ties keep their order of appearance. */
 export function byFrequency<Key>(
   counts: ReadonlyMap<Key, Count>,
 ): readonly (readonly [Key, Count])[] {

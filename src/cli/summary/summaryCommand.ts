@@ -13,7 +13,6 @@ import { whereOption } from '../where/whereOption';
 import { LogSummary } from './logSummary';
 import { summaryJson, summaryText } from './summaryText';
 
-/** Counts what is in logs. */
 export const summary: Command = {
   name: 'summary',
   operands: 'FILE…',

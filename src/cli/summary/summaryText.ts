@@ -11,11 +11,6 @@ import { tableJson } from '../../audit/report/recordTable';
 import { localClock } from '../localClock';
 import { byFrequency, type Count, type FileSummary, type LogSummary } from './logSummary';
 
-/**
- * A summary for people.
- *
- * @param isLocal whether its times are on this machine's clock
- */
 export function* summaryText(
   summary: LogSummary,
   io: Pick<Io, 'hasColours'>,
@@ -72,7 +67,7 @@ export function* summaryText(
   if (!summary.client.isEmpty) yield `\n${summary.client.text(io, isLocal)}`;
 }
 
-/** The streams; of several files that do not name theirs each is one of its own. */
+/** Counts per stream. If several files have no stream name, each gets its own row. */
 function streamsOf({ streams, files }: LogSummary): ReadonlyMap<string | undefined, Count> {
   const unnamed = files.filter((file) => file.unnamed.events > 0);
   if (unnamed.length < 2) return streams;
@@ -87,7 +82,7 @@ function streamsOf({ streams, files }: LogSummary): ReadonlyMap<string | undefin
 
 type Name = (key: string) => string;
 
-/** What a file holds besides events, in brackets. */
+/** Notes on what a file holds besides events. */
 function besides({
   places,
   skipped,
@@ -119,7 +114,7 @@ function timeLines(
   ];
 }
 
-/** Numbers to the right under their heads, then the name. */
+/** Right-aligned numbers, followed by a name. */
 function* table(
   title: string,
   heads: readonly string[],
@@ -137,7 +132,7 @@ function* table(
   for (const { numbers, name } of rows) yield line(numbers.map(number), name);
 }
 
-/** A summary for programs: one JSON object on one line. Counts are of events. */
+/** Streams the summary as one line of JSON. All counts are event counts, unless named otherwise. */
 export function* summaryJson(summary: LogSummary): Iterable<string> {
   const files = summary.files
     .map(

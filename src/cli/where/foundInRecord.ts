@@ -11,7 +11,7 @@ import { type CommandWords, stringValue } from '../command';
 import type { Io } from '../io';
 import { askedSearch } from './whereOption';
 
-/** What is wrong with a search in a record, which keeps no text. */
+/** Rejects exact-text terms, because the record keeps no text. */
 export function recordSearchMistake(words: CommandWords): string | undefined {
   const search = askedSearch(words, 0);
   return search?.terms.some(({ wanted }) => wanted.kind === 'text') === true
@@ -19,7 +19,7 @@ export function recordSearchMistake(words: CommandWords): string | undefined {
     : undefined;
 }
 
-/** The events of a record that `--where` selects, and what they are about. */
+/** The record's events that match `--where`, and the users, keys and HSMs they involve. */
 export class FoundInRecord {
   private readonly found: readonly Uint8Array[];
   private readonly about = {
@@ -46,7 +46,7 @@ export class FoundInRecord {
     });
   }
 
-  /** Undefined where no search is asked for. Times go back from the end of the record. */
+  /** Undefined without `--where`. Relative times count back from the end of the record. */
   static of(
     words: CommandWords,
     record: ClusterRecord,
@@ -66,7 +66,7 @@ export class FoundInRecord {
     return this.found[logOf(event)]?.[rowOf(event)] === 1;
   }
 
-  /** The tables of a record with the users, keys and HSMs alone that the events are about. */
+  /** Filters tables to the users, keys and HSMs of the matching events. */
   in(tables: readonly RecordTable[]): readonly RecordTable[] {
     const { users, keys, hsms } = this.about;
     return tables.map((table) => ({

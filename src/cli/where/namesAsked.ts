@@ -2,7 +2,7 @@ import type { Search } from '../../audit/search/search';
 import type { Vocabulary } from '../../audit/scan/vocabulary';
 import type { EventTable } from '../../audit/table/eventTable';
 
-/** Whether a search may ask for the name of a user: a word may be one. */
+/** Whether a search might match a user name, as any plain word can. */
 export function asksForNames({ terms }: Search): boolean {
   return terms.some(({ wanted: { kind } }) => kind === 'user' || kind === 'by' || kind === 'word');
 }
@@ -21,12 +21,12 @@ function namesIn({ terms }: Search): readonly IsAsked[] {
 }
 
 /**
- * Whether a search asks for a user of a log. Who sent each command is found out by a replay of all events, which takes
- * longer than all else: nobody needs it where no user has such a name.
+ * Checks whether a search matches any user name in the logs. If not, the replay that attributes
+ * commands, which is the slowest step, can be skipped.
  */
 export class NamesAsked {
   private readonly asked: readonly IsAsked[];
-  /** The size that each vocabulary had: later parts of a log add to it. */
+  /** The last seen size of each vocabulary, which grows with later parts of a log. */
   private readonly seen = new WeakMap<Vocabulary, number>();
   private isThere = false;
 
@@ -34,7 +34,7 @@ export class NamesAsked {
     this.asked = namesIn(search);
   }
 
-  /** Looks at the names of a log, after those of others. Whether one of them all is asked for. */
+  /** Whether a matching name occurs in this table or an earlier one. */
   areIn(table: EventTable): boolean {
     for (const { piece } of table.parts()) {
       const { vocabulary } = piece;

@@ -7,7 +7,10 @@ import type { CheckedStream } from '../check/checkedStream';
 import { type CommandWords, stringValue } from '../command';
 import type { Io } from '../io';
 
-/** Which events `--where` selects of a stream; undefined for all. Times go back from the last event of all streams. */
+/**
+ * Selects a stream's rows by `--where`; undefined without it. Relative times count back from the
+ * last event of all streams.
+ */
 export function reportedRows(
   words: CommandWords,
   streams: readonly CheckedStream[],

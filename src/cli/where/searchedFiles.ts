@@ -22,7 +22,7 @@ import { SelectedBatch } from './selectedBatch';
 
 /** The events and client lines that `--where` selects. */
 export class SearchedFiles {
-  /** The files as if they had no other events. */
+  /** The filtered files. */
   readonly files: readonly LogFile[];
   /** Whether any event or client line was found. */
   hasFound = false;
@@ -47,9 +47,8 @@ export class SearchedFiles {
   }
 
   /**
-   * Reads the search, and says what is to know of it. Undefined where there is none.
-   *
-   * @param showsWho whether the events have to say who sent their command
+   * Parses `--where` and prints notes about it. Undefined without that option.
+   * @param showsWho whether the output includes who sent each command
    */
   static async of(
     words: CommandWords,
@@ -65,7 +64,8 @@ export class SearchedFiles {
     const names = new NamesAsked(search);
     const asksWho = showsWho || asksForNames(search);
     const files = asksWho ? whoFiles(named, showsWho) : named;
-    // Later events tell who sent earlier ones, and the last one is what times go back from.
+    // Later events can reveal who sent earlier ones, and relative times count back from the last
+    // event.
     const clock =
       asksWho || isRelative ? await readBefore(files, now, names, isRelative) : clockOfNow(now);
     if (isRelative) {
@@ -73,7 +73,7 @@ export class SearchedFiles {
       io.complain(`cloudhsm-logs: ${l10n.t('Time: {0}.', timeWords(search))}\n`);
     }
     for (const { sentence } of search.faults) io.complain(`cloudhsm-logs: ${sentence}\n`);
-    // Where a time is none with the clock of the log, all would be found.
+    // A time term that is invalid for this log is dropped, which would match everything.
     if (search.faults.some(({ isLeftOut }) => isLeftOut)) {
       search = { ...search, time: { from: Infinity, to: -Infinity } };
     }
@@ -95,7 +95,7 @@ export class SearchedFiles {
     return new SelectedBatch(batch, rows);
   }
 
-  /** Says so where nothing was found in files that have events, and what is near. */
+  /** Reports an empty result, with suggestions. */
   end(): void {
     const { nothing, hasFound, io } = this;
     if (hasFound) return;
@@ -126,7 +126,7 @@ function nothingWords({ events, correction, atOtherTimes, last }: NothingFound):
   return l10n.t('No event matches. {0} were looked at.', events.toLocaleString('en-US'));
 }
 
-/** @param asksWho whether who sent a command may decide */
+/** @param asksWho whether the sender can affect the result */
 function searchedLog(batch: FileBatch, asksWho: boolean): SearchedLog {
   const { log, isOneStream } = batch;
   return {
@@ -146,7 +146,7 @@ function timeWords({ time: { from, to } }: Search): string {
   });
 }
 
-/** Whether a search means other times with another clock. */
+/** Whether a search has relative times. */
 function goesByClock(text: string, { time }: Search, now: number): boolean {
   const hours = 25 * 3_600_000_000;
   const { from, to } = parseSearch(text, clockOfNow(now - hours)).time;
@@ -154,9 +154,8 @@ function goesByClock(text: string, { time }: Search, now: number): boolean {
 }
 
 /**
- * Reads files that can be read again.
- *
- * @returns what times go back from: the last event, or now where events may still come
+ * A first pass over the files that can be read twice.
+ * @returns the reference for relative times: the last event, or now if any input is a pipe
  */
 async function readBefore(
   files: readonly LogFile[],
@@ -183,7 +182,7 @@ async function readBefore(
         }
       }
     } catch {
-      // Whoever reads the file again says what is wrong with it.
+      // The second pass reports the error.
     }
   }
   return Number.isFinite(latest) && !files.some(({ isOnce }) => isOnce)

@@ -5,7 +5,10 @@ import { selectedTable } from '../../audit/table/selectedTable';
 import type { FileBatch } from '../input/eventBatch';
 import { LogBatch } from '../input/logBatch';
 
-/** Some events of a batch. What is told of the file, such as text of no event, is told of the whole. */
+/**
+ * A subset of a batch's events. File statistics, such as stray text, still describe the whole
+ * batch.
+ */
 export class SelectedBatch extends LogBatch implements FileBatch {
   readonly betweens = [];
   readonly isNamed: boolean;
@@ -16,7 +19,7 @@ export class SelectedBatch extends LogBatch implements FileBatch {
   readonly skipped: number;
   readonly own: WritableEvents | undefined;
 
-  /** @param rows those of the batch, in ascending order */
+  /** @param rows rows of `whole`, in ascending order */
   constructor(
     readonly whole: FileBatch,
     private readonly rows: Uint32Array,

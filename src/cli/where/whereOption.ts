@@ -5,8 +5,7 @@ import { clockOfNow } from '../../audit/search/searchTimes';
 import { type CommandWords, type Option, stringValue } from '../command';
 
 /**
- * The search that is asked for, with times that go from now; undefined where there is none.
- *
+ * Parses `--where`, if given, with times relative to now.
  * @param now Unix ms
  */
 export function askedSearch(words: CommandWords, now: number): Search | undefined {
@@ -14,7 +13,6 @@ export function askedSearch(words: CommandWords, now: number): Search | undefine
   return text === undefined ? undefined : parseSearch(text, clockOfNow(now * 1000));
 }
 
-/** Selects events by the language of searches. */
 export const whereOption: Option = {
   value: 'SEARCH',
   about: () =>

@@ -286,7 +286,7 @@ describe('the check of what was not all read', () => {
       'overwritten',
       (file) => {
         writeFileSync(file, readFileSync(file, 'latin1').replaceAll('SUCCESS', 'FAILURE'));
-        utimesSync(file, 1, 1); // a clock may be too coarse to tell
+        utimesSync(file, 1, 1); // the file system's clock may be too coarse
       },
     ],
   ];
@@ -343,7 +343,7 @@ describe('the check of what was not all read', () => {
   });
 
   it('says that a link leads nowhere', async function () {
-    if (process.platform === 'win32') this.skip(); // links need a right of their own there
+    if (process.platform === 'win32') this.skip(); // symbolic links need a privilege there
     const link = path.join(folder.path, 'link.log');
     await symlink(path.join(folder.path, 'none.log'), link);
     const { complaints, code } = await runOnDisk(['check', link]);

@@ -4,7 +4,7 @@ import { promisify } from 'node:util';
 import { commands } from '../../../src/cli/commands';
 import { runCommand } from './fakeIo';
 
-/** What a shell offers for the last word, by a program for that shell. */
+/** Runs a shell and returns its completions for the last word. */
 type Offers = (script: string, ...words: readonly string[]) => Promise<readonly string[]>;
 
 async function output(program: string, ...args: readonly string[]): Promise<readonly string[]> {
@@ -21,7 +21,7 @@ const shells: Readonly<Record<string, Offers>> = {
       'bash',
       ...words,
     ),
-  // Only its editor completes: what would be offered is printed instead.
+  // zsh only completes in its line editor, so print the candidates instead.
   zsh: (script, ...words) =>
     output(
       'zsh',

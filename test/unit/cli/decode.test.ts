@@ -10,7 +10,7 @@ import { runCommand, systemError, type Content } from './fakeIo';
 const event =
   'Time: 03/12/26 03:12:07.140812, usecs:1773285127140812\nSequence No : 0x1d\nOpcode : CN_LOGIN (0xd)\n';
 
-/** An event of some second, or without a time. */
+/** An event at the given second, or without a time. */
 function at(second: number | undefined, sequence: number): string {
   const time =
     second === undefined
@@ -225,7 +225,7 @@ describe('decoding files on the command line', () => {
   it('says where in the bytes of the file an event is, however the file is cut into pieces', async () => {
     await fc.assert(
       fc.asyncProperty(auditLogs, fc.integer({ min: 1, max: 400 }), async ({ text }, chunk) => {
-        // Characters of several bytes, and a mark before them all.
+        // Multi-byte characters after a byte order mark.
         const bytes = Buffer.from(`\ufeff# \u00e9\u4e16\u{1f511}\n${text}`);
         const log = AuditLog.of(bytes.toString().slice(1));
         const words = ['decode', '--format', 'ndjson', '-'];

@@ -15,19 +15,17 @@ export interface Outcome {
   readonly complaints: string;
 }
 
-/** What reading a file gives: a text, bytes or an error. */
+/** A file's content, or the error that reading it throws. */
 export type Content = string | Uint8Array | Error;
 
 type OnWrite = (piece: string) => void;
 
-/** Asked for once: a test may name a folder that is not there. */
+/** Read once, because a test may point TMPDIR at a missing folder. */
 const scratch = tmpdir();
 
 /**
- * Runs a command over files of a folder that is there for it alone.
- *
- * @param around what else is there: a terminal, somebody who answers, how much standard input gives at a time, who
- *   hears of each piece of the output
+ * Runs a command on files in a temporary folder. The last argument overrides parts of `Io`, sets
+ * the chunk size of standard input and observes writes.
  */
 export async function runCommand(
   words: readonly string[],
@@ -39,7 +37,7 @@ export async function runCommand(
   }: Partial<Io> & { readonly chunkBytes?: number; readonly onWrite?: OnWrite } = {},
 ): Promise<Outcome> {
   const folder = mkdtempSync(path.join(scratch, 'cli-'));
-  /** The path of a file's content, which has no name to be read. */
+  /** Writes a file's content under a neutral name and returns the path. */
   const written = (file: string): string => {
     const content = files[file] ?? systemError('ENOENT');
     if (content instanceof Error) throw content;

@@ -142,7 +142,7 @@ describe('the command as a process', function () {
       );
     }
     const { output } = await run('', 'check', '--format', 'json', file);
-    // Of the one stream 0x2 is missing, of the other one nothing but the beginning.
+    // One stream lacks 0x2; the other lacks only its beginning.
     assert.equal(output.split('"code":"sequence-gap"').length, 2);
     assert.match(output, /"code":"sequence-gap"[^\n]*"stream":"hsm-aaaaaaaaaa1"[^\n]*"line":9,/);
   });

@@ -25,7 +25,7 @@ describe('the table on a terminal', () => {
     it(`has no line that is longer than ${width} columns, and the first of its columns`, async () => {
       const [header = '', ...events] = await lines({ isTerminal: true, width });
       const shown = header.split(/ {2,}/);
-      // Where room is short the mark of inferred names is explained in place of the word.
+      // A narrow table marks inferred names with ? and explains that in the header.
       const plain = shown.map((title) => title.replace(' (? inferred)', ''));
       assert.deepEqual(plain, titles.slice(0, shown.length));
       for (const line of [header, ...events]) assert.ok(textWidth(line) <= width, line);

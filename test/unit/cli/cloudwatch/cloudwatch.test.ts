@@ -373,7 +373,7 @@ describe('the CloudWatch commands', function () {
       nobody.complaints,
       /no profile "nobody"\. Correct --profile, .* --profile nobody$/m,
     );
-    // What is misspelt has no region either, of which there is nothing to say then.
+    // A misspelt profile has no region either, but that is not the error to report.
     const misspelt = await to('--profile', 'audtior', '--endpoint', endpoint.url);
     assert.match(misspelt.complaints, /have no profile "audtior"\. Correct --profile/);
     const keyless = await to(...region, '--endpoint', endpoint.url);
@@ -449,7 +449,7 @@ describe('the CloudWatch commands', function () {
 
     it('say that they were interrupted, also while they are loaded', async () => {
       await serve();
-      // The interrupt is there before anything of a command is.
+      // The signal arrives before any command is loaded.
       const early = path.join(folder.path, 'early.cjs');
       await writeFile(
         early,

@@ -122,7 +122,7 @@ describe('the CloudWatch commands behind a proxy', function () {
   it('end when they are interrupted, though it never answers', async () => {
     const asked = new EventEmitter();
     const silent = createServer((socket) => {
-      socket.on('error', () => undefined); // the command goes away in the middle
+      socket.on('error', () => undefined); // the command exits mid-request
       socket.once('data', () => asked.emit('tunnel'));
     });
     await once(silent.listen(0, '127.0.0.1'), 'listening');

@@ -40,7 +40,7 @@ describe('the command that searches', function () {
       {},
     );
   const search = (...words: readonly string[]) => run('search', ...words);
-  /** How many events a filter shows of the same logs. */
+  /** The number of events that a local filter finds in the same logs. */
   const shown = (filter: EventFilter): number =>
     streams.reduce((count, { log }) => count + filteredRows(log.table, filter).length, 0);
 
@@ -125,7 +125,7 @@ describe('the command that searches', function () {
   });
 
   it('says in an outage what it waits out, and then finds all', async () => {
-    const tries = 3 * 4; // of which the SDK makes four at once
+    const tries = 3 * 4; // the SDK itself makes four attempts
     endpoint.faults.add({ kind: 'serviceUnavailable' }, { next: tries });
     const { code, complaints } = await search('--failed', ...range);
     assert.equal(code, 0);

@@ -26,14 +26,14 @@ describe('the command that tails', function () {
     await files.remove();
   });
 
-  /** Adds a login of so many ms ago. */
+  /** Adds a login dated `ago` ms in the past. */
   const write = (user: string, ago = 0, response = '0:HSM Return: SUCCESS'): void => {
     const timestamp = Date.now() - ago;
     const message = `Time: 03/12/26 03:00:00.000000, usecs:${timestamp}000\nSequence No : 0x${(sequence++).toString(16)}\nOpcode : CN_LOGIN (0xd)\nSession Handle : 0x1014006\nResponse : ${response}\nLog type : MGMT_USER_DETAILS_LOG (2)\nUser Name : ${user}\nUser Type : CN_CRYPTO_USER (1)`;
     endpoint.store.seed(group, 'hsm-a', [{ timestamp, message }]);
   };
 
-  /** What it prints until the last of the users is named, each of which is written when the one before is. */
+  /** Writes a login for each user once the previous one is printed, and returns the output. */
   async function tailed(
     words: readonly string[],
     steps: Readonly<Record<string, () => void>>,
