@@ -83,6 +83,7 @@ async function print(
   }
   const reading = await readingProgress(io, files);
   const clocks = new ClientClocks();
+  const output = new FormattedOutput(format, io);
   const runs = isMerged
     ? mergedEvents(files, {
         looked({ name }, batch) {
@@ -91,11 +92,11 @@ async function print(
           reading(batch);
         },
         failed: ({ name }, error) => complaints.failed(name, error),
+        flush: () => output.flush(),
       })
     : only === undefined
       ? []
       : fileRuns(only, complaints, reading);
-  const output = new FormattedOutput(format, io);
   let printed = 0;
   const printing = new Progress(io, systemClock, eventWords);
   let all: number | undefined;

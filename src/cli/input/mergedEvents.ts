@@ -1,5 +1,6 @@
 import { replaced } from '../../sources/files/fileBytes';
 import { TextSpill } from '../../sources/files/textSpill';
+import { OutOfMemory } from '../memory';
 import { Cursor, CursorHeap, type EventRun } from './cursor';
 import type { EventBatch, FileBatch } from './eventBatch';
 import { JoinedBatch } from './joinedBatch';
@@ -12,6 +13,8 @@ export interface MergeWatcher {
   looked(file: LogFile, batch: FileBatch): void;
   /** Called if a file could not be read completely. */
   failed(file: LogFile, error: unknown): void;
+  /** Called after the last run. The text of the events cannot be read once this resolves. */
+  flush(): Promise<void>;
 }
 
 /** Runs per yield. */
@@ -36,6 +39,7 @@ export async function* mergedEvents(
       if (least !== undefined) cursors.push(new Cursor(least, cursors.length, open()));
     }
     yield* runsOf(new CursorHeap(cursors));
+    await watcher.flush();
   } finally {
     spill.close();
   }
@@ -95,8 +99,14 @@ async function lookThrough(
     isBroken = true;
     watcher.failed(file, error);
   }
+  // A damaged file fails again in the second pass, after the events that can be read.
+  const isReported = (error: unknown): boolean => isBroken && !(error instanceof OutOfMemory);
   async function* ordered(): AsyncGenerator<EventBatch, void, undefined> {
-    if (!file.isOnce) for await (const batch of file.batches()) keep(batch);
+    try {
+      if (!file.isOnce) for await (const batch of file.batches()) keep(batch);
+    } catch (error) {
+      if (!isReported(error)) throw error;
+    }
     yield new JoinedBatch(kept, rowsByTime(new JoinedBatch(kept)));
   }
   async function* open(): AsyncGenerator<EventBatch, void, undefined> {
@@ -108,8 +118,7 @@ async function lookThrough(
       }
       if (left > 0) throw new DamagedFile([replaced(file.name).message]);
     } catch (error) {
-      // The first pass has already reported a damaged file.
-      if (!isBroken) watcher.failed(file, error);
+      if (!isReported(error)) watcher.failed(file, error);
     }
   }
   // A copy, as the key of a row keeps its batch in memory.

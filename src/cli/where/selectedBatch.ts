@@ -32,11 +32,13 @@ export class SelectedBatch extends LogBatch implements FileBatch {
     this.bytesBetween = bytesBetween;
     this.placesBetween = placesBetween;
     this.skipped = skipped;
+    const who = own?.who;
     this.own = own && {
       ...own,
       table: this.log.table,
       eventText: (row) => this.eventText(row),
       origin: (row) => this.origin(row),
+      who: who && ((row) => who(rows[row] ?? 0)),
     };
   }
 

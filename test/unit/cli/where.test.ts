@@ -34,6 +34,17 @@ const where = (search: string, files: Files = { 'a.log': first }, ...more: reado
   runCommand(['decode', '--where', search, ...more, ...Object.keys(files)], files);
 
 describe('--where', () => {
+  it('attributes each selected event to the same user as without it', async () => {
+    for (const files of [{ 'a.log': first }, merged] satisfies readonly Files[]) {
+      const all = new Set(await lines(files, '--who'));
+      for (const search of ['opcode:CN_LOGIN', '-opcode:CN_LOGIN', '-is:failed']) {
+        const selected = await lines(files, '--who', `--where=${search}`);
+        assert.ok(selected.length > 0);
+        assert.equal(selected.filter((line) => !all.has(line)).length, 0, search);
+      }
+    }
+  });
+
   it('finds the commands of a user who first logs in late in a long file', async () => {
     const late = first.replace(/(User Name\s*: )\S+/g, '$1latecomer');
     const alone = await lines({ 'a.log': late }, '--where', 'by:latecomer');
