@@ -6,7 +6,7 @@ import { exitCodes } from './exitCodes';
 export const exitCodeOption: Option = {
   about: () =>
     l10n.t(
-      'end with 0 where anything matched, with 1 where nothing did, and with 2 where nothing did of what could be read',
+      'exit with 0 if anything matched, 1 if nothing did, and 2 if nothing did and some input could not be read',
     ),
 };
 

@@ -62,7 +62,7 @@ function parseWords(command: Command, args: readonly string[]): CommandLine {
     kind: 'mistake',
     message: `${command.name}: ${message}`,
     // The full help would push the error off the screen.
-    usage: l10n.t('cloudhsm-logs {0} --help says what it takes.\n', command.name),
+    usage: l10n.t('cloudhsm-logs {0} --help lists its options.\n', command.name),
   });
   const values: Record<string, string | boolean | readonly string[]> = {};
   const words: string[] = [];
@@ -73,7 +73,7 @@ function parseWords(command: Command, args: readonly string[]): CommandLine {
     const word = args[token.index] ?? '';
     if (/^-[^-]./.test(word) && token.value === undefined) {
       wrong ??= l10n.t(
-        'there is no option {0}; a file whose name begins with - goes behind --',
+        'there is no option {0}; a file whose name begins with - goes after --',
         quoted(word),
       );
       continue;

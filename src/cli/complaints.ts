@@ -189,9 +189,12 @@ export class Complaints {
     this.say(
       folder,
       files.length === 1
-        ? l10n.t('{0} in it is left out: it is hidden, or the test of an export.', shownName(first))
+        ? l10n.t(
+            '{0} in it is skipped: it is hidden, or the permission test of an S3 export.',
+            shownName(first),
+          )
         : l10n.t(
-            '{0} files in it are left out: they are hidden, or the test of an export. The first is {1}.',
+            '{0} files in it are skipped: they are hidden, or the permission test of an S3 export. The first is {1}.',
             files.length,
             shownName(first),
           ),
@@ -301,7 +304,7 @@ export function betweenSentence({
 
 function unnamedSentence({ places, named }: FileState): string {
   return l10n.t(
-    'text in {0} places is no audit event; only the first {1} are shown. “summary” counts all of it.',
+    'text in {0} places is not an audit event; only the first {1} are shown. “summary” counts all of it.',
     places,
     named,
   );

@@ -14,7 +14,7 @@ export const sampleOption: Option = {
 
 /** Validates the file operands. */
 export function filesMistake({ words }: CommandWords): string | undefined {
-  if (words.length === 0) return l10n.t('it needs a file');
+  if (words.length === 0) return l10n.t('specify a file');
   if (words.indexOf('-') !== words.lastIndexOf('-')) {
     return l10n.t('standard input can be read only once');
   }

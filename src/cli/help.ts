@@ -10,7 +10,7 @@ export function usage(commands: readonly Command[]): string {
     '',
     wrapped(
       l10n.t(
-        'Reads audit logs of AWS CloudHSM, from files or from CloudWatch. FILE - is standard input, a folder means all files in it, and what stands behind -- is a file even if it begins with -. GROUP is a log group or the id of a cluster.',
+        'Reads audit logs of AWS CloudHSM, from files or from CloudWatch. FILE - is standard input, a folder means all files in it, and anything after -- is a file even if it begins with -. GROUP is a log group or the id of a cluster.',
       ),
     ),
     '',
@@ -22,7 +22,7 @@ export function usage(commands: readonly Command[]): string {
     '',
     wrapped(
       l10n.t(
-        'cloudhsm-logs COMMAND --help explains a command, cloudhsm-logs --version says the version.',
+        'cloudhsm-logs COMMAND --help explains a command, cloudhsm-logs --version prints the version.',
       ),
     ),
     '',

@@ -2,14 +2,14 @@ import * as l10n from '@vscode/l10n';
 import { type CommandWords, type Option, stringValue } from './command';
 
 export const localOption: Option = {
-  about: () => l10n.t('the times on the clock of this machine (default: UTC)'),
+  about: () => l10n.t('show times in the local time zone (default: UTC)'),
 };
 
 export function localMistake(words: CommandWords): string | undefined {
   const format = stringValue(words, 'format');
   return words.values.local !== true || [undefined, 'text', 'table'].includes(format)
     ? undefined
-    : l10n.t('--local is for people; times for programs are in UTC');
+    : l10n.t('--local is for text and tables; other formats always use UTC');
 }
 
 /**

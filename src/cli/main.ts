@@ -8,7 +8,7 @@ import { onReaderGone } from './pipeReader';
 function complain(error: unknown): void {
   const reason = printable(error instanceof Error ? error.message : String(error));
   process.stderr.write(
-    `${l10n.t('cloudhsm-logs: this could not be done: {0}. Please report it.', reason)}\n`,
+    `${l10n.t('cloudhsm-logs: unexpected error: {0}. Please report it.', reason)}\n`,
   );
 }
 

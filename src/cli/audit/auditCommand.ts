@@ -27,8 +27,8 @@ export const audit: Command = {
   options: {
     format: {
       choices: () => ({
-        text: l10n.t('the findings, for people (the default)'),
-        html: l10n.t('the report, one file for a browser and for paper'),
+        text: l10n.t('the findings as text (the default)'),
+        html: l10n.t('the report as one printable HTML file'),
         md: l10n.t('the report in Markdown'),
         json: l10n.t('the report as one JSON object, for programs'),
         csv: l10n.t('the tables of the report, for spreadsheets'),
@@ -40,15 +40,15 @@ export const audit: Command = {
     where: whereOption,
     rules: {
       value: 'FILE',
-      about: () => l10n.t('more rules, other levels and known exceptions, from a JSON file'),
+      about: () => l10n.t('a JSON file of extra rules, level overrides and known exceptions'),
     },
     'fail-on': {
       choices: () => ({
-        informational: l10n.t('end with 1 where anything is found'),
-        low: l10n.t('the same from a low finding on'),
-        medium: l10n.t('from a medium one on'),
-        high: l10n.t('from a high one on'),
-        critical: l10n.t('for a critical one only'),
+        informational: l10n.t('exit with 1 on any finding'),
+        low: l10n.t('exit with 1 on low or higher'),
+        medium: l10n.t('exit with 1 on medium or higher'),
+        high: l10n.t('exit with 1 on high or higher'),
+        critical: l10n.t('exit with 1 on critical only'),
       }),
     },
     local: localOption,
@@ -57,18 +57,20 @@ export const audit: Command = {
   summary: () => l10n.t('find what an auditor would ask about, and write a report'),
   about: () =>
     l10n.t(
-      'Replays the audit logs of all HSMs of a cluster, tests rules on what was, and reports it with the events that each statement rests on. Give it the logs from their beginning on, whatever time is reported.',
+      'Replays the audit logs of all HSMs of a cluster, checks them against rules, and reports each finding with its evidence. Pass the complete logs, even to report on a shorter period.',
     ),
   exits: () => [
-    l10n.t('every file is read, and no finding reaches the level of --fail-on'),
-    l10n.t('a finding reaches it, or no event is of the time, or a file holds no audit event'),
-    l10n.t('a file could not be read, or not to its end, or the command line is wrong'),
+    l10n.t('all files were read, and no finding reaches the level of --fail-on'),
+    l10n.t('a finding reaches that level, the period has no events, or a file has no audit events'),
+    l10n.t('a file could not be read completely, or the arguments are invalid'),
   ],
   mistake: (words) =>
     timeMistake(words) ??
     recordSearchMistake(words) ??
     (words.values.where !== undefined && isReport(stringValue(words, 'format') ?? 'text')
-      ? l10n.t('--where selects findings for --format text and sarif; a report has all of its time')
+      ? l10n.t(
+          '--where selects findings for --format text and sarif; a report always covers its whole period',
+        )
       : undefined) ??
     localMistake(words) ??
     filesMistake(words),
@@ -84,7 +86,7 @@ export const audit: Command = {
     const period = periodOf(words);
     if (!(record.first < period.to && record.last >= period.from)) {
       if (complaints.events > 0)
-        io.complain(`cloudhsm-logs: ${l10n.t('no event is of this time.')}\n`);
+        io.complain(`cloudhsm-logs: ${l10n.t('there are no events in this period.')}\n`);
       complaints.raise(exitCodes.found);
       return complaints.end(false);
     }

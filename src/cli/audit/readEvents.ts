@@ -74,7 +74,7 @@ export class ReadEvents {
 function changed(file: string): HumanError {
   return new HumanError(
     l10n.t(
-      '{0} was changed while it was read. Run the same again.',
+      '{0} was changed while it was read. Run the command again.',
       file === '' ? l10n.t('A log') : file,
     ),
   );

@@ -22,12 +22,12 @@ export const check: Command = {
   options: {
     format: {
       choices: () => ({
-        text: l10n.t('for people (the default)'),
+        text: l10n.t('readable text (the default)'),
         json: l10n.t('one JSON object, for programs'),
         sarif: l10n.t('SARIF 2.1.0, for code scanning'),
       }),
     },
-    partial: { about: () => l10n.t('the files are a part of a stream: it need not begin at 0x0') },
+    partial: { about: () => l10n.t('the files are part of a stream and need not begin at 0x0') },
     filtered: {
       about: () => l10n.t('the files are the result of a filter or a query: gaps are expected'),
     },
@@ -35,17 +35,15 @@ export const check: Command = {
     stream: fileStreamOption,
     sample: sampleOption,
   },
-  summary: () => l10n.t('test whether events are all there, once, in order and whole'),
+  summary: () => l10n.t('check for missing, duplicate, truncated and out-of-order events'),
   about: () =>
     l10n.t(
-      'Tests the integrity of audit logs: missing, doubled and cut events, order, times, restarts, opcodes. What is there of a log stream is checked together, from however many files.',
+      'Checks the integrity of audit logs: missing, duplicate and truncated events, order, times, restarts and opcodes. All files of a log stream are checked together.',
     ),
   exits: () => [
-    l10n.t('nothing was found but notes'),
-    l10n.t(
-      'errors or warnings were found, or text that is no event, or a file holds no audit event',
-    ),
-    l10n.t('a file could not be read, or not to its end, or the command line is wrong'),
+    l10n.t('no errors or warnings were found'),
+    l10n.t('errors, warnings or text outside events were found, or a file has no audit events'),
+    l10n.t('a file could not be read completely, or the arguments are invalid'),
   ],
   mistake: filesMistake,
   async run(words, io) {

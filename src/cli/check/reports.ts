@@ -51,8 +51,8 @@ function verdictText(findings: readonly PlacedFinding[], files: readonly FileAcc
       count('warning'),
       count('information'),
     ),
-    ...(places > 0 ? [l10n.t('Places with text that is no event: {0}.', places)] : []),
-    ...(unread > 0 ? [l10n.t('Files of which not all could be read: {0}.', unread)] : []),
+    ...(places > 0 ? [l10n.t('Places with text outside events: {0}.', places)] : []),
+    ...(unread > 0 ? [l10n.t('Files not read completely: {0}.', unread)] : []),
     '',
   ].join('\n');
 }

@@ -3,7 +3,7 @@ import { HumanError } from '../../sources/humanError';
 import type { Cluster, LogSource, StreamName } from '../../sources/logSource';
 import type { TimeRange } from '../../sources/timeRange';
 import { matchCode } from '../anyMatch';
-import { type CommandWords, type Option } from '../command';
+import type { CommandWords, Option } from '../command';
 import { exitCodes } from '../exitCodes';
 import type { Io } from '../io';
 import { askedStreams, namedStreams } from './askedStreams';
@@ -13,7 +13,7 @@ import { timeRangeOf } from './timeOption';
 
 export const streamsOption: Option = {
   value: 'NAME',
-  about: () => l10n.t('only this stream; may be given several times (default: all)'),
+  about: () => l10n.t('only this stream; can be repeated (default: all)'),
   multiple: true,
 };
 
@@ -84,7 +84,7 @@ export async function untilInterrupted(
     complain(
       io,
       isInterrupted
-        ? new HumanError(l10n.t('It was interrupted. Nothing was read.'), undefined, {
+        ? new HumanError(l10n.t('Interrupted before anything was read.'), undefined, {
             cause: error,
           })
         : error,

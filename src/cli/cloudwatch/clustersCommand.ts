@@ -11,10 +11,10 @@ export const clusters: Command = {
   options: { format: listFormatOption, ...connectionOptions },
   summary: () => l10n.t('list the log groups of clusters in CloudWatch'),
   about: () =>
-    l10n.t('Prints the log group of each cluster of the account and region, a line each.'),
+    l10n.t('Prints the log group of each cluster in the account and region, one per line.'),
   exits: listExits,
   mistake: ({ words: [word] }) =>
-    word === undefined ? undefined : l10n.t('it takes no {0}', quoted(word)),
+    word === undefined ? undefined : l10n.t('unexpected argument {0}', quoted(word)),
   run: (words, io) =>
     printListing(words, io, {
       key: 'clusters',

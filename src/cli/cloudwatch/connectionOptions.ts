@@ -19,8 +19,7 @@ import type { Io } from '../io';
 export const connectionOptions: Readonly<Record<string, Option>> = {
   profile: {
     value: 'NAME',
-    about: () =>
-      l10n.t('a profile of the AWS configuration files (default: as the AWS CLI finds one)'),
+    about: () => l10n.t('the AWS profile (default: the same as the AWS CLI)'),
   },
   region: {
     value: 'REGION',
@@ -33,7 +32,7 @@ export const connectionOptions: Readonly<Record<string, Option>> = {
   },
   endpoint: {
     value: 'URL',
-    about: () => l10n.t('another address than that of AWS'),
+    about: () => l10n.t('a custom endpoint URL'),
     mistake: (url) =>
       isEndpoint(url)
         ? undefined
@@ -43,7 +42,7 @@ export const connectionOptions: Readonly<Record<string, Option>> = {
           ),
   },
   'linked-accounts': {
-    about: () => l10n.t('the clusters of the accounts too that this one monitors'),
+    about: () => l10n.t('include clusters in accounts that this account monitors'),
   },
 };
 
@@ -130,7 +129,7 @@ async function askForMfaCode(
     if (typed === undefined || typed.trim() === '') return undefined;
     const code = mfaCode(typed);
     if (code !== undefined) return code;
-    say(`${l10n.t('A code has six digits. An empty line enters none.')}\n`);
+    say(`${l10n.t('A code has six digits. Press Enter to cancel.')}\n`);
   }
   return undefined;
 }
@@ -144,7 +143,7 @@ export function clusterOf(name: string): Cluster {
 
 /** Validates the log group operands. */
 export function groupMistake({ words }: CommandWords, most = 1): string | undefined {
-  if (words.length === 0) return l10n.t('it needs a log group');
+  if (words.length === 0) return l10n.t('specify a log group');
   if (words.length > most) {
     return most === 1
       ? l10n.t('it takes one log group, not also {0}', quoted(words[1] ?? ''))
@@ -153,7 +152,7 @@ export function groupMistake({ words }: CommandWords, most = 1): string | undefi
   const odd = words.find((name) => !isLogGroupPrefix(clusterOf(name).logGroup));
   return odd === undefined
     ? undefined
-    : l10n.t('{0} is no log group: write its name, its ARN or the id of a cluster', quoted(odd));
+    : l10n.t('{0} is not a log group: use its name, its ARN or the id of a cluster', quoted(odd));
 }
 
 /** Prints a `HumanError`. Anything else is a bug and is rethrown. */

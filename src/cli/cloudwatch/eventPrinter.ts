@@ -12,11 +12,11 @@ export const fetchedOptions: Readonly<Record<string, Option>> = {
   format: {
     choices: () => ({
       raw: l10n.t(
-        'the text of each event as it is stored, and a line end (the default in a pipe); a terminal shows its control characters as escapes',
+        'each event as stored, followed by a newline (the default in a pipe); control characters are escaped on a terminal',
       ),
-      table: l10n.t('one decoded line an event, for people (the default on a terminal)'),
-      ndjson: l10n.t('one JSON object a line, a stable format for programs'),
-      csv: l10n.t('comma separated values with a header, for spreadsheets'),
+      table: l10n.t('one decoded event per line (the default on a terminal)'),
+      ndjson: l10n.t('one JSON object per line, a stable format for programs'),
+      csv: l10n.t('comma-separated values with a header, for spreadsheets'),
     }),
   },
   ...printOptions,
@@ -76,9 +76,9 @@ export class EventPrinter {
     if (this.leftOut === 0) return;
     const sentence =
       this.leftOut === 1
-        ? l10n.t('1 entry is no audit event and is left out. --format raw shows it.')
+        ? l10n.t('1 entry is not an audit event and is left out. --format raw shows it.')
         : l10n.t(
-            '{0} entries are no audit events and are left out. --format raw shows them.',
+            '{0} entries are not audit events and are left out. --format raw shows them.',
             this.leftOut,
           );
     this.io.complain(`cloudhsm-logs: ${sentence}\n`);

@@ -34,9 +34,9 @@ export const fetch: Command = {
       'Prints the events of a log group, ordered by time and sequence number. GROUP is a log group or the id of a cluster.',
     ),
   exits: () => [
-    l10n.t('all that was asked for is printed'),
-    l10n.t('not all could be read'),
-    l10n.t('the command line is wrong'),
+    l10n.t('all requested events were printed'),
+    l10n.t('some of the log could not be read'),
+    l10n.t('the arguments are invalid'),
   ],
   mistake: (words) => groupMistake(words) ?? timeMistake(words) ?? printMistake(words),
   run: (words, io) => untilInterrupted(words, io, ({ signal }) => run(words, io, signal)),
@@ -86,7 +86,7 @@ async function run(words: CommandWords, io: Io, signal: AbortSignal): Promise<An
         ? l10n.t('No event matches.')
         : isPart
           ? l10n.t(
-              'There are no events in this time. “cloudhsm-logs streams” says when each HSM wrote last.',
+              'There are no events in this time range. “cloudhsm-logs streams” shows when each HSM last wrote.',
             )
           : l10n.t('There are no events.');
     io.complain(`cloudhsm-logs: ${sentence}\n`);

@@ -7,16 +7,16 @@ import { complain, sourceOf } from './connectionOptions';
 
 export const listFormatOption: Option = {
   choices: () => ({
-    text: l10n.t('a line each (the default)'),
+    text: l10n.t('one per line (the default)'),
     json: l10n.t('one JSON object, for programs'),
   }),
 };
 
 export function listExits(): readonly [string, string, string] {
   return [
-    l10n.t('all are listed'),
-    l10n.t('they could not be listed'),
-    l10n.t('the command line is wrong'),
+    l10n.t('the list was printed'),
+    l10n.t('the list could not be fetched'),
+    l10n.t('the arguments are invalid'),
   ];
 }
 

@@ -45,30 +45,30 @@ export const query: Command = {
   options: {
     query: queryOption,
     estimate: {
-      about: () => l10n.t('run nothing: say what the query scans at most, and what that costs'),
+      about: () => l10n.t('estimate the maximum scan size and cost without running the query'),
     },
     since: sinceOption(() => l10n.t('1d; key-history: the start of the log')),
     until: untilOption,
     format: {
       choices: () => ({
-        table: l10n.t('a line a row, for people (the default)'),
-        ndjson: l10n.t('one JSON object a row, all values as texts'),
-        csv: l10n.t('comma separated values with a header, for spreadsheets'),
+        table: l10n.t('aligned columns (the default)'),
+        ndjson: l10n.t('one JSON object per row, all values as strings'),
+        csv: l10n.t('comma-separated values with a header, for spreadsheets'),
       }),
     },
     local: localOption,
     'exit-code': exitCodeOption,
     ...connectionOptions,
   },
-  summary: () => l10n.t('ask CloudWatch Logs Insights, with queries that are there or your own'),
+  summary: () => l10n.t('run a built-in or custom CloudWatch Logs Insights query'),
   about: () =>
     l10n.t(
-      'Asks CloudWatch Logs Insights, which AWS bills by the gigabyte that it scans; how much that was is said at the end. GROUP is a log group or the id of a cluster; there may be several.\n\nA query gives 100,000 rows at most.',
+      'Runs a CloudWatch Logs Insights query. AWS bills per gigabyte scanned; the amount is printed at the end. GROUP is a log group or the id of a cluster; there may be several.\n\nA query returns at most 100,000 rows.',
     ),
   exits: () => [
-    l10n.t('every row is printed'),
-    l10n.t('not all could be read'),
-    l10n.t('the command line is wrong'),
+    l10n.t('all rows were printed'),
+    l10n.t('some of the log could not be read'),
+    l10n.t('the arguments are invalid'),
   ],
   mistake: (words) =>
     (isDocument(words) ? undefined : groupMistake(words, mostLogGroups)) ??
@@ -145,7 +145,7 @@ async function estimate(
   const known = stored.filter((logs) => logs !== undefined);
   const bytes = known.length < stored.length ? undefined : estimateBytes(known, range, now);
   return bytes === undefined
-    ? l10n.t('How much the query scans is not known: nothing says how much its log groups hold.')
+    ? l10n.t('The scan cannot be estimated because the size of the log groups is unknown.')
     : l10n.t('The query {0} ({1}).', estimateWords(bytes), priceWords());
 }
 
@@ -188,10 +188,10 @@ function* notes(
   if (rows.length === 0 && unread.length === 0) {
     yield range.from > 0
       ? l10n.t('Nothing was found. --since searches further back.')
-      : l10n.t('Nothing was found in all of the log.');
+      : l10n.t('Nothing was found in the whole log.');
   }
   for (const { range, reason } of unread) {
-    yield l10n.t('Not read whole: {0}. {1}', rangeWords(range), reason);
+    yield l10n.t('Not read completely: {0}. {1}', rangeWords(range), reason);
   }
   const found =
     rows.length === 1 ? l10n.t('1 row') : l10n.t('{0} rows', rows.length.toLocaleString('en-US'));

@@ -12,7 +12,7 @@ export const queryOption: Option = {
   value: 'TEXT',
   about: () =>
     l10n.t(
-      "a query of your own: 'stats count(*) by @logStream'; - reads it from standard input, and of a saved one (.cwli) also log groups, range and limit",
+      "a query of your own: 'stats count(*) by @logStream'; - reads it from standard input, including the log groups, range and limit of a saved query (.cwli)",
     ),
 };
 
@@ -20,7 +20,7 @@ export function queryMistake(words: CommandWords): string | undefined {
   const query = stringValue(words, 'query');
   const names = queryLibrary().map(({ id }) => id);
   if (query === undefined) {
-    return l10n.t('it needs --query: one of {0}, or - for standard input', names.join(', '));
+    return l10n.t('specify --query: one of {0}, or - for standard input', names.join(', '));
   }
   if (query === '-' || names.includes(query) || isText(query)) return undefined;
   return l10n.t(

@@ -49,12 +49,12 @@ export const search: Command = {
     l10n.t('find events of a cluster in CloudWatch by user, key, opcode, failure, text'),
   about: () =>
     l10n.t(
-      'Prints the events of a log group that match, ordered by time and sequence number. GROUP is a log group or the id of a cluster. Of an option that is given several times any may match, of several options each must.',
+      'Prints the events of a log group that match, ordered by time and sequence number. GROUP is a log group or the id of a cluster. An event must match every option, and any one value of a repeated option.',
     ),
   exits: () => [
-    l10n.t('all of the time was searched'),
-    l10n.t('not all of it'),
-    l10n.t('the command line is wrong'),
+    l10n.t('the whole time range was searched'),
+    l10n.t('part of the time range could not be searched'),
+    l10n.t('the arguments are invalid'),
   ],
   mistake: (words) =>
     groupMistake(words) ?? searchMistake(words) ?? timeMistake(words) ?? printMistake(words),
@@ -106,7 +106,7 @@ export async function printFound(
   printer.end();
   if (printer.count === 0 && result.unread.length === 0) {
     io.complain(
-      `cloudhsm-logs: ${l10n.t('Nothing was found. --since searches further back; case counts in names and texts.')}\n`,
+      `cloudhsm-logs: ${l10n.t('Nothing was found. --since searches further back; names and text are case-sensitive.')}\n`,
     );
   }
   for (const sentence of [...clockNotes(words, source, back), ...missing(result)]) {
@@ -120,7 +120,7 @@ function* missing({ unread, failure, isCapped }: SearchResult): Generator<string
   if (failure !== undefined) yield failure.message;
   if (isCapped) {
     yield l10n.t(
-      'The search stopped at {0} events. Search a shorter time, or for less.',
+      'The search stopped at {0} events. Narrow the time range or the search.',
       mostFound.toLocaleString('en-US'),
     );
   }

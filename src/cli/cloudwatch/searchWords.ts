@@ -54,7 +54,7 @@ export const searchOptions: Readonly<Record<string, Option>> = {
   ...wantedOptions,
   pattern: {
     value: 'TEXT',
-    about: () => l10n.t('a filter pattern, as CloudWatch Logs reads it'),
+    about: () => l10n.t('a CloudWatch Logs filter pattern'),
     selects: true,
   },
 };
@@ -62,7 +62,7 @@ export const searchOptions: Readonly<Record<string, Option>> = {
 export function wantedMistake(words: CommandWords): string | undefined {
   const key = stringValues(words, 'key').find((text) => !/^\d{1,19}$/.test(text));
   if (key !== undefined) {
-    return l10n.t('--key {0} is no key handle, which is a number such as 262177', quoted(key));
+    return l10n.t('--key {0} is not a key handle, which is a number such as 262177', quoted(key));
   }
   const known = categories();
   const category = stringValues(words, 'category').find((name) => !known.includes(name));
@@ -85,7 +85,7 @@ export function searchMistake(words: CommandWords): string | undefined {
   }
   if (!isEmptyFilter(filter) || text !== '' || pattern !== '' || where) return undefined;
   return l10n.t(
-    'it needs something to search for, such as --failed or --user NAME; "fetch" prints all events',
+    'specify something to search for, such as --failed or --user NAME; "fetch" prints all events',
   );
 }
 
@@ -123,12 +123,12 @@ export function searchDoubts(words: CommandWords): readonly string[] {
     ...(asksFor(where, 'by', 'user')
       ? [
           l10n.t(
-            'Only users whom an event prints are found: who sent the others takes the whole log, as “cloudhsm-logs decode” reads it.',
+            'Only events that name the user are found. To find the other commands they sent, run “cloudhsm-logs decode” on the whole log.',
           ),
         ]
       : []),
     pattern === ''
-      ? l10n.t('CloudWatch can filter nothing of this search: all events of the time are read.')
+      ? l10n.t('CloudWatch cannot filter this search, so all events in the time range are read.')
       : l10n.t(
           'CloudWatch sends the events with {0}; the rest of the search is done here.',
           pattern,

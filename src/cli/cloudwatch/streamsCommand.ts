@@ -14,7 +14,7 @@ export const streams: Command = {
     local: localOption,
     ...connectionOptions,
   },
-  summary: () => l10n.t('list the log streams of a cluster, one an HSM'),
+  summary: () => l10n.t('list the log streams of a cluster, one per HSM'),
   about: () =>
     l10n.t(
       'Prints the streams of a log group, the one with the newest event first: the name, a tab and the time of the last event, which can be an hour old. GROUP is a log group or the id of a cluster.',
@@ -34,7 +34,7 @@ export const streams: Command = {
         new JsonMembers()
           .addString('name', name)
           .addString('lastEventTime', last === undefined ? undefined : iso(last)).object ?? '',
-      none: () => l10n.t('The log group has no streams yet: an HSM makes its own when it starts.'),
+      none: () => l10n.t('The log group has no streams yet: each HSM creates one when it starts.'),
     });
   },
 };

@@ -25,15 +25,15 @@ export const tail: Command = {
     ...fetchedOptions,
     ...connectionOptions,
   },
-  summary: () => l10n.t('print the events of a cluster as they come'),
+  summary: () => l10n.t('print the events of a cluster as they arrive'),
   about: () =>
     l10n.t(
-      'Prints the events of a log group as they come, until it is interrupted. GROUP is a log group or the id of a cluster.\n\nThey come by live tail where the region, the endpoint and the permissions have it, else the log is asked every two seconds; which one is said. AWS charges for each minute of a live tail: after three hours the log is asked instead. After a break all that came meanwhile is printed. What comes late is printed when it comes, and marked in a table; where the log is asked, up to an hour late.',
+      'Prints the events of a log group as they arrive, until interrupted. GROUP is a log group or the id of a cluster.\n\nUses live tail if the region, endpoint and permissions allow it, otherwise polls every two seconds, and says which. AWS charges for each minute of a live tail, so it switches to polling after three hours. It catches up after an outage. Late events are printed on arrival and marked in the table; polling finds those up to an hour late.',
     ),
   exits: () => [
     l10n.t('it was interrupted, or --limit is reached'),
     l10n.t('the log cannot be read any more'),
-    l10n.t('the command line is wrong'),
+    l10n.t('the arguments are invalid'),
   ],
   mistake: (words) =>
     groupMistake(words) ?? wantedMistake(words) ?? timeMistake(words) ?? printMistake(words),
@@ -82,7 +82,7 @@ class StateTeller {
       if (way === 'polling') {
         this.say(
           l10n.t(
-            'The log is asked every two seconds, and for what comes up to an hour late. {0}',
+            'Polling every two seconds, including for events up to an hour late. {0}',
             reason ?? '',
           ),
         );
@@ -92,12 +92,12 @@ class StateTeller {
       this.say(l10n.t('Still trying: {0}', trouble.message));
     }
     if (trouble === undefined && told?.trouble !== undefined) {
-      this.say(l10n.t('The log can be read again. What came meanwhile follows.'));
+      this.say(l10n.t('The log can be read again. Catching up.'));
     }
     if (isSampled && told?.isSampled !== true) {
       this.say(
         l10n.t(
-          'More than 500 events a second come, of which CloudWatch sends a part live. The others follow within half a minute.',
+          'More than 500 events a second are arriving, so CloudWatch sends only a sample live. The rest follow within half a minute.',
         ),
       );
     }

@@ -30,7 +30,7 @@ function inMs(usecs: number | undefined): number | undefined {
 export function sinceOption(usual?: () => string): Option {
   const about = (): string =>
     l10n.t(
-      'from then on: 2h, 3d, 23:50, 2026-03-12, 2026-03-12T03:12:07Z, seconds since 1970; without an offset in UTC',
+      'the start time: 2h, 3d, 23:50, 2026-03-12, 2026-03-12T03:12:07Z, seconds since 1970; UTC unless an offset is given',
     );
   return {
     value: 'TIME',
@@ -40,7 +40,7 @@ export function sinceOption(usual?: () => string): Option {
 
 export const untilOption: Option = {
   value: 'TIME',
-  about: () => l10n.t('up to this time, without it'),
+  about: () => l10n.t('the end time, exclusive'),
 };
 
 /** Validates `--since` and `--until`. */
@@ -52,7 +52,7 @@ export function timeMistake(words: CommandWords): string | undefined {
       const doubt = timeDoubt(text);
       return doubt === undefined
         ? l10n.t(
-            '--{0} {1} is no time. Write 2h, 3d, 2026-03-12T03:12:07Z or seconds since 1970.',
+            '--{0} {1} is not a time. Use 2h, 3d, 2026-03-12T03:12:07Z or seconds since 1970.',
             name,
             quoted(text),
           )
@@ -127,11 +127,11 @@ export function clockNotes(
   return [
     clockAhead < 0
       ? l10n.t(
-          "This machine's clock is {0} minutes ahead of the one of CloudWatch, and times that go back from now were read by it. Set it right, or give the times themselves.",
+          "This machine's clock is {0} minutes ahead of CloudWatch, which shifts relative times. Correct the clock, or use absolute times.",
           minutes,
         )
       : l10n.t(
-          "This machine's clock is {0} minutes behind the one of CloudWatch, and times that go back from now were read by it. Set it right, or give the times themselves.",
+          "This machine's clock is {0} minutes behind CloudWatch, which shifts relative times. Correct the clock, or use absolute times.",
           minutes,
         ),
   ];

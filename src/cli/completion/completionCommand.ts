@@ -12,15 +12,19 @@ export function completion(commands: () => readonly Command[]): Command {
     name: 'completion',
     operands: Object.keys(scripts).join('|'),
     options: {},
-    summary: () => l10n.t('print what makes a shell complete commands and options'),
+    summary: () => l10n.t('print a shell completion script'),
     about: () =>
       l10n.t(
-        'Prints a script that makes a shell complete commands, options and their values.\n\nbash, zsh: put this into ~/.bashrc, or behind compinit in ~/.zshrc: source <(cloudhsm-logs completion bash)\n\nfish: cloudhsm-logs completion fish > ~/.config/fish/completions/cloudhsm-logs.fish\n\nPowerShell, in its profile: cloudhsm-logs completion powershell | Out-String | Invoke-Expression',
+        'Prints a script that makes a shell complete commands, options and their values.\n\nbash, zsh: put this into ~/.bashrc, or after compinit in ~/.zshrc: source <(cloudhsm-logs completion bash)\n\nfish: cloudhsm-logs completion fish > ~/.config/fish/completions/cloudhsm-logs.fish\n\nPowerShell, in its profile: cloudhsm-logs completion powershell | Out-String | Invoke-Expression',
       ),
-    exits: () => [l10n.t('it is printed'), l10n.t('never'), l10n.t('the command line is wrong')],
+    exits: () => [
+      l10n.t('the script was printed'),
+      l10n.t('never'),
+      l10n.t('the arguments are invalid'),
+    ],
     mistake({ words }) {
       const [shell] = words;
-      if (shell === undefined) return l10n.t('it needs a shell: {0}', shells);
+      if (shell === undefined) return l10n.t('specify a shell: {0}', shells);
       return words.length === 1 && Object.hasOwn(scripts, shell)
         ? undefined
         : l10n.t('it takes one of {0}, not {1}', shells, quoted(words.join(' ')));

@@ -24,9 +24,9 @@ export const decode: Command = {
   options: {
     format: {
       choices: () => ({
-        table: l10n.t('one line an event, for people (the default)'),
-        ndjson: l10n.t('one JSON object a line, a stable format for programs'),
-        csv: l10n.t('comma separated values with a header, for spreadsheets'),
+        table: l10n.t('one event per line (the default)'),
+        ndjson: l10n.t('one JSON object per line, a stable format for programs'),
+        csv: l10n.t('comma-separated values with a header, for spreadsheets'),
       }),
     },
     where: whereOption,
@@ -35,15 +35,15 @@ export const decode: Command = {
     sample: sampleOption,
     'exit-code': exitCodeOption,
   },
-  summary: () => l10n.t('print events decoded: a table, JSON lines or CSV'),
+  summary: () => l10n.t('print decoded events as a table, JSON lines or CSV'),
   about: () =>
     l10n.t(
-      'Prints the events of audit logs decoded. One file keeps its own order; several are merged by time.',
+      'Decodes and prints the events of audit logs. One file keeps its own order; several are merged by time.',
     ),
   exits: () => [
-    l10n.t('every file is read'),
-    l10n.t('a file holds no audit event'),
-    l10n.t('a file could not be read, or not to its end, or the command line is wrong'),
+    l10n.t('all files were read'),
+    l10n.t('a file has no audit events'),
+    l10n.t('a file could not be read completely, or the arguments are invalid'),
   ],
   mistake: (words) => printMistake(words) ?? filesMistake(words),
   async run(words, io) {

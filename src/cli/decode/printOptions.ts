@@ -12,14 +12,13 @@ import { TableFormat } from './tableFormat';
 export const printOptions: Readonly<Record<string, Option>> = {
   columns: {
     value: 'NAMES',
-    about: () =>
-      l10n.t('only these columns of the table, with commas between: {0}', eventColumns.join(', ')),
+    about: () => l10n.t('the table columns to show, comma-separated: {0}', eventColumns.join(', ')),
     mistake(names) {
       const odd = names.split(',').find((name) => !eventColumns.some((known) => known === name));
       return odd === undefined
         ? undefined
         : l10n.t(
-            'has no column {0}. Write some of these, with commas between: {1}',
+            'has no column {0}. Use a comma-separated list of: {1}',
             quoted(odd),
             eventColumns.join(', '),
           );
@@ -28,18 +27,18 @@ export const printOptions: Readonly<Record<string, Option>> = {
   who: {
     about: () =>
       l10n.t(
-        'add who sent each command, and of which event it is a copy, to JSON lines (version 2) and CSV; the table has it',
+        'add who sent each command, and which event it is a copy of, to JSON lines (version 2) and CSV; the table already shows the sender',
       ),
   },
   local: localOption,
-  utc: { about: () => l10n.t('the times in UTC') },
+  utc: { about: () => l10n.t('show times in UTC') },
   limit: {
     value: 'COUNT',
-    about: () => l10n.t('end after so many events'),
+    about: () => l10n.t('stop after this many events'),
     mistake: (count) =>
       /^[1-9]\d{0,14}$/.test(count)
         ? undefined
-        : l10n.t('{0} is no number of events, such as 100', quoted(count)),
+        : l10n.t('{0} is not a number of events, such as 100', quoted(count)),
   },
 };
 
@@ -47,7 +46,7 @@ export function printMistake(words: CommandWords): string | undefined {
   const { columns, local, utc } = words.values;
   if (utc === true && local === true) return l10n.t('choose one of --utc and --local');
   if (columns !== undefined && (stringValue(words, 'format') ?? 'table') !== 'table') {
-    return l10n.t('--columns is for the table; the other formats have all that an event says');
+    return l10n.t('--columns is for the table; the other formats always include every field');
   }
   return localMistake(words);
 }

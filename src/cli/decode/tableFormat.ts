@@ -176,8 +176,8 @@ export class TableFormat implements Format {
     const shown = printable(withoutSecrets(text), 80);
     const sentence =
       line === undefined
-        ? l10n.t('this is no audit event: {0}', shown)
-        : l10n.t('line {0} is no audit event: {1}', line, shown);
+        ? l10n.t('not an audit event: {0}', shown)
+        : l10n.t('line {0} is not an audit event: {1}', line, shown);
     return `${cutToWidth(`! ${sentence}`, this.room)}\n`;
   };
 

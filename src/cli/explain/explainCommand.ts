@@ -15,19 +15,19 @@ export const explain: Command = {
   name: 'explain',
   operands: 'CODE|TEXT…',
   options: {},
-  summary: () => l10n.t('say what a code or a line of a log means, and what to do'),
+  summary: () => l10n.t('explain a code or log line, and what to do about it'),
   about: () =>
     l10n.t(
-      'Says what codes, messages and opcodes mean, what usually causes them and what to do. TEXT is a line, or several, of a log of the client SDKs or of an audit log, in quotes; - reads it from standard input. Of several lines, what failed is explained, each failure once.',
+      'Explains what codes, messages and opcodes mean, what usually causes them and what to do. TEXT is one or more lines of a client SDK log or an audit log, in quotes; - reads it from standard input. Given several lines, it explains each distinct failure once.',
     ),
   exits: () => [
-    l10n.t('it is explained'),
+    l10n.t('an explanation was printed'),
     l10n.t('a code, or all of the text, is unknown'),
-    l10n.t('the text could not be read, or the command line is wrong'),
+    l10n.t('the text could not be read, or the arguments are invalid'),
   ],
   mistake: ({ words }) =>
     words.length === 0
-      ? l10n.t('it needs a code or a text; - reads the text from standard input')
+      ? l10n.t('specify a code or some text; - reads the text from standard input')
       : undefined,
   async run({ words }, io) {
     if (words.every(isCode)) return explainCodes(words, io);
@@ -44,9 +44,7 @@ export const explain: Command = {
     if (descriptions.length > 0) return exitCodes.done;
     complain(
       io,
-      l10n.t(
-        'nothing in this text is known here. Give the whole line as the log has it, or the code alone.',
-      ),
+      l10n.t('nothing in this text was recognised. Pass the whole log line, or just the code.'),
     );
     return exitCodes.found;
   },
@@ -58,14 +56,14 @@ async function explainCodes(words: readonly string[], io: Io): Promise<number> {
   if (known.some((descriptions) => descriptions.length > 1)) {
     paragraphs.push(
       l10n.t(
-        'The same number means other things in each list. That of PKCS #11 stands behind “returning” and CKR_ names, that of the HSM behind “Response”, “Internal error code” and “Cfm… returned”, that of an opcode behind its name.\n',
+        'The meaning depends on where the number appears. A PKCS #11 code follows “returning” or a CKR_ name; an HSM code follows “Response”, “Internal error code” or “Cfm… returned”; an opcode follows its name.\n',
       ),
     );
   }
   await io.write(paragraphs.join('\n'));
   const unknown = words.filter((_, index) => known[index]?.length === 0);
   for (const word of unknown) {
-    complain(io, l10n.t('{0} is unknown here. The whole line may say more.', quoted(word)));
+    complain(io, l10n.t('{0} is not a known code. Try the whole log line.', quoted(word)));
   }
   return unknown.length === 0 ? exitCodes.done : exitCodes.found;
 }

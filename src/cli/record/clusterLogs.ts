@@ -14,7 +14,7 @@ export const clusterOptions: Readonly<Record<string, Option>> = {
     value: 'NAME',
     about: () =>
       l10n.t(
-        'the log stream (HSM) of files that do not name theirs; of a log group, the only one to read',
+        'the log stream (HSM) of files that do not name theirs; for a log group, the only stream to read',
       ),
   },
   sample: sampleOption,

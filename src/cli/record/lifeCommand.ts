@@ -23,23 +23,23 @@ export const life: Command = {
   name: 'life',
   operands: clusterOperands,
   options: {
-    key: { value: 'HANDLE', selects: true, about: () => l10n.t('of this key: 262177') },
+    key: { value: 'HANDLE', selects: true, about: () => l10n.t('the key handle, such as 262177') },
     user: {
       value: 'NAME',
       selects: true,
-      about: () => l10n.t('of this user, with all that the user did'),
+      about: () => l10n.t('the user name; includes everything the user did'),
     },
     ...recordOptions,
   },
-  summary: () => l10n.t('tell all that happened to a key or a user'),
+  summary: () => l10n.t('show the history of a key or user'),
   about: () =>
     l10n.t(
-      'Finds everything on a key or a user in the audit logs of all HSMs of a cluster, with who did it. What several HSMs recorded of one command is one event.',
+      'Finds every event about a key or user in the audit logs of all HSMs of a cluster, with who did it. A command recorded by several HSMs is shown once.',
     ),
   exits: () => [
-    l10n.t('every file is read'),
-    l10n.t('a file holds no audit event, or nothing is on the key or the user'),
-    l10n.t('a file could not be read, or not to its end, or the command line is wrong'),
+    l10n.t('all files were read'),
+    l10n.t('a file has no audit events, or no event involves the key or user'),
+    l10n.t('a file could not be read completely, or the arguments are invalid'),
   ],
   mistake: (words) => subjectMistake(words) ?? localMistake(words) ?? filesMistake(words),
   async run(words, io) {
@@ -50,7 +50,7 @@ export const life: Command = {
     const [lives, events, gaps] = lifeTables(record, subject);
     const name = subject.user ?? String(subject.key);
     if (events.rows.length === 0) {
-      io.complain(`cloudhsm-logs: ${l10n.t('no event is on {0}.', quoted(name))}\n`);
+      io.complain(`cloudhsm-logs: ${l10n.t('no event involves {0}.', quoted(name))}\n`);
       complaints.raise(exitCodes.found);
     }
     const format = stringValue(words, 'format');
@@ -78,11 +78,11 @@ function subjectMistake(words: CommandWords): string | undefined {
   const key = stringValue(words, 'key');
   const user = stringValue(words, 'user');
   if ((key === undefined) === (user === undefined)) {
-    return l10n.t('it needs --key HANDLE or --user NAME, one of them');
+    return l10n.t('specify either --key HANDLE or --user NAME');
   }
   return key === undefined || keyHandle.test(key)
     ? undefined
-    : l10n.t('--key {0} is no key handle, which is a number such as 262177', quoted(key));
+    : l10n.t('--key {0} is not a key handle, which is a number such as 262177', quoted(key));
 }
 
 function subjectOf(words: CommandWords): LifeSubject {

@@ -18,7 +18,7 @@ export function momentMistake(words: CommandWords, names: readonly string[]): st
     const doubt = timeDoubt(text);
     return doubt === undefined
       ? l10n.t(
-          '--{0} {1} is no time. Write 2026-03-12, 2026-03-12T03:12:07Z, 3d or seconds since 1970.',
+          '--{0} {1} is not a time. Use 2026-03-12, 2026-03-12T03:12:07Z, 3d or seconds since 1970.',
           name,
           quoted(text),
         )

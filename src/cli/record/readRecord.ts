@@ -15,9 +15,9 @@ import { clusterLogs, clusterOptions } from './clusterLogs';
 export const recordOptions: Readonly<Record<string, Option>> = {
   format: {
     choices: () => ({
-      text: l10n.t('for people (the default)'),
+      text: l10n.t('readable text (the default)'),
       json: l10n.t('one JSON object, for programs'),
-      csv: l10n.t('comma separated values with a header, for spreadsheets'),
+      csv: l10n.t('comma-separated values with a header, for spreadsheets'),
     }),
   },
   local: localOption,
@@ -67,7 +67,7 @@ export async function readRecord(
     complaints.say(
       files.map(({ name }) => name)[0] ?? '',
       l10n.t(
-        'the files are of several clusters, {0} and {1} among them. Name those of one.',
+        'the files come from several clusters, {0} and {1} among them. Pass the files of one cluster.',
         one,
         other,
       ),
@@ -78,7 +78,7 @@ export async function readRecord(
   const record = new ClusterRecord(logs);
   if (record.isMixed) {
     const sentence = l10n.t(
-      'a log holds events of several HSMs, or not all of one, and does not say which HSM wrote which: who did it is mostly not known. Give the log of each HSM as a file of its own.',
+      'a log is incomplete or mixes events of several HSMs without naming them, so most commands cannot be attributed to a user. Pass the log of each HSM as a separate file.',
     );
     io.complain(`cloudhsm-logs: ${sentence}\n`);
   }

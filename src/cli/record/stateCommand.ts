@@ -27,22 +27,22 @@ export const state: Command = {
   options: {
     at: momentOption(() =>
       l10n.t(
-        'the time, itself included: 2026-03-12, 2026-03-12T03:12:07Z, 3d; without an offset in UTC (default: the end of the log)',
+        'the time, inclusive: 2026-03-12, 2026-03-12T03:12:07Z, 3d; UTC unless an offset is given (default: the end of the log)',
       ),
     ),
-    compare: momentOption(() => l10n.t('another time: what changed between the two')),
+    compare: momentOption(() => l10n.t('show what changed between this time and --at')),
     where: whereOption,
     ...recordOptions,
   },
   summary: () => l10n.t('list the users, keys, logins and HSMs of a cluster at a time'),
   about: () =>
     l10n.t(
-      'Replays the audit logs of all HSMs of a cluster, and says which users, keys, open logins and HSMs there were at a time, who made them, and how sure that is. Give it the logs from their beginning on.',
+      'Replays the audit logs of all HSMs of a cluster, and lists the users, keys, open logins and HSMs at a given time, who created them, and how certain that is. Pass the complete logs.',
     ),
   exits: () => [
-    l10n.t('every file is read'),
-    l10n.t('a file holds no audit event, or the log begins later than the time'),
-    l10n.t('a file could not be read, or not to its end, or the command line is wrong'),
+    l10n.t('all files were read'),
+    l10n.t('a file has no audit events, or the log begins later than the time'),
+    l10n.t('a file could not be read completely, or the arguments are invalid'),
   ],
   mistake: (words) =>
     momentMistake(words, ['at', 'compare']) ??

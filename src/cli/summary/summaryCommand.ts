@@ -19,7 +19,7 @@ export const summary: Command = {
   options: {
     format: {
       choices: () => ({
-        text: l10n.t('for people (the default)'),
+        text: l10n.t('readable text (the default)'),
         json: l10n.t('one JSON object, for programs'),
       }),
     },
@@ -32,12 +32,12 @@ export const summary: Command = {
   summary: () => l10n.t('count events, streams, opcodes, users, responses and failures'),
   about: () =>
     l10n.t(
-      'Counts what is in audit logs: events and failures by stream, opcode, user and response, the range of time, and the bytes that belong to no event.',
+      'Counts what is in audit logs: events and failures by stream, opcode, user and response, the time range, and the bytes that belong to no event.',
     ),
   exits: () => [
-    l10n.t('every file is read'),
-    l10n.t('a file holds no audit event'),
-    l10n.t('a file could not be read, or not to its end, or the command line is wrong'),
+    l10n.t('all files were read'),
+    l10n.t('a file has no audit events'),
+    l10n.t('a file could not be read completely, or the arguments are invalid'),
   ],
   mistake: (words) => localMistake(words) ?? filesMistake(words),
   async run(words, io) {

@@ -37,7 +37,7 @@ export function* summaryText(
     failures > 0 ? styled(io, 'red', failed) : failed,
     ...(certificates > 0 ? [l10n.t('Of certificate storage  {0}', number(certificates))] : []),
     ...(withoutResult > 0
-      ? [l10n.t('Without a result  {0}  (whether they failed is not said)', number(withoutResult))]
+      ? [l10n.t('Without a result  {0}  (success or failure not logged)', number(withoutResult))]
       : []),
     ...(withoutTime > 0 ? [l10n.t('Without a time  {0}', number(withoutTime))] : []),
     ...timeLines(summary, isLocal ? localClock : iso),
@@ -90,8 +90,8 @@ function besides({
   isBroken,
 }: Pick<FileSummary, 'places' | 'skipped' | 'unclear' | 'isBroken'>): readonly string[] {
   return [
-    ...(places === 1 ? [l10n.t('(text in 1 place is no event)')] : []),
-    ...(places > 1 ? [l10n.t('(text in {0} places is no event)', number(places))] : []),
+    ...(places === 1 ? [l10n.t('(text in 1 place is not an event)')] : []),
+    ...(places > 1 ? [l10n.t('(text in {0} places is not an event)', number(places))] : []),
     ...(skipped > 0 ? [l10n.t('(records without events: {0})', number(skipped))] : []),
     ...(unclear > 0 ? [l10n.t('(events that were not understood: {0})', number(unclear))] : []),
     ...(isBroken ? [l10n.t('(not all of it could be read)')] : []),

@@ -102,7 +102,7 @@ export class SearchedFiles {
     if (nothing.events > 0) io.complain(`cloudhsm-logs: ${nothingWords(nothing)}\n`);
     if (this.clientLines === 0) return;
     const count = this.clientLines.toLocaleString('en-US');
-    io.complain(`cloudhsm-logs: ${l10n.t('No client line matches. {0} were looked at.', count)}\n`);
+    io.complain(`cloudhsm-logs: ${l10n.t('No client line matches. {0} were searched.', count)}\n`);
   }
 }
 
@@ -118,12 +118,12 @@ function nothingWords({ events, correction, atOtherTimes, last }: NothingFound):
   }
   if (atOtherTimes > 0 && !Number.isNaN(last)) {
     return l10n.t(
-      'No event of that time matches. At other times {0} do, the last one at {1}.',
+      'No event in that time range matches. At other times {0} do, the last one at {1}.',
       atOtherTimes.toLocaleString('en-US'),
       isoTime(Math.floor(last / 1000)),
     );
   }
-  return l10n.t('No event matches. {0} were looked at.', events.toLocaleString('en-US'));
+  return l10n.t('No event matches. {0} were searched.', events.toLocaleString('en-US'));
 }
 
 /** @param asksWho whether the sender can affect the result */

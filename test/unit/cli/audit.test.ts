@@ -272,7 +272,7 @@ describe('the findings of an audit', () => {
     const words = ['audit', '--since', '2030-01-01', ...Object.keys(files)];
     const { code, output, complaints } = await runCommand(words, files);
     assert.deepEqual([code, output], [1, '']);
-    assert.match(complaints, /no event is of this time/);
+    assert.match(complaints, /there are no events in this period/);
   });
 });
 

@@ -308,7 +308,7 @@ describe('the check of what was not all read', () => {
       };
       const { output, complaints, code } = await runCommand(['check', file], {}, { openRaw });
       assert.match(complaints, /^cloudhsm-logs: \S+gone\.log: the file was deleted or replaced /);
-      assert.match(output, /Files of which not all could be read: 1\.\n$/);
+      assert.match(output, /Files not read completely: 1\.\n$/);
       assert.equal(code, 2);
     });
   }
@@ -338,7 +338,7 @@ describe('the check of what was not all read', () => {
   it('ends with 1 where text is no event, and says so in the verdict', async () => {
     const text = `${event(0)}Timx: lost\n\n${event(1)}`;
     const { output, code } = await runCommand(['check', 'a.log'], { 'a.log': text });
-    assert.match(output, /notes: 0\.\nPlaces with text that is no event: 1\.\n$/);
+    assert.match(output, /notes: 0\.\nPlaces with text outside events: 1\.\n$/);
     assert.equal(code, 1);
   });
 
@@ -354,6 +354,6 @@ describe('the check of what was not all read', () => {
   it('says which files of a folder are left out', async () => {
     await writeFile(path.join(folder.path, '.hsm-b.log'), event(0));
     const { complaints } = await runOnDisk(['summary', folder.path]);
-    assert.match(complaints, /: [^\n]*\.hsm-b\.log in it is left out: it is hidden/);
+    assert.match(complaints, /: [^\n]*\.hsm-b\.log in it is skipped: it is hidden/);
   });
 });

@@ -74,7 +74,7 @@ describe('logs of the client', () => {
       const { code, complaints } = await run('key:1');
       assert.deepEqual(
         [code, complaints],
-        [1, 'cloudhsm-logs: No client line matches. 4 were looked at.\n'],
+        [1, 'cloudhsm-logs: No client line matches. 4 were searched.\n'],
       );
     }
   });

@@ -88,7 +88,7 @@ describe('the command line', () => {
     assert.equal(mistake('--slow'), 'the command comes first, not "--slow"');
     assert.equal(
       mistake('print', '-hash.log'),
-      'print: there is no option "-hash.log"; a file whose name begins with - goes behind --',
+      'print: there is no option "-hash.log"; a file whose name begins with - goes after --',
     );
     for (const file of ['a.log', '/tmp/a', '-']) {
       const message = `the command comes first: cloudhsm-logs decode "${file}"`;
@@ -123,13 +123,13 @@ describe('the command line', () => {
     assert.equal(mistake('\u001b[2J\u202ex'), String.raw`there is no command "\u001b[2J\u202ex"`);
     assert.equal(
       mistake('print', '-\u009b1m'),
-      String.raw`print: there is no option "-\u009b1m"; a file whose name begins with - goes behind --`,
+      String.raw`print: there is no option "-\u009b1m"; a file whose name begins with - goes after --`,
     );
   });
 
   it('wants a file, and standard input once at most', () => {
-    assert.equal(mistake('print'), 'print: it needs a file');
-    assert.equal(mistake('print', '--'), 'print: it needs a file');
+    assert.equal(mistake('print'), 'print: specify a file');
+    assert.equal(mistake('print', '--'), 'print: specify a file');
     assert.equal(mistake('print', '-', 'a', '-'), 'print: standard input can be read only once');
   });
 });

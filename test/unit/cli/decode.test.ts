@@ -260,8 +260,8 @@ describe('decoding files on the command line', () => {
   it('shows text of no event in the table, and speaks of it elsewhere', async () => {
     const files = { 'a.log': `rubbish\u001b[2J\n${at(1, 1)}more\n\n${at(2, 2)}` };
     const table = await decoded(files);
-    assert.match(table.output, /\n! line 1 is no audit event: rubbish\\u001b\[2J\n2026/);
-    assert.match(table.output, /\n! line 6 is no audit event: more\n2026/);
+    assert.match(table.output, /\n! line 1 is not an audit event: rubbish\\u001b\[2J\n2026/);
+    assert.match(table.output, /\n! line 6 is not an audit event: more\n2026/);
     assert.equal(table.complaints, '');
     const { output, complaints, code } = await decoded(files, '--format', 'ndjson');
     assert.equal(printed(output).length, 2);
@@ -275,7 +275,7 @@ describe('decoding files on the command line', () => {
     assert.equal(complaints, '');
   });
 
-  it('ends with 1 when a file holds no audit event, and prints nothing of it', async () => {
+  it('ends with 1 when a file has no audit events, and prints nothing of it', async () => {
     for (const command of ['summary', 'check']) {
       assert.equal((await runCommand([command, 'a'], { a: 'hello\n' })).code, 1);
     }

@@ -36,7 +36,7 @@ describe('the explain command', () => {
     const { code, output, complaints } = await explain(['0x777', '0x6']);
     assert.equal(code, 1);
     assert.match(output, /^PKCS #11 code 0x6: CKR_FUNCTION_FAILED\n/);
-    assert.match(complaints, /"0x777" is unknown here/);
+    assert.match(complaints, /"0x777" is not a known code/);
   });
 
   it('takes a pasted line in one word or in many', async () => {
@@ -77,7 +77,10 @@ describe('the explain command', () => {
   it('says where a text holds nothing that is known, or cannot be read', async () => {
     const unknown = await explain(['hello', 'world']);
     assert.deepEqual([unknown.code, unknown.output], [1, '']);
-    assert.match(unknown.complaints, /nothing in this text is known here\. Give the whole line/);
+    assert.match(
+      unknown.complaints,
+      /nothing in this text was recognised\. Pass the whole log line/,
+    );
     const broken = await explain(['-'], systemError('EIO'));
     assert.equal(broken.code, 2);
     assert.match(broken.complaints, /could not be read \(EIO\)/);

@@ -228,7 +228,7 @@ describe('the life of a user or a key', () => {
   it('says where nothing is on a key, and what it needs', async () => {
     const none = await runCommand(['life', '--key', '999', ...Object.keys(files)], files);
     assert.equal(none.code, 1);
-    assert.match(none.complaints, /no event is on "999"/);
+    assert.match(none.complaints, /no event involves "999"/);
     for (const options of [[], ['--key', '1', '--user', 'a'], ['--key', 'x']]) {
       assert.equal(parseCommandLine(['life', ...options, 'a.log'], commands).kind, 'mistake');
     }

@@ -260,8 +260,8 @@ describe('the summary of logs', () => {
         'b.log': `junk\n${login(3, 'x')}`,
       },
     );
-    assert.match(output, / {2}a\.log \(text in 2 places is no event\)\n/);
-    assert.match(output, / {2}b\.log \(text in 1 place is no event\)\n/);
+    assert.match(output, / {2}a\.log \(text in 2 places is not an event\)\n/);
+    assert.match(output, / {2}b\.log \(text in 1 place is not an event\)\n/);
     assert.match(output, /gone\.log \(not all of it could be read\)\n/);
     assert.match(complaints, /^cloudhsm-logs: gone\.log: there is no such file\./);
     assert.equal(code, 2);
@@ -347,7 +347,10 @@ describe('the summary of what is in a container', () => {
     const { placesInNoEvent, bytesInNoEvent } = summary.files[0]!;
     assert.deepEqual([placesInNoEvent, bytesInNoEvent, code], [250, junk.join('').length, 0]);
     const { complaints } = await runOnDisk(['decode', path.join(folder.path, 'a.json')]);
-    assert.match(complaints, /a\.json: text in 250 places is no audit event; only the first 100 /);
+    assert.match(
+      complaints,
+      /a\.json: text in 250 places is not an audit event; only the first 100 /,
+    );
   });
 
   it('counts records that say that they hold no events, and tells of them', async () => {

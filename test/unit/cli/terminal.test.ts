@@ -74,9 +74,12 @@ describe('the table on a terminal', () => {
   it('says which columns and numbers there are, and which options it cannot follow', () => {
     for (const [words, message] of [
       [['--columns', 'time,user'], /--columns has no column "user"\. .*: time, outcome, opcode,/],
-      [['--limit', '0'], /--limit "0" is no number of events, such as 100$/],
+      [['--limit', '0'], /--limit "0" is not a number of events, such as 100$/],
       [['--columns', 'time', '--format', 'csv'], /--columns is for the table/],
-      [['--local', '--format', 'csv'], /--local is for people; times for programs are in UTC/],
+      [
+        ['--local', '--format', 'csv'],
+        /--local is for text and tables; other formats always use UTC/,
+      ],
       [['--color', 'yes'], /--color cannot be "yes"; it is one of: auto, always, never/],
     ] as const) {
       const asked = parseCommandLine(['decode', ...words, 'a'], commands);

@@ -104,7 +104,7 @@ describe('--where', () => {
     const late = await where('login since:2040-01-01');
     assert.match(
       late.complaints,
-      /No event of that time matches\. At other times [\d,]+ do, the last/,
+      /No event in that time range matches\. At other times [\d,]+ do, the last/,
     );
   });
 

@@ -69,8 +69,7 @@ describe('the CloudWatch commands', function () {
   it('say that the clock is wrong by which a time was read that goes back from now', async () => {
     await serve();
     endpoint.faults.add({ kind: 'clockSkew', milliseconds: -7_200_000 });
-    const ahead =
-      /^cloudhsm-logs: This machine's clock is 1[12]\d minutes ahead of the one of CloudWatch/m;
+    const ahead = /^cloudhsm-logs: This machine's clock is 1[12]\d minutes ahead of CloudWatch/m;
     endpoint.store.seed(group, 'hsm-a', [{ timestamp: start, message: event(start, 1) }]);
     for (const words of [['fetch'], ['search', '--failed']]) {
       assert.match((await run(...words, 'cluster-a', '--since', '2h')).complaints, ahead);
@@ -182,7 +181,7 @@ describe('the CloudWatch commands', function () {
     const { complaints } = await run('fetch', group, '--since', '2020-09-14', '--until', '03:12');
     assert.equal(
       complaints,
-      'cloudhsm-logs: Time: 2020-09-14T00:00:00.000Z to 2020-09-14T03:12:00.000Z.\ncloudhsm-logs: There are no events in this time. “cloudhsm-logs streams” says when each HSM wrote last.\n',
+      'cloudhsm-logs: Time: 2020-09-14T00:00:00.000Z to 2020-09-14T03:12:00.000Z.\ncloudhsm-logs: There are no events in this time range. “cloudhsm-logs streams” shows when each HSM last wrote.\n',
     );
 
     endpoint.store.deleteStream(group, 'hsm-a');
@@ -201,7 +200,7 @@ describe('the CloudWatch commands', function () {
       assert.ok(asked.kind === 'mistake');
       assert.match(
         asked.message,
-        /is no log group: write its name, its ARN or the id of a cluster$/,
+        /is not a log group: use its name, its ARN or the id of a cluster$/,
       );
     }
   });
@@ -276,13 +275,13 @@ describe('the CloudWatch commands', function () {
         ['cluster-a', 'hsm-a'],
       ],
     );
-    assert.match(ndjson.complaints, /1 entry is no audit event/);
+    assert.match(ndjson.complaints, /1 entry is not an audit event/);
     assert.equal(ndjson.code, 0);
 
     const table = await run('fetch', group, '--format', 'table');
     assert.match(
       table.output,
-      /^Time .*\n.*CN_LOGIN.*\n.*CN_LOGIN.*\n! this is no audit event: no event\n$/,
+      /^Time .*\n.*CN_LOGIN.*\n.*CN_LOGIN.*\n! not an audit event: no event\n$/,
     );
     const csv = await run('fetch', group, '--format', 'csv');
     assert.match(
@@ -466,7 +465,7 @@ describe('the CloudWatch commands', function () {
       const [code] = (await once(child, 'close')) as [number | null];
       await rm(early);
 
-      assert.equal(await complaints, 'cloudhsm-logs: It was interrupted. Nothing was read.\n');
+      assert.equal(await complaints, 'cloudhsm-logs: Interrupted before anything was read.\n');
       assert.equal(code, 1);
     });
 

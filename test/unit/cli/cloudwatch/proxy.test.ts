@@ -138,7 +138,7 @@ describe('the CloudWatch commands behind a proxy', function () {
       await isAsked;
       child.kill('SIGINT');
       assert.deepEqual(await closed, [1, null]);
-      assert.match(await complaints, /^cloudhsm-logs: It was interrupted\. Nothing was read\.\n$/);
+      assert.match(await complaints, /^cloudhsm-logs: Interrupted before anything was read\.\n$/);
     } finally {
       silent.close();
     }

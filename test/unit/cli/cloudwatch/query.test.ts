@@ -152,7 +152,7 @@ describe('the command that asks Logs Insights', function () {
     assert.equal(code, 0);
     assert.match(output, /^The query scans at most about [\d.]+ [KM]B, less than \$0\.01 \(at the/);
     const other = await query(['cluster-gone', '--query', 'quorum', '--estimate', ...range]);
-    assert.match(other.output, /^How much the query scans is not known: /);
+    assert.match(other.output, /^The scan cannot be estimated /);
     assert.equal(endpoint.queries.all.length, 0);
   });
 
@@ -171,7 +171,7 @@ describe('the command that asks Logs Insights', function () {
     const first = await query([groups[0], '--query', 'key-history']);
     assert.match(first.output, /262177/);
     const none = await query([groups[1], '--query', 'key-history']);
-    assert.match(none.complaints, /^cloudhsm-logs: Nothing was found in all of the log\.$/m);
+    assert.match(none.complaints, /^cloudhsm-logs: Nothing was found in the whole log\.$/m);
     const later = await query([groups[0], '--query', 'key-history', '--since', '2026-01-01']);
     assert.equal(later.output, '');
   });
@@ -193,7 +193,7 @@ describe('the command that asks Logs Insights', function () {
     assert.equal(code, 1);
     assert.match(
       complaints,
-      /Not read whole: 2026-03-12T00:00:00\.000Z to 2026-03-13T00:00:00\.000Z\. The query timed out/,
+      /Not read completely: 2026-03-12T00:00:00\.000Z to 2026-03-13T00:00:00\.000Z\. The query timed out/,
     );
   });
 
@@ -225,7 +225,7 @@ describe('the command that asks Logs Insights', function () {
     assert.equal(code, 1);
     assert.match(
       complaints,
-      /^cloudhsm-logs: Not read whole: 2026-03-12T00:00:00\.000Z to the end\. The query was stopped\.$/m,
+      /^cloudhsm-logs: Not read completely: 2026-03-12T00:00:00\.000Z to the end\. The query was stopped\.$/m,
     );
     const [started = assert.fail()] = endpoint.queries.all;
     assert.equal(endpoint.queries.status(started, Date.now()), 'Cancelled');
@@ -247,16 +247,16 @@ describe('the words of the command that asks Logs Insights', () => {
   };
 
   it('need log groups and a query', () => {
-    assert.match(mistake('--query', 'quorum'), /needs a log group/);
-    assert.match(mistake('cluster-a'), /needs --query: one of failed-logins, /);
+    assert.match(mistake('--query', 'quorum'), /specify a log group/);
+    assert.match(mistake('cluster-a'), /specify --query: one of failed-logins, /);
     assert.match(
       mistake('cluster-a', '--query', 'quorums'),
       /no query "quorums"\. .*failed-logins/,
     );
-    assert.match(mistake('cluster a', '--query', 'quorum'), /"cluster a" is no log group/);
+    assert.match(mistake('cluster a', '--query', 'quorum'), /"cluster a" is not a log group/);
     const many = Array.from({ length: 51 }, (_, index) => `cluster-${index}`);
     assert.match(mistake(...many, '--query', 'quorum'), /50 log groups at most, not 51/);
-    assert.match(mistake('a', '--query', 'quorum', '--since', 'soon'), /"soon" is no time/);
+    assert.match(mistake('a', '--query', 'quorum', '--since', 'soon'), /"soon" is not a time/);
     assert.match(mistake('a', '--query', 'quorum', '--since', '1M'), /--since: "1M" can be/);
     assert.equal(mistake('--query', '-'), 'run');
     assert.equal(mistake('a', '--query', 'fields @message'), 'run');

@@ -70,7 +70,7 @@ describe('the command that searches', function () {
   }
 
   const searches: readonly (readonly [where: string, filter: EventFilter, sent: RegExp])[] = [
-    ['failed', { outcomes: ['failure'] }, /can filter nothing/],
+    ['failed', { outcomes: ['failure'] }, /cannot filter this search/],
     [
       'is:failed opcode:login',
       { outcomes: ['failure'], opcodes: ['CN_LOGIN'] },
@@ -79,7 +79,7 @@ describe('the command that searches', function () {
     [
       '-is:ok,unknown what:login',
       { outcomes: ['failure'], categories: ['login'] },
-      /can filter nothing/,
+      /cannot filter this search/,
     ],
   ];
   for (const [where, filter, sent] of searches) {
@@ -185,9 +185,9 @@ describe('the command that searches', function () {
       const asked = parseCommandLine(['search', ...words], commands);
       return asked.kind === 'mistake' ? asked.message : asked.kind;
     };
-    assert.match(mistake('--failed'), /needs a log group/);
+    assert.match(mistake('--failed'), /specify a log group/);
     assert.match(mistake('cluster-a'), /something to search for, such as --failed/);
-    assert.match(mistake('cluster-a', '--key', '0x1'), /--key "0x1" is no key handle/);
+    assert.match(mistake('cluster-a', '--key', '0x1'), /--key "0x1" is not a key handle/);
     assert.match(
       mistake('cluster-a', '--opcode', '0x9D'),
       /--opcode "0x9D" is not a known opcode .* --text "\(0x9d\)"$/,

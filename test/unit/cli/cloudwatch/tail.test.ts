@@ -105,7 +105,7 @@ describe('the command that tails', function () {
 
   it('says how far back it looks for what comes late where there is no live tail', async () => {
     const { complaints } = await tailed([], { ann: nothing }, { liveTail: { isKnown: false } });
-    assert.match(complaints, /asked every two seconds, and for what comes up to an hour late/);
+    assert.match(complaints, /Polling every two seconds, including for events up to an hour late/);
   });
 
   it('of failures is sent nothing else, so that none is left out of more than CloudWatch sends', async () => {

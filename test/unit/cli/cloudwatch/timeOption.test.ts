@@ -80,7 +80,7 @@ describe('a time on the command line', () => {
   it('that is none, or an end before its start, is a mistake', () => {
     const mistake = (values: Record<string, string>) => timeMistake({ values, words: [] });
 
-    assert.match(mistake({ since: 'soon' }) ?? '', /--since "soon" is no time\. Write 2h/);
+    assert.match(mistake({ since: 'soon' }) ?? '', /--since "soon" is not a time\. Use 2h/);
     assert.match(mistake({ since: '1h', until: '2h' }) ?? '', /--since has to be before --until/);
     assert.equal(mistake({ since: '2h', until: '1h' }), undefined);
     assert.equal(mistake({}), undefined);
