@@ -1,6 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { sampleLogFolder } from '../sources/sample/sampleFiles';
 import type { CommandWords, Option } from './command';
+import { exitCodes } from './exitCodes';
 
 export const fileStreamOption: Option = {
   value: 'NAME',
@@ -19,4 +20,18 @@ export function filesMistake({ words }: CommandWords): string | undefined {
     return l10n.t('standard input can be read only once');
   }
   return undefined;
+}
+
+/** Makes the exit code work like that of grep. */
+export const exitCodeOption: Option = {
+  about: () =>
+    l10n.t(
+      'exit with 0 if anything matched, 1 if nothing did, and 2 if nothing did and some input could not be read',
+    ),
+};
+
+/** @param isWhole whether all input could be read */
+export function matchCode(hasMatch: boolean, isWhole: boolean): number {
+  if (hasMatch) return exitCodes.done;
+  return isWhole ? exitCodes.found : exitCodes.failed;
 }

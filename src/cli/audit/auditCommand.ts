@@ -1,25 +1,27 @@
 import * as l10n from '@vscode/l10n';
 import type { Finding } from '../../audit/findings/finding';
 import { findingsOf } from '../../audit/findings/findings';
-import { levels, type Level } from '../../audit/findings/rule';
+import { levels, type Level, type GivenRules, defaultRules } from '../../audit/findings/rule';
 import { reportFormats, type ReportFormat } from '../../audit/report/reportWriter';
 import { allTime } from '../../sources/timeRange';
 import { sinceOption, timeMistake, timeRangeOf, untilOption } from '../cloudwatch/timeOption';
 import { stringValue, type Command, type CommandWords } from '../command';
-import { Complaints } from '../complaints';
+import { Complaints, shownName } from '../complaints';
 import { exitCodes } from '../exitCodes';
-import { writeAll } from '../io';
+import { writeAll, type Io } from '../io';
 import { filesMistake } from '../fileWords';
 import { localMistake, localOption } from '../localClock';
-import { clusterOperands, clusterOptions } from '../record/clusterLogs';
-import { readRecord } from '../record/readRecord';
+import { readRecord, clusterOperands, clusterOptions } from '../record/readRecord';
 import { FoundInRecord, recordSearchMistake } from '../where/foundInRecord';
 import { whereOption } from '../where/whereOption';
 import { version } from '../version';
 import { findingsSarif, findingsText } from './findingReports';
 import { ReadEvents } from './readEvents';
 import { reportFiles, writeReport } from './reportOutput';
-import { readRulesFile } from './rulesFile';
+import { createHash } from 'node:crypto';
+import { readRules } from '../../audit/findings/readRules';
+import { RulesFault } from '../../audit/findings/ruleReader';
+import { unreadable } from '../../sources/files/unreadable';
 
 export const audit: Command = {
   name: 'audit',
@@ -135,4 +137,30 @@ function periodOf(words: CommandWords): { readonly from: number; readonly to: nu
     from: from === allTime.from ? -Infinity : from * 1000,
     to: to === allTime.to ? Infinity : to * 1000,
   };
+}
+
+/**
+ * Reads the `--rules` file.
+ * @returns the bundled rules if no file is given; undefined after printing an error
+ */
+async function readRulesFile(
+  file: string | undefined,
+  io: Pick<Io, 'read' | 'complain'>,
+): Promise<GivenRules | undefined> {
+  if (file === undefined) return defaultRules;
+  const name = shownName(file);
+  try {
+    const pieces: Uint8Array[] = [];
+    for await (const piece of io.read(file)) pieces.push(Uint8Array.from(piece));
+    const bytes = Buffer.concat(pieces);
+    const sha256 = createHash('sha256').update(bytes).digest('hex');
+    return { rules: readRules(bytes.toString()), rulesFile: { name: file, sha256 } };
+  } catch (error) {
+    const said =
+      error instanceof RulesFault
+        ? `${name}:${error.line}:${error.column}: ${error.message}`
+        : `${name}: ${unreadable(error, file)}`;
+    io.complain(`cloudhsm-logs: ${l10n.t('these rules cannot be used: {0}', said)}\n`);
+    return undefined;
+  }
 }

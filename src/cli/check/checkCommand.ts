@@ -3,7 +3,7 @@ import type { CheckOptions } from '../../audit/check/findings';
 import { LogSeries } from '../../audit/table/indexLog';
 import { systemClock } from '../../sources/clock';
 import { TextSpill } from '../../sources/files/textSpill';
-import { stringValue, type Command } from '../command';
+import { stringValue, type Command, type CommandWords } from '../command';
 import { Complaints, type FileAccount } from '../complaints';
 import { fileStreamOption, filesMistake, sampleOption } from '../fileWords';
 import { exitCodes } from '../exitCodes';
@@ -11,10 +11,14 @@ import type { FileBatch } from '../input/eventBatch';
 import { namedLogs } from '../input/logFile';
 import { writeAll, type Io } from '../io';
 import { eventWords, Progress, readingProgress } from '../progress';
-import { reportedRows } from '../where/reportedRows';
 import { whereOption } from '../where/whereOption';
 import { CheckedStream, type PlacedFinding } from './checkedStream';
 import { reportJson, reportSarif, reportText } from './reports';
+import { matchingRows } from '../../audit/search/matchingRows';
+import { parseSearch } from '../../audit/search/parseSearch';
+import { clockOfNow } from '../../audit/search/searchTimes';
+import { ClusterRecord } from '../../audit/record/clusterRecord';
+import type { AuditLog } from '../../audit/table/auditLog';
 
 export const check: Command = {
   name: 'check',
@@ -145,4 +149,28 @@ function streamOf(
   let known = streams.get(key);
   if (known === undefined) streams.set(key, (known = new CheckedStream(stream)));
   return known;
+}
+
+/**
+ * Selects a stream's rows by `--where`; undefined without it. Relative times count back from the
+ * last event of all streams.
+ */
+function reportedRows(
+  words: CommandWords,
+  streams: readonly CheckedStream[],
+  io: Pick<Io, 'complain'>,
+): ((log: AuditLog, stream: string | undefined) => ReadonlySet<number>) | undefined {
+  const text = stringValue(words, 'where');
+  if (text === undefined) return undefined;
+  const now = Date.now() * 1000;
+  const last = Math.max(...streams.map((stream) => stream.last));
+  const clock = Number.isFinite(last) ? { ...clockOfNow(now), near: last, last } : clockOfNow(now);
+  const search = parseSearch(text, clock);
+  for (const { sentence } of search.faults) io.complain(`cloudhsm-logs: ${sentence}\n`);
+  return (log, name) => {
+    const { table } = log;
+    const record = new ClusterRecord([{ table, name: name ?? '' }]);
+    const by = (row: number): string | undefined => record.by(0, row).name;
+    return new Set(matchingRows(search, { table, name, by, textOf: (row) => log.eventText(row) }));
+  };
 }

@@ -2,12 +2,11 @@ import * as l10n from '@vscode/l10n';
 import { HumanError } from '../../sources/humanError';
 import type { Cluster, LogSource, StreamName } from '../../sources/logSource';
 import type { TimeRange } from '../../sources/timeRange';
-import { matchCode } from '../anyMatch';
 import type { CommandWords, Option } from '../command';
 import { exitCodes } from '../exitCodes';
+import { matchCode } from '../fileWords';
 import type { Io } from '../io';
-import { askedStreams, namedStreams } from './askedStreams';
-import { clusterOf, complain, sourceOf } from './connectionOptions';
+import { clusterOf, complain, sourceOf, namedStreams, askedStreams } from './connectionOptions';
 import { EventPrinter } from './eventPrinter';
 import { timeRangeOf } from './timeOption';
 

@@ -12,8 +12,13 @@ import {
 import { isEndpoint, isLogGroupPrefix, isRegion } from '../../sources/connections/connectionCheck';
 import { defaultLogGroupPrefix, type AwsConnection } from '../../sources/connections/connection';
 import { HumanError } from '../../sources/humanError';
-import type { Cluster, LogSource } from '../../sources/logSource';
-import { type CommandWords, type Option, stringValue } from '../command';
+import {
+  type Cluster,
+  type LogSource,
+  type StreamName,
+  streamsSince,
+} from '../../sources/logSource';
+import { type CommandWords, type Option, stringValue, stringValues } from '../command';
 import type { Io } from '../io';
 
 export const connectionOptions: Readonly<Record<string, Option>> = {
@@ -163,4 +168,32 @@ export function complain(io: Pick<Io, 'complain'>, error: unknown): void {
   // The editor would log the cause; the command line has no log.
   const [reason = ''] = String(error.cause).split('\n');
   io.complain(`${printable(reason, 2048)}\n`);
+}
+
+/** The distinct `--stream` values. */
+export function namedStreams(words: CommandWords): readonly string[] {
+  return [...new Set(stringValues(words, 'stream'))];
+}
+
+/** The `--stream` values, or else the streams that may have events after `since` (Unix ms). */
+export async function askedStreams(
+  words: CommandWords,
+  source: LogSource,
+  cluster: Cluster,
+  since: number,
+  signal: AbortSignal,
+): Promise<readonly StreamName[]> {
+  const named = namedStreams(words);
+  if (named.length > 0) return named.map((name) => ({ cluster, name }));
+  return streamsSince(source, cluster, since, signal);
+}
+
+/** Prints each distinct error that is being retried, since an outage can last a minute or more. */
+export function waitedOut({ complain }: Pick<Io, 'complain'>): (trouble: HumanError) => void {
+  const told = new Set<string>();
+  return ({ message }) => {
+    if (told.has(message)) return;
+    told.add(message);
+    complain(`cloudhsm-logs: ${printable(l10n.t('Still trying: {0}', message), 2048)}\n`);
+  };
 }

@@ -1,9 +1,8 @@
 import type { EventOrigin } from '../../audit/export/exportedEvent';
 import type { Who } from '../../audit/record/who';
 import type { StreamEvent } from '../../sources/fetch/eventMerge';
-import type { Between } from '../input/eventBatch';
+import { type Between, LogBatch } from '../input/eventBatch';
 import { JoinedTexts } from '../../audit/table/joinedTexts';
-import { LogBatch } from '../input/logBatch';
 
 export interface PrintedEvent extends StreamEvent {
   /** The event arrived late, so newer ones may have been printed already. */

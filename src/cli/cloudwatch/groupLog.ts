@@ -9,8 +9,7 @@ import type { FileBatch } from '../input/eventBatch';
 import type { LogFile } from '../input/logFile';
 import { DamagedFile } from '../input/openedBatches';
 import type { Io } from '../io';
-import { askedStreams } from './askedStreams';
-import { clusterOf, sourceOf } from './connectionOptions';
+import { clusterOf, sourceOf, askedStreams } from './connectionOptions';
 import { FetchedBatch } from './fetchedBatch';
 import { FetchedRange } from './fetchedRange';
 

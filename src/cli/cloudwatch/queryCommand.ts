@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { printable } from '../../audit/text/printable';
+import { printable, quoted } from '../../audit/text/printable';
 import { systemClock } from '../../sources/clock';
 import { rangeWords } from '../../sources/fetch/unreadWords';
 import { HumanError } from '../../sources/humanError';
@@ -18,14 +18,18 @@ import {
   priceWords,
   scannedWords,
 } from '../../sources/insights/queryCost';
-import { exitCodeOption } from '../anyMatch';
-import { type Command, type CommandWords, stringValue } from '../command';
+import { type Command, type CommandWords, stringValue, type Option } from '../command';
+import { exitCodeOption } from '../fileWords';
 import type { Io } from '../io';
-import { localMistake, localOption } from '../localClock';
+import { localMistake, localOption, localClock } from '../localClock';
 import { type Answer, untilInterrupted } from './askedEvents';
-import { clusterOf, connectionOptions, groupMistake, sourceOf } from './connectionOptions';
-import { askedLibraryQuery, queryMistake, queryOption, queryTextOf } from './queryText';
-import { tableText } from './tableFormats';
+import {
+  clusterOf,
+  connectionOptions,
+  groupMistake,
+  sourceOf,
+  waitedOut,
+} from './connectionOptions';
 import {
   clockNotes,
   sayRange,
@@ -34,7 +38,49 @@ import {
   timeRangeOf,
   untilOption,
 } from './timeOption';
-import { waitedOut } from './waitedOut';
+import { tableLines, resultNdjson, resultCsv } from '../../sources/insights/tableLines';
+import { text } from 'node:stream/consumers';
+import { type LibraryQuery, queryLibrary } from '../../sources/insights/queryLibrary';
+import { ByteQueue } from '../../sources/files/byteQueue';
+import { Utf8 } from '../../sources/files/utf8';
+
+const queryOption: Option = {
+  choices: () => Object.fromEntries(queryLibrary().map(({ id, title }) => [id, title])),
+  value: 'TEXT',
+  about: () =>
+    l10n.t(
+      "a query of your own: 'stats count(*) by @logStream'; - reads it from standard input, including the log groups, range and limit of a saved query (.cwli)",
+    ),
+};
+
+function queryMistake(words: CommandWords): string | undefined {
+  const query = stringValue(words, 'query');
+  const names = queryLibrary().map(({ id }) => id);
+  if (query === undefined) {
+    return l10n.t('specify --query: one of {0}, or - for standard input', names.join(', '));
+  }
+  if (query === '-' || names.includes(query) || isText(query)) return undefined;
+  return l10n.t(
+    'there is no query {0}. --query is one of {1}, the text of a query, or - for standard input.',
+    quoted(query),
+    names.join(', '),
+  );
+}
+
+function askedLibraryQuery(words: CommandWords): LibraryQuery | undefined {
+  return queryLibrary().find(({ id }) => id === stringValue(words, 'query'));
+}
+
+async function queryTextOf(words: CommandWords, io: Io): Promise<string> {
+  const query = stringValue(words, 'query') ?? '';
+  if (query === '-') return text((await Utf8.of(new ByteQueue(io.read('-')))).chunks);
+  return askedLibraryQuery(words)?.text ?? query;
+}
+
+/** Library ids contain no whitespace, while every valid query does. */
+function isText(query: string): boolean {
+  return /\s/.test(query.trim());
+}
 
 /** The default lookback, in ms. */
 const usualBack = 86_400_000;
@@ -203,4 +249,32 @@ function* notes(
         statistics.recordsScanned.toLocaleString('en-US'),
         scannedWords(statistics),
       );
+}
+
+/** The timestamp format of Logs Insights, in UTC. */
+const insightsTime = /^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{3}$/;
+
+/**
+ * Renders a query result.
+ * @param isLocal whether the table format shows local time
+ */
+function tableText(table: InsightsTable, format: string | undefined, isLocal: boolean): string {
+  switch (format) {
+    case 'ndjson':
+      return resultNdjson(table);
+    case 'csv':
+      return resultCsv(table);
+    default:
+      return table.columns.length === 0
+        ? ''
+        : `${[...tableLines(isLocal ? localTable(table) : table)].join('\n')}\n`;
+  }
+}
+
+function localTable({ columns, rows }: InsightsTable): Pick<InsightsTable, 'columns' | 'rows'> {
+  const local = (cell: string | undefined): string | undefined =>
+    cell !== undefined && insightsTime.test(cell)
+      ? localClock(Date.parse(`${cell.replace(' ', 'T')}Z`) * 1000, 3)
+      : cell;
+  return { columns, rows: rows.map((cells) => cells.map(local)) };
 }

@@ -9,15 +9,21 @@ import {
   searchLogs,
   type SearchResult,
 } from '../../sources/search/logSearch';
-import { exitCodeOption } from '../anyMatch';
 import { allTime } from '../../sources/timeRange';
 import type { Command, CommandWords } from '../command';
 import { printMistake } from '../decode/printOptions';
+import { exitCodeOption } from '../fileWords';
 import type { Io } from '../io';
 import { eventWords, Progress } from '../progress';
 import { type Answer, streamsOption, untilInterrupted } from './askedEvents';
-import { namedStreams } from './askedStreams';
-import { clusterOf, connectionOptions, groupMistake, sourceOf } from './connectionOptions';
+import {
+  clusterOf,
+  connectionOptions,
+  groupMistake,
+  sourceOf,
+  namedStreams,
+  waitedOut,
+} from './connectionOptions';
 import { EventPrinter, fetchedOptions } from './eventPrinter';
 import { searchDoubts, searchMistake, searchOptions, searchQuery } from './searchWords';
 import {
@@ -28,7 +34,6 @@ import {
   timeRangeOf,
   untilOption,
 } from './timeOption';
-import { waitedOut } from './waitedOut';
 
 /** The default lookback, in ms. */
 const defaultBack = 86_400_000;

@@ -1,16 +1,21 @@
 import * as l10n from '@vscode/l10n';
 import { systemClock } from '../../sources/clock';
-import { exitCodeOption, matchCode } from '../anyMatch';
 import { ClientClocks } from '../client/clientClocks';
 import { stringValue, type Command } from '../command';
 import { Complaints } from '../complaints';
 import { exitCodes } from '../exitCodes';
-import { fileStreamOption, filesMistake, sampleOption } from '../fileWords';
+import {
+  fileStreamOption,
+  filesMistake,
+  sampleOption,
+  exitCodeOption,
+  matchCode,
+} from '../fileWords';
 import type { EventRun } from '../input/cursor';
 import { namedLogs, type LogFile } from '../input/logFile';
 import { mergedEvents } from '../input/mergedEvents';
 import type { Io } from '../io';
-import { whoFiles } from '../record/whoFiles';
+import { whoFiles } from '../record/whoBatch';
 import { SearchedFiles } from '../where/searchedFiles';
 import { whereOption } from '../where/whereOption';
 import { eventWords, Progress, readingProgress } from '../progress';

@@ -4,8 +4,7 @@ import { quoted } from '../../audit/text/printable';
 import { type CommandWords, type Option, stringValue } from '../command';
 import type { Io } from '../io';
 import { localMistake, localOption } from '../localClock';
-import type { Format } from './format';
-import { csvFormat, csvWhoFormat, ndjsonFormat, ndjsonWhoFormat } from './rowFormats';
+import { type Format, ndjsonWhoFormat, ndjsonFormat, csvWhoFormat, csvFormat } from './format';
 import { TableFormat } from './tableFormat';
 
 /** The options shared by all commands that print events, except `--format`. */

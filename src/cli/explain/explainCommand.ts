@@ -4,12 +4,16 @@ import { printable, quoted } from '../../audit/text/printable';
 import { ClientFailures } from '../../client/clientFailures';
 import { decodeClientLines } from '../../client/decodeClientLine';
 import { describeClientFailure } from '../../client/describeClientFailure';
-import { describeClientLine } from '../../client/describeClientLine';
+import { describeClientLine, describeClientCode } from '../../client/describeClientLine';
 import type { Command } from '../command';
 import { exitCodes } from '../exitCodes';
 import type { Io } from '../io';
 import { unreadable } from '../../sources/files/unreadable';
-import { describeCode, isCode } from './explainedCode';
+import { describeOpcode } from '../../audit/describe/describeName';
+import { opcodeByName } from '../../audit/reference/opcodes';
+import { responseByCode, responseByText } from '../../audit/reference/responses';
+import { pkcs11ByCode, pkcs11ByName } from '../../client/reference/pkcs11Codes';
+import { opcodeName } from '../../audit/cloudwatchSearch/opcodeWord';
 
 export const explain: Command = {
   name: 'explain',
@@ -129,4 +133,46 @@ function descriptionText({ title, sentences, facts, link }: Description): string
   return [title, ...lines.map((line) => `  ${line}`)]
     .map((line) => `${printable(line, 1024)}\n`)
     .join('');
+}
+
+const printedNumber = /^(?:0x[\da-f]{1,16}|\d{1,20})$/i;
+const printedName = /^(?:CKR|RET|ERR|CN)_\w+$/i;
+
+/** Whether a word looks like a code or is a known one. */
+function isCode(word: string): boolean {
+  return printedNumber.test(word) || printedName.test(word) || describeCode(word).length > 0;
+}
+
+/** Every meaning of a code: as a PKCS #11 return value, an HSM response and an opcode. */
+function describeCode(word: string): readonly Description[] {
+  const number = printedNumber.test(word) ? BigInt(word) : undefined;
+  const name = word.toUpperCase();
+  const returned = number === undefined ? pkcs11ByName(name) : pkcs11ByCode(number);
+  const response = number === undefined ? responseByText(name) : responseByCode(number);
+  const opcode = opcodeByName(opcodeName(word));
+  return [
+    ...(returned === undefined
+      ? []
+      : [describeClientCode({ set: 'pkcs11', ...numbered(returned) })]),
+    ...(response === undefined ? [] : [describeClientCode({ set: 'hsm', ...numbered(response) })]),
+    ...(opcode === undefined ? [] : [describeNamedOpcode(opcode)]),
+  ];
+}
+
+function numbered({ name, code: value }: { readonly name: string; readonly code?: bigint }): {
+  readonly name: string;
+  readonly code: number | undefined;
+} {
+  return { name, code: value === undefined ? undefined : Number(value) };
+}
+
+function describeNamedOpcode({
+  name,
+  code: value,
+}: {
+  readonly name: string;
+  readonly code?: bigint;
+}): Description {
+  const printed = value === undefined ? name : `${name} (0x${value.toString(16)})`;
+  return { title: l10n.t('Opcode {0}', printed), ...describeOpcode({ name, code: value }) };
 }

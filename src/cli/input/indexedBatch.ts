@@ -5,8 +5,7 @@ import { firstOtherLine, otherPlaces } from '../../audit/table/otherText';
 import { tallyOf } from '../../audit/table/pieceTally';
 import type { IndexedFile } from '../../sources/files/indexedFile';
 import type { WritableEvents } from '../../audit/print/eventWriter';
-import type { Between, FileBatch } from './eventBatch';
-import { LogBatch } from './logBatch';
+import { type Between, type FileBatch, LogBatch } from './eventBatch';
 
 /** Stray texts beyond this many are counted but not listed. */
 const mostPlaces = 1000;

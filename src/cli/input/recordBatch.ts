@@ -2,9 +2,8 @@ import type { WritableEvents } from '../../audit/print/eventWriter';
 import { TextBytes } from '../../audit/scan/logBytes';
 import type { ForeignText } from '../../audit/containers/account/reading';
 import type { EventOrigin } from '../../audit/export/exportedEvent';
-import type { Between, FileBatch } from './eventBatch';
+import { type Between, type FileBatch, LogBatch } from './eventBatch';
 import type { JoinedTexts } from '../../audit/table/joinedTexts';
-import { LogBatch } from './logBatch';
 import type { RecordColumns } from './recordColumns';
 
 /** Everything in a batch that is not an event. */

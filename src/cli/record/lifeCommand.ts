@@ -10,11 +10,9 @@ import { Complaints } from '../complaints';
 import { exitCodes } from '../exitCodes';
 import { filesMistake } from '../fileWords';
 import { localMistake } from '../localClock';
-import { clusterOperands } from './clusterLogs';
 import { lifeTables } from './lifeTables';
-import { momentWords } from './momentOption';
-import { readRecord, recordOptions } from './readRecord';
-import { tableText } from './tableText';
+import { momentWords, tableText } from './momentOption';
+import { readRecord, recordOptions, clusterOperands } from './readRecord';
 
 /** Decimal as in the log, or hexadecimal like the key references of newer tools. */
 const keyHandle = /^(?:\d{1,20}|0x[0-9a-f]{1,16})$/i;

@@ -5,6 +5,10 @@ import { timeDoubt } from '../../audit/time/timeDoubt';
 import { parseMoment } from '../../audit/time/timeInput';
 import { type CommandWords, type Option, stringValue } from '../command';
 import { localClock } from '../localClock';
+import { alignedTable } from '../../audit/report/alignedTable';
+import type { RecordTable } from '../../audit/report/recordTable';
+import { styled } from '../colours';
+import type { Io } from '../io';
 
 export function momentOption(about: () => string): Option {
   return { value: 'TIME', about };
@@ -31,4 +35,15 @@ export function momentMistake(words: CommandWords, names: readonly string[]): st
 export function momentWords(usecs: number, isLocal = false): string {
   const local = isLocal ? localClock(usecs) : undefined;
   return local ?? isoMicroseconds(BigInt(Math.trunc(usecs))) ?? String(usecs);
+}
+
+export function tableText(
+  table: RecordTable,
+  io: Pick<Io, 'hasColours'>,
+  isLocal: boolean,
+): string {
+  return alignedTable(table, {
+    time: (usecs) => momentWords(usecs, isLocal),
+    heading: (title) => styled(io, 'bold', title),
+  });
 }

@@ -1,15 +1,50 @@
 import * as l10n from '@vscode/l10n';
 import { ClusterRecord } from '../../audit/record/clusterRecord';
 import type { RecordLog } from '../../audit/record/recordLog';
-import type { CommandWords, Option } from '../command';
+import { type CommandWords, type Option, stringValue } from '../command';
 import type { Complaints } from '../complaints';
 import { exitCodes } from '../exitCodes';
 import type { FileBatch } from '../input/eventBatch';
-import type { LogFile } from '../input/logFile';
+import { type LogFile, namedLogs } from '../input/logFile';
 import type { Io } from '../io';
 import { localOption } from '../localClock';
 import { readingProgress } from '../progress';
-import { clusterLogs, clusterOptions } from './clusterLogs';
+import { connectionOptions } from '../cloudwatch/connectionOptions';
+import { groupLog, isGroup } from '../cloudwatch/groupLog';
+import { sampleOption } from '../fileWords';
+
+export const clusterOperands = 'FILE…|GROUP';
+
+export const clusterOptions: Readonly<Record<string, Option>> = {
+  stream: {
+    value: 'NAME',
+    about: () =>
+      l10n.t(
+        'the log stream (HSM) of files that do not name theirs; for a log group, the only stream to read',
+      ),
+  },
+  sample: sampleOption,
+  ...connectionOptions,
+};
+
+/**
+ * Resolves operands to a cluster's logs. `cluster-…` and `/aws/…` are log groups, read from their
+ * first event, unless a file of that name exists.
+ * @param hasClients whether to read client logs too
+ */
+export async function clusterLogs(
+  words: CommandWords,
+  io: Io,
+  complaints: Complaints,
+  hasClients = false,
+): Promise<readonly LogFile[]> {
+  const groups = [...new Set(words.words.filter((word) => isGroup(word, io)))];
+  const files = words.words.filter((word) => !isGroup(word, io));
+  return [
+    ...groups.map((group) => groupLog(group, words, io)),
+    ...(await namedLogs(files, io, stringValue(words, 'stream'), complaints, hasClients)),
+  ];
+}
 
 /** The options of every command that prints the record of a cluster. */
 export const recordOptions: Readonly<Record<string, Option>> = {

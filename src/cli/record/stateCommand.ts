@@ -15,11 +15,11 @@ import type { Io } from '../io';
 import { localMistake } from '../localClock';
 import { FoundInRecord, recordSearchMistake } from '../where/foundInRecord';
 import { whereOption } from '../where/whereOption';
-import { changesText } from './changes';
-import { clusterOperands } from './clusterLogs';
-import { momentMistake, momentOption, momentWords } from './momentOption';
-import { readRecord, recordOptions } from './readRecord';
-import { tableText } from './tableText';
+import { momentMistake, momentOption, momentWords, tableText } from './momentOption';
+import { readRecord, recordOptions, clusterOperands } from './readRecord';
+import type { ClusterRecord } from '../../audit/record/clusterRecord';
+import { changesBetween } from '../../audit/record/stateChanges';
+import { changeTables } from '../../audit/report/changeTables';
 
 export const state: Command = {
   name: 'state',
@@ -112,4 +112,26 @@ function stateText(
   const texts = ofCluster.map((table) => tableText(table, io, isLocal));
   if (ofClient.length > 0) texts.push(client.text(io, isLocal));
   return [head, ...texts].join('\n');
+}
+
+/** Renders the changes between two times. */
+function changesText(
+  record: ClusterRecord,
+  from: number,
+  to: number,
+  format: string,
+  io: Pick<Io, 'hasColours'>,
+  isLocal: boolean,
+  found?: FoundInRecord,
+): string {
+  const all = changeTables(changesBetween(record, from, to));
+  const tables = found?.in(all) ?? all;
+  if (format === 'csv') return tablesCsv(tables);
+  if (format === 'json') {
+    const members = tables.map((table) => `"${table.name}":${tableJson(table)}`);
+    const range = `"from":${jsonString(momentWords(from))},"to":${jsonString(momentWords(to))}`;
+    return `{"v":1,${range},${members.join()}}\n`;
+  }
+  const head = l10n.t('From {0} to {1}', momentWords(from, isLocal), momentWords(to, isLocal));
+  return `${head}\n\n${tables.map((table) => tableText(table, io, isLocal)).join('\n')}`;
 }

@@ -4,6 +4,8 @@ import type { WritableEvents } from '../../audit/print/eventWriter';
 import type { Who } from '../../audit/record/who';
 import type { AuditLog } from '../../audit/table/auditLog';
 import type { Between, FileBatch } from '../input/eventBatch';
+import type { LogFile } from '../input/logFile';
+import { WhoLogs } from './whoLogs';
 
 /** Adds the sender of each command to a batch. */
 export class WhoBatch implements FileBatch {
@@ -61,4 +63,32 @@ export class WhoBatch implements FileBatch {
   origin(row: number): EventOrigin {
     return { ...this.batch.origin(row), who: this.whoOf(row) };
   }
+}
+
+/**
+ * Wraps files so that events carry their sender, based on everything read so far. Later events can
+ * reveal who sent earlier ones, so a second pass knows more.
+ * @param needsEvidence whether to include the login, and the original of a replicated event
+ */
+export function whoFiles(files: readonly LogFile[], needsEvidence: boolean): readonly LogFile[] {
+  const logs = new WhoLogs(
+    files.map(({ name }) => name),
+    needsEvidence,
+  );
+  return files.map((file, log) => ({
+    ...file,
+    async *batches() {
+      let from = 0;
+      for await (const batch of file.batches()) {
+        if (batch.client !== undefined) {
+          yield batch;
+          continue;
+        }
+        if (from === logs.lengthOf(log)) logs.add(log, batch);
+        const first = from;
+        yield new WhoBatch(batch, (row) => logs.of(log, first + row));
+        from += batch.length;
+      }
+    },
+  }));
 }

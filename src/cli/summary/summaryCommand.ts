@@ -1,9 +1,14 @@
 import * as l10n from '@vscode/l10n';
-import { exitCodeOption, matchCode } from '../anyMatch';
 import { stringValue, type Command } from '../command';
 import { Complaints } from '../complaints';
 import { exitCodes } from '../exitCodes';
-import { fileStreamOption, filesMistake, sampleOption } from '../fileWords';
+import {
+  fileStreamOption,
+  filesMistake,
+  sampleOption,
+  exitCodeOption,
+  matchCode,
+} from '../fileWords';
 import { namedLogs } from '../input/logFile';
 import { writeAll } from '../io';
 import { localMistake, localOption } from '../localClock';

@@ -15,8 +15,7 @@ import { type CommandWords, stringValue } from '../command';
 import type { FileBatch } from '../input/eventBatch';
 import type { LogFile } from '../input/logFile';
 import type { Io } from '../io';
-import { whoFiles } from '../record/whoFiles';
-import { WhoBatch } from '../record/whoBatch';
+import { WhoBatch, whoFiles } from '../record/whoBatch';
 import { asksForNames, NamesAsked } from './namesAsked';
 import { SelectedBatch } from './selectedBatch';
 

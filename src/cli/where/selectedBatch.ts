@@ -2,8 +2,7 @@ import type { EventOrigin } from '../../audit/export/exportedEvent';
 import type { WritableEvents } from '../../audit/print/eventWriter';
 import { AuditLog } from '../../audit/table/auditLog';
 import { selectedTable } from '../../audit/table/selectedTable';
-import type { FileBatch } from '../input/eventBatch';
-import { LogBatch } from '../input/logBatch';
+import { type FileBatch, LogBatch } from '../input/eventBatch';
 
 /**
  * A subset of a batch's events. File statistics, such as stray text, still describe the whole

@@ -4,7 +4,7 @@ import { clockOfNow } from '../../../src/audit/search/searchTimes';
 import { atOnce } from '../../../src/audit/slices';
 import { ClientBatch } from '../../../src/cli/client/clientBatch';
 import { FormattedOutput } from '../../../src/cli/decode/formattedOutput';
-import { csvFormat, ndjsonFormat } from '../../../src/cli/decode/rowFormats';
+import { csvFormat, ndjsonFormat } from '../../../src/cli/decode/format';
 import { TableFormat } from '../../../src/cli/decode/tableFormat';
 import { ClientFailures, clientOutcome } from '../../../src/client/clientFailures';
 import { clientLogOf } from '../../../src/client/clientIndex';
