@@ -1,6 +1,6 @@
 /**
- * Loads the extension's bundle named on the command line into a fresh process, activates it over a
- * stand-in for `vscode`, and prints an `Activation` as JSON.
+ * Activates the given bundle in a fresh process with a fake `vscode`, and prints an `Activation` as
+ * JSON.
  */
 import Module from 'node:module';
 import * as path from 'node:path';
@@ -23,7 +23,7 @@ if (require.main === module) {
   let extension: Extension | undefined;
   const loadMs = milliseconds(() => (extension = loadWithFakeVscode(file) as Extension));
   const activateMs = milliseconds(() => extension!.activate(fakeContext));
-  // What activation has put off to the next turn counts too.
+  // Include work deferred to the next tick.
   setTimeout(() => {
     const folder = path.dirname(file) + path.sep;
     const loaded = Object.keys((Module as unknown as { _cache: object })._cache);

@@ -2,12 +2,11 @@ import { cp, mkdir, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import { projectRoot } from '../host/projectPaths';
 
-/** What the extension beside is called. */
 export const controlName = 'Bench Control';
 
 /**
- * The extension as it is installed: its own files, and the bundles wherever they are. All are copies: of code behind a
- * link VS Code does not know whose it is, and makes another `vscode` for it.
+ * Builds an installed copy of the extension. Avoids symlinks: VS Code cannot attribute linked code
+ * to an extension and creates a second `vscode` API for it.
  */
 export async function extensionFolder(scratch: string, bundles: string): Promise<string> {
   const folder = path.join(scratch, 'extension');
@@ -20,9 +19,8 @@ export async function extensionFolder(scratch: string, bundles: string): Promise
 }
 
 /**
- * One that does next to nothing, in the same window: what VS Code itself takes.
- *
- * @param activation the JavaScript that its `activate` runs, with `vscode` at hand
+ * A near-empty extension that measures VS Code's own overhead in the same window.
+ * @param activation the body of `activate`, with `vscode` in scope
  */
 export async function controlExtension(
   scratch: string,
@@ -38,7 +36,7 @@ export async function controlExtension(
     engines: { vscode: '^1.100.0' },
     displayName: controlName,
     main: './extension.js',
-    // Not with the log: what loads at the same time is in the times of both.
+    // Activate later, since loading together would inflate both timings.
     activationEvents: ['onStartupFinished'],
     contributes,
   };

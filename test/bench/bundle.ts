@@ -1,7 +1,6 @@
 /**
- * Weighs the bundles and times the extension's start in fresh processes.
- *
- *     node out/test/bench/bundle.js [FOLDER OF THE BUNDLES, default dist]
+ * Measures bundle sizes and activation time in fresh processes.
+ * node out/test/bench/bundle.js [BUNDLE_FOLDER, default dist]
  */
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -15,9 +14,9 @@ import { runProcess } from './wholeProcess';
 
 const processes = amount(15, 1);
 const mostActivationMs = 10;
-/** Of JavaScript that is loaded before a log is open. */
+/** The budget for JavaScript loaded before a log is open. */
 const mostBytes = 60_000;
-/** An extension that does nothing: what loading any file costs. */
+/** The baseline cost of loading any file. */
 const emptyExtension = "'use strict';\nexports.activate = () => {};\n";
 
 function activation(file: string): Activation {

@@ -1,4 +1,4 @@
-/** Times the command line, whole processes, beside what a person would run instead. */
+/** Times the command line end to end against alternative tools. */
 import { mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
@@ -12,19 +12,19 @@ const size = amount(50_000_000, 100_000);
 const smallFiles = amount(5000, 20);
 const rounds = 5;
 
-/** Time, sequence, opcode, response and user as columns, as one line of awk. */
+/** An awk one-liner that prints time, sequence, opcode, response and user. */
 const awkColumns =
   '/^Time/{if(t)print t"\\t"s"\\t"o"\\t"r"\\t"u;t=$2" "$3;s=o=r=u=""}/^Sequence No/{s=$NF}/^Opcode/{o=$3}/^Response/{r=$0}/^User Name/{u=$NF}END{print t"\\t"s"\\t"o"\\t"r"\\t"u}';
 
-/** What is compared, each as a command of a shell. */
+/** Shell commands to compare. */
 interface Comparison {
   readonly ours: string;
   readonly theirs?: string;
-  /** How many times as long as theirs it may take. */
+  /** The goal as a maximum ratio to the alternative. */
   readonly most?: number;
-  /** How long it may take, where a time is the goal. */
+  /** The goal as a time. */
   readonly mostMs?: number;
-  /** The file whose bytes count, where a rate is the goal, in MB/s. */
+  /** The goal as a minimum rate over a file, in MB/s. */
   readonly rate?: { readonly of: string; readonly least: number };
 }
 
@@ -76,7 +76,7 @@ function cliBench(): void {
   try {
     const inputs = writeCliInputs(folder, size, smallFiles);
     const compared = comparisons(inputs, folder);
-    // A check ends with 1 where it finds something.
+    // `check` exits with 1 if it has findings.
     const run = (script: string): number =>
       runProcess('sh', [
         '-c',

@@ -1,4 +1,4 @@
-/** Times the command line on a client log of 1 GB, whole processes, beside `wc -l`. */
+/** Times the command line end to end on a 1 GB client log, against `wc -l`. */
 import {
   appendFileSync,
   mkdtempSync,
@@ -15,7 +15,7 @@ import { countWords, printReport, runBench, timeWords, type Figure } from './rep
 import { runProcess } from './wholeProcess';
 
 const size = amount(1_000_000_000, 100_000);
-/** The file is a tenth of that size ten times: too few for a unique line to be learned. */
+/** The file repeats one part ten times, too few for a unique line to be learned. */
 const copies = 10;
 const rounds = 1;
 const commands = ['summary', 'decode --format ndjson', 'decode --format csv', 'decode'];

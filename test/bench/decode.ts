@@ -1,4 +1,4 @@
-/** Times the index and the decoder on a log of 50 MB beside what a person would take instead. */
+/** Times the index and decoder on a 50 MB log against alternative tools. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
@@ -16,7 +16,7 @@ const mostDecodeMs = 0.02;
 const mostTimesLineCount = 3;
 const mostTableBytes = 40;
 
-/** What a person runs on the file instead, each as a process of its own. */
+/** The alternatives, each run as a separate process. */
 const commands: readonly (readonly [command: string, ...args: string[]])[] = [
   ['wc', '-l'],
   ['grep', '-c', 'CN_LOGIN'],
@@ -24,7 +24,7 @@ const commands: readonly (readonly [command: string, ...args: string[]])[] = [
   ['lnav', '-n', '-c', ':quit'],
 ];
 
-/** Decodes every event. What it gives back keeps the engine from leaving the work out. */
+/** Decodes every event. The return value stops V8 from optimising the work away. */
 function decodeAll(log: AuditLog): number {
   let fields = 0;
   for (let row = 0; row < log.length; row++) fields += log.event(row).fields.length;
@@ -37,7 +37,7 @@ function speedWords(ms: number, events: number): string {
   return `${timeWords(ms)} (${countWords(bytes / 1e6 / seconds)} MB/s, ${countWords(events / seconds)} events/s)`;
 }
 
-/** The index and the decoder in this process, beside a script that scans the same text. */
+/** Compares the index and decoder with a simple scanner, in process. */
 function inProcessFigures(text: string, events: number): readonly Figure[] {
   const log = AuditLog.of(text);
   if (log.length !== events) throw new Error(`The index has ${log.length} events, not ${events}.`);
@@ -96,7 +96,7 @@ function inProcessFigures(text: string, events: number): readonly Figure[] {
   ];
 }
 
-/** A process that reads and indexes the file, beside the tools that a person has. */
+/** Compares a process that reads and indexes the file with standard tools. */
 function processFigures(file: string, events: number): readonly Figure[] {
   const installed = commands.filter(([command]) => runProcess(command, ['--version']));
   const run =
@@ -137,7 +137,7 @@ function decodeBench(): void {
     const file = path.join(folder, 'audit.log');
     const { text: written, events } = auditLogOfSize(bytes, seed);
     writeFileSync(file, written);
-    // Read back, as the text of a file comes: the engine keeps a joined text in another form.
+    // Read it back from disk: V8 represents concatenated strings differently.
     const text = readFileSync(file, 'utf8');
     const missing = commands.flatMap(([command]) =>
       runProcess(command, ['--version']) ? [] : [`\`${command}\``],

@@ -1,6 +1,6 @@
 /**
- * Times the decoded view of a log of 155,000 events (50 MB): whole, after it grew by an event, its filter
- * and its merge, beside a script that prints a line an event.
+ * Times building, appending to, filtering and merging a decoded view of 155,000 events (50 MB),
+ * against a script that prints one line per event.
  */
 import { AuditLog } from '../../src/audit/table/auditLog';
 import { defaultColumns } from '../../src/audit/decoded/decodedColumns';
@@ -16,7 +16,7 @@ import { countWords, printReport, runBench, sizeWords, timeWords, type Figure } 
 const events = amount(155_000, 300);
 const seed = 20_210_304;
 const rounds = 3;
-/** How long a step of the computation may block the extension host, in ms. */
+/** How long one step may block the extension host. */
 const mostStepMs = 50;
 
 function steps(logs: readonly NamedLog[], filter: EventFilter = {}, previous?: DecodedView) {
@@ -34,14 +34,14 @@ function view(logs: readonly NamedLog[], filter: EventFilter = {}, previous?: De
   }
 }
 
-/** Makes one step, and says whether it was the last. */
+/** Times one step and reports whether it was the last. */
 function timedStep(made: Iterator<unknown>): { readonly ms: number; readonly done: boolean } {
   const result: IteratorResult<unknown>[] = [];
   const ms = milliseconds(() => result.push(made.next()));
   return { ms, done: result[0]?.done === true };
 }
 
-/** The longest step of making a view: what a hover waits for at most, besides the slice. */
+/** The longest step in building a view. A hover waits at most this plus one time slice. */
 function longestStep(logs: readonly NamedLog[], previous?: DecodedView): number {
   const made = steps(logs, {}, previous);
   let longest = 0;

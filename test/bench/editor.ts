@@ -1,7 +1,6 @@
 /**
- * Times the language features in the extension host of a served VS Code, on logs of 5 and 50 MB.
- *
- *     node out/test/bench/editor.js [FOLDER OF THE BUNDLES, default dist]
+ * Times the language features in a served VS Code, on 5 and 50 MB logs.
+ * node out/test/bench/editor.js [BUNDLE_FOLDER, default dist]
  */
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
@@ -24,15 +23,15 @@ const smallBytes = amount(5_000_000, 100_000);
 const largeBytes = amount(50_000_000, 200_000);
 const seed = 20_210_304;
 const version = '1.139';
-/** How often activation is measured, each in a window of its own. */
+/** The number of activation samples, one window each. */
 const windows = amount(7, 1);
 
-/** The hints that a person sees; no language for the plain text; no question before a large file. */
+/** Normal inlay hints, no language for the plain text, and no large-file prompt. */
 const benchSettings = {
   'cloudhsm.inlayHints': 'on',
   'cloudhsm.detectLogFiles': false,
   'workbench.editorLargeFileConfirmation': 1000,
-  // Else VS Code knows the language by the first line.
+  // Otherwise VS Code detects the language from the first line.
   'files.associations': { '*.data': 'plaintext' },
 };
 
@@ -42,7 +41,7 @@ function withGap(text: string): string {
   return text.slice(0, start) + text.slice(text.indexOf('\n\nTime:', start + 1));
 }
 
-/** The medians of some windows: of the extension and of the control. */
+/** Median activation times of the extension and the control. */
 async function activationMs(
   extension: string,
   control: string,
@@ -113,7 +112,7 @@ function figure(what: string, ms: number, most: number | undefined): Figure {
   return most === undefined ? shown(what, ms) : under(what, ms, most);
 }
 
-/** How long the event loop stood still, beside the same text as plain text, and the extension's part. */
+/** How long the event loop was blocked, compared with plain text, and the extension's share. */
 function blocks(what: string, log: Opening, plain: Opening, most?: number): readonly Figure[] {
   return [
     {
@@ -124,7 +123,10 @@ function blocks(what: string, log: Opening, plain: Opening, most?: number): read
   ];
 }
 
-/** When problems are there, beside an extension that takes the text and sets one without a look at it. */
+/**
+ * The time to the first problems, against an extension that gets the text and reports one without
+ * parsing it.
+ */
 function problems(what: string, log: Opening, plain: Opening, most?: number): readonly Figure[] {
   const other = 'another extension: one problem';
   return [

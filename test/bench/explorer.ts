@@ -1,8 +1,7 @@
 /**
- * The explorer on a file of 1 GB in a served VS Code, beside an empty custom editor and lnav: first rows, all counts, typed
- * letters and scrolling. All times are taken in the page.
- *
- *     node out/test/bench/explorer.js [FOLDER OF THE BUNDLES, default dist]
+ * Times the explorer on a 1 GB file in a served VS Code, against an empty custom editor and lnav:
+ * first rows, full counts, typing and scrolling. All times are measured in the page.
+ * node out/test/bench/explorer.js [BUNDLE_FOLDER, default dist]
  */
 import { appendFile, mkdir, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
@@ -26,14 +25,14 @@ const bytes = amount(1_000_000_000, 500_000);
 const version = '1.139';
 const rounds = amount(5, 1);
 const frames = amount(300, 5);
-/** From the answer to a letter to the next letter, in ms. */
+/** The pause between a keystroke's result and the next keystroke. */
 const typingMs = amount(150, 0);
-/** Before a file is opened, so that the window has finished what came before, in ms. */
+/** The pause that lets the window settle before a file is opened. */
 const settlingMs = amount(3000, 0);
 const logName = `${busyHsm}.log`;
 const emptyName = 'nothing.empty';
 
-/** Runs in a page behind its own script, and marks the moments at which it first shows something. */
+/** Runs after the page's own script and marks when each stage first renders. */
 function markStages(events: string): void {
   const { document, performance, MutationObserver } = globalThis as unknown as BrowserScope;
   const left = new Set([
@@ -76,7 +75,10 @@ function emptyEditor(scratch: string, probe: string): Promise<string> {
   );
 }
 
-/** Clicks on a file. @returns what tells the ms from the click to a mark of its page */
+/**
+ * Clicks a file.
+ * @returns a function that gives the ms from the click to a page mark
+ */
 async function open(
   window: VSCodeWindow,
   name: string,
@@ -144,7 +146,7 @@ async function letterTimes(window: VSCodeWindow, searches: readonly string[]): P
   return times;
 }
 
-/** @param lnavMs undefined where it is not installed */
+/** @param lnavMs undefined if lnav is not installed */
 async function measure(
   window: VSCodeWindow,
   key: number,

@@ -3,7 +3,7 @@ import Module from 'node:module';
 import * as path from 'node:path';
 import { projectRoot } from '../host/projectPaths';
 
-/** What Node calls to load a module; it is not in the published types. */
+/** Node's internal module loader, which has no published type. */
 type Load = (request: string, parent: unknown, isMain: boolean) => unknown;
 
 function nothing(): undefined {
@@ -11,15 +11,15 @@ function nothing(): undefined {
 }
 
 /**
- * Answers to everything and does nothing: called, constructed, extended or read, it gives itself. So
- * the benches need no change when the extension registers one thing more.
+ * A no-op stub that returns itself when called, constructed, extended or read, so new API calls
+ * need no changes here.
  */
 const inert: unknown = new Proxy(nothing, {
   apply: () => inert,
   construct: () => inert as object,
   get: (target, key) => {
     if (key === 'prototype') return Reflect.get(target, key) as unknown;
-    if (key === 'then') return undefined; // It is no promise.
+    if (key === 'then') return undefined; // Must not look like a promise.
     if (key === Symbol.toPrimitive) return () => '';
     if (key === Symbol.iterator) return () => [][Symbol.iterator]();
     return inert;
@@ -67,8 +67,7 @@ export const fakeContext = {
 };
 
 /**
- * Loads a module that asks for `vscode` in a process without VS Code.
- *
+ * Loads a module that imports `vscode` outside VS Code.
  * @param file absolute
  */
 export function loadWithFakeVscode(file: string): unknown {

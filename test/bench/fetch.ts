@@ -1,4 +1,4 @@
-/** Times the fetch of a stream of 300,000 events beside a serial reader and the AWS command line. */
+/** Times fetching a 300,000-event stream against a serial reader and the AWS CLI. */
 import { fork, spawnSync, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { devNull } from 'node:os';
@@ -10,7 +10,7 @@ import { countWords, printReport, runBench, timeWords, type Figure } from './rep
 
 const events = amount(300_000, 3000);
 const fewerEvents = amount(100_000, 1000);
-/** What the loop around the AWS command line reads: it starts a process a page, so that a part has the rate of all. */
+/** The AWS CLI loop starts a process per page, so a subset is enough to measure its rate. */
 const loopEvents = amount(40_000, 500);
 const rounds = amount(3, 1);
 const pageRounds = amount(5, 1);
@@ -18,16 +18,16 @@ const perSecond = 25;
 const pageBytes = 1_048_576;
 const leastShare = 0.9;
 const leastTimes = 2.4;
-/** How much more memory three times the events may take. */
+/** The allowed memory growth for three times the events. */
 const mostGrowth = 1.3;
-/** How much longer than its one request the first page may take until it stands there decoded, in ms. */
+/** The time allowed to show the first decoded page, on top of its request, in ms. */
 const mostBehind = 50;
 
 interface Served {
   readonly child: ChildProcess;
   readonly url: string;
   readonly events: number;
-  /** What the pages of the stream hold, as the service counts it. */
+  /** The stream's size as the service counts it. */
   readonly bytes: number;
 }
 
@@ -57,7 +57,7 @@ async function requestsOf({ child }: Served): Promise<number> {
 
 type Reader = 'parallel' | 'serial' | 'first' | 'request';
 
-/** @param expected events; left out for a reader of a page */
+/** @param expected the event count; omit for single-page readers */
 function readOnce(kind: Reader, { url }: Served, expected?: number): FetchRun {
   const script = path.join(__dirname, 'fetchOnce.js');
   const { stdout, stderr, status } = spawnSync(process.execPath, [script, kind, url], {
@@ -74,7 +74,7 @@ function readOnce(kind: Reader, { url }: Served, expected?: number): FetchRun {
 const place = ['--log-group-name', streamOfBench.cluster.logGroup];
 const one = [...place, '--log-stream-name', streamOfBench.name];
 
-/** The loop that its users write: `get-log-events` does not page by itself. */
+/** The usual shell loop, since `get-log-events` does not paginate. */
 const getLogEvents = `
 token=
 while :; do
@@ -86,7 +86,7 @@ while :; do
   token=$next
 done`;
 
-/** How a reader did, to be compared by its rate: slow ones read less. */
+/** Readers are compared by rate, because slow ones read less. */
 interface Reading {
   readonly what: string;
   readonly events: number;

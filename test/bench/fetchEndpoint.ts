@@ -1,4 +1,6 @@
-/** The endpoint of the fetch bench, as a process of its own: it gets the number of events, and says where it is. */
+/**
+ * Runs the fetch benchmark's endpoint in its own process. Takes an event count and reports its URL.
+ */
 import { startEndpoint } from '../endpoint/server';
 import { auditEvents } from './fixtures/auditLog';
 import { streamOfBench } from './fetchStream';
@@ -8,7 +10,7 @@ const usecs = /usecs:\s*(\d+)/;
 async function serve(count: number): Promise<void> {
   const endpoint = await startEndpoint({
     latencyMs: 100,
-    // A bucket that holds little, so that none can live on what it saved up.
+    // A small bucket, so that no reader benefits from a burst.
     quotas: {
       GetLogEvents: { perSecond: 25, burst: 5 },
       FilterLogEvents: { perSecond: 25, burst: 5 },

@@ -1,6 +1,6 @@
 /**
- * Reads the bench's stream once and prints what that took as JSON: whole, `parallel` or `serial`; or its
- * newest page, as the `first` events that a tab shows decoded, or as the bare `request` for it.
+ * Reads the stream once and prints the measurements as JSON. `parallel` and `serial` read all of
+ * it, `first` decodes the newest page as a tab would, and `request` only fetches that page.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -18,7 +18,7 @@ import { allTime } from '../../src/sources/timeRange';
 import { decodedText } from '../fixtures/decodedText';
 import { type FetchRun, streamOfBench } from './fetchStream';
 
-/** What a click on a stream makes, up to the text of the decoded tab. */
+/** The work from clicking a stream to having its decoded text. */
 async function first(source: CloudWatchSource): Promise<number> {
   const folder = mkdtempSync(path.join(tmpdir(), 'cloudhsm-bench-spool-'));
   try {
@@ -95,7 +95,7 @@ async function serial(source: CloudWatchSource): Promise<number> {
 }
 
 let peak = 0;
-/** In ms, where a reader counts for itself. */
+/** In ms, if the reader times itself. */
 let took: number | undefined;
 
 const readers: Readonly<Record<string, (source: CloudWatchSource) => Promise<number>>> = {
@@ -116,7 +116,7 @@ function fail(error: unknown): never {
 async function run(kind: string, endpoint: string): Promise<FetchRun> {
   const connection = { name: 'bench', region: 'us-east-1', endpoint };
   const source = new CloudWatchSource(connection);
-  // Loads the SDK, which takes the same for both.
+  // Preload the SDK, which costs both readers the same.
   await source.clusters()[Symbol.asyncIterator]().next();
   const start = process.hrtime.bigint();
   const events = (await readers[kind]?.(source)) ?? 0;

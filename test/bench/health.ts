@@ -1,8 +1,7 @@
 /**
- * The health view's page in a browser: how soon the metrics of a full cluster are drawn, and how long a
- * frame takes when a timeline of a hundred thousand events is moved and zoomed.
- *
- *     node out/test/bench/health.js [FOLDER OF THE BUNDLES, default dist]
+ * Times the health page in a browser: drawing a full cluster's metrics, and panning and zooming a
+ * timeline of 100,000 events.
+ * node out/test/bench/health.js [BUNDLE_FOLDER, default dist]
  */
 import { statSync } from 'node:fs';
 import * as path from 'node:path';
@@ -29,7 +28,7 @@ const mostDrawMs = 300;
 const frameMs = 1000 / 60;
 const mostBytes = 150_000;
 
-/** Every metric of every HSM, a point each two hours, as one request of a month gives. */
+/** Every metric for every HSM at two-hour resolution, as a one-month request returns. */
 function monthOfMetrics(): readonly MetricSeries[] {
   const random = seededRandom(7);
   const times = Array.from({ length: 360 }, (_, index) => range.from + index * 2 * hour);
@@ -60,7 +59,7 @@ function manyEvents(count: number): Timeline {
   };
 }
 
-/** ms from the arrival of the metrics to the end of drawing them, as the page itself measures it. */
+/** The time from receiving the metrics to having drawn them, measured in the page. */
 async function drawMs(view: BarePage<ToPage, FromPage>): Promise<number> {
   const page = healthPage({
     title: 'cluster',
@@ -81,7 +80,7 @@ async function drawMs(view: BarePage<ToPage, FromPage>): Promise<number> {
   });
 }
 
-/** ms of each frame while the wheel is turned in every one of them: in, sideways, and out. */
+/** Frame times in ms while the wheel zooms in, pans and zooms out. */
 function frameTimes(view: BarePage<ToPage, FromPage>, count: number): Promise<FrameTimes> {
   const turns = Array.from({ length: count }, (_, frame) => {
     const step = frame % 40;

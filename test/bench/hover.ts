@@ -1,4 +1,4 @@
-/** Times the hover of the editor on every kind of field of a log of 10,000 events. */
+/** Times hovers on every kind of field in a 10,000-event log. */
 import * as path from 'node:path';
 import type * as vscode from 'vscode';
 import type { AuditLog } from '../../src/audit/table/auditLog';
@@ -16,9 +16,9 @@ const events = amount(10_000, 300);
 const certificates = 20;
 const seed = 20_210_304;
 const firstLookRounds = 15;
-/** Places a kind of field is hovered at, spread over the document. */
+/** Positions per kind of field, spread over the document. */
 const places = amount(200, 5);
-/** Hovers at each place; their median is the place's time, so that a pause of the engine is none. */
+/** Samples per position. Taking the median filters out GC pauses. */
 const hoversAtPlace = 9;
 const mostMs = 1;
 const now = Date.UTC(2026, 0, 1);
@@ -39,7 +39,7 @@ function editorModules(): EditorModules {
   };
 }
 
-/** Of each kind of field some places to hover at: the middle of its value. */
+/** Hover offsets for each kind of field, in the middle of the value. */
 function fieldPlaces(log: AuditLog): ReadonlyMap<string, readonly number[]> {
   const all = new Map<string, number[]>();
   for (const event of log.events()) {
@@ -62,8 +62,8 @@ function spread(offsets: readonly number[]): readonly number[] {
 }
 
 /**
- * The time at each position, in ms. A round goes over all positions before the next begins, so that a
- * busy moment of the machine falls on one of a place's times and not on all.
+ * The time at each position, in ms. Each round visits all positions, so a load spike affects only
+ * one sample of each.
  */
 function timesAtPlaces(
   hoverAt: (position: vscode.Position) => unknown,
@@ -106,7 +106,7 @@ function hoverBench(): void {
   }));
   for (const { name, positions } of kinds) {
     for (const position of positions) {
-      // It also warms the engine up.
+      // This also warms up the JIT.
       if (hoverAt(position) === undefined) {
         throw new Error(`No hover on a field "${name}", line ${position.line + 1}.`);
       }

@@ -1,8 +1,6 @@
 /**
- * Times the index of a file of 1 GB as whole processes, beside what a person would run on it instead.
- * All read it from the page cache.
- *
- *     node out/test/bench/index.js [FOLDER OF THE BUNDLES, default out/test]
+ * Times indexing a 1 GB file end to end against alternative tools, all from the page cache.
+ * node out/test/bench/index.js [BUNDLE_FOLDER, default out/test]
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { availableParallelism, cpus, hostname, tmpdir } from 'node:os';
@@ -15,10 +13,10 @@ import { countWords, printReport, runBench, timeWords, type Figure } from './rep
 import { runProcess } from './wholeProcess';
 
 const bytes = amount(1_000_000_000, 1_000_000);
-/** lnav takes a minute for the whole; its rate is that of a part. */
+/** lnav needs a minute for the whole file, so measure its rate on a part. */
 const lnavBytes = amount(100_000_000, 100_000);
 const certificateBytes = amount(200_000_000, 200_000);
-/** The production bundles, which start as quickly as what users run. */
+/** Production bundles give realistic startup times. */
 const bundles = path.resolve(process.argv[2] ?? path.join(__dirname, '..'));
 const seed = 20_210_304;
 const rounds = 5;

@@ -1,12 +1,12 @@
 /**
- * Indexes the file named on the command line and prints in JSON what test/bench/index.ts wants to know.
- * A number behind the name is how many workers help; the word `decode` decodes events too.
+ * Indexes the given file and prints JSON for test/bench/index.ts. A number after the file name sets
+ * the worker count; `decode` also decodes events.
  */
 import { openIndexedFile } from '../../src/sources/files/indexedFile';
 
 const wanted = 1000;
 const decoded = 500;
-/** How often they are decoded before it counts: the engine compiles what runs often. */
+/** Untimed rounds to warm up the JIT. */
 const warmRounds = 8;
 
 async function main(): Promise<void> {
@@ -48,7 +48,7 @@ async function main(): Promise<void> {
     }),
   );
   indexed.close();
-  // The system frees the memory, as it does for the programs beside this one.
+  // Let the OS free the memory, as the other tools do.
   process.exit();
 }
 

@@ -1,4 +1,4 @@
-/** Reads and indexes the file named on the command line, and prints how many events are in it. */
+/** Indexes the given file and prints its event count. */
 import { readFileSync } from 'node:fs';
 import { AuditLog } from '../../src/audit/table/auditLog';
 

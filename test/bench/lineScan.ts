@@ -1,11 +1,11 @@
-/** An event as a script reads it: what stands before the first colon of a line, and what behind. */
+/** An event's lines, split at the first colon into label and value. */
 export type ScannedEvent = Record<string, string>;
 
 const fieldLine = /^\s*([A-Za-z][\w ()/-]*?)\s*:\s*(.*?)\s*$/;
 
 /**
- * What a person would write who has no decoder: split the text into lines, one regular expression a
- * line, an object an event. It knows one form of the format, no values and no places.
+ * The naive baseline: one regular expression per line, one object per event. It handles one format,
+ * parses no values and keeps no offsets.
  */
 export function scanLines(text: string): ScannedEvent[] {
   const events: ScannedEvent[] = [];
@@ -19,7 +19,7 @@ export function scanLines(text: string): ScannedEvent[] {
   return events;
 }
 
-/** The scanned events as a script would print them: a line an event, its parts between tabs. */
+/** Formats one tab-separated line per event. */
 export function scannedText(events: readonly ScannedEvent[]): string {
   return events
     .map((event) =>

@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 
-/** How lnav is told the format: the first line of an event begins it, the others belong to it. */
+/** An lnav format that matches an event's first line and treats the rest as continuations. */
 const lnavFormat = {
   cloudhsm_log: {
     title: 'AWS CloudHSM audit log',
@@ -17,7 +17,7 @@ const lnavFormat = {
   },
 };
 
-/** Writes that format into a folder, and gives the options with which lnav uses it without a screen. */
+/** Writes the format to a folder and returns the options to run lnav headless with it. */
 export function lnavOptions(folder: string): readonly string[] {
   const formats = path.join(folder, 'lnav/formats/cloudhsm');
   mkdirSync(formats, { recursive: true });
@@ -25,7 +25,7 @@ export function lnavOptions(folder: string): readonly string[] {
   return ['-n', '-N', '-I', path.join(folder, 'lnav')];
 }
 
-/** The arguments with which lnav counts the events of a log. */
+/** The lnav arguments to count a log's events. */
 export function lnavArguments(folder: string, log: string): readonly string[] {
   return [...lnavOptions(folder), '-c', ';SELECT count(*) FROM cloudhsm_log', log];
 }

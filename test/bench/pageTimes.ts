@@ -1,6 +1,6 @@
 import type { Locator } from 'playwright-core';
 
-/** What the benches use of a page's globals. */
+/** The browser globals that the benchmarks use. */
 export interface BrowserScope {
   readonly performance: {
     readonly timeOrigin: number;
@@ -31,13 +31,13 @@ export interface BrowserScope {
   };
 }
 
-/** In ms: from each frame to the next, and how much of that the page works. */
+/** Frame intervals and the page's busy time in each, in ms. */
 export interface FrameTimes {
   readonly between: readonly number[];
   readonly work: readonly number[];
 }
 
-/** Turns the wheel over an element once in every frame. */
+/** Sends a wheel event to an element on every frame. */
 export function wheelFrames(
   over: Locator,
   turns: readonly { readonly deltaY: number; readonly shiftKey?: boolean }[],
@@ -62,7 +62,7 @@ export function wheelFrames(
             new WheelEvent('wheel', { ...init, bubbles: true, cancelable: true }),
           );
           const started = performance.now();
-          // After the page's own callback of this frame.
+          // Runs after the page's own callback for this frame.
           scope.requestAnimationFrame(turn);
           const channel = new MessageChannel();
           channel.port1.onmessage = () => work.push(performance.now() - started);

@@ -1,6 +1,6 @@
 /**
- * Times the record of a cluster: the replay of a million events of three HSMs, beside a script that joins logins and
- * commands by their session handles, as a person would write it for one question.
+ * Times the replay of a million events from three HSMs, against a one-off script that joins logins
+ * and commands by session handle.
  */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -19,10 +19,13 @@ const actionsAtOnce = 1000;
 const seed = 20_210_304;
 const rounds = 3;
 const mostMs = 1000;
-/** How long a step may block whoever else waits, in ms. */
+/** How long one step may block the event loop. */
 const mostStepMs = 50;
 
-/** The user of the last login on the connection of each command. It knows of no logout, gap, copy or second HSM. */
+/**
+ * Attributes each command to the last login on its connection, ignoring logouts, gaps, copies and
+ * other HSMs.
+ */
 const awkWho = `/^Opcode/{o=$3}/^Session Handle/{h=substr($NF,1,length($NF)-4)}/^Response/{ok=/SUCCESS/}
 /^User Name/{if(o=="CN_LOGIN"&&ok)u[h]=$NF}/^$/{print o"\\t"u[h]}`;
 
@@ -38,7 +41,7 @@ function clusterTexts(): ReadonlyMap<string, string> {
   );
 }
 
-/** The longest step of a replay: what a hover waits for at most, besides the slice. */
+/** The longest replay step. A hover waits at most this plus one time slice. */
 function longestStep(logs: readonly RecordLog[]): number {
   const steps = ClusterRecord.inSteps(logs);
   let longest = 0;

@@ -1,10 +1,10 @@
-/** What a stated goal asks for, and whether this run meets it. */
+/** A goal, and whether this run meets it. */
 export interface Goal {
   readonly words: string;
   readonly met: boolean;
 }
 
-/** One line of a table: what was measured, beside what was measured with it. */
+/** A table row: a measurement and its baseline. */
 export interface Figure {
   readonly what: string;
   readonly measured: string;
@@ -23,12 +23,12 @@ export function shown(what: string, ms: number): Figure {
   return { what, measured: timeWords(ms) };
 }
 
-/** What a time is compared with. */
+/** Compares a time with a baseline. */
 export function ratio(ms: number, what: string, beside: number): NonNullable<Figure['beside']> {
   return { what, measured: timeWords(beside), ratio: ms / beside };
 }
 
-/** Prints what a bench found: a heading, how it was measured, and the table. */
+/** Prints a heading, the method and the results. */
 export function printReport(title: string, how: readonly string[], figures: readonly Figure[]) {
   console.log(`## ${title}\n`);
   for (const sentence of how) console.log(sentence);
@@ -46,7 +46,7 @@ export function printReport(title: string, how: readonly string[], figures: read
   );
 }
 
-/** A Markdown table that is also read easily as it is. */
+/** Prints an aligned Markdown table. */
 export function printTable(head: readonly string[], rows: readonly (readonly string[])[]): void {
   const widths = head.map((cell, column) =>
     Math.max(cell.length, ...rows.map((row) => row[column]?.length ?? 0)),
@@ -85,7 +85,7 @@ export function sizeWords(bytes: number): string {
   return `${countWords(bytes / 1000)} kB`;
 }
 
-/** Runs a bench; one that cannot run ends the process with exit code 1 and its reason. */
+/** Runs a benchmark. On error, prints the reason and exits with 1. */
 export function runBench(bench: () => Promise<void> | void): void {
   Promise.resolve()
     .then(bench)

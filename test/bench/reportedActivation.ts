@@ -5,19 +5,19 @@ import { openWindow } from '../window/openWindow';
 import type { VSCodeWindow } from '../window/vscodeWindow';
 import { controlName } from './benchExtensions';
 
-/** How long an extension may take to stand in the list, and what of that one page of it gets, in ms. */
+/** Timeouts for the extension to appear in the list: overall and per page. */
 const patienceMs = 60_000;
 const pageMs = 250;
 
 /**
- * What the list of running extensions says of one of them. The list holds only the rows on the screen,
- * and sorts them by times that are still coming in.
+ * Reads an extension's time from Running Extensions. The list renders only visible rows and
+ * re-sorts as timings arrive.
  */
 async function timeShown({ page }: VSCodeWindow, extension: string): Promise<number> {
   const list = page.locator('.runtime-extensions-editor');
   const rows = list.locator('.extension', { hasText: extension });
   await list.locator('.extension').first().waitFor({ timeout: patienceMs });
-  // By the keyboard: what is above the list may cover its first row.
+  // Use the keyboard, since the first row may be covered.
   await list.locator('.monaco-list').first().focus();
   for (let turn = 0; turn * pageMs < patienceMs && (await rows.count()) === 0; turn++) {
     await page.keyboard.press(turn % 16 === 15 ? 'Home' : 'PageDown');
@@ -31,14 +31,13 @@ async function timeShown({ page }: VSCodeWindow, extension: string): Promise<num
 }
 
 /**
- * How long the extension's activation took as VS Code itself counts and shows it, loading its file and
- * `activate()` together, in a window that opens an audit log; and that of another extension beside it.
- *
- * @param version of VS Code
- * @param extension the folder to load it from
- * @param control the folder of the other one, of the name `controlName`
+ * The activation times (load plus `activate()`) that VS Code reports for the extension and a
+ * control, in a window that opens an audit log.
+ * @param version the VS Code version
+ * @param extension the extension's folder
+ * @param control the folder of the `controlName` extension
  * @param log an audit log
- * @returns whole ms, as VS Code rounds it
+ * @returns whole ms, as rounded by VS Code
  */
 export async function reportedActivation(
   version: string,

@@ -1,4 +1,4 @@
-/** A soak: 500 events a second for an hour through a tail, on a clock that does not wait. */
+/** Soak test: tails 500 events per second for an hour on a virtual clock. */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import type { LogSource, StoredEvent } from '../../src/sources/logSource';
@@ -13,17 +13,17 @@ const seconds = 3600;
 const start = 1_750_000_000_000;
 const seed = 20_210_304;
 const cluster = { logGroup: '/aws/cloudhsm/cluster-a', name: 'cluster-a', arn: undefined };
-/** How much more memory the hour's end may take than its tenth minute. */
+/** The allowed memory growth from minute 10 to minute 60. */
 const mostGrowth = 1.1;
 
-/** Bytes that are in use when all rubbish is gone. */
+/** Heap bytes in use after garbage collection. */
 function usedHeap(): number {
   setFlagsFromString('--expose-gc');
   (runInNewContext('gc') as () => void)();
   return process.memoryUsage().heapUsed;
 }
 
-/** A stream whose event of each moment is made when it is asked for. */
+/** A stream that generates events on demand. */
 function endlessSource(clock: VirtualClock): LogSource {
   const texts: string[] = [];
   for (const text of auditEvents(seed)) {

@@ -1,7 +1,4 @@
-/**
- * Times the audit log grammar beside the grammar that VS Code uses for any other `.log` file, in the
- * engine that VS Code itself runs.
- */
+/** Times the audit log grammar against VS Code's `.log` grammar, using VS Code's own engine. */
 import { readFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { loadWASM, OnigScanner, OnigString } from 'vscode-oniguruma';
@@ -20,7 +17,7 @@ const mostRatio = 0.5;
 
 const ownGrammar = path.join(projectRoot, 'syntaxes/cloudhsm-audit.tmLanguage.json');
 
-/** Where the grammar of `log` files stands in a VS Code that serves itself. */
+/** The path of the `log` grammar in a VS Code server. */
 function logGrammar(serverMain: string): string {
   return path.join(serverMain, '../../extensions/log/syntaxes/log.tmLanguage.json');
 }
@@ -39,7 +36,7 @@ async function loadGrammar(grammarPath: string): Promise<IGrammar> {
   return grammar;
 }
 
-/** Tokenises all lines the way the editor does, each with the state of the one before. */
+/** Tokenises as the editor does, carrying state from line to line. */
 function tokenise(grammar: IGrammar, lines: readonly string[]): void {
   let state = INITIAL;
   for (const line of lines) state = grammar.tokenizeLine2(line, state).ruleStack;

@@ -1,15 +1,14 @@
 import { spawnSync } from 'node:child_process';
 
 const mostOutput = 1 << 20;
-/** Node reads the certificates that this names whenever it starts: twice as long as all else it does then. */
+/** Loading these certificates triples Node's startup time. */
 const env = { ...process.env, NODE_EXTRA_CA_CERTS: undefined };
 
 /**
- * The time of a command from its start to its end, with what it printed. Its output goes through a
- * pipe: into `/dev/null`, grep would end at the first match.
- *
- * @returns undefined where the command is not installed
- * @throws Error when it fails
+ * Times a command and captures its output. Uses a pipe, because grep stops at the first match when
+ * writing to `/dev/null`.
+ * @returns undefined if the command is not installed
+ * @throws Error if it fails
  */
 export function runProcess(
   command: string,

@@ -1,14 +1,14 @@
 import { logGroupMissing } from './serviceError';
 import type { LogGroup, LogStore } from './store';
 
-/** The account and region that the endpoint plays: they make up its ARNs. */
+/** The simulated account and region, used in ARNs. */
 export interface Account {
   readonly partition: string;
   readonly region: string;
   readonly accountId: string;
 }
 
-/** Without the trailing `:*` that some answers add. */
+/** Without the trailing `:*` that some responses add. */
 export function logGroupArn(account: Account, logGroup: string): string {
   return `arn:${account.partition}:logs:${account.region}:${account.accountId}:log-group:${logGroup}`;
 }
@@ -23,8 +23,8 @@ export function ownerOf(account: Account, { accountId }: LogGroup): Account {
 }
 
 /**
- * The log group of a `logGroupIdentifier`, which is a name or an ARN without `:*`. Those of linked accounts have
- * ARNs only. Throws `ResourceNotFoundException`.
+ * Resolves a `logGroupIdentifier`: a name, or an ARN without `:*`. Linked accounts require the ARN.
+ * Throws `ResourceNotFoundException`.
  */
 export function identifiedLogGroup(
   { account, store }: { readonly account: Account; readonly store: LogStore },

@@ -1,4 +1,7 @@
-/** What the service model says of a member: lengths in characters, values, a pattern for the whole. */
+/**
+ * A constraint from the service model. Lengths are in characters, and patterns match the whole
+ * value.
+ */
 export interface TextConstraint {
   readonly min: number;
   readonly max: number;
@@ -11,8 +14,8 @@ export interface NumberConstraint {
 }
 
 /*
- * Source: the service model 2014-03-28 that the SDKs carry. Patterns are written as the service's
- * messages show them.
+ * Source: the SDKs' service model 2014-03-28. Patterns are written as in the service's error
+ * messages.
  */
 export const LOG_GROUP_NAME: TextConstraint = {
   min: 1,

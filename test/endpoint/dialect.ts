@@ -4,28 +4,25 @@ import { ServiceError } from './serviceError';
 
 /** How other implementations of the services differ from AWS's. */
 export interface Dialect {
-  /** What the last page of a list has in the place of its token, which AWS leaves out. */
+  /** The token on a list's last page, where AWS omits it. */
   readonly endToken?: 'null' | 'empty' | 'repeated';
-  /**
-   * Calls that are not there, by name, and how that is said: 500 is a page of HTML, 501 an `InternalFailure`.
-   */
+  /** Unimplemented operations and their status: 500 returns HTML, 501 an `InternalFailure`. */
   readonly missing?: Readonly<Record<string, 500 | 501>>;
-  /** Times are texts, as `2026-01-02T03:04:05.000Z`, where AWS has numbers. */
+  /** Times are strings such as `2026-01-02T03:04:05.000Z` instead of numbers. */
   readonly textTimes?: true;
   /**
-   * FilterLogEvents gives the streams one after the other, each from its oldest event on, whatever is asked for. AWS
-   * gives all of them in one order.
+   * FilterLogEvents always returns one stream after another, oldest first. AWS interleaves them.
    */
   readonly streamsInTurn?: true;
 }
 
-/** Given at the end of a list, and again for itself. */
+/** The token returned at the end of a list, and again when it is sent back. */
 const END = 'the-end';
 
-/** Times of lists in Unix ms. Those of events stay numbers everywhere. */
+/** Unix ms fields in listings. Event times are numbers in every dialect. */
 const LISTED_TIME = /^(creationTime|(first|last)EventTimestamp|lastIngestionTime)$/;
 
-/** The answer to a call that is not there; undefined for one that is. Throws `ServiceError`. */
+/** The response to an unimplemented operation, or undefined if it exists. Throws `ServiceError`. */
 export function missingCall(
   { operation }: ServiceRequest,
   { missing = {} }: Dialect,
@@ -43,7 +40,7 @@ export function missingCall(
   );
 }
 
-/** A request as AWS would have it, and whether it asks for what comes after the end of a list. */
+/** Normalises a request to AWS's dialect, and reports whether it reads past the end of a list. */
 export function understood(request: ServiceRequest): {
   readonly request: ServiceRequest;
   readonly isAfterEnd: boolean;
@@ -56,7 +53,7 @@ export function understood(request: ServiceRequest): {
   return { request: { ...request, input: first }, isAfterEnd: true };
 }
 
-/** An answer of AWS as another implementation says it. */
+/** Translates an AWS response into the dialect. */
 export function spoken(
   output: object | undefined,
   { endToken, textTimes }: Dialect,

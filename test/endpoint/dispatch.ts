@@ -4,7 +4,7 @@ import { isStructure, InputMembers } from './inputMembers';
 import type { ServiceRequest } from './protocol';
 import { ServiceError, unrecognizedClient } from './serviceError';
 
-/** Refuses who may not ask, as the service does before it looks at the request. */
+/** Authenticates the caller before the request is validated, as the service does. */
 export function checkCaller(
   request: ServiceRequest,
   accessKeyIds: readonly string[] | undefined,
@@ -24,7 +24,7 @@ export function checkCaller(
   }
 }
 
-/** Carries a request out. Throws `ServiceError`. */
+/** Executes a request. Throws `ServiceError`. */
 export function dispatch(
   { operation, input }: ServiceRequest,
   context: OperationContext,

@@ -1,17 +1,16 @@
 /**
- * An event's place among all events of the endpoint. As in the service's own event ids, the time in
- * Unix ms stands above bit 144. Below it comes the number of the event in the order of arrival, so
- * that events of one millisecond keep that order, and then room: a boundary lies between two keys and
- * can move a little without passing any event.
+ * An event's global sort key. As in the service's event ids, the time in Unix ms is above bit 144.
+ * Below it is the arrival number, which breaks ties, and then spare bits, so that a boundary
+ * between two keys can move without crossing an event.
  */
 export type EventKey = bigint;
 
-/** An event as the endpoint keeps it. Times are Unix ms. */
+/** A stored event. Times are Unix ms. */
 export interface LogEvent {
   readonly timestamp: number;
   readonly ingestionTime: number;
   readonly message: string;
-  /** Counts the events of the whole endpoint from 1. */
+  /** The arrival number across the endpoint, from 1. */
   readonly sequence: number;
 }
 
@@ -23,7 +22,7 @@ export function eventKey(event: LogEvent): EventKey {
   return keyAtTime(event.timestamp) | (BigInt(event.sequence) << SEQUENCE_SHIFT);
 }
 
-/** Lower than the key of every event of that millisecond, higher than those of the one before. */
+/** A boundary just before all events in that millisecond. */
 export function keyAtTime(timestamp: number): EventKey {
   return BigInt(timestamp) << TIME_SHIFT;
 }
@@ -44,7 +43,7 @@ export const LOWEST_KEY: EventKey = HALF_STEP;
 /** A boundary above every event. */
 export const HIGHEST_KEY: EventKey = keyAtTime(Number.MAX_SAFE_INTEGER);
 
-/** As event ids and tokens show a key: 56 decimal digits. */
+/** Formats a key for event ids and tokens: 56 decimal digits. */
 export function formatKey(key: EventKey): string {
   return key.toString().padStart(56, '0');
 }

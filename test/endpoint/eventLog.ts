@@ -7,7 +7,7 @@ import {
   type LogEvent,
 } from './eventKey';
 
-/** The events of one stream in the order of their keys: by time, then by arrival. */
+/** One stream's events, sorted by time and then arrival. */
 export class EventLog {
   private readonly events: LogEvent[] = [];
 
@@ -37,7 +37,7 @@ export class EventLog {
     return this.events[index];
   }
 
-  /** Where the first event at or after the key is; the length when there is none. */
+  /** The index of the first event at or after the key, or the length if there is none. */
   indexOf(key: EventKey): number {
     let low = 0;
     let high = this.events.length;

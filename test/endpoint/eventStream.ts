@@ -1,6 +1,6 @@
 import { EventStreamCodec } from '@smithy/core/event-streams';
 
-/** A message of an event stream before it is framed. */
+/** An event stream message before framing. */
 export interface StreamMessage {
   readonly kind: 'event' | 'exception';
   /** The name of the event or of the exception. */
@@ -8,7 +8,7 @@ export interface StreamMessage {
   readonly body: object;
 }
 
-/** What an operation answers that goes on answering. Ends with the connection. */
+/** A streaming response. Ends with the connection. */
 export class EventStream {
   /** @param messages ends when the session does; an error cuts the connection */
   constructor(readonly messages: (signal: AbortSignal) => AsyncIterable<StreamMessage>) {}
@@ -19,7 +19,7 @@ const codec = new EventStreamCodec(
   (text) => Buffer.from(text),
 );
 
-/** A message in the framing `application/vnd.amazon.eventstream`: lengths, headers, JSON, checksums. */
+/** Frames a message as `application/vnd.amazon.eventstream`: lengths, headers, JSON, checksums. */
 export function framed({ kind, type, body }: StreamMessage): Uint8Array {
   const header = (value: string) => ({ type: 'string', value }) as const;
   return codec.encode({

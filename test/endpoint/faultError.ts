@@ -6,12 +6,11 @@ import { LOGS } from './services';
 import { rateExceeded } from './quotas';
 import { expiredToken, invalidSignature, ServiceError, unrecognizedClient } from './serviceError';
 
-/** How far a request's signature may be off, in ms. */
+/** The clock skew allowed in a signature, in ms. */
 const MAX_SKEW = 5 * 60_000;
 
 /**
- * The error that a fault answers with; undefined for a fault that lets the request through.
- *
+ * The error for a fault, or undefined if it lets the request through.
  * @param now Unix ms
  */
 export function faultError(
@@ -73,7 +72,7 @@ function accessDenied(principal: string, account: Account, request: ServiceReque
   );
 }
 
-/** As the service names it: the parts that the request leaves out are empty. */
+/** The resource as the service names it, with omitted parts left empty. */
 function resource(account: Account, input: unknown): string {
   const named = isStructure(input) ? input : {};
   const [first] = Array.isArray(named.logGroupNames) ? (named.logGroupNames as unknown[]) : [];

@@ -8,41 +8,41 @@ export type Fault =
   | { readonly kind: 'internalFailure' }
   /** `ServiceUnavailableException`, 503. */
   | { readonly kind: 'serviceUnavailable' }
-  /** `ExpiredTokenException`, 400: the session's credentials are too old. */
+  /** `ExpiredTokenException`, 400. */
   | { readonly kind: 'expiredToken' }
   /** `UnrecognizedClientException`, 400: no such access key. */
   | { readonly kind: 'unrecognizedClient' }
-  /** `AccessDeniedException`, 400. The principal is the end of its ARN; left out: `user/auditor`. */
+  /** `AccessDeniedException`, 400. `principal` is the ARN suffix. Default: `user/auditor`. */
   | { readonly kind: 'accessDenied'; readonly principal?: string }
-  /** The request is carried out, then the connection closes without an answer. */
+  /** Executes the request, then disconnects without a response. */
   | { readonly kind: 'dropBeforeAnswer' }
-  /** The request is carried out, then the connection closes half-way through the answer's body. */
+  /** Executes the request, then disconnects halfway through the body. */
   | { readonly kind: 'dropInBody' }
-  /** The answer waits so long; other faults of the same request still happen. */
+  /** Delays the response. Combines with other faults. */
   | { readonly kind: 'latency'; readonly milliseconds: number }
-  /** The answer stops half-way through its body for so long, then goes on. */
+  /** Pauses halfway through the body. */
   | { readonly kind: 'slowBody'; readonly milliseconds: number }
-  /** `InvalidParameterException`, 400, for a request with a `nextToken`: the service forgot it. */
+  /** `InvalidParameterException`, 400: the request's `nextToken` has expired. */
   | { readonly kind: 'expiredPlace' }
   /**
-   * The service's clock is so many ms ahead of the client's (negative: behind), as its `Date` says. A
-   * request that was signed more than five minutes off is an `InvalidSignatureException`, 400.
+   * Sets the service's clock and `Date` header ahead (or behind, if negative). A signature more
+   * than five minutes off gets `InvalidSignatureException`, 400.
    */
   | { readonly kind: 'clockSkew'; readonly milliseconds: number }
-  /** A query that is started will end so. */
+  /** Sets the outcome of a new query. */
   | { readonly kind: 'queryFails' | 'queryTimesOut' }
-  /** A page without items and with a token to go on, whatever there is to read. */
+  /** Returns an empty page with a continuation token, even if there is data. */
   | { readonly kind: 'emptyPage' };
 
-/** Which requests a fault hits. Nothing given: every request, until it is removed. */
+/** Which requests a fault affects. Default: all, until it is removed. */
 export interface FaultScope {
-  /** The operation's name: `GetLogEvents`. Left out: every operation. */
+  /** For example `GetLogEvents`. Default: all. */
   readonly operation?: string;
   /** How many requests of the operation it lets through first. */
   readonly after?: number;
-  /** How many requests it hits before it is spent. */
+  /** How many requests it affects. */
   readonly next?: number;
-  /** How likely it hits a request, 0 to 1. */
+  /** From 0 to 1, per request. */
   readonly probability?: number;
 }
 
@@ -67,15 +67,15 @@ interface Rule {
   left: number;
 }
 
-/** The faults that are switched on. */
+/** The active faults. */
 export class Faults {
   private rules: Rule[] = [];
-  /** How often one has happened: a test that waits for a fault shows with it that there was one. */
+  /** How many faults have fired, so a test can prove that one did. */
   happened = 0;
 
   constructor(private readonly random: Random) {}
 
-  /** Switches a fault on; the function that comes back switches it off. */
+  /** Enables a fault and returns a function that disables it. */
   add(fault: Fault, scope: FaultScope = {}): () => void {
     const { after = 0, next = Infinity } = scope;
     const rule: Rule = { fault, scope, letThrough: after, left: next };
@@ -85,16 +85,14 @@ export class Faults {
     };
   }
 
-  /** Switches every fault off. */
   clear(): void {
     this.rules = [];
   }
 
   /**
-   * What happens to the next request of an operation. Latencies add up; of the others the one that was
-   * added first happens, and only that one is counted.
-   *
-   * @param hasToken whether the request asks for a further page
+   * Picks the faults for the next request. Latencies add up; of the rest, only the first one added
+   * fires and is counted.
+   * @param hasToken whether the request has a page token
    */
   draw(operation: string, hasToken: boolean): DrawnFaults {
     let latencyMs = 0;

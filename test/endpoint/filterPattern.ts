@@ -1,6 +1,6 @@
 import { invalidParameter } from './serviceError';
 
-/** Whether an event's message is one that a filter pattern asks for. */
+/** Whether a message matches a filter pattern. */
 export type MessageTest = (message: string) => boolean;
 
 type Sign = '' | '-' | '?';
@@ -14,9 +14,9 @@ const TERM = /\s*(?<sign>[-?]?)(?:"(?<phrase>(?:[^"\\]|\\.)*)"|(?<word>[^\s"]+))
 const WORD = /^[\p{L}\p{N}_]+$/u;
 
 /**
- * Reads a pattern of terms for unstructured log events: `term`, `"quoted phrase"`, `-exclude`, `?or`.
- * Case counts. A term with anything but letters, digits and `_` must be quoted. `?` terms beside others
- * are ignored, as the service documents. Throws `InvalidParameterException` for what is no such pattern.
+ * Parses a case-sensitive pattern for unstructured events: `term`, `"quoted phrase"`, `-exclude`,
+ * `?or`. Terms with anything but letters, digits and `_` must be quoted. As documented, `?` terms
+ * are ignored when mixed with others. Throws `InvalidParameterException`.
  */
 export function parseFilterPattern(pattern: string): MessageTest {
   const terms = parseTerms(pattern);

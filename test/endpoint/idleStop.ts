@@ -1,6 +1,6 @@
 import type { Clock } from './clock';
 
-/** Stops the endpoint when nobody has asked it anything for a while. */
+/** Stops the endpoint after an idle timeout. */
 export class IdleStop {
   private waiting: AbortController | undefined;
 
@@ -10,13 +10,13 @@ export class IdleStop {
     private readonly stop: () => Promise<void>,
   ) {}
 
-  /** Begins the wait afresh. */
+  /** Restarts the timer. */
   touch(): void {
     this.cancel();
     const waiting = new AbortController();
     this.waiting = waiting;
     this.clock.sleep(this.idleMs, waiting.signal).then(this.stop, (reason: unknown) => {
-      // The next request's touch, or the stop, ends a wait: nothing is lost.
+      // An abort just means another request or a shutdown.
       if (!waiting.signal.aborted) throw reason;
     });
   }

@@ -2,9 +2,8 @@ import type { NumberConstraint, TextConstraint } from './constraints';
 import { invalidParameter, ServiceError } from './serviceError';
 
 /**
- * A request's members, checked as they are read. A member of the wrong type is a
- * `SerializationException`, one that breaks its constraint an `InvalidParameterException` in the
- * service's words.
+ * Validates request members on access. A wrong type throws `SerializationException`; a constraint
+ * violation throws `InvalidParameterException` with the service's message.
  */
 export class InputMembers {
   constructor(private readonly members: Readonly<Record<string, unknown>>) {}
@@ -39,7 +38,7 @@ export class InputMembers {
     return required(name, this.integer(name, constraint));
   }
 
-  /** A number that need not be whole, as a time in seconds. */
+  /** A number that may be fractional, such as a time in seconds. */
   number(name: string, { min, max }: NumberConstraint): number | undefined {
     const value = this.members[name] ?? undefined;
     if (value === undefined) return undefined;
@@ -71,7 +70,7 @@ export class InputMembers {
     return chosen;
   }
 
-  /** The members of each structure of a list that must be there. */
+  /** A required list of structures. */
   structures(name: string, max: number): InputMembers[] {
     return required(name, this.list(name, max)).map((value) => {
       if (!isStructure(value)) throw wrongType(name, 'a list of structures');
@@ -79,7 +78,7 @@ export class InputMembers {
     });
   }
 
-  /** The members of each structure of a list that may be missing or empty. */
+  /** A list of structures that may be missing or empty. */
   optionalStructures(name: string, max: number): InputMembers[] {
     const value = this.members[name] ?? undefined;
     if (value === undefined || (Array.isArray(value) && value.length === 0)) return [];

@@ -1,7 +1,7 @@
 import { formatOpaqueToken, parseOpaqueToken } from './opaqueToken';
 import { invalidToken } from './serviceError';
 
-/** Where an item stands in a list: by time where the list has one, then by name in ASCII order. */
+/** An item's sort key: time, if the list uses it, then name in ASCII order. */
 export interface ListPlace {
   /** Unix ms, or 0 in a list by name. */
   readonly time: number;
@@ -17,7 +17,7 @@ export interface ListOrder<T> {
 export interface ListRequest {
   readonly limit: number;
   readonly token: string | undefined;
-  /** Answer with no items and a token that goes on at the same place. */
+  /** Return no items and a token for the same position. */
   readonly empty: boolean;
 }
 
@@ -51,7 +51,7 @@ export function listPage<T>(
   };
 }
 
-/** A token's meaning. `held` counts empty pages at one place, so that no token repeats. */
+/** A decoded token. `held` counts empty pages at one position, so that no token repeats. */
 interface ListToken {
   readonly after: ListPlace | undefined;
   readonly held: number;

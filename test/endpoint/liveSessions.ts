@@ -3,21 +3,20 @@ import type { StreamMessage } from './eventStream';
 import type { LogEvent } from './eventKey';
 import type { LogGroup, LogStore, LogStream } from './store';
 
-/** How live tail sessions go. Source: CloudWatch Logs API Reference, StartLiveTail. */
+/** Source: CloudWatch Logs API Reference, StartLiveTail. */
 export interface LiveTailOptions {
-  /** Between two updates, in ms. The service: 1000. */
+  /** The update interval. AWS uses 1000. */
   readonly updateMs?: number;
-  /** How long a session lasts, in ms. The service: three hours. */
+  /** The session length. AWS uses three hours. */
   readonly sessionMs?: number;
-  /** More events in an update than this are sampled. The service: 500. */
+  /** Updates with more events are sampled. AWS uses 500. */
   readonly perUpdate?: number;
-  /** False: the endpoint does not know the call. */
+  /** False makes the operation unknown. */
   readonly isKnown?: boolean;
 }
 
 const SERVICE = { updateMs: 1000, sessionMs: 3 * 3_600_000, perUpdate: 500, isKnown: true };
 
-/** What a session is of. */
 export interface AskedTail {
   readonly groups: readonly LogGroup[];
   /** Undefined: every stream. */
@@ -33,7 +32,6 @@ interface Result {
   readonly ingestionTime: number;
 }
 
-/** The live tail sessions of the endpoint. */
 export class LiveSessions {
   private readonly options: Required<LiveTailOptions>;
   private readonly open = new Set<AbortController>();
@@ -51,17 +49,16 @@ export class LiveSessions {
     return this.options.isKnown;
   }
 
-  /** How many sessions there are now. */
   get count(): number {
     return this.open.size;
   }
 
-  /** Cuts every session's connection in the middle, as a network does. */
+  /** Drops every session's connection, like a network failure. */
   cut(): void {
     for (const session of this.open) session.abort(new Error('The connection is cut.'));
   }
 
-  /** The messages of a session, until its time is over. */
+  /** Yields a session's messages until it expires. */
   async *messages(asked: AskedTail, signal: AbortSignal): AsyncGenerator<StreamMessage> {
     const { updateMs, sessionMs, perUpdate } = this.options;
     const cut = new AbortController();

@@ -13,7 +13,7 @@ export interface KeyRange {
   readonly direction: 'forward' | 'backward';
 }
 
-/** The events of several streams as one sequence, in the order of their keys. */
+/** Merges several streams in key order. */
 export function* mergedEvents(
   streams: readonly LogStream[],
   { low, high, direction }: KeyRange,

@@ -1,14 +1,13 @@
-/** What a page of events can hold. */
 export interface PageLimits {
   readonly events: number;
-  /** UTF-8 of the messages and 26 bytes for each event. */
+  /** The messages' UTF-8 length plus 26 bytes per event. */
   readonly bytes: number;
 }
 
 /** The service's own limits: 10,000 events or 1 MB. */
 export const SERVICE_PAGE: PageLimits = { events: 10_000, bytes: 1_048_576 };
 
-/** Bytes that an event counts in a batch or a page: its UTF-8 and 26 more. */
+/** An event's size in a batch or page: its UTF-8 length plus 26. */
 export function eventBytes(event: { readonly message: string }): number {
   return Buffer.byteLength(event.message) + 26;
 }
@@ -24,7 +23,7 @@ export class PageRoom {
     return this.events >= this.limits.events;
   }
 
-  /** False, and nothing changes, when the event does not fit any more. */
+  /** Returns false and changes nothing if the event does not fit. */
   take(event: { readonly message: string }): boolean {
     const bytes = this.bytes + eventBytes(event);
     if (this.full || (this.events > 0 && bytes > this.limits.bytes)) return false;

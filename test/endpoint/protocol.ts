@@ -5,13 +5,12 @@ import { ServiceError } from './serviceError';
 import { namedOperation, queriedOperation, type Service } from './services';
 import { CBOR_FORMAT, JSON_FORMAT, QUERY_FORMAT, type WireFormat } from './wireFormat';
 
-/** A request as it came: what to do, with what, and who asks. */
 export interface ServiceRequest {
   /** `GetLogEvents`; empty when the request names none. */
   readonly operation: string;
   readonly service: Service;
   readonly format: WireFormat;
-  /** The body's JSON or CBOR, as it is; times are Unix seconds. */
+  /** The unvalidated JSON or CBOR body. Times are Unix seconds. */
   readonly input: unknown;
   /** From the signature; undefined for an unsigned request. */
   readonly accessKeyId: string | undefined;
@@ -19,11 +18,11 @@ export interface ServiceRequest {
   readonly region: string | undefined;
   /** The service that the signature is for. */
   readonly signedFor: string | undefined;
-  /** When the client says that it signed, Unix ms. */
+  /** The signature's timestamp, Unix ms. */
   readonly signedAt: number | undefined;
 }
 
-/** An answer before it is sent. No body: an operation without output. */
+/** A response. Operations without output have no body. */
 export interface ServiceAnswer {
   readonly status: number;
   readonly body: Buffer;
@@ -33,7 +32,7 @@ export interface ServiceAnswer {
 const CREDENTIAL =
   /^AWS4-HMAC-SHA256 Credential=([^/,]+)\/\d{8}\/([^/,]+)\/([\w-]+)\/aws4_request,/;
 
-/** Reads a whole request. Its signature is taken apart but not checked. */
+/** Reads a whole request. The signature is parsed but not verified. */
 export async function readRequest(message: IncomingMessage): Promise<ServiceRequest> {
   const chunks: Buffer[] = [];
   message.on('data', (chunk: Buffer) => chunks.push(chunk));
@@ -57,14 +56,13 @@ function formatOf(message: IncomingMessage): WireFormat {
     : JSON_FORMAT;
 }
 
-/** What an answer is written for. */
 export interface Asked {
   readonly operation: string;
   readonly service: Service;
   readonly format: WireFormat;
 }
 
-/** The answer of an operation: undefined is an operation without output. */
+/** Builds a success response. `output` is undefined if the operation has none. */
 export function answerOf(output: object | undefined, asked: Asked): ServiceAnswer {
   const { operation, format } = asked;
   const named =
@@ -75,7 +73,7 @@ export function answerOf(output: object | undefined, asked: Asked): ServiceAnswe
   return { status: 200, body, headers: headersOf(asked) };
 }
 
-/** What is no `ServiceError` is a fault of the endpoint itself; the answer says so to whoever tests. */
+/** Anything but a `ServiceError` is a bug in the endpoint, and the response says so. */
 export function errorAnswerOf(error: unknown, asked: Asked): ServiceAnswer {
   const { type, message, status, members } =
     error instanceof ServiceError
@@ -104,18 +102,17 @@ function headersOf({ service, format }: Asked): Readonly<Record<string, string>>
   };
 }
 
-/** How an answer goes out. */
 export interface Sending {
-  /** How much of it before its connection closes. */
+  /** How much to send before disconnecting. */
   readonly completeness: 'whole' | 'half' | 'nothing';
   readonly requestId: string;
-  /** The service's time, Unix ms; left out: the machine's. */
+  /** The service's time, Unix ms. Default: system time. */
   readonly date?: number;
   /** Waits half-way through the body. */
   readonly pause?: () => Promise<void>;
 }
 
-/** Sends an answer, or as much of it as is wanted. */
+/** Sends all or part of a response. */
 export async function sendAnswer(
   response: ServerResponse,
   { status, body: bytes, headers }: ServiceAnswer,
@@ -145,7 +142,7 @@ export async function sendAnswer(
   response.end(bytes);
 }
 
-/** Sends messages as they come, until there are no more or the client goes away. */
+/** Streams messages until they end or the client disconnects. */
 export async function sendEventStream(
   response: ServerResponse,
   { messages }: EventStream,

@@ -2,21 +2,20 @@ import { once } from 'node:events';
 import { createServer, request as send, type IncomingMessage } from 'node:http';
 import type { AddressInfo, Socket } from 'node:net';
 
-/** A proxy as a company has one: it sees who is asked for, and decides what becomes of it. */
+/** A fake corporate proxy that records requests. */
 export interface Proxy {
   /** `http://127.0.0.1:<port>` */
   readonly url: string;
   /** `GET http://host/`, or `CONNECT host:443` for a tunnel, oldest first. */
   readonly asked: string[];
-  /** What the last request gave as name and password of the proxy. */
+  /** The last request's proxy credentials. */
   authorization(): string | undefined;
   stop(): Promise<void>;
 }
 
 /**
- * Starts a proxy on this computer.
- *
- * @param target answers all plain requests, whatever their host; tunnels are refused
+ * Starts a local proxy that refuses tunnels.
+ * @param target receives all plain requests, whatever their host
  */
 export async function startProxy(target: string): Promise<Proxy> {
   const asked: string[] = [];

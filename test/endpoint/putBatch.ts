@@ -20,12 +20,12 @@ const MAX_AHEAD = 2 * HOUR;
 const MAX_SPAN = 24 * HOUR;
 const MAX_BYTES = 1_048_576;
 
-/** How many events a batch may have. */
+/** Per batch. */
 export const MAX_EVENTS = 10_000;
 
 /**
- * Applies the rules of PutLogEvents. Too many bytes, a wrong order or too long a span refuse the whole
- * batch (`InvalidParameterException`); events that are too old or too new are left out of it.
+ * Applies the PutLogEvents rules. A batch that is too large, out of order or spans too long throws
+ * `InvalidParameterException`. Events that are too old or too new are dropped.
  */
 export function checkBatch(events: readonly InputEvent[], now: number): PutBatch {
   const bytes = events.reduce((sum, event) => sum + eventBytes(event), 0);

@@ -1,14 +1,13 @@
 import { ServiceError } from './serviceError';
 
-/** How many requests of an operation the service takes. */
+/** An operation's rate limit. */
 export interface Quota {
-  /** Requests a second. */
   readonly perSecond: number;
-  /** Requests at once after a pause. Left out: as many as a second has. */
+  /** The bucket size. Default: `perSecond`. */
   readonly burst?: number;
 }
 
-/** Quotas by the operation's name; an operation that is not named has none. */
+/** Keyed by operation name. Unlisted operations are unlimited. */
 export type OperationQuotas = Readonly<Record<string, Quota>>;
 
 interface Bucket {
@@ -17,7 +16,7 @@ interface Bucket {
   filledAt: number;
 }
 
-/** Counts requests as the service does: a token bucket an operation, refused requests taking none. */
+/** One token bucket per operation, as in the service. Rejected requests take no token. */
 export class Quotas {
   private readonly buckets = new Map<string, Bucket>();
 
@@ -25,7 +24,7 @@ export class Quotas {
 
   /**
    * @param now Unix ms
-   * @throws `ThrottlingException` where the quota is used up
+   * @throws `ThrottlingException` if the quota is used up
    */
   take(operation: string, now: number): void {
     const quota = this.quotas[operation];

@@ -13,8 +13,7 @@ import type { Endpoint } from './server';
 import type { StoredCluster, StoredTrailEvent, Surroundings } from './surroundings';
 
 /**
- * Copies every cluster, stream and event of a source into the endpoint, oldest event first. A stream
- * without events is there too, empty.
+ * Copies a source's clusters, streams (even empty ones) and events into the endpoint, oldest first.
  */
 export async function fillWithSample(
   endpoint: Pick<Endpoint, 'store'>,
@@ -34,10 +33,9 @@ export async function fillWithSample(
 const hour = 60 * 60 * 1000;
 
 /**
- * Copies what a source knows around its logs into the endpoint: metrics of some hours, alarms, the
- * clusters, the role of CloudHSM and CloudTrail.
- *
- * @param hours how far back the metrics go from the source's now
+ * Copies a source's metrics, alarms, clusters, CloudHSM role and CloudTrail events into the
+ * endpoint.
+ * @param hours how much metric history to copy, back from the source's current time
  */
 export async function fillWithHealth(
   { surroundings }: Pick<Endpoint, 'surroundings'>,
@@ -108,7 +106,7 @@ async function addMetrics(
 ): Promise<void> {
   for (const { metric, hsm, times, values } of (await health.metrics(cluster, range)).series) {
     const points = times.map((time, index) => [time, values[index] ?? 0] as const);
-    // As CloudHSM does: each point for the HSM, and again for the cluster.
+    // Like CloudHSM, publish each point for both the HSM and the cluster.
     for (const own of hsm === undefined ? [{}] : [{ HsmId: hsm }, {}]) {
       const dimensions: Record<string, string> = {
         Region: 'eu-central-1',

@@ -30,35 +30,32 @@ import { LogStore } from './store';
 
 export interface EndpointOptions extends Partial<Account> {
   readonly clock?: Clock;
-  /** Decides the faults that have a probability. Left out: the same numbers at every start. */
+  /** Drives probabilistic faults. Default: a fixed seed. */
   readonly random?: Random;
-  /** Smaller pages than the service's, so that few events make many. */
+  /** Smaller pages, to test paging with few events. */
   readonly pageLimits?: Partial<PageLimits>;
-  /** Any other access key is an `UnrecognizedClientException`. Left out: every key will do. */
+  /** Other keys get `UnrecognizedClientException`. Default: accept any key. */
   readonly accessKeyIds?: readonly string[];
-  /**
-   * Requests a second that each operation takes before it throttles. Left out: any number, but for
-   * `LookupEvents`, which takes two.
-   */
+  /** Rate limits. Default: none, except two per second for `LookupEvents`. */
   readonly quotas?: OperationQuotas;
-  /** Left out: as the service's. */
+  /** Default: as in AWS. */
   readonly liveTail?: LiveTailOptions;
-  /** Left out: queries are done soon. */
+  /** By default, queries finish quickly. */
   readonly insights?: InsightsOptions;
-  /** Left out: as AWS does. */
+  /** Default: as in AWS. */
   readonly dialect?: Dialect;
-  /** Every answer waits so long, in ms, as on a line to a far region. */
+  /** Delays every response, to simulate a distant region. */
   readonly latencyMs?: number;
-  /** Sees each request before it is carried out, and may change what there is to read. */
+  /** Called before each request is executed. May change the stored data. */
   readonly onRequest?: (request: ServiceRequest) => void;
   /**
-   * The endpoint holds the process, and stops by itself after so many ms without a request. Left out:
-   * it lasts until `stop`, but never keeps the process alive.
+   * If set, the endpoint keeps the process alive and stops after this long without a request.
+   * Otherwise it runs until `stop` and does not keep the process alive.
    */
   readonly idleMs?: number;
 }
 
-/** A request that came in, whatever became of it. */
+/** A received request, successful or not. */
 export interface RecordedRequest extends ServiceRequest {
   /** Unix ms. */
   readonly at: number;
@@ -68,20 +65,20 @@ export interface Endpoint {
   /** `http://127.0.0.1:<port>` */
   readonly url: string;
   readonly store: LogStore;
-  /** What there is around the logs: metrics, alarms, CloudTrail, the clusters themselves. */
+  /** Metrics, alarms, CloudTrail events and clusters. */
   readonly surroundings: Surroundings;
   readonly faults: Faults;
-  /** The live tail sessions that are open. */
+  /** The open live tail sessions. */
   readonly live: LiveSessions;
-  /** The queries of Logs Insights that were started. */
+  /** All Logs Insights queries so far. */
   readonly queries: Queries;
-  /** Every request so far, oldest first. Set its length to 0 to count afresh. */
+  /** Every request so far, oldest first. Set its length to 0 to reset. */
   readonly requests: RecordedRequest[];
-  /** Ends every connection, also one in the middle of a request. May be called twice. */
+  /** Closes every connection, even mid-request. Safe to call twice. */
   readonly stop: () => Promise<void>;
 }
 
-/** The service's own, for an account and region. Source: CloudTrail API Reference, LookupEvents. */
+/** Per account and region. Source: CloudTrail API Reference, LookupEvents. */
 const LOOKUP_QUOTA = { perSecond: 2 };
 
 /** Starts CloudWatch Logs, CloudWatch, CloudTrail and CloudHSM on a free port of 127.0.0.1. */
@@ -101,7 +98,7 @@ export async function startEndpoint(options: EndpointOptions = {}): Promise<Endp
   const queries = new Queries(options.insights);
   const requests: RecordedRequest[] = [];
   const stopping = new AbortController();
-  setMaxListeners(0, stopping.signal); // every request that waits listens, however many there are
+  setMaxListeners(0, stopping.signal); // every pending request adds a listener
 
   const dialect = options.dialect ?? {};
   const carryOut = (given: ServiceRequest, fault: DrawnFaults['fault']) => {
@@ -160,10 +157,10 @@ export async function startEndpoint(options: EndpointOptions = {}): Promise<Endp
 
   const server = createServer((message, response) => {
     idle?.touch();
-    // The client is gone or the endpoint stops: there is nobody left to answer.
+    // The client disconnected or the endpoint is stopping.
     exchange(message, response).catch(() => response.destroy());
   });
-  // A connection lasts as long as the client wants it, so that none closes under a request.
+  // Never close idle connections, which could race with a request.
   server.keepAliveTimeout = 0;
 
   const close = async (): Promise<void> => {
@@ -204,7 +201,7 @@ function completenessOf(fault: DrawnFaults['fault']): Sending['completeness'] {
   return fault?.kind === 'dropInBody' ? 'half' : 'whole';
 }
 
-/** Shaped as the service's ids, and the same in every run. */
+/** A deterministic id in the service's format. */
 function formatRequestId(count: number): string {
   return `00000000-0000-4000-8000-${count.toString(16).padStart(12, '0')}`;
 }

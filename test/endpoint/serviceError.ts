@@ -1,10 +1,10 @@
-/** An answer that is an error: what `__type`, `message` and the HTTP status say. */
+/** An error response: `__type`, `message` and HTTP status. */
 export class ServiceError extends Error {
   constructor(
     readonly type: string,
     message: string,
     readonly status = 400,
-    /** Members beside the message. */
+    /** Extra members of the error body. */
     readonly members: Readonly<Record<string, unknown>> = {},
   ) {
     super(message);
@@ -20,12 +20,12 @@ export function invalidToken(): ServiceError {
   return invalidParameter('The specified nextToken is invalid.');
 }
 
-/** For a place in a log that the service does not keep any more. */
+/** For an expired page token. */
 export function expiredToken(): ServiceError {
   return invalidParameter('The specified nextToken has expired.');
 }
 
-/** Times in Unix ms, the allowance in ms. The service's sentence names them in this form. */
+/** Matches the service's message. Times are Unix ms; the allowed skew is in ms. */
 export function invalidSignature(signedAt: number, now: number, allowed: number): ServiceError {
   const [signed, edge, current] = [
     signedAt,

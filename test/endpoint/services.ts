@@ -1,19 +1,19 @@
-/** A service that the endpoint plays, and how a request names it. */
+/** A simulated service, and how requests identify it. */
 export interface Service {
-  /** What stands before an action in a policy: `logs:GetLogEvents`. */
+  /** The IAM action prefix, as in `logs:GetLogEvents`. */
   readonly actionPrefix: string;
-  /** What requests to it are signed for. */
+  /** The service name in signatures. */
   readonly signingName: string;
-  /** What an `X-Amz-Target` begins with, before the operation. */
+  /** The `X-Amz-Target` prefixes. */
   readonly targets: readonly string[];
   readonly contentType: string;
-  /** Says error codes in a header too, for clients that knew its XML protocol. */
+  /** Also sends error codes in a header, for clients of its former XML protocol. */
   readonly queryCompatible: boolean;
 }
 
 /*
- * Source: the service models that the SDKs and the AWS command line carry. CloudWatch is spoken to in
- * JSON 1.0 by the SDK for JavaScript and in CBOR by the AWS command line.
+ * Source: the service models in the SDKs and the AWS CLI. For CloudWatch, the JavaScript SDK uses
+ * JSON 1.0 and the CLI uses CBOR.
  */
 const CLOUDWATCH_TARGET = 'GraniteServiceVersion20100801';
 
@@ -36,7 +36,7 @@ const CLOUDWATCH: Service = {
 const CLOUDTRAIL: Service = {
   actionPrefix: 'cloudtrail',
   signingName: 'cloudtrail',
-  // The AWS command line says it with the name space, the SDK for JavaScript without.
+  // The AWS CLI includes the namespace; the JavaScript SDK does not.
   targets: ['CloudTrail_20131101', 'com.amazonaws.cloudtrail.v20131101.CloudTrail_20131101'],
   contentType: 'application/x-amz-json-1.1',
   queryCompatible: false,
@@ -50,7 +50,7 @@ const CLOUDHSM: Service = {
   queryCompatible: false,
 };
 
-/** Has no target: the form of its request names the operation. */
+/** No target header: the form body names the operation. */
 const IAM: Service = {
   actionPrefix: 'iam',
   signingName: 'iam',
@@ -67,13 +67,15 @@ export interface Named {
   readonly operation: string;
 }
 
-/** By the form of a request of a query protocol, which IAM alone speaks here. */
+/** Reads the operation from a Query protocol form, which only IAM uses here. */
 export function queriedOperation(input: unknown): Named {
   const { Action = '' } = (input ?? {}) as { readonly Action?: string };
   return { service: IAM, operation: Action };
 }
 
-/** By the `X-Amz-Target`, or by the path of a request in CBOR. What names no service asks for logs. */
+/**
+ * Reads the operation from `X-Amz-Target`, or from the path for CBOR. The service defaults to Logs.
+ */
 export function namedOperation(target: string, path: string): Named {
   const [, rpcService = '', rpcOperation = ''] =
     /^\/service\/(\w+)\/operation\/(\w+)$/.exec(path) ?? [];

@@ -17,23 +17,22 @@ export interface LogGroup {
   readonly creationTime: number;
   readonly logGroupClass: string;
   readonly streams: Map<string, LogStream>;
-  /** Bytes of UTF-8 of all messages. */
+  /** The UTF-8 size of all messages. */
   storedBytes: number;
-  /** Undefined: for ever. */
+  /** Undefined means never expire. */
   retentionInDays: number | undefined;
-  /** The account that it is of, where that is another one: the endpoint's is a monitoring account for it. */
+  /** The owner, if it is a linked account that the endpoint monitors. */
   accountId: string | undefined;
 }
 
-/** An event to seed: as a log has it, of any age. Times are Unix ms. */
+/** An event to seed, of any age. Times are Unix ms. */
 export interface SeedEvent {
   readonly timestamp: number;
   readonly message: string;
-  /** Left out: the event's own time. */
+  /** Default: the event's timestamp. */
   readonly ingestionTime?: number;
 }
 
-/** Hears of events that were added to a stream. */
 export type AppendListener = (
   group: LogGroup,
   stream: LogStream,
@@ -98,13 +97,13 @@ export class LogStore {
     group.streams.delete(logStream);
   }
 
-  /** Tells of events that are added; the function that comes back ends it. */
+  /** Subscribes to new events and returns a function that unsubscribes. */
   onAppend(listener: AppendListener): () => void {
     this.listeners.add(listener);
     return () => this.listeners.delete(listener);
   }
 
-  /** Adds events in any order; the ones of one millisecond keep theirs. */
+  /** Adds events in any order. Ties keep their given order. */
   append(
     group: LogGroup,
     stream: LogStream,
@@ -123,8 +122,8 @@ export class LogStore {
   }
 
   /**
-   * Adds events without the rules of PutLogEvents about age, order and size, and makes the log group
-   * and the stream that are missing. No events: an empty stream.
+   * Adds events without the age, order and size rules of PutLogEvents. Creates the group and stream
+   * if needed, even for no events.
    */
   seed(logGroup: string, logStream: string, events: readonly SeedEvent[]): void {
     let created = this.now();

@@ -8,17 +8,17 @@ import type {
 /** A metric's own dimensions: `{ ClusterId: …, HsmId: … }`. */
 export type Dimensions = Readonly<Record<string, string>>;
 
-/** One time series: its points as they were sent in, by their time in Unix ms. What is missing is missing. */
+/** A time series of raw points, by Unix ms. Gaps are not filled. */
 export interface StoredMetric {
   readonly namespace: string;
   readonly name: string;
   readonly dimensions: Dimensions;
-  /** The account that it is of, where that is another one: the endpoint's is a monitoring account for it. */
+  /** The owner, if it is a linked account that the endpoint monitors. */
   readonly accountId?: string;
   readonly points: readonly (readonly [time: number, value: number])[];
 }
 
-/** A cluster as `DescribeClusters` gives it, as far as anybody here reads it. */
+/** The `DescribeClusters` fields we use. */
 export interface StoredCluster {
   readonly ClusterId: string;
   readonly State: string;
@@ -40,7 +40,7 @@ export interface StoredCluster {
   }[];
 }
 
-/** An event of CloudTrail as its record says it. */
+/** A CloudTrail record. */
 export interface StoredTrailEvent {
   readonly eventID: string;
   readonly eventName: string;
@@ -50,13 +50,13 @@ export interface StoredTrailEvent {
   readonly [member: string]: unknown;
 }
 
-/** A role as `GetRole` gives it, as far as anybody here reads it. */
+/** The `GetRole` fields we use. */
 export interface StoredRole {
   readonly RoleName: string;
   readonly Arn: string;
 }
 
-/** What the endpoint has around the logs. A test fills the lists; their order does not matter. */
+/** The endpoint's data other than logs. Tests fill the lists in any order. */
 export class Surroundings {
   readonly metrics: StoredMetric[] = [];
   readonly alarms: MetricAlarm[] = [];

@@ -1,15 +1,15 @@
 import { cbor, tag } from '@smithy/core/cbor';
 
-/** How a body is written. Times are `Date` in what an operation answers, Unix seconds in what it is asked. */
+/** A body encoding. Times are `Date` in responses and Unix seconds in requests. */
 export interface WireFormat {
   readonly contentType: string | undefined;
-  /** Undefined for a body that is not in the format: the operation refuses it. */
+  /** Returns undefined for a malformed body, which the operation then rejects. */
   read(body: Buffer): unknown;
   write(value: object): Buffer;
 }
 
 export const JSON_FORMAT: WireFormat = {
-  contentType: undefined, // the service's own
+  contentType: undefined, // set by the service
   read: (body) => parsed(() => JSON.parse(body.toString()) as unknown),
   write: (value) => Buffer.from(JSON.stringify(withTimes(value, seconds))),
 };
@@ -23,9 +23,9 @@ export const CBOR_FORMAT: WireFormat = {
     Buffer.from(cbor.serialize(withTimes(value, (time) => tag({ tag: 1, value: seconds(time) })))),
 };
 
-/** AWS Query: a form that answers in XML. */
+/** AWS Query: form requests, XML responses. */
 export const QUERY_FORMAT: WireFormat = {
-  contentType: undefined, // the service's own
+  contentType: undefined, // set by the service
   read: (body) => Object.fromEntries(new URLSearchParams(body.toString())),
   write: (value) => Buffer.from(xml(withTimes(value, (time) => time.toISOString()))),
 };
@@ -62,7 +62,7 @@ function withTimes(value: unknown, write: (time: Date) => unknown): unknown {
   );
 }
 
-/** A time comes as a tag around its seconds. */
+/** CBOR times are tagged seconds. */
 function withoutTags(value: unknown): unknown {
   if (typeof value === 'bigint') return Number(value);
   if (Array.isArray(value)) return value.map(withoutTags);

@@ -11,14 +11,13 @@ import { mutated } from './mutatedLog';
 
 const forms = [...textForms, ...recordForms];
 
-/** A file to be read. */
 export interface FuzzedContainer {
   readonly bytes: Buffer;
-  /** How many events are to be read from it; undefined where it is damaged. */
+  /** The expected event count; undefined if the file is damaged. */
   readonly events: number | undefined;
 }
 
-/** Some events in a container of any form, damaged at some places, or at none. */
+/** Events in a random container, possibly damaged. */
 export function mutatedContainer(random: Random, pool: readonly string[]): FuzzedContainer {
   const events = Array.from({ length: random.integer(1, 8) }, () => ({
     message: random.pick(pool),
@@ -32,12 +31,11 @@ export function mutatedContainer(random: Random, pool: readonly string[]): Fuzze
 }
 
 /**
- * Checks what must be so of any file: how its bytes are cut makes no difference to the events, nor to the
- * account of all else, each place is in the file, and no byte of an event is in none; and of one without
- * damage, that all of it is events.
- *
- * @returns how many events it has
- * @throws Error that says what is not so
+ * Checks the invariants for any file: chunking affects neither events nor notes, every place is
+ * inside the file, and every event byte is accounted for. An undamaged file must contain only
+ * events.
+ * @returns the event count
+ * @throws Error naming the broken invariant
  */
 export function checkContainer({ bytes, events }: FuzzedContainer, random: Random): number {
   const sizes = Array.from({ length: random.integer(1, 4) }, () => random.integer(1, 300));
@@ -67,26 +65,26 @@ export function checkContainer({ bytes, events }: FuzzedContainer, random: Rando
   return whole.records.length;
 }
 
-/** What can stand in the text of an event only. */
+/** Text that occurs only in events. */
 const ofEvent = /Session Handle(?:\\t|[ \t])*:|"object_handle\\*"/;
 
-/** A key of JSON is no text, whatever it says. */
+/** JSON keys do not count as event text. */
 const key = /"(?:[^"\\\n]|\\.)*"(?=\s*:)/g;
 
-/** Checks that every byte of an event's text is in the place of an event, or in one that is told of. */
+/** Checks that every byte of event text is covered by an event or a note. */
 function checkAccount({ container, records, notes, reading }: ReadBytes, bytes: Buffer): void {
   const told = notes.flatMap((note) => {
     if (note.kind === 'blank') return [];
     const isCounted = note.kind !== 'damaged' || (note.lost ?? 0) > 0 || note.damage === 'long';
     if (note.place === undefined || !isCounted) return [];
-    // What was lost stands before a fault, or is what is damaged.
+    // Lost text either precedes a fault or is the damaged part itself.
     const { offset, length } = note.place;
     const before = note.kind === 'damaged' && length === 0 ? (note.lost ?? 0) : 0;
     return [{ offset: offset - before, length: length + before }];
   });
   const places = records.flatMap(({ source }) => source ?? []);
   const all = [...places, ...told].sort((one, other) => one.offset - other.offset);
-  // Inside of packed bytes nothing has a place.
+  // Compressed data has no places.
   if (places.length < records.length || notes.some(hasNoPlace)) return;
   const text = bytes.toString('latin1');
   const isText = textForms.some((form) => form.container === container);
@@ -109,11 +107,13 @@ function checkAccount({ container, records, notes, reading }: ReadBytes, bytes: 
   if (missing < 0) throw new Error(`${-missing} bytes are counted twice`);
 }
 
-/** Whether a line of a text, or the rest of one, is a tool's prefix, blank, dashes or the brackets of a list. */
+/**
+ * Whether a line, or its remainder, is just a tool prefix, whitespace, dashes or array brackets.
+ */
 function isNothing(line: string): boolean {
   if (/^[[\],\s\0-\x20-]*$/.test(line)) return true;
   const own = line.trimStart().replace(/\r$/, '');
-  // Where a line end was lost, brackets stand before the prefix.
+  // If a newline was lost, brackets precede the prefix.
   const behind = [/^[\0-\x20]+/, /^[[\],\s]+/].map((others) => own.replace(others, ''));
   return [own, `${own} `, `${own.trimEnd()} `, ...behind].some(
     (it) => readPrefix(`${it}Time : `, 0)?.end === it.length,

@@ -8,16 +8,15 @@ import type { Random } from '../fixtures/sample/random';
 import { decodedRow, tableRow, textBetween } from '../fixtures/tableRows';
 
 /**
- * Checks what must be so of any text: every character is in exactly one segment, the index says of
- * every event what the decoder says, and neither bytes, nor parts, nor growing make a difference.
- *
- * @returns how many events the text has
- * @throws Error that says what is not so
+ * Checks the invariants for any text: each character is in exactly one segment, index and decoder
+ * agree, and indexing as bytes, in parts or incrementally gives the same result.
+ * @returns the event count
+ * @throws Error naming the broken invariant
  */
 export function checkIndex(text: string, random: Random): number {
   const log = AuditLog.of(text);
   checkRows(log);
-  // Each of these reads the log once more: one of them a log.
+  // Each of these rereads the log, so run only one.
   switch (random.integer(0, 2)) {
     case 0:
       checkBytes(text, log.table);
@@ -72,7 +71,7 @@ function columnOf(start: number, lineStart: number): number {
   return start - lineStart;
 }
 
-/** Bytes give the same rows as text; half a character would become another one in bytes. */
+/** Bytes must give the same rows as text. Lone surrogates do not survive encoding. */
 function checkBytes(text: string, inText: EventTable): void {
   if (/\p{Surrogate}/u.test(text)) return;
   const bytes = new TextEncoder().encode(text);

@@ -1,6 +1,6 @@
 /**
- * npm run fuzz: damages generated logs and checks that index and decoder agree on what is left.
- * Prints its seed; `--seed N --log N` makes one log again.
+ * npm run fuzz: corrupts generated logs and checks that index and decoder agree. Prints its seed;
+ * `--seed N --log N` reproduces one log.
  */
 import { parseArgs } from 'node:util';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
@@ -19,7 +19,7 @@ interface Progress {
   readonly done?: boolean;
 }
 
-/** A log takes far below a second: nothing for so long is a hang. */
+/** A log takes well under a second, so this much silence is a hang. */
 const hangMs = 60_000;
 const mostFaults = 5;
 

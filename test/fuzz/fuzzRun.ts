@@ -3,22 +3,22 @@ import { checkContainer, mutatedContainer } from './checkContainer';
 import { checkIndex } from './checkIndex';
 import { eventPool, mutatedLog } from './mutatedLog';
 
-/** A log that shows a fault, with what makes it again. */
+/** A failing log and how to reproduce it. */
 export interface Fault {
   readonly seed: number;
   readonly log: number;
-  /** A container's with a character a byte. */
+  /** For containers, one character per byte. */
   readonly text: string;
   readonly message: string;
 }
 
-/** After so many logs the pool of events is another one. */
+/** The event pool is regenerated after this many logs. */
 const logsOfPool = 20_000;
 
-/** Of so many logs one is in a container. */
+/** One in this many logs is wrapped in a container. */
 const logsOfContainer = 8;
 
-/** Checks mutated logs one after the other, without end. Log `n` of a seed is always the same. */
+/** Checks mutated logs endlessly. Log `n` is deterministic for a given seed. */
 export function* fuzzRun(
   seed: number,
   first = 0,

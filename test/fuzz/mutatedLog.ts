@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import type { Random } from '../fixtures/sample/random';
 import { auditLogs } from '../fixtures/auditLogs';
 
-/** Pieces that mean something to a reader of logs, put where they do not belong. */
+/** Fragments of log syntax to insert at random. */
 const scraps = [
   '\n',
   '\r\n',
@@ -42,12 +42,12 @@ const scraps = [
   'Target User Name\t\t: x',
 ];
 
-/** Events in every form that the generators know, the same for the same seed. */
+/** Seeded events in every format the generators support. */
 export function eventPool(seed: number): readonly string[] {
   return fc.sample(auditLogs, { seed, numRuns: 200 }).flatMap(({ events }) => events);
 }
 
-/** What tools put before every event of a log; most logs have nothing. */
+/** Prefixes that tools add to each event. Most logs have none. */
 const prefixes = [
   '',
   '',
@@ -59,7 +59,7 @@ const prefixes = [
   'Mar 12 03:12:07 collector[12]: ',
 ];
 
-/** A log of some events, damaged at some places. */
+/** A short log with random damage. */
 export function mutatedLog(random: Random, pool: readonly string[]): string {
   const parts: string[] = [];
   const prefix = random.pick(prefixes);
@@ -72,31 +72,31 @@ export function mutatedLog(random: Random, pool: readonly string[]): string {
   return text;
 }
 
-/** A text that one thing was done to. */
+/** Applies one mutation. */
 export function mutated(random: Random, text: string): string {
   const at = random.integer(0, Math.max(0, text.length - 1));
   const start = text.lastIndexOf('\n', at - 1) + 1;
   const lineEnd = text.indexOf('\n', at);
   const end = lineEnd < 0 ? text.length : lineEnd + 1;
   switch (random.integer(0, 6)) {
-    case 0: // a byte is flipped
+    case 0: // flip a byte
       return changed(
         text,
         at,
         at + 1,
         String.fromCharCode(text.charCodeAt(at) ^ (1 << random.integer(0, 7))),
       );
-    case 1: // a line is dropped
+    case 1: // drop a line
       return changed(text, start, end, '');
-    case 2: // a line is doubled
+    case 2: // duplicate a line
       return changed(text, start, start, text.slice(start, end));
-    case 3: // a stretch is cut out
+    case 3: // delete a span
       return changed(text, at, at + random.integer(1, 120), '');
-    case 4: // two lines are joined
+    case 4: // join two lines
       return changed(text, end - 1, end, '');
-    case 5: // the rest is cut off, or the beginning
+    case 5: // truncate either end
       return random.chance(0.3) ? (random.chance(0.5) ? text.slice(0, at) : text.slice(at)) : text;
-    default: // something is put in
+    default: // insert a fragment
       return changed(text, at, at, random.pick(scraps));
   }
 }

@@ -33,7 +33,7 @@ const unknownLabel = 'markup.changed.label.unknown.cloudhsm-audit';
 const success = 'markup.inserted.response';
 const failure = 'invalid.response';
 
-/** The clock of processor time steps by milliseconds on some systems: less than some of them says nothing. */
+/** Some systems measure CPU time in whole ms, so shorter times are meaningless. */
 const finestMicros = 3_000;
 
 const fixtures = readdirSync(fixtureFolder).filter((name) =>
@@ -101,7 +101,7 @@ async function loadGrammar(scope: string): Promise<IGrammar> {
   return grammar;
 }
 
-/** Pieces of both formats, out of which hostile lines are put together. */
+/** Fragments of both formats for building hostile lines. */
 const pieces = fc.constantFrom(
   ...['Time: 03/04/21 05:06:07.000123, usecs:1614834367000123', '2021-03-04T05:06:07.000123Z'],
   ...['User Name', 'Response', 'Opcode : CN_LOGIN (0xd)', '0:HSM Return: SUCCESS', '0x1d', '-'],
@@ -167,14 +167,17 @@ describe('the engine of the editor', () => {
       ',',
       '  key 1',
     ];
-    // Eight for a line that is read once, 64 for one that is read again from each of its places.
+    // Linear growth gives 8, quadratic 64.
     const most = 30;
     const cpuMicros = (grammar: IGrammar, line: string): number => {
       const before = process.cpuUsage();
       grammar.tokenizeLine2(line, INITIAL);
       return process.cpuUsage(before).user;
     };
-    /** How many times the work eight times the line is. Noise only adds: the least of some tries counts. */
+    /**
+     * The cost ratio for a line eight times as long. Noise only adds time, so take the best of
+     * several runs.
+     */
     const growth = (grammar: IGrammar, line: (length: number) => string): number => {
       let long = cpuMicros(grammar, line(16_000));
       let short = cpuMicros(grammar, line(2_000));

@@ -2,10 +2,10 @@ import { readFile } from 'node:fs/promises';
 import type { Browser, Page } from 'playwright-core';
 import { pageThemes, type PageTheme } from './pageThemes';
 
-/** The page of a webview in a browser, without VS Code: the messages go in and out by hand. */
+/** A webview page in a plain browser, with messages passed by hand. */
 export interface BarePage<To, From> {
   readonly page: Page;
-  /** Sends a message as the extension would; typed arrays stay such. */
+  /** Sends a message as the extension would, preserving typed arrays. */
   send(message: To): Promise<void>;
   /** What the page has sent so far. */
   sent(): Promise<readonly From[]>;
@@ -16,7 +16,7 @@ export interface BarePageOptions {
   readonly size: { readonly width: number; readonly height: number };
   /** Default: dark. */
   readonly theme?: PageTheme;
-  /** What the page has kept of itself. */
+  /** The page's saved state. */
   readonly state?: unknown;
 }
 

@@ -1,7 +1,7 @@
 import { chromium as playwright, type Browser } from 'playwright-core';
 import { findChromium } from './chromium';
 
-/** A headless Chromium. Playwright ends it with our process. */
+/** Launches headless Chromium. Playwright closes it when this process exits. */
 export async function launchBrowser(): Promise<Browser> {
   const { executable, env } = await findChromium();
   const inherited = Object.entries(process.env).filter(
@@ -14,5 +14,5 @@ export async function launchBrowser(): Promise<Browser> {
   });
 }
 
-/** A style sheet. Without a graphics card, a progress bar keeps a core busy. */
+/** Without a GPU, an animated progress bar keeps a core busy. */
 export const noAnimations = '*, ::before, ::after { animation: none !important }';

@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import type { ChildProcess, SpawnOptions } from 'node:child_process';
 
-/** How long a process may take to end by itself before it is killed. */
+/** How long a process gets to exit before it is killed. */
 const graceMs = 3000;
 
 /** A process that never outlives ours. */
@@ -9,11 +9,11 @@ interface OwnedProcess {
   readonly child: ChildProcess;
   /** Resolves with the exit code, or the signal's name, once the process has ended. */
   readonly ended: Promise<number | string>;
-  /** Ends it with everything that it started. Safe to call twice. */
+  /** Stops the process and its descendants. Safe to call twice. */
   stop(): Promise<void>;
 }
 
-/** Starts a process that is ended, with its descendants, by `stop` or when our own process exits. */
+/** Starts a process. It and its descendants end on `stop` or when this process exits. */
 export function startProcess(
   command: string,
   args: readonly string[],
@@ -24,7 +24,7 @@ export function startProcess(
     child.once('error', reject);
     child.once('exit', (code, signal) => resolve(code ?? signal ?? 'unknown'));
   });
-  // Whoever waits for `ended` sees the error; nobody has to.
+  // Avoid an unhandled rejection if nobody awaits `ended`.
   ended.catch(() => undefined);
   const killNow = (): void => killGroup(child, 'SIGKILL');
   process.once('exit', killNow);
@@ -57,12 +57,12 @@ function killGroup(child: ChildProcess, signal: NodeJS.Signals): void {
   try {
     process.kill(-child.pid, signal);
   } catch (error) {
-    // ESRCH: nothing of the group is left.
+    // ESRCH: the process group is already gone.
     if ((error as NodeJS.ErrnoException).code !== 'ESRCH') throw error;
   }
 }
 
-/** Makes Ctrl-C and a polite kill run the `exit` handlers, which stop what was started. */
+/** Runs the `exit` handlers on Ctrl-C or a termination signal, to stop child processes. */
 export function exitOnSignals(): void {
   for (const [signal, code] of [
     ['SIGINT', 130],

@@ -13,13 +13,12 @@ export interface Chromium {
   readonly env: Readonly<Record<string, string>>;
 }
 
-/** The bundled Chromium brings only a proportional font; code wants this one. */
+/** The bundled Chromium has no monospace font. */
 const monospaceFont = 'dejavu-fonts-ttf@2.37.3';
 
 /**
- * The Chromium of the system when there is one, else the one that npm brings (Linux on x64).
- *
- * @throws Error with what to install when there is neither
+ * Finds the system Chromium, or else the one from npm (Linux x64).
+ * @throws Error with install instructions if there is neither
  */
 export async function findChromium(): Promise<Chromium> {
   const asked = process.env.CHROMIUM;
@@ -75,9 +74,8 @@ async function bundledChromium(): Promise<Chromium> {
 }
 
 /**
- * Adds the font for code, and a font configuration that knows only the fonts unpacked here: pictures
- * then look the same on every machine.
- *
+ * Adds the monospace font and restricts Chromium to the fonts unpacked here, so screenshots match
+ * on every machine.
  * @param temporary where Chromium was unpacked
  */
 async function addFonts(temporary: string): Promise<void> {
@@ -97,7 +95,7 @@ async function addFonts(temporary: string): Promise<void> {
       '<?xml version="1.0"?>',
       '<!DOCTYPE fontconfig SYSTEM "fonts.dtd">',
       '<fontconfig>',
-      // Relative to this file, so that a copied tree has its own.
+      // Relative, so that a copied tree uses its own fonts.
       '<dir prefix="relative">fonts</dir>',
       '<cachedir prefix="xdg">fontconfig</cachedir>',
       prefer('monospace', 'DejaVu Sans Mono'),

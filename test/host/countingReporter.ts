@@ -4,7 +4,7 @@ import { reporters } from 'mocha';
 import type { MochaOptions, Runner, Test } from 'mocha';
 import { testEnvironment } from './testEnvironment';
 
-/** Mocha's `spec` output; the counts and each failure as JSON in the file that the environment names. */
+/** Mocha's `spec` reporter, plus counts and failures as JSON in the file set in the environment. */
 class CountingReporter extends reporters.Spec {
   constructor(runner: Runner, options?: MochaOptions) {
     super(runner, options);
@@ -29,7 +29,7 @@ class CountingReporter extends reporters.Spec {
   }
 }
 
-/** What failed, and what was waited for where that says the next lines. */
+/** The start of an error message, including what was being waited for. */
 function beginning({ message }: Error): string {
   const lines = message.split('\n').map((line) => line.trim());
   return lines
@@ -38,5 +38,5 @@ function beginning({ message }: Error): string {
     .join(' ');
 }
 
-// Mocha's `--reporter FILE` takes what the module itself is.
+// Mocha's `--reporter FILE` expects the class as the module's export.
 export = CountingReporter;

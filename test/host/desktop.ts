@@ -9,19 +9,17 @@ import type { VSCodeVersion } from './vscodeVersions';
 
 /** A desktop VS Code is about 150 MB. */
 const downloadTimeoutMs = 4 * 60_000;
-/** Without a byte for this long, the network is taken as closed. */
+/** Assume there is no network after this long without data. */
 const idleTimeoutMs = 10_000;
 
-/** Whether a window can be shown here. */
 export function hasDisplay(): boolean {
   if (process.platform !== 'linux') return true;
   return Boolean(process.env.DISPLAY ?? process.env.WAYLAND_DISPLAY);
 }
 
 /**
- * The desktop VS Code of a version, downloaded into .vscode-test/ when it is not there.
- *
- * @throws Error when it cannot be had within a bounded time
+ * Downloads desktop VS Code into .vscode-test/ unless it is cached.
+ * @throws Error if the download fails or times out
  */
 export async function downloadedDesktop(version: VSCodeVersion): Promise<string> {
   const late = sleep(downloadTimeoutMs, undefined, { ref: false }).then(() => {
@@ -71,7 +69,7 @@ function commandOf(application: string): string {
   return application.endsWith('Insiders') ? 'code-insiders' : 'code';
 }
 
-/** Tells the editor from other programs named `code`, and from the remote command line of a terminal. */
+/** Rules out other programs named `code`, and a terminal's remote CLI. */
 function isDesktop(command: string): boolean {
   if (command.includes('remote-cli')) return false;
   const { status, stdout } = spawnSync(quoted(command), ['--version'], {
@@ -82,7 +80,7 @@ function isDesktop(command: string): boolean {
   return status === 0 && /^\d+\.\d+\.\d+/.test(stdout);
 }
 
-/** A command as `spawn` wants it: on Windows .cmd files run in a shell, which splits at spaces. */
+/** Quotes a word for `spawn`. On Windows, .cmd files run in a shell, which splits at spaces. */
 export function quoted(word: string): string {
   return process.platform === 'win32' ? `"${word}"` : word;
 }

@@ -4,7 +4,7 @@ import { connect } from 'node:net';
 import type { AddressInfo } from 'node:net';
 import type { Duplex } from 'node:stream';
 
-/** A served VS Code that wants a token. */
+/** A VS Code server that requires a token. */
 interface Guarded {
   readonly port: number;
   readonly token: string;
@@ -17,12 +17,11 @@ interface FrontDoor {
 }
 
 /**
- * Answers on a plain address for a VS Code that wants a token, and hands the token to whoever comes
- * by that address. A VS Code without a token would let any web page in that makes its own name point
- * to 127.0.0.1, and with VS Code comes a terminal: such a page comes by another name and is refused.
- *
- * @param port 0: a free one
- * @throws Error when the port is taken
+ * Proxies a plain URL to a VS Code server, and supplies the token to requests for that host.
+ * Without a token, any web page could reach VS Code and its terminal by DNS rebinding. Such
+ * requests have another host name and are refused.
+ * @param port 0 picks a free port
+ * @throws Error if the port is taken
  */
 export async function openFrontDoor(port: number, behind: Guarded): Promise<FrontDoor> {
   const names = new Set<string | undefined>();
@@ -69,7 +68,7 @@ function passOn(request: IncomingMessage, response: ServerResponse, port: number
   request.pipe(onward);
 }
 
-/** Repeats the request for a web socket and then joins the two connections. */
+/** Forwards a WebSocket upgrade and pipes the two connections together. */
 function join(request: IncomingMessage, socket: Duplex, head: Buffer, port: number): void {
   const onward = connect(port, '127.0.0.1', () => {
     const lines = [`${request.method} ${request.url} HTTP/1.1`];

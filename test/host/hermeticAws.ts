@@ -1,8 +1,8 @@
 import { devNull } from 'node:os';
 
 /**
- * An environment in which the AWS SDK finds a made-up key and nothing of the user's own: no profile,
- * no configuration file, no metadata service.
+ * Gives the AWS SDK a fake key, and isolates it from the user's profiles, configuration files and
+ * the metadata service.
  */
 export const hermeticAws: Readonly<Record<string, string>> = {
   AWS_ACCESS_KEY_ID: 'local',

@@ -3,15 +3,13 @@ import { mkdir, mkdtemp, readdir, rename, rm, stat } from 'node:fs/promises';
 import * as path from 'node:path';
 
 const partSuffix = '.part-';
-/** No install takes this long: what is older was left by a process that was killed. */
+/** No install takes this long, so anything older was left by a killed process. */
 const abandonedMs = 60 * 60_000;
 
 /**
- * Makes a folder whole or not at all: `fill` works in a temporary folder beside it that takes the
- * name at the end, so that an interrupted run leaves nothing half done under the name.
- *
- * @param folder absolute; left as it is when it exists
- * @param fill gets the temporary folder
+ * Creates a folder atomically: fills a temporary sibling, then renames it.
+ * @param folder absolute; untouched if it exists
+ * @param fill receives the temporary folder
  */
 export async function installOnce(
   folder: string,
@@ -27,7 +25,7 @@ export async function installOnce(
     await fill(temporary);
     await rename(temporary, folder);
   } catch (error) {
-    // Another process may have been quicker: its folder is as good.
+    // If another process won the race, use its folder.
     if (!existsSync(folder)) throw error;
   } finally {
     process.off('exit', removeNow);

@@ -6,7 +6,7 @@ import { projectRoot } from './projectPaths';
 import { servedInstall } from './servedInstall';
 import type { VSCodeVersion } from './vscodeVersions';
 
-/** Installs the .vsix that `npm run package` made, by VS Code itself, into an extensions folder. */
+/** Has VS Code install the .vsix from `npm run package` into an extensions folder. */
 export async function installVsix(version: VSCodeVersion, extensionsDir: string): Promise<void> {
   const text = await readFile(path.join(projectRoot, 'package.json'), 'utf8');
   const manifest = JSON.parse(text) as { name: string; version: string };

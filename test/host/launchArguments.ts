@@ -1,4 +1,4 @@
-/** What the launcher understands of a desktop VS Code's command line. */
+/** The desktop VS Code arguments that the launcher supports. */
 interface LaunchArguments {
   /** The workspace folder: the first argument that is not an option. */
   readonly folder: string | undefined;
@@ -8,7 +8,7 @@ interface LaunchArguments {
   readonly extensionsDir: string | undefined;
 }
 
-/** Reads `--name=value` options and the folder; what it does not know it passes over. */
+/** Parses `--name=value` options and the folder, ignoring anything unknown. */
 export function launchArguments(args: readonly string[]): LaunchArguments {
   const values = (name: string): string[] =>
     args.flatMap((arg) => (arg.startsWith(`--${name}=`) ? [arg.slice(name.length + 3)] : []));

@@ -1,7 +1,7 @@
 /**
- * A program that stands in for a desktop VS Code's executable: it takes the same arguments from
- * @vscode/test-electron and runs the tests in a served VS Code, in a headless Chromium. It prints
- * the tests' console and ends with their exit code.
+ * A stand-in for the desktop VS Code executable. It takes the same arguments from
+ * `@vscode/test-electron`, runs the tests in a served VS Code in headless Chromium, prints their
+ * console output and exits with their code.
  */
 import { readFile } from 'node:fs/promises';
 import * as path from 'node:path';
@@ -19,7 +19,7 @@ import { vscodeVersionNamed } from './vscodeVersions';
 
 const testsTimeoutMs = 10 * 60_000;
 
-/** What a served VS Code without its native modules and without a marketplace always says. */
+/** Expected noise from a VS Code without native modules or a marketplace. */
 const expected =
   /spdlog|native-watchdog|ripgrep|serviceWorker|builtin extensions|connection token|Creating a socket/;
 
@@ -44,7 +44,7 @@ async function main(): Promise<number> {
     page.once('crash', () => reject(new Error('The page of VS Code crashed.')));
     server.ended.then((code) => reject(new Error(`VS Code's server ended (${code}).`)), reject);
   });
-  // The workbench, the extension host and the tests share one console; it matters when they fail.
+  // The workbench, extension host and tests share one console. Keep it in case of failure.
   const consoleLines: string[] = [];
   await page.exposeFunction('codeAutomationLog', (type: string, words: unknown[]) => {
     const text = format(...words);
@@ -57,7 +57,7 @@ async function main(): Promise<number> {
   };
   try {
     await page.goto(server.origin + automationAddress(`127.0.0.1:${server.port}`, content));
-    // Nobody looks at this window, and the processor would paint it.
+    // Hide the window to save software rendering.
     await page.addStyleTag({ content: `body { opacity: 0 } ${noAnimations}` });
     const code = await Promise.race([over, tooLong()]);
     if (code === 0) consoleLines.length = 0;

@@ -3,9 +3,8 @@ import * as path from 'node:path';
 import { vscodeTestRoot } from './projectPaths';
 
 /**
- * Writes the executable that starts launcher.js with the Node that runs now.
- *
- * @returns its path, for the `vscodeExecutablePath` of @vscode/test-electron
+ * Writes an executable that runs launcher.js with the current Node.
+ * @returns its path, for `vscodeExecutablePath`
  */
 export async function launcherExecutable(): Promise<string> {
   const launcher = path.join(__dirname, 'launcher.js');
@@ -15,7 +14,7 @@ export async function launcherExecutable(): Promise<string> {
     ? ['@echo off', `"${process.execPath}" "${launcher}" %*`]
     : ['#!/bin/sh', `exec "${process.execPath}" "${launcher}" "$@"`];
   await mkdir(vscodeTestRoot, { recursive: true });
-  // Moved into place whole: another run may start it just now, which fails while it is open for writing.
+  // Write, then rename: another run cannot execute the file while it is open for writing.
   const written = `${file}-${process.pid}`;
   await writeFile(written, `${lines.join('\n')}\n`, { mode: 0o755 });
   await rename(written, file);

@@ -5,13 +5,12 @@ import CountingReporter from './countingReporter';
 import { testEnvironment } from './testEnvironment';
 
 /**
- * Runs every *.test.js under a folder, with the counts where the environment says.
- *
- * @param timeoutMs of one test or hook
- * @param retries how often a test that failed is tried again; each time is told
- * @param isWanted chooses files by their path in the folder
+ * Runs every *.test.js under a folder and writes the counts to the file set in the environment.
+ * @param timeoutMs per test or hook
+ * @param retries per failed test; each retry is logged
+ * @param isWanted filters files by relative path
  * @param rootHooks run before and after all tests
- * @throws Error when a test failed or there was none
+ * @throws Error if a test fails or none ran
  */
 export async function mochaRun(
   folder: string,

@@ -2,21 +2,20 @@ import { spawn } from 'node:child_process';
 import { writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
 
-/** Long enough for a slow network; a hung one ends in an error sentence. */
+/** Long enough for a slow network, but turns a hang into an error. */
 const installTimeoutMs = 10 * 60_000;
 
 /**
- * Installs packages from npm into a folder of its own, without running their scripts.
- *
+ * Installs npm packages into a separate folder, without running their scripts.
  * @param specs `name@version`
- * @throws Error with npm's own words when the install fails
+ * @throws Error with npm's output on failure
  */
 export async function npmInstall(folder: string, specs: readonly string[]): Promise<void> {
   await writeFile(path.join(folder, 'package.json'), '{ "private": true }\n');
   await runNpmInstall(folder, specs);
 }
 
-/** Installs what the package.json and lockfile in a folder ask for, without development packages. */
+/** Installs a folder's production dependencies from its package.json and lockfile. */
 export async function npmInstallListed(folder: string): Promise<void> {
   await runNpmInstall(folder, ['--omit=dev']);
 }
@@ -27,12 +26,11 @@ async function runNpmInstall(folder: string, extra: readonly string[]): Promise<
 }
 
 /**
- * Runs npm in a folder as a person would there, not as a part of this project's `npm test`.
- *
- * @throws Error with npm's own words when it fails
+ * Runs npm in a folder, isolated from the enclosing `npm test`.
+ * @throws Error with npm's output on failure
  */
 export async function runNpm(folder: string, args: readonly string[]): Promise<void> {
-  // Started from an npm script, npm names its own JavaScript file, which needs no shell to run.
+  // Inside an npm script, this is npm's JavaScript entry point, which needs no shell.
   const npmFile = process.env.npm_execpath;
   const direct = npmFile !== undefined && /\.c?js$/.test(npmFile);
   const npm = direct
@@ -65,7 +63,7 @@ export async function runNpm(folder: string, args: readonly string[]): Promise<v
   }
 }
 
-/** Our environment without what an outer `npm test` says about this project. */
+/** The environment without the project variables set by an outer `npm test`. */
 function npmEnvironment(): NodeJS.ProcessEnv {
   return Object.fromEntries(
     Object.entries(process.env).filter(

@@ -6,7 +6,7 @@ export function pageAddress(folder: string | undefined): string {
 }
 
 interface AutomationContent {
-  /** Absolute path of the workspace folder. Left out: an empty window. */
+  /** Absolute path of the workspace folder. Default: an empty window. */
   readonly folder?: string;
   /** Absolute paths of extensions to load from source. */
   readonly extensionDevelopmentPaths: readonly string[];

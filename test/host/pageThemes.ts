@@ -1,4 +1,4 @@
-/** What a webview is given of a theme: its kind, and colours by their names without `--vscode-`. */
+/** A theme as a webview sees it: its kind, and its colours without the `--vscode-` prefix. */
 interface GivenTheme {
   readonly kind: 'dark' | 'light' | 'high-contrast' | 'high-contrast-light';
   readonly variables: Readonly<Record<string, string>>;
@@ -11,7 +11,7 @@ const fonts = {
   'editor-font-family': 'monospace',
 };
 
-/** VS Code's own themes, as far as our pages take their colours. */
+/** The colours our pages use from VS Code's built-in themes. */
 export const pageThemes = {
   dark: {
     kind: 'dark',

@@ -1,4 +1,4 @@
-/** A program: fetches everything that the tests in VS Code need into .vscode-test/. */
+/** Downloads everything the VS Code tests need into .vscode-test/. */
 import { findChromium } from './chromium';
 import { exitOnSignals } from './childProcess';
 import { servedInstall } from './servedInstall';

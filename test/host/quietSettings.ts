@@ -1,7 +1,6 @@
-/** Settings of VS Code, by their names. */
 export type Settings = Readonly<Record<string, unknown>>;
 
-/** Settings that keep everything off the screen and the network that is not the extension. */
+/** Turns off unrelated UI and network traffic. */
 export const quietSettings: Settings = {
   'chat.commandCenter.enabled': false,
   'chat.disableAIFeatures': true,
@@ -12,8 +11,8 @@ export const quietSettings: Settings = {
   'extensions.autoUpdate': false,
   'extensions.ignoreRecommendations': true,
   'git.enabled': false,
-  // Served to a browser, VS Code looks through all processes for open ports, every two seconds and in
-  // the extension host. On the desktop it does not.
+  // Unlike the desktop, a served VS Code scans all processes for open ports every two seconds, in
+  // the extension host.
   'remote.autoForwardPorts': false,
   'remote.autoForwardPortsSource': 'output',
   'security.workspace.trust.banner': 'never',
@@ -30,8 +29,8 @@ export const quietSettings: Settings = {
 };
 
 /**
- * The quiet settings, and nothing asks or moves: a window without a graphics card draws each frame of a
- * blinking cursor or of a progress bar with the processor, a fifth of what a test costs.
+ * The quiet settings, without prompts or animations. With no GPU, drawing cursors and progress bars
+ * takes a fifth of a test's time.
  */
 export const testSettings: Settings = {
   ...quietSettings,
@@ -39,6 +38,6 @@ export const testSettings: Settings = {
   'workbench.reduceMotion': 'on',
   // A served VS Code asks before it opens 10 MB.
   'workbench.editorLargeFileConfirmation': 100,
-  // A document that was closed opens as if for the first time, whatever another test did in it.
+  // Do not leak view state between tests.
   'workbench.editor.restoreViewState': false,
 };

@@ -1,6 +1,6 @@
 /**
- * A program: runs test/extension/ inside a VS Code, `node runExtensionTests.js 1.100`. It is a desktop
- * one where there is a display and the download works, else the served one.
+ * Runs test/extension/ in VS Code: `node runExtensionTests.js 1.100`. Uses the desktop version if
+ * there is a display and the download works, otherwise the served one.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
@@ -24,7 +24,7 @@ async function main(): Promise<void> {
   const folder = path.join(scratch, 'workspace');
   const userData = path.join(scratch, 'user-data');
   const output = path.join(scratch, 'output.txt');
-  // Printed however the run ends, before the folder goes.
+  // Always print the output before the folder is deleted.
   const show = (): void => {
     if (existsSync(output)) process.stdout.write(readFileSync(output));
   };

@@ -1,8 +1,8 @@
 import { exitOnSignals } from './childProcess';
 
 /**
- * Runs a program to its end and ends the process, whatever still holds it, such as a download that was
- * given up. A failure is one line on the error output and exit code 1; Ctrl-C stops what was started.
+ * Runs `main`, then exits even if handles are still open, such as an abandoned download. A failure
+ * prints one line to stderr and exits with 1. Ctrl-C stops child processes.
  */
 export function runProgram(main: () => Promise<void>): void {
   exitOnSignals();

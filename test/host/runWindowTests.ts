@@ -1,9 +1,7 @@
 /**
- * A program: runs the tests of test/window/, or those whose path begins with a NAME, against a served
- * VS Code.
- *
- *   node runWindowTests.js 1.100 [NAME...]           the extension's source folder
- *   node runWindowTests.js 1.139 --vsix [NAME...]    the packaged .vsix, installed
+ * Runs test/window/, or the paths that start with NAME, against a served VS Code.
+ * From source: node runWindowTests.js 1.100 [NAME...]
+ * From the .vsix: node runWindowTests.js 1.139 --vsix [NAME...]
  */
 import * as path from 'node:path';
 import { parseArgs } from 'node:util';
@@ -17,7 +15,7 @@ import { vscodeVersionNamed } from './vscodeVersions';
 
 const testTimeoutMs = 120_000;
 
-/** On a busy machine a key can come before the window is ready for it, as for a person. */
+/** On a busy machine, a keystroke can arrive before the window is ready. */
 const retries = 1;
 
 async function main(): Promise<void> {

@@ -4,10 +4,10 @@ import { npmInstall, npmInstallListed } from './npmInstall';
 import { vscodeTestRoot } from './projectPaths';
 import type { VSCodeVersion } from './vscodeVersions';
 
-/** The pinned Node for a VS Code that wants a newer one than runs the tests. */
+/** The Node release to use if VS Code needs a newer one than the tests run on. */
 const pinnedNode: Readonly<Record<number, string>> = { 24: '24.21.0' };
 
-/** A VS Code that serves itself to a browser. */
+/** An installed VS Code server. */
 export interface ServedInstall {
   readonly version: VSCodeVersion;
   /** The Node to run it with. */
@@ -17,8 +17,8 @@ export interface ServedInstall {
 }
 
 /**
- * The served VS Code of a version, fetched into .vscode-test/ when it is not there yet (about 300 MB).
- * Nothing is compiled: the native modules that it then lacks (terminal, watchdog) are optional.
+ * Downloads a VS Code server (about 300 MB) into .vscode-test/ unless it is cached. Its native
+ * modules (terminal, watchdog) are optional and are not compiled.
  */
 export async function servedInstall(version: VSCodeVersion): Promise<ServedInstall> {
   const folder = path.join(vscodeTestRoot, `served-${version.release}`);

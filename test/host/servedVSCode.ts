@@ -12,31 +12,31 @@ import { temporaryFolder } from './temporaryFolder';
 const startTimeoutMs = 60_000;
 
 interface ServeOptions {
-  /** The user's settings as the window starts. Nothing watches their file: later changes go through VS Code. */
+  /** Initial user settings. The file is not watched, so make later changes through VS Code. */
   readonly settings: Settings;
   /** Absolute paths of extensions to load from their source folders. */
   readonly sourceExtensions?: readonly string[];
-  /** Where extensions are installed. Left out: an empty folder that goes with the server. */
+  /** Where extensions are installed. Default: an empty temporary folder. */
   readonly extensionsDir?: string;
   /**
-   * Lets the page's payload load extensions from source and run tests. VS Code then answers dialogs
-   * and hides notifications by itself, so it is not for windows that a person or a test looks at.
+   * Lets the page's payload load extensions from source and run tests. This also auto-answers
+   * dialogs and hides notifications, so do not use it for UI tests or interactive windows.
    */
   readonly automation?: boolean;
-  /** Absolute path of the folder that the bare address opens. */
+  /** Absolute path of the folder that the root URL opens. */
   readonly defaultFolder?: string;
-  /** What a browser must know to be let in. Left out: everyone on this machine is. */
+  /** The connection token. Without one, anyone on this machine can connect. */
   readonly token?: string;
-  /** Environment of the server and so of the extension host, over our own. */
+  /** Environment overrides for the server and its extension host. */
   readonly env?: Readonly<Record<string, string>>;
 }
 
-/** A VS Code that answers on 127.0.0.1. */
+/** A VS Code server on 127.0.0.1. */
 interface ServedVSCode {
-  /** `http://127.0.0.1:PORT`, without a slash at the end. */
+  /** `http://127.0.0.1:PORT`, without a trailing slash. */
   readonly origin: string;
   readonly port: number;
-  /** Absolute path of the file of the user's settings. */
+  /** Absolute path of the user settings file. */
   readonly settingsFile: string;
   /** Resolves when the server has ended, whatever the reason. */
   readonly ended: Promise<number | string>;
@@ -45,9 +45,8 @@ interface ServedVSCode {
 }
 
 /**
- * Serves VS Code on a free port of 127.0.0.1, with data of its own in a temporary folder.
- *
- * @throws Error with the end of the server's log when it does not answer
+ * Serves VS Code on a free port of 127.0.0.1, with a temporary data folder.
+ * @throws Error with the tail of the server's log if it does not respond
  */
 export async function serveVSCode(
   install: ServedInstall,
@@ -72,13 +71,13 @@ export async function serveVSCode(
       ...['--accept-server-license-terms', '--telemetry-level', 'off'],
       ...(options.defaultFolder ? ['--default-folder', options.defaultFolder] : []),
       ...(options.automation ? ['--enable-smoke-test-driver'] : []),
-      // The extension host would begin with a login shell, to read what that puts into its environment.
+      // Otherwise the extension host runs a login shell to read its environment.
       '--force-disable-user-env',
       ...['--server-data-dir', dataDir],
       ...['--extensions-dir', extensionsDir],
     ],
     {
-      // An empty gallery: no marketplace is asked for anything.
+      // An empty gallery prevents marketplace requests.
       env: { ...serverEnvironment(), EXTENSIONS_GALLERY: '{}', ...options.env },
       stdio: ['ignore', 'pipe', 'pipe'],
     },
@@ -122,7 +121,7 @@ async function answers(origin: string, ended: Promise<number | string>): Promise
   throw new Error(over === undefined ? 'it did not answer in time' : 'it ended', { cause: over });
 }
 
-/** Our environment without what a VS Code that we may run inside of put there. */
+/** The environment without the variables of an enclosing VS Code. */
 function serverEnvironment(): NodeJS.ProcessEnv {
   return Object.fromEntries(
     Object.entries(process.env).filter(

@@ -9,10 +9,8 @@ interface Manifest {
 }
 
 /**
- * Enters extensions into the list of an extensions folder, in the form that VS Code keeps itself, so
- * that it runs them from where their source is.
- *
- * @param extensionsDir made if it is not there; a list in it is kept
+ * Registers source folders in VS Code's list of installed extensions, so that they run in place.
+ * @param extensionsDir created if missing; existing entries are kept
  * @param folders absolute paths of folders with a package.json
  */
 export async function addSourceExtensions(

@@ -1,6 +1,6 @@
 /**
- * A program: opens VS Code with the extension, the sample and a local endpoint. scripts/start.mjs
- * reads the command line and gives the options as JSON.
+ * Opens VS Code with the extension, the sample and a local endpoint. scripts/start.mjs parses the
+ * arguments and passes them as JSON.
  */
 import { mkdir, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
@@ -53,7 +53,7 @@ async function main(): Promise<void> {
   }
 }
 
-/** An empty workspace folder to stand in. */
+/** Creates a placeholder workspace folder. */
 async function workspaceFolder(): Promise<string> {
   const folder = path.join(vscodeTestRoot, 'workspace');
   await mkdir(folder, { recursive: true });

@@ -7,8 +7,8 @@ import { vscodeTestRoot } from './projectPaths';
 import type { StartScene } from './startScene';
 
 /**
- * Opens the scene in an installed desktop VS Code, with settings and extensions of its own: the
- * user's are not touched. Resolves when the window is closed.
+ * Opens the scene in desktop VS Code, isolated from the user's settings and extensions. Resolves
+ * when the window closes.
  */
 export async function startDesktop(scene: StartScene, command: string): Promise<void> {
   const userData = path.join(vscodeTestRoot, 'start-user-data');

@@ -16,7 +16,7 @@ interface PictureOptions {
   readonly vscode: string;
 }
 
-/** Opens the scene without a window on the screen, and saves a picture. */
+/** Opens the scene headless and saves a screenshot. */
 export async function startPicture(scene: StartScene, options: PictureOptions): Promise<void> {
   const [extension, ...companions] = scene.extensions;
   const window = await openWindow({

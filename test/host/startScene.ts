@@ -1,6 +1,6 @@
 import type { Settings } from './quietSettings';
 
-/** What `npm start` shows, wherever it shows it. */
+/** What `npm start` opens, in any mode. */
 export interface StartScene {
   /** Absolute path of the workspace folder. */
   readonly folder: string;

@@ -3,17 +3,16 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 
-/** A folder that goes with its user, and in any case with our process. */
+/** A folder that is deleted after use, or at process exit at the latest. */
 export interface TemporaryFolder {
   /** Absolute. */
   readonly path: string;
   remove(): Promise<void>;
 }
 
-/** A server or extension host that was just told to end may still write for a moment. */
+/** A server or extension host may still write while it shuts down. */
 const removal = { recursive: true, force: true, maxRetries: 5, retryDelay: 100 } as const;
 
-/** Makes an empty folder in the system's place for such. */
 export async function temporaryFolder(prefix: string): Promise<TemporaryFolder> {
   const folder = await mkdtemp(path.join(tmpdir(), `${prefix}-`));
   const removeNow = (): void => rmSync(folder, removal);

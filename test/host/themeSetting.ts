@@ -1,4 +1,4 @@
-/** The themes that every view is looked at in, by what VS Code shows. */
+/** The themes every view is checked in, by display name. */
 export type Theme = 'Dark Modern' | 'Light Modern' | 'Dark High Contrast' | 'Light High Contrast';
 
 /** The name of a theme in the setting `workbench.colorTheme`. */

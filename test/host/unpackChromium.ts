@@ -1,7 +1,7 @@
 /**
- * A program: unpacks the Chromium that travels inside @sparticuz/chromium into the folder TMPDIR.
- * A process of its own, because the package reads TMPDIR and AWS_LAMBDA_JS_RUNTIME as it loads and
- * changes the environment. The latter makes it unpack the shared libraries that a bare machine lacks.
+ * Unpacks `@sparticuz/chromium` into TMPDIR. Runs as a separate process because the package reads
+ * TMPDIR and AWS_LAMBDA_JS_RUNTIME on load and changes the environment. AWS_LAMBDA_JS_RUNTIME makes
+ * it unpack the shared libraries that a bare machine lacks.
  */
 async function main(): Promise<void> {
   const { default: chromium } = await import('@sparticuz/chromium');

@@ -1,22 +1,22 @@
-/** A release of VS Code that the extension is tried in. */
+/** A VS Code release to test against. */
 export interface VSCodeVersion {
-  /** How the command line and the reports name it. */
+  /** Used on the command line and in reports. */
   readonly name: '1.100' | '1.139';
   /** The desktop release. */
   readonly release: string;
-  /** The release of code-server that carries the same workbench and extension host. */
+  /** The code-server release with the same workbench and extension host. */
   readonly codeServer: string;
-  /** The major version of Node that code-server's native parts are made for. */
+  /** The Node major version that code-server's native modules target. */
   readonly node: number;
 }
 
-/** The oldest release that package.json's `engines` allows, and the newest that the tests know. */
+/** The oldest release that `engines` in package.json allows, and the newest tested. */
 export const vscodeVersions: readonly VSCodeVersion[] = [
   { name: '1.100', release: '1.100.3', codeServer: '4.100.3', node: 20 },
   { name: '1.139', release: '1.139.1', codeServer: '4.139.1', node: 24 },
 ];
 
-/** @throws Error for a name that is not in the table */
+/** @throws Error for an unknown name */
 export function vscodeVersionNamed(name: string): VSCodeVersion {
   const version = vscodeVersions.find((known) => known.name === name || known.release === name);
   if (version) return version;

@@ -28,7 +28,10 @@ describe('cloudhsm-logs, installed outside of the checkout', () => {
   });
   after(() => scratch.remove());
 
-  /** Decodes a file, reads the sample and asks an endpoint for clusters: the last two need files beside the program. */
+  /**
+   * Decodes a file, reads the sample and lists clusters. The last two need the package's other
+   * files.
+   */
   async function assertWorks(command: string, ...args: readonly string[]): Promise<void> {
     const endpoint = await startEndpoint();
     endpoint.store.seed(logGroup, 'hsm-a', [{ timestamp: Date.now(), message: events }]);
@@ -49,7 +52,7 @@ describe('cloudhsm-logs, installed outside of the checkout', () => {
     }
   }
 
-  /** A project of somebody who installs the package by npm. */
+  /** Installs the package into a fresh npm project. */
   async function installed(name: string, spec: string): Promise<string> {
     const folder = path.join(scratch.path, name);
     await mkdir(folder);
@@ -59,7 +62,7 @@ describe('cloudhsm-logs, installed outside of the checkout', () => {
   }
 
   it('runs from the package that npm pack makes', async () => {
-    // What it would build first is there already, and other tests use it.
+    // Skip the build: its output exists and other tests are using it.
     const args = ['pack', '--ignore-scripts', '--pack-destination', scratch.path];
     await runNpm(projectRoot, args);
     const [packed = ''] = (await readdir(scratch.path)).filter((file) => file.endsWith('.tgz'));

@@ -10,7 +10,6 @@ interface PageElement {
   };
 }
 
-/** The colour behind the text of the active editor. */
 export function editorBackground(window: VSCodeWindow): Promise<string> {
   return window.page
     .locator('.editor-group-container.active .monaco-editor-background')
@@ -21,14 +20,14 @@ export function editorBackground(window: VSCodeWindow): Promise<string> {
     );
 }
 
-/** The colour of the token that holds a text. */
+/** The colour of the token that contains the text. */
 export function colourOf(tokens: readonly Token[], text: string): string {
   const token = tokens.find((one) => one.text.includes(text));
   assert.ok(token, `no token holds "${text}": ${tokens.map((one) => one.text).join('|')}`);
   return token.color;
 }
 
-/** The contrast of two colours as WCAG 2 defines it, 1 to 21. Colours as the browser computes them. */
+/** The WCAG 2 contrast ratio of two computed CSS colours, from 1 to 21. */
 export function contrast(one: string, other: string): number {
   const [darker = 0, lighter = 0] = [luminance(one), luminance(other)].sort((a, b) => a - b);
   return (lighter + 0.05) / (darker + 0.05);

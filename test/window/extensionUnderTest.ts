@@ -4,7 +4,7 @@ import { servedInstall } from '../host/servedInstall';
 import { testEnvironment } from '../host/testEnvironment';
 import { vscodeVersionNamed } from '../host/vscodeVersions';
 
-/** What the window tests try: which VS Code, and the extension's source folder or the installed .vsix. */
+/** The VS Code version and the extension to test, from source or an installed .vsix. */
 export interface ExtensionUnderTest {
   readonly install: ServedInstall;
   /** The folder to load the extension from. Undefined when it is installed. */
@@ -13,7 +13,7 @@ export interface ExtensionUnderTest {
   readonly extensionsDir: string | undefined;
 }
 
-/** Reads the environment that runWindowTests sets. Alone, a test tries the source folder in 1.100. */
+/** Reads the environment set by runWindowTests. Default: the source folder in 1.100. */
 export async function extensionUnderTest(): Promise<ExtensionUnderTest> {
   const install = await servedInstall(
     vscodeVersionNamed(process.env[testEnvironment.vscode] ?? '1.100'),

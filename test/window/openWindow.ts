@@ -11,27 +11,27 @@ import { extensionUnderTest } from './extensionUnderTest';
 import { appearMs, VSCodeWindow } from './vscodeWindow';
 
 export interface WindowOptions {
-  /** Absolute path of the workspace folder. Left out: an empty window. */
+  /** Absolute path of the workspace folder. Default: an empty window. */
   readonly folder?: string;
   /** Default: Dark Modern. */
   readonly theme?: Theme;
   /** CSS pixels. Default: 1400 by 900. */
   readonly size?: { readonly width: number; readonly height: number };
-  /** Pixels of the picture for a CSS pixel. Default: 1. */
+  /** The device scale factor. Default: 1. */
   readonly scale?: number;
-  /** The user's settings, over the quiet ones. */
+  /** User settings, applied over the quiet settings. */
   readonly settings?: Settings;
   /** Environment of the extension host. By default the AWS SDK finds only a made-up key. */
   readonly env?: Readonly<Record<string, string>>;
   /** More extensions to load from source. */
   readonly companions?: readonly string[];
-  /** Default: what the environment asks for. */
+  /** Default: taken from the environment. */
   readonly under?: ExtensionUnderTest;
 }
 
 /**
- * Opens a VS Code window with the extension under test: a server, settings and browser of its own,
- * so that no window sees another's. Takes 3 to 6 seconds. The caller closes it.
+ * Opens an isolated VS Code window with its own server, settings and browser. Takes 3 to 6 seconds.
+ * The caller must close it.
  */
 export async function openWindow(options: WindowOptions): Promise<VSCodeWindow> {
   const under = options.under ?? (await extensionUnderTest());
@@ -59,7 +59,7 @@ export async function openWindow(options: WindowOptions): Promise<VSCodeWindow> 
     const context = await browser.newContext({
       viewport: options.size ?? { width: 1400, height: 900 },
       deviceScaleFactor: options.scale ?? 1,
-      // The bundled Chromium takes a name from its environment that is no language of a page.
+      // The bundled Chromium otherwise picks up an invalid locale from the environment.
       locale: 'en-US',
       permissions: ['clipboard-read', 'clipboard-write'],
     });

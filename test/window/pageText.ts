@@ -1,9 +1,9 @@
 import type { Locator } from 'playwright-core';
 
-/** A coloured piece of a line in the editor. */
+/** A highlighted token in the editor. */
 export interface Token {
   readonly text: string;
-  /** As the browser computes it: `rgb(156, 220, 254)`. */
+  /** The computed colour: `rgb(156, 220, 254)`. */
   readonly color: string;
   readonly bold: boolean;
   readonly italic: boolean;
@@ -15,7 +15,7 @@ export interface TreeRow {
   /** 1 for a root. */
   readonly level: number;
   readonly label: string;
-  /** The dimmed words behind the label, or ''. */
+  /** The dimmed text after the label, or ''. */
   readonly description: string;
   /** Undefined for a row that cannot be expanded. */
   readonly expanded: boolean | undefined;
@@ -29,8 +29,10 @@ interface Box {
   readonly height: number;
 }
 
-/* What the functions below touch of the page: the project is typed without the DOM. They run in the
-   browser, so they may use nothing from outside themselves. */
+/*
+ * Minimal DOM types, since the project compiles without them. The callbacks below run in the
+ * browser and cannot capture variables.
+ */
 interface PageElement {
   readonly textContent: string | null;
   readonly childNodes: ArrayLike<PageElement>;
@@ -51,12 +53,12 @@ declare function getComputedStyle(element: PageElement): {
   readonly textDecorationLine: string;
 };
 
-/** The text of an element with the editor's hard spaces made plain. */
+/** Replaces the editor's non-breaking spaces. */
 export function plainText(text: string | null): string {
   return (text ?? '').replaceAll('\u00a0', ' ').replace(/[\u200b\u200c\u200e]/g, '');
 }
 
-/** The texts of rendered lines without the blanks at their ends, from the top, all read at one moment. */
+/** A snapshot of the rendered lines, top to bottom, without trailing spaces. */
 export async function textsFromTop(lines: Locator): Promise<readonly string[]> {
   const texts = await lines.evaluateAll((elements: PageElement[]) =>
     elements
@@ -67,7 +69,7 @@ export async function textsFromTop(lines: Locator): Promise<readonly string[]> {
   return texts.map((text) => plainText(text).trimEnd());
 }
 
-/** The rows of a tree from the top, all read at one moment. */
+/** A snapshot of a tree's rows, top to bottom. */
 export async function treeRowsOf(rows: Locator): Promise<readonly TreeRow[]> {
   const read = await rows.evaluateAll((elements: PageElement[]) =>
     elements
@@ -105,7 +107,7 @@ export async function tokensOf(line: Locator): Promise<readonly Token[]> {
   return tokens.map((token) => ({ ...token, text: plainText(token.text) }));
 }
 
-/** Where the first occurrence of a text stands in an element, or undefined. */
+/** The bounding box of the text's first occurrence in an element, if any. */
 export async function boxOfText(element: Locator, text: string): Promise<Box | undefined> {
   return element.evaluate((root: PageElement, wanted: string): Box | undefined => {
     const texts: { node: PageElement; start: number; length: number }[] = [];

@@ -1,4 +1,4 @@
-/** What functions that read a canvas need of the browser that they run in. */
+/** Minimal DOM types for reading a canvas. */
 export interface PaintedCanvas {
   readonly width: number;
   readonly height: number;

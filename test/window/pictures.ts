@@ -3,7 +3,7 @@ import { vscodeTestRoot } from '../host/projectPaths';
 import { testEnvironment } from '../host/testEnvironment';
 import type { VSCodeWindow } from './vscodeWindow';
 
-/** Saves a picture to look at: .vscode-test/pictures/NAME-VERSION.png. */
+/** Saves a screenshot for review as .vscode-test/pictures/NAME-VERSION.png. */
 export async function picture(window: VSCodeWindow, name: string): Promise<void> {
   const version = process.env[testEnvironment.vscode] ?? '1.100';
   const kind = process.env[testEnvironment.extensions] ? '-vsix' : '';

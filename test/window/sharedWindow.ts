@@ -7,15 +7,15 @@ import { openWindow } from './openWindow';
 import { changeSettings } from './userSettings';
 import type { VSCodeWindow } from './vscodeWindow';
 
-/** What the tests of a `describe` want of their window. */
+/** A suite's window requirements. */
 export interface WindowNeeds {
-  /** Files of the workspace folder: path inside it to content. No two `describe`s give one name to different ones. */
+  /** Workspace files by relative path. Suites must not reuse a name for different content. */
   readonly files?: Readonly<Record<string, string | Uint8Array>>;
-  /** The user's settings, over those of all tests. */
+  /** User settings, applied over the test defaults. */
   readonly settings?: Settings;
   /** CSS pixels. Default: 1400 by 900. */
   readonly size?: { readonly width: number; readonly height: number };
-  /** Whether no other tests have it: VS Code reads some settings only as it opens a folder. */
+  /** Use a dedicated window. VS Code reads some settings only when it opens a folder. */
   readonly isAlone?: boolean;
 }
 
@@ -28,13 +28,13 @@ interface OpenWindow {
 const usualSize = { width: 1400, height: 900 };
 
 /**
- * The window of a run of tests. One `describe` after the other has it, with nothing left of the one before:
- * to open a window costs as much as ten tests in it.
+ * One window shared by all suites and reset between them. Opening a window costs as much as ten
+ * tests.
  */
 export class SharedWindow {
   private open: OpenWindow | undefined;
 
-  /** The window as some tests need it: that of the tests before, or a new one. */
+  /** Prepares the previous window, or opens a new one. */
   async ready(needs: WindowNeeds): Promise<VSCodeWindow> {
     const { files = {}, settings = {}, size = usualSize, isAlone = false } = needs;
     if (isAlone || this.open?.isAlone) await this.close();
@@ -53,7 +53,7 @@ export class SharedWindow {
     return window;
   }
 
-  /** Also for a window in which a test failed: nobody knows what it left. */
+  /** Also called after a failure, which leaves the window in an unknown state. */
   async close(): Promise<void> {
     const { open } = this;
     this.open = undefined;

@@ -1,11 +1,11 @@
 import { ignoreTimeout, type VSCodeWindow } from './vscodeWindow';
 
-/** How often a row is tried that has moved away under the mouse. */
+/** Attempts for a row that moves from under the mouse. */
 const tries = 5;
-/** How long a menu has to open, in ms. */
+/** The timeout for a menu to open. */
 const opensMs = 3000;
 
-/** Presses the button in the row of a tree in the side bar, which appears under the mouse. */
+/** Hovers over a tree row and clicks its inline button. */
 export async function rowAction(window: VSCodeWindow, label: string, title: string): Promise<void> {
   const row = await window.treeRow(label);
   await row.hover();
@@ -13,8 +13,7 @@ export async function rowAction(window: VSCodeWindow, label: string, title: stri
 }
 
 /**
- * Chooses from the menu that a right click on a row of a tree opens. Rows that come in above move it away
- * from under the mouse: the menu of another row is closed, and the row is tried again.
+ * Picks from a tree row's context menu. Retries if new rows push it down and the wrong menu opens.
  */
 export async function rowMenu(
   window: VSCodeWindow,
@@ -37,17 +36,17 @@ export async function rowMenu(
   await menuItem(window, item);
 }
 
-/** Chooses from the menu that is open. */
+/** Picks from the open menu. */
 export async function menuItem(window: VSCodeWindow, item: string | RegExp): Promise<void> {
   const entry = window.page.getByRole('menuitem', { name: item });
   await entry.hover();
   await entry.click();
   await entry.waitFor({ state: 'detached' });
-  // The row that the menu lay over would show its tooltip, which looks like a hover of the editor.
+  // Otherwise the row under the menu shows a tooltip that looks like an editor hover.
   await window.page.mouse.move(1, 1);
 }
 
-/** Presses the button with this title at the right end of the tabs. */
+/** Clicks a button in the editor title bar. */
 export async function editorAction(window: VSCodeWindow, title: string): Promise<void> {
   await window.page
     .locator(`.editor-group-container.active .editor-actions .action-label[aria-label^="${title}"]`)

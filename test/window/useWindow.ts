@@ -4,12 +4,12 @@ import { vscodeTestRoot } from '../host/projectPaths';
 import { SharedWindow, type WindowNeeds } from './sharedWindow';
 import type { VSCodeWindow } from './vscodeWindow';
 
-/** Where the run keeps its window: every suite and hook has what is set on the context of the whole run. */
+/** Holds the window on mocha's root context, which all suites and hooks inherit. */
 interface WindowContext extends Context {
   sharedWindow: SharedWindow;
 }
 
-/** The hooks of a run whose tests use a window. */
+/** Root hooks for window tests. */
 export const windowHooks = {
   beforeAll(this: Context): void {
     (this as WindowContext).sharedWindow = new SharedWindow();
@@ -20,11 +20,10 @@ export const windowHooks = {
 };
 
 /**
- * Gives the tests of a `describe` a window, as they need it. It is pictured in .vscode-test/failures/ when one
- * of them fails, what that one left open is closed, and the next `describe` gets a new window.
- *
- * @param needs asked for when the window is made ready, so that a `before` above may prepare them
- * @returns the window, inside a test or a hook
+ * Gives a suite a window. If a test fails, a screenshot goes to .vscode-test/failures/, whatever it
+ * left open is closed, and the next suite gets a new window.
+ * @param needs evaluated lazily, so an earlier `before` can prepare them
+ * @returns a getter for use in tests and hooks
  */
 export function useWindow(
   needs: () => WindowNeeds | Promise<WindowNeeds> = () => ({}),
@@ -37,7 +36,8 @@ export function useWindow(
   });
   afterEach('picture of a failure', async function () {
     const test = this.currentTest;
-    // The first of two tries has no state: it tells more than the second, which begins where it ended.
+    // An attempt that will be retried has no state. Capture it too: it shows more than the retry,
+    // which starts from its leftovers.
     if (!test || test.state === 'passed' || test.isPending() || !window) return;
     hasFailed = true;
     const name = test

@@ -14,13 +14,13 @@ import {
 } from './pageText';
 
 const modifier = process.platform === 'darwin' ? 'Meta' : 'Control';
-/** How long anything may take to appear. A busy machine is slow, and a test that passes loses nothing by it. */
+/** The UI timeout. Generous for busy machines; it costs passing tests nothing. */
 export const appearMs = 45_000;
-/** How long what may come too early is waited for before it is tried again. */
+/** The wait before retrying an action that may have come too early. */
 export const retryMs = 2000;
-/** How long what is in a branch of a tree may take to be read. */
+/** The timeout for loading a tree node's children. */
 const branchMs = 15_000;
-/** How often the screen is looked at for what nothing announces. */
+/** The polling interval for changes that fire no event. */
 export const pollMs = 100;
 
 export function ignoreTimeout(error: unknown): false {
@@ -28,25 +28,25 @@ export function ignoreTimeout(error: unknown): false {
   return false;
 }
 
-/** A VS Code window as a person uses it: keys, mouse and what is on the screen. */
+/** Drives a VS Code window by keyboard and mouse, and reads the screen. */
 export class VSCodeWindow {
   constructor(
     /** For what the methods below do not cover. */
     readonly page: Page,
     /** Absolute path of the workspace folder. */
     readonly folder: string | undefined,
-    /** The user's settings, over those of all tests. `changeSettings` changes them. */
+    /** User settings, applied over the test defaults. See `changeSettings`. */
     public settings: Settings,
-    /** Absolute path of the file that holds them. */
+    /** Absolute path. */
     readonly settingsFile: string,
     /** Closes the window and stops its server. */
     readonly close: () => Promise<void>,
   ) {}
 
-  /** Waits until VS Code knows what its extensions bring, and says nothing of connecting or starting. */
+  /** Waits until extensions are registered and the startup messages are gone. */
   async extensionHostReady(): Promise<void> {
     await this.page.addStyleTag({ content: noAnimations });
-    // The window is drawn seconds before: it has no view, command or language of an extension then.
+    // The window renders seconds before extension views, commands and languages exist.
     await this.page.waitForFunction(
       (mark) => performance.getEntriesByName(mark).length > 0,
       'code/didLoadExtensions',
@@ -58,7 +58,7 @@ export class VSCodeWindow {
     await connecting.first().waitFor({ state: 'hidden', timeout: 60_000 });
   }
 
-  /** Reloads the window, as the command does: the browser's own reload may be too quick for what is open. */
+  /** Reloads as the VS Code command does. A browser reload can lose open editors. */
   async reload(): Promise<void> {
     const { page } = this;
     await Promise.all([page.waitForEvent('load'), this.runCommand('Developer: Reload Window')]);
@@ -72,7 +72,7 @@ export class VSCodeWindow {
    * @throws Error when the palette does not offer it
    */
   async runCommand(title: string): Promise<void> {
-    // A palette that opened before the extension was known does not learn of it.
+    // The palette must be reopened to show newly registered commands.
     for (let left = appearMs; left > 0; left -= retryMs) {
       await this.page.keyboard.press('F1');
       const offered = await this.pick(title, `>${title}`, retryMs).then(() => true, ignoreTimeout);
@@ -91,7 +91,7 @@ export class VSCodeWindow {
       .locator('.quick-input-list .monaco-list-row')
       .filter({ has: this.page.locator('.label-name', { hasText: label }) });
     await row.first().waitFor({ timeout: withinMs });
-    // By the keyboard: over a row may lie the tooltip of what stands beside the list.
+    // Use the keyboard, since a tooltip may cover the row.
     const rows = await row.first().getAttribute('aria-setsize');
     for (let left = Number(rows ?? 0); left > 0; left--) {
       const look = await row.first().getAttribute('class');
@@ -110,13 +110,12 @@ export class VSCodeWindow {
   }
 
   /**
-   * Saves a file under another path than the one that the dialog for it proposes.
-   *
-   * @param proposed the name that the dialog proposes
+   * Completes the save dialog with a different path.
+   * @param proposed the dialog's default name
    */
   async saveAs(proposed: string, file: string): Promise<void> {
     const input = this.quickInput();
-    // The dialog opens before it has read the folder, and then writes its proposal over what was typed.
+    // Once the dialog has read the folder, it overwrites any typed text with its default.
     for (let left = appearMs; left > 0; left -= pollMs) {
       if ((await input.isVisible()) && (await input.inputValue()).endsWith(proposed)) break;
       await this.page.waitForTimeout(pollMs);
@@ -125,12 +124,12 @@ export class VSCodeWindow {
     await input.waitFor({ state: 'hidden' });
   }
 
-  /** Closes quick picks, dialogs and menus, whatever was asked in them. */
+  /** Dismisses quick picks, dialogs and menus. */
   async closeQuestions(): Promise<void> {
     const question = this.page.locator(
       '.quick-input-widget:not([style*="display: none"]), .monaco-menu-container',
     );
-    // A question may lie over another one.
+    // Prompts can be stacked.
     for (let left = 4; left > 0 && (await question.first().isVisible()); left--) {
       if (await this.quickInput().isVisible()) await this.quickInput().focus();
       await this.page.keyboard.press('Escape');
@@ -138,7 +137,7 @@ export class VSCodeWindow {
     }
   }
 
-  /** Closes all that is open, and gives up what was not saved; the side bar shows the files. */
+  /** Closes everything, discards unsaved changes and shows the file explorer. */
   async closeAll(): Promise<void> {
     await this.closeQuestions();
     await this.runCommand('View: Close All Editors');
@@ -165,10 +164,9 @@ export class VSCodeWindow {
   }
 
   /**
-   * Opens a file through quick open and waits until its text is there. Its whole path is typed: the
-   * search for names wants a native program that not every served VS Code has.
-   *
-   * @param file absolute, or inside the workspace folder
+   * Opens a file with Quick Open and waits for its text. Types the full path, because file search
+   * needs a native binary that some servers lack.
+   * @param file absolute, or relative to the workspace folder
    */
   async openFile(file: string): Promise<void> {
     const name = path.basename(file);
@@ -177,21 +175,21 @@ export class VSCodeWindow {
     await this.editorShown(name);
   }
 
-  /** Waits until the tab of a document is the active one and its lines are drawn. */
+  /** Waits until the document is active and rendered. */
   async editorShown(name: string): Promise<void> {
     const tab = this.page.locator('.tab.active', { hasText: name });
     await tab.first().waitFor();
     await this.lines().first().waitFor();
   }
 
-  /** Names of the open tabs, in their order. */
+  /** The names of the open tabs, in order. */
   async tabs(): Promise<readonly string[]> {
     const tabs = await this.page.locator('.tabs-container .tab').all();
     const names = await Promise.all(tabs.map((tab) => tab.getAttribute('data-resource-name')));
     return names.filter((name) => name !== null);
   }
 
-  /** The rendered lines of the active editor: only those on the screen. Not in their order. */
+  /** The active editor's visible lines, in no particular order. */
   lines(): Locator {
     return this.page.locator(
       '.editor-group-container.active .monaco-editor .view-lines > .view-line',
@@ -203,7 +201,7 @@ export class VSCodeWindow {
     return textsFromTop(this.lines());
   }
 
-  /** Waits until the last rendered line that is not blank is what is wanted. */
+  /** Waits until the last non-blank rendered line matches. */
   async lastLine(wanted: RegExp): Promise<void> {
     let last = '';
     for (let left = appearMs; left > 0; left -= pollMs) {
@@ -214,7 +212,7 @@ export class VSCodeWindow {
     throw new Error(`The last line is not ${String(wanted)}: ${last}`);
   }
 
-  /** The first rendered line that holds a text. */
+  /** The first rendered line that contains the text. */
   async line(text: string): Promise<Locator> {
     const hardSpaces = text.replaceAll(' ', '\u00a0');
     const line = this.lines()
@@ -225,8 +223,8 @@ export class VSCodeWindow {
   }
 
   /**
-   * The tokens of the first rendered line that holds a text, once it has colours: a large document has them a
-   * moment later than its text.
+   * The tokens of the first rendered line that contains the text. Waits for highlighting, which
+   * lags in large documents.
    */
   async tokens(text: string, colours = 2): Promise<readonly Token[]> {
     for (let left = appearMs; left > 0; left -= pollMs) {
@@ -237,14 +235,14 @@ export class VSCodeWindow {
     throw new Error(`The line of "${text}" has fewer than ${colours} colours.`);
   }
 
-  /** Puts the cursor on a line (from 1), brings it to the screen, and gives the editor the keyboard. */
+  /** Moves the cursor to a 1-based line, reveals it and focuses the editor. */
   async goToLine(line: number): Promise<void> {
     const editor = this.page.locator('.editor-group-container.active .monaco-editor.focused');
     const there = editor
       .locator('.active-line-number')
       .filter({ hasText: new RegExp(`^${line}$`) })
       .first();
-    // The box takes Enter before it has read the line, and then goes nowhere.
+    // Enter does nothing if the box has not parsed the line number yet.
     for (let left = appearMs; left > 0; left -= retryMs) {
       await this.page.keyboard.press('Control+G');
       await this.enter(`:${line}`);
@@ -256,17 +254,15 @@ export class VSCodeWindow {
   }
 
   /**
-   * Points the mouse at a text in the editor and reads the hover.
-   *
-   * @param text stands in a rendered line; the mouse goes to its middle
-   * @returns the hover's text as shown
+   * Hovers over the middle of a text in a rendered line.
+   * @returns the hover's text
    */
   async hover(text: string): Promise<string> {
-    // Not the tooltips of the workbench around it: the mouse may have rested on one.
+    // Exclude workbench tooltips, which the mouse may have triggered.
     const hover = this.page
       .locator('.monaco-hover:not(.hidden):not(.workbench-hover) .hover-contents')
       .filter({ hasNotText: /^Loading\.\.\.$/ });
-    // The editor asks once for a place; an extension that is still starting answers the next time.
+    // The editor asks once per position, so retry while the extension starts.
     for (let left = appearMs; left > 0 && !(await hover.first().isVisible()); left -= retryMs) {
       await this.pointAt(text);
       await hover.first().waitFor({ timeout: retryMs }).catch(ignoreTimeout);
@@ -279,7 +275,7 @@ export class VSCodeWindow {
   async pointAt(text: string): Promise<void> {
     const box = await boxOfText(await this.line(text), text);
     if (!box) throw new Error(`"${text}" is not in one rendered line.`);
-    // Two moves: the editor shows a hover for a mouse that moves, not for one that appears.
+    // Move twice: the editor shows hovers only for a moving mouse.
     await this.page.mouse.move(box.x - 40, box.y + box.height * 3);
     await this.page.mouse.move(box.x + box.width / 2, box.y + box.height / 2, { steps: 4 });
   }
@@ -292,7 +288,7 @@ export class VSCodeWindow {
     await shown.waitFor();
   }
 
-  /** The rows on the screen of the trees in the side bar, from the top. */
+  /** The visible tree rows in the side bar, top to bottom. */
   treeRows(): Promise<readonly TreeRow[]> {
     return treeRowsOf(this.page.locator('.part.sidebar .monaco-list-row[role="treeitem"]'));
   }
@@ -307,9 +303,9 @@ export class VSCodeWindow {
     return row;
   }
 
-  /** Opens a branch of a tree in the side bar and waits until it shows what is in it. */
+  /** Expands a tree row and waits for its children. */
   async expandTreeRow(label: string): Promise<void> {
-    // Rows that are read again in the meantime may come back closed.
+    // A refresh may collapse the row again.
     for (let left = appearMs; left > 0; left -= branchMs) {
       const row = await this.treeRow(label);
       if ((await row.getAttribute('aria-expanded')) !== 'true') {
@@ -326,13 +322,13 @@ export class VSCodeWindow {
     throw new Error(`"${label}" does not open.`);
   }
 
-  /** The texts of the notifications on the screen, the newest first. */
+  /** The visible notifications, newest first. */
   async notifications(): Promise<readonly string[]> {
     const texts = this.page.locator('.notification-toast .notification-list-item-message');
     return (await texts.allInnerTexts()).map(plainText);
   }
 
-  /** Waits for a notification that holds a text and returns the whole of it. */
+  /** Waits for a matching notification and returns its full text. */
   async notification(text: string | RegExp): Promise<string> {
     const toast = this.page.locator('.notification-toast .notification-list-item-message', {
       hasText: text,
@@ -341,7 +337,7 @@ export class VSCodeWindow {
     return plainText(await toast.first().innerText());
   }
 
-  /** Saves a picture of the window. Folders are made. */
+  /** Saves a screenshot, creating folders as needed. */
   async screenshot(file: string): Promise<void> {
     await mkdir(path.dirname(file), { recursive: true });
     await this.page.screenshot({ path: file, animations: 'disabled' });

@@ -1,7 +1,7 @@
 /**
- * Measures the language features inside the extension host of a real VS Code, which calls `run`. The
- * extension itself is there as its production bundle; the providers are timed beside it, as the same
- * code over the same document, so that what VS Code adds is not in the figures.
+ * Measures the language features in a real extension host; VS Code calls `run`. The production
+ * bundle is loaded, but the providers are timed directly on the same document, to exclude VS Code's
+ * overhead.
  */
 import { writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
@@ -30,14 +30,14 @@ function folderFile(name: string): vscode.Uri {
   return vscode.Uri.file(path.join(process.env[inEditorEnvironment.folder] ?? '', name));
 }
 
-/** Milliseconds until the promise that the work gives is kept. */
+/** The ms until the work resolves. */
 async function elapsed(work: () => unknown): Promise<number> {
   const start = performance.now();
   await work();
   return performance.now() - start;
 }
 
-/** The median of several runs, the first of which warms the engine up. */
+/** The median of several runs, after one warm-up. */
 async function medianOf(work: () => unknown): Promise<number> {
   const times: number[] = [];
   while (times.length <= rounds) times.push(await elapsed(work));
@@ -45,8 +45,8 @@ async function medianOf(work: () => unknown): Promise<number> {
 }
 
 /**
- * Hovers all over the document, in rounds, the first of which warms the engine up: the middle time, that of the
- * slowest place by the median of its rounds, and the slowest hover of all, which may hold a pause of the collector.
+ * Hovers across the document in rounds, after one warm-up. Returns the overall median, the slowest
+ * position's median, and the slowest single hover, which may include a GC pause.
  */
 async function hoverTimes(
   hover: AuditHover,
@@ -69,7 +69,7 @@ async function hoverTimes(
   };
 }
 
-/** Lines that a screen shows, in the middle of the document. */
+/** One screen of lines from the middle of the document. */
 function screen(document: vscode.TextDocument): vscode.Range {
   const middle = Math.floor(document.lineCount / 2);
   return new vscode.Range(middle, 0, middle + 60, 0);
@@ -91,7 +91,7 @@ function read(symbols: readonly vscode.DocumentSymbol[]): number {
 }
 
 async function measured(): Promise<EditorTimes> {
-  // The first document activates the extension, and starts what VS Code itself has put off.
+  // The first document activates the extension and triggers VS Code's deferred work.
   const { ownMs: activationMs } = await opening(folderFile('first.data'), 'nobody');
   const smallPlain = await opening(folderFile('5mb.data'), 'control');
   const small = await opening(folderFile('5mb.hsmaudit'), 'extension');
@@ -100,15 +100,15 @@ async function measured(): Promise<EditorTimes> {
   const large = await opening(folderFile('50mb.hsmaudit'), 'extension');
   const document = vscode.window.activeTextEditor!.document;
   const text = document.getText();
-  // Of the log itself the text was asked for before; VS Code keeps it.
+  // VS Code has already cached the log's own text.
   const plainText = await vscode.workspace.openTextDocument(folderFile('50mb.data'));
   const textMs = milliseconds(() => plainText.getText());
   const documents = new AuditDocuments();
-  // References look into every open log. The extension has read those for its Problems.
+  // References search every open log. The extension has already indexed those for Problems.
   for (const open of vscode.workspace.textDocuments) {
     if (open !== document && open.languageId === document.languageId) await documents.read(open);
   }
-  const indexMs = milliseconds(() => documents.log(document)); // of a text that is there
+  const indexMs = milliseconds(() => documents.log(document)); // the text is already cached
   const log = documents.log(document);
   const keyAt = document.positionAt(text.indexOf(`: ${busyKey}`) + 3);
   const references = new References(documents, {

@@ -1,4 +1,4 @@
-/** Measures what a document costs the extension host from its opening on. */
+/** Measures what opening a document costs the extension host. */
 import { realpathSync } from 'node:fs';
 import { Session } from 'node:inspector/promises';
 import type { Profiler } from 'node:inspector';
@@ -9,26 +9,26 @@ import { amount } from '../measure';
 
 const settleMs = amount(3000, 100);
 const patienceMs = 60_000;
-/** How often the thread is looked at, in µs. */
+/** The profiler's sampling interval. */
 const samplingUs = 500;
-/** Turns of the event loop that are shorter are of no interest. In µs. */
+/** Shorter event loop turns are ignored. */
 const shortTurnUs = 2000;
 
 export interface Opening {
-  /** Ms from the first notice of the document until VS Code has its first problems; NaN without any. */
+  /** The time from the open notification to the first problems; NaN if there are none. */
   readonly problemsMs: number;
-  /** What the thread of the extensions computed meanwhile, in ms: other work on the machine is not in it. */
+  /** The extension thread's CPU time over that period, which excludes other load. */
   readonly problemsComputedMs: number;
-  /** The longest turn of the event loop, in ms: so long a key or a hover would have waited. */
+  /** The longest event loop turn: the worst delay for a keystroke or hover. */
   readonly blockMs: number;
-  /** The most of one turn that the extension's code computed, with what it called of VS Code. In ms. */
+  /** The extension's largest CPU time in one turn, including its calls to VS Code. */
   readonly ownMs: number;
 }
 
-/** What sets the problems that are waited for. */
+/** Who reports the awaited problems. */
 type Checking = 'extension' | 'control' | 'nobody';
 
-/** Opens a document and waits until all that VS Code asks for about it is done. */
+/** Opens a document and waits for all of VS Code's requests about it. */
 export async function opening(uri: vscode.Uri, checking: Checking): Promise<Opening> {
   const control = vscode.languages.createDiagnosticCollection('control');
   const session = new Session();
@@ -56,7 +56,7 @@ export async function opening(uri: vscode.Uri, checking: Checking): Promise<Open
   await vscode.window.showTextDocument(await vscode.workspace.openTextDocument(uri));
   const deadline = nowUs() + patienceMs * 1000;
   while (checking !== 'nobody' && isNaN(problemsAt) && nowUs() < deadline) await sleep(10);
-  await sleep(settleMs); // outline, folding, lenses and hints are asked for as well
+  await sleep(settleMs); // VS Code also requests the outline, folding, lenses and hints
   turns.stop();
   const { profile } = await session.post('Profiler.stop');
   session.disconnect();
@@ -66,7 +66,7 @@ export async function opening(uri: vscode.Uri, checking: Checking): Promise<Open
     problemsMs: (problemsAt - openedAt) / 1000,
     problemsComputedMs,
     blockMs: Math.max(0, ...turns.long.map(({ from, to }) => to - from)) / 1000,
-    // Activation falls into the collector's first large round, for what all extensions have loaded.
+    // Activation coincides with the first major GC, which all extensions cause.
     ownMs: longestOwnPart(profile, turns.long, checking !== 'nobody') / 1000,
   };
 }
@@ -75,17 +75,17 @@ function firstWord(text: string): vscode.Diagnostic {
   return new vscode.Diagnostic(new vscode.Range(0, 0, 0, 1), text.slice(0, 4));
 }
 
-/** The clock of the profiler. */
+/** The profiler's clock. */
 function nowUs(): number {
   return Number(process.hrtime.bigint() / 1000n);
 }
 
-/** Newer than the types of the oldest Node that the extension runs in. In µs. */
+/** Missing from the types of the oldest supported Node. In µs. */
 interface ThreadUsage {
   threadCpuUsage(): { readonly user: number; readonly system: number };
 }
 
-/** What this thread has computed so far. */
+/** This thread's CPU time. */
 function computedUs(): number {
   const { user, system } = (process as unknown as ThreadUsage).threadCpuUsage();
   return user + system;
@@ -97,7 +97,7 @@ interface Turn {
   readonly computed: number;
 }
 
-/** The turns of the event loop, which does not rest meanwhile. */
+/** Measures event loop turns while keeping the loop spinning. */
 class Turns {
   readonly long: Turn[] = [];
   private isOver = false;
@@ -128,9 +128,8 @@ function bundles(): string {
 }
 
 /**
- * Of each turn what was computed with the extension's code on the stack; the most, in µs.
- *
- * @param paysCollector whether a pause of the collector counts as the code's that it interrupts
+ * The largest CPU time in one turn with extension code on the stack, in µs.
+ * @param paysCollector whether GC pauses are charged to the code they interrupt
  */
 function longestOwnPart(
   profile: Profiler.Profile,
@@ -143,7 +142,7 @@ function longestOwnPart(
   const parents = new Map(
     profile.nodes.flatMap(({ id, children = [] }) => children.map((child) => [child, id] as const)),
   );
-  // A node stands before its children.
+  // Parents come before their children.
   for (const { callFrame, id } of profile.nodes) {
     const { functionName, url } = callFrame;
     if (url.includes(folder) || own.has(parents.get(id) ?? -1)) own.add(id);

@@ -1,38 +1,38 @@
 import type { Opening } from './opening';
 
-/** What the program and the code inside the extension host agree on. */
+/** Shared by the runner and the code in the extension host. */
 export const inEditorEnvironment = {
-  /** An environment variable: the folder with the logs, where the times go too. */
+  /** The environment variable that names the folder for logs and results. */
   folder: 'CLOUDHSM_BENCH_FOLDER',
-  /** The file with the times, inside that folder. */
+  /** The results file in that folder. */
   times: 'times.json',
 } as const;
 
-/** What was measured. All times in ms. */
+/** All times are in ms. */
 export interface EditorTimes {
   readonly events: number;
   readonly characters: number;
   readonly busyKeyEvents: number;
-  /** What the extension's activation computes. */
+  /** CPU time. */
   readonly activationMs: number;
-  /** The text as plain text, for which the extension does nothing: another takes it and sets one problem. */
+  /** The baseline: the log as plain text, where a control gets the text and reports one problem. */
   readonly smallPlain: Opening;
   readonly largePlain: Opening;
-  /** The first audit log of a window, which loads what the editor offers in it. */
+  /** The window's first audit log, which loads the language features. */
   readonly small: Opening;
-  /** Another one after it. */
+  /** The second audit log. */
   readonly again: Opening;
   readonly large: Opening;
   readonly textMs: number;
   readonly indexMs: number;
   readonly checkMs: number;
   readonly hoverMs: number;
-  /** Of the slowest place, by the median of its hovers. */
+  /** The median at the slowest position. */
   readonly worstHoverMs: number;
-  /** The slowest hover of all. */
+  /** The slowest single hover. */
   readonly slowestHoverMs: number;
   readonly outlineMs: number;
-  /** With every event listed, as the setting can have it. */
+  /** With the outline set to list every event. */
   readonly wholeOutlineMs: number;
   readonly foldingMs: number;
   readonly firstReferencesMs: number;

@@ -1,7 +1,10 @@
 import type { Row } from './row';
 import { compareValues, numberOf, textOf, type Value } from './value';
 
-/** What an aggregation makes of a group's events. @param of the value of its argument for an event */
+/**
+ * Aggregates a group's events.
+ * @param of evaluates the argument for one event
+ */
 export type Aggregate = (rows: readonly Row[], of: (row: Row) => Value) => Value;
 
 const numbers =
@@ -11,7 +14,7 @@ const numbers =
 
 const sum = (values: readonly number[]): number => values.reduce((one, other) => one + other, 0);
 
-/** The value that no other is on the given side of. */
+/** The minimum or maximum. */
 const extreme =
   (side: 1 | -1): Aggregate =>
   (rows, of) => {
@@ -28,7 +31,7 @@ const extreme =
     return numberOf(best) ?? best;
   };
 
-/** The value of the event that is the first or last; a time comes as its ms, as the service gives it. */
+/** The first or last event's value. Times are returned as ms, as in the service. */
 const atEnd =
   (side: 1 | -1): Aggregate =>
   (rows, of) => {
@@ -41,7 +44,7 @@ const atEnd =
     return typeof value === 'object' ? value.ms : value;
   };
 
-/** By the name in lower case. Source: CloudWatch Logs User Guide, stats. */
+/** Keyed by lowercase name. Source: CloudWatch Logs User Guide, stats. */
 export const aggregates: ReadonlyMap<string, Aggregate> = new Map<string, Aggregate>([
   ['count', (rows, of) => rows.filter((row) => of(row) !== undefined).length],
   [

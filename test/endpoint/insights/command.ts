@@ -5,16 +5,15 @@ import { Row } from './row';
 import type { Scanner } from './scanner';
 import { compareForSort, isTrue, textOf } from './value';
 
-/** A query under way: its rows, and which of their fields are to be shown. */
+/** An intermediate result: rows and the fields to display. */
 export interface Rows {
   readonly rows: readonly Row[];
   readonly shown: readonly string[];
-  /** Whether the rows are groups: then what they show is what they have. */
+  /** Whether the rows are groups, which have only their displayed fields. */
   readonly grouped: boolean;
   readonly sorted: boolean;
 }
 
-/** A command of a query. */
 export interface Command {
   readonly name: string;
   readonly run: (rows: Rows) => Rows;
@@ -27,10 +26,10 @@ interface Named {
   readonly expression: Expression;
 }
 
-/** Reads what stands behind a command's word. */
+/** Parses a command's arguments. */
 type CommandReader = (scanner: Scanner) => Omit<Command, 'name'>;
 
-/** By the word in lower case. Source: CloudWatch Logs User Guide, query syntax. */
+/** Keyed by lowercase name. Source: CloudWatch Logs User Guide, query syntax. */
 export const commandReaders: ReadonlyMap<string, CommandReader> = new Map<string, CommandReader>([
   [
     'fields',
@@ -133,12 +132,12 @@ export const commandReaders: ReadonlyMap<string, CommandReader> = new Map<string
   ['unmask', () => ({ run: (rows) => rows })],
 ]);
 
-/** Without a `sort`, events come the newest first. */
+/** Without a `sort`, the newest event comes first. */
 export function inOrder({ rows, sorted, grouped: isGrouped }: Rows): readonly Row[] {
   return sorted || isGrouped ? rows : rows.toSorted((one, other) => other.time - one.time);
 }
 
-/** `a, b + 1 as c`: what has no name is called as it is written. */
+/** Parses `a, b + 1 as c`. Without an alias, the source text is the name. */
 function readNamed(scanner: Scanner, withAggregates: boolean): readonly Named[] {
   const named: Named[] = [];
   do {
@@ -174,7 +173,7 @@ function grouped(rows: readonly Row[], keys: readonly Named[], values: readonly 
     if (group === undefined) groups.set(key, [row]);
     else group.push(row);
   }
-  // Without a key there is one group, also of no events.
+  // Without a key there is always one group, even if empty.
   if (keys.length === 0 && groups.size === 0) groups.set('', []);
   const made = [...groups.values()].map((group) => {
     const first = group[0] ?? new Row([], 0, undefined);
@@ -188,7 +187,7 @@ function grouped(rows: readonly Row[], keys: readonly Named[], values: readonly 
   return { rows: made, shown, grouped: true, sorted: false };
 }
 
-/** What is missing is no double of anything. */
+/** Missing values never count as duplicates. */
 function withoutDoubles(rows: readonly Row[], names: readonly string[]): readonly Row[] {
   const seen = new Set<string>();
   return rows.filter((row) => {

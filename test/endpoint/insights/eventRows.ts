@@ -12,7 +12,7 @@ export interface PlacedEvent {
   readonly event: LogEvent;
 }
 
-/** The events of log groups in a range of time, both ends of it included. Unix ms. */
+/** The log groups' events in an inclusive time range, in Unix ms. */
 export function* eventsIn(
   groups: readonly LogGroup[],
   from: number,
@@ -30,7 +30,7 @@ export function* eventsIn(
   }
 }
 
-/** An event as a query begins with it: its own fields, and those of a JSON text. */
+/** An event's initial row: its system fields and any JSON fields. */
 export function eventRow(placed: PlacedEvent, account: Account): Row {
   const { group, stream, event } = placed;
   const fields: (readonly [string, Value])[] = [
@@ -44,14 +44,14 @@ export function eventRow(placed: PlacedEvent, account: Account): Row {
   return new Row(fields, event.timestamp, pointerTo(placed));
 }
 
-/** The fields that the service finds in JSON: those inside others have both names, with a dot between. */
+/** Discovers JSON fields as the service does, with dotted names for nested ones. */
 function* jsonFields(text: string): Generator<readonly [string, Value]> {
   if (!text.startsWith('{')) return;
   let value: unknown;
   try {
     value = JSON.parse(text);
   } catch {
-    return; // text like any other
+    return; // not JSON
   }
   yield* membersOf('', value);
 }
@@ -73,7 +73,7 @@ function pointerTo({ group, stream, event }: PlacedEvent): string {
   return Buffer.from(JSON.stringify(parts)).toString('base64url');
 }
 
-/** The event that a pointer leads to; undefined where there is none (any more). */
+/** Resolves a pointer; undefined if the event does not exist. */
 export function eventAt(pointer: string, store: LogStore): PlacedEvent | undefined {
   let parts: unknown;
   try {

@@ -7,7 +7,7 @@ import type { Row } from './row';
 import type { Scanner, Token } from './scanner';
 import { compareValues, isTrue, Moment, numberOf, textOf, type Value } from './value';
 
-/** What an expression is worth: of an event, or of a group with the events in it. */
+/** Evaluates an expression for an event or a group. */
 export type Expression = (row: Row, group: readonly Row[]) => Value;
 
 type Binary = (left: Value, right: Value) => Value;
@@ -34,7 +34,7 @@ const comparisons: ReadonlyMap<string, Binary> = new Map([
   ['>', comparison((order) => order > 0)],
   ['>=', comparison((order) => order >= 0)],
 ]);
-/** Those that bind less come first. */
+/** Lowest precedence first. */
 const operators: readonly ReadonlyMap<string, Binary>[] = [
   new Map([
     ['+', arithmetic((left, right) => left + right)],
@@ -48,7 +48,10 @@ const operators: readonly ReadonlyMap<string, Binary>[] = [
   new Map([['^', arithmetic((left, right) => left ** right)]]),
 ];
 
-/** Reads expressions. @param withAggregates whether `count(…)` and the like may be in them */
+/**
+ * Parses expressions.
+ * @param withAggregates whether to allow aggregates such as `count(…)`
+ */
 export class ExpressionReader {
   constructor(
     private readonly scanner: Scanner,
@@ -165,7 +168,7 @@ export class ExpressionReader {
     }
   }
 
-  /** Behind the opening bracket. */
+  /** Starts after the opening parenthesis. */
   private readCall(token: Token): Expression {
     const name = token.value.toLowerCase();
     if (name === 'bin') return this.readBin();

@@ -1,6 +1,5 @@
 import { Moment, numberOf, textOf, type Value } from './value';
 
-/** What a function makes of its arguments. */
 export type ValueFunction = (values: readonly Value[]) => Value;
 
 const ofNumber =
@@ -28,7 +27,7 @@ const ofTime =
     return ms === undefined ? undefined : compute(ms);
   };
 
-/** By the name in lower case. Source: CloudWatch Logs User Guide, operations and functions. */
+/** Keyed by lowercase name. Source: CloudWatch Logs User Guide, operations and functions. */
 export const functions: ReadonlyMap<string, ValueFunction> = new Map<string, ValueFunction>([
   ['abs', ofNumber(Math.abs)],
   ['ceil', ofNumber(Math.ceil)],

@@ -1,9 +1,8 @@
 import { ServiceError } from '../serviceError';
 
 /**
- * What the service says of a text that it does not understand.
- *
- * @param at where in the text, in characters; `end` is not included
+ * The service's syntax error.
+ * @param at a character offset; `end` is exclusive
  */
 export function malformedQuery(text: string, at: number, end: number): ServiceError {
   const symbol = text.slice(at, end) || '<EOF>';
@@ -15,7 +14,7 @@ export function malformedQuery(text: string, at: number, end: number): ServiceEr
   );
 }
 
-/** What the service says of a query that it understands and cannot run. */
+/** The service's error for a query that parses but cannot run. */
 export function uncompilableQuery(message: string, at: number, end: number): ServiceError {
   return compileError(message, { startCharOffset: at, endCharOffset: end });
 }

@@ -3,13 +3,13 @@ import { regularExpression } from './regularExpression';
 import type { Scanner } from './scanner';
 import { textOf, type Value } from './value';
 
-/** What `parse` finds in a field: the names that it gives, and their values in a text. */
+/** A `parse` pattern: its field names and how to extract their values. */
 export interface ParsePattern {
   readonly names: readonly string[];
   find(value: Value): readonly (string | undefined)[];
 }
 
-/** Behind the field: `"a=*, b=*" as a, b`, or `/(?<a>…)/`, or `/(…)/ as a`. */
+/** Parses what follows the field: `"a=*, b=*" as a, b`, `/(?<a>…)/` or `/(…)/ as a`. */
 export function readParsePattern(scanner: Scanner): ParsePattern {
   const { at } = scanner;
   const source = scanner.expression();
@@ -37,7 +37,7 @@ export function readParsePattern(scanner: Scanner): ParsePattern {
   };
 }
 
-/** Each `*` is as short as it can be; one at the end goes on to the end of the text. */
+/** `*` is lazy, except that a trailing one matches the rest of the text. */
 function readGlob(scanner: Scanner): RegExp {
   const token = scanner.next();
   if (token.kind !== 'text') throw scanner.unexpected(token);

@@ -3,7 +3,7 @@ const minute = 60 * second;
 const hour = 60 * minute;
 const day = 24 * hour;
 
-/** Each unit with its length in ms and the number that is the most of it. */
+/** Each unit's length in ms and its maximum count. */
 const units: readonly (readonly [names: readonly string[], ms: number, most: number])[] = [
   [['ms', 'msec', 'millisecond'], 1, 1000],
   [['s', 'sec', 'second'], second, 60],
@@ -14,8 +14,8 @@ const units: readonly (readonly [names: readonly string[], ms: number, most: num
 ];
 
 /**
- * The ms of `5m`, `1hr`, `2days`; undefined for anything else. More than the most of a unit is the most.
- * Source: CloudWatch Logs User Guide, datetime functions. Months and longer units are not known here.
+ * Converts `5m`, `1hr` or `2days` to ms, capped at the unit's maximum; undefined if invalid. Months
+ * and longer are not supported. Source: CloudWatch Logs User Guide, datetime functions.
  */
 export function periodMs(text: string): number | undefined {
   const [, count = '', name = ''] = /^(\d+)([a-z]+)$/i.exec(text) ?? [];

@@ -4,15 +4,14 @@ import type { PlacedEvent } from './eventRows';
 import type { Query, QueryResult } from './query';
 import type { Row } from './row';
 
-/** How queries go. */
 export interface InsightsOptions {
   /** How long a query waits, in ms. */
   readonly scheduledMs?: number;
   /** How long it runs, in ms. */
   readonly runningMs?: number;
-  /** How many may be under way. Source: CloudWatch Logs API Reference, StartQuery. */
+  /** The concurrency limit. Source: CloudWatch Logs API Reference, StartQuery. */
   readonly concurrent?: number;
-  /** False: results say nothing of what was scanned, as those of some other implementations. */
+  /** False omits scan statistics, as some other implementations do. */
   readonly hasStatistics?: boolean;
 }
 
@@ -21,32 +20,29 @@ const SERVICE = { scheduledMs: 10, runningMs: 40, concurrent: 100, hasStatistics
 export type QueryEnd = 'Complete' | 'Failed' | 'Timeout';
 export type QueryStatus = 'Scheduled' | 'Running' | 'Cancelled' | QueryEnd;
 
-/** What a query is to do. */
 export interface AskedQuery {
   readonly text: string;
   readonly query: Query;
   readonly logGroups: readonly string[];
-  /** The most rows, where the text does not say. */
+  /** The row limit, unless the query sets one. */
   readonly limit: number;
   readonly events: () => Iterable<PlacedEvent>;
   readonly row: (event: PlacedEvent) => Row;
   readonly end: QueryEnd;
 }
 
-/** A query that was started. */
 export interface StartedQuery extends AskedQuery {
   readonly id: string;
   /** Unix ms. */
   readonly startedAt: number;
 }
 
-/** What a query gave, and what it looked at for that. */
+/** A result with its scan statistics. */
 export interface QueryOutcome extends QueryResult {
   readonly scanned: number;
   readonly bytes: number;
 }
 
-/** The queries of the endpoint. */
 export class Queries {
   private readonly options: Required<InsightsOptions>;
   private readonly started = new Map<string, StartedQuery>();
@@ -61,12 +57,12 @@ export class Queries {
     return this.options.hasStatistics;
   }
 
-  /** Every query so far, the newest first. */
+  /** Newest first. */
   get all(): readonly StartedQuery[] {
     return [...this.started.values()].reverse();
   }
 
-  /** @throws `LimitExceededException` where too many are under way */
+  /** @throws `LimitExceededException` if too many are running */
   start(asked: AskedQuery, now: number): StartedQuery {
     const underWay = this.all.filter((one) => isUnderWay(this.status(one, now)));
     if (underWay.length >= this.options.concurrent) {
@@ -105,7 +101,7 @@ export class Queries {
     return true;
   }
 
-  /** What a query gives: nothing while it waits, half while it runs, then all. */
+  /** Returns nothing while scheduled, half while running, then everything. */
   outcome(query: StartedQuery, now: number): QueryOutcome {
     const status = this.status(query, now);
     if (status === 'Scheduled' || status === 'Failed') return nothing;

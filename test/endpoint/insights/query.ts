@@ -4,7 +4,7 @@ import type { Row } from './row';
 import { Scanner, type Token } from './scanner';
 import { textOf } from './value';
 
-/** A row of a result: fields that it has, in the order of the query. */
+/** A result row, with its fields in query order. */
 export interface ResultRow {
   readonly fields: readonly (readonly [name: string, value: string])[];
   readonly pointer: string | undefined;
@@ -16,11 +16,11 @@ export interface QueryResult {
   readonly matched: number;
 }
 
-/** Behind these only `limit` may stand. Source: CloudWatch Logs User Guide, dedup. */
+/** Only `limit` may follow this. Source: CloudWatch Logs User Guide, dedup. */
 const lastButLimit = 'dedup';
 const mostStats = 2;
 
-/** A query that has been understood. */
+/** A parsed query. */
 export class Query {
   private constructor(private readonly commands: readonly Command[]) {}
 
@@ -35,12 +35,12 @@ export class Query {
     return new Query(commands);
   }
 
-  /** How many rows the text asks for; undefined where it does not say. */
+  /** The query's own row limit, if any. */
   get limit(): number | undefined {
     return this.commands.findLast(({ limit }) => limit !== undefined)?.limit;
   }
 
-  /** @param events of the range, in any order */
+  /** @param events the events in range, in any order */
   run(events: readonly Row[]): QueryResult {
     let rows: Rows = { rows: events, shown: [], grouped: false, sorted: false };
     let matched = events.length;

@@ -1,8 +1,8 @@
-/** What the service's expressions do not have, as those of RE2: looking around and back. */
+/** Like RE2, the service has no lookaround or backreferences. */
 const unsupported = /\(\?<?[=!]|\\[1-9]/;
 const inlineFlags = /^\(\?([ims]+)\)/;
 
-/** An expression of a query as one of JavaScript; undefined for one that the service does not take. */
+/** Compiles a query's regular expression; undefined if the service would reject it. */
 export function regularExpression(source: string): RegExp | undefined {
   if (unsupported.test(source)) return undefined;
   const [whole = '', flags = ''] = inlineFlags.exec(source) ?? [];

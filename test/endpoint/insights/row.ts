@@ -1,12 +1,12 @@
 import type { Value } from './value';
 
-/** A row of a query under way: an event with its fields, or a group of events. */
+/** An intermediate row: an event or a group of events. */
 export class Row {
   private readonly fields: Map<string, Value>;
 
   /**
-   * @param time Unix ms, of the event or of the newest of the group
-   * @param pointer leads to the event; undefined for a group
+   * @param time Unix ms; for a group, that of its newest event
+   * @param pointer identifies the event; undefined for a group
    */
   constructor(
     fields: Iterable<readonly [string, Value]>,

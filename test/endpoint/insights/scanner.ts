@@ -1,9 +1,9 @@
 import { malformedQuery } from './malformedQuery';
 
-/** A piece of a query. Keywords are words; they are read without regard to their case. */
+/** Keywords are case-insensitive word tokens. */
 export interface Token {
   readonly kind: 'word' | 'name' | 'text' | 'number' | 'period' | 'mark' | 'end';
-  /** Of texts and names what is between their marks. */
+  /** For strings and names, the text between the quotes. */
   readonly value: string;
   readonly at: number;
   readonly end: number;
@@ -20,13 +20,15 @@ const patterns: readonly (readonly [Token['kind'], RegExp])[] = [
 ];
 const expression = /\/((?:[^/\\\n]|\\.)+)\//y;
 
-/** Reads a query piece by piece. What a slash begins only its reader knows: it asks for an expression. */
+/**
+ * Tokenises a query. A slash is ambiguous, so the parser must ask for a regular expression
+ * explicitly.
+ */
 export class Scanner {
   private place = 0;
 
   constructor(readonly text: string) {}
 
-  /** The next piece, which stays the next one. */
   peek(): Token {
     const at = this.skipped();
     for (const [kind, pattern] of patterns) {
@@ -46,7 +48,7 @@ export class Scanner {
     return token;
   }
 
-  /** Takes the next piece where it is this mark. */
+  /** Consumes the next token if it is this punctuation. */
   mark(value: string): boolean {
     const token = this.peek();
     const found = token.kind === 'mark' && token.value === value;
@@ -54,7 +56,7 @@ export class Scanner {
     return found;
   }
 
-  /** Takes the next piece where it is this word. */
+  /** Consumes the next token if it is this keyword. */
   keyword(value: string): boolean {
     const token = this.peek();
     const found = token.kind === 'word' && token.value.toLowerCase() === value;
@@ -62,7 +64,7 @@ export class Scanner {
     return found;
   }
 
-  /** Takes a regular expression where one begins: what is between its slashes. */
+  /** Consumes a regular expression, if any, and returns the text between its slashes. */
   expression(): string | undefined {
     const found = matchAt(expression, this.text, this.skipped());
     if (found === null) return undefined;
@@ -74,7 +76,6 @@ export class Scanner {
     if (!this.mark(value)) throw this.unexpected();
   }
 
-  /** The name of a field. */
   fieldName(): string {
     const token = this.peek();
     if (token.kind !== 'word' && token.kind !== 'name') throw this.unexpected();
@@ -82,12 +83,12 @@ export class Scanner {
     return token.value;
   }
 
-  /** The error of the next piece. */
+  /** A syntax error at the token. */
   unexpected(token = this.peek()): Error {
     return malformedQuery(this.text, token.at, token.end);
   }
 
-  /** Where the next piece begins, and where the last one ended. */
+  /** Where the next token starts, and where the last one ended. */
   get at(): number {
     return this.skipped();
   }

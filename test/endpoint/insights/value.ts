@@ -1,4 +1,4 @@
-/** A time in a query, which is shown as text and counts as a number. */
+/** A time that displays as text but computes as a number. */
 export class Moment {
   /** @param ms Unix ms */
   constructor(readonly ms: number) {}
@@ -9,12 +9,12 @@ export class Moment {
   }
 }
 
-/** What a field or an expression is; undefined: the event has no such field. */
+/** Undefined means the event has no such field. */
 export type Value = string | number | boolean | Moment | undefined;
 
 const numeric = /^[+-]?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?$/i;
 
-/** Undefined for what is no number. */
+/** Undefined if not numeric. */
 export function numberOf(value: Value): number | undefined {
   if (typeof value === 'number') return value;
   if (typeof value === 'boolean') return value ? 1 : 0;
@@ -22,18 +22,17 @@ export function numberOf(value: Value): number | undefined {
   return value !== undefined && numeric.test(value) ? Number(value) : undefined;
 }
 
-/** As a result shows it. */
+/** Formats a value for a result. */
 export function textOf(value: Value): string | undefined {
   if (typeof value === 'boolean') return value ? '1' : '0';
   return value === undefined ? undefined : String(value);
 }
 
-/** What a condition makes of a value. */
 export function isTrue(value: Value): boolean {
   return value === true || (typeof value === 'number' && value !== 0);
 }
 
-/** Compares numbers by their value and other text by its characters; undefined where one is missing. */
+/** Compares numbers numerically and other text lexically; undefined if either is missing. */
 export function compareValues(left: Value, right: Value): number | undefined {
   const [one, other] = [textOf(left), textOf(right)];
   if (one === undefined || other === undefined) return undefined;
@@ -44,8 +43,8 @@ export function compareValues(left: Value, right: Value): number | undefined {
 }
 
 /**
- * The order of `sort`: what is missing, then text, then numbers; digits inside text by their length and
- * value. Source: CloudWatch Logs User Guide, sort.
+ * The `sort` order: missing values, text, then numbers. Digits in text compare by length and value.
+ * Source: CloudWatch Logs User Guide, sort.
  */
 export function compareForSort(left: Value, right: Value): number {
   const rank = (value: Value): number => {

@@ -21,7 +21,7 @@ export function askedLogGroup(input: InputMembers, context: OperationContext): L
   return identifiedLogGroup(context, asked);
 }
 
-/** The same for pages of events, which groups of the class Standard alone have. */
+/** Like `askedLogGroup`, but requires the Standard class, the only one with paged reads. */
 export function pagedLogGroup(input: InputMembers, context: OperationContext): LogGroup {
   const group = askedLogGroup(input, context);
   if (group.logGroupClass === 'STANDARD') return group;

@@ -62,7 +62,7 @@ function askedNames(input: InputMembers, account: Account): (group: StoredGroup)
   return ({ name }) => name.startsWith(prefix ?? '') && name.includes(pattern ?? '');
 }
 
-/** All that a search by pattern says of a log group. */
+/** The reduced description that a pattern search returns. */
 function briefly(account: Account, { name, creationTime }: StoredGroup): LogGroup {
   return { arn: `${logGroupArn(account, name)}:*`, creationTime, logGroupName: name };
 }

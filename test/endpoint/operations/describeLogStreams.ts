@@ -8,7 +8,7 @@ import type { LogStream as StoredStream } from '../store';
 import { askedLogGroup } from './askedLogGroup';
 import type { Operation } from './operation';
 
-/** Still in every answer, and always zero for a stream since June 2019. */
+/** Still returned, but always zero for streams since June 2019. */
 const NO_STORED_BYTES = { storedBytes: 0 };
 
 export const describeLogStreams: Operation = (input, context): DescribeLogStreamsResponse => {

@@ -14,7 +14,7 @@ const STATUSES: readonly QueryStatus[] = [
   'Timeout',
 ];
 
-/** The newest first. */
+/** Newest first. */
 export const describeQueries: Operation = (input, { queries, now }): DescribeQueriesResponse => {
   const logGroup = input.text('logGroupName', LOG_GROUP_NAME);
   const status = input.choice('status', STATUSES);

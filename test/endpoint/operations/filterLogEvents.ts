@@ -22,7 +22,7 @@ import type { Operation, OperationContext } from './operation';
 
 const OPERATION = 'FilterLogEvents';
 
-/** Newest first is for a range that begins here or later. */
+/** The earliest start time that supports newest-first order. */
 const EARLIEST_BACKWARD = Date.UTC(2024, 0, 1);
 
 const MAX_STREAM_NAMES = 100;
@@ -43,7 +43,7 @@ export const filterLogEvents: Operation = (input, context): FilterLogEventsRespo
   for (const { streams: read, range } of turns) {
     for (const candidate of mergedEvents(read, range)) {
       const matches = wanted(candidate.event.message);
-      // A full page ends where it is, without a look at what follows: the next may be empty.
+      // A full page does not look ahead, so the next may be empty.
       if (room.full || (matches && !room.take(candidate.event))) {
         return answer(found, placeAt(candidate, range.direction), read);
       }
@@ -76,7 +76,7 @@ function askedTurn(streams: readonly LogStream[], input: InputMembers): Turn {
   return { streams, range: askedRange(input, input.text('nextToken', TOKEN)) };
 }
 
-/** The streams one after the other, from the one on that the token names, each from its oldest event on. */
+/** One stream after another, oldest event first, starting at the token's stream. */
 function streamTurns(streams: readonly LogStream[], input: InputMembers): readonly Turn[] {
   const token = input.text('nextToken', TOKEN);
   const [, begun] = token === undefined ? [] : parseOpaqueToken(OPERATION, token);
@@ -90,7 +90,7 @@ function streamTurns(streams: readonly LogStream[], input: InputMembers): readon
   }));
 }
 
-/** Both times are inclusive. The token decides the direction where there is one. */
+/** Both times are inclusive. A token, if given, sets the direction. */
 function askedRange(input: InputMembers, token: string | undefined): KeyRange {
   const startTime = input.integer('startTime', TIMESTAMP);
   const endTime = input.integer('endTime', TIMESTAMP);
@@ -115,7 +115,7 @@ function placeIn({ direction, low, high }: KeyRange): StreamPlace {
   return { direction, boundary: direction === 'forward' ? low : high };
 }
 
-/** The place from which this event comes next. */
+/** The position that resumes at this event. */
 function placeAt({ event }: StreamEvent, direction: StreamPlace['direction']): StreamPlace {
   return { direction, boundary: direction === 'forward' ? keyBefore(event) : keyAfter(event) };
 }
@@ -126,7 +126,7 @@ function parsePlace(token: string): StreamPlace {
   return parseStreamToken(place);
 }
 
-/** @param streams those that are read where it goes on */
+/** @param streams the streams to continue with */
 function answer(
   events: readonly StreamEvent[],
   next?: StreamPlace,

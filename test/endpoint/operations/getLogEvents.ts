@@ -53,7 +53,7 @@ function room(input: InputMembers, { pageLimits }: OperationContext): PageRoom {
   return new PageRoom({ ...pageLimits, events: Math.min(limit, pageLimits.events) });
 }
 
-/** A page of events from the place on, oldest first whichever way it was read. */
+/** A page from the given position, oldest first in either direction. */
 function eventsFrom(
   log: EventLog,
   { low, high }: IndexRange,
@@ -72,7 +72,7 @@ function eventsFrom(
   return direction === 'forward' ? taken : taken.reverse();
 }
 
-/** Both tokens are always there. An empty page gives the place back that was asked for. */
+/** Always returns both tokens. An empty page echoes the requested position. */
 function answer(events: readonly LogEvent[], { boundary }: StreamPlace): GetLogEventsResponse {
   const [first, last] = [events[0], events.at(-1)];
   return {

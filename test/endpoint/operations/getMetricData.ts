@@ -6,7 +6,7 @@ import { invalidParameter } from '../serviceError';
 import type { StoredMetric } from '../surroundings';
 import type { Operation } from './operation';
 
-/** The service's limits of a call. Source: CloudWatch API Reference, GetMetricData. */
+/** Limits per call. Source: CloudWatch API Reference, GetMetricData. */
 const MAX_QUERIES = 500;
 const MAX_POINTS = 100_800;
 
@@ -18,7 +18,7 @@ const STATISTICS: Readonly<Record<string, (values: readonly number[]) => number>
   SampleCount: (values) => values.length,
 };
 
-/** Only `MetricStat` queries: no expression. Points of a bucket carry the bucket's start as their time. */
+/** Supports `MetricStat` queries but not expressions. Each point has its bucket's start time. */
 export const getMetricData: Operation = (input, { account, surroundings }): GetMetricDataOutput => {
   const start = input.requiredNumber('StartTime', SECONDS) * 1000;
   const end = input.requiredNumber('EndTime', SECONDS) * 1000;
@@ -40,7 +40,7 @@ export const getMetricData: Operation = (input, { account, surroundings }): GetM
     };
   });
 
-  // All points in the order of the queries, cut into pages.
+  // Paginate all points in query order.
   let place = 0;
   const page = results.map(({ Id, points }): MetricDataResult => {
     const from = Math.min(points.length, Math.max(0, skip - place));
@@ -86,7 +86,7 @@ function bucketPoints(
   const statistic = STATISTICS[stat.requiredText('Stat', METRIC_TEXT)];
   if (statistic === undefined)
     throw invalidParameter('The value for the parameter Stat is not supported.');
-  // A metric is the one whose dimensions are exactly these.
+  // Dimensions must match exactly.
   const stored = metrics.find(
     (one) =>
       one.namespace === namespace &&

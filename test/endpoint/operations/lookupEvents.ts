@@ -8,7 +8,7 @@ import type { Operation } from './operation';
 /** How far back the event history goes, in ms. */
 const HISTORY = 90 * 24 * 60 * 60 * 1000;
 
-/** By which member of an event one may ask. */
+/** The supported lookup attributes. */
 const ATTRIBUTES: Readonly<Record<string, string>> = {
   EventId: 'eventID',
   EventName: 'eventName',

@@ -6,7 +6,6 @@ import type { Queries, QueryEnd } from '../insights/queries';
 import type { LogStore } from '../store';
 import type { Surroundings } from '../surroundings';
 
-/** What an operation works on. */
 export interface OperationContext {
   readonly account: Account;
   readonly store: LogStore;
@@ -16,13 +15,16 @@ export interface OperationContext {
   /** Unix ms. */
   readonly now: number;
   readonly pageLimits: PageLimits;
-  /** FilterLogEvents gives the streams one after the other. */
+  /** FilterLogEvents returns one stream after another. */
   readonly searchesByStream: boolean;
-  /** Answer with an empty page and a token that goes on. */
+  /** Return an empty page with a continuation token. */
   readonly emptyPage: boolean;
-  /** How a query that is started will end. */
+  /** The outcome of a new query. */
   readonly queryEnd: QueryEnd;
 }
 
-/** Carries a request out. Throws `ServiceError`; undefined is an answer without a body, an `EventStream` one that goes on. */
+/**
+ * Executes a request. Returns undefined for an empty body, or an `EventStream` to stream. Throws
+ * `ServiceError`.
+ */
 export type Operation = (input: InputMembers, context: OperationContext) => object | undefined;

@@ -5,7 +5,7 @@ import { parseFilterPattern } from '../filterPattern';
 import { invalidParameter, ServiceError } from '../serviceError';
 import type { Operation } from './operation';
 
-/* Source: the service model 2014-03-28 that the SDKs carry. */
+/* Source: the SDKs' service model 2014-03-28. */
 const MAX_GROUPS = 10;
 const MAX_STREAM_NAMES = 100;
 

@@ -26,7 +26,7 @@ export const startQuery: Operation = (input, context): StartQueryResponse => {
   if (language !== undefined && language !== 'CWLI') {
     throw invalidParameter(`The endpoint does not know the query language ${language}.`);
   }
-  // Both ends belong to the range. What the service makes ms of is the second itself, not its end.
+  // Both ends are inclusive. The service uses the start of each second, not its end.
   const from = input.requiredInteger('startTime', TIMESTAMP) * 1000;
   const to = input.requiredInteger('endTime', TIMESTAMP) * 1000;
   if (to < from) throw invalidParameter('The end time must not be before the start time.');
@@ -63,7 +63,7 @@ function askedGroups(input: InputMembers, { account, store }: OperationContext):
   return [...new Set(asked)].map((one) => identifiedLogGroup({ account, store }, one));
 }
 
-/** The service says so in these words of a range that lies before everything that is kept. */
+/** Rejects a range older than all retained data, with the service's message. */
 function checkRange(groups: readonly LogGroup[], to: number, now: number): void {
   const isKept = groups.some(({ creationTime, retentionInDays = Infinity }) => {
     return to >= creationTime && to >= now - retentionInDays * DAY;

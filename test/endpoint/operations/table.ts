@@ -20,7 +20,7 @@ import { startLiveTail } from './startLiveTail';
 import { startQuery } from './startQuery';
 import { stopQuery } from './stopQuery';
 
-/** What the endpoint can do, by the name in the request's target. */
+/** The supported operations, by name. */
 export const operations: ReadonlyMap<string, Operation> = new Map([
   ['CreateLogGroup', createLogGroup],
   ['CreateLogStream', createLogStream],

@@ -122,7 +122,7 @@ describe('a connection to CloudWatch Logs in the window', () => {
   it('loads more of a long list when asked, until it is whole', async () => {
     await window().expandTreeRow(busy);
     const { page } = window();
-    // Health stands before the streams.
+    // The Health row comes before the streams.
     const count = async (label: string): Promise<number> => {
       const row = page.locator('.monaco-list-row[aria-level="3"]', { hasText: label }).last();
       return Number(await row.getAttribute('aria-setsize'));
@@ -212,17 +212,17 @@ describe('a connection to CloudWatch Logs in the window', () => {
     return streams[0]?.name ?? '';
   }
 
-  /** Presses the button, with the first line on the screen, and waits until older events stand above it. */
+  /** Clicks the button while the first line is visible, and waits for older events above it. */
   async function openOlderEvents(): Promise<void> {
     const told = window().page.locator('.statusbar-item', {
       hasText: /\d+ older events? came in above\./,
     });
     await editorAction(window(), 'Open Older Events');
-    // It is told for some seconds only.
+    // The message shows for only a few seconds.
     await Promise.all([told.waitFor(), firstNumber().waitFor({ state: 'hidden' })]);
   }
 
-  /** The time line of the document's first event. */
+  /** The `Time` line of the first event. */
   async function firstEvent(): Promise<string> {
     await window().goToLine(1);
     await firstNumber().waitFor();
@@ -230,14 +230,14 @@ describe('a connection to CloudWatch Logs in the window', () => {
     return line;
   }
 
-  /** The number of the document's first line, where the editor shows it. */
+  /** The first line's number in the gutter, if visible. */
   function firstNumber(): Locator {
     return window()
       .page.locator('.editor-group-container.active .line-numbers')
       .filter({ hasText: /^1$/ });
   }
 
-  /** Scrolls the tree to a row by the mouse's wheel. */
+  /** Scrolls to a tree row with the mouse wheel. */
   async function scrollTo(label: string): Promise<void> {
     const { page } = window();
     const tree = page.locator('.part.sidebar .monaco-list').first();

@@ -53,7 +53,7 @@ describe('the tree of clusters in the window', function () {
     },
   }));
 
-  /** What stands behind the label of a row, once that is as wanted. */
+  /** Waits until a row's description matches. */
   async function described(label: string, wanted: RegExp): Promise<void> {
     const row = await window().treeRow(label);
     await row.locator('.label-description', { hasText: wanted }).waitFor();
@@ -111,7 +111,7 @@ describe('the tree of clusters in the window', function () {
   });
 
   it('keeps a filter after a refresh, and shows a favourite first that is far behind', async () => {
-    // The rows of before stay on the screen until the new ones are there, and belong to nothing by then.
+    // Stale rows stay visible until the new ones load.
     const { store, surroundings } = endpoint;
     store.seed(`/aws/cloudhsm/${busy}`, 'hsm-00-new', [{ timestamp: at, message: 'Time: ' }]);
     surroundings.clusters.forEach((cluster, index) => {

@@ -16,7 +16,7 @@ describe('the explorer of a cluster in CloudWatch', () => {
 
   before(async () => {
     endpoint = await startEndpoint();
-    // Two events come later than everybody has read the log.
+    // Two events arrive late, after the log has been read.
     for (let number = 0; number < 40; number++) if (number !== 20 && number !== 21) send(number);
   });
   after(() => endpoint.stop());
@@ -30,7 +30,7 @@ describe('the explorer of a cluster in CloudWatch', () => {
   }));
   const explorer = new ExplorerPage(window);
 
-  /** Writes the event of a number: a user who logs in with a wrong password. */
+  /** Writes a failed login with this sequence number. */
   function send(sequence: number, timestamp = begin + sequence * 60_000): void {
     const message = eventText({
       usecs: BigInt(timestamp) * 1000n,

@@ -18,19 +18,19 @@ describe('the health of a cluster in the window', function () {
   this.timeout(120_000);
   const window = useWindow(() => ({ size: { width: 1500, height: 950 } }));
 
-  /** The page inside of the webview's two frames. */
+  /** The page inside the webview's two frames. */
   function view(): FrameLocator {
     return window().page.frameLocator('iframe.webview.ready').frameLocator('iframe#active-frame');
   }
 
-  /** What a screen reader says of the place that the keyboard has come to. */
+  /** The screen reader text for the focused position. */
   async function said(widget: Locator): Promise<string> {
     return (await widget.getAttribute('aria-valuetext')) ?? '';
   }
 
   async function backToHealth(): Promise<void> {
     await window().page.locator('.tab', { hasText: 'Health of' }).click();
-    // The page is made anew. Its canvas has its size, and so its times their places, when it is painted.
+    // The page is recreated. The canvas has no size or time scale until it is painted.
     await view().locator('.timeline canvas[style*="width"]').waitFor();
   }
 
@@ -165,7 +165,7 @@ describe('the health of a cluster in the window', function () {
     );
     const png = await save('Save as PNG', 'charts.png');
     assert.equal(png.subarray(1, 4).toString(), 'PNG');
-    // A timeline and ten charts, one below the other or side by side.
+    // A timeline and ten charts, stacked or side by side.
     assert.ok(png.readUInt32BE(16) > 400 && png.readUInt32BE(20) > 400);
   });
 
@@ -189,7 +189,7 @@ describe('the health of a cluster in the window', function () {
   });
 
   it('takes the colours of another theme', async () => {
-    /** Whether the events are painted in the colour that the theme has for them, and which that is. */
+    /** The theme's event colour, and whether the canvas uses it. */
     const painted = (): Promise<{ readonly isThere: boolean; readonly colour: string }> =>
       view()
         .locator('.timeline canvas')
@@ -243,7 +243,7 @@ describe('the health of a cluster in the window', function () {
 
   it('reports step by step why there are no logs', async () => {
     await rowMenu(window(), cluster, 'Why Are There No Logs?');
-    // The health view keeps its own webview behind.
+    // The health view's webview stays alive in the background.
     const report = window().page.frameLocator('iframe.webview.ready >> nth=-1');
     const page = report.frameLocator('iframe#active-frame');
     await page.locator('h1', { hasText: 'Logs of cluster-sampledemo2' }).waitFor();

@@ -43,7 +43,7 @@ const noEvents: Timeline = {
   again: new Uint8Array(),
 };
 
-/** What the functions below need of the browser that they run in. */
+/** The browser globals used below. */
 interface Scope {
   readonly document: {
     readonly body: {
@@ -79,7 +79,7 @@ describe("the health view's page in a browser of its own", function () {
 
   const press = (name: string): Promise<void> => view.page.getByRole('button', { name }).click();
 
-  /** The address of the picture that is sent next. */
+  /** The URL of the next image the page sends. */
   async function savedPicture(): Promise<string> {
     const before = (await view.sent()).length;
     await press('Save as PNG');
@@ -97,7 +97,7 @@ describe("the health view's page in a browser of its own", function () {
       view.page.evaluate((to) => {
         const { body, documentElement } = (globalThis as unknown as Scope).document;
         documentElement.style.setProperty('--vscode-charts-blue', to);
-        body.setAttribute('data-vscode-theme-id', to); // as VS Code says that it has changed
+        body.setAttribute('data-vscode-theme-id', to); // how VS Code signals a theme change
       }, colour);
     await view.send({ type: 'page', page: quiet });
     await press('As Table');
@@ -111,7 +111,7 @@ describe("the health view's page in a browser of its own", function () {
     assert.notEqual(beside, await savedPicture(), 'the charts are in it');
   });
 
-  /** How many pixels of a chart have a colour, in its upper fifth and below. */
+  /** Counts pixels of a colour in a chart's top fifth and in the rest. */
   const pixels = (colour: readonly number[]): Promise<readonly [number, number]> =>
     view.page.evaluate((wanted) => {
       const canvas = (globalThis as unknown as Scope).document.querySelector(
@@ -430,7 +430,7 @@ describe("the health view's page in a browser of its own", function () {
     assert.equal(noted.height - height, 2 * 22, 'two lines of words');
   });
 
-  /** Of a picture its size, and of the rows of its legend in how many runs the first colour stands. */
+  /** Returns an image's size, and the number of runs of the first colour in each legend row. */
   const readPicture = (
     url: string,
   ): Promise<{ readonly width: number; readonly height: number; readonly colours: number[] }> =>
@@ -448,7 +448,7 @@ describe("the health view's page in a browser of its own", function () {
       const isBlue = (data: Uint8ClampedArray, at: number): boolean =>
         [0x59, 0xa4, 0xf9].every((value, index) => Math.abs((data[at + index] ?? 0) - value) < 3);
       const colours: number[] = [];
-      // A key is 24 pixels wide: the name beside it has another colour.
+      // A legend swatch is 24 pixels wide; its label has another colour.
       for (let y = height - 60; y < height; y++) {
         const { data } = context.getImageData(0, y, width, 1);
         let last = -99;

@@ -12,7 +12,7 @@ const cluster = 'cluster-sampledemo2';
 describe('a query with Logs Insights in the window', function () {
   this.timeout(120_000);
   let endpoint: Endpoint;
-  /** Tells of each request, by its operation. */
+  /** Emits each request under its operation name. */
   const asked = new EventEmitter();
 
   before(async () => {
@@ -22,7 +22,7 @@ describe('a query with Logs Insights in the window', function () {
   after(() => endpoint.stop());
 
   const window = useWindow(() => ({
-    isAlone: true, // VS Code keeps a query that nobody saved, and opens it again after the next reload
+    isAlone: true, // VS Code restores unsaved queries after a reload
     size: { width: 1500, height: 850 },
     settings: {
       'cloudhsm.showSample': false,

@@ -48,7 +48,7 @@ describe('the sample cluster in the window', () => {
   it('opens a stream as text, coloured and at its newest event', async () => {
     await rowMenu(window(), hsm, 'Open Stream as Raw Text');
     await window().editorShown(hsm);
-    await window().line('RET_USER_LOGIN_FAILURE'); // with which the sample ends
+    await window().line('RET_USER_LOGIN_FAILURE'); // the end of the sample
     const opcode = 'CN_LOGIN';
     const tokens = await window().tokens(opcode);
     assert.notEqual(colourOf(tokens, opcode), colourOf(tokens, 'Opcode'));
@@ -71,7 +71,7 @@ describe('the sample cluster in the window', () => {
   it('explains a cell of the decoded view', async () => {
     await window().goToLine(40); // the newest events are all alike
     const lines = (await window().lineTexts()).filter((line) => line.includes(hsm));
-    // The sequence number stands too far right for a window of usual width.
+    // The sequence number is off screen at normal widths.
     const [opcode = ''] = /CN_[A-Z_]+/.exec(lines[Math.floor(lines.length / 2)] ?? '') ?? [];
     const hover = await window().hover(opcode);
     assert.match(hover, new RegExp(`\\b${opcode}\\b`));
@@ -106,7 +106,7 @@ describe('the sample cluster in the window', () => {
     assert.deepEqual(await window().tabs(), tabs);
     const tokens = await window().tokens('Sequence No');
     assert.ok(new Set(tokens.map(({ color }) => color)).size > 1, 'it has one colour');
-    await window().treeRow(hsm); // before the extension is there VS Code says it in its own words
+    await window().treeRow(hsm); // VS Code uses its own wording until the extension loads
     await window().goToLine(2);
     await window().page.keyboard.type('x');
     const message = window().page.locator('.monaco-editor-overlaymessage');
@@ -147,11 +147,10 @@ describe('the sample cluster in the window', () => {
     await page.locator('.tab.active', { hasText: cluster }).waitFor();
   });
 
-  /** The text of the line that the cursor stands on. */
   async function lineAtCursor(): Promise<string> {
     const { page } = window();
     const number = page.locator('.editor-group-container.active .active-line-number').first();
-    // The editor may be on its way to the place.
+    // The editor may still be scrolling.
     for (let tries = 0; tries < 50; tries++) {
       const at = await number.boundingBox();
       for (const line of await window().lines().all()) {

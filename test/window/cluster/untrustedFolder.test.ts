@@ -31,7 +31,7 @@ describe('a folder that nobody trusts', function () {
         'cloudhsm.connections': [{ name: 'planted', region: 'us-east-1', endpoint: planted.url }],
         'cloudhsm.check.rules': { '*': 'off' },
         'cloudhsm.insights.askAbove': 1_000_000,
-        // Of no harm, so that it counts: it shows that the file was read.
+        // Harmless, so it applies. This proves the file was read.
         'cloudhsm.inlayHints': 'on',
       }),
       'gap.hsmaudit': auditLog(
@@ -54,7 +54,7 @@ describe('a folder that nobody trusts', function () {
     const { page } = window();
     await page.locator('.statusbar-item', { hasText: 'Restricted Mode' }).waitFor();
     await window().openFile('gap.hsmaudit');
-    await window().line('user login'); // a hint, as the folder wants it
+    await window().line('user login'); // a hint, enabled by the folder's settings
     await page.keyboard.press('Control+Shift+M');
     const problem = page.locator('.markers-panel-container .monaco-list-row', {
       hasText: 'sequence-gap',

@@ -22,7 +22,7 @@ const keys = auditText({
 const unknown = `${auditText({ sequence: 3, opcode: { name: 'CN_NEW_V9', code: 0x7777 } })}
 Quantum state : both`;
 
-/** The themes that every view is looked at in, and how the workbench says which kind it shows. */
+/** The themes to check, with the workbench's marker for each. */
 const themes: Readonly<Record<Theme, string>> = {
   'Light Modern': 'vs:not(.vs-dark)',
   'Dark High Contrast': 'hc-black',
@@ -30,16 +30,16 @@ const themes: Readonly<Record<Theme, string>> = {
   'Dark Modern': 'vs-dark',
 };
 
-/** What WCAG asks of text. */
+/** The WCAG minimum contrast for text. */
 const readable = 4.5;
 
-/** Hostile names, as many in one as a hover shows of a name. */
+/** Hostile names, joined up to the length that a hover shows. */
 const hostileUsers = hostileNames.reduce<readonly string[]>((users, name) => {
   const both = `${users.at(-1) ?? ''} ${name}`.trim();
   return both.length < 95 ? [...users.slice(0, -1), both] : [...users, name];
 }, []);
 
-/** The events that AWS documents. They are no part of the project. */
+/** AWS's documented events, which are not part of the project. */
 const documented = path.join(projectRoot, '../shared/reference/samples/documented-events.log');
 
 describe('an audit log in the editor', () => {

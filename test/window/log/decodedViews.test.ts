@@ -9,7 +9,7 @@ import { editorAction, menuItem } from '../treeActions';
 import { useWindow } from '../useWindow';
 import { changeSettings } from '../userSettings';
 
-/** The HSM streams of the sample as files, by name: the first two were there at the same time. */
+/** The sample's HSM streams by file name. The first two overlap in time. */
 async function sampleFiles(): Promise<Readonly<Record<string, string>>> {
   const source = new SampleSource();
   const files: [string, string][] = [];
@@ -28,7 +28,7 @@ async function sampleFiles(): Promise<Readonly<Record<string, string>>> {
 
 const usual = { width: 1280, height: 800 };
 
-/** In the page: whether a line of the editor has a bar of a colour of its own before it. */
+/** Runs in the page: whether any editor line has a coloured failure bar. */
 const failureBar = `[...document.querySelectorAll('.view-overlays .cdr')].some((line) => {
   const { borderLeftWidth, borderLeftColor, color } = getComputedStyle(line);
   return borderLeftWidth === '3px' && borderLeftColor !== color;
@@ -84,7 +84,7 @@ describe('decoded views in a window of usual width', () => {
     assert.match(plainText(await copy.innerText()), /\+\d+\.\d ms/);
     await picture(window(), 'merged-end');
     const hover = page.locator('.monaco-hover', { hasText: 'Inferred, not logged' });
-    // A slow window may still show the hover of where the mouse was before.
+    // A slow window may still show the previous hover.
     for (let tries = 0; tries < 5 && !(await hover.isVisible()); tries++) {
       await page.keyboard.press('Escape');
       await page.mouse.move(0, 0);
@@ -106,7 +106,7 @@ describe('decoded views in a window of usual width', () => {
       await window().goToLine(2);
       await window().line('Outcome');
       await window().runCommand('CloudHSM: Go to Next Failure');
-      // A theme may leave a colour out, and the bar before a failure with it.
+      // A theme that omits a colour could hide the failure bar.
       await window().page.waitForFunction(failureBar);
       await picture(window(), `decoded-${theme.toLowerCase().replaceAll(' ', '-')}`);
     });

@@ -9,7 +9,7 @@ import { rowMenu } from '../treeActions';
 import { useWindow } from '../useWindow';
 import { changeSettings } from '../userSettings';
 
-/** The logs of the sample cluster as an export makes them: a file for each HSM. */
+/** The sample logs as exported: one file per HSM. */
 function sampleFiles(): Record<string, string> {
   return Object.fromEntries(
     tellStory(1).map(({ name, events }) => [

@@ -40,7 +40,7 @@ describe("the explorer's page in a browser of its own", () => {
     if (lines.length > 0) await page.locator('.rows .row').first().waitFor();
   }
 
-  /** Waits for the last message of a kind that the page sends. */
+  /** Waits for the page's latest message of this type. */
   async function sent<Type extends FromPage['type']>(
     type: Type,
     wanted: Omit<Extract<FromPage, { type: Type }>, 'type'>,

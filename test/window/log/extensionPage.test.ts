@@ -13,7 +13,7 @@ describe('the page of the installed extension', function () {
   }
 
   it('begins with what to do first, and has no broken picture or link', async function () {
-    // Only the package has that page.
+    // Only the packaged extension has this page.
     if (!process.env[testEnvironment.extensions]) this.skip();
     await window().runCommand('Extensions: Show Installed Extensions');
     await window()

@@ -33,7 +33,7 @@ const log = auditLog(
   }),
 );
 
-/** A night shift: what the outline and Problems of a small log look like. */
+/** A small night-shift log for the outline and Problems. */
 const shift = auditLog(
   ...(
     [
@@ -67,10 +67,10 @@ const shift = auditLog(
   ),
 );
 
-/** So many events that the outline groups them. */
+/** Enough events for the outline to group them. */
 const grouped = auditLogText(5000, 7);
 
-/** More lines than VS Code gives colours to. */
+/** More lines than VS Code highlights. */
 const manyEvents = 30_000;
 
 const themes: readonly Theme[] = ['Light Modern', 'Dark High Contrast'];
@@ -99,7 +99,7 @@ describe('reading an audit log with the tools of the editor', () => {
   it('lists the events in Go to Symbol, and hostile names as text', async () => {
     const { page } = window();
     await window().openFile('way.hsmaudit');
-    await eventInBreadcrumbs('CN_LOGIN'); // else there are no symbols yet to go to
+    await eventInBreadcrumbs('CN_LOGIN'); // wait for symbols
     await page.keyboard.press('Control+Shift+O');
     const rows = await window().pickRows();
     assert.ok(
@@ -125,7 +125,7 @@ describe('reading an audit log with the tools of the editor', () => {
     await window().openFile('way.hsmaudit');
     await window().goToLine(14);
     await eventInBreadcrumbs('CN_GENERATE_KEY');
-    // Until lines are scrolled away, none sticks.
+    // Sticky scroll appears only after scrolling.
     await window().page.keyboard.press('Control+ArrowDown');
     await window().page.keyboard.press('Control+ArrowDown');
     const sticky = window().page.locator('.sticky-widget .sticky-line-content');
@@ -165,7 +165,7 @@ describe('reading an audit log with the tools of the editor', () => {
     await page.keyboard.press('Escape');
   });
 
-  /** VS Code may still hold logs of other tests, with their problems. */
+  /** Logs from other tests may still have problems listed. */
   async function showProblemsOf(file: string): Promise<void> {
     const { page } = window();
     await page.keyboard.press('Control+Shift+M');
@@ -194,7 +194,7 @@ describe('reading an audit log with the tools of the editor', () => {
     await window().openFile('shift.hsmaudit');
     await window().goToLine(1);
     await window().runCommand('Explorer: Focus on Outline View');
-    // The files above it make room.
+    // Collapse the file list to make room.
     const files = page.locator('.pane-header[aria-label^="Explorer Section"]');
     await files.click();
     const rows = page.locator('.outline-tree .monaco-list-row');
@@ -212,7 +212,7 @@ describe('reading an audit log with the tools of the editor', () => {
     await files.click();
   });
 
-  /** Types into what a command asks, and waits for the words under it. */
+  /** Types into a command's input box and waits for the message below it. */
   async function typed(command: string, text: string, says: string): Promise<Locator> {
     await window().openFile('way.hsmaudit');
     await window().runCommand(command);
@@ -223,7 +223,7 @@ describe('reading an audit log with the tools of the editor', () => {
     return input;
   }
 
-  /** Waits until the cursor stands where an event begins. */
+  /** Waits until the cursor is at the start of the event. */
   async function isAtEvent(time: string): Promise<void> {
     const start = log.split('\n').findIndex((line) => line.includes(time)) + 1;
     await window()
@@ -261,7 +261,7 @@ describe('reading an audit log with the tools of the editor', () => {
     await window().runCommand('CloudHSM: Export Events…');
     await window().pick('CSV');
     const input = page.locator('.quick-input-widget input[type="text"]').first();
-    // Until the dialog for files has come, the same input is the pick of forms.
+    // The input still shows the format picker until the file dialog opens.
     await page.locator('.quick-input-title', { hasText: 'Export events' }).waitFor();
     await picture(window(), 'export');
     const file = path.join(folder ?? '', 'way-events.csv');
@@ -295,7 +295,7 @@ describe('reading an audit log with the tools of the editor', () => {
       await window().goToLine(1);
       await window().line('User login');
       await window().line('+2.0 s');
-      await window().line('the password was wrong'); // VS Code alone would cut it there
+      await window().line('the password was wrong'); // VS Code would otherwise truncate it here
       await picture(window(), `hints-${theme.toLowerCase().replaceAll(' ', '-')}`);
       await changeSettings(window(), colours);
       await window()

@@ -7,7 +7,7 @@ import { picture } from '../pictures';
 import { rowMenu } from '../treeActions';
 import { useWindow } from '../useWindow';
 
-/** VS Code hands no more than 50 MB to an extension. */
+/** VS Code does not pass documents over 50 MB to extensions. */
 const bytes = 53_000_000;
 
 describe('a log that VS Code hands to no extension', () => {

@@ -10,7 +10,7 @@ const events = hsm?.events ?? [];
 const file = `${hsm?.name}.hsmaudit`;
 const text = events.map((event) => `${event.text}\n\n`).join('');
 
-/** The lines, from 1, on which events with a text begin. */
+/** The 1-based start lines of events that contain the text. */
 function linesOf(part: string): readonly number[] {
   let line = 1;
   return events.flatMap((event) => {
