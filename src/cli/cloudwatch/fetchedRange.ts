@@ -1,4 +1,4 @@
-import type { Clock } from '../../explorerModel/clock';
+import type { Clock } from '../../sources/clock';
 import { systemClock } from '../../sources/clock';
 import { type StreamEvent, orderedFetch } from '../../sources/fetch/eventMerge';
 import { RangeFetch, type FetchProgress, type Unread } from '../../sources/fetch/rangeFetch';
