@@ -26,7 +26,7 @@ export const outputRoom: usize = 1 << 17;
 
 /** Learning a pattern costs about as much as decoding this many lines. */
 const missesToLearn: u32 = 16;
-const longestChain: u32 = 48;
+const maxChainLength: u32 = 48;
 
 /**
  * Followed by three vectors per 16 bytes of the line: minimum values, ranges, and a mask that also
@@ -128,7 +128,7 @@ export function match(start: usize, lineEnd: i32): i32 {
   const before = load<u32>(bucket, 4) - (hash << 8);
   const misses = before < missesToLearn ? before + 1 : 1;
   store<u32>(bucket, (hash << 8) + misses, 4);
-  return misses == missesToLearn && tried < longestChain ? -2 : -1;
+  return misses == missesToLearn && tried < maxChainLength ? -2 : -1;
 }
 
 /** Adds the pattern at an offset of `learned` to the last line's bucket. */

@@ -64,7 +64,7 @@ export const stopForMore: u32 = 0x101;
 export const stopAtOdd: u32 = 0x102;
 
 /** Minimum length of an event's first line, as in src/audit/text/fieldLine.ts. */
-const shortestTime: usize = 32;
+const minTimeLength: usize = 32;
 /** A tab and a brace. */
 const tabBrace: u16 = 0x7b09;
 
@@ -184,7 +184,7 @@ function readRest(at: usize, to: usize): u32 {
 @inline
 function holdsEvent(at: usize, end: usize): bool {
   if (load<u16>(end - 2) == tabBrace) return true;
-  for (let p = at; p + shortestTime <= end; p++) {
+  for (let p = at; p + minTimeLength <= end; p++) {
     if (load<u32>(p) == time4 || load<u16>(p) == tabBrace) return true;
   }
   return false;

@@ -49,7 +49,7 @@ export const whoLengths: usize = whoStarts + 4 * 8192;
 export const whos: usize = whoLengths + 2 * 8192;
 export const whosRoom: i32 = 1 << 20;
 /** Upper bound for one event, since holes and templates are limited in length. */
-const longestOutput: usize = 1 << 17;
+const maxOutputLength: usize = 1 << 17;
 
 // Hole types. Must match src/audit/print/textTemplate.ts.
 const partEnd: u32 = 0;
@@ -385,7 +385,7 @@ function templateOf(slot: usize, from: usize, to: usize, isWhole: bool): usize {
  * @returns the new output length
  */
 export function print(last: u32, from: u32): u32 {
-  const furthest = output + outputRoom - longestOutput;
+  const furthest = output + outputRoom - maxOutputLength;
   let at = output + from;
   let next = row;
   for (; next < last && at < furthest; next++) {
@@ -409,7 +409,7 @@ export function print(last: u32, from: u32): u32 {
  * @returns the source offset reached
  */
 export function rewrite(from: u32, to: u32): u32 {
-  const furthest = output + outputRoom - longestOutput;
+  const furthest = output + outputRoom - maxOutputLength;
   const last = source + to;
   let at = source + from;
   let written = output;

@@ -88,7 +88,7 @@ export async function activate({
       },
     });
     subscriptions.push(opened);
-    onDeactivate = () => opened.end();
+    onDeactivate = () => opened.shutDown();
     return opened;
   });
   const language = lazy(async () => {

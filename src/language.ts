@@ -36,7 +36,7 @@ import type { Workbench } from './workbench';
 
 /** Registers the language features. Loaded when the first log or query opens. */
 export function registerLanguage(workbench: Workbench): vscode.Disposable {
-  const { decoded, reader } = workbench;
+  const { decoded, locale: reader } = workbench;
   const viewOf = (uri: vscode.Uri) => decoded.get(uri);
   const navigation = new DecodedNavigation(viewOf, (uri, log) => decoded.logsOf(uri)[log]?.source);
   return vscode.Disposable.from(
@@ -59,7 +59,12 @@ export function registerLanguage(workbench: Workbench): vscode.Disposable {
 }
 
 /** Reading and navigation features for audit logs. */
-function registerReading({ audit, decoded, reader, streams }: Workbench): vscode.Disposable {
+function registerReading({
+  audit,
+  decoded,
+  locale: reader,
+  streams,
+}: Workbench): vscode.Disposable {
   const { languages } = vscode;
   const hintSetting = new ConfigValue<'on' | 'off'>('inlayHints', 'on');
   const hints = new InlayHints(audit, hintSetting);

@@ -1,13 +1,13 @@
 import * as vscode from 'vscode';
 import { chosenColumns } from './audit/decoded/decodedColumns';
-import { Reader } from './audit/time/moments';
+import { Locale } from './audit/time/moments';
 import { askForMfaCode } from './commands/connections/askForMfaCode';
 import type { Command, Context } from './commands/context';
 import { TeamRules, defaultRulesFile } from './commands/record/teamRules';
-import { reporting, remedyButton } from './commands/reporting';
+import { withErrorReporting, remedyButton } from './commands/reporting';
 import { ConfigValue } from './configValue';
 import { DecodedDocuments, type ExploredSources } from './documents/asText/decodedDocuments';
-import { ReleasedDocuments } from './documents/asText/releasedDocuments';
+import { LegacyDocuments } from './documents/asText/releasedDocuments';
 import { SourceLogs } from './documents/asText/sourceLogs';
 import { exploreSelected, explorerScheme } from './documents/schemes';
 import { streamArn } from './documents/streams/streamAddress';
@@ -29,13 +29,13 @@ import { RowEvents } from './queries/rowEvents';
 import { ResultDocuments } from './queries/resultDocuments';
 import { ClusterTree } from './sidebar/clusterTree';
 import { Favourites } from './sidebar/favourites';
-import { StreamTime } from './sidebar/streamTime';
+import { TreeTimeFormat } from './sidebar/streamTime';
 import { systemClock } from './sources/clock';
 import { CloudWatchSource } from './sources/cloudwatch/cloudWatchSource';
 import { MfaSessions } from './sources/cloudwatch/login/mfaSessions';
 import { profiles } from './sources/cloudwatch/login/profiles';
 import { RequestRates } from './sources/cloudwatch/calls/requestRates';
-import { storagePlace } from './sources/connections/connection';
+import { storageKey } from './sources/connections/connection';
 import { Connections } from './sources/connections/connections';
 import { openSavedText } from './sources/files/savedText';
 import { LazySource } from './sources/lazySource';
@@ -65,7 +65,7 @@ export interface WorkbenchHost {
  * the sidebar, a virtual file, a command or an audit log.
  */
 export class Workbench implements vscode.Disposable {
-  readonly reader: Reader;
+  readonly locale: Locale;
   private readonly edits = new FirstEdits(vscode.workspace.onDidChangeTextDocument);
   readonly audit = new AuditDocuments(openSavedText, hostSlicing, this.edits);
   readonly streams: StreamDocuments;
@@ -73,7 +73,7 @@ export class Workbench implements vscode.Disposable {
   readonly decoded: DecodedDocuments;
   readonly trail: TrailDocuments;
   readonly noLogs: NoLogsDocuments;
-  readonly released: ReleasedDocuments;
+  readonly released: LegacyDocuments;
   readonly queries: QueryDocuments;
   private readonly queryRuns = new QueryRuns();
   readonly results: ResultDocuments;
@@ -101,7 +101,7 @@ export class Workbench implements vscode.Disposable {
     const rulesFile = new ConfigValue<unknown>('rulesFile', defaultRulesFile);
     this.teamRules = new TeamRules(rulesFile);
     const clock = (): number => Date.now();
-    this.reader = new Reader(clock, vscode.env.language);
+    this.locale = new Locale(clock, vscode.env.language);
     const connectionSetting = new ConfigValue<unknown>('connections', []);
     const sample = new ConfigValue('showSample', true);
     const proxy = new EditorProxy();
@@ -129,7 +129,7 @@ export class Workbench implements vscode.Disposable {
       );
       return openSpool(storage.fsPath, () => Math.max(1, sizeLimit.value) * 1_000_000);
     });
-    const placeOf = (name: string): string => storagePlace(connections.byName(name), version);
+    const placeOf = (name: string): string => storageKey(connections.byName(name), version);
     const keyOf = (name: string, { cluster, name: stream }: StreamName): readonly string[] => [
       placeOf(name),
       cluster.logGroup,
@@ -172,7 +172,7 @@ export class Workbench implements vscode.Disposable {
     this.decoded = new DecodedDocuments(this.streams, this.logs, explored, columns, clock, report);
     this.trail = new TrailDocuments(sourceOf, clock, report);
     this.noLogs = new NoLogsDocuments(sourceOf, (name) => connections.byName(name), clock, report);
-    this.released = new ReleasedDocuments(
+    this.released = new LegacyDocuments(
       sourceOf,
       async ({ connection, key, stream, range }) =>
         (await spool()).searches.found([placeOf(connection), key], stream, range),
@@ -194,7 +194,7 @@ export class Workbench implements vscode.Disposable {
       sample,
       () => ({ command: exploreSelected, title: vscode.l10n.t('Explore') }),
       report,
-      new StreamTime(clock, vscode.env.language),
+      new TreeTimeFormat(clock, vscode.env.language),
       clock,
       new Favourites(globalState),
     );
@@ -317,14 +317,14 @@ export class Workbench implements vscode.Disposable {
     if (command === undefined) {
       const factory = commands[name];
       if (factory === undefined) throw new Error(`There is no command "${name}".`);
-      command = reporting(factory(this.context), this.report);
+      command = withErrorReporting(factory(this.context), this.report);
       this.commands.set(name, command);
     }
     return await command(...(args as never[]));
   }
 
   /** Stops running queries, which AWS would keep charging for. */
-  async end(): Promise<void> {
+  async shutDown(): Promise<void> {
     await Promise.race([this.queryRuns.stop(), systemClock.sleep(shutdownTimeoutMs)]);
   }
 

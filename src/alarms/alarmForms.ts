@@ -5,7 +5,7 @@ import { cloudFormation } from './cloudFormation';
 import { terraform } from './terraform';
 
 /** An output format for alarms. */
-export interface AlarmForm {
+export interface AlarmFormat {
   readonly title: string;
   readonly detail: string;
   /** VS Code language ids, best first. */
@@ -14,7 +14,7 @@ export interface AlarmForm {
 }
 
 /** In display order. */
-export function alarmForms(): readonly AlarmForm[] {
+export function alarmFormats(): readonly AlarmFormat[] {
   return [
     {
       title: 'CloudFormation',

@@ -92,7 +92,7 @@ export interface AlarmPlan {
 export const periodSeconds = 300;
 
 /** CloudWatch's limit on metrics in an alarm's expression. */
-export const mostMetrics = 10;
+export const maxMetrics = 10;
 
 export function alarmName({ prefix }: AlarmPlan, { id }: Alarm): string {
   return `${prefix}-${id}`;
@@ -123,11 +123,11 @@ export function placeOptions({ region, profile }: AlarmPlace): readonly string[]
 }
 
 /** In bytes. Sources: PutMetricAlarm (characters), CloudFormation quotas (bytes). */
-const longestDescription = 1024;
+const maxDescriptionLength = 1024;
 
 /** Truncates a description to the limit, at a character boundary. */
 export function description(sentence: string): string {
-  const { read } = new TextEncoder().encodeInto(sentence, new Uint8Array(longestDescription));
+  const { read } = new TextEncoder().encodeInto(sentence, new Uint8Array(maxDescriptionLength));
   return sentence.slice(0, read);
 }
 

@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { shellWord } from '../audit/text/printable';
+import { shellQuote } from '../audit/text/printable';
 import {
   alarmName,
   description,
@@ -80,7 +80,7 @@ function logAlarm(plan: AlarmPlan, alarm: LogAlarm): string {
     ['--treat-missing-data', 'notBreaching'],
     placeOptions(plan.place),
   ]);
-  const configuration = `${shellWord(query.slice(0, -2))}"$QUERY_ROLE"${shellWord(query.slice(-2))}`;
+  const configuration = `${shellQuote(query.slice(0, -2))}"$QUERY_ROLE"${shellQuote(query.slice(-2))}`;
   return `${commentLine(alarm.why)}${words} \\\n  --scheduled-query-configuration ${configuration}${actionWords}`;
 }
 
@@ -108,6 +108,6 @@ function patternOption(pattern: string): readonly string[] {
 function command(name: string, options: readonly (readonly string[])[]): string {
   const lines = options
     .filter((words) => words.length > 0)
-    .map((words) => words.map(shellWord).join(' '));
+    .map((words) => words.map(shellQuote).join(' '));
   return [name, ...lines].join(' \\\n  ');
 }

@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { shellWord } from '../audit/text/printable';
+import { shellQuote } from '../audit/text/printable';
 import {
   alarmName,
   description,
@@ -21,17 +21,17 @@ import {
 type Value = string | number | boolean | readonly Value[] | { readonly [key: string]: Value };
 
 /** The limit for a template passed inline. Source: CloudFormation quotas. */
-const mostTemplateBytes = 51_200;
+const maxTemplateBytes = 51_200;
 
 /** A plan as a CloudFormation template in YAML. */
 export function cloudFormation(plan: AlarmPlan): string {
   const comments = headLines(plan).map(commentLine).join('');
   const body = templateBody(plan);
   const isLarge =
-    new TextEncoder().encode(comments + body).length + longestDeployLines > mostTemplateBytes;
+    new TextEncoder().encode(comments + body).length + maxDeployLines > maxTemplateBytes;
   const deploy = [
     'aws cloudformation deploy',
-    ...placeOptions(plan.place).map(shellWord),
+    ...placeOptions(plan.place).map(shellQuote),
     '--stack-name NAME --template-file THIS-FILE',
     ...(isLarge ? ['--s3-bucket BUCKET'] : []),
     '--parameter-overrides AlarmTopic=ARN',
@@ -53,7 +53,7 @@ export function templateBody(plan: AlarmPlan): string {
 }
 
 /** Bytes reserved for the deployment instructions. */
-const longestDeployLines = 1200;
+const maxDeployLines = 1200;
 
 function template(plan: AlarmPlan): Readonly<Record<string, Value>> {
   const filters = plan.filters.map((filter): [string, Value] => [

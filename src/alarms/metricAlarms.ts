@@ -1,15 +1,15 @@
 import * as l10n from '@vscode/l10n';
 import {
-  concernOf,
+  thresholdOf,
   metricNamespace,
   metricNames,
   metrics,
   newerHsmType,
-  type Concern,
+  type Threshold,
   type Metric,
   type MetricName,
 } from '../audit/reference/metrics';
-import { mostMetrics, type Alarm, type WatchedMetric } from './alarmPlan';
+import { maxMetrics, type Alarm, type WatchedMetric } from './alarmPlan';
 
 /** A metric of the cluster with the dimensions that it is published with. */
 export interface PublishedMetric {
@@ -64,7 +64,7 @@ export function hsmsOf(published: readonly PublishedMetric[]): readonly string[]
 
 function singleAlarms(cluster: MetricsOfCluster, metric: Metric): readonly Alarm[] {
   const { hsmType } = cluster;
-  const concern = concernOf(metric, hsmType);
+  const concern = thresholdOf(metric, hsmType);
   if (concern === undefined || (hsmType === newerHsmType && !metric.onNewerType)) return [];
   return placesOf(cluster, metric.name).map((place) => ({
     id: alarmId(metric.name, place),
@@ -77,7 +77,7 @@ function singleAlarms(cluster: MetricsOfCluster, metric: Metric): readonly Alarm
 }
 
 function sumAlarms(cluster: MetricsOfCluster): readonly Alarm[] {
-  const concern = concernOf(metrics.HsmKeysTokenOccupied, cluster.hsmType);
+  const concern = thresholdOf(metrics.HsmKeysTokenOccupied, cluster.hsmType);
   if (concern === undefined) return [];
   return placesOf(cluster, 'HsmKeysTokenOccupied').map((place) => ({
     id: alarmId('HsmKeysOccupied', place),
@@ -102,7 +102,7 @@ function differenceAlarms(
   why: string,
 ): readonly Alarm[] {
   const places = published.filter(({ metric, hsm }) => metric === name && hsm !== undefined);
-  if (places.length < 2 || places.length > mostMetrics) return [];
+  if (places.length < 2 || places.length > maxMetrics) return [];
   const all = places.map((_, index) => `m${index + 1}`).join(', ');
   return [
     {
@@ -147,14 +147,14 @@ function alarmId(name: string, { hsm }: Place): string {
   return `${name}Of${letters.charAt(0).toUpperCase()}${letters.slice(1)}`;
 }
 
-function beyond({ side, at }: Concern): Pick<Alarm, 'comparison' | 'threshold'> {
+function beyond({ side, at }: Threshold): Pick<Alarm, 'comparison' | 'threshold'> {
   return {
     comparison: side === 'above' ? 'GreaterThanOrEqualToThreshold' : 'LessThanOrEqualToThreshold',
     threshold: at,
   };
 }
 
-function advice({ at, from }: Concern): string {
+function advice({ at, from }: Threshold): string {
   const value = at.toLocaleString('en-US');
   return from === 'guidance'
     ? l10n.t('AWS advises an alarm at {0}.', value)

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
-import { mostMetrics, type AlarmPlace, type AlarmPlan } from './alarmPlan';
+import { maxMetrics, type AlarmPlace, type AlarmPlan } from './alarmPlan';
 import { hsmsOf, metricAlarms, type PublishedMetric } from './metricAlarms';
-import { watchedActs } from './watchedActs';
+import { auditAlarms } from './watchedActs';
 
 export interface WatchedCluster {
   readonly id: string;
@@ -19,7 +19,7 @@ export interface WatchedCluster {
  * Knowledge Center (patterns for destroyed keys).
  */
 export function recommendedAlarms(cluster: WatchedCluster): AlarmPlan {
-  const acts = watchedActs(cluster.id);
+  const acts = auditAlarms(cluster.id);
   return {
     title: l10n.t('Recommended alarms for {0}', cluster.id),
     notes: notes(cluster),
@@ -40,7 +40,7 @@ function notes({ hsmType, published }: WatchedCluster): readonly string[] {
       : l10n.t('The HSMs are {0}.', hsmType);
   const hsms = hsmsOf(published);
   const differences =
-    hsms.length > 1 && hsms.length <= mostMetrics
+    hsms.length > 1 && hsms.length <= maxMetrics
       ? []
       : [
           l10n.t(

@@ -7,9 +7,9 @@ import { certificateOperations } from '../audit/reference/certificateEvents';
 import { auditMetricNamespace } from '../audit/reference/metrics';
 import { opcodes } from '../audit/reference/opcodes';
 import {
-  filterIsSaid,
+  isPatternExact,
   queryPattern,
-  queryWords,
+  formatSearchQuery,
   type SearchQuery,
 } from '../audit/cloudwatchSearch/searchQuery';
 import { searchCommands } from '../audit/cloudwatchSearch/searchCommands';
@@ -25,7 +25,7 @@ export interface WatchedSearch {
 }
 
 /** How many characters of the search go into the alarm's name. */
-const longestName = 40;
+const maxNameLength = 40;
 
 /**
  * A metric filter that counts a search's matches in all streams of its cluster, and an alarm on it.
@@ -66,7 +66,7 @@ function alarmOf({ logGroup, place, stream, query }: WatchedSearch): AlarmPlan |
   const cluster = logGroup.slice(logGroup.lastIndexOf('/') + 1);
   const id = searchId(query);
   const metric = { namespace: auditMetricNamespace(cluster), name: id };
-  const words = queryWords(query);
+  const words = formatSearchQuery(query);
   const plan = {
     title: l10n.t('Alarm of the search: {0}', words),
     logGroup,
@@ -98,7 +98,7 @@ function alarmOf({ logGroup, place, stream, query }: WatchedSearch): AlarmPlan |
   return {
     ...plan,
     notes: [
-      ...(filterIsSaid(query)
+      ...(isPatternExact(query)
         ? []
         : [
             l10n.t(
@@ -154,11 +154,11 @@ function knownOpcodes({ filter }: SearchQuery): readonly string[] {
 
 /** A unique alphanumeric id from the search's words and a hash: `SearchFailedCnLogin1h8k2xq`. */
 function searchId(query: SearchQuery): string {
-  const words = queryWords(query).match(/[A-Za-z0-9]+/g) ?? [];
+  const words = formatSearchQuery(query).match(/[A-Za-z0-9]+/g) ?? [];
   const name = words
     .map((word) => `${word.charAt(0).toUpperCase()}${word.slice(1).toLowerCase()}`)
     .join('')
-    .slice(0, longestName);
+    .slice(0, maxNameLength);
   const { filter, text, pattern } = query;
   const whole = JSON.stringify([filterQuery(filter), text ?? null, pattern ?? null]);
   return `Search${name}${fingerprint(whole).toString(36)}`;

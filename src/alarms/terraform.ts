@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { shellWord } from '../audit/text/printable';
+import { shellQuote } from '../audit/text/printable';
 import { templateBody } from './cloudFormation';
 import {
   alarmName,
@@ -19,8 +19,8 @@ import {
 export function terraform(plan: AlarmPlan): string {
   const { region, profile } = plan.place;
   const settings = [
-    ...(region === undefined ? [] : [`AWS_REGION=${shellWord(region)}`]),
-    ...(profile === undefined ? [] : [`AWS_PROFILE=${shellWord(profile)}`]),
+    ...(region === undefined ? [] : [`AWS_REGION=${shellQuote(region)}`]),
+    ...(profile === undefined ? [] : [`AWS_PROFILE=${shellQuote(profile)}`]),
   ];
   // Settings in the provider block take precedence.
   const apply = settings.length === 0 ? [] : [[...settings, 'terraform apply'].join(' ')];

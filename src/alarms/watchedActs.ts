@@ -3,7 +3,7 @@ import { auditMetricNamespace } from '../audit/reference/metrics';
 import type { Alarm, MetricFilter } from './alarmPlan';
 
 /** An alarm on audit events, with the metric filters that count them. */
-export interface WatchedAct {
+export interface AuditAlarm {
   readonly filters: readonly MetricFilter[];
   readonly alarm: Alarm;
 }
@@ -12,14 +12,14 @@ export interface WatchedAct {
  * The alarms that AWS recommends on audit events.
  * @param cluster the cluster id
  */
-export function watchedActs(cluster: string): readonly WatchedAct[] {
+export function auditAlarms(cluster: string): readonly AuditAlarm[] {
   const act = (
     id: string,
     patterns: readonly string[],
     statistic: 'Maximum' | 'Sum',
     threshold: number,
     why: string,
-  ): WatchedAct => {
+  ): AuditAlarm => {
     const metric = { namespace: auditMetricNamespace(cluster), name: id };
     return {
       filters: patterns.map((pattern, index) => ({

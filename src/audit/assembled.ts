@@ -12,7 +12,7 @@ function engine(): Engine {
  * Compiles a program from assembly/ in about 1 ms. Threads of a process can share the module.
  * @param binary base64
  */
-export function compiled(binary: string): object {
+export function compileWasm(binary: string): object {
   const characters = atob(binary);
   const bytes = new Uint8Array(characters.length);
   // `Uint8Array.from` iterates the string, which is ten times slower than everything else here.
@@ -21,6 +21,6 @@ export function compiled(binary: string): object {
 }
 
 /** Instantiates a compiled module and returns its exports. */
-export function instanceOf(module: object): unknown {
+export function instantiateWasm(module: object): unknown {
   return new (engine().Instance)(module).exports;
 }

@@ -8,9 +8,9 @@ export interface Slicing {
 }
 
 /** A queue of paused computations that resumes one per event loop turn. */
-export class Turns {
+export class PauseQueue {
   private readonly first: (() => void)[] = [];
-  private readonly behind: (() => void)[] = [];
+  private readonly lowPriority: (() => void)[] = [];
   private isAwaited = false;
 
   /** @param next schedules a callback for the next turn */
@@ -19,7 +19,7 @@ export class Turns {
   readonly pause = (): Promise<void> => this.wait(this.first);
 
   /** A low-priority pause: resumes only when no normal pause is waiting. */
-  readonly pauseBehind = (): Promise<void> => this.wait(this.behind);
+  readonly pauseLowPriority = (): Promise<void> => this.wait(this.lowPriority);
 
   private wait(queue: (() => void)[]): Promise<void> {
     return new Promise((resolve) => {
@@ -29,11 +29,11 @@ export class Turns {
   }
 
   private await(): void {
-    if (this.isAwaited || this.first.length + this.behind.length === 0) return;
+    if (this.isAwaited || this.first.length + this.lowPriority.length === 0) return;
     this.isAwaited = true;
     this.next(() => {
       this.isAwaited = false;
-      const resolve = this.first.shift() ?? this.behind.shift();
+      const resolve = this.first.shift() ?? this.lowPriority.shift();
       this.await(); // if it pauses again, it goes to the back of the queue
       resolve?.();
     });
@@ -41,7 +41,7 @@ export class Turns {
 }
 
 /** Shared by the whole thread. Holds no state of any computation. */
-const hostTurns = new Turns(setImmediate);
+const hostTurns = new PauseQueue(setImmediate);
 
 /** For the extension host: input waits one slice at most, however many computations run. */
 export const hostSlicing: Slicing = {
@@ -51,7 +51,7 @@ export const hostSlicing: Slicing = {
 };
 
 /** For low-priority work, such as building an outline while a log is read and checked. */
-export const backgroundSlicing: Slicing = { ...hostSlicing, pause: hostTurns.pauseBehind };
+export const backgroundSlicing: Slicing = { ...hostSlicing, pause: hostTurns.pauseLowPriority };
 
 /** Runs a step generator to completion without pausing. */
 export function atOnce<Result>(steps: Generator<unknown, Result, undefined>): Result {

@@ -1,6 +1,6 @@
 import { styleText } from 'node:util';
 import * as l10n from '@vscode/l10n';
-import type { CommandWords, Option } from './command';
+import type { CommandArgs, Option } from './command';
 import type { Io } from './io';
 
 /** The options that every command has. */
@@ -15,7 +15,7 @@ export const commonOptions: Readonly<Record<string, Option>> = {
 };
 
 /** Applies `--color`. */
-export function withColours(io: Io, { values: { color } }: CommandWords): Io {
+export function withColours(io: Io, { values: { color } }: CommandArgs): Io {
   return color === 'always' || color === 'never' ? { ...io, hasColours: color === 'always' } : io;
 }
 

@@ -14,7 +14,7 @@ export interface Option {
   /** For a switch: the file or folder that it stands for. */
   readonly operand?: string;
   /** Returns an error message to follow the option's name, or undefined if the value is valid. */
-  readonly mistake?: (value: string) => string | undefined;
+  readonly validate?: (value: string) => string | undefined;
   /** Whether it can be repeated. */
   readonly multiple?: boolean;
   /**
@@ -25,7 +25,7 @@ export interface Option {
 }
 
 /** The parsed arguments after the command name. */
-export interface CommandWords {
+export interface CommandArgs {
   readonly values: Readonly<Record<string, string | boolean | readonly string[] | undefined>>;
   /** The operands, usually files. */
   readonly words: readonly string[];
@@ -44,18 +44,18 @@ export interface Command {
   /** The meanings of exit codes 0, 1 and 2. */
   exits(): readonly [done: string, found: string, failed: string];
   /** Returns an error message, or undefined if the arguments are valid. */
-  mistake(words: CommandWords): string | undefined;
+  validate(words: CommandArgs): string | undefined;
   /** @returns the exit code */
-  run(words: CommandWords, io: Io): Promise<number>;
+  run(words: CommandArgs, io: Io): Promise<number>;
 }
 
-export function stringValue({ values }: CommandWords, name: string): string | undefined {
+export function stringValue({ values }: CommandArgs, name: string): string | undefined {
   const value = values[name];
   return typeof value === 'string' ? value : undefined;
 }
 
 /** The values of a repeatable option, in order. */
-export function stringValues({ values }: CommandWords, name: string): readonly string[] {
+export function stringValues({ values }: CommandArgs, name: string): readonly string[] {
   const value = values[name];
   if (typeof value === 'string') return [value];
   return typeof value === 'object' ? value : [];

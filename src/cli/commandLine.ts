@@ -2,11 +2,11 @@ import { parseArgs } from 'node:util';
 import * as l10n from '@vscode/l10n';
 import { quoted } from '../audit/text/printable';
 import { commonOptions } from './colours';
-import type { Command, CommandWords, Option } from './command';
+import type { Command, CommandArgs, Option } from './command';
 import { commandHelp, usage } from './help';
 
 export type CommandLine =
-  | { readonly kind: 'run'; readonly command: Command; readonly words: CommandWords }
+  | { readonly kind: 'run'; readonly command: Command; readonly words: CommandArgs }
   | { readonly kind: 'help'; readonly text: string }
   | { readonly kind: 'version' }
   | { readonly kind: 'mistake'; readonly message: string; readonly usage: string };
@@ -28,7 +28,7 @@ export function parseCommandLine(
   if (command === undefined) {
     return { kind: 'mistake', message: noCommand(asked), usage: usage(commands) };
   }
-  return isHelp ? { kind: 'help', text: commandHelp(command) } : parseWords(command, rest);
+  return isHelp ? { kind: 'help', text: commandHelp(command) } : parseCommandArgs(command, rest);
 }
 
 function noCommand(name: string): string {
@@ -40,7 +40,7 @@ function noCommand(name: string): string {
     : l10n.t('there is no command {0}', quoted(name));
 }
 
-function parseWords(command: Command, args: readonly string[]): CommandLine {
+function parseCommandArgs(command: Command, args: readonly string[]): CommandLine {
   const known = { ...command.options, ...commonOptions };
   const { tokens } = parseArgs({
     args: [...args],
@@ -89,7 +89,7 @@ function parseWords(command: Command, args: readonly string[]): CommandLine {
       values[token.name] = true;
     } else {
       const { value = '' } = token;
-      const mistaken = valueMistake(option, token.rawName, value);
+      const mistaken = validateValue(option, token.rawName, value);
       if (mistaken !== undefined) {
         wrong ??= mistaken;
       } else if (option.multiple === true) {
@@ -109,8 +109,8 @@ function parseWords(command: Command, args: readonly string[]): CommandLine {
       }
     }
   }
-  const asked: CommandWords = { values, words };
-  wrong ??= command.mistake(asked);
+  const asked: CommandArgs = { values, words };
+  wrong ??= command.validate(asked);
   return wrong === undefined ? { kind: 'run', command, words: asked } : mistake(wrong);
 }
 
@@ -119,12 +119,12 @@ function isSwitch({ value, choices }: Option): boolean {
 }
 
 /** Validates an option's value. A missing value is passed as an empty string. */
-function valueMistake(option: Option, name: string, value: string): string | undefined {
+function validateValue(option: Option, name: string, value: string): string | undefined {
   if (value === '') return l10n.t('{0} needs a value', name);
   const choices = Object.keys(option.choices?.() ?? {});
   if (option.value === undefined && !choices.includes(value)) {
     return l10n.t('{0} cannot be {1}; it is one of: {2}', name, quoted(value), choices.join(', '));
   }
-  const mistaken = option.mistake?.(value);
+  const mistaken = option.validate?.(value);
   return mistaken === undefined ? undefined : `${name} ${mistaken}`;
 }

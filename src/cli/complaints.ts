@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
-import { skippedSentence } from '../audit/containers/account/readingNotes';
-import { doubtfulEvents, doubtSentence, type EventDoubt } from '../audit/event/eventDoubt';
-import { isInUtf16, isOtherEncoding, otherEncodingSentence } from '../audit/text/otherEncoding';
+import { skippedRecordsMessage } from '../audit/containers/account/readingNotes';
+import { irregularEvents, irregularityMessage, type Irregularity } from '../audit/event/eventDoubt';
+import { isInUtf16, isOtherEncoding, otherEncodingMessage } from '../audit/text/otherEncoding';
 import { countLineEnds } from '../audit/text/linePlaces';
 import { printable } from '../audit/text/printable';
 import { withoutSecrets } from '../audit/text/secrets';
@@ -11,7 +11,7 @@ import { DamagedFile } from './input/openedBatches';
 import type { Io } from './io';
 import { OutOfMemory } from './memory';
 import { ChangedFile } from '../sources/files/fileBytes';
-import { unreadable } from '../sources/files/unreadable';
+import { readErrorMessage } from '../sources/files/unreadable';
 
 /** The start of a raw event, or of a JSON record that holds one. */
 const ofOtherForm = /Time\s*:\s*\d\d\/\d\d\/\d\d|^\s*\{.*"(?:opcode|message|@message)"\s*:/;
@@ -35,13 +35,13 @@ interface FileState {
   firstText: string;
   failed: boolean;
   /** Irregular events by kind: their count and the line of the first. */
-  readonly doubts: Map<EventDoubt, { count: number; readonly line: number | undefined }>;
+  readonly doubts: Map<Irregularity, { count: number; readonly line: number | undefined }>;
   /** Why parts of the file could not be read. */
   readonly unread: string[];
 }
 
 /** The result of reading a file, for reports. */
-export interface FileAccount {
+export interface FileResult {
   readonly file: string;
   readonly events: number;
   /**
@@ -58,7 +58,7 @@ export interface FileAccount {
 }
 
 /** Collects problems with input files, prints them and derives the exit code. */
-export class Complaints {
+export class InputProblems {
   private readonly files = new Map<string, FileState>();
   /** Maps a file to the folder operand in which it was found. */
   private readonly folders = new Map<string, string>();
@@ -74,20 +74,20 @@ export class Complaints {
     const { whole: batch = given } = given;
     const state = this.state(file);
     state.events += batch.length;
-    const [first] = batch.betweens;
+    const [first] = batch.strayTexts;
     if (first !== undefined && state.named === 0) {
       state.firstLine = first.line;
       state.firstText = first.text;
     }
-    state.places += batch.placesBetween;
-    state.named += batch.betweens.length;
+    state.places += batch.strayPlaces;
+    state.named += batch.strayTexts.length;
     state.skipped += batch.skipped;
-    const other = batch.betweens.find(({ text }) => isOtherEncoding(text));
+    const other = batch.strayTexts.find(({ text }) => isOtherEncoding(text));
     if (other !== undefined) this.otherEncoding(file, other.line);
-    const events = batch.betweens.find(({ text }) => ofOtherForm.test(text));
+    const events = batch.strayTexts.find(({ text }) => ofOtherForm.test(text));
     if (events !== undefined) this.otherForm(file, events.line);
     const isBeginning = state.events === batch.length;
-    for (const { row, doubt: own } of doubtfulEvents(batch.log.table)) {
+    for (const { row, doubt: own } of irregularEvents(batch.log.table)) {
       // Output of `tail` starts in the middle of an event.
       const isCut = isBeginning && row === 0 && Number.isNaN(batch.time(row));
       const doubt = own === 'no-command' && isCut && state.events > 1 ? 'cut-beginning' : own;
@@ -121,7 +121,7 @@ export class Complaints {
 
   /** Reports a file that changes encoding partway through. */
   private otherEncoding(file: string, line: number | undefined): void {
-    this.failed(file, new DamagedFile([otherEncodingSentence(line)]));
+    this.failed(file, new DamagedFile([otherEncodingMessage(line)]));
   }
 
   /**
@@ -153,13 +153,13 @@ export class Complaints {
    * Reports irregular events. One that could not be parsed counts as a read failure.
    * @param shown the kinds that the output already shows
    */
-  tellDoubts(shown: readonly EventDoubt[] = []): void {
+  reportIrregularities(shown: readonly Irregularity[] = []): void {
     for (const [file, { doubts, events }] of this.files) {
       for (const [doubt, { count, line }] of doubts) {
         // Newer firmware and log collectors add their own labels.
         if (shown.includes(doubt) || (doubt === 'other-label' && count * 4 > events)) continue;
         if (doubt === 'no-command') this.raise(exitCodes.failed);
-        this.say(file, doubtSentence(doubt, count, line));
+        this.say(file, irregularityMessage(doubt, count, line));
       }
     }
   }
@@ -170,7 +170,7 @@ export class Complaints {
     return sum;
   }
 
-  get accounts(): readonly FileAccount[] {
+  get fileResults(): readonly FileResult[] {
     return Array.from(this.files, ([file, state]) => ({ file, ...state }));
   }
 
@@ -217,11 +217,11 @@ export class Complaints {
   end(saysBetween: boolean): number {
     const eventless = new Map<string, string[]>();
     for (const [file, state] of this.files) {
-      const skipped = skippedSentence(state.skipped);
+      const skipped = skippedRecordsMessage(state.skipped);
       if (skipped !== undefined) this.say(file, skipped);
       if (state.events > 0) {
-        if (!saysBetween && state.places > 0) this.say(file, betweenSentence(state));
-        if (saysBetween && state.places > state.named) this.say(file, unnamedSentence(state));
+        if (!saysBetween && state.places > 0) this.say(file, strayTextMessage(state));
+        if (saysBetween && state.places > state.named) this.say(file, unlistedTextMessage(state));
       } else if (!state.failed) {
         this.raise(exitCodes.found);
         const name = this.folders.get(file) ?? file;
@@ -275,17 +275,17 @@ export class Complaints {
 }
 
 function readUpTo({ events }: FileState, error: unknown, file: string): string {
-  const reason = unreadable(error, file);
+  const reason = readErrorMessage(error, file);
   return events === 0
     ? reason
     : l10n.t('it could be read only up to its event {0}: {1}', events, reason);
 }
 
-export function betweenSentence({
+export function strayTextMessage({
   places,
   firstLine,
   firstText,
-}: Omit<FileAccount, 'file'>): string {
+}: Omit<FileResult, 'file'>): string {
   const shown = printable(withoutSecrets(firstText), 60);
   if (places === 1) {
     return firstLine === undefined
@@ -302,7 +302,7 @@ export function betweenSentence({
       );
 }
 
-function unnamedSentence({ places, named }: FileState): string {
+function unlistedTextMessage({ places, named }: FileState): string {
   return l10n.t(
     'text in {0} places is not an audit event; only the first {1} are shown. “summary” counts all of it.',
     places,

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { sampleLogFolder } from '../sources/sample/sampleFiles';
-import type { CommandWords, Option } from './command';
+import type { CommandArgs, Option } from './command';
 import { exitCodes } from './exitCodes';
 
 export const fileStreamOption: Option = {
@@ -14,7 +14,7 @@ export const sampleOption: Option = {
 };
 
 /** Validates the file operands. */
-export function filesMistake({ words }: CommandWords): string | undefined {
+export function validateFiles({ words }: CommandArgs): string | undefined {
   if (words.length === 0) return l10n.t('specify a file');
   if (words.indexOf('-') !== words.lastIndexOf('-')) {
     return l10n.t('standard input can be read only once');
@@ -31,7 +31,7 @@ export const exitCodeOption: Option = {
 };
 
 /** @param isWhole whether all input could be read */
-export function matchCode(hasMatch: boolean, isWhole: boolean): number {
+export function matchExitCode(hasMatch: boolean, isWhole: boolean): number {
   if (hasMatch) return exitCodes.done;
   return isWhole ? exitCodes.found : exitCodes.failed;
 }

@@ -6,7 +6,7 @@ const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
  * command.
  */
 export class Interrupts {
-  private taker: (() => void) | undefined;
+  private handler: (() => void) | undefined;
   private waiting: NodeJS.Signals | undefined;
   private hasBegun = false;
 
@@ -19,10 +19,10 @@ export class Interrupts {
    * @returns a function that removes the handler
    */
   take(interrupted: () => void): () => void {
-    this.taker = interrupted;
+    this.handler = interrupted;
     if (this.waiting !== undefined) this.interrupted(this.waiting);
     return () => {
-      if (this.taker === interrupted) this.taker = undefined;
+      if (this.handler === interrupted) this.handler = undefined;
     };
   }
 
@@ -33,20 +33,20 @@ export class Interrupts {
   begun(): void {
     this.hasBegun = true;
     if (this.waiting !== undefined) this.interrupted(this.waiting);
-    else if (this.taker === undefined) this.leave();
+    else if (this.handler === undefined) this.leave();
   }
 
   private readonly interrupted = (signal: NodeJS.Signals): void => {
-    const { taker } = this;
-    this.taker = undefined;
-    if (taker === undefined && !this.hasBegun) {
+    const { handler } = this;
+    this.handler = undefined;
+    if (handler === undefined && !this.hasBegun) {
       this.waiting = signal;
       return;
     }
     this.waiting = undefined;
     this.leave();
-    if (taker === undefined) process.kill(process.pid, signal);
-    else taker();
+    if (handler === undefined) process.kill(process.pid, signal);
+    else handler();
   };
 
   private leave(): void {

@@ -1,11 +1,11 @@
 import * as l10n from '@vscode/l10n';
-import { type CommandWords, type Option, stringValue } from './command';
+import { type CommandArgs, type Option, stringValue } from './command';
 
 export const localOption: Option = {
   about: () => l10n.t('show times in the local time zone (default: UTC)'),
 };
 
-export function localMistake(words: CommandWords): string | undefined {
+export function validateLocal(words: CommandArgs): string | undefined {
   const format = stringValue(words, 'format');
   return words.values.local !== true || [undefined, 'text', 'table'].includes(format)
     ? undefined

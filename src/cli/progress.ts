@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
-import { duration } from '../audit/time/moments';
-import { sizeWords } from '../audit/figures/sizeWords';
+import { formatDuration } from '../audit/time/moments';
+import { formatBytes } from '../audit/figures/sizeWords';
 import { type Clock, systemClock } from '../sources/clock';
 import type { Io } from './io';
 
@@ -42,7 +42,9 @@ export class Progress {
     }
     const secondsLeft = Math.ceil((seconds * (1 - part)) / part);
     const left =
-      secondsLeft < 60 ? l10n.t('{0} s', secondsLeft) : duration(BigInt(secondsLeft) * 1_000_000n);
+      secondsLeft < 60
+        ? l10n.t('{0} s', secondsLeft)
+        : formatDuration(BigInt(secondsLeft) * 1_000_000n);
     const percent = Math.floor(part * 100);
     this.io.status(l10n.t('{0} ({1} %), {2}/s, {3} left', done, percent, pace, left));
   }
@@ -58,7 +60,7 @@ export async function readingProgress(
 ): Promise<(batch: { readonly bytes: number }) => void> {
   const sizes = io.status === undefined ? [] : files.map(async ({ name }) => io.sizeOf?.(name));
   const whole = (await Promise.all(sizes)).reduce<number>((sum, size = NaN) => sum + size, 0);
-  const progress = new Progress(io, systemClock, sizeWords);
+  const progress = new Progress(io, systemClock, formatBytes);
   let read = 0;
   return ({ bytes }) => {
     read += bytes;
@@ -67,6 +69,6 @@ export async function readingProgress(
 }
 
 /** `1,200 events` */
-export function eventWords(count: number): string {
+export function formatEventProgress(count: number): string {
   return l10n.t('{0} events', count.toLocaleString('en-US'));
 }

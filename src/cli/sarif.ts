@@ -3,7 +3,7 @@ import { pathToFileURL } from 'node:url';
 import type { EventOrigin } from '../audit/export/exportedEvent';
 import { printable } from '../audit/text/printable';
 import { withoutLinks } from '../audit/text/withoutLinks';
-import { betweenSentence, type FileAccount } from './complaints';
+import { strayTextMessage, type FileResult } from './complaints';
 import { version } from './version';
 
 export type SarifLevel = 'error' | 'warning' | 'note';
@@ -32,7 +32,7 @@ export interface SarifResult {
 export function* sarifParts(
   rules: readonly SarifRule[],
   results: readonly SarifResult[],
-  files: readonly FileAccount[],
+  files: readonly FileResult[],
 ): Iterable<string> {
   const indexes = new Map(rules.map(({ id }, index) => [id, index]));
   const log = {
@@ -95,7 +95,7 @@ export function* sarifParts(
 }
 
 /** Lists a file's read problems, so that the report does not appear complete when it is not. */
-function notifications(account: FileAccount): readonly object[] {
+function notifications(account: FileResult): readonly object[] {
   const { file, places, firstLine, unread } = account;
   const about = (level: string, text: string, line?: number): object => ({
     level,
@@ -104,7 +104,7 @@ function notifications(account: FileAccount): readonly object[] {
   });
   return [
     ...unread.map((reason) => about('error', printable(reason, 2048))),
-    ...(places > 0 ? [about('warning', betweenSentence(account), firstLine)] : []),
+    ...(places > 0 ? [about('warning', strayTextMessage(account), firstLine)] : []),
   ];
 }
 

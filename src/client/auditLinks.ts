@@ -1,12 +1,12 @@
 import * as l10n from '@vscode/l10n';
-import { Ended } from '../audit/event/ended';
+import { OutcomeCode } from '../audit/event/ended';
 import type { ClusterRecord } from '../audit/record/clusterRecord';
 import type { KeyLife } from '../audit/record/keys';
-import { placesAt, type Change } from '../audit/record/presence';
+import { hsmsHolding, type Change } from '../audit/record/presence';
 import { logOf, placeOf, rowOf, type Place } from '../audit/record/recordLog';
 import { hsmOf } from '../audit/record/startEvents';
 import type { EventTable } from '../audit/table/eventTable';
-import { duration } from '../audit/time/moments';
+import { formatDuration } from '../audit/time/moments';
 import type { ClientMentions, Mention } from './clientMentions';
 import { clockOffset, loginToleranceMs, nearest, type ClockOffset } from './clockOffset';
 import { hsmAt, type ListedHsm } from './hsmAddress';
@@ -99,17 +99,17 @@ export class AuditLinks {
     const start =
       made === undefined
         ? l10n.t('The audit log does not show the creation of key {0}.', handle)
-        : l10n.t('Key {0} was created {1}.', handle, this.changeWords(made));
-    const hsms = placesAt(life, this.record.hsms, usecs)?.map(({ name }) => name) ?? [];
+        : l10n.t('Key {0} was created {1}.', handle, this.formatChange(made));
+    const hsms = hsmsHolding(life, this.record.hsms, usecs)?.map(({ name }) => name) ?? [];
     if (hsms.length > 0)
       return `${start} ${l10n.t('Before this failure it was last seen on {0}.', hsms.join(', '))}`;
     if (ended === undefined || ended.time > usecs) return start;
     return wentUnseen
       ? `${start} ${l10n.t('It seems to be a session key, whose session ended at {0}.', utc(ended.time / 1000))}`
-      : `${start} ${l10n.t('It was deleted {0}.', this.changeWords(ended))}`;
+      : `${start} ${l10n.t('It was deleted {0}.', this.formatChange(ended))}`;
   }
 
-  private changeWords({ time, event }: Change): string {
+  private formatChange({ time, event }: Change): string {
     const { name, sure } = this.record.actor(event);
     if (name === undefined) return l10n.t('at {0}', utc(time / 1000));
     return sure === 'recorded'
@@ -169,14 +169,14 @@ export class AuditLinks {
 export function refusedRows(table: EventTable): readonly number[] {
   const rows: number[] = [];
   for (let row = 0; row < table.length; row++) {
-    if (table.ended(row) !== Ended.failure || table.opcode(row) !== 'CN_LOGIN') continue;
+    if (table.ended(row) !== OutcomeCode.failure || table.opcode(row) !== 'CN_LOGIN') continue;
     if (!Number.isNaN(table.time(row))) rows.push(row);
   }
   return rows;
 }
 
 export function clockSentence({ ms, logins }: ClockOffset): string {
-  const amount = duration(BigInt(Math.round(Math.abs(ms) / 1000)) * 1_000_000n);
+  const amount = formatDuration(BigInt(Math.round(Math.abs(ms) / 1000)) * 1_000_000n);
   return ms > 0
     ? l10n.t(
         'The client’s clock seems to be {0} ahead of the HSMs, judging by {1} failed logins in both logs.',

@@ -131,8 +131,8 @@ export class ClientFailures {
     const key = failureKey(sample);
     const known = this.found.get(key);
     // An error is logged twice when it passes from one module to another.
-    const isSaid = above?.time === seen.time && above?.sample.module !== sample.module;
-    if (known !== undefined && above?.failure === known && isSaid) return known;
+    const isRelogged = above?.time === seen.time && above?.sample.module !== sample.module;
+    if (known !== undefined && above?.failure === known && isRelogged) return known;
     if (known !== undefined || this.found.size < most || explanationOf(sample) !== undefined) {
       return this.count(key, seen);
     }

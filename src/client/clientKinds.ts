@@ -7,8 +7,8 @@ import { explanationOf } from './describeClientLine';
  * Limits on kinds, in total and per group (level, outcome and explanation). Further lines share a
  * mixed kind.
  */
-const mostKinds = 8192;
-const mostOfGroup = 512;
+const maxKinds = 8192;
+const maxOfGroup = 512;
 
 interface Group {
   readonly kinds: Map<string, number>;
@@ -44,7 +44,7 @@ export class ClientKinds {
     const key = `${piece.key(row)}${keys.kind}`;
     const known = group.kinds.get(key);
     if (known !== undefined) return known;
-    if (group.kinds.size < mostOfGroup && this.samples.length < mostKinds) {
+    if (group.kinds.size < maxOfGroup && this.samples.length < maxKinds) {
       group.kinds.set(key, this.samples.length);
       return this.add(piece.line(row));
     }

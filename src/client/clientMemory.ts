@@ -1,4 +1,4 @@
-import { compiled, instanceOf } from '../audit/assembled';
+import { compileWasm, instantiateWasm } from '../audit/assembled';
 import { clientModule } from './clientModule';
 
 type Area = 'learned' | 'source' | 'output';
@@ -24,7 +24,7 @@ let program: object | undefined;
 
 /** An instance of assembly/client.ts, and views of its memory. */
 export class ClientMemory {
-  readonly exports = instanceOf((program ??= compiled(clientModule))) as ClientExports;
+  readonly exports = instantiateWasm((program ??= compileWasm(clientModule))) as ClientExports;
   readonly found = new Float64Array(this.exports.memory.buffer, this.exports.found.value, 5);
   readonly source = this.area('source');
   readonly output = this.area('output');

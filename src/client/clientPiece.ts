@@ -18,13 +18,13 @@ export class PieceColumns {
   readonly threads: Float64Array;
 
   /** @param from columns whose rows are copied */
-  constructor(room: number, from?: PieceColumns) {
-    this.kinds = new Uint32Array(room);
-    this.starts = new Uint32Array(room);
-    this.lengths = new Uint32Array(room);
-    this.lineNumbers = new Uint32Array(room);
-    this.times = new Float64Array(room);
-    this.threads = new Float64Array(room);
+  constructor(capacity: number, from?: PieceColumns) {
+    this.kinds = new Uint32Array(capacity);
+    this.starts = new Uint32Array(capacity);
+    this.lengths = new Uint32Array(capacity);
+    this.lineNumbers = new Uint32Array(capacity);
+    this.times = new Float64Array(capacity);
+    this.threads = new Float64Array(capacity);
     if (from === undefined) return;
     this.length = from.length;
     for (const name of ['kinds', 'starts', 'lengths', 'lineNumbers', 'times', 'threads'] as const) {

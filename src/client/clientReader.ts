@@ -8,7 +8,7 @@ import { textOf, type FileForm } from './rowTexts';
 import { dependsOnNeighbour, exportedLine, isIndentedExport } from './wrappedRecords';
 
 /** A longer line, such as a whole JSON document, is read in parts. A CloudWatch event has at most 1 MB. */
-const longestLine = 1 << 21;
+const maxLineLength = 1 << 21;
 
 /** Below this size, decoding every line is faster than setting up a matcher. */
 const fewBytes = 1 << 14;
@@ -47,7 +47,7 @@ export class ClientReader {
     const plain = new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.length);
     const bytes = (this.pending = joined(this.pending, plain));
     const end = bytes.lastIndexOf(this.lineEnd) + 1;
-    if (bytes.length - end <= longestLine) return this.take(end, true);
+    if (bytes.length - end <= maxLineLength) return this.take(end, true);
     return this.take(lastRecordStart(bytes), false);
   }
 

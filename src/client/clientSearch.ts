@@ -1,6 +1,6 @@
-import { inParts } from '../audit/inParts';
+import { inBatches } from '../audit/inParts';
 import { isHsm } from '../audit/search/saidValues';
-import type { Search, Wanted } from '../audit/search/search';
+import type { Search, TermCondition } from '../audit/search/search';
 import type { TypedValue } from '../audit/search/searchTokens';
 import { clientOutcome } from './clientFailures';
 import type { ClientLine } from './clientLine';
@@ -14,7 +14,7 @@ type HsmAt = (address: string) => string | undefined;
 type Answer = boolean | ((row: number) => boolean);
 
 /** A few milliseconds if every row's text is read. */
-const rowsOfStep = 1024;
+const rowsPerStep = 1024;
 
 /**
  * Returns 1 for each row that matches all terms. Fields that client lines lack never match.
@@ -27,7 +27,7 @@ export function* matchingClientRows(
 ): Generator<undefined, Uint8Array, undefined> {
   const { length, kinds, samples } = log;
   const found = new Uint8Array(length).fill(1);
-  const readsText = ({ kind }: Wanted): number => Number(kind === 'word' || kind === 'text');
+  const readsText = ({ kind }: TermCondition): number => Number(kind === 'word' || kind === 'text');
   for (const { wanted, isNot } of terms.toSorted(
     (a, b) => readsText(a.wanted) - readsText(b.wanted),
   )) {
@@ -39,13 +39,13 @@ export function* matchingClientRows(
         if ((typeof answer === 'function' ? answer(row) : answer) === isNot) found[row] = 0;
       }
     };
-    yield* inParts(0, length, test, rowsOfStep);
+    yield* inBatches(0, length, test, rowsPerStep);
   }
   return found;
 }
 
 function kindTest(
-  wanted: Wanted,
+  wanted: TermCondition,
   log: ClientRows,
   hsmAt: HsmAt | undefined,
 ): (sample: ClientLine, kind: number) => Answer {
@@ -60,7 +60,7 @@ function kindTest(
     case 'word': {
       const word = wanted.word.toLowerCase();
       const inText = textTest(log, word, (text) => text.toLowerCase());
-      return (sample) => says(explanationOf(sample)?.fact.name, word) || inText;
+      return (sample) => containsIgnoringCase(explanationOf(sample)?.fact.name, word) || inText;
     }
     case 'text': {
       const inText = textTest(log, wanted.text, (text) => text);
@@ -80,7 +80,7 @@ function kindTest(
           ({ set, code, name }) =>
             set === 'hsm' &&
             (wanted.numbers.some((number) => Number(number) === code) ||
-              wanted.values.some(({ text }) => says(name, text))),
+              wanted.values.some(({ text }) => containsIgnoringCase(name, text))),
         ),
       );
     case 'user':
@@ -113,7 +113,7 @@ function textTest(log: ClientRows, wanted: string, fold: (text: string) => strin
   };
 }
 
-function says(text: string | undefined, word: string): boolean {
+function containsIgnoringCase(text: string | undefined, word: string): boolean {
   return text?.toLowerCase().includes(word.toLowerCase()) === true;
 }
 

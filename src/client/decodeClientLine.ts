@@ -13,7 +13,7 @@ const process = String.raw`\[(\d{1,10})$`;
 const headerStart = new RegExp(`^${time}${level}${process}`);
 /** A header that follows other text, or whose first fields are cut off. */
 const laterStart = new RegExp(`(?:(?:${time})?${level})?${process}`);
-const longestStart = 64;
+const maxStartLength = 64;
 
 /** The rest of the header: thread, module, context. */
 const headerEnd = /\] ThreadId\((\d{1,10})\) \[([^\]]*)\]((?:\[[^\]]*\])*) ?/y;
@@ -61,7 +61,7 @@ export function decodeRecord(text: string, next: string): ClientLine {
 }
 
 function startOf(line: string, mark: number): RegExpExecArray | null {
-  const start = line.slice(Math.max(0, mark - longestStart), mark);
+  const start = line.slice(Math.max(0, mark - maxStartLength), mark);
   return headerStart.exec(start) ?? laterStart.exec(start);
 }
 

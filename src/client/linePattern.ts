@@ -38,7 +38,7 @@ export interface LinePattern {
 }
 
 export const anyDigit = '\0';
-export const longestPattern = 2048;
+export const maxPatternLength = 2048;
 
 /**
  * Captures hexadecimal ids and decimal numbers. The earlier alternatives skip digits where one
@@ -61,7 +61,7 @@ const latin1 = new TextDecoder('latin1');
  * @returns undefined for a line that has to be decoded each time, such as one with a password
  */
 export function linePattern(line: Uint8Array, isRow: boolean): LinePattern | undefined {
-  if (line.length > longestPattern) return undefined;
+  if (line.length > maxPatternLength) return undefined;
   const whole = textOf(line);
   const [record, other] = recordsIn(whole);
   if (record === undefined || other !== undefined) return undefined;

@@ -10,7 +10,7 @@ const Put = { end: -1, line: -2, offset: -3 } as const;
 const marks = { line: 918_273_645_546_301, offset: 918_273_645_546_302 } as const;
 
 /** The maximum output of a template, in bytes. */
-export const longestPrinted = 1 << 15;
+export const maxPrintedLength = 1 << 15;
 
 /** Bytes of the output that differ from line to line, and where they come from. */
 interface Hole {
@@ -41,7 +41,7 @@ export function lineTemplate(
   };
   const input = trial(pattern, 0);
   const output = printed(input);
-  if (output.length > longestPrinted) return undefined;
+  if (output.length > maxPrintedLength) return undefined;
   const numbers = new Uint16Array(output.length);
   for (let bit = 1; bit <= pattern.varying.length; bit *= 2) {
     const other = printed(trial(pattern, bit));

@@ -4,7 +4,7 @@ import { ShownEvents } from '../audit/decoded/shownEvents';
 import { decodedAddress } from '../documents/asText/decodedAddress';
 import { eventStart } from '../editor/eventRange';
 import { auditLanguage, isAudit } from '../editor/languages';
-import { mostSyncedBytes } from '../editor/largeLogs/largeTabs';
+import { maxSyncedBytes } from '../editor/largeLogs/largeTabs';
 import type { ExplorerTab } from '../explorer/explorerTab';
 import { idOfRow } from '../explorerModel/eventIds';
 import { HumanError } from '../sources/humanError';
@@ -36,7 +36,7 @@ export async function activeLog({
   const view = uri && (await decoded.current(uri));
   if (editor !== undefined && view !== undefined) return inView(editor, view);
   if (editor?.document.languageId !== auditLanguage) {
-    throw await noLog(vscode.l10n.t('Open an audit log first, and put the cursor in it.'));
+    throw await noLogError(vscode.l10n.t('Open an audit log first, and put the cursor in it.'));
   }
   const { document, selection } = editor;
   const log = audit.log(document);
@@ -111,14 +111,14 @@ export function activeFile(): vscode.Uri | undefined {
  * it offers the explorer instead of asking to open a log that is already open.
  * @param otherwise the message for any other editor
  */
-export async function noLog(otherwise: string): Promise<HumanError> {
+export async function noLogError(otherwise: string): Promise<HumanError> {
   const file = vscode.window.activeTextEditor === undefined ? activeFile() : undefined;
   if (file === undefined) return new HumanError(otherwise);
   const size = await vscode.workspace.fs.stat(file).then(
     (found) => found.size,
     () => 0, // deleted
   );
-  if (size <= mostSyncedBytes) return new HumanError(otherwise);
+  if (size <= maxSyncedBytes) return new HumanError(otherwise);
   return new HumanError(
     vscode.l10n.t(
       'This file is larger than 50 MB: VS Code does not let extensions read its text. The explorer reads any size.',

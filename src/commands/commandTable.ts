@@ -1,4 +1,4 @@
-import { Wish } from '../explorer/readableLogs';
+import { ReadAction } from '../explorer/readableLogs';
 import { writeAlarms, writeSearchAlarm } from './cluster/alarms';
 import { openTrail, openTrailFile, openTrailStream } from './cluster/cloudTrail';
 import {
@@ -126,8 +126,8 @@ export const commands: Readonly<Record<string, CommandFactory>> = {
   openAsText,
   openDecoded: exploreActive,
   openLargeLog: exploreActive,
-  openNewerEvents: orInExplorer(Wish.reload, openNewerEvents),
-  openOlderEvents: orInExplorer(Wish.more, openOlderEvents),
+  openNewerEvents: orInExplorer(ReadAction.reload, openNewerEvents),
+  openOlderEvents: orInExplorer(ReadAction.more, openOlderEvents),
   openStream,
   openStreamDecoded: explore,
   openTrail,
@@ -136,7 +136,7 @@ export const commands: Readonly<Record<string, CommandFactory>> = {
   openTimeRange,
   queryInsights,
   refresh,
-  reloadStream: orInExplorer(Wish.reload, reloadStream),
+  reloadStream: orInExplorer(ReadAction.reload, reloadStream),
   removeConnection,
   retry: refresh,
   runQuery,

@@ -1,6 +1,6 @@
 import type * as vscode from 'vscode';
 import type { DecodedDocuments } from '../documents/asText/decodedDocuments';
-import type { ReleasedDocuments } from '../documents/asText/releasedDocuments';
+import type { LegacyDocuments } from '../documents/asText/releasedDocuments';
 import type { SourceLogs } from '../documents/asText/sourceLogs';
 import type { NoLogsDocuments } from '../documents/noLogs/noLogsDocuments';
 import type { StreamAddress } from '../documents/streams/streamAddress';
@@ -45,7 +45,7 @@ export interface Context {
   readonly sourceOf: FindSource;
   /** The logs behind decoded views and exports. */
   readonly logs: SourceLogs;
-  readonly released: ReleasedDocuments;
+  readonly released: LegacyDocuments;
   readonly queries: QueryDocuments;
   readonly queryRuns: QueryRuns;
   readonly results: ResultDocuments;

@@ -1,20 +1,25 @@
 import * as vscode from 'vscode';
-import { sizeWords } from '../audit/figures/sizeWords';
+import { formatBytes } from '../audit/figures/sizeWords';
 import { printable } from '../audit/text/printable';
 import { withoutLinks } from '../audit/text/withoutLinks';
 import { isoTime } from '../audit/time/moments';
-import { timeDoubt } from '../audit/time/timeDoubt';
+import { ambiguousTimeMessage } from '../audit/time/timeDoubt';
 import { baseName } from '../documents/files/tabName';
 import { insightsLanguage } from '../editor/languages';
 import { plainLabel } from '../editor/plainLabel';
-import { isMistaken } from '../queries/queryDocuments';
+import { hasMistakes } from '../queries/queryDocuments';
 import { type ClusterNode, connectionOf } from '../sidebar/nodes';
 import { systemClock } from '../sources/clock';
 import { HumanError } from '../sources/humanError';
 import { type InsightsProgress, runInsights } from '../sources/insights/insightsRun';
-import { type InsightsSource, QueryMistake } from '../sources/insights/insightsSource';
+import { type InsightsSource, QuerySyntaxError } from '../sources/insights/insightsSource';
 import type { InsightsTable } from '../sources/insights/insightsTable';
-import { estimateBytes, estimateWords, priceWords, costWords } from '../sources/insights/queryCost';
+import {
+  estimateBytes,
+  formatEstimate,
+  priceMessage,
+  formatCost,
+} from '../sources/insights/queryCost';
 import {
   readQueryDocument,
   type RunnableQuery,
@@ -52,10 +57,10 @@ export const queryInsights: CommandFactory =
       vscode.l10n.t('Query {0} with Logs Insights', plainLabel(cluster.name)),
       bytes === undefined
         ? vscode.l10n.t('Choose a query to begin with; nothing runs yet.')
-        : vscode.l10n.t('Nothing runs yet. The last week {0}.', estimateWords(bytes)),
+        : vscode.l10n.t('Nothing runs yet. The last week {0}.', formatEstimate(bytes)),
     );
     if (query === undefined) return;
-    context.queries.remember(connection, cluster);
+    context.queries.cacheSize(connection, cluster);
     const document = await vscode.workspace.openTextDocument({
       language: insightsLanguage,
       content: writeQueryDocument({
@@ -128,7 +133,7 @@ function runnable(
   clockAhead?: number,
 ): RunnableQuery {
   const query = queries.query(document, clockAhead);
-  if (!isMistaken(query)) return query;
+  if (!hasMistakes(query)) return query;
   queries.mark(document, query);
   throw new HumanError(query[0]?.message ?? '');
 }
@@ -156,8 +161,8 @@ async function mayScan(context: Context, query: RunnableQuery, title: string): P
           ? unknownScanMessage()
           : vscode.l10n.t(
               'It {0} ({1}). A shorter range scans less.',
-              estimateWords(bytes),
-              priceWords(),
+              formatEstimate(bytes),
+              priceMessage(),
             ),
     },
     run,
@@ -179,7 +184,7 @@ async function loadSizes(
 ): Promise<void> {
   await withCancellableProgress(title, async (signal) => {
     try {
-      await queries.learn(query, signal);
+      await queries.loadSizes(query, signal);
     } catch (error) {
       if (signal.aborted || !(error instanceof HumanError)) throw error;
       log.warn(error.message);
@@ -213,7 +218,7 @@ async function tableOf(
     }
   } catch (error) {
     // The document may have changed since.
-    if (error instanceof QueryMistake && document.version === version) {
+    if (error instanceof QuerySyntaxError && document.version === version) {
       const { textAt } = readQueryDocument(document.getText());
       const { from, to } = error.place ?? { from: 0, to: query.text.trimEnd().length };
       const place = { from: textAt + from, to: textAt + to };
@@ -236,8 +241,8 @@ function progressMessage({ statistics, rows }: InsightsProgress): string {
   const count = rows.toLocaleString(vscode.env.language);
   if (statistics === undefined) return vscode.l10n.t('{0} rows', count);
   const { bytesScanned } = statistics;
-  const size = sizeWords(bytesScanned);
-  return vscode.l10n.t('{0} scanned, {1}; {2} rows', size, costWords(bytesScanned), count);
+  const size = formatBytes(bytesScanned);
+  return vscode.l10n.t('{0} scanned, {1}; {2} rows', size, formatCost(bytesScanned), count);
 }
 
 /** Repeats the table's notes, which are easy to overlook. */
@@ -268,13 +273,13 @@ function queryTitle(document: vscode.TextDocument): string {
 /** Shows the most that the active query can scan, and the cost. */
 export const estimateQuery: CommandFactory = (context) => async () => {
   const query = context.queries.query(activeQuery());
-  if (isMistaken(query)) throw new HumanError(query[0]?.message ?? '');
+  if (hasMistakes(query)) throw new HumanError(query[0]?.message ?? '');
   await loadSizes(context, query, vscode.l10n.t('Estimating the query'));
   const bytes = context.queries.estimate(query);
   void vscode.window.showInformationMessage(
     bytes === undefined
       ? unknownScanMessage()
-      : vscode.l10n.t('This query {0} ({1}).', estimateWords(bytes), priceWords()),
+      : vscode.l10n.t('This query {0} ({1}).', formatEstimate(bytes), priceMessage()),
   );
 };
 
@@ -340,7 +345,7 @@ async function pickRange(title: string, now: number): Promise<TimeRange | undefi
       return rangeLabel(range);
     },
     refusal: (text) =>
-      timeDoubt(text) ??
+      ambiguousTimeMessage(text) ??
       vscode.l10n.t(
         'Type two times, the earlier one first, with “to” between them; or one time for a range that ends now.',
       ),

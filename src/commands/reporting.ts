@@ -16,7 +16,7 @@ function isCancellation(error: unknown): boolean {
  * with a link to the log. Cancellation is ignored.
  * @param report logs an error
  */
-export function reporting(command: Command, report: (error: unknown) => void): Command {
+export function withErrorReporting(command: Command, report: (error: unknown) => void): Command {
   const reported: Command = async (...args: never[]) => {
     try {
       return await command(...args);

@@ -111,7 +111,7 @@ export const openNewerEvents: CommandFactory =
       } finally {
         // Show what arrived, even if the rest failed.
         if (stream.changed !== before) {
-          await showGrown({ decoded, streams }, uri);
+          await showAddedEvents({ decoded, streams }, uri);
         }
       }
     };
@@ -207,7 +207,7 @@ export const fetchGap: CommandFactory =
       },
     );
     if (isChanged) {
-      await showGrown({ decoded, streams }, uri);
+      await showAddedEvents({ decoded, streams }, uri);
     }
     const sentence =
       count > 0
@@ -276,7 +276,7 @@ function targetName(targets: readonly FetchedTarget[]): string {
 }
 
 /** Updates a stream's document and decoded views, keeping cursors on their events. */
-function showGrown(
+function showAddedEvents(
   { decoded, streams }: Pick<Context, 'decoded' | 'streams'>,
   uri: vscode.Uri,
 ): Promise<void> {

@@ -24,7 +24,7 @@ export const loadMore: CommandFactory =
   async (chosen?: MoreNode) => {
     const cut = context.tree
       .openedLists()
-      .filter((list) => (list.kind === 'connection' ? list.clusters : list.streams).showsPart);
+      .filter((list) => (list.kind === 'connection' ? list.clusters : list.streams).canLoadMore);
     if (chosen === undefined && cut.length === 0) {
       throw new HumanError(vscode.l10n.t('All open lists in the sidebar are fully loaded.'));
     }

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 
 /** How long to wait for an editor to show new text. */
-const patienceMs = 5000;
+const timeoutMs = 5000;
 
 /**
  * Keeps the same lines on screen while text is prepended. Otherwise an editor scrolled to the top
@@ -60,7 +60,10 @@ async function keepCursor(editor: vscode.TextEditor): Promise<void> {
  * Waits for a document to catch up with its file, so that their line numbers agree.
  * @param lineCount excludes the empty line after the final newline
  */
-export async function shownWith(document: vscode.TextDocument, lineCount: number): Promise<void> {
+export async function waitForLineCount(
+  document: vscode.TextDocument,
+  lineCount: number,
+): Promise<void> {
   if (document.lineCount !== lineCount + 1) await changed(document);
 }
 
@@ -72,7 +75,7 @@ function changed(document: vscode.TextDocument): Promise<void> {
       subscription.dispose();
       resolve();
     };
-    const timer = setTimeout(done, patienceMs);
+    const timer = setTimeout(done, timeoutMs);
     const subscription = vscode.workspace.onDidChangeTextDocument((event) => {
       if (event.document === document && event.contentChanges.length > 0) done();
     });

@@ -5,7 +5,7 @@ import { describeCertificateField } from '../audit/describe/describeCertificateF
 import { describeField } from '../audit/describe/describeField';
 import { describeWho } from '../audit/describe/describeWho';
 import type { Description } from '../audit/describe/description';
-import type { Reader } from '../audit/time/moments';
+import type { Locale } from '../audit/time/moments';
 import type { AuditDocuments } from './reading/auditDocuments';
 import { descriptionMarkdown } from './descriptionMarkdown';
 
@@ -13,7 +13,7 @@ import { descriptionMarkdown } from './descriptionMarkdown';
 export class AuditHover implements vscode.HoverProvider {
   constructor(
     private readonly documents: AuditDocuments,
-    private readonly reader: Reader,
+    private readonly locale: Locale,
   ) {}
 
   async provideHover(
@@ -37,7 +37,7 @@ export class AuditHover implements vscode.HoverProvider {
       covers(labelSpan, valueSpan, offset),
     );
     if (field === undefined) return undefined;
-    const descriptions = [describe(event, field, log, row, this.reader)];
+    const descriptions = [describe(event, field, log, row, this.locale)];
     if (event.kind === 'audit') descriptions.push(describeWho(log, row));
     return new vscode.Hover(
       descriptions.map((one) => descriptionMarkdown(one, document.uri)),
@@ -60,9 +60,9 @@ function describe(
   field: LogEvent['fields'][number],
   log: AuditLog,
   row: number,
-  reader: Reader,
+  locale: Locale,
 ): Description {
   return event.kind === 'audit'
-    ? describeField(field as (typeof event.fields)[number], log, row, reader)
-    : describeCertificateField(field as (typeof event.fields)[number], log, reader);
+    ? describeField(field as (typeof event.fields)[number], log, row, locale)
+    : describeCertificateField(field as (typeof event.fields)[number], log, locale);
 }

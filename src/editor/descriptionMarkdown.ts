@@ -3,14 +3,14 @@ import type { Description } from '../audit/describe/description';
 import { printable } from '../audit/text/printable';
 
 /** Hovers truncate longer texts. */
-const longest = 1000;
+const maxLength = 1000;
 
 /**
  * Escapes all punctuation, so that the text cannot produce a link, command, image, HTML, icon or
  * line break.
  */
 export function escapeMarkdown(text: string): string {
-  return printable(text, longest)
+  return printable(text, maxLength)
     .replace(/[!-/:-@[-`{-~]/g, '\\$&')
     .replace(/ {2,}/g, (blanks) => '&nbsp;'.repeat(blanks.length));
 }

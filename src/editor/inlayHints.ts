@@ -4,7 +4,7 @@ import { printedActor } from '../audit/record/actors';
 import { rowOf } from '../audit/record/recordLog';
 import { printable } from '../audit/text/printable';
 import { shortMeaning } from '../audit/describe/shortMeaning';
-import { duration } from '../audit/time/moments';
+import { formatDuration } from '../audit/time/moments';
 import { eventRange } from './eventRange';
 import type { AuditDocuments } from './reading/auditDocuments';
 
@@ -14,7 +14,7 @@ export interface HintSetting {
 }
 
 /** Longer hints are truncated; the tooltip has the full text. */
-const longest = 72;
+const maxLength = 72;
 
 /**
  * Hints for the visible lines: the meaning of opcodes, failures and user types, the time since the
@@ -62,7 +62,7 @@ function* eventHints(log: AuditLog, row: number, uri: vscode.Uri): Generator<vsc
     const { line, column, length } = field.valueSpan;
     const at = new vscode.Position(line, column + length);
     if (field.id === 'time') {
-      const elapsed = elapsedWords(log, row);
+      const elapsed = formatElapsed(log, row);
       if (elapsed !== undefined) yield hint(at, elapsed);
     }
     const meaning = shortMeaning(field);
@@ -85,7 +85,7 @@ function whoHint(
   const { table, lookups } = log;
   const actor = lookups.record().by(0, row);
   if (actor.name === undefined || printedActor(table, row) !== undefined) return undefined;
-  const name = printable(actor.name, longest);
+  const name = printable(actor.name, maxLength);
   const part = new vscode.InlayHintLabelPart(
     actor.sure === 'inferred'
       ? vscode.l10n.t('by {0} (inferred)', name)
@@ -98,15 +98,15 @@ function whoHint(
 }
 
 /** Undefined for the first event or if time goes backwards. */
-function elapsedWords({ table }: AuditLog, row: number): string | undefined {
+function formatElapsed({ table }: AuditLog, row: number): string | undefined {
   if (row === 0) return undefined;
   const elapsed = table.time(row) - table.time(row - 1);
-  return elapsed >= 0 ? `+${duration(BigInt(Math.round(elapsed)))}` : undefined;
+  return elapsed >= 0 ? `+${formatDuration(BigInt(Math.round(elapsed)))}` : undefined;
 }
 
 function hint(position: vscode.Position, words: string): vscode.InlayHint {
-  const isCut = words.length > longest;
-  const shown = new vscode.InlayHint(position, isCut ? `${words.slice(0, longest)}…` : words);
+  const isCut = words.length > maxLength;
+  const shown = new vscode.InlayHint(position, isCut ? `${words.slice(0, maxLength)}…` : words);
   shown.paddingLeft = true;
   if (isCut) shown.tooltip = words;
   return shown;

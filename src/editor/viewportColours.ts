@@ -30,11 +30,11 @@ export type ColourType = (typeof types)[number];
 export const colourLegend = new vscode.SemanticTokensLegend([...types]);
 
 /** VS Code stops tokenising above either limit. */
-const mostCharacters = 20 * 1024 * 1024;
-const mostLines = 300_000;
+const maxCharacters = 20 * 1024 * 1024;
+const maxLines = 300_000;
 
 /** Far more than any viewport shows. */
-const mostEvents = 2000;
+const maxEvents = 2000;
 
 /**
  * Colours the visible lines, with the grammar's scopes, in documents too large for VS Code to
@@ -52,7 +52,7 @@ export class ViewportColours implements vscode.DocumentRangeSemanticTokensProvid
     if (log === undefined) return undefined;
     const builder = new vscode.SemanticTokensBuilder(colourLegend);
     const first = Math.max(0, log.table.rowAtLine(start.line));
-    const last = Math.min(log.length, first + mostEvents);
+    const last = Math.min(log.length, first + maxEvents);
     for (let row = first; row < last && log.table.line(row) <= end.line; row++) {
       for (const [{ line, column, length }, type] of tokens(log, row)) {
         if (length > 0) builder.push(line, column, length, types.indexOf(type));
@@ -64,8 +64,8 @@ export class ViewportColours implements vscode.DocumentRangeSemanticTokensProvid
 
 /** Whether VS Code skips tokenising the document. */
 export function isTooLarge(document: vscode.TextDocument): boolean {
-  if (document.lineCount > mostLines) return true;
-  return document.offsetAt(new vscode.Position(document.lineCount, 0)) > mostCharacters;
+  if (document.lineCount > maxLines) return true;
+  return document.offsetAt(new vscode.Position(document.lineCount, 0)) > maxCharacters;
 }
 
 type Token = readonly [span: Span, type: ColourType];

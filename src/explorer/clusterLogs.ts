@@ -1,11 +1,11 @@
 import * as l10n from '@vscode/l10n';
-import { fetchedAgain } from '../explorerModel/missingEvents';
+import { gapsOfAction } from '../explorerModel/missingEvents';
 import { type Search, withoutTime, asksFor } from '../audit/search/search';
 import { allTimes } from '../audit/search/searchTimes';
 import { mayFindIn } from '../audit/search/termTests';
 import type { Note } from '../explorerModel/shown';
 import { queryPattern } from '../audit/cloudwatchSearch/searchQuery';
-import { unreadWords, type ReadSoFar, readingWords } from '../sources/fetch/unreadWords';
+import { unreadMessages, type ReadSoFar, formatFetchProgress } from '../sources/fetch/unreadWords';
 import type { Clock } from '../sources/clock';
 import type { RangeReadOptions, RangeRead } from '../sources/fetch/rangeReader';
 import { HumanError } from '../sources/humanError';
@@ -18,7 +18,7 @@ import {
   mayHaveEventsSince,
 } from '../sources/logSource';
 import { searchableRange, type SearchProgress, searchLogs } from '../sources/search/logSearch';
-import { Attention } from '../sources/tail/attention';
+import { LivePolicy } from '../sources/tail/attention';
 import { tail } from '../sources/tail/tail';
 import {
   joined,
@@ -29,11 +29,11 @@ import {
   endOfTime,
   inUsecs,
 } from '../sources/timeRange';
-import { type Following, unreadNotes, tailNotes, type Searched } from './clusterNotes';
+import { type TailStatus, unreadNotes, tailNotes, type Searched } from './clusterNotes';
 import {
-  type Tell,
+  type ReadListener,
   type ReadableLogs,
-  Wish,
+  ReadAction,
   warning,
   type Audience,
   type ReadLogs,
@@ -80,7 +80,7 @@ export interface ClusterLogsHost {
 /** One call of `read`. */
 interface Run {
   readonly streams: readonly LogStream[];
-  readonly onRead: Tell;
+  readonly onRead: ReadListener;
   readonly signal: AbortSignal;
 }
 
@@ -104,7 +104,7 @@ export class ClusterLogs implements ReadableLogs {
   private readonly gaps: (TimeRange & { readonly hsm: string })[] = [];
   private isGapEmpty = false;
   private isReloadWanted = false;
-  private following: Following | undefined;
+  private following: TailStatus | undefined;
 
   constructor(private readonly host: ClusterLogsHost) {
     const { allowance = defaultAllowance, asked = [] } = host.memory.get();
@@ -140,10 +140,10 @@ export class ClusterLogs implements ReadableLogs {
 
   want(action: string, search: Search): void {
     const terms = withoutTime(search);
-    this.gaps.push(...fetchedAgain(action));
-    if (action === Wish.reload) this.isReloadWanted = true;
-    else if (action === Wish.search) this.searched.set(terms, this.searched.get(terms) ?? []);
-    else if (action === Wish.more) {
+    this.gaps.push(...gapsOfAction(action));
+    if (action === ReadAction.reload) this.isReloadWanted = true;
+    else if (action === ReadAction.search) this.searched.set(terms, this.searched.get(terms) ?? []);
+    else if (action === ReadAction.more) {
       this.allowance = Math.max(
         this.allowance,
         2 * this.logs.charactersIn(searchedRange(search.time)),
@@ -164,7 +164,7 @@ export class ClusterLogs implements ReadableLogs {
     ];
   }
 
-  async read(search: Search, onRead: Tell, signal: AbortSignal): Promise<void> {
+  async read(search: Search, onRead: ReadListener, signal: AbortSignal): Promise<void> {
     this.isGapEmpty = false;
     try {
       const run = { streams: await this.listStreams(search, signal), onRead, signal };
@@ -184,10 +184,10 @@ export class ClusterLogs implements ReadableLogs {
     }
   }
 
-  async follow(audience: Audience, onRead: Tell, signal: AbortSignal): Promise<void> {
+  async follow(audience: Audience, onRead: ReadListener, signal: AbortSignal): Promise<void> {
     const { cluster, source, clock, isActive } = this.host;
-    const attention = new Attention(clock, () => audience.isShown() && isActive());
-    const following: Following = (this.following = { audience });
+    const attention = new LivePolicy(clock, () => audience.isShown() && isActive());
+    const following: TailStatus = (this.following = { audience });
     const { readAt } = this;
     try {
       const batches = tail({
@@ -340,7 +340,7 @@ export class ClusterLogs implements ReadableLogs {
       ),
     ]);
     throwFailure(read);
-    if (unread.length > 0) throw new HumanError(unreadWords(unread).join(' '), 'retry');
+    if (unread.length > 0) throw new HumanError(unreadMessages(unread).join(' '), 'retry');
     if (range.to === endOfTime) this.readAt = begun;
     return characters;
   }
@@ -363,7 +363,7 @@ export class ClusterLogs implements ReadableLogs {
             sum.pages += pages - before.pages;
             before = { events, pages };
             const seconds = (clock.now() - begun) / 1000;
-            if (seconds > 1) onRead(this.soFar(readingWords(sum, seconds, source.pace)));
+            if (seconds > 1) onRead(this.soFar(formatFetchProgress(sum, seconds, source.pace)));
           };
           return {
             name: stream.name,
@@ -423,7 +423,7 @@ export class ClusterLogs implements ReadableLogs {
     );
   }
 
-  private async publish(onRead: Tell): Promise<void> {
+  private async publish(onRead: ReadListener): Promise<void> {
     await this.logs.index();
     onRead(this.soFar());
   }

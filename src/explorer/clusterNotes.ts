@@ -1,15 +1,15 @@
 import * as l10n from '@vscode/l10n';
 import type { Note } from '../explorerModel/shown';
 import { printable } from '../audit/text/printable';
-import { timeWords } from '../audit/time/moments';
-import { mostFound } from '../sources/search/logSearch';
+import { formatUtc } from '../audit/time/moments';
+import { maxFound } from '../sources/search/logSearch';
 import { liveCost } from '../sources/tail/attention';
 import type { TailState } from '../sources/tail/tail';
 import { type TimeRange, endOfTime } from '../sources/timeRange';
-import { type Audience, warning, Wish, remark } from './readableLogs';
+import { type Audience, warning, ReadAction, remark } from './readableLogs';
 
 /** The status of a running tail. */
-export interface Following {
+export interface TailStatus {
   readonly audience: Audience;
   state?: TailState;
   /**
@@ -20,7 +20,7 @@ export interface Following {
 }
 
 /** Notes on a tail's cost, errors and late events. */
-export function tailNotes({ audience, state, late }: Following): readonly Note[] {
+export function tailNotes({ audience, state, late }: TailStatus): readonly Note[] {
   const notes: Note[] = [];
   if (state?.trouble !== undefined) {
     const { message } = state.trouble;
@@ -28,7 +28,9 @@ export function tailNotes({ audience, state, late }: Following): readonly Note[]
       warning(l10n.t('{0} Retrying; missed events will be fetched.', printable(message, 400))),
     );
   } else if (state?.way === 'polling') {
-    const resume = audience.isAsked() ? undefined : { id: Wish.live, label: l10n.t('Resume') };
+    const resume = audience.isAsked()
+      ? undefined
+      : { id: ReadAction.live, label: l10n.t('Resume') };
     notes.push(remark(l10n.t('Polling. {0}', printable(state.reason ?? '', 400)), resume));
   } else if (state?.way === 'live') notes.push(remark(liveCost()));
   if (state?.isSampled === true) {
@@ -40,7 +42,7 @@ export function tailNotes({ audience, state, late }: Following): readonly Note[]
       ),
     );
   } else if (late !== undefined) {
-    const time = timeWords(late.last * 1000);
+    const time = formatUtc(late.last * 1000);
     notes.push(
       warning(
         late.count === 1
@@ -62,20 +64,20 @@ export type Searched = 'no terms' | 'not yet' | 'capped' | 'all';
 /** Lists the unread ranges of a search and offers to read them. */
 export function unreadNotes(unread: readonly TimeRange[], searched: Searched): readonly Note[] {
   if (unread.length === 0) return [];
-  const more = { id: Wish.more, label: l10n.t('Read more') };
+  const more = { id: ReadAction.more, label: l10n.t('Read more') };
   const notRead = warning(unreadSentence(unread), more);
   switch (searched) {
     case 'no terms':
       return [notRead];
     case 'not yet':
-      return [notRead, remark('', { id: Wish.search, label: l10n.t('Search that time') })];
+      return [notRead, remark('', { id: ReadAction.search, label: l10n.t('Search that time') })];
     case 'capped':
       return [
         notRead,
         warning(
           l10n.t(
             'The search of that time stopped at {0} events. Narrow it.',
-            mostFound.toLocaleString('en-US'),
+            maxFound.toLocaleString('en-US'),
           ),
         ),
       ];
@@ -90,14 +92,14 @@ export function unreadSentence(unread: readonly TimeRange[]): string {
   return l10n.t('Not read: {0}.', timesIn(unread));
 }
 
-const mostNamed = 3;
+const maxNamed = 3;
 
 function timesIn(ranges: readonly TimeRange[]): string {
   const time = (ms: number): string => new Date(ms).toISOString().slice(0, 16).replace('T', ' ');
-  const named = ranges.slice(-mostNamed).map(({ from, to }) => {
+  const named = ranges.slice(-maxNamed).map(({ from, to }) => {
     if (to === endOfTime) return from === 0 ? l10n.t('all times') : l10n.t('since {0}', time(from));
     return from === 0 ? l10n.t('before {0}', time(to)) : l10n.t('{0} to {1}', time(from), time(to));
   });
-  if (ranges.length > mostNamed) named.push(l10n.t('{0} more parts', ranges.length - mostNamed));
+  if (ranges.length > maxNamed) named.push(l10n.t('{0} more parts', ranges.length - maxNamed));
   return named.join('; ');
 }

@@ -6,10 +6,10 @@ import type { Note } from '../explorerModel/shown';
 import { asHumanError } from '../sources/humanError';
 import {
   warning,
-  type Tell,
+  type ReadListener,
   type ReadableLogs,
   type ReadLogs,
-  Wish,
+  ReadAction,
   type Audience,
 } from './readableLogs';
 
@@ -39,7 +39,7 @@ export class ClusterWithClients implements ReadableLogs {
   }
 
   want(action: string, search: Search): void {
-    if (action === Wish.reload) this.whyNoHsms = undefined;
+    if (action === ReadAction.reload) this.whyNoHsms = undefined;
     this.files.want(action, search);
     this.cluster.want(action, search);
   }
@@ -60,7 +60,7 @@ export class ClusterWithClients implements ReadableLogs {
   }
 
   /** If one side fails, the other is still read. */
-  async read(search: Search, onRead: Tell, signal: AbortSignal): Promise<void> {
+  async read(search: Search, onRead: ReadListener, signal: AbortSignal): Promise<void> {
     try {
       if (this.files.needs(search))
         await this.files.read(search, this.listenerFor('ofFiles', onRead), this.lifetime);
@@ -79,11 +79,11 @@ export class ClusterWithClients implements ReadableLogs {
     onRead(this.soFar);
   }
 
-  follow(audience: Audience, onRead: Tell, signal: AbortSignal): Promise<void> {
+  follow(audience: Audience, onRead: ReadListener, signal: AbortSignal): Promise<void> {
     return this.cluster.follow(audience, this.listenerFor('ofCluster', onRead), signal);
   }
 
-  private listenerFor(side: 'ofCluster' | 'ofFiles', onRead: Tell): Tell {
+  private listenerFor(side: 'ofCluster' | 'ofFiles', onRead: ReadListener): ReadListener {
     return (read) => {
       this[side] = read;
       onRead(this.soFar);

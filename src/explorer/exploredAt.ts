@@ -5,7 +5,7 @@ import { clockOfNow } from '../audit/search/searchTimes';
 import { AuditLog } from '../audit/table/auditLog';
 import { printable } from '../audit/text/printable';
 import { searchAddress } from '../documents/asText/releasedAddresses';
-import { type MadeIn, restBeforeReading } from '../documents/asText/restBeforeReading';
+import { type BuildTime, reloadDelay } from '../documents/asText/restBeforeReading';
 import type { SourceLog, SourceLogs } from '../documents/asText/sourceLogs';
 import { watchFile } from '../documents/asText/sourceWatch';
 import { type ExplorerAddress, clusterUri } from '../documents/explorerAddress';
@@ -23,10 +23,10 @@ import { unreadSentence } from './clusterNotes';
 import { ClusterWithClients } from './clusterWithClients';
 import { FileLogs, type LogInput } from './fileLogs';
 import { LogReading } from './logReading';
-import { type ReadLog, Wish } from './readableLogs';
+import { type ReadLog, ReadAction } from './readableLogs';
 
 /** The logs opened for an explorer address. */
-export interface Explored {
+export interface ExplorerSource {
   readonly reading: LogReading;
   /** The current time, Unix ms. It is fixed for the sample cluster. */
   readonly now: () => number;
@@ -35,7 +35,7 @@ export interface Explored {
   dispose(): void;
 }
 
-export interface ExploredHost {
+export interface ExplorerSourceHost {
   readonly sourceOf: FindSource;
   /** Reads ranges of streams through the disk cache. */
   readonly readRange: ReadRange;
@@ -46,7 +46,10 @@ export interface ExploredHost {
   readonly report: (error: unknown) => void;
 }
 
-export async function exploredAt(address: ExplorerAddress, host: ExploredHost): Promise<Explored> {
+export async function openExplorerSource(
+  address: ExplorerAddress,
+  host: ExplorerSourceHost,
+): Promise<ExplorerSource> {
   return address.kind === 'cluster'
     ? exploredCluster(address, host)
     : exploredLogs(address.sources, host);
@@ -54,8 +57,8 @@ export async function exploredAt(address: ExplorerAddress, host: ExploredHost): 
 
 async function exploredCluster(
   { connection, logGroup, clients = [] }: Extract<ExplorerAddress, { kind: 'cluster' }>,
-  host: ExploredHost,
-): Promise<Explored> {
+  host: ExplorerSourceHost,
+): Promise<ExplorerSource> {
   const { sourceOf, readRange, globalState, report } = host;
   const sample =
     connection === sampleConnectionName ? await sourceOf(connection).health?.() : undefined;
@@ -124,7 +127,7 @@ async function exploredCluster(
   };
 }
 
-function exploredLogs(sources: readonly vscode.Uri[], host: ExploredHost): Explored {
+function exploredLogs(sources: readonly vscode.Uri[], host: ExplorerSourceHost): ExplorerSource {
   const logs = new FileLogs(() => sources.map((source) => inputOf(source, host)));
   const reading = new LogReading(logs, host.report);
   const watch = reloadOnChange(sources, reading);
@@ -137,7 +140,7 @@ function exploredLogs(sources: readonly vscode.Uri[], host: ExploredHost): Explo
 }
 
 /** A file is read from disk unless it has unsaved changes. */
-function inputOf(source: vscode.Uri, { documents, streams }: ExploredHost): LogInput {
+function inputOf(source: vscode.Uri, { documents, streams }: ExplorerSourceHost): LogInput {
   const origin = source.toString();
   const isEdited = vscode.workspace.textDocuments.some(
     ({ uri, isDirty }) => isDirty && uri.toString() === origin,
@@ -162,19 +165,19 @@ function inputOf(source: vscode.Uri, { documents, streams }: ExploredHost): LogI
  */
 function reloadOnChange(sources: readonly vscode.Uri[], reading: LogReading): vscode.Disposable {
   let timer: NodeJS.Timeout | undefined;
-  let made: readonly MadeIn[] = [];
+  let made: readonly BuildTime[] = [];
   const reload = async (): Promise<void> => {
     timer = undefined;
     const since = systemClock.now();
     const search = parseSearch('', clockOfNow(since * 1000));
-    reading.source.want(Wish.reloadFiles, search);
+    reading.source.want(ReadAction.reloadFiles, search);
     await reading.cover(search);
     made = [{ since, until: systemClock.now() }];
   };
   const changed = (): void => {
     timer ??= setTimeout(
       () => void reload(),
-      restBeforeReading(made, systemClock.now(), systemClock.now()),
+      reloadDelay(made, systemClock.now(), systemClock.now()),
     );
   };
   const addresses = new Set(sources.map(String));

@@ -9,17 +9,17 @@ import { explorerScheme } from '../documents/schemes';
 import { HumanError } from '../sources/humanError';
 import { tabIcon } from '../tabIcon';
 import { pageHtml } from '../webview/pageHtml';
-import { exploredAt, type Explored, type ExploredHost } from './exploredAt';
+import { openExplorerSource, type ExplorerSource, type ExplorerSourceHost } from './exploredAt';
 import { ExplorerTab, type TabHost, type TabRequest } from './explorerTab';
 import type { Audience } from './readableLogs';
 
 /** The document behind one or more explorer tabs. */
 export interface ExplorerDocument extends vscode.CustomDocument {
   readonly address: ExplorerAddress;
-  readonly explored: Explored;
+  readonly explored: ExplorerSource;
 }
 
-export interface ExplorerHost extends ExploredHost, TabHost {
+export interface ExplorerHost extends ExplorerSourceHost, TabHost {
   readonly extensionUri: vscode.Uri;
 }
 
@@ -29,7 +29,7 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
   /** Open logs by address, reference-counted across tabs and text views. */
   private readonly readings = new Map<
     string,
-    { readonly explored: Promise<Explored>; users: number }
+    { readonly explored: Promise<ExplorerSource>; users: number }
   >();
   /** Requests for tabs that are still opening, by URI. */
   private readonly requests = new Map<string, TabRequest>();
@@ -100,7 +100,10 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
       );
     }
     const key = explorerUri(address).toString();
-    const shared = this.readings.get(key) ?? { explored: exploredAt(address, this.host), users: 0 };
+    const shared = this.readings.get(key) ?? {
+      explored: openExplorerSource(address, this.host),
+      users: 0,
+    };
     this.readings.set(key, shared);
     shared.users++;
     const explored = await shared.explored;

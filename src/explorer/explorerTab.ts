@@ -4,7 +4,7 @@ import { inSlices, hostSlicing } from '../audit/slices';
 import { printable } from '../audit/text/printable';
 import { explorerScheme } from '../documents/schemes';
 import type { ClientRow } from '../explorerModel/client/clientTimeline';
-import { searchedFor } from '../explorerModel/emptyWords';
+import { searchOfAction } from '../explorerModel/emptyWords';
 import { idOfRow } from '../explorerModel/eventIds';
 import type { ExplorerState } from '../explorerModel/explored';
 import { ExplorerModel } from '../explorerModel/explorerModel';
@@ -25,7 +25,7 @@ import { type LiveMode, LiveSwitch } from './liveSwitch';
 import type { LogReading } from './logReading';
 import { ModelWork } from './modelWork';
 import { pageWords } from './pageWords';
-import { Wish } from './readableLogs';
+import { ReadAction } from './readableLogs';
 import { readingOverview } from './readingOverview';
 import { SearchHistory } from './searchHistory';
 
@@ -34,8 +34,8 @@ const firstLines = 60;
 /** The debounce delay between typing and a CloudWatch request, in ms. */
 const debounceMs = 500;
 /** More lines than this belong in a file. */
-const mostCopied = 10_000;
-const mostAsText = 100_000;
+const maxCopied = 10_000;
+const maxAsText = 100_000;
 
 export interface TabHost {
   readonly globalState: vscode.Memento;
@@ -62,7 +62,7 @@ export interface TabRequest {
   readonly event?: string | undefined;
   readonly live?: LiveMode;
   /** An action id for `ReadableLogs.want`. */
-  readonly wish?: string;
+  readonly readAction?: string;
   readonly focus?: PageCommand;
 }
 
@@ -188,24 +188,24 @@ export class ExplorerTab implements vscode.Disposable {
       ({ isWarning, words }) => (isWarning ? textOf(words) : []),
     );
     if (reading.error !== undefined) warnings.push(printable(reading.error.message, 2048));
-    if (lines > mostAsText)
+    if (lines > maxAsText)
       warnings.push(
         vscode.l10n.t(
           'The last {0} rows do not fit. Narrow the search in the explorer.',
-          lines - mostAsText,
+          lines - maxAsText,
         ),
       );
-    const text = await inSlices(model.text(mostAsText), hostSlicing);
+    const text = await inSlices(model.text(maxAsText), hostSlicing);
     return [...warnings.map((warning) => `! ${warning}`), text].join('\n');
   }
 
-  request({ search, mayKeepSearch, event, live, wish, focus }: TabRequest): void {
+  request({ search, mayKeepSearch, event, live, readAction, focus }: TabRequest): void {
     if (search !== undefined) this.mayRestore = false;
     const isKept = mayKeepSearch === true && this.lineOf(event) !== undefined;
     this.setSearch(isKept ? this.text : (search ?? this.text));
     if (event !== undefined) [this.selected, this.isRevealDue] = [event, true];
     if (live !== undefined) this.live.set(live);
-    if (wish !== undefined) this.reading.source.want(wish, this.search);
+    if (readAction !== undefined) this.reading.source.want(readAction, this.search);
     this.focus = focus ?? this.focus;
     this.cover();
     this.work.update();
@@ -319,8 +319,8 @@ export class ExplorerTab implements vscode.Disposable {
     else if (id === 'plainText') await commands.executeCommand('vscode.openWith', uri, 'default');
     else if (id === 'noLogs' && address.kind === 'cluster')
       await commands.executeCommand('markdown.showPreview', noLogsUri(address));
-    else if (id === Wish.live) this.request({ live: 'on' });
-    else this.request({ search: searchedFor(id), wish: id });
+    else if (id === ReadAction.live) this.request({ live: 'on' });
+    else this.request({ search: searchOfAction(id), readAction: id });
   }
 
   /** Shows all events for the selected event's key, or else its user. */
@@ -394,7 +394,7 @@ export class ExplorerTab implements vscode.Disposable {
     const { error } = this.reading;
     const run = (): void => {
       this.live.set();
-      this.request({ wish: Wish.reload });
+      this.request({ readAction: ReadAction.reload });
     };
     return error && (this.host.remedy(error, run) ?? { title: vscode.l10n.t('Try Again'), run });
   }
@@ -427,7 +427,7 @@ export class ExplorerTab implements vscode.Disposable {
   }
 
   private copyLines(first: number, end: number): void {
-    if (end - first > mostCopied)
+    if (end - first > maxCopied)
       this.say(vscode.l10n.t('Too many rows to copy. Use Export Events.'));
     else
       this.copy(this.model.copy(Array.from({ length: end - first }, (_, index) => first + index)));

@@ -11,7 +11,7 @@ import { clientLogOf } from '../client/clientIndex';
 import type { ClientLog } from '../client/clientLog';
 import type { NamedClientLog } from '../explorerModel/client/clientTimeline';
 import type { Note } from '../explorerModel/shown';
-import { sizeWords } from '../audit/figures/sizeWords';
+import { formatBytes } from '../audit/figures/sizeWords';
 import { hostSlicing, inSlices } from '../audit/slices';
 import { AuditLog } from '../audit/table/auditLog';
 import { JoinedTexts } from '../audit/table/joinedTexts';
@@ -20,16 +20,16 @@ import { printable } from '../audit/text/printable';
 import { readClientLog } from '../sources/files/clientFile';
 import { openRawFile } from '../sources/files/indexedFile';
 import { logFiles } from '../sources/files/logFiles';
-import { namesIn } from '../sources/files/namesIn';
+import { namesInPath } from '../sources/files/namesIn';
 import { openLog } from '../sources/files/openLog';
-import { unreadable } from '../sources/files/unreadable';
+import { readErrorMessage } from '../sources/files/unreadable';
 import { HumanError } from '../sources/humanError';
 import {
   type ReadLog,
   type ReadableLogs,
-  Wish,
+  ReadAction,
   warning,
-  type Tell,
+  type ReadListener,
   isClientText,
 } from './readableLogs';
 
@@ -37,10 +37,10 @@ import {
  * Events from JSON or CSV are split into logs of this many characters, because a file may not fit
  * in one string.
  */
-const mostCharacters = 32 << 20;
+const maxCharacters = 32 << 20;
 
 /** Further notes appear only in Open as Text. */
-const mostNotes = 3;
+const maxNotes = 3;
 
 /** A file or folder path, or a function that returns a document's log. */
 export type LogInput = string | (() => Promise<ReadLog>);
@@ -65,17 +65,17 @@ export class FileLogs implements ReadableLogs {
   }
 
   want(action: string): void {
-    if (action === Wish.reload || action === Wish.reloadFiles) this.isStale = true;
+    if (action === ReadAction.reload || action === ReadAction.reloadFiles) this.isStale = true;
   }
 
   notes(_search?: Search, isComplete = false): readonly Note[] {
     if (isComplete) return this.sentences.map((text) => warning(text));
-    const rest = this.sentences.length - mostNotes;
+    const rest = this.sentences.length - maxNotes;
     const more = rest > 0 ? [l10n.t('{0} more notes: Open as Text lists them.', rest)] : [];
-    return [...this.sentences.slice(0, mostNotes), ...more].map((text) => warning(text));
+    return [...this.sentences.slice(0, maxNotes), ...more].map((text) => warning(text));
   }
 
-  async read(_search: Search, onRead: Tell, signal: AbortSignal): Promise<void> {
+  async read(_search: Search, onRead: ReadListener, signal: AbortSignal): Promise<void> {
     this.isStale = false;
     const edition = this.edition++;
     const inputs = this.inputs();
@@ -104,7 +104,7 @@ export class FileLogs implements ReadableLogs {
     let before = 0;
     for (const [index, file] of files.entries()) {
       signal.throwIfAborted();
-      const { stream: name, cluster } = namesIn(file);
+      const { stream: name, cluster } = namesInPath(file);
       const fileName = path.relative(folder, file);
       const named = { origin: pathToFileURL(file).href, name, fileName, cluster };
       const about = (note: string): string =>
@@ -112,7 +112,7 @@ export class FileLogs implements ReadableLogs {
       const first = logs.length;
       const add: Add = (log, bytes) => {
         if (log !== undefined) logs.push({ ...named, ...log });
-        const readTo = l10n.t('{0} of {1} read', sizeWords(before + bytes), sizeWords(whole));
+        const readTo = l10n.t('{0} of {1} read', formatBytes(before + bytes), formatBytes(whole));
         // On a reload the old rows stay until all new ones are read.
         if (edition === 0) onRead({ logs: [...logs], clients: [...clients], edition, readTo });
       };
@@ -120,7 +120,7 @@ export class FileLogs implements ReadableLogs {
         void clients.push({ log, name: fileName, origin: named.origin });
       const notes = await readFile(file, add, addClient, signal).catch((error: unknown) => {
         signal.throwIfAborted();
-        const reason = unreadable(error, file);
+        const reason = readErrorMessage(error, file);
         // An unreadable file must not hide the others.
         if (!isAlone) return [reason];
         // The rows of the previous edition would read their text from this file.
@@ -141,7 +141,7 @@ export class FileLogs implements ReadableLogs {
       before += sizes[index] ?? 0;
     }
     this.sentences = sentences;
-    onRead({ logs, clients, edition, readTo: files.length === 0 ? '' : sizeWords(whole) });
+    onRead({ logs, clients, edition, readTo: files.length === 0 ? '' : formatBytes(whole) });
   }
 }
 
@@ -206,7 +206,7 @@ async function readFile(
         records.push(record);
         characters += record.message.length;
       }
-      if (characters < mostCharacters) continue;
+      if (characters < maxCharacters) continue;
       add(recordLog(records), 0);
       records = [];
       characters = 0;

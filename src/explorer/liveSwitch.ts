@@ -4,7 +4,7 @@ import type { Overview, Note } from '../explorerModel/shown';
 import { tabName, baseName } from '../documents/files/tabName';
 import { liveCost } from '../sources/tail/attention';
 import type { LogReading } from './logReading';
-import { type ReadLogs, type Audience, warning, Wish } from './readableLogs';
+import { type ReadLogs, type Audience, warning, ReadAction } from './readableLogs';
 
 /**
  * `restored` follows a window reload: it polls, which is free, until the user resumes the live
@@ -65,7 +65,7 @@ export class LiveSwitch {
       'Paused. Events waiting: {0}.',
       count(this.reading.soFar) - count(this.logs),
     );
-    return [warning(text, { id: Wish.live, label: l10n.t('Resume') })];
+    return [warning(text, { id: ReadAction.live, label: l10n.t('Resume') })];
   }
 
   /** Updates the status bar and the context key for the tail's keybindings. */

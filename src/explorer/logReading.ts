@@ -1,7 +1,13 @@
 import * as vscode from 'vscode';
 import type { Search } from '../audit/search/search';
 import { type HumanError, asHumanError } from '../sources/humanError';
-import { type ReadLogs, type Audience, type ReadableLogs, type Tell, Wish } from './readableLogs';
+import {
+  type ReadLogs,
+  type Audience,
+  type ReadableLogs,
+  type ReadListener,
+  ReadAction,
+} from './readableLogs';
 
 /** The logs of one address, read once for all tabs and text views that show them. */
 export class LogReading implements vscode.Disposable {
@@ -60,7 +66,7 @@ export class LogReading implements vscode.Disposable {
   reloadStale(logs: ReadLogs | undefined, search: Search): void {
     if (this.isReading || logs !== this.soFar || logs === this.stale) return;
     this.stale = logs;
-    this.source.want(Wish.reloadFiles, search);
+    this.source.want(ReadAction.reloadFiles, search);
     void this.cover(search);
   }
 
@@ -96,7 +102,7 @@ export class LogReading implements vscode.Disposable {
     this.changes.dispose();
   }
 
-  private readonly onRead: Tell = (read) => {
+  private readonly onRead: ReadListener = (read) => {
     this.soFar = read;
     this.changes.fire();
   };

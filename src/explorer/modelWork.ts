@@ -112,7 +112,7 @@ export class ModelWork {
     const { signal } = (this.searching = new AbortController());
     this.wantedSearch = this.failedSearch = undefined;
     try {
-      model.tell(input.state());
+      model.setState(input.state());
       await inSlices(model.search(text), this.slicing.foreground, signal);
       input.changed();
     } catch (error) {
@@ -152,7 +152,7 @@ export class ModelWork {
     if (due.judge && !due.explain && !isReading) {
       return async () => {
         due.judge = false;
-        await this.inBackground(model.judge(await input.rules()));
+        await this.inBackground(model.checkRules(await input.rules()));
       };
     }
     const isEarly =
@@ -167,7 +167,7 @@ export class ModelWork {
     if (read.logs !== taken?.logs || !model.hasClients(read)) {
       // Not abortable: a partial update would leave the model inconsistent.
       await inSlices(
-        model.take(read.logs.map(exploredLog), read.edition !== taken?.edition, read),
+        model.setLogs(read.logs.map(exploredLog), read.edition !== taken?.edition, read),
         this.slicing.foreground,
       );
       if (read.logs.length > 0 || read.clients?.length)
@@ -178,6 +178,6 @@ export class ModelWork {
     if (JSON.stringify(read.unread) !== JSON.stringify(taken?.unread)) due.explain = true;
     this.taken = read;
     this.wantedSearch ??= this.failedSearch;
-    model.tell(state);
+    model.setState(state);
   }
 }

@@ -23,7 +23,7 @@ export interface ReadLogs extends ClientInput {
 }
 
 /** Called whenever more has been read. */
-export type Tell = (read: ReadLogs) => void;
+export type ReadListener = (read: ReadLogs) => void;
 
 /**
  * A viewer of new events. AWS charges for a live tail, so it runs only while one has asked for it
@@ -41,9 +41,9 @@ export interface ReadableLogs {
   /** Whether `read` has anything to do. */
   needs(search: Search): boolean;
   /** @throws if the read is incomplete; logs already published remain valid */
-  read(search: Search, onRead: Tell, signal: AbortSignal): Promise<void>;
+  read(search: Search, onRead: ReadListener, signal: AbortSignal): Promise<void>;
   /** Publishes new events until aborted. Absent if the source cannot be tailed. */
-  follow?(audience: Audience, onRead: Tell, signal: AbortSignal): Promise<void>;
+  follow?(audience: Audience, onRead: ReadListener, signal: AbortSignal): Promise<void>;
   /**
    * Notes for a search: what was not read or not understood, and the state of the tail.
    *
@@ -55,7 +55,7 @@ export interface ReadableLogs {
 }
 
 /** Ids of actions that both the page and commands ask for. */
-export const Wish = {
+export const ReadAction = {
   reload: 'reload',
   reloadFiles: 'reloadFiles',
   more: 'more',

@@ -4,8 +4,8 @@ import type { Suggestion } from '../audit/search/suggestions';
 import { printable } from '../audit/text/printable';
 
 const key = 'explorer searches';
-const mostKept = 20;
-const mostOffered = 3;
+const maxKept = 20;
+const maxOffered = 3;
 
 /** Recent searches of all explorers, newest first. */
 export class SearchHistory {
@@ -13,14 +13,14 @@ export class SearchHistory {
 
   async add(text: string): Promise<void> {
     if (text.trim() === '') return;
-    await this.state.update(key, [...new Set([text.trim(), ...this.all])].slice(0, mostKept));
+    await this.state.update(key, [...new Set([text.trim(), ...this.all])].slice(0, maxKept));
   }
 
   /** Recent searches that contain the typed text. */
   suggestions(typed: string): readonly Suggestion[] {
     return this.all
       .filter((text) => text !== typed.trim() && text.includes(typed))
-      .slice(0, mostOffered)
+      .slice(0, maxOffered)
       .map((text) => ({
         label: printable(text, 80),
         detail: l10n.t('recent search'),

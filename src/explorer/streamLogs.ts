@@ -12,7 +12,7 @@ import type { TimeRange } from '../sources/timeRange';
 import { type ReadLogs, type ReadLog, isClientText } from './readableLogs';
 
 /** A stream is one string, and V8's limit on string length is a little above this. */
-const mostCharacters = 400_000_000;
+const maxCharacters = 400_000_000;
 
 interface Stream {
   events: StoredEvent[];
@@ -39,7 +39,7 @@ export class StreamLogs {
     const [first] = fresh;
     if (first === undefined) return fresh;
     const text = eventTexts(fresh);
-    if (stream.text.length + text.length > mostCharacters) {
+    if (stream.text.length + text.length > maxCharacters) {
       throw new HumanError(
         l10n.t(
           'The explorer holds 400 MB of a stream at most. Reopen it for another time, or fetch the cluster into files with cloudhsm-logs fetch and explore those.',

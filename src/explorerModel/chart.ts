@@ -9,7 +9,7 @@ import type { Chart } from './shown';
 
 const bars = 120;
 /** About a millisecond of work if events are spread evenly. */
-const barsOfStep = 8;
+const barsPerStep = 8;
 const second = 1000;
 const minute = 60 * second;
 const hour = 60 * minute;
@@ -21,7 +21,7 @@ const distances = [
   ...[1, 3, 6, 12].map((count) => count * hour),
   ...[1, 2, 7, 14, 28, 91, 182, 364, 1820].map((count) => count * day),
 ];
-const mostTicks = 6;
+const maxTicks = 6;
 
 /** The chart's time range, Unix ms; undefined if no event has a time. */
 export function chartSpan(
@@ -63,7 +63,7 @@ export function* barsOf(
     const count = countMarked(found, next, end) + rows;
     const failures = countAmong(found, counts.failures, next, end) + failedRows;
     next = end;
-    if (bar % barsOfStep === 0) yield;
+    if (bar % barsPerStep === 0) yield;
     events.push(count);
     failed.push(failures);
     labels.push(
@@ -88,7 +88,7 @@ function countAmong(found: Uint8Array, places: Uint32Array, from: number, to: nu
 
 /** Round times, few enough that their labels do not overlap. */
 function ticksOf(from: number, to: number, clock: Clock): Chart['ticks'] {
-  const distance = distances.find((one) => (to - from) / one <= mostTicks) ?? to - from;
+  const distance = distances.find((one) => (to - from) / one <= maxTicks) ?? to - from;
   const midnight = clock.dayStart(from * 1000) / 1000;
   const ticks: { time: number; label: string }[] = [];
   for (let time = midnight; time <= to; time += distance) {

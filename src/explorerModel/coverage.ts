@@ -4,13 +4,13 @@ import { printable } from '../audit/text/printable';
 import { clockNotes } from './client/clientFindings';
 import type { ExploredClients } from './client/clientSelection';
 import type { Clock } from './clock';
-import { type ExploredLog, areOfSeveralClusters } from './exploredLog';
+import { type ExploredLog, spanSeveralClusters } from './exploredLog';
 import { fetchAgain, type MissingEvents } from './missingEvents';
 import type { SearchedTime } from '../audit/search/searchTimes';
 import type { Coverage, Note } from './shown';
 
 /** Loading progress, supplied by the code that reads the logs. */
-export interface Reading {
+export interface LoadProgress {
   readonly isReading: boolean;
   /** `Read up to 03:14:20`, or the progress so far. */
   readonly readTo: string;
@@ -41,17 +41,17 @@ export interface Covered {
 }
 
 /** Describes which events are shown and which are missing. */
-export function coverageOf(covered: Covered, reading: Reading, clock: Clock): Coverage {
+export function coverageOf(covered: Covered, reading: LoadProgress, clock: Clock): Coverage {
   const { shown, all, logs, record } = covered;
   const notes: Note[] = [];
   const add = (text: string, isWarning = false): void => {
     notes.push({ words: [{ text }], isWarning });
   };
-  if (all > 0) add(spanWords(covered, clock));
+  if (all > 0) add(formatSpan(covered, clock));
   if (all > 0 && !reading.isReading) {
     if (record === undefined) add(l10n.t('Looking for missing events…'));
     else notes.push(missingNote(covered, reading, clock));
-    const isJudging = record !== undefined && !covered.isJudged && !areOfSeveralClusters(logs);
+    const isJudging = record !== undefined && !covered.isJudged && !spanSeveralClusters(logs);
     if (isJudging) add(l10n.t('Checking the rules…'));
   }
   if (record?.isMixed === true) {
@@ -60,7 +60,7 @@ export function coverageOf(covered: Covered, reading: Reading, clock: Clock): Co
   if (covered.repeats > 0) {
     add(l10n.t('Duplicates left out: {0}', clock.count(covered.repeats)));
   }
-  if (areOfSeveralClusters(logs)) {
+  if (spanSeveralClusters(logs)) {
     add(
       l10n.t(
         'These logs are from several clusters. Explore one to see its findings, keys and users',
@@ -70,7 +70,7 @@ export function coverageOf(covered: Covered, reading: Reading, clock: Clock): Co
   }
   notes.push(...clockNotes(covered.clients));
   return {
-    count: countWords(covered, clock),
+    count: formatCount(covered, clock),
     shown: shown + covered.shownClientRows,
     notes,
     readTo: reading.readTo,
@@ -79,7 +79,7 @@ export function coverageOf(covered: Covered, reading: Reading, clock: Clock): Co
 }
 
 /** `79 of 96 events, 412 client lines` */
-function countWords(
+function formatCount(
   { shown, all, clients: { rows }, shownClientRows }: Covered,
   clock: Clock,
 ): string {
@@ -96,7 +96,7 @@ function countWords(
 }
 
 /** `All 3 HSMs, 2 March – 17 April` */
-function spanWords({ hsms, first, last }: Covered, clock: Clock): string {
+function formatSpan({ hsms, first, last }: Covered, clock: Clock): string {
   const [only] = hsms;
   const which =
     hsms.length === 1 && only !== undefined
@@ -109,9 +109,13 @@ function spanWords({ hsms, first, last }: Covered, clock: Clock): string {
 }
 
 /** One click fetches at most this many gaps, the newest ones. */
-const mostFetched = 200;
+const maxFetched = 200;
 
-function missingNote({ missing }: Covered, { canFetch, unread = [] }: Reading, clock: Clock): Note {
+function missingNote(
+  { missing }: Covered,
+  { canFetch, unread = [] }: LoadProgress,
+  clock: Clock,
+): Note {
   const count = missing.reduce((sum, one) => sum + one.count, 0);
   if (count === 0) {
     const text =
@@ -120,6 +124,6 @@ function missingNote({ missing }: Covered, { canFetch, unread = [] }: Reading, c
   }
   const words = [{ text: l10n.t('{0} missing', clock.count(count)) }];
   return canFetch
-    ? { words, isWarning: true, action: fetchAgain(...missing.slice(-mostFetched)) }
+    ? { words, isWarning: true, action: fetchAgain(...missing.slice(-maxFetched)) }
     : { words, isWarning: true };
 }

@@ -6,7 +6,7 @@ import type { Explored } from './explored';
 import type { Action, Overview } from './shown';
 
 /** The message for an empty table. Offers a spelling correction or a wider time range. */
-export function emptyWords(
+export function emptyState(
   { events, clients: { rows } }: Explored,
   search: Search,
   values: readonly KnownValue[],
@@ -23,7 +23,7 @@ export function emptyWords(
         { text: `${l10n.t('No event contains {0}.', printable(typed, 64))} ` },
         { text: l10n.t('Did you mean {0}?', name) },
       ],
-      actions: [searchFor(meant, name)],
+      actions: [searchAction(meant, name)],
     };
   }
   const { from, to } = search.time;
@@ -32,16 +32,16 @@ export function emptyWords(
   if (before + after === 0) return { words: [{ text: l10n.t('No event matches.') }], actions: [] };
   return {
     words: [{ text: l10n.t('No event matches in this time range.') }],
-    actions: [searchFor(withoutTime(search), l10n.t('Search all times'))],
+    actions: [searchAction(withoutTime(search), l10n.t('Search all times'))],
   };
 }
 
 /** An action that runs another search. `searchOfAction` parses its id. */
-function searchFor(search: string, label: string): Action {
+function searchAction(search: string, label: string): Action {
   return { id: `search ${search}`, label };
 }
 
 /** The search in an action id; undefined for other actions. */
-export function searchedFor(id: string): string | undefined {
+export function searchOfAction(id: string): string | undefined {
   return id.startsWith('search ') ? id.slice('search '.length) : undefined;
 }

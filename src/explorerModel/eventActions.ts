@@ -4,18 +4,18 @@ import type { Command } from '../audit/record/commands';
 import { logOf, placeOf, rowOf, type RecordLog } from '../audit/record/recordLog';
 import { hsmOf } from '../audit/record/startEvents';
 import type { EventColumns } from './eventColumns';
-import { inParts } from '../audit/inParts';
-import { Ended } from '../audit/event/ended';
+import { inBatches } from '../audit/inParts';
+import { OutcomeCode } from '../audit/event/ended';
 import type { EventKind } from './eventKinds';
 
 /** About a millisecond of work. */
-const eventsOfStep = 1024;
+const eventsPerStep = 1024;
 /** The longest that an HSM takes to copy a command, in µs. */
-const longestDelay = 6_000_000;
+const maxDelay = 6_000_000;
 /** The maximum distance between two events of an action: `rootDistance` has 16 bits. */
-const furthest = 0xffff;
+const maxRootDistance = 0xffff;
 /** A client logs in within this many µs of connecting. */
-const connecting = 2_000_000;
+const loginWindow = 2_000_000;
 
 /** Maps an end command to its begin command. */
 const beginnings: Readonly<Partial<Record<Command, Command>>> = {
@@ -44,16 +44,16 @@ export class EventActions {
   /** Annotates the events added since the last call. */
   *explain(record: ClusterRecord): Generator<undefined, void, undefined> {
     const { events } = this;
-    yield* events.named.learn(record.keys);
+    yield* events.named.loadLives(record.keys);
     const made = new Uint32Array(events.named.length);
     made.set(this.made);
     this.made = made;
     const afterGaps = new Set(record.gaps.map(({ before }) => before));
-    yield* inParts(
+    yield* inBatches(
       this.length,
       events.length,
       (_from, to) => this.explainUpTo(record, afterGaps, to),
-      eventsOfStep,
+      eventsPerStep,
     );
     this.joinConnections(events.length - 1, Infinity);
   }
@@ -75,7 +75,7 @@ export class EventActions {
       if (command === 'other') continue;
       wrongPasswords.next(place, command, kind);
       if (command === 'login' && this.connections.size > 0)
-        this.joinConnections(place, (columns.times[place] ?? 0) - connecting);
+        this.joinConnections(place, (columns.times[place] ?? 0) - loginWindow);
       this.follow(record, place, command, kind.log, log, row, hsm);
     }
   }
@@ -93,7 +93,7 @@ export class EventActions {
       const time = times[place] ?? 0;
       if (time > before) return;
       this.connections.delete(connection);
-      for (let next = place + 1; next <= now && (times[next] ?? 0) - time < connecting; next++) {
+      for (let next = place + 1; next <= now && (times[next] ?? 0) - time < loginWindow; next++) {
         if (kinds.all[columns.kinds[next] ?? 0]?.command !== 'login') continue;
         this.join(place, next, now);
         break;
@@ -159,7 +159,7 @@ export class EventActions {
     const first = (this.made[key] ?? 0) - 1;
     if (first < 0) return;
     this.made[key] = 0;
-    if ((times[place] ?? 0) - (times[first] ?? 0) < longestDelay) this.join(first, place, place);
+    if ((times[place] ?? 0) - (times[first] ?? 0) < maxDelay) this.join(first, place, place);
   }
 
   private end(what: string, place: number): void {
@@ -173,8 +173,8 @@ export class EventActions {
   private placeOf(log: number, row: number, before: number): number | undefined {
     const { columns, kinds } = this.events;
     const { times, rows } = columns;
-    const earliest = (times[before] ?? 0) - longestDelay;
-    for (let place = before - 1; place >= 0 && before - place <= furthest; place--) {
+    const earliest = (times[before] ?? 0) - maxDelay;
+    for (let place = before - 1; place >= 0 && before - place <= maxRootDistance; place--) {
       if (rows[place] === row && kinds.all[columns.kinds[place] ?? 0]?.log === log) return place;
       if ((times[place] ?? 0) < earliest) return undefined;
     }
@@ -186,12 +186,12 @@ export class EventActions {
    * @param now the place of the last event processed
    */
   private join(one: number, other: number, now: number): void {
-    const { behind } = this.events.columns;
+    const { rootDistance: behind } = this.events.columns;
     const root = one - (behind[one] ?? 0);
     const otherRoot = other - (behind[other] ?? 0);
     const first = Math.min(root, otherRoot);
     const last = Math.max(root, otherRoot);
-    if (first === last || now - first > furthest) return;
+    if (first === last || now - first > maxRootDistance) return;
     this.events.hasJoined = true;
     for (let place = last; place <= now; place++) {
       if (place - (behind[place] ?? 0) === last) behind[place] = place - first;
@@ -221,7 +221,7 @@ class WrongPasswords {
   next(place: number, command: Command, { facts, hsm, user, target }: EventKind): void {
     const name = command === 'change-password' ? (target ?? user) : user;
     if (name === undefined || (command !== 'login' && command !== 'change-password')) return;
-    if (facts.ended === Ended.success) this.inRow.get(name)?.delete(hsm);
+    if (facts.ended === OutcomeCode.success) this.inRow.get(name)?.delete(hsm);
     if (command !== 'login' || facts.responseCode !== wrongPassword) return;
     const counts = this.inRow.get(name) ?? new Map<string, number>();
     const count = (counts.get(hsm) ?? 0) + 1;

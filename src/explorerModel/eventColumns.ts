@@ -5,11 +5,11 @@ import type { ExactNumber } from '../audit/text/exactNumber';
 import { lastNotAbove } from '../audit/record/numberList';
 import { type EventKind, EventKinds, type LogPiece } from './eventKinds';
 import type { ExploredLog } from './exploredLog';
-import { inParts } from '../audit/inParts';
+import { inBatches } from '../audit/inParts';
 import { NamedKeys } from './namedKeys';
 
 /** About a millisecond of work. */
-const eventsOfStep = 8192;
+const eventsPerStep = 8192;
 
 /** Events as columns, 22 bytes each. */
 class Columns {
@@ -21,14 +21,14 @@ class Columns {
   /** Indexes into `NamedKeys`. */
   readonly keys: Uint32Array;
   /** The distance back to the first event (the root) of its action; 0 for the root itself. */
-  readonly behind: Uint16Array;
+  readonly rootDistance: Uint16Array;
 
-  constructor(readonly room: number) {
-    this.times = new Float64Array(room);
-    this.rows = new Uint32Array(room);
-    this.kinds = new Uint32Array(room);
-    this.keys = new Uint32Array(room);
-    this.behind = new Uint16Array(room);
+  constructor(readonly capacity: number) {
+    this.times = new Float64Array(capacity);
+    this.rows = new Uint32Array(capacity);
+    this.kinds = new Uint32Array(capacity);
+    this.keys = new Uint32Array(capacity);
+    this.rootDistance = new Uint16Array(capacity);
   }
 
   copy(from: Columns, at: number, to: number, count: number): void {
@@ -36,7 +36,7 @@ class Columns {
     this.rows.set(from.rows.subarray(at, at + count), to);
     this.kinds.set(from.kinds.subarray(at, at + count), to);
     this.keys.set(from.keys.subarray(at, at + count), to);
-    this.behind.set(from.behind.subarray(at, at + count), to);
+    this.rootDistance.set(from.rootDistance.subarray(at, at + count), to);
   }
 
   copyOne(from: Columns, at: number, to: number): void {
@@ -111,7 +111,7 @@ export class EventColumns {
       this.taken[log] = { rows: to, last: table.time(to - 1) };
       if (from === to) continue;
       const added = yield* this.readRows(explored, log, from, to);
-      const count = yield* this.dropKnown(logs, added);
+      const count = yield* this.dropDuplicates(logs, added);
       if (count > 0) yield* this.merge(added, count);
     }
   }
@@ -133,7 +133,7 @@ export class EventColumns {
         this.kinds.read(part, at, last, added.kinds, place);
         this.readKeys(part, at, last, added.keys, place);
       };
-      yield* inParts(Math.max(first, from), Math.min(first + rows, to), read, eventsOfStep);
+      yield* inBatches(Math.max(first, from), Math.min(first + rows, to), read, eventsPerStep);
       first += rows;
     }
     return sorted.includes(false) ? inOrder(added) : added;
@@ -180,7 +180,7 @@ export class EventColumns {
    * Removes duplicates from the sorted `added`, compacting it in place.
    * @returns the number of events left
    */
-  private *dropKnown(
+  private *dropDuplicates(
     logs: readonly ExploredLog[],
     added: Columns,
   ): Generator<undefined, number, undefined> {
@@ -190,9 +190,9 @@ export class EventColumns {
       return log === undefined ? '' : eventIdentity(log.log, columns.rows[place] ?? 0);
     };
     let known = this.placeAt(added.times[0] ?? 0);
-    if (known === length && !hasEqualNeighbours(added.times)) return added.room;
+    if (known === length && !hasEqualNeighbours(added.times)) return added.capacity;
     let count = 0;
-    yield* inParts(0, added.room, (from, to) => {
+    yield* inBatches(0, added.capacity, (from, to) => {
       for (let place = from; place < to; place++) {
         const time = added.times[place] ?? 0;
         while (known < length && (old.times[known] ?? 0) < time) known++;
@@ -225,9 +225,9 @@ export class EventColumns {
     const same = lastNotAbove(length, (index) => old.times[index] ?? 0, earliest) + 1;
     const isBehind = same === length;
     // Appending moves no existing event, so it can be done in place.
-    const hasRoom = isBehind && old.room >= length + count;
-    const room = Math.max(old.room, Math.ceil((length + count) * 1.25));
-    const merged = hasRoom ? old : new Columns(room);
+    const hasRoom = isBehind && old.capacity >= length + count;
+    const capacity = Math.max(old.capacity, Math.ceil((length + count) * 1.25));
+    const merged = hasRoom ? old : new Columns(capacity);
     if (!hasRoom) merged.copy(old, 0, 0, same);
     if (isBehind) {
       merged.copy(added, 0, same, count);
@@ -237,16 +237,16 @@ export class EventColumns {
       /** The new places of the old events from `same` on, to keep their actions linked. */
       const places = new Uint32Array(length - same);
       for (let to = same; to < length + count; to++) {
-        if (to % (eventsOfStep * 8) === 0) yield;
+        if (to % (eventsPerStep * 8) === 0) yield;
         const isOld =
           other >= count || (one < length && (old.times[one] ?? 0) <= (added.times[other] ?? 0));
         if (isOld) {
-          const distance = old.behind[one] ?? 0;
+          const distance = old.rootDistance[one] ?? 0;
           const root = one - distance;
           merged.copyOne(old, one, to);
           places[one - same] = to;
           const moved = to - (root < same ? root : (places[root - same] ?? to));
-          merged.behind[to] = distance === 0 || moved > 0xffff ? 0 : moved;
+          merged.rootDistance[to] = distance === 0 || moved > 0xffff ? 0 : moved;
           one++;
         } else merged.copyOne(added, other++, to);
       }
@@ -309,10 +309,10 @@ function nextWanted(kinds: Uint32Array, wanted: Uint8Array, from: number, end: n
 }
 
 function inOrder(columns: Columns): Columns {
-  const { times, room } = columns;
-  const order = Uint32Array.from({ length: room }, (_, index) => index);
+  const { times, capacity } = columns;
+  const order = Uint32Array.from({ length: capacity }, (_, index) => index);
   order.sort((one, other) => (times[one] ?? 0) - (times[other] ?? 0) || one - other);
-  const sorted = new Columns(room);
+  const sorted = new Columns(capacity);
   order.forEach((from, to) => sorted.copyOne(columns, from, to));
   return sorted;
 }

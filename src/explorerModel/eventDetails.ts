@@ -17,7 +17,7 @@ import {
   certificateResponseByName,
 } from '../audit/reference/certificateEvents';
 import { timeTerms } from '../audit/search/filterSearch';
-import { duration } from '../audit/time/moments';
+import { formatDuration } from '../audit/time/moments';
 import { printable, printableLines } from '../audit/text/printable';
 import type { Clock } from './clock';
 import type { EventColumns } from './eventColumns';
@@ -128,7 +128,7 @@ function passwordWords(
     'The client most likely still has the old password: {0} changed it {1} before.',
   );
   const who = { text: printable(by, 64), look: 'strong' } as const;
-  return [filledWords(sentence, who, duration(BigInt(Math.round(time - change.time))))];
+  return [filledWords(sentence, who, formatDuration(BigInt(Math.round(time - change.time))))];
 }
 
 /** Explains how the actor was inferred, or why it is unknown. */

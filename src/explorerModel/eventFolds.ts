@@ -4,10 +4,10 @@ import { Folding } from './folding';
 import { gatheredLines, type GatheredLines } from './gatheredLines';
 import { lineEvents, type LineEvents } from './lineEvents';
 import { markedPlaces } from './eventMarks';
-import { inParts } from '../audit/inParts';
+import { inBatches } from '../audit/inParts';
 
 /** About a millisecond of work. */
-const eventsOfStep = 32_768;
+const eventsPerStep = 32_768;
 /** Summaries of folds with at least this many events are cached. */
 const manyEvents = 256;
 
@@ -43,7 +43,7 @@ export class EventFolds {
     alone: ReadonlySet<number>,
   ): Generator<undefined, EventFolds, undefined> {
     const folding = new Folding(events, shown, nextDay, alone);
-    while (folding.next(eventsOfStep)) yield;
+    while (folding.next(eventsPerStep)) yield;
     const firsts = folding.firsts.subarray(0, folding.length);
     return new EventFolds(events, gatheredLines(shown, firsts, folding.moved, order), order);
   }
@@ -89,7 +89,7 @@ export class EventFolds {
 
   /** The index of a place in `shown`, or undefined. */
   indexOf(place: number): number | undefined {
-    const { behind } = this.events.columns;
+    const { rootDistance: behind } = this.events.columns;
     const root = place - (behind[place] ?? 0);
     const within = (fold: number): number | undefined => {
       const [from, to] = this.eventsOf(fold);
@@ -121,7 +121,9 @@ export function* shownEvents(
 ): Generator<undefined, Uint32Array, undefined> {
   const shown = yield* markedPlaces(found);
   if (!hasJoined) return shown;
-  yield* inParts(0, shown.length, (from, to) => gatherActions(shown, columns.behind, from, to));
+  yield* inBatches(0, shown.length, (from, to) =>
+    gatherActions(shown, columns.rootDistance, from, to),
+  );
   return shown;
 }
 

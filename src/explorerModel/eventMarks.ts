@@ -1,5 +1,5 @@
 /** Marks are arrays with a 0 or 1 for each event. These functions process four at a time. */
-import { inParts } from '../audit/inParts';
+import { inBatches } from '../audit/inParts';
 
 /** A view with four marks per word, the first in the lowest byte. Omits up to three at the end. */
 function wordsOf(marks: Uint8Array): Int32Array {
@@ -25,7 +25,7 @@ export function* markedPlaces(marks: Uint8Array): Generator<undefined, Uint32Arr
   const all = countMarked(marks, 0, marks.length);
   const places = new Uint32Array(all + 1);
   let count = 0;
-  yield* inParts(0, words.length, (from, to) => {
+  yield* inBatches(0, words.length, (from, to) => {
     if (count < all) count = listMarked(words, from, to, places, count);
   });
   for (let place = words.length * 4; place < marks.length; place++) {

@@ -3,7 +3,7 @@ import type { ClusterRecord } from '../audit/record/clusterRecord';
 import { lastNotAbove } from '../audit/record/numberList';
 import type { ExploredClients } from './client/clientSelection';
 import type { Clock } from './clock';
-import type { Reading } from './coverage';
+import type { LoadProgress } from './coverage';
 import type { EventColumns } from './eventColumns';
 import type { ExploredLog } from './exploredLog';
 import type { MissingEvents } from './missingEvents';
@@ -12,7 +12,7 @@ import type { Overview } from './shown';
 import type { KindCounts } from './valueCounts';
 
 /** State that the tab supplies. */
-export interface ExplorerState extends Reading {
+export interface ExplorerState extends LoadProgress {
   readonly live: Overview['live'];
   /** Extra columns after the built-in ones. */
   readonly columns?: readonly EventColumn[];

@@ -14,6 +14,6 @@ export function exploredLog(named: NamedLog, number: number): ExploredLog {
 }
 
 /** Users and key handles are only meaningful within one cluster. */
-export function areOfSeveralClusters(logs: readonly Pick<ClusterLog, 'cluster'>[]): boolean {
+export function spanSeveralClusters(logs: readonly Pick<ClusterLog, 'cluster'>[]): boolean {
   return new Set(logs.flatMap(({ cluster }) => cluster ?? [])).size > 1;
 }

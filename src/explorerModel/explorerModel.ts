@@ -1,6 +1,6 @@
 import { findingsInSteps } from '../audit/findings/findings';
 import { type RuleSet, bundledRules } from '../audit/findings/rule';
-import { inParts } from '../audit/inParts';
+import { inBatches } from '../audit/inParts';
 import { ClusterRecord } from '../audit/record/clusterRecord';
 import { timeTerms } from '../audit/search/filterSearch';
 import { atOnce } from '../audit/slices';
@@ -11,12 +11,12 @@ import { Clock, type ClockOptions } from './clock';
 import { EventActions } from './eventActions';
 import { EventColumns } from './eventColumns';
 import { type Explored, type ExplorerState, timeEnds } from './explored';
-import { type ExploredLog, areOfSeveralClusters } from './exploredLog';
+import { type ExploredLog, spanSeveralClusters } from './exploredLog';
 import { ExplorerTable } from './explorerTable';
 import { fingerprintOf } from './foundEvents';
 import { lineText } from './lineWords';
 import { missingIn } from './missingEvents';
-import { overviewOf, readingOf, type Said, knownValues } from './overviewOf';
+import { overviewOf, loadingOverview, type OverviewContent, knownValues } from './overviewOf';
 import { parseSearch } from '../audit/search/parseSearch';
 import { type Search, allOf, withoutTime } from '../audit/search/search';
 import { stateOf, withTerm } from '../audit/search/searchTerms';
@@ -28,7 +28,7 @@ import type { Details, Line, Overview } from './shown';
 import { countKinds } from './valueCounts';
 
 /** The size of the selection cache. Each entry takes up to 9 bytes per event. */
-const keptSelections = 3;
+const selectionCacheSize = 3;
 
 const nothingFound = { missing: [], ruleFindings: [], isJudged: false } as const;
 
@@ -55,7 +55,7 @@ export class ExplorerModel {
   /**
    * Caches the latest selections and the unfiltered one, until the events or their order change.
    */
-  private reusable: readonly Selection[] = [];
+  private cachedSelections: readonly Selection[] = [];
   /** The number of searches started. */
   private searches = 0;
 
@@ -74,7 +74,10 @@ export class ExplorerModel {
     this.actions = new EventActions(events);
     const selection = noSelection(parseSearch('', this.searchClock), this.explored);
     this.table = this.tableOf(selection, 'newest', new Set());
-    this.current = this.told(atOnce(overviewOf(this.explored, selection, () => this.values)), 0);
+    this.current = this.withLayout(
+      atOnce(overviewOf(this.explored, selection, () => this.values)),
+      0,
+    );
   }
 
   /** Everything but the table's lines. Each change increments its version. */
@@ -82,9 +85,9 @@ export class ExplorerModel {
     return this.current;
   }
 
-  private told(said: Said, version = this.current.version + 1): Overview {
+  private withLayout(content: OverviewContent, version = this.current.version + 1): Overview {
     const { length: lines, marks, order } = this.table;
-    return { ...said, version, lines, marks, order };
+    return { ...content, version, lines, marks, order };
   }
 
   private tableOf(
@@ -100,7 +103,7 @@ export class ExplorerModel {
    * Loads new logs, and the new rows of those that have grown.
    * @param isRewritten whether rows loaded earlier have changed
    */
-  *take(
+  *setLogs(
     logs: readonly ExploredLog[],
     isRewritten = false,
     { clients = [], hsms }: ClientInput = {},
@@ -123,9 +126,9 @@ export class ExplorerModel {
       clients: { rows: clientRows, hsms, links: undefined },
     };
     if (!isGrown) this.explored = { ...this.explored, record: undefined, ...nothingFound };
-    if (events.moves === moves) return yield* this.anew({});
+    if (events.moves === moves) return yield* this.refresh({});
     const findings = this.explored.ruleFindings.map(({ finding }) => finding);
-    return yield* this.anew({ ruleFindings: yield* seriousFindings(findings, this.explored) });
+    return yield* this.refresh({ ruleFindings: yield* seriousFindings(findings, this.explored) });
   }
 
   /** Whether these client logs are already loaded. */
@@ -133,12 +136,12 @@ export class ExplorerModel {
     return this.explored.clients.rows.isOf(clients) && this.explored.clients.hsms === hsms;
   }
 
-  tell(state: ExplorerState): Overview {
+  setState(state: ExplorerState): Overview {
     this.explored = { ...this.explored, state };
     const { selection, order, open } = this.table;
     this.table = this.tableOf(selection, order, open);
-    const reading = readingOf(this.explored, selection, () => this.values);
-    return (this.current = this.told({ ...this.current, ...reading }));
+    const reading = loadingOverview(this.explored, selection, () => this.values);
+    return (this.current = this.withLayout({ ...this.current, ...reading }));
   }
 
   /**
@@ -152,9 +155,9 @@ export class ExplorerModel {
     if (record.answers !== before?.answers) this.actions = new EventActions(events);
     yield* this.actions.explain(record);
     const { rows, hsms } = this.explored.clients;
-    const canLink = rows.length > 0 && events.length > 0 && !areOfSeveralClusters(logs);
+    const canLink = rows.length > 0 && events.length > 0 && !spanSeveralClusters(logs);
     const clients = { rows, hsms, links: canLink ? new AuditLinks(record, hsms) : undefined };
-    return yield* this.anew({
+    return yield* this.refresh({
       record,
       clients,
       missing: missingIn(record, this.explored.state.unread),
@@ -162,11 +165,11 @@ export class ExplorerModel {
   }
 
   /** Call after `explain`. On a large log this is the slowest step. */
-  *judge(
+  *checkRules(
     rules: RuleSet = { rules: bundledRules, exceptions: [] },
   ): Generator<undefined, Overview, undefined> {
     const { record, logs } = this.explored;
-    if (record === undefined || areOfSeveralClusters(logs)) return this.current;
+    if (record === undefined || spanSeveralClusters(logs)) return this.current;
     const ruleFindings = yield* seriousFindings(
       yield* findingsInSteps(
         record,
@@ -182,11 +185,11 @@ export class ExplorerModel {
   }
 
   /** Applies new facts, clears the caches and repeats the search. */
-  private *anew(known: Partial<Explored>): Generator<undefined, Overview, undefined> {
+  private *refresh(known: Partial<Explored>): Generator<undefined, Overview, undefined> {
     const counts = yield* countKinds(this.explored.events);
     this.explored = { ...this.explored, ...known, counts };
     this.known = undefined;
-    this.reusable = [];
+    this.cachedSelections = [];
     return yield* this.search(this.current.search);
   }
 
@@ -196,19 +199,21 @@ export class ExplorerModel {
     const search = this.parse(text);
     const number = ++this.searches;
     const { order } = this.table;
-    const selection = yield* selectionOf(search, explored, order, locked, this.reusable);
-    const said = yield* overviewOf(explored, selection, () => this.values);
+    const selection = yield* selectionOf(search, explored, order, locked, this.cachedSelections);
+    const content = yield* overviewOf(explored, selection, () => this.values);
     if (number !== this.searches) return this.current; // superseded by a later search
     if (order !== this.table.order) return yield* this.search(text);
     const whole = fingerprintOf(this.parse(''), explored.events, explored.counts.kinds);
-    const others = this.reusable.filter(({ fingerprint }) => fingerprint !== selection.fingerprint);
-    this.reusable = [selection, ...others].filter(
-      ({ fingerprint }, age) => age < keptSelections || fingerprint === whole,
+    const others = this.cachedSelections.filter(
+      ({ fingerprint }) => fingerprint !== selection.fingerprint,
+    );
+    this.cachedSelections = [selection, ...others].filter(
+      ({ fingerprint }, age) => age < selectionCacheSize || fingerprint === whole,
     );
     const { open } = this.table;
     const isSame = text === this.current.search;
     this.table = this.tableOf(selection, order, isSame ? open : new Set());
-    return (this.current = this.told(said));
+    return (this.current = this.withLayout(content));
   }
 
   /** Typed times are relative to now if events can still arrive, otherwise to the last event. */
@@ -222,9 +227,9 @@ export class ExplorerModel {
   sort(order: Overview['order']): Overview {
     const { selection, open } = this.table;
     const { locked } = this.actions.wrongPasswords;
-    this.reusable = [];
+    this.cachedSelections = [];
     this.table = this.tableOf(inOrder(selection, this.explored, order, locked), order, open);
-    return (this.current = this.told(this.current));
+    return (this.current = this.withLayout(this.current));
   }
 
   /** Expands or collapses a fold. */
@@ -235,7 +240,7 @@ export class ExplorerModel {
     if (isOpen) open.add(place);
     else open.delete(place);
     this.table = this.tableOf(this.table.selection, this.table.order, open);
-    return (this.current = this.told(this.current));
+    return (this.current = this.withLayout(this.current));
   }
 
   /** Up to `count` lines, starting at the zero-based `first`. */
@@ -254,7 +259,7 @@ export class ExplorerModel {
     const lines: string[] = [];
     const add = (from: number, to: number): void =>
       void lines.push(...table.lines(from, to - from).map(lineText));
-    yield* inParts(0, Math.min(most, table.length), add, 32);
+    yield* inBatches(0, Math.min(most, table.length), add, 32);
     return lines.join('\n');
   }
 

@@ -14,7 +14,7 @@ import type { Details, Line, Overview } from './shown';
 import { TableLines, type LineOf, type InsertedLine } from './tableLines';
 
 /** With more gaps than this, they are only counted and get no lines. */
-const mostGaps = 200;
+const maxGaps = 200;
 
 /** A fold, or one event of an open fold. */
 interface Row extends SideFold {
@@ -47,7 +47,7 @@ export class ExplorerTable {
     const missing = missingWithin(explored.missing, search);
     this.context = { logs, folds, clock, order, locked, missing, columns: state.columns ?? [] };
     const edges: InsertedLine[] =
-      missing.length > mostGaps || this.merged.length === 0
+      missing.length > maxGaps || this.merged.length === 0
         ? []
         : missing.flatMap((one) => [
             { time: one.from, line: () => gapLine(one, false, clock, state.canFetch) },

@@ -10,7 +10,7 @@ import type { CountedValues } from './valueCounts';
 export const facetFields = ['is', 'by', 'what', 'hsm', 'key'] as const;
 export type FacetField = (typeof facetFields)[number];
 
-const mostValues = 5;
+const maxValues = 5;
 
 const titles: Readonly<Record<FacetField, () => string>> = {
   is: () => l10n.t('Outcome'),
@@ -32,7 +32,7 @@ export function facetOf(
   if (all === 0) return undefined;
   // Tokenizing the search for each of a thousand keys would take longer than running it.
   const candidates = values.filter(
-    ([value], index) => field !== 'key' || index < mostValues || search.includes(value),
+    ([value], index) => field !== 'key' || index < maxValues || search.includes(value),
   );
   const stated = candidates.map(([value, count]) => {
     const term = termOf(field, value);
@@ -44,14 +44,14 @@ export function facetOf(
     others.sort((one, other) => Number(other.value === 'failed') - Number(one.value === 'failed'));
   return {
     title: titles[field](),
-    values: [...chosen, ...others].slice(0, mostValues).map(({ value, count, term, state }) => ({
+    values: [...chosen, ...others].slice(0, maxValues).map(({ value, count, term, state }) => ({
       label: labelOf(field, value),
       count: clock.count(count),
       term,
       state,
       ...(field === 'is' && value === 'failed' && { isFailed: true }),
     })),
-    more: Math.max(0, all - mostValues),
+    more: Math.max(0, all - maxValues),
   };
 }
 

@@ -1,4 +1,4 @@
-import { Ended } from '../audit/event/ended';
+import { OutcomeCode } from '../audit/event/ended';
 import { lastNotAbove } from '../audit/record/numberList';
 import { countClientRows } from './client/clientSelection';
 import type { Explored } from './explored';
@@ -8,7 +8,7 @@ import type { Selection } from './selection';
 /** The scroll bar is divided into this many parts. */
 const parts = 100;
 /** Up to this many lines of a part are checked one by one. A longer part is checked by its times. */
-const mostChecked = 32;
+const maxChecked = 32;
 
 /**
  * Where in the table lines with failures are, from 0 to 1.
@@ -29,7 +29,7 @@ export function failureMarks(
     // Each action of a fold ends the same way, but starts with the events of its connection.
     return folds.shown
       .subarray(Math.max(from, to - 4), to)
-      .some((place) => kinds.all[columns.kinds[place] ?? 0]?.facts.ended === Ended.failure);
+      .some((place) => kinds.all[columns.kinds[place] ?? 0]?.facts.ended === OutcomeCode.failure);
   };
   const failsBetween = (ends: readonly SideFold[]): boolean => {
     const times = ends.map(({ side, fold }) =>
@@ -46,7 +46,7 @@ export function failureMarks(
   const marks = [];
   for (let first = 0; first < lines; first += size) {
     const last = Math.min(first + size, lines) - 1;
-    const isLong = last - first >= mostChecked;
+    const isLong = last - first >= maxChecked;
     const checked = isLong
       ? [first, first + 1, last - 1, last]
       : Array.from({ length: last - first + 1 }, (_, at) => first + at);

@@ -1,15 +1,15 @@
-import { Ended } from '../audit/event/ended';
+import { OutcomeCode } from '../audit/event/ended';
 import type { Command } from '../audit/record/commands';
 import type { EventColumns } from './eventColumns';
 import type { EventKind } from './eventKinds';
 import type { MovedEvents } from './gatheredLines';
 
 /** A longer pause, in µs, starts a new line. */
-const longestPause = 3_600_000_000;
+const maxPause = 3_600_000_000;
 /** A run of this many routine actions folds into one line even if they differ. */
-const fewestRoutine = 6;
+const minRoutineActions = 6;
 
-const everyday: ReadonlySet<Command> = new Set<Command>([
+const routineCommands: ReadonlySet<Command> = new Set<Command>([
   'connect',
   'login',
   'logout',
@@ -24,10 +24,10 @@ const onKeys: ReadonlySet<Command> = new Set<Command>([
 
 /** Routine work is what a crypto user does successfully and without lasting effect. */
 function isRoutine({ facts, command }: EventKind, isOnSessionKey: boolean): boolean {
-  if (facts.ended !== Ended.success) return false;
+  if (facts.ended !== OutcomeCode.success) return false;
   if (onKeys.has(command)) return isOnSessionKey;
   const isOfUser = facts.userType === undefined || facts.userType === 'CN_CRYPTO_USER';
-  return everyday.has(command) && isOfUser;
+  return routineCommands.has(command) && isOfUser;
 }
 
 /**
@@ -92,9 +92,9 @@ export class Folding {
     // Sized for all keys even before the replay: one out-of-bounds read deoptimizes the loop for
     // good.
     this.ofSessions = new Uint8Array(events.named.length);
-    this.ofSessions.set(events.named.ofSessions);
+    this.ofSessions.set(events.named.isSessionKey);
     this.joins = Uint8Array.from(all, ({ facts, command }) =>
-      Number(facts.ended === Ended.failure || command === 'connect'),
+      Number(facts.ended === OutcomeCode.failure || command === 'connect'),
     );
     const room = all.reduce((most, kind) => Math.max(most, kind.alike), 0) + 1;
     this.openLine = new Uint32Array(room);
@@ -130,7 +130,7 @@ export class Folding {
   /** @returns whether it was a single event that joins no earlier line: more of those are likely to follow */
   private addAction(): boolean {
     const { shown, joins, alone, index: start } = this;
-    const { behind, keys, times, kinds } = this.events.columns;
+    const { rootDistance: behind, keys, times, kinds } = this.events.columns;
     const first = shown[start] ?? 0;
     const root = first - (behind[first] ?? 0);
     let face = first;
@@ -151,7 +151,7 @@ export class Folding {
     const key = keys[face] ?? 0;
     const time = times[first] ?? 0;
     const own = this.alike[kind] ?? 0;
-    const isLater = this.beginsDay(time) || time - this.lastTime > longestPause;
+    const isLater = this.beginsDay(time) || time - this.lastTime > maxPause;
     const isSame = !isLater && !isAlone && this.lastAlike === own && this.lastKey === key;
     const user = isAlone ? 0 : (this.users[kind * 2 + (this.ofSessions[key] ?? 0)] ?? 0);
     if (user === 0 || user !== this.runUser || isLater) {
@@ -170,7 +170,7 @@ export class Folding {
       return false;
     }
     if (!isSame) this.firsts[this.length++] = start;
-    if (++this.runActions >= fewestRoutine) this.length = this.runLine + 1;
+    if (++this.runActions >= minRoutineActions) this.length = this.runLine + 1;
     return first === last && !isAlone;
   }
 
@@ -183,7 +183,7 @@ export class Folding {
 
   /** Adds the action at index `from` to an earlier line of equal actions, or starts one. */
   private joinOrOpen(from: number, alike: number, key: number, time: number): void {
-    if (this.openKey[alike] === key && time - (this.openTime[alike] ?? 0) <= longestPause) {
+    if (this.openKey[alike] === key && time - (this.openTime[alike] ?? 0) <= maxPause) {
       this.moved.push({ line: this.openLine[alike] ?? 0, from });
       return;
     }
@@ -197,8 +197,8 @@ export class Folding {
    */
   private addPlainEvents(end: number): void {
     const { shown, firsts, alike, joins, users, ofSessions } = this;
-    const { behind, keys, times, kinds } = this.events.columns;
-    const latest = Math.min(this.midnight, this.lastTime + longestPause);
+    const { rootDistance: behind, keys, times, kinds } = this.events.columns;
+    const latest = Math.min(this.midnight, this.lastTime + maxPause);
     let { index, length, lastAlike, lastKey, runUser, runLine, runActions } = this;
     for (; index < end; index++) {
       const place = shown[index] ?? 0;
@@ -212,7 +212,7 @@ export class Folding {
       runLine = (runLine & goesOn) | (length & ~goesOn);
       runActions = (runActions & goesOn) + 1;
       const isSame = equalMask(own, lastAlike) & equalMask(key, lastKey);
-      const isShort = (runActions - fewestRoutine) >> 31;
+      const isShort = (runActions - minRoutineActions) >> 31;
       firsts[length] = index;
       length = (((length + isSame) & isShort) | (runLine & ~isShort)) + 1;
       runUser = user;

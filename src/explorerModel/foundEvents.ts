@@ -2,10 +2,10 @@ import { exactOf } from '../audit/text/exactNumber';
 import type { EventColumns } from './eventColumns';
 import { markedPlaces } from './eventMarks';
 import type { ExploredLog } from './exploredLog';
-import { inParts } from '../audit/inParts';
-import { matchingRows, textsOfStep } from '../audit/search/matchingRows';
+import { inBatches } from '../audit/inParts';
+import { matchingRows, textsPerStep } from '../audit/search/matchingRows';
 import { numberIn } from '../audit/search/saidValues';
-import type { Search, Term, Wanted } from '../audit/search/search';
+import type { Search, Term, TermCondition } from '../audit/search/search';
 import { allTimes } from '../audit/search/searchTimes';
 import { numberFields } from '../audit/search/termTests';
 import { keepMatching, type TermMarks, rowMarks } from './termMarks';
@@ -103,13 +103,13 @@ function areListed(handles: readonly bigint[], { named }: EventColumns): boolean
   return !named.hasUnlisted && !handles.includes(0n);
 }
 
-function termOf(wanted: Wanted, isNot = false): Term {
+function termOf(wanted: TermCondition, isNot = false): Term {
   return { wanted, isNot, from: 0, to: 0 };
 }
 
 /** Finds the matches of a numeric field or a bare number. */
 function* marksOf(
-  wanted: Wanted,
+  wanted: TermCondition,
   logs: readonly ExploredLog[],
   events: EventColumns,
 ): Generator<undefined, TermMarks, undefined> {
@@ -149,5 +149,5 @@ function* keepTexts(
       if (texts.some(({ text, isNot }) => own.includes(text) === isNot)) found[place] = 0;
     }
   };
-  yield* inParts(0, places.length, read, textsOfStep);
+  yield* inBatches(0, places.length, read, textsPerStep);
 }

@@ -5,7 +5,7 @@ import { EventTable } from '../audit/table/eventTable';
 
 /** The capacity of a piece. No event has more than 16 extras. */
 const rowsOfPiece = 256;
-const mostExtras = 16;
+const maxExtras = 16;
 
 export interface Samples {
   readonly table: EventTable;
@@ -34,7 +34,7 @@ export class KindSamples {
     if (part === undefined || part.rows === rowsOfPiece) {
       const form = {
         rows: rowsOfPiece,
-        extras: rowsOfPiece * mostExtras,
+        extras: rowsOfPiece * maxExtras,
         start: 0,
         line: 0,
         wide: true,

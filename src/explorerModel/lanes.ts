@@ -6,7 +6,7 @@ import { shortHsm, textOf } from './lineWords';
 import type { MissingEvents } from './missingEvents';
 import type { SearchedTime } from '../audit/search/searchTimes';
 import type { Chart } from './shown';
-import { Ended } from '../audit/event/ended';
+import { OutcomeCode } from '../audit/event/ended';
 import type { Command } from '../audit/record/commands';
 import type { Hsm } from '../audit/record/hsms';
 import { isOn, type Life } from '../audit/record/presence';
@@ -15,7 +15,7 @@ import type { Search } from '../audit/search/search';
 import type { EventFolds } from './eventFolds';
 import type { EventKind } from './eventKinds';
 import type { Explored } from './explored';
-import { areOfSeveralClusters } from './exploredLog';
+import { spanSeveralClusters } from './exploredLog';
 import { whatHappened } from './sentences';
 import { type Subject, isExport, subjectOf } from './subjectFinding';
 import type { InsertedLine } from './tableLines';
@@ -65,7 +65,7 @@ export function hsmLanes(
     });
 }
 
-const mostMarks = 200;
+const maxMarks = 200;
 /** The categories that get a mark in a key's lanes. */
 const onKeys: ReadonlySet<string | undefined> = new Set([
   'key',
@@ -87,7 +87,7 @@ const labels: Readonly<Partial<Record<Command, () => string>>> = {
 };
 
 function labelOf(kind: EventKind): string | undefined {
-  if (kind.facts.ended !== Ended.success) return undefined;
+  if (kind.facts.ended !== OutcomeCode.success) return undefined;
   return isExport(kind) ? l10n.t('exported') : labels[kind.command]?.();
 }
 
@@ -124,7 +124,7 @@ export function lifeLanes(
       time: time / 1000,
       title: l10n.t('{0}: {1}', clock.moment(time), what),
       label: labelOf(kind),
-      isWarning: kind.facts.ended === Ended.failure || isExport(kind),
+      isWarning: kind.facts.ended === OutcomeCode.failure || isExport(kind),
     };
     marks.set(kind.hsm, [...(marks.get(kind.hsm) ?? []), mark]);
   }
@@ -132,7 +132,7 @@ export function lifeLanes(
     const spans = lives.flatMap((life) => spansOf(life, hsm, span));
     const own = marks.get(hsm.name) ?? [];
     if (spans.length === 0 && own.length === 0) return [];
-    const isRestored = hsm.fillings.some(({ at }) => at / 1000 === spans[0]?.[0]);
+    const isRestored = hsm.restores.some(({ at }) => at / 1000 === spans[0]?.[0]);
     const hasEnded = hsm.ended !== undefined && hsm.ended / 1000 === spans.at(-1)?.[1];
     return {
       name: shortHsm(hsm.name),
@@ -153,7 +153,7 @@ export function keyNotes(
 ): readonly InsertedLine[] {
   const key = subjectOf(search)?.key;
   const [life, ...others] = key === undefined ? [] : events.named.livesOf(key);
-  if (record === undefined || life === undefined || others.length > 0 || areOfSeveralClusters(logs))
+  if (record === undefined || life === undefined || others.length > 0 || spanSeveralClusters(logs))
     return [];
   const note = (ms: number, text: string): InsertedLine => ({
     time: ms * 1000,
@@ -162,7 +162,7 @@ export function keyNotes(
   const span = { from: search.time.from / 1000, to: search.time.to / 1000 };
   return record.hsms.flatMap((hsm) =>
     spansOf(life, hsm, span).flatMap(([from, to]) => [
-      ...(hsm.fillings.some(({ at }) => at / 1000 === from)
+      ...(hsm.restores.some(({ at }) => at / 1000 === from)
         ? [
             note(
               from,
@@ -186,7 +186,7 @@ function placesToMark(
   isMarked: Uint8Array,
 ): readonly number[] {
   const places: number[] = [];
-  for (let at = 0; at < shown.length && places.length < mostMarks; at++) {
+  for (let at = 0; at < shown.length && places.length < maxMarks; at++) {
     const place = shown[at] ?? 0;
     if (isMarked[kinds[place] ?? 0] === 1) places.push(place);
   }
@@ -204,7 +204,7 @@ function spansOf(
     life.made?.time,
     life.ended?.time,
     hsm.ended,
-    ...hsm.fillings.map(({ at }) => at),
+    ...hsm.restores.map(({ at }) => at),
     ...life.marks.flatMap((mark) => (mark.hsm === hsm ? mark.time : [])),
   ].flatMap((time) => (time !== undefined && Number.isFinite(time) ? time : []));
   const times = [...new Set([from * 1000, ...changes, to * 1000])].sort(

@@ -22,13 +22,13 @@ export interface LineEvents {
 
 /**
  * Summarizes the range [from, to) of `shown`.
- * @param speaker which action represents the line
+ * @param representative which action represents the line
  */
 export function lineEvents(
   { events, shown }: { readonly events: EventColumns; readonly shown: Uint32Array },
   from: number,
   to: number,
-  speaker: 'first' | 'last',
+  representative: 'first' | 'last',
 ): LineEvents {
   const { columns, kinds } = events;
   const { times } = columns;
@@ -36,7 +36,8 @@ export function lineEvents(
   const numbers: number[] = [];
   const actions = countActions(events, places, numbers);
   const all = numbers.flatMap((number) => kinds.all[number] ?? []);
-  const start = speaker === 'first' ? 0 : edgeOfAction(events, places, places.length - 1, -1);
+  const start =
+    representative === 'first' ? 0 : edgeOfAction(events, places, places.length - 1, -1);
   const end = edgeOfAction(events, places, start, 1) + 1;
   const face = faceOf(events, places, start, end);
   const isMixed = all.some(({ alike }) => alike !== all[0]?.alike) && differ(events, places);
@@ -70,7 +71,7 @@ function countActions(
   places: Uint32Array,
   numbers: number[],
 ): number {
-  const { behind, kinds: kindOf } = columns;
+  const { rootDistance: behind, kinds: kindOf } = columns;
   const seen = new Uint8Array(kinds.all.length);
   let actions = 0;
   for (let index = 0, last = -1; index < places.length; index++) {
@@ -89,7 +90,7 @@ function countActions(
 
 /** The index of the first (-1) or last (1) event of the action at `index`. */
 function edgeOfAction(
-  { columns: { behind } }: EventColumns,
+  { columns: { rootDistance: behind } }: EventColumns,
   places: Uint32Array,
   index: number,
   step: -1 | 1,

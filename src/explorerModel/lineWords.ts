@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { tableCell } from '../audit/decoded/decodedCell';
 import type { EventColumn } from '../audit/decoded/decodedColumns';
-import { Ended } from '../audit/event/ended';
+import { OutcomeCode } from '../audit/event/ended';
 import { printable } from '../audit/text/printable';
 import type { Clock } from './clock';
 import type { EventFolds } from './eventFolds';
@@ -38,7 +38,7 @@ export function foldLine(context: LineContext, fold: number, isOpen: boolean): E
   const repeated =
     line.actions === 1
       ? undefined
-      : repetition(line, usualPause(folds, ...folds.eventsOf(fold)), order, clock);
+      : repetition(line, medianPause(folds, ...folds.eventsOf(fold)), order, clock);
   const fold_ = line.count === 1 ? 'none' : isOpen ? 'open' : 'closed';
   return { ...eventLine(context, line.face, line.kind, what, line.hsms, repeated), fold: fold_ };
 }
@@ -95,7 +95,7 @@ function eventLine(
     ...(repeated && { repeated }),
     hsms: hsms.map((name) => ({ name: shortHsm(name), title: printable(name) })),
     ...(cells && { cells }),
-    isFailed: kind.facts.ended === Ended.failure,
+    isFailed: kind.facts.ended === OutcomeCode.failure,
     ...(gaps.length > 0 && { missing: gaps }),
     label: [...words, ...(cells ?? [])].filter((one) => one !== undefined && one !== '').join(', '),
   };
@@ -120,13 +120,13 @@ export function repetition(
       ? l10n.t('since {0}', clock.time(from))
       : l10n.t('until {0}', clock.time(to));
   const words =
-    pause >= 1 && actions > 2 ? l10n.t('{0}, every {1}', other, pauseWords(pause)) : other;
+    pause >= 1 && actions > 2 ? l10n.t('{0}, every {1}', other, formatPause(pause)) : other;
   return { times: l10n.t('{0}×', clock.count(actions)), words };
 }
 
 /** The median time between the last actions of a line, in seconds. */
-function usualPause({ events, shown }: EventFolds, from: number, to: number): number {
-  const { behind, times } = events.columns;
+function medianPause({ events, shown }: EventFolds, from: number, to: number): number {
+  const { rootDistance: behind, times } = events.columns;
   const last = shown.subarray(Math.max(from, to - 64), to);
   const starts = Array.from(
     new Set(last.map((place) => place - (behind[place] ?? 0))),
@@ -139,7 +139,7 @@ function usualPause({ events, shown }: EventFolds, from: number, to: number): nu
   return (pauses[(pauses.length - 1) >> 1] ?? 0) / 1e6;
 }
 
-function pauseWords(seconds: number): string {
+function formatPause(seconds: number): string {
   return seconds < 90
     ? l10n.t('{0} s', Math.round(seconds))
     : l10n.t('{0} min', Math.round(seconds / 60));

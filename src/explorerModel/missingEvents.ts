@@ -53,7 +53,7 @@ export function fetchAgain(...gaps: readonly MissingEvents[]): Action {
 }
 
 /** The ranges in an action id, Unix ms; empty for other actions. */
-export function fetchedAgain(id: string): readonly Pick<MissingEvents, 'hsm' | 'from' | 'to'>[] {
+export function gapsOfAction(id: string): readonly Pick<MissingEvents, 'hsm' | 'from' | 'to'>[] {
   return Array.from(id.matchAll(/^fetch (\d+) (\d+) (.+)$/gm), ([, from, to, hsm = '']) => ({
     hsm,
     from: Number(from),

@@ -1,10 +1,10 @@
 import type { KeyLives } from '../audit/record/keyLives';
 import type { KeyLife } from '../audit/record/keys';
 import type { ExactNumber } from '../audit/text/exactNumber';
-import { inParts } from '../audit/inParts';
+import { inBatches } from '../audit/inParts';
 
 /** About a millisecond of work. */
-const keysOfStep = 8192;
+const keysPerStep = 8192;
 
 /**
  * Interns the key handles that an event names (usually one, two for a key pair) as one number. 0
@@ -14,11 +14,11 @@ export class NamedKeys {
   private readonly first: ExactNumber[] = [0];
   /** By number, for those with several handles. */
   private readonly several = new Map<number, readonly ExactNumber[]>();
-  private readonly ofOne = new Map<ExactNumber, number>();
-  private readonly ofSeveral = new Map<string, number>();
+  private readonly byHandle = new Map<ExactNumber, number>();
+  private readonly byHandles = new Map<string, number>();
   private lives: KeyLives | undefined;
   /** By number: 1 if the handle is only known to have belonged to session keys. */
-  ofSessions = new Uint8Array(0);
+  isSessionKey = new Uint8Array(0);
   /** Whether any event has a handle that its number omits. */
   hasUnlisted = false;
 
@@ -32,10 +32,10 @@ export class NamedKeys {
   }
 
   numberOf(handle: ExactNumber): number {
-    let number = this.ofOne.get(handle);
+    let number = this.byHandle.get(handle);
     if (number === undefined) {
       number = this.first.push(handle) - 1;
-      this.ofOne.set(handle, number);
+      this.byHandle.set(handle, number);
     }
     return number;
   }
@@ -46,10 +46,10 @@ export class NamedKeys {
     if (second === undefined) return this.numberOf(first);
     for (const handle of handles) this.numberOf(handle);
     const name = handles.join();
-    let number = this.ofSeveral.get(name);
+    let number = this.byHandles.get(name);
     if (number === undefined) {
       number = this.first.push(first) - 1;
-      this.ofSeveral.set(name, number);
+      this.byHandles.set(name, number);
       this.several.set(number, [...handles]);
     }
     return number;
@@ -58,7 +58,7 @@ export class NamedKeys {
   /** By number: 1 if it includes one of the handles. */
   marksOf(handles: readonly ExactNumber[]): Uint8Array {
     const marks = new Uint8Array(this.length);
-    for (const number of handles.flatMap((handle) => this.ofOne.get(handle) ?? []))
+    for (const number of handles.flatMap((handle) => this.byHandle.get(handle) ?? []))
       marks[number] = 1;
     for (const [number, own] of this.several) {
       if (own.some((handle) => handles.includes(handle))) marks[number] = 1;
@@ -73,29 +73,29 @@ export class NamedKeys {
       if (count === 0) continue;
       counts[number] = 0;
       for (const handle of handles) {
-        const own = this.ofOne.get(handle) ?? 0;
+        const own = this.byHandle.get(handle) ?? 0;
         counts[own] = (counts[own] ?? 0) + count;
       }
     }
   }
 
   /** Loads the record's key lifetimes. */
-  *learn(keys: KeyLives): Generator<undefined, void, undefined> {
-    const ofSessions = new Uint8Array(this.length);
+  *loadLives(keys: KeyLives): Generator<undefined, void, undefined> {
+    const isSessionKey = new Uint8Array(this.length);
     const ofTokens = new Uint8Array(this.length);
     const add = (from: number, to: number): void => {
       for (let index = from; index < to; index++) {
         const life = keys.at(index);
-        const number = this.ofOne.get(life.handle);
+        const number = this.byHandle.get(life.handle);
         if (number === undefined) continue;
         const { kind } = life;
         if (kind === 'token') ofTokens[number] = 1;
-        ofSessions[number] = Number(kind === 'session' && ofTokens[number] === 0);
+        isSessionKey[number] = Number(kind === 'session' && ofTokens[number] === 0);
       }
     };
-    yield* inParts(0, keys.length, add, keysOfStep);
+    yield* inBatches(0, keys.length, add, keysPerStep);
     this.lives = keys;
-    this.ofSessions = ofSessions;
+    this.isSessionKey = isSessionKey;
   }
 
   /** The keys that have had a handle, oldest first. */

@@ -1,9 +1,9 @@
-import { columnTitle, widest } from '../audit/decoded/decodedColumns';
+import { columnTitle, maxColumnWidths } from '../audit/decoded/decodedColumns';
 import { timeTerms } from '../audit/search/filterSearch';
 import { barsOf, chartSpan } from './chart';
 import { clientValues } from './client/clientSelection';
 import { coverageOf } from './coverage';
-import { emptyWords } from './emptyWords';
+import { emptyState } from './emptyWords';
 import type { Explored } from './explored';
 import { withValues } from './facets';
 import { hsmLanes, lifeLanes } from './lanes';
@@ -14,30 +14,30 @@ import type { Selection } from './selection';
 import type { Chart, Overview } from './shown';
 import { subjectOf } from './subjectFinding';
 import { type CountedField, countsOf } from './valueCounts';
-import { whatMatters } from './whatMatters';
+import { topFindings } from './whatMatters';
 import * as l10n from '@vscode/l10n';
 import type { Clock } from './clock';
 import type { Search } from '../audit/search/search';
 import { stateOf } from '../audit/search/searchTerms';
 
 /** The chart zooms in on a selected range if the logs span more than this multiple of it. */
-const mostTimesLonger = 50;
+const maxTimesLonger = 50;
 
 /** The part of the overview that does not depend on the table's layout. */
-export type Said = Omit<Overview, 'version' | 'lines' | 'marks' | 'order'>;
+export type OverviewContent = Omit<Overview, 'version' | 'lines' | 'marks' | 'order'>;
 
 export function* overviewOf(
   explored: Explored,
   selection: Selection,
   values: () => readonly KnownValue[],
-): Generator<undefined, Said, undefined> {
+): Generator<undefined, OverviewContent, undefined> {
   const { clock } = explored;
   const { search, facets } = selection;
   return {
-    ...readingOf(explored, selection, values),
+    ...loadingOverview(explored, selection, values),
     search: search.text,
     faults: search.faults,
-    findings: yield* whatMatters(explored, selection),
+    findings: yield* topFindings(explored, selection),
     chart: yield* chartOf(explored, selection),
     facets,
     clock: clock.name,
@@ -46,7 +46,7 @@ export function* overviewOf(
 }
 
 /** The part of the overview that changes during loading, even without new events. */
-export function readingOf(
+export function loadingOverview(
   explored: Explored,
   { search, folds, clientRows }: Selection,
   values: () => readonly KnownValue[],
@@ -76,11 +76,11 @@ export function readingOf(
     empty:
       shown + shownClientRows > 0 || state.isReading
         ? undefined
-        : emptyWords(explored, search, values()),
+        : emptyState(explored, search, values()),
     live: state.live,
     columns: (state.columns ?? []).map((column) => ({
       title: columnTitle(column),
-      width: widest[column],
+      width: maxColumnWidths[column],
     })),
   };
 }
@@ -97,7 +97,7 @@ function* chartOf(
   if (whole === undefined || own === undefined) return undefined;
   // Highlight a closed range within the whole chart, unless it would be too narrow to see.
   const isChosen =
-    found !== foundEver && own.to - own.from >= (whole.to - whole.from) / mostTimesLonger;
+    found !== foundEver && own.to - own.from >= (whole.to - whole.from) / maxTimesLonger;
   const span = isChosen ? whole : own;
   return {
     ...(yield* barsOf(
@@ -139,10 +139,10 @@ function timeChoices({ text, time }: Search, clock: Clock): Overview['times'] {
   }));
   const term = timeTerms(time.from, time.to - 1).join(' ');
   if (term === '' || usual.some(({ isChosen }) => isChosen)) return usual;
-  return [...usual, { label: timeWords(time, clock), term, isChosen: true }];
+  return [...usual, { label: formatRange(time, clock), term, isChosen: true }];
 }
 
-function timeWords({ from, to }: SearchedTime, clock: Clock): string {
+function formatRange({ from, to }: SearchedTime, clock: Clock): string {
   if (to === Infinity) return l10n.t('Since {0}', clock.moment(from));
   return from === -Infinity ? l10n.t('Until {0}', clock.moment(to)) : clock.span(from, to - 1);
 }

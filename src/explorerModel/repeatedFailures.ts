@@ -1,22 +1,22 @@
 import * as l10n from '@vscode/l10n';
-import { Ended } from '../audit/event/ended';
+import { OutcomeCode } from '../audit/event/ended';
 import type { ClusterRecord } from '../audit/record/clusterRecord';
 import { timeTerms } from '../audit/search/filterSearch';
 import { printable } from '../audit/text/printable';
 import type { EventColumns } from './eventColumns';
 import type { EventKind } from './eventKinds';
 import type { Explored } from './explored';
-import { inParts } from '../audit/inParts';
+import { inBatches } from '../audit/inParts';
 import { termOf, withTerm } from '../audit/search/searchTerms';
-import { failureReason, failureWords, filledWords } from './sentences';
+import { failureReason, failureMessage, filledWords } from './sentences';
 import type { Finding, Words } from './shown';
 
 /** A longer pause, in µs, starts a new series. */
-const longestPause = 3_600_000_000;
+const maxPause = 3_600_000_000;
 /** Shorter series are not reported. */
-const fewest = 3;
+const minFailures = 3;
 /** A series is ongoing if it ends within this many µs of the last event. */
-const justNow = 600_000_000;
+const ongoingWindow = 600_000_000;
 
 type Known = Pick<Explored, 'events' | 'record' | 'clock'>;
 
@@ -28,7 +28,7 @@ export interface RepeatedFailure {
   readonly from: number;
   readonly to: number;
   /** Whether it is still ongoing at the end of the log. */
-  readonly goesOn: boolean;
+  readonly isOngoing: boolean;
 }
 
 /** Groups the failures at the given places into series: ongoing ones first, then by count. */
@@ -38,7 +38,7 @@ export function* repeatedFailures(
 ): Generator<undefined, readonly RepeatedFailure[], undefined> {
   const { times, kinds: kindOf } = columns;
   const alike = Uint32Array.from(kinds.all, (kind) =>
-    kind.facts.ended === Ended.failure ? kind.alike + 1 : 0,
+    kind.facts.ended === OutcomeCode.failure ? kind.alike + 1 : 0,
   );
   const room = alike.reduce((most, number) => Math.max(most, number), 0) + 1;
   if (room === 1) return [];
@@ -50,18 +50,18 @@ export function* repeatedFailures(
   const end = (number: number): void => {
     const count = counts[number] ?? 0;
     const kind = kinds.all[faces[number] ?? 0];
-    if (count < fewest || kind === undefined) return;
+    if (count < minFailures || kind === undefined) return;
     const last = to[number] ?? 0;
-    const goesOn = (times[length - 1] ?? 0) - last < justNow;
-    all.push({ kind, count, from: from[number] ?? 0, to: last, goesOn });
+    const isOngoing = (times[length - 1] ?? 0) - last < ongoingWindow;
+    all.push({ kind, count, from: from[number] ?? 0, to: last, isOngoing });
   };
-  yield* inParts(0, failures.length, (first, last) => {
+  yield* inBatches(0, failures.length, (first, last) => {
     for (let at = first; at < last; at++) {
       const place = failures[at] ?? 0;
       const kind = kindOf[place] ?? 0;
       const number = alike[kind] ?? 0;
       const time = times[place] ?? 0;
-      if (time - (to[number] ?? 0) > longestPause) {
+      if (time - (to[number] ?? 0) > maxPause) {
         end(number);
         from[number] = time;
         counts[number] = 0;
@@ -73,33 +73,39 @@ export function* repeatedFailures(
   });
   for (let number = 1; number < room; number++) end(number);
   return all.sort(
-    (one, other) => Number(other.goesOn) - Number(one.goesOn) || other.count - one.count,
+    (one, other) => Number(other.isOngoing) - Number(one.isOngoing) || other.count - one.count,
   );
 }
 
 /** `payments_app: 79 failed logins since 03:05, wrong password. security_officer changed it at 03:04.` */
 export function failureFinding(
-  { kind, count, from, to, goesOn }: RepeatedFailure,
+  { kind, count, from, to, isOngoing }: RepeatedFailure,
   search: string,
   known: Known,
 ): Finding {
   const { events, clock } = known;
   const { user, who, facts, command } = kind;
   const name = who ?? user;
-  const since = goesOn ? l10n.t('since {0}', clock.moment(from)) : clock.at(from);
+  const since = isOngoing ? l10n.t('since {0}', clock.moment(from)) : clock.at(from);
   const reason = failureReason(facts);
   const what =
     command === 'login'
       ? l10n.t('{0} failed logins {1}, {2}.', clock.count(count), since, reason)
-      : l10n.t('{0}, {1} times {2}, {3}.', failureWords(facts), clock.count(count), since, reason);
+      : l10n.t(
+          '{0}, {1} times {2}, {3}.',
+          failureMessage(facts),
+          clock.count(count),
+          since,
+          reason,
+        );
   const subject: Words =
     name === undefined ? [] : [{ text: printable(name, 64), look: 'strong' }, { text: ': ' }];
   const isLogin = command === 'login' && name !== undefined;
   const cause = isLogin ? passwordBefore(name, from, known) : [];
-  const login = isLogin ? firstLogin(events, name, to, to + 24 * longestPause) : undefined;
+  const login = isLogin ? firstLogin(events, name, to, to + 24 * maxPause) : undefined;
   // Another client may log in between two tries, so the next try must be overdue as well.
   const quiet = (events.columns.times[events.length - 1] ?? to) - to;
-  const isOver = !goesOn || (login !== undefined && quiet > (2 * (to - from)) / (count - 1));
+  const isOver = !isOngoing || (login !== undefined && quiet > (2 * (to - from)) / (count - 1));
   const last = [
     ...(isOver ? [] : [l10n.t('Last try at {0}.', clock.time(to))]),
     ...(login === undefined ? [] : [l10n.t('A login succeeded {0}.', clock.at(login))]),
@@ -108,7 +114,7 @@ export function failureFinding(
     ...(name === undefined ? [] : [termOf('user', name)]),
     'is:failed',
     ...(facts.responseCode === undefined ? [] : [termOf('response', facts.responseCode)]),
-    ...timeTerms(from, goesOn ? Infinity : to),
+    ...timeTerms(from, isOngoing ? Infinity : to),
   ];
   return {
     words: [...subject, { text: what }, ...cause, ...last],
@@ -151,7 +157,7 @@ function firstLogin(
   before: number,
 ): number | undefined {
   const isLogin = ({ command, user, facts }: EventKind): boolean =>
-    command === 'login' && user === name && facts.ended === Ended.success;
+    command === 'login' && user === name && facts.ended === OutcomeCode.success;
   const [place] = events.placesOf(isLogin, after + 1, before);
   return place === undefined ? undefined : events.columns.times[place];
 }

@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { Ended } from '../audit/event/ended';
+import { OutcomeCode } from '../audit/event/ended';
 import type { Command } from '../audit/record/commands';
 import type { ShapeFacts } from '../audit/scan/shape';
 import type { ExactNumber } from '../audit/text/exactNumber';
@@ -7,7 +7,7 @@ import { printable } from '../audit/text/printable';
 import type { EventKind } from './eventKinds';
 import type { LineEvents } from './lineEvents';
 import type { KeyLife } from '../audit/record/keys';
-import { duration } from '../audit/time/moments';
+import { formatDuration } from '../audit/time/moments';
 import type { Part, Words } from './shown';
 import { knownResponse, operationOf } from '../audit/search/shapeWords';
 import { termOf } from '../audit/search/searchTerms';
@@ -30,11 +30,11 @@ export function whatHappened(kind: EventKind, keys: readonly ExactNumber[], life
   if (known === undefined) {
     const name =
       facts.opcode === undefined ? l10n.t('Event without an opcode') : printable(opcode, 64);
-    const failure = facts.ended === Ended.failure ? reason(facts) : [];
+    const failure = facts.ended === OutcomeCode.failure ? reason(facts) : [];
     return [{ text: name, look: 'code' }, ...about(subject), ...failure];
   }
-  if (facts.ended === Ended.failure) {
-    return [{ text: failureWords(facts), look: 'failed' }, ...about(subject), ...reason(facts)];
+  if (facts.ended === OutcomeCode.failure) {
+    return [{ text: failureMessage(facts), look: 'failed' }, ...about(subject), ...reason(facts)];
   }
   if (opcode === 'CN_CHANGE_PSWD') {
     if (facts.userType === 'CN_CRYPTO_PRE_OFFICER')
@@ -47,7 +47,7 @@ export function whatHappened(kind: EventKind, keys: readonly ExactNumber[], life
   const words = done(isSessionKey ? l10n.t('Made session key {0}') : l10n.t(known.done), subject);
   const { made, ended } = life ?? {};
   if (kind.command !== 'destroy-key' || made === undefined || ended === undefined) return words;
-  const lasted = duration(BigInt(Math.round(ended.time - made.time)));
+  const lasted = formatDuration(BigInt(Math.round(ended.time - made.time)));
   return [...words, { text: ` · ${l10n.t('after {0}', lasted)}`, look: 'quiet' }];
 }
 
@@ -56,13 +56,14 @@ export function whatHappenedIn(
   line: LineEvents,
   keys: readonly ExactNumber[],
   life: KeyLife | undefined,
-  hsmWords: (name: string) => string,
+  formatHsm: (name: string) => string,
 ): Words {
   const { kind, commands, mixed } = line;
-  if (mixed !== undefined) return [{ text: routineWords(mixed) }];
+  if (mixed !== undefined) return [{ text: routineMessage(mixed) }];
   const words = whatHappened(kind, keys, life);
   const quiet = (text: string): Words => [{ text: ` · ${text}`, look: 'quiet' }];
-  const took = line.actions > 1 ? [] : quiet(duration(BigInt(Math.round(line.to - line.from))));
+  const took =
+    line.actions > 1 ? [] : quiet(formatDuration(BigInt(Math.round(line.to - line.from))));
   if (commands.has('backup-begin') && commands.has('backup-end')) {
     return [{ text: l10n.t('Backup') }, ...took];
   }
@@ -71,7 +72,7 @@ export function whatHappenedIn(
   }
   if (line.actions > 1) return words;
   if (kind.command !== 'extract-key' && commands.has('extract-key')) {
-    const others = line.hsms.filter((name) => name !== kind.hsm).map(hsmWords);
+    const others = line.hsms.filter((name) => name !== kind.hsm).map(formatHsm);
     return [
       ...words,
       ...quiet(
@@ -82,7 +83,7 @@ export function whatHappenedIn(
   return words;
 }
 
-function routineWords(commands: ReadonlySet<Command>): string {
+function routineMessage(commands: ReadonlySet<Command>): string {
   const makes = commands.has('generate-key') || commands.has('import-key');
   const deletes = commands.has('destroy-key');
   if (!makes && !deletes) return l10n.t('Logged in and out');
@@ -94,7 +95,7 @@ function routineWords(commands: ReadonlySet<Command>): string {
 }
 
 /** `Login failed` */
-export function failureWords(facts: ShapeFacts): string {
+export function failureMessage(facts: ShapeFacts): string {
   const known = operationOf(facts);
   if (known === undefined) return l10n.t('{0} failed', printable(facts.opcode ?? '', 64));
   const failed = 'failed' in known ? known.failed : undefined;

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { categoryOf } from '../audit/event/category';
-import { Ended } from '../audit/event/ended';
+import { OutcomeCode } from '../audit/event/ended';
 import type { ClusterRecord } from '../audit/record/clusterRecord';
 import { livesOf, type SubjectLife } from '../audit/record/subjectLife';
 import { exactOf, type ExactNumber } from '../audit/text/exactNumber';
@@ -27,7 +27,7 @@ export function subjectOf({ terms }: Search): Subject | undefined {
 }
 
 /** Up to this many exports are listed by date. */
-const mostNamed = 2;
+const maxNamed = 2;
 
 /** Summarizes the life of a key or user; undefined if the record does not have it. */
 export function subjectFinding(
@@ -41,11 +41,11 @@ export function subjectFinding(
   const exports = subject.key === undefined ? [] : exportsOf(subject.key, life, events);
   const sentences = [madeWords(life, clock)];
   if (exports.length > 0) {
-    const when = exports.slice(0, mostNamed).map((time) => clock.date(time));
+    const when = exports.slice(0, maxNamed).map((time) => clock.date(time));
     sentences.push([
       {
         text:
-          exports.length > mostNamed
+          exports.length > maxNamed
             ? l10n.t('exported {0} times', exports.length)
             : l10n.t('exported on {0}', [...new Set(when)].join(', ')),
       },
@@ -77,7 +77,7 @@ export function subjectFinding(
 }
 
 export function isExport({ facts }: EventKind): boolean {
-  return facts.ended === Ended.success && categoryOf(facts.opcode ?? '') === 'key export';
+  return facts.ended === OutcomeCode.success && categoryOf(facts.opcode ?? '') === 'key export';
 }
 
 /** The times of a key's exports, Unix µs, regardless of the search. */
@@ -86,7 +86,7 @@ function exportsOf(
   { made }: SubjectLife,
   events: EventColumns,
 ): readonly number[] {
-  const { times, keys, behind } = events.columns;
+  const { times, keys, rootDistance: behind } = events.columns;
   return [...events.placesOf(isExport, made ?? -Infinity)]
     .filter((place) => behind[place] === 0 && events.named.handles(keys[place] ?? 0).includes(key))
     .map((place) => times[place] ?? 0);

@@ -1,4 +1,4 @@
-import { inParts } from '../audit/inParts';
+import { inBatches } from '../audit/inParts';
 import type { EventColumns } from './eventColumns';
 import { keepMarked } from './eventMarks';
 import type { TablePiece } from '../audit/scan/tablePiece';
@@ -29,14 +29,14 @@ export function* keepMatching(
   const hasKeys = keys.includes(1);
   if (rows.some((marks) => marks !== undefined) || (hasKeys && kinds.includes(1))) {
     const marks = { kinds, keys, rows: all.map(({ log }) => rows[log]) };
-    yield* inParts(first, end, (from, to) => keepByAll(found, columns, marks, flip, from, to));
+    yield* inBatches(first, end, (from, to) => keepByAll(found, columns, marks, flip, from, to));
     return;
   }
   // Nearly always one column decides.
   const [numbers, marks] = hasKeys ? [columns.keys, keys] : [columns.kinds, kinds];
   const wanted = isNot ? marks.map((mark) => mark ^ 1) : marks;
   if (!wanted.includes(1)) found.fill(0);
-  else yield* inParts(first, end, (from, to) => keepMarked(found, numbers, wanted, from, to));
+  else yield* inBatches(first, end, (from, to) => keepMarked(found, numbers, wanted, from, to));
 }
 
 /** @param marks with `rows` by kind */

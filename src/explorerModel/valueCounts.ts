@@ -1,14 +1,14 @@
 import { categoryOf } from '../audit/event/category';
-import { Ended } from '../audit/event/ended';
+import { OutcomeCode } from '../audit/event/ended';
 import type { EventColumns } from './eventColumns';
 import type { EventKind } from './eventKinds';
 import { keepMarked, markedAmong, markedPlaces } from './eventMarks';
-import { inParts } from '../audit/inParts';
+import { inBatches } from '../audit/inParts';
 
 export type CountedField = 'is' | 'by' | 'user' | 'what' | 'hsm' | 'opcode' | 'key';
 
 /** Only the most frequent keys are listed. */
-const mostKeys = 1000;
+const maxKeys = 1000;
 
 /** Event counts by kind and by key. */
 export interface KindCounts {
@@ -21,11 +21,11 @@ export interface KindCounts {
 export function* countKinds(events: EventColumns): Generator<undefined, KindCounts, undefined> {
   const counts = yield* countBy(events, events.length, addUp);
   const hasFailed = Uint8Array.from(events.kinds.all, ({ facts }) =>
-    Number(facts.ended === Ended.failure),
+    Number(facts.ended === OutcomeCode.failure),
   );
   const { columns, length } = events;
   const failed = new Uint8Array(length).fill(1);
-  yield* inParts(0, length, (from, to) => keepMarked(failed, columns.kinds, hasFailed, from, to));
+  yield* inBatches(0, length, (from, to) => keepMarked(failed, columns.kinds, hasFailed, from, to));
   return { ...counts, failures: yield* markedPlaces(failed) };
 }
 
@@ -54,7 +54,7 @@ function* countBy(
 ): Generator<undefined, Omit<KindCounts, 'failures'>, undefined> {
   const kinds = new Uint32Array(events.kinds.all.length);
   const keys = new Uint32Array(events.named.length);
-  yield* inParts(0, length, (from, to) => {
+  yield* inBatches(0, length, (from, to) => {
     add(kinds, events.columns.kinds, from, to);
     add(keys, events.columns.keys, from, to);
   });
@@ -78,9 +78,9 @@ function addUpAt(sums: Uint32Array, column: Uint32Array, places: Uint32Array): v
 }
 
 const outcomes: Readonly<Record<number, string>> = {
-  [Ended.success]: 'ok',
-  [Ended.failure]: 'failed',
-  [Ended.unknown]: 'unknown',
+  [OutcomeCode.success]: 'ok',
+  [OutcomeCode.failure]: 'failed',
+  [OutcomeCode.unknown]: 'unknown',
 };
 
 function valuesIn(
@@ -141,14 +141,14 @@ function mostFrequent(counts: Uint32Array): { readonly numbers: number[]; readon
   let numbers: number[] = [];
   const sort = (): void => {
     numbers.sort((one, other) => (counts[other] ?? 0) - (counts[one] ?? 0) || one - other);
-    numbers = numbers.slice(0, mostKeys);
+    numbers = numbers.slice(0, maxKeys);
   };
   for (let number = 1; number < counts.length; number++) {
     const count = counts[number] ?? 0;
     if (count > 0) all++;
     if (count < least) continue;
     numbers.push(number);
-    if (numbers.length < mostKeys * 4) continue;
+    if (numbers.length < maxKeys * 4) continue;
     sort();
     least = (counts[numbers.at(-1) ?? 0] ?? 0) + 1;
   }

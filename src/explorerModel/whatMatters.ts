@@ -1,9 +1,9 @@
 import * as l10n from '@vscode/l10n';
-import { Ended } from '../audit/event/ended';
+import { OutcomeCode } from '../audit/event/ended';
 import { timeTerms } from '../audit/search/filterSearch';
 import { clientFindings } from './client/clientFindings';
 import type { Explored } from './explored';
-import { areOfSeveralClusters } from './exploredLog';
+import { spanSeveralClusters } from './exploredLog';
 import { missingWithin, type MissingEvents } from './missingEvents';
 import { failureFinding, repeatedFailures } from './repeatedFailures';
 import type { Search } from '../audit/search/search';
@@ -20,17 +20,14 @@ import { shortHsm } from './lineWords';
 const maxFindings = 3;
 
 /** Chooses the findings at the top of the page, most important first. */
-export function* whatMatters(
+export function* topFindings(
   explored: Explored,
   { search, folds, found, counts, clientRows }: Selection,
 ): Generator<undefined, readonly Finding[], undefined> {
   const { logs, events, record, ruleFindings, missing: all, clock } = explored;
   const subject = subjectOf(search);
   const life =
-    subject === undefined ||
-    record === undefined ||
-    folds.length === 0 ||
-    areOfSeveralClusters(logs)
+    subject === undefined || record === undefined || folds.length === 0 || spanSeveralClusters(logs)
       ? undefined
       : subjectFinding(subject, record, events, clock);
   const repeated = yield* repeatedFailures(events, counts.failures);
@@ -94,7 +91,7 @@ function ruleFinding(all: readonly SeriousFinding[], { text }: Search): Finding 
 }
 
 /** Commands that every HSM in a cluster logs. */
-const everywhere: ReadonlySet<string> = new Set([
+const replicatedCommands: ReadonlySet<string> = new Set([
   'login',
   'create-user',
   'delete-user',
@@ -104,20 +101,24 @@ const everywhere: ReadonlySet<string> = new Set([
   'tombstone-key',
 ]);
 /** Limits the scan for copies on other HSMs. */
-const mostEvents = 100_000;
+const maxEvents = 100_000;
 
 /** Describes a gap, and how many of its events other HSMs may have logged. */
 function gapFinding(missing: MissingEvents, events: EventColumns, clock: Clock): Finding {
   const { hsm, count, from, to } = missing;
   const { columns, kinds } = events;
-  const { behind, kinds: kindOf } = columns;
+  const { rootDistance: behind, kinds: kindOf } = columns;
   /** By action: whether this HSM logged it too. */
   const actions = new Map<number, boolean>();
   const first = events.placeAt(from + 1);
-  const end = Math.min(events.placeAt(to + 1), first + mostEvents);
+  const end = Math.min(events.placeAt(to + 1), first + maxEvents);
   for (let index = first; index < end; index++) {
     const kind = kinds.all[kindOf[index] ?? 0];
-    if (kind === undefined || !everywhere.has(kind.command) || kind.facts.ended !== Ended.success)
+    if (
+      kind === undefined ||
+      !replicatedCommands.has(kind.command) ||
+      kind.facts.ended !== OutcomeCode.success
+    )
       continue;
     const action = index - (behind[index] ?? 0);
     actions.set(action, actions.get(action) === true || kind.hsm === hsm);

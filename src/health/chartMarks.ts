@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
-import { digits, shortValue } from '../audit/figures/sizeWords';
-import { concernOf, limitOf, type Metric } from '../audit/reference/metrics';
+import { formatDecimal, formatAxisValue } from '../audit/figures/sizeWords';
+import { thresholdOf, limitOf, type Metric } from '../audit/reference/metrics';
 import { printable } from '../audit/text/printable';
 import { shownThreshold, comparisonSign } from '../sources/clusterHealth/alarmTimes';
 import type { ClusterAlarm } from '../sources/clusterHealth/healthSource';
@@ -17,7 +17,7 @@ export function chartMarks(
 ): Pick<Chart, 'marks' | 'alarms' | 'unmarked'> {
   const isDrawn = (alarm: ClusterAlarm): boolean => shownThreshold(alarm, metric) !== undefined;
   // One line per condition: a cluster may have the same alarm on every HSM.
-  const drawn = grouped(alarms.filter(isDrawn), (alarm) => conditionWords(metric, alarm));
+  const drawn = grouped(alarms.filter(isDrawn), (alarm) => formatCondition(metric, alarm));
   const others = alarms.filter((alarm) => !isDrawn(alarm));
   return {
     marks: [
@@ -34,7 +34,7 @@ export function chartMarks(
     alarms: alarms.map((alarm) => ({
       name: printable(alarm.name),
       hsm: alarm.hsm === undefined ? l10n.t('whole cluster') : printable(alarm.hsm),
-      condition: conditionWords(metric, alarm),
+      condition: formatCondition(metric, alarm),
       ...(!isDrawn(alarm) && { unmarked: whyUnmarked(alarm) }),
     })),
     unmarked: grouped(others, whyUnmarked).map(([why, same]) =>
@@ -46,11 +46,11 @@ export function chartMarks(
 }
 
 function ownMarks(metric: Metric, hsmType: string | undefined): readonly Mark[] {
-  const concern = concernOf(metric, hsmType);
+  const concern = thresholdOf(metric, hsmType);
   const limit = limitOf(metric, hsmType);
   const marks: Mark[] = [];
   if (concern !== undefined && metric.unit !== 'yes or no') {
-    const value = digits(concern.at);
+    const value = formatDecimal(concern.at);
     marks.push({
       kind: 'attention',
       value: concern.at,
@@ -61,18 +61,18 @@ function ownMarks(metric: Metric, hsmType: string | undefined): readonly Mark[] 
     });
   }
   if (limit !== undefined) {
-    marks.push({ kind: 'limit', value: limit, label: l10n.t('limit {0}', digits(limit)) });
+    marks.push({ kind: 'limit', value: limit, label: l10n.t('limit {0}', formatDecimal(limit)) });
   }
   return marks;
 }
 
 /** `≥ 1,800`, `> 1.2 MB/s`, or CloudWatch's operator name if there is no fixed threshold. */
-function conditionWords(metric: Metric, alarm: ClusterAlarm): string {
+function formatCondition(metric: Metric, alarm: ClusterAlarm): string {
   const { threshold } = alarm;
   const sign = printable(comparisonSign(alarm));
   if (threshold === undefined) return sign;
   const isRate = metric.isCounter && shownThreshold(alarm, metric) !== undefined;
-  return `${sign} ${isRate ? shortValue(metric, threshold) : digits(threshold, 2)}`;
+  return `${sign} ${isRate ? formatAxisValue(metric, threshold) : formatDecimal(threshold, 2)}`;
 }
 
 /** Why an alarm's threshold cannot be drawn on the chart. */

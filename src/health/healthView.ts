@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import * as vscode from 'vscode';
-import { spreadsheetMark } from '../audit/export/csv';
+import { csvByteOrderMark } from '../audit/export/csv';
 import { printable } from '../audit/text/printable';
 import { withoutLinks } from '../audit/text/withoutLinks';
 import { clusterId, type HealthSource } from '../sources/clusterHealth/healthSource';
@@ -97,7 +97,7 @@ export class HealthView implements vscode.Disposable {
         if (this.page !== undefined) {
           await this.save({
             extension: 'csv',
-            bytes: new TextEncoder().encode(spreadsheetMark + healthCsv(this.page)),
+            bytes: new TextEncoder().encode(csvByteOrderMark + healthCsv(this.page)),
           });
         }
         return;
@@ -118,7 +118,7 @@ export class HealthView implements vscode.Disposable {
       const health = await healthOf(source);
       const range = { from: health.now() - spanLength[span], to: health.now() };
       let timeline: ToPage | undefined;
-      const reading = loadEvents(source, health, this.of.cluster, range, signal, patience);
+      const reading = loadEvents(source, health, this.of.cluster, range, signal, timeout);
       const events = reading.next();
       events.catch(() => undefined); // awaited below
       const pages = this.pages(health, span, range, signal);
@@ -157,7 +157,7 @@ export class HealthView implements vscode.Disposable {
     range: TimeRange,
     signal: AbortSignal,
   ): AsyncGenerator<HealthPage> {
-    const loading = loadParts(health, this.of.cluster, range, signal, patience);
+    const loading = loadParts(health, this.of.cluster, range, signal, timeout);
     for await (const { causes, state, ...parts } of loading) {
       for (const cause of causes) this.host.report(cause);
       const title = [printable(clusterId(this.of.cluster)), parts.hsmType, state];
@@ -185,7 +185,7 @@ export class HealthView implements vscode.Disposable {
 }
 
 /** Rendering twice loses keyboard focus, so wait a second for the slower parts. */
-const patience = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 1000));
+const timeout = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 1000));
 
 async function each<Item>(items: AsyncIterable<Item>, show: (item: Item) => void): Promise<void> {
   for await (const item of items) show(item);

@@ -31,7 +31,7 @@ export async function* loadParts(
   cluster: Cluster,
   range: TimeRange,
   signal: AbortSignal,
-  patience: Patience,
+  timeout: StartTimeout,
 ): AsyncGenerator<LoadedParts> {
   const alarms = settled(alarmsOf(health, cluster, range, signal));
   const [metrics, facts] = await Promise.all([
@@ -39,7 +39,7 @@ export async function* loadParts(
     settled(health.facts(cluster, signal)),
   ]);
   signal.throwIfAborted();
-  const early = await within(alarms, patience);
+  const early = await withTimeout(alarms, timeout);
   signal.throwIfAborted();
   if (early === undefined) yield partsOf(metrics, facts, undefined);
   const late = early ?? (await alarms);
@@ -51,7 +51,7 @@ export async function* loadParts(
 function partsOf(
   metrics: PromiseSettledResult<ClusterMetrics>,
   facts: PromiseSettledResult<ClusterFacts | undefined>,
-  alarms: PromiseSettledResult<ToldAlarms> | undefined,
+  alarms: PromiseSettledResult<LoadedAlarms> | undefined,
 ): LoadedParts {
   const failed = [metrics, alarms, facts].flatMap((part) =>
     part?.status === 'rejected' ? [part.reason as unknown] : [],
@@ -84,8 +84,8 @@ function partsOf(
 
 /** Notes for what the charts cannot show: silent and degraded HSMs. */
 function hsmNotes({ series, unread }: ClusterMetrics, { hsms }: ClusterFacts): readonly string[] {
-  const spoken = new Set([...series, ...unread].map(({ hsm }) => hsm));
-  const silent = hsms.filter(({ id, state }) => isInService(state) && !spoken.has(id));
+  const reporting = new Set([...series, ...unread].map(({ hsm }) => hsm));
+  const silent = hsms.filter(({ id, state }) => isInService(state) && !reporting.has(id));
   const degraded = hsms.filter(({ state }) => state === 'DEGRADED');
   const ids = (of: typeof hsms): string => of.map(({ id }) => id).join(', ');
   return [
@@ -101,7 +101,7 @@ function hsmNotes({ series, unread }: ClusterMetrics, { hsms }: ClusterFacts): r
   ];
 }
 
-interface ToldAlarms {
+interface LoadedAlarms {
   readonly listed: readonly ClusterAlarm[];
   /** Undefined if the history could not be read. */
   readonly times: readonly AlarmTime[] | undefined;
@@ -114,7 +114,7 @@ async function alarmsOf(
   cluster: Cluster,
   range: TimeRange,
   signal: AbortSignal,
-): Promise<ToldAlarms> {
+): Promise<LoadedAlarms> {
   const listed = await health.alarms(cluster, signal);
   try {
     // Alarms on audit log counts have no chart to shade.
@@ -126,14 +126,14 @@ async function alarmsOf(
 }
 
 /** Starts a timer and resolves when it expires. */
-export type Patience = () => Promise<void>;
+export type StartTimeout = () => Promise<void>;
 
 /** The promise's value, or undefined on timeout. */
-export async function within<Value>(
+export async function withTimeout<Value>(
   promise: Promise<Value>,
-  patience: Patience,
+  timeout: StartTimeout,
 ): Promise<Value | undefined> {
-  return Promise.race([promise, patience().then(() => undefined)]);
+  return Promise.race([promise, timeout().then(() => undefined)]);
 }
 
 /** `Promise.allSettled` for one promise. */

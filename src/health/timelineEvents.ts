@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { Ended } from '../audit/event/ended';
+import { OutcomeCode } from '../audit/event/ended';
 import type { AuditLog } from '../audit/table/auditLog';
 import { categoryOf } from '../audit/event/category';
 import { printable } from '../audit/text/printable';
@@ -142,7 +142,7 @@ function addLog(entries: Entry[], { table }: AuditLog, place: number): void {
     if (opcode === undefined || Number.isNaN(time)) continue;
     const category = categoryOf(opcode);
     const lane = category === undefined ? undefined : laneOfCategory[category];
-    const failed = table.ended(row) === Ended.failure;
+    const failed = table.ended(row) === OutcomeCode.failure;
     const entry = { time, failed, kind: opcode, place, row };
     if (failed) {
       entries.push({ ...entry, lane: lanes.indexOf('failures'), again: lane !== undefined });
@@ -154,7 +154,7 @@ function addLog(entries: Entry[], { table }: AuditLog, place: number): void {
 function columns(entries: readonly Entry[], places: readonly string[]): Timeline {
   const kinds = new Map<string, number>();
   const timeline: Timeline = {
-    lanes: lanes.map(laneWords),
+    lanes: lanes.map(laneLabel),
     times: new Float64Array(entries.length),
     lane: new Uint8Array(entries.length),
     failed: new Uint8Array(entries.length),
@@ -177,7 +177,7 @@ function columns(entries: readonly Entry[], places: readonly string[]): Timeline
   return { ...timeline, kinds: [...kinds.keys()].map((kind) => printable(kind)) };
 }
 
-function laneWords(lane: Lane): string {
+function laneLabel(lane: Lane): string {
   switch (lane) {
     case 'failures':
       return l10n.t('Failures');

@@ -16,15 +16,15 @@ import {
   mayHaveEventsSince,
 } from '../sources/logSource';
 import type { TimeRange } from '../sources/timeRange';
-import { type Patience, settled, within } from './pageLoading';
+import { type StartTimeout, settled, withTimeout } from './pageLoading';
 import type { StreamLog } from './timelineEvents';
 
 /** The limit for the timeline, across all streams. */
-const mostEvents = 200_000;
+const maxEvents = 200_000;
 /** Three seconds at CloudTrail's quota of two requests per second. */
-const mostTrailPages = 6;
+const maxTrailPages = 6;
 /** Twice the HSM limit of a cluster, to allow for deleted HSMs. */
-const mostStreams = 56;
+const maxStreams = 56;
 
 /** The timeline's events, with notes on what could not be read. */
 export interface LoadedEvents {
@@ -51,12 +51,12 @@ export async function* loadEvents(
   cluster: Cluster,
   range: TimeRange,
   signal: AbortSignal,
-  patience: Patience,
+  timeout: StartTimeout,
 ): AsyncGenerator<LoadedEvents> {
   const reading = settled(trailEvents(health, cluster, range, signal));
   const streams = await settled(streamLogs(source, cluster, range, signal));
   signal.throwIfAborted();
-  const early = await within(reading, patience);
+  const early = await withTimeout(reading, timeout);
   signal.throwIfAborted();
   if (early === undefined) {
     const notRead = { events: [], cutAt: range.to, partNames: [], causes: [], isComing: true };
@@ -68,7 +68,7 @@ export async function* loadEvents(
 }
 
 type TrailEvents = Read &
-  Pick<TrailReading, 'events' | 'cutAt' | 'partNames'> & { readonly isComing?: boolean };
+  Pick<TrailReading, 'events' | 'cutAt' | 'partNames'> & { readonly isLoading?: boolean };
 type StreamLogs = Read & { readonly logs: readonly StreamLog[]; readonly isCut: boolean };
 
 function loadedEvents(
@@ -88,7 +88,7 @@ function loadedEvents(
         ? [
             l10n.t(
               'Only the newest events of each HSM are shown, {0} in all. Choose a shorter time to see all.',
-              mostEvents.toLocaleString('en-US'),
+              maxEvents.toLocaleString('en-US'),
             ),
           ]
         : []),
@@ -99,8 +99,8 @@ function loadedEvents(
 }
 
 function trailNotes(reading: TrailEvents): readonly string[] {
-  const { cutAt, partNames, isComing } = reading;
-  if (isComing === true) return [l10n.t('CloudTrail is still being read.')];
+  const { cutAt, partNames, isLoading } = reading;
+  if (isLoading === true) return [l10n.t('CloudTrail is still being read.')];
   if (cutAt === undefined) return [];
   const nothing = nothingReadBefore(reading);
   if (nothing !== undefined) return [nothing];
@@ -127,11 +127,11 @@ async function streamLogs(
       ...items.filter((one) => one.kind === 'hsm' && mayHaveEventsSince(one, range.from)),
     );
   }
-  const streams = wanted.slice(0, mostStreams);
+  const streams = wanted.slice(0, maxStreams);
   const logs: StreamLog[] = [];
   const causes: unknown[] = [];
   let isCut = streams.length < wanted.length;
-  let left = mostEvents;
+  let left = maxEvents;
   for (const [index, stream] of streams.entries()) {
     // Split the remaining budget evenly, so a quiet HSM's unused share goes to the rest.
     let share = Math.floor(left / (streams.length - index));
@@ -158,7 +158,7 @@ async function streamLogs(
     logs.push({ stream: stream.name, log: AuditLog.of(texts.join('')), cutAt });
   }
   // Streams over the limit count as unread.
-  const others = wanted.slice(mostStreams).map(({ name }) => ({
+  const others = wanted.slice(maxStreams).map(({ name }) => ({
     stream: name,
     log: AuditLog.of(''),
     cutAt: range.to,
@@ -176,7 +176,7 @@ async function trailEvents(
   const { events, cutAt, partNames, cause } = await readTrail(
     health,
     { range, signal },
-    mostTrailPages,
+    maxTrailPages,
   );
   return {
     events: events.filter((event) => mayConcern(event, clusterId(cluster))),

@@ -1,9 +1,9 @@
 import * as vscode from 'vscode';
 import { auditParse } from '../audit/cloudwatchSearch/auditParse';
 import { opcodes } from '../audit/reference/opcodes';
-import { estimateWords } from '../sources/insights/queryCost';
+import { formatEstimate } from '../sources/insights/queryCost';
 import { headerKeys, readQueryDocument } from '../sources/insights/queryDocument';
-import { isMistaken, type QueryDocuments } from './queryDocuments';
+import { hasMistakes, type QueryDocuments } from './queryDocuments';
 import {
   auditFields,
   builtInFields,
@@ -143,7 +143,7 @@ export class QueryLenses implements vscode.CodeLensProvider {
     const lens = (title: string, name: string): vscode.CodeLens =>
       new vscode.CodeLens(top, { title, command: `cloudhsm.${name}` });
     const query = this.queries.query(document);
-    const bytes = isMistaken(query) ? undefined : this.queries.estimate(query);
+    const bytes = hasMistakes(query) ? undefined : this.queries.estimate(query);
     return [
       lens(`$(play)\u00a0${vscode.l10n.t('Run Query')}`, 'runQuery'),
       lens(vscode.l10n.t('Change the Range'), 'chooseQueryRange'),
@@ -151,7 +151,7 @@ export class QueryLenses implements vscode.CodeLensProvider {
       lens(
         bytes === undefined
           ? vscode.l10n.t('Estimate the Cost')
-          : vscode.l10n.t('Estimate: {0}', estimateWords(bytes)),
+          : vscode.l10n.t('Estimate: {0}', formatEstimate(bytes)),
         'estimateQuery',
       ),
     ];

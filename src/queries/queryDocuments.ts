@@ -5,7 +5,7 @@ import { estimateBytes } from '../sources/insights/queryCost';
 import {
   readQueryDocument,
   runnableQuery,
-  type DocumentMistake,
+  type HeaderError,
   type RunnableQuery,
 } from '../sources/insights/queryDocument';
 import type { FindSource } from '../documents/streams/streamDocuments';
@@ -42,7 +42,7 @@ export class QueryDocuments implements vscode.Disposable {
    * Parses a document into a query, or returns the mistakes in its header.
    * @param clockAhead how far the service's clock is ahead, in ms; shifts ranges that end now
    */
-  query(document: vscode.TextDocument, clockAhead = 0): RunnableQuery | readonly DocumentMistake[] {
+  query(document: vscode.TextDocument, clockAhead = 0): RunnableQuery | readonly HeaderError[] {
     return runnableQuery(readQueryDocument(document.getText()), {
       now: this.clock() + clockAhead,
       newest: undefined,
@@ -50,7 +50,7 @@ export class QueryDocuments implements vscode.Disposable {
   }
 
   /** Shows diagnostics until the document changes. */
-  mark(document: vscode.TextDocument, mistakes: readonly DocumentMistake[]): void {
+  mark(document: vscode.TextDocument, mistakes: readonly HeaderError[]): void {
     this.mistakes.set(
       document.uri,
       mistakes.map(({ message, place }) => {
@@ -66,7 +66,7 @@ export class QueryDocuments implements vscode.Disposable {
   }
 
   /** Caches a log group's size and retention. */
-  remember(
+  cacheSize(
     connection: string,
     { logGroup, storedBytes, retentionDays }: StoredLogs & { readonly logGroup: string },
   ): void {
@@ -85,13 +85,13 @@ export class QueryDocuments implements vscode.Disposable {
   }
 
   /** Fetches the sizes of the query's log groups that are not cached. */
-  async learn({ connection, logGroups }: RunnableQuery, signal: AbortSignal): Promise<void> {
+  async loadSizes({ connection, logGroups }: RunnableQuery, signal: AbortSignal): Promise<void> {
     const unknown = logGroups.filter((group) => !this.stored.has(keyOf(connection, group)));
     await Promise.all(
       unknown.map(async (logGroup) => {
         // A query can name any log group in the account, not just the connection's clusters.
         const stored = await this.findSource(connection).insights?.stored(logGroup, signal);
-        if (stored !== undefined) this.remember(connection, { logGroup, ...stored });
+        if (stored !== undefined) this.cacheSize(connection, { logGroup, ...stored });
       }),
     );
   }
@@ -103,13 +103,13 @@ export class QueryDocuments implements vscode.Disposable {
   private check(document: vscode.TextDocument): void {
     if (document.languageId !== insightsLanguage) return;
     const query = this.query(document);
-    this.mark(document, isMistaken(query) ? query : []);
+    this.mark(document, hasMistakes(query) ? query : []);
   }
 }
 
-export function isMistaken(
-  query: RunnableQuery | readonly DocumentMistake[],
-): query is readonly DocumentMistake[] {
+export function hasMistakes(
+  query: RunnableQuery | readonly HeaderError[],
+): query is readonly HeaderError[] {
   return Array.isArray(query);
 }
 

@@ -5,7 +5,7 @@ import type { ResultDocuments } from './resultDocuments';
 import type { RowEvents } from './rowEvents';
 
 /** Far more lines than any viewport shows. */
-const mostLines = 2000;
+const maxLines = 2000;
 
 const failure = colourLegend.tokenTypes.indexOf('cloudhsmFailure');
 
@@ -23,7 +23,7 @@ export class ResultColours implements vscode.DocumentRangeSemanticTokensProvider
   ): vscode.SemanticTokens {
     const builder = new vscode.SemanticTokensBuilder(colourLegend);
     const columns = cellsOf(document.lineAt(0).text).map(({ text }) => /response/i.test(text));
-    const last = Math.min(end.line, start.line + mostLines, document.lineCount - 1);
+    const last = Math.min(end.line, start.line + maxLines, document.lineCount - 1);
     for (let line = Math.max(1, start.line); line <= last; line++) {
       const { text: row } = document.lineAt(line);
       if (row.startsWith('! ')) continue; // a note

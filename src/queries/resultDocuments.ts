@@ -1,20 +1,20 @@
 import * as l10n from '@vscode/l10n';
 import * as vscode from 'vscode';
-import { timeInName } from '../audit/time/moments';
+import { formatTimeForFileName } from '../audit/time/moments';
 import {
   type FileContent,
   type FileContents,
   ReadonlyFiles,
 } from '../documents/files/readonlyFiles';
 import { tabName } from '../documents/files/tabName';
-import { RecentlyUsed } from '../documents/recentlyUsed';
+import { LruCache } from '../documents/recentlyUsed';
 import { HumanError } from '../sources/humanError';
-import type { KeptTables, QueryResult } from '../sources/insights/keptTables';
+import type { QueryResultStore, QueryResult } from '../sources/insights/keptTables';
 import { resultText, type ResultText } from '../sources/insights/resultText';
 import { resultScheme } from './resultScheme';
 
 /** Older results are read from disk. */
-const mostInMemory = 6;
+const maxInMemory = 6;
 
 interface Shown {
   readonly result: QueryResult;
@@ -32,7 +32,7 @@ export interface ResultRow {
  */
 export class ResultDocuments implements FileContents, vscode.Disposable {
   /** By id. */
-  private readonly inMemory = new RecentlyUsed<Shown>(mostInMemory);
+  private readonly inMemory = new LruCache<Shown>(maxInMemory);
   readonly files: ReadonlyFiles;
 
   /**
@@ -41,7 +41,7 @@ export class ResultDocuments implements FileContents, vscode.Disposable {
    * @param report logs an error
    */
   constructor(
-    private readonly kept: () => Promise<Pick<KeptTables, 'keep' | 'result'>>,
+    private readonly kept: () => Promise<Pick<QueryResultStore, 'keep' | 'result'>>,
     private readonly locale: string,
     private readonly newId: () => string,
     private readonly report: (error: unknown) => void,
@@ -103,14 +103,14 @@ export class ResultDocuments implements FileContents, vscode.Disposable {
 
 const extension = '.hsmresult';
 /** A longer title makes the tab wider than the window. */
-const longestTitle = 60;
+const maxTitleLength = 60;
 
 /**
  * `cloudhsm-result:/prod/Key exports 2026-11-24 13.05.07.hsmresult?ID`. The path is for display;
  * only the id identifies the result.
  */
 export function resultUri(id: string, { title, query, asked }: QueryResult): vscode.Uri {
-  const name = `${tabName(title, longestTitle)} ${timeInName(asked, 'seconds')}`;
+  const name = `${tabName(title, maxTitleLength)} ${formatTimeForFileName(asked, 'seconds')}`;
   return vscode.Uri.from({
     scheme: resultScheme,
     path: `/${tabName(query.connection)}/${name}${extension}`,

@@ -2,10 +2,10 @@ import { nextTurn } from '../lazy';
 import type { ClusterAlarm } from '../sources/clusterHealth/healthSource';
 import { asHumanError } from '../sources/humanError';
 import {
-  clusterStanding,
+  clusterState,
   unloggedClusters,
   noLogsReasons,
-  unstreamedHsms,
+  hsmsWithoutStreams,
 } from './clusterStanding';
 import type { Favourites } from './favourites';
 import type { NodeList } from './nodeList';
@@ -123,7 +123,7 @@ export class BranchRows {
 
   private async streamNodes(node: ClusterNode): Promise<Node[]> {
     const { now, changed } = this.options;
-    const state = clusterStanding(node, now());
+    const state = clusterState(node, now());
     const streams = node.hasLogGroup
       ? await this.list(node, node.streams)
       : noLogsReasons(node, now()).map((reason): NoLogsNode => ({
@@ -133,9 +133,9 @@ export class BranchRows {
         }));
     if (node.streams.isStopped) return streams;
     // Recent events can prove that a cluster exists. Defer, or VS Code would drop these rows.
-    if (clusterStanding(node, now()) !== state) void nextTurn().then(() => changed(node));
+    if (clusterState(node, now()) !== state) void nextTurn().then(() => changed(node));
     const health = node.health === undefined ? [] : [node.health];
-    const accepted = unstreamedHsms(node).filter(({ id }) => node.streams.accepts(id));
+    const accepted = hsmsWithoutStreams(node).filter(({ id }) => node.streams.accepts(id));
     const hsms = accepted.map((hsm): HsmNode => ({ kind: 'hsm', parent: node, hsm }));
     return [...health, ...streams, ...hsms];
   }

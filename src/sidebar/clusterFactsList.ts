@@ -3,7 +3,7 @@ import {
   clusterId,
   type HealthSource,
 } from '../sources/clusterHealth/healthSource';
-import type { SetEndpoint } from '../sources/connections/connection';
+import type { EndpointOverride } from '../sources/connections/connection';
 import { asHumanError, type HumanError } from '../sources/humanError';
 import type { Cluster, LogSource } from '../sources/logSource';
 
@@ -80,12 +80,12 @@ export class ClusterFactsList {
 
 /** A connection's endpoint overrides from the environment or a profile, cached until reset. */
 export class EndpointList {
-  private reading: Promise<readonly SetEndpoint[]> | undefined;
+  private reading: Promise<readonly EndpointOverride[]> | undefined;
 
   constructor(private readonly source: () => LogSource) {}
 
   /** Reads local files only. */
-  async read(): Promise<readonly SetEndpoint[]> {
+  async read(): Promise<readonly EndpointOverride[]> {
     this.reading ??= Promise.resolve(this.source().endpoints?.() ?? []);
     return this.reading;
   }

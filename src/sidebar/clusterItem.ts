@@ -2,10 +2,10 @@ import * as vscode from 'vscode';
 import { printable } from '../audit/text/printable';
 import { accountOf } from '../sources/cloudwatch/arn';
 import type { ClusterFacts, HsmFacts } from '../sources/clusterHealth/healthSource';
-import { clusterStanding } from './clusterStanding';
+import { clusterState } from './clusterStanding';
 import type { ClusterNode, HsmNode, NoLogsNode } from './nodes';
-import { sizeWords } from '../audit/figures/sizeWords';
-import { readOut } from './streamTime';
+import { formatBytes } from '../audit/figures/sizeWords';
+import { setAccessibleLabel } from './streamTime';
 
 /** Audit logs must often be kept for a year or more, so shorter retention gets a warning. */
 const shortRetentionDays = 365;
@@ -19,7 +19,7 @@ export function clusterItem(
   openLog: (node: ClusterNode) => vscode.Command,
   now: number,
 ): vscode.TreeItem {
-  const isGone = clusterStanding(node, now) === 'gone';
+  const isGone = clusterState(node, now) === 'gone';
   const { cluster, connection } = node;
   // The sample needs no request, so it starts expanded.
   const item = new vscode.TreeItem(
@@ -52,10 +52,10 @@ export function hsmItem({ hsm }: HsmNode): vscode.TreeItem {
   item.description = vscode.l10n.t('no log stream yet');
   item.tooltip = [
     printable(hsm.id),
-    ...hsmWords(hsm),
+    ...hsmTooltipLines(hsm),
     vscode.l10n.t('This HSM has written no log stream yet: the first audit event creates it.'),
   ].join('\n');
-  readOut(item);
+  setAccessibleLabel(item);
   return item;
 }
 
@@ -79,7 +79,7 @@ export function noLogsItem(node: NoLogsNode): vscode.TreeItem {
 }
 
 /** Tooltip lines for an HSM's state, zone and addresses. */
-export function hsmWords({
+export function hsmTooltipLines({
   state,
   stateMessage,
   zone,
@@ -126,7 +126,7 @@ function descriptionParts(
   if (facts?.state !== undefined && facts.state !== 'ACTIVE') words.push(printable(facts.state));
   if (cluster.retentionDays !== undefined) words.push(expiry(cluster.retentionDays));
   if (facts !== undefined) words.push(hsmCount(facts.hsms.length));
-  if (cluster.storedBytes !== undefined) words.push(sizeWords(cluster.storedBytes));
+  if (cluster.storedBytes !== undefined) words.push(formatBytes(cluster.storedBytes));
   return words;
 }
 
@@ -145,7 +145,7 @@ function tooltip(
         : vscode.l10n.t('Events expire after {0} days.', cluster.retentionDays),
     );
     if (cluster.storedBytes !== undefined) {
-      lines.push(vscode.l10n.t('Stored, compressed: {0}', sizeWords(cluster.storedBytes)));
+      lines.push(vscode.l10n.t('Stored, compressed: {0}', formatBytes(cluster.storedBytes)));
     }
   } else lines.push(vscode.l10n.t('There is no log group {0}.', printable(cluster.logGroup)));
   if (facts !== undefined) {

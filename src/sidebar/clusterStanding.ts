@@ -2,7 +2,7 @@ import {
   type ClusterFacts,
   clusterId,
   type HsmFacts,
-  wroteLately,
+  loggedRecently,
 } from '../sources/clusterHealth/healthSource';
 import { defaultLogGroupPrefix } from '../sources/connections/connection';
 import type { Cluster } from '../sources/logSource';
@@ -24,12 +24,12 @@ type ResourceState = 'exists' | 'gone' | 'unknown';
  * Whether a log group's cluster still exists.
  * @param now Unix ms
  */
-export function clusterStanding(node: ClusterNode, now: number): ResourceState {
+export function clusterState(node: ClusterNode, now: number): ResourceState {
   const { cluster, connection } = node;
   const { all = [] } = connection.facts;
   const found = connection.facts.of(cluster);
   if (found !== undefined) return found.state === 'DELETED' ? 'gone' : 'exists';
-  if (wroteLately(newestEventTime(node), now)) return 'exists';
+  if (loggedRecently(newestEventTime(node), now)) return 'exists';
   // CloudHSM does not list clusters in linked accounts.
   if (connection.aws?.linkedAccounts === true) return 'unknown';
   return all.length > 0 && /^cluster-[\da-z]+$/.test(clusterId(cluster)) ? 'gone' : 'unknown';
@@ -39,10 +39,10 @@ export function clusterStanding(node: ClusterNode, now: number): ResourceState {
  * Whether the HSM that wrote a stream still exists; `unknown` for other streams.
  * @param now Unix ms
  */
-export function streamStanding({ stream, parent }: StreamNode, now: number): ResourceState {
+export function streamState({ stream, parent }: StreamNode, now: number): ResourceState {
   if (stream.kind !== 'hsm') return 'unknown';
-  if (wroteLately(stream.lastEventTime, now)) return 'exists';
-  const state = clusterStanding(parent, now);
+  if (loggedRecently(stream.lastEventTime, now)) return 'exists';
+  const state = clusterState(parent, now);
   const facts = parent.connection.facts.of(parent.cluster);
   if (state !== 'exists' || facts === undefined) return state;
   return facts.hsms.some(({ id }) => id === stream.name) ? 'exists' : 'gone';
@@ -92,7 +92,11 @@ export function unloggedCluster({ id }: ClusterFacts): Cluster {
 }
 
 /** A cluster's HSMs that have no stream. Empty until all streams are loaded. */
-export function unstreamedHsms({ cluster, connection, streams }: ClusterNode): readonly HsmFacts[] {
+export function hsmsWithoutStreams({
+  cluster,
+  connection,
+  streams,
+}: ClusterNode): readonly HsmFacts[] {
   if (streams.hasMore || streams.error !== undefined) return [];
   const names = new Set(streams.loaded.map(({ stream }) => stream.name));
   const { hsms } = connection.facts.of(cluster) ?? { hsms: [] };

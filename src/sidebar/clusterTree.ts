@@ -14,7 +14,7 @@ import {
   healthParent,
   listParent,
 } from './nodes';
-import type { StreamTime } from './streamTime';
+import type { TreeTimeFormat } from './streamTime';
 import { nodeId, treeItem, type LogOpener } from './treeItems';
 import { TreeMessage } from './treeMessage';
 import { TreeNodes } from './treeNodes';
@@ -58,7 +58,7 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
     private readonly showSample: SampleSetting,
     private readonly openLog: LogOpener,
     report: (error: unknown) => void,
-    private readonly time: StreamTime,
+    private readonly time: TreeTimeFormat,
     now: () => number,
     private readonly favourites: Favourites,
   ) {
@@ -171,7 +171,7 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
 
   /** Filters a list by name. Empty or undefined `text` clears the filter. */
   filter(parent: ConnectionNode | ClusterNode, text: string | undefined): void {
-    this.nodes.narrow(parent, text);
+    this.nodes.setFilter(parent, text);
     this.changes.fire(parent);
   }
 

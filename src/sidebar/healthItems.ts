@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { valueWords, digits, shortValue } from '../audit/figures/sizeWords';
+import { formatMetricValue, formatDecimal, formatAxisValue } from '../audit/figures/sizeWords';
 import { printable } from '../audit/text/printable';
 import { newerHsmType, type Metric } from '../audit/reference/metrics';
 import { comparisonSign } from '../sources/clusterHealth/alarmTimes';
@@ -11,9 +11,9 @@ import type {
 } from '../sources/clusterHealth/healthReading';
 import type { ClusterAlarm } from '../sources/clusterHealth/healthSource';
 import type { AlarmNode, HealthNode, MetricNode, ReadingNode } from './nodes';
-import { type StreamTime, readOut } from './streamTime';
+import { type TreeTimeFormat, setAccessibleLabel } from './streamTime';
 
-export function healthItem({ list }: HealthNode, time: StreamTime): vscode.TreeItem {
+export function healthItem({ list }: HealthNode, time: TreeTimeFormat): vscode.TreeItem {
   const item = new vscode.TreeItem(
     vscode.l10n.t('Health'),
     vscode.TreeItemCollapsibleState.Collapsed,
@@ -26,11 +26,11 @@ export function healthItem({ list }: HealthNode, time: StreamTime): vscode.TreeI
   if (list.last !== undefined) {
     item.description = vscode.l10n.t('as of {0} UTC', time.short(list.last.now));
   }
-  readOut(item, item.tooltip);
+  setAccessibleLabel(item, item.tooltip);
   return item;
 }
 
-export function metricItem({ reading, health }: MetricNode, time: StreamTime): vscode.TreeItem {
+export function metricItem({ reading, health }: MetricNode, time: TreeTimeFormat): vscode.TreeItem {
   const { metric, hsms } = reading;
   const item = new vscode.TreeItem(
     metric.title,
@@ -48,7 +48,10 @@ export function metricItem({ reading, health }: MetricNode, time: StreamTime): v
   return item;
 }
 
-export function readingItem({ reading, parent }: ReadingNode, time: StreamTime): vscode.TreeItem {
+export function readingItem(
+  { reading, parent }: ReadingNode,
+  time: TreeTimeFormat,
+): vscode.TreeItem {
   const { metric } = parent.reading;
   const item = new vscode.TreeItem(formatHsm(reading.hsm));
   item.contextValue = 'reading';
@@ -57,17 +60,17 @@ export function readingItem({ reading, parent }: ReadingNode, time: StreamTime):
   item.tooltip = [
     reading.value === undefined
       ? `${formatHsm(reading.hsm)}: ${item.description}`
-      : `${formatHsm(reading.hsm)}: ${valueWords(metric, reading.value)}`,
+      : `${formatHsm(reading.hsm)}: ${formatMetricValue(metric, reading.value)}`,
     ...(reading.at === undefined ? [] : [time.long(reading.at)]),
-    ...(reading.standing === undefined
+    ...(reading.hsmState === undefined
       ? []
-      : [vscode.l10n.t('State in CloudHSM: {0}', printable(reading.standing))]),
+      : [vscode.l10n.t('State in CloudHSM: {0}', printable(reading.hsmState))]),
   ].join('\n');
-  readOut(item, formatState(reading.state));
+  setAccessibleLabel(item, formatState(reading.state));
   return item;
 }
 
-export function alarmItem({ alarms }: AlarmNode, time: StreamTime): vscode.TreeItem {
+export function alarmItem({ alarms }: AlarmNode, time: TreeTimeFormat): vscode.TreeItem {
   const [alarm] = alarms;
   const item = new vscode.TreeItem(printable(alarm.name));
   const state = alarmState(alarm.state);
@@ -95,8 +98,8 @@ export function alarmItem({ alarms }: AlarmNode, time: StreamTime): vscode.TreeI
 }
 
 /** A value, plus its time if it is stale and the HSM's state unless that is ACTIVE. */
-function formatHsmReading(metric: Metric, reading: HsmReading, time: StreamTime): string {
-  const { standing } = reading;
+function formatHsmReading(metric: Metric, reading: HsmReading, time: TreeTimeFormat): string {
+  const { hsmState: standing } = reading;
   const words = formatPoint(metric, reading, time);
   return standing === undefined || standing === 'ACTIVE'
     ? words
@@ -106,12 +109,12 @@ function formatHsmReading(metric: Metric, reading: HsmReading, time: StreamTime)
 function formatPoint(
   metric: Metric,
   { value, at, state, isUnread }: HsmReading,
-  time: StreamTime,
+  time: TreeTimeFormat,
 ): string {
   if (value === undefined || at === undefined) {
     return isUnread ? vscode.l10n.t('could not be read') : vscode.l10n.t('no data points');
   }
-  const words = valueWords(metric, value);
+  const words = formatMetricValue(metric, value);
   if (state === 'gone') {
     return vscode.l10n.t('{0} at {1}, no longer in the cluster', words, time.short(at));
   }
@@ -138,12 +141,12 @@ function formatReading(reading: MetricReading): string {
 }
 
 function valueOfLimit({ metric, limit }: MetricReading, worst: number): string {
-  const value = valueWords(metric, worst);
+  const value = formatMetricValue(metric, worst);
   if (limit === undefined) return value;
   // "49 °C of 110" would read oddly.
   return metric.unit === '°C'
-    ? vscode.l10n.t('{0}, limit {1}', value, valueWords(metric, limit))
-    : vscode.l10n.t('{0} of {1}', value, digits(limit));
+    ? vscode.l10n.t('{0}, limit {1}', value, formatMetricValue(metric, limit))
+    : vscode.l10n.t('{0} of {1}', value, formatDecimal(limit));
 }
 
 function formatSilent({ hsms }: MetricReading, silent: readonly string[]): readonly string[] {
@@ -155,7 +158,7 @@ function formatSilent({ hsms }: MetricReading, silent: readonly string[]): reado
 }
 
 function formatDegraded({ hsms }: MetricReading): readonly string[] {
-  const count = hsms.filter(({ standing }) => standing === 'DEGRADED').length;
+  const count = hsms.filter(({ hsmState: standing }) => standing === 'DEGRADED').length;
   if (count === 0) return [];
   return [
     count === 1
@@ -200,13 +203,13 @@ function stateIcon(state: HealthState): vscode.ThemeIcon {
   }
 }
 
-function tooltip(reading: MetricReading, health: ClusterHealth, time: StreamTime): string {
+function tooltip(reading: MetricReading, health: ClusterHealth, time: TreeTimeFormat): string {
   const { metric, worst, limit, concern, state, alarms, isUnread, silent } = reading;
   const lines = [`${metric.title} (${metric.name})`, vscode.l10n.t(metric.meaning)];
   if (metric.note !== undefined) lines.push(vscode.l10n.t(metric.note));
-  if (limit !== undefined) lines.push(vscode.l10n.t('Limit: {0}', shortValue(metric, limit)));
+  if (limit !== undefined) lines.push(vscode.l10n.t('Limit: {0}', formatAxisValue(metric, limit)));
   if (concern !== undefined) {
-    const at = shortValue(metric, concern.at);
+    const at = formatAxisValue(metric, concern.at);
     const words =
       concern.side === 'above'
         ? vscode.l10n.t('Needs attention at {0} or more', at)
@@ -270,7 +273,7 @@ function alarmCondition(alarms: AlarmNode['alarms']): string {
     ...(watched.length === 0 ? [] : [watched.join(', ')]),
     ...(expression === undefined ? [] : [printable(expression, 300)]),
   ].join(': ');
-  const threshold = alarm.threshold === undefined ? '' : digits(alarm.threshold, 2);
+  const threshold = alarm.threshold === undefined ? '' : formatDecimal(alarm.threshold, 2);
   const sign = printable(comparisonSign(alarm));
   return `${what} ${sign} ${threshold}`.trim();
 }

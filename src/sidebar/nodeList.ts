@@ -45,7 +45,7 @@ export class NodeList<Item> {
   }
 
   /** Whether the list as filtered may have more pages. */
-  get showsPart(): boolean {
+  get canLoadMore(): boolean {
     return (this.narrowed.found ?? this.whole).hasMore;
   }
 
@@ -63,7 +63,7 @@ export class NodeList<Item> {
   }
 
   /** @param text empty or undefined clears the filter */
-  narrow(text: string | undefined): void {
+  setFilter(text: string | undefined): void {
     this.narrowed.set(text);
   }
 

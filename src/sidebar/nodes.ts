@@ -1,4 +1,4 @@
-import type { AwsConnection, SetEndpoint } from '../sources/connections/connection';
+import type { AwsConnection, EndpointOverride } from '../sources/connections/connection';
 import type { HumanError } from '../sources/humanError';
 import type { Cluster, LogStream } from '../sources/logSource';
 import type {
@@ -96,7 +96,7 @@ export interface FilterNode {
 export interface EndpointNode {
   readonly kind: 'endpoint';
   readonly parent: ConnectionNode;
-  readonly endpoint: SetEndpoint;
+  readonly endpoint: EndpointOverride;
 }
 
 /** The "Load more…" row. */

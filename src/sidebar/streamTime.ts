@@ -4,7 +4,7 @@ const date = { month: 'short', day: 'numeric', timeZone: 'UTC' } as const;
 const time = { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' } as const;
 
 /** Formats times for the tree, in UTC like the HSMs. */
-export class StreamTime {
+export class TreeTimeFormat {
   // Created lazily: constructing one takes as long as loading the whole bundle.
   private dayFormat: Intl.DateTimeFormat | undefined;
   private minuteFormat: Intl.DateTimeFormat | undefined;
@@ -40,7 +40,7 @@ export class StreamTime {
 }
 
 /** Makes screen readers read the label, description and `more` instead of the tooltip. */
-export function readOut(item: vscode.TreeItem, ...more: readonly string[]): void {
+export function setAccessibleLabel(item: vscode.TreeItem, ...more: readonly string[]): void {
   const words = [item.label, item.description, ...more].filter((one) => typeof one === 'string');
   item.accessibilityInformation = { label: words.join(', ') };
 }

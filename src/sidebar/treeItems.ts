@@ -2,8 +2,8 @@ import * as vscode from 'vscode';
 import { printable } from '../audit/text/printable';
 import { defaultLogGroupPrefix } from '../sources/connections/connection';
 import { alarmItem, healthItem, metricItem, readingItem } from './healthItems';
-import { clusterItem, hsmItem, hsmWords, noLogsItem } from './clusterItem';
-import { streamStanding } from './clusterStanding';
+import { clusterItem, hsmItem, hsmTooltipLines, noLogsItem } from './clusterItem';
+import { streamState } from './clusterStanding';
 import type {
   ClusterNode,
   ConnectionNode,
@@ -14,19 +14,19 @@ import type {
   Node,
   StreamNode,
 } from './nodes';
-import { type StreamTime, readOut } from './streamTime';
+import { type TreeTimeFormat, setAccessibleLabel } from './streamTime';
 
 /** Returns the click command for a cluster or stream. */
 export type LogOpener = (node: ClusterNode | StreamNode) => vscode.Command;
 
 /** Renders a node. Names are untrusted and always shown as plain text. */
-export function treeItem(node: Node, openLog: LogOpener, time: StreamTime): vscode.TreeItem {
+export function treeItem(node: Node, openLog: LogOpener, time: TreeTimeFormat): vscode.TreeItem {
   const item = itemOf(node, openLog, time);
   item.id = nodeId(node);
   return item;
 }
 
-function itemOf(node: Node, openLog: LogOpener, time: StreamTime): vscode.TreeItem {
+function itemOf(node: Node, openLog: LogOpener, time: TreeTimeFormat): vscode.TreeItem {
   switch (node.kind) {
     case 'connection':
       return connectionItem(node);
@@ -116,7 +116,7 @@ function connectionItem(node: ConnectionNode): vscode.TreeItem {
     aws === undefined
       ? vscode.l10n.t('A made-up cluster to look around in. It needs no account and no network.')
       : [printable(name), item.description].join('\n');
-  readOut(item);
+  setAccessibleLabel(item);
   return item;
 }
 
@@ -137,12 +137,12 @@ function endpointItem({ endpoint: { url, setBy, services } }: EndpointNode): vsc
   return item;
 }
 
-function streamItem(node: StreamNode, openLog: LogOpener, time: StreamTime): vscode.TreeItem {
+function streamItem(node: StreamNode, openLog: LogOpener, time: TreeTimeFormat): vscode.TreeItem {
   const { stream, parent } = node;
   const item = new vscode.TreeItem(printable(stream.name, 520));
   item.contextValue = stream.arn === undefined ? 'stream' : 'stream.arn';
   item.command = openLog(node);
-  const isEnded = streamStanding(node, time.now()) === 'gone';
+  const isEnded = streamState(node, time.now()) === 'gone';
   item.iconPath = new vscode.ThemeIcon(
     streamIcon(stream.kind),
     isEnded ? new vscode.ThemeColor('disabledForeground') : undefined,
@@ -163,7 +163,7 @@ function streamItem(node: StreamNode, openLog: LogOpener, time: StreamTime): vsc
     printable(stream.name, 520),
     kind,
     vscode.l10n.t('Last event: {0}', last),
-    ...(hsm === undefined ? [] : hsmWords(hsm)),
+    ...(hsm === undefined ? [] : hsmTooltipLines(hsm)),
     ...(isEnded ? [vscode.l10n.t('Ended: this HSM no longer exists. Its events stay.')] : []),
   ].join('\n');
   item.accessibilityInformation = {
@@ -204,7 +204,7 @@ function filterItem(node: FilterNode): vscode.TreeItem {
   item.iconPath = new vscode.ThemeIcon('filter-filled');
   item.description = vscode.l10n.t('{0} found', node.count);
   item.tooltip = vscode.l10n.t('Only names with this text are shown. Click to change it.');
-  readOut(item);
+  setAccessibleLabel(item);
   item.command = {
     command: 'cloudhsm.filterNames',
     title: vscode.l10n.t('Filter by Name'),

@@ -24,9 +24,9 @@ export class TreeNodes {
 
   constructor(private readonly options: TreeNodesOptions) {}
 
-  narrow(node: ConnectionNode | ClusterNode, text: string | undefined): void {
+  setFilter(node: ConnectionNode | ClusterNode, text: string | undefined): void {
     const list = node.kind === 'connection' ? node.clusters : node.streams;
-    list.narrow(text);
+    list.setFilter(text);
     if (list.filter === undefined) this.filters.delete(nodeId(node));
     else this.filters.set(nodeId(node), list.filter);
   }

@@ -1,5 +1,5 @@
 /** Guards against a cycle of causes. */
-const deepest = 8;
+const maxCauses = 8;
 
 /**
  * Formats an error and its causes for the log, with what a support case needs: stack, code, HTTP
@@ -7,7 +7,11 @@ const deepest = 8;
  */
 export function errorText(thrown: unknown): string {
   const parts: string[] = [];
-  for (let error = thrown; error !== undefined && parts.length < deepest; error = causeOf(error)) {
+  for (
+    let error = thrown;
+    error !== undefined && parts.length < maxCauses;
+    error = causeOf(error)
+  ) {
     parts.push([stackOf(error), ...facts(error)].join('\n    '));
   }
   return parts.join('\nCaused by: ');

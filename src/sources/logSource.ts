@@ -1,5 +1,5 @@
 import type { HealthSource } from './clusterHealth/healthSource';
-import type { SetEndpoint } from './connections/connection';
+import type { EndpointOverride } from './connections/connection';
 import type { InsightsSource } from './insights/insightsSource';
 import type { TimeRange } from './timeRange';
 
@@ -145,7 +145,7 @@ export interface LogSource {
   /**
    * Lists endpoints set by the environment or a profile. Omitted if the source does not call AWS.
    */
-  endpoints?(): Promise<readonly SetEndpoint[]>;
+  endpoints?(): Promise<readonly EndpointOverride[]>;
   /**
    * Lists clusters in the service's order.
    * @param start a name prefix, which small sources may ignore

@@ -8,7 +8,7 @@ export interface RangePreset {
 }
 
 /** Reference times for relative ranges. */
-export interface RangeMoments {
+export interface ReferenceTimes {
   /** Unix ms. */
   readonly now: number;
   /** Time of the newest event in Unix ms, if known. */
@@ -28,13 +28,13 @@ const quiet = day;
  * Returns the default end of a range in Unix ms, rounded up to a second: now, or the end of an idle
  * log. The newest event may be ahead of the local clock.
  */
-export function endOfChoice({ now, newest = now }: RangeMoments): number {
+export function defaultRangeEnd({ now, newest = now }: ReferenceTimes): number {
   const ended = newest + quiet < now;
   return Math.ceil(((ended ? newest : Math.max(now, newest)) + 1) / 1000) * 1000;
 }
 
-export function rangePresets(moments: RangeMoments): readonly RangePreset[] {
-  const to = endOfChoice(moments);
+export function rangePresets(moments: ReferenceTimes): readonly RangePreset[] {
+  const to = defaultRangeEnd(moments);
   const last = (label: string, length: number): RangePreset => ({
     label,
     range: { from: to - length, to },
@@ -54,8 +54,8 @@ export function rangePresets(moments: RangeMoments): readonly RangePreset[] {
  * Parses any form that `parseTimeRange` accepts. A single time means "since".
  * @returns undefined if the text is invalid
  */
-export function typedRange(text: string, moments: RangeMoments): TimeRange | undefined {
-  const end = endOfChoice(moments) * 1000;
+export function typedRange(text: string, moments: ReferenceTimes): TimeRange | undefined {
+  const end = defaultRangeEnd(moments) * 1000;
   const { now, offsetMinutes } = moments;
   const span = parseTimeRange(
     text,

@@ -10,7 +10,7 @@ export interface TimeRange {
 export const endOfTime = 8_640_000_000_000_000;
 
 /** How far in the future the service accepts events, in ms. Source: PutLogEvents. */
-export const latestAhead = 2 * 3_600_000;
+export const maxFutureMs = 2 * 3_600_000;
 
 export const allTime: TimeRange = { from: 0, to: endOfTime };
 

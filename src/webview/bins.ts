@@ -26,22 +26,22 @@ export function rowAtOrAfter({ times }: Pick<Timeline, 'times'>, time: number): 
  * frame.
  * @param from Unix ms
  * @param width in pixels
- * @param room reused if its size matches, to avoid allocating per frame
+ * @param reusable reused if its size matches, to avoid allocating per frame
  */
 export function binEvents(
   timeline: Pick<Timeline, 'times' | 'lane' | 'failed' | 'lanes'>,
   from: number,
   to: number,
   width: number,
-  room?: Bins,
+  reusable?: Bins,
 ): Bins {
   const size = timeline.lanes.length * width;
   const bins: Bins =
-    room?.width === width && room.counts.length === size
-      ? room
+    reusable?.width === width && reusable.counts.length === size
+      ? reusable
       : { width, counts: new Uint32Array(size), failed: new Uint32Array(size) };
   const { counts, failed } = bins;
-  if (bins === room) {
+  if (bins === reusable) {
     counts.fill(0);
     failed.fill(0);
   }

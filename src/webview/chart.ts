@@ -1,5 +1,5 @@
 import uPlot from 'uplot';
-import { element, filled } from './element';
+import { element, fillPlaceholders } from './element';
 import type { Chart, Words } from './messages';
 import { nearMarks, paintMarks } from './markPainting';
 import { alarmDash, stripes, type Theme } from './theme';
@@ -7,7 +7,7 @@ import { left, right } from './timelineScale';
 import { axisText, ownMarks, summary, timeText, valueText } from './values';
 
 /** A taller tooltip would hide the chart. */
-const mostTipLines = 8;
+const maxTipLines = 8;
 
 /** What the charts of a page share. */
 export interface ChartHost {
@@ -51,7 +51,7 @@ export class ChartView {
     this.box.setAttribute('aria-description', host.words.chartHelp);
     this.box.setAttribute('aria-valuemin', '0');
     this.box.setAttribute('aria-valuemax', String(chart.times.length - 1));
-    this.tellPlace(chart.times.length - 1);
+    this.setAriaValue(chart.times.length - 1);
     this.box.tabIndex = 0;
     this.box.addEventListener('keydown', (event) => this.key(event));
     this.box.addEventListener('blur', () => {
@@ -105,7 +105,7 @@ export class ChartView {
   private label(): string {
     const { title, series, format, marks, shades } = this.chart;
     const { words } = this.host;
-    const parts = series.slice(0, mostTipLines).map(({ name, values }) => {
+    const parts = series.slice(0, maxTipLines).map(({ name, values }) => {
       const { newest, lowest, highest } = summary(values);
       const word = (value: number | undefined): string =>
         value === undefined ? '-' : valueText(format, value, words);
@@ -116,13 +116,13 @@ export class ChartView {
       title,
       ...marks.map(({ label }) => label),
       ...parts,
-      ...(more > 0 ? [filled(words.more, more)] : []),
+      ...(more > 0 ? [fillPlaceholders(words.more, more)] : []),
       ...(shades.length > 0 ? [`${words.alarmTimes}: ${shades.length}`] : []),
     ].join('. ');
   }
 
   /** Exposes a point's values to screen readers. */
-  private tellPlace(index: number): void {
+  private setAriaValue(index: number): void {
     this.box.setAttribute('aria-valuenow', String(index));
     this.box.setAttribute('aria-valuetext', this.lines(index).join(', '));
   }
@@ -257,15 +257,15 @@ export class ChartView {
         return value === null || value === undefined ? [] : [{ name, value }];
       })
       .sort((one, other) => other.value - one.value);
-    const more = values.length - mostTipLines;
+    const more = values.length - maxTipLines;
     const shades = this.chart.shades.filter(({ from, to }) => from <= seconds && seconds < to);
     return [
       `${timeText(seconds * 1000)} UTC`,
       ...values
-        .slice(0, mostTipLines)
+        .slice(0, maxTipLines)
         .map(({ name, value }) => `${name}: ${valueText(format, value, words)}`),
-      ...(more > 0 ? [filled(words.more, more)] : []),
-      ...shades.map(({ alarm }) => filled(words.alarm, alarm)),
+      ...(more > 0 ? [fillPlaceholders(words.more, more)] : []),
+      ...shades.map(({ alarm }) => fillPlaceholders(words.alarm, alarm)),
     ];
   }
 
@@ -286,7 +286,7 @@ export class ChartView {
     this.index = Math.min(last, Math.max(0, next));
     const seconds = this.chart.times[this.index] ?? 0;
     this.plot.setCursor({ left: this.plot.valToPos(seconds, 'x'), top: 10 });
-    this.tellPlace(this.index);
+    this.setAriaValue(this.index);
   }
 
   private leave(): void {

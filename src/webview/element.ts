@@ -17,7 +17,10 @@ export function button(text: string, pressed: () => void): HTMLButtonElement {
 }
 
 /** Fills the `{0}`, `{1}` placeholders of a localised string. */
-export function filled(sentence: string, ...values: readonly (string | number)[]): string {
+export function fillPlaceholders(
+  sentence: string,
+  ...values: readonly (string | number)[]
+): string {
   return values.reduce<string>(
     // A callback, because `replace` would expand `$` patterns in a string.
     (text, value, index) => text.replace(`{${index}}`, () => String(value)),

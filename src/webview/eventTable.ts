@@ -1,4 +1,4 @@
-import { button, element, countText, filled } from './element';
+import { button, element, countText, fillPlaceholders } from './element';
 import type { Timeline, Words } from './messages';
 import { table, tableRow, type Cell } from './table';
 import { timeText } from './values';
@@ -29,8 +29,8 @@ export function eventTable(
   const captionText = (): string => {
     const count = countText(rows.length);
     return rows.length > shown
-      ? filled(words.newestEvents, count, countText(shown))
-      : filled(words.events, count);
+      ? fillPlaceholders(words.newestEvents, count, countText(shown))
+      : fillPlaceholders(words.events, count);
   };
   const section = element('section', { class: 'events' }, element('h2', {}, words.timeline));
   if (rows.length === 0) {
@@ -41,7 +41,7 @@ export function eventTable(
   const made = table(captionText(), head, rows.slice(0, shown).map(cellsOf));
   section.append(made);
   const moreText = (): string =>
-    filled(words.more, countText(Math.min(rowsAtOnce, rows.length - shown)));
+    fillPlaceholders(words.more, countText(Math.min(rowsAtOnce, rows.length - shown)));
   if (rows.length > shown) {
     const more = button(moreText(), () => {
       const next = rows.slice(shown, shown + rowsAtOnce).map((row) => tableRow(cellsOf(row)));

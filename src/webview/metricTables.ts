@@ -1,4 +1,4 @@
-import { element, countText, filled } from './element';
+import { element, countText, fillPlaceholders } from './element';
 import type { Chart, Words } from './messages';
 import { table } from './table';
 import { ownMarks, summary, timeText, valueText } from './values';
@@ -58,7 +58,7 @@ function allPoints(chart: Chart, words: Words): HTMLElement {
   const rows = [...times.keys()].filter((at) =>
     series.some(({ values }) => typeof values[at] === 'number'),
   );
-  const name = filled(words.allPoints, countText(rows.length));
+  const name = fillPlaceholders(words.allPoints, countText(rows.length));
   const details = element('details', {}, element('summary', {}, name));
   details.addEventListener('toggle', () => {
     if (details.querySelector('table') !== null) return;

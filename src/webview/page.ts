@@ -15,7 +15,7 @@ import { timeText } from './values';
 declare function acquireVsCodeApi(): { postMessage(message: FromPage): void };
 
 /** The timeline follows a gesture immediately, the charts after this pause. */
-const restMs = 80;
+const debounceMs = 80;
 
 /** The health page. Renders the extension's messages and sends back user input. */
 class Page {
@@ -27,7 +27,7 @@ class Page {
   private charts: readonly ChartView[] = [];
   private timeline: TimelineView | undefined;
   private range: TimeRange | undefined;
-  private resting: ReturnType<typeof setTimeout> | undefined;
+  private debounceTimer: ReturnType<typeof setTimeout> | undefined;
   private readonly head = element('div');
   private readonly notes = element('ul', { class: 'notes' });
   private readonly over = element('div', { class: 'over' });
@@ -186,10 +186,10 @@ class Page {
   private moved(range: TimeRange): void {
     this.range = range;
     if (this.rangeBar.hidden) this.showRange(undefined);
-    clearTimeout(this.resting);
-    this.resting = setTimeout(() => {
+    clearTimeout(this.debounceTimer);
+    this.debounceTimer = setTimeout(() => {
       for (const chart of this.charts) chart.show(range.from, range.to);
-    }, restMs);
+    }, debounceMs);
   }
 
   private showRange(range: TimeRange | undefined): void {

@@ -235,11 +235,11 @@ export class TimelineView implements TimelineMarks {
   }
 
   private key(event: KeyboardEvent): void {
-    if (!this.obey(event.key, event.shiftKey)) return;
+    if (!this.handleKey(event.key, event.shiftKey)) return;
     event.preventDefault();
   }
 
-  private obey(key: string, shift: boolean): boolean {
+  private handleKey(key: string, shift: boolean): boolean {
     const { from, to } = this.range;
     const middle = (from + to) / 2;
     const tenth = (to - from) / 10;

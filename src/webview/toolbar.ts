@@ -1,4 +1,4 @@
-import { button, element, filled } from './element';
+import { button, element, fillPlaceholders } from './element';
 import { spans, type HealthPage, type Span, type Words } from './messages';
 import { timeText } from './values';
 
@@ -66,7 +66,7 @@ export class Toolbar {
 
   /** Loading has ended. `page` is the one on screen, if any. */
   done(page: HealthPage | undefined): void {
-    this.status.textContent = page ? filled(this.words.readAt, timeText(page.to)) : '';
+    this.status.textContent = page ? fillPlaceholders(this.words.readAt, timeText(page.to)) : '';
     if (page) this.press(page.span);
   }
 

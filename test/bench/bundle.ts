@@ -13,9 +13,9 @@ import { printReport, runBench, sizeWords, timeWords, type Figure } from './repo
 import { runProcess } from './wholeProcess';
 
 const processes = amount(15, 1);
-const mostActivationMs = 10;
+const maxActivationMs = 10;
 /** The budget for JavaScript loaded before a log is open. */
-const mostBytes = 60_000;
+const maxBytes = 60_000;
 /** The baseline cost of loading any file. */
 const emptyExtension = "'use strict';\nexports.activate = () => {};\n";
 
@@ -73,14 +73,14 @@ function startFigures(folder: string, empty: string): readonly Figure[] {
     {
       ...figure('Load and activate', whole),
       goal: {
-        words: `under ${mostActivationMs} ms`,
-        met: median(ours.map(whole)) < mostActivationMs,
+        words: `under ${maxActivationMs} ms`,
+        met: median(ours.map(whole)) < maxActivationMs,
       },
     },
     {
       what: `JavaScript loaded by it (${files.join(', ')})`,
       measured: sizeWords(bytes),
-      goal: { words: `under ${sizeWords(mostBytes)}`, met: bytes < mostBytes },
+      goal: { words: `under ${sizeWords(maxBytes)}`, met: bytes < maxBytes },
     },
   ];
 }

@@ -23,7 +23,7 @@ interface Comparison {
   /** The goal as a maximum ratio to the alternative. */
   readonly most?: number;
   /** The goal as a time. */
-  readonly mostMs?: number;
+  readonly maxMs?: number;
   /** The goal as a minimum rate over a file, in MB/s. */
   readonly rate?: { readonly of: string; readonly least: number };
 }
@@ -62,7 +62,7 @@ function comparisons(input: CliInputs, folder: string): readonly Comparison[] {
       most: 2,
     },
     ...input.records.map(other),
-    { ours: `summary ${input.small}`, mostMs: 1000 },
+    { ours: `summary ${input.small}`, maxMs: 1000 },
   ];
 }
 
@@ -94,7 +94,7 @@ function cliBench(): void {
       [
         `audit.log: ${countWords(inputs.bytes)} bytes, ${countWords(inputs.events)} events; large.*: 20 times as much; whole processes, output to /dev/null, medians of ${rounds} runs in turn.`,
       ],
-      compared.map(({ ours, theirs, most, mostMs, rate }): Figure => {
+      compared.map(({ ours, theirs, most, maxMs, rate }): Figure => {
         const its = ms[`cloudhsm-logs ${ours}`]!;
         const beside = theirs === undefined ? undefined : ms[theirs]!;
         const pace = rate && statSync(rate.of).size / 1000 / its;
@@ -109,8 +109,8 @@ function cliBench(): void {
             beside !== undefined && {
               goal: { words: `at most ${most} times`, met: its <= most * beside },
             }),
-          ...(mostMs !== undefined && {
-            goal: { words: `at most ${timeWords(mostMs)}`, met: its <= mostMs },
+          ...(maxMs !== undefined && {
+            goal: { words: `at most ${timeWords(maxMs)}`, met: its <= maxMs },
           }),
           ...(rate &&
             pace !== undefined && {

@@ -12,9 +12,9 @@ import { runProcess } from './wholeProcess';
 const bytes = amount(50_000_000, 100_000);
 const seed = 20_210_304;
 const rounds = 5;
-const mostDecodeMs = 0.02;
-const mostTimesLineCount = 3;
-const mostTableBytes = 40;
+const maxDecodeMs = 0.02;
+const maxTimesLineCount = 3;
+const maxTableBytes = 40;
 
 /** The alternatives, each run as a separate process. */
 const commands: readonly (readonly [command: string, ...args: string[]])[] = [
@@ -79,8 +79,8 @@ function inProcessFigures(text: string, events: number): readonly Figure[] {
         ratio: ms.decode / ms.scan,
       },
       goal: {
-        words: `under ${timeWords(mostDecodeMs)}`,
-        met: ms.decode / events < mostDecodeMs,
+        words: `under ${timeWords(maxDecodeMs)}`,
+        met: ms.decode / events < maxDecodeMs,
       },
     },
     {
@@ -91,7 +91,7 @@ function inProcessFigures(text: string, events: number): readonly Figure[] {
         measured: `${countWords(text.length / events)} B`,
         ratio: tableBytes / (text.length / events),
       },
-      goal: { words: `at most ${mostTableBytes} B`, met: tableBytes <= mostTableBytes },
+      goal: { words: `at most ${maxTableBytes} B`, met: tableBytes <= maxTableBytes },
     },
   ];
 }
@@ -124,8 +124,8 @@ function processFigures(file: string, events: number): readonly Figure[] {
     ...installed.map((command): Figure => {
       const figure = beside(name(command), ms[name(command)]!);
       if (command[0] !== 'wc') return figure;
-      const met = figure.beside!.ratio <= mostTimesLineCount;
-      return { ...figure, goal: { words: `at most ${mostTimesLineCount} × its time`, met } };
+      const met = figure.beside!.ratio <= maxTimesLineCount;
+      return { ...figure, goal: { words: `at most ${maxTimesLineCount} × its time`, met } };
     }),
     beside('`node` that does nothing', ms.node!),
   ];

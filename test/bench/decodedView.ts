@@ -17,11 +17,11 @@ const events = amount(155_000, 300);
 const seed = 20_210_304;
 const rounds = 3;
 /** How long one step may block the extension host. */
-const mostStepMs = 50;
+const maxStepMs = 50;
 
 function steps(logs: readonly NamedLog[], filter: EventFilter = {}, previous?: DecodedView) {
   return decodedSteps(
-    { logs, search: searchedBy(filter), columns: defaultColumns, mostCharacters: Infinity },
+    { logs, search: searchedBy(filter), columns: defaultColumns, maxCharacters: Infinity },
     previous,
   );
 }
@@ -87,7 +87,7 @@ function decodedViewBench(): void {
   const step = (what: string, of: number): Figure => ({
     what,
     measured: timeWords(of),
-    goal: { words: `under ${timeWords(mostStepMs)}`, met: of < mostStepMs },
+    goal: { words: `under ${timeWords(maxStepMs)}`, met: of < maxStepMs },
   });
   printReport(
     'Decoded view',

@@ -16,12 +16,12 @@ const rounds = amount(3, 1);
 const pageRounds = amount(5, 1);
 const perSecond = 25;
 const pageBytes = 1_048_576;
-const leastShare = 0.9;
-const leastTimes = 2.4;
+const minShare = 0.9;
+const minTimes = 2.4;
 /** The allowed memory growth for three times the events. */
-const mostGrowth = 1.3;
+const maxGrowth = 1.3;
 /** The time allowed to show the first decoded page, on top of its request, in ms. */
-const mostBehind = 50;
+const maxBehind = 50;
 
 interface Served {
   readonly child: ChildProcess;
@@ -179,8 +179,8 @@ async function fetchBench(): Promise<void> {
             ratio: ms / ceiling,
           },
           goal: {
-            words: `at least ${leastShare * 100}% of the quota`,
-            met: ceiling / ms >= leastShare,
+            words: `at least ${minShare * 100}% of the quota`,
+            met: ceiling / ms >= minShare,
           },
         },
         ...others.map((other): Figure => ({
@@ -196,8 +196,8 @@ async function fetchBench(): Promise<void> {
           },
           ...(rateOf(other) === fastest && {
             goal: {
-              words: `${leastTimes} times as fast`,
-              met: rateOf(ours) / rateOf(other) >= leastTimes,
+              words: `${minTimes} times as fast`,
+              met: rateOf(ours) / rateOf(other) >= minTimes,
             },
           }),
         })),
@@ -209,7 +209,7 @@ async function fetchBench(): Promise<void> {
             measured: timeWords(requestMs),
             ratio: firstMs / requestMs,
           },
-          goal: { words: `at most ${mostBehind} ms more`, met: firstMs - requestMs <= mostBehind },
+          goal: { words: `at most ${maxBehind} ms more`, met: firstMs - requestMs <= maxBehind },
         },
         {
           what: 'Most memory while fetching',
@@ -219,7 +219,7 @@ async function fetchBench(): Promise<void> {
             measured: `${countWords(small.peak / 1e6)} MB`,
             ratio: peak / small.peak,
           },
-          goal: { words: `at most ${mostGrowth} times`, met: peak / small.peak <= mostGrowth },
+          goal: { words: `at most ${maxGrowth} times`, met: peak / small.peak <= maxGrowth },
         },
       ],
     );

@@ -24,9 +24,9 @@ const rounds = amount(7, 1);
 const frames = amount(120, 5);
 const hour = 60 * 60 * 1000;
 const range = { from: Date.UTC(2026, 2, 1), to: Date.UTC(2026, 2, 31) };
-const mostDrawMs = 300;
+const maxDrawMs = 300;
 const frameMs = 1000 / 60;
-const mostBytes = 150_000;
+const maxBytes = 150_000;
 
 /** Every metric for every HSM at two-hour resolution, as a one-month request returns. */
 function monthOfMetrics(): readonly MetricSeries[] {
@@ -124,7 +124,7 @@ async function main(): Promise<void> {
         {
           what: 'Draw the metrics after their arrival',
           measured: timeWords(drawn),
-          goal: { words: `under ${mostDrawMs} ms`, met: drawn < mostDrawMs },
+          goal: { words: `under ${maxDrawMs} ms`, met: drawn < maxDrawMs },
         },
         {
           what: 'A frame while moving and zooming, median',
@@ -148,7 +148,7 @@ async function main(): Promise<void> {
         {
           what: 'Size of `dist/health.js`',
           measured: sizeWords(bytes),
-          goal: { words: `under ${sizeWords(mostBytes)}`, met: bytes < mostBytes },
+          goal: { words: `under ${sizeWords(maxBytes)}`, met: bytes < maxBytes },
         },
       ],
     );

@@ -2,7 +2,7 @@
 import * as path from 'node:path';
 import type * as vscode from 'vscode';
 import type { AuditLog } from '../../src/audit/table/auditLog';
-import { Reader } from '../../src/audit/time/moments';
+import { Locale } from '../../src/audit/time/moments';
 import type { AuditDocuments } from '../../src/editor/reading/auditDocuments';
 import type { AuditHover } from '../../src/editor/auditHover';
 import { loadWithFakeVscode } from './fakeVscode';
@@ -20,7 +20,7 @@ const firstLookRounds = 15;
 const places = amount(200, 5);
 /** Samples per position. Taking the median filters out GC pauses. */
 const hoversAtPlace = 9;
-const mostMs = 1;
+const maxMs = 1;
 const now = Date.UTC(2026, 0, 1);
 
 const sources = path.resolve(__dirname, '../../src');
@@ -96,7 +96,7 @@ function hoverBench(): void {
   const document = openDocument(text);
   const documents = new modules.documents();
   documents.log(document);
-  const reader = new Reader(() => now, 'en', 'America/New_York');
+  const reader = new Locale(() => now, 'en', 'America/New_York');
   const hover = new modules.hover(documents, reader);
   const hoverAt = (position: vscode.Position): unknown =>
     hover.hoverIn(documents.log(document), document, position);
@@ -152,7 +152,7 @@ function hoverBench(): void {
           measured: timeWords(figure.worst),
           ratio: figure.median / figure.worst,
         },
-        goal: { words: `worst under ${timeWords(mostMs)}`, met: figure.worst < mostMs },
+        goal: { words: `worst under ${timeWords(maxMs)}`, met: figure.worst < maxMs },
       })),
     ],
   );

@@ -20,12 +20,12 @@ const certificateBytes = amount(200_000_000, 200_000);
 const bundles = path.resolve(process.argv[2] ?? path.join(__dirname, '..'));
 const seed = 20_210_304;
 const rounds = 5;
-const mostTimesLineCount = 3;
-const leastTimesLnav = 25;
-const mostFirstMs = 20;
-const mostRowBytes = 40;
-const mostDecodeMs = 0.02;
-const leastCertificateRate = 200;
+const maxTimesLineCount = 3;
+const minTimesLnav = 25;
+const maxFirstMs = 20;
+const maxRowBytes = 40;
+const maxDecodeMs = 0.02;
+const minCertificateRate = 200;
 
 /** What test/bench/indexFileOnce.ts prints. */
 interface Indexed {
@@ -111,8 +111,8 @@ function measure(folder: string, file: string, part: string, certificates: strin
     ],
     [
       beside('`wc -l`', ms.wc!, {
-        words: `at most ${mostTimesLineCount} × its time`,
-        met: index / ms.wc! <= mostTimesLineCount,
+        words: `at most ${maxTimesLineCount} × its time`,
+        met: index / ms.wc! <= maxTimesLineCount,
       }),
       beside('`cat` into a pipe', ms.cat!),
       ...(ms.rg === undefined ? [] : [beside('`rg -c CN_LOGIN`', ms.rg)]),
@@ -128,8 +128,8 @@ function measure(folder: string, file: string, part: string, certificates: strin
                 ratio: 1 / lnavRatio,
               },
               goal: {
-                words: `at least ${leastTimesLnav} × its rate`,
-                met: lnavRatio >= leastTimesLnav,
+                words: `at least ${minTimesLnav} × its rate`,
+                met: lnavRatio >= minTimesLnav,
               },
             },
           ]),
@@ -138,7 +138,7 @@ function measure(folder: string, file: string, part: string, certificates: strin
       {
         what: `First ${countWords(last.firstEvents)} events, from opening`,
         measured: timeWords(firstMs),
-        goal: { words: `at most ${mostFirstMs} ms`, met: firstMs <= mostFirstMs },
+        goal: { words: `at most ${maxFirstMs} ms`, met: firstMs <= maxFirstMs },
       },
       {
         what: 'Columns of the index, for one event',
@@ -148,19 +148,19 @@ function measure(folder: string, file: string, part: string, certificates: strin
           measured: `${(bytes / last.events).toFixed(0)} B`,
           ratio: (last.bytesAnEvent * last.events) / bytes,
         },
-        goal: { words: `at most ${mostRowBytes} B`, met: last.bytesAnEvent <= mostRowBytes },
+        goal: { words: `at most ${maxRowBytes} B`, met: last.bytesAnEvent <= maxRowBytes },
       },
       {
         what: 'Read and decode one event anywhere in the file, after 4,000 others',
         measured: timeWords(decodeMs),
-        goal: { words: `under ${timeWords(mostDecodeMs)}`, met: decodeMs < mostDecodeMs },
+        goal: { words: `under ${timeWords(maxDecodeMs)}`, met: decodeMs < maxDecodeMs },
       },
       {
         what: `Certificate events, ${countWords(certificateBytes / 1e6)} MB, in one thread`,
         measured: rate(certificateBytes, ms.certificates!),
         goal: {
-          words: `at least ${leastCertificateRate} MB/s`,
-          met: certificateRate >= leastCertificateRate,
+          words: `at least ${minCertificateRate} MB/s`,
+          met: certificateRate >= minCertificateRate,
         },
       },
     ],

@@ -18,9 +18,9 @@ const least = amount(1_000_000, 2000);
 const actionsAtOnce = 1000;
 const seed = 20_210_304;
 const rounds = 3;
-const mostMs = 1000;
+const maxMs = 1000;
 /** How long one step may block the event loop. */
-const mostStepMs = 50;
+const maxStepMs = 50;
 
 /**
  * Attributes each command to the last login on its connection, ignoring logouts, gaps, copies and
@@ -94,8 +94,8 @@ function recordBench(): void {
       ...(goal && { goal }),
     });
     const goal = {
-      words: `under ${timeWords(mostMs)} a million`,
-      met: ms.replay < (mostMs * events) / 1e6,
+      words: `under ${timeWords(maxMs)} a million`,
+      met: ms.replay < (maxMs * events) / 1e6,
     };
     const size = [...texts.values()].reduce((sum, { length }) => sum + length, 0);
     printReport(
@@ -111,7 +111,7 @@ function recordBench(): void {
         {
           what: 'Longest step of the replay',
           measured: timeWords(ms.step),
-          goal: { words: `under ${timeWords(mostStepMs)}`, met: ms.step < mostStepMs },
+          goal: { words: `under ${timeWords(maxStepMs)}`, met: ms.step < maxStepMs },
         },
       ],
     );

@@ -14,7 +14,7 @@ const start = 1_750_000_000_000;
 const seed = 20_210_304;
 const cluster = { logGroup: '/aws/cloudhsm/cluster-a', name: 'cluster-a', arn: undefined };
 /** The allowed memory growth from minute 10 to minute 60. */
-const mostGrowth = 1.1;
+const maxGrowth = 1.1;
 
 /** Heap bytes in use after garbage collection. */
 function usedHeap(): number {
@@ -95,7 +95,7 @@ async function soak(): Promise<void> {
           measured: `${countWords(first / 1e6)} MB`,
           ratio: last / first,
         },
-        goal: { words: `≤ ${mostGrowth} times`, met: last / first <= mostGrowth },
+        goal: { words: `≤ ${maxGrowth} times`, met: last / first <= maxGrowth },
       },
       {
         what: 'Events that came, each once',

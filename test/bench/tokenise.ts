@@ -13,7 +13,7 @@ import { countWords, printReport, runBench, timeWords } from './report';
 const events = amount(20_000, 100);
 const seed = 20_210_304;
 const rounds = 7;
-const mostRatio = 0.5;
+const maxRatio = 0.5;
 
 const ownGrammar = path.join(projectRoot, 'syntaxes/cloudhsm-audit.tmLanguage.json');
 
@@ -73,7 +73,7 @@ async function tokeniseBench(): Promise<void> {
           measured: aLine(ms.builtIn),
           ratio,
         },
-        goal: { words: `at most ${mostRatio} of its time`, met: ratio <= mostRatio },
+        goal: { words: `at most ${maxRatio} of its time`, met: ratio <= maxRatio },
       },
     ],
   );

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 
-const mostOutput = 1 << 20;
+const maxOutput = 1 << 20;
 /** Loading these certificates triples Node's startup time. */
 const env = { ...process.env, NODE_EXTRA_CA_CERTS: undefined };
 
@@ -19,7 +19,7 @@ export function runProcess(
     encoding: 'utf8',
     env,
     stdio: ['ignore', 'pipe', 'pipe'],
-    maxBuffer: mostOutput,
+    maxBuffer: maxOutput,
   });
   const ms = Number(process.hrtime.bigint() - start) / 1e6;
   if (error && 'code' in error && error.code === 'ENOENT') return undefined;

@@ -21,7 +21,7 @@ interface Progress {
 
 /** A log takes well under a second, so this much silence is a hang. */
 const hangMs = 60_000;
-const mostFaults = 5;
+const maxFaults = 5;
 
 function work({ seed, log: first, events: wanted }: Task): void {
   let events = 0;
@@ -31,7 +31,7 @@ function work({ seed, log: first, events: wanted }: Task): void {
   for (const result of fuzzRun(seed, first)) {
     if ('message' in result) {
       report({ log: result.log, events, fault: result });
-      if (++faults === mostFaults) break;
+      if (++faults === maxFaults) break;
       continue;
     }
     events += result.events;

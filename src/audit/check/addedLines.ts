@@ -44,7 +44,7 @@ const foreignToCommand: Readonly<Partial<Record<OpcodeCategory, number>>> = {
 const fewest = 3;
 
 /** About a millisecond of decoding. */
-const eventsOfStep = 256;
+const eventsPerStep = 256;
 
 /**
  * Finds events with an unexpected line: unlabelled text, a rare label, a user in a key command.
@@ -65,7 +65,7 @@ export function* addedLines(
   const rows = kinds.rowsOf(odd);
   const events = new Map<string, number>();
   for (const [at, row] of rows.entries()) {
-    if (at % eventsOfStep === 0) yield;
+    if (at % eventsPerStep === 0) yield;
     for (const label of otherLabels(log.event(row)))
       events.set(label, (events.get(label) ?? 0) + 1);
   }
@@ -73,7 +73,7 @@ export function* addedLines(
   const added = [...(yield* optionalLines(log, kinds, groups))].filter(({ row }) => !cuts.has(row));
   const known = new Set(added.map(({ row }) => row));
   for (const [at, row] of rows.entries()) {
-    if (at % eventsOfStep === 0) yield;
+    if (at % eventsPerStep === 0) yield;
     const event = log.event(row);
     if (event.kind === 'certificate' || cuts.has(row) || known.has(row)) continue;
     const parts = foreign.get(kinds.number(row)) ?? 0;

@@ -1,7 +1,7 @@
 import type { AuditLog } from '../table/auditLog';
 import { isWidespread, type Findings } from './findings';
 import * as sentences from './orderSentences';
-import { type StartRows, rowsOfStep } from './streamRows';
+import { type BootRows, rowsPerStep } from './streamRows';
 
 /** Missing sequence numbers before the event at `row`. */
 interface Gap {
@@ -11,16 +11,16 @@ interface Gap {
   readonly missing: bigint;
 }
 
-interface StartGaps {
+interface BootGaps {
   readonly gaps: readonly Gap[];
   readonly looksFiltered: boolean;
 }
 
 /** Collects the gaps of all boots. Those that look filtered become a single finding. */
 export class Gaps {
-  private readonly starts: StartGaps[] = [];
+  private readonly starts: BootGaps[] = [];
 
-  add(gaps: StartGaps): void {
+  add(gaps: BootGaps): void {
     this.starts.push(gaps);
   }
 
@@ -75,7 +75,7 @@ function reportLateStart(row: number, sequence: bigint, missing: bigint, finding
  */
 export function* checkGaps(
   { table }: AuditLog,
-  start: StartRows,
+  start: BootRows,
   order: Uint32Array,
   unnumbered: readonly number[],
   newestFirst: boolean,
@@ -84,7 +84,7 @@ export function* checkGaps(
   const gaps: Gap[] = [];
   // In an ordered log, gaps occur only at jumps.
   for (const at of start.isAscending ? start.jumps : order.keys()) {
-    if (at % rowsOfStep === 0) yield;
+    if (at % rowsPerStep === 0) yield;
     const index = order[at] ?? 0;
     const previous = order[at - 1] ?? -1;
     if (previous >= 0 && start.number(index) - start.number(previous) === 1) {

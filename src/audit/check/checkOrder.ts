@@ -5,7 +5,7 @@ import { checkGaps, Gaps } from './checkGaps';
 import { contradict } from './contradiction';
 import type { Findings } from './findings';
 import * as sentences from './orderSentences';
-import { TimesBack, type StartRows, type StreamRows, rowsOfStep } from './streamRows';
+import { TimeReversals, type BootRows, type StreamRows, rowsPerStep } from './streamRows';
 
 /** Checks sequence numbers, reboot counters and times against each other. */
 export function* checkOrder(
@@ -20,7 +20,7 @@ export function* checkOrder(
 
 /** The sequence numbers of one boot. */
 interface Numbering {
-  readonly start: StartRows;
+  readonly start: BootRows;
   /** Indexes sorted by sequence number, without duplicates. */
   readonly order: Uint32Array;
   /** Maps the index of a duplicate event to that of its first copy. */
@@ -57,7 +57,7 @@ function* checkStream(
   reportReboots(log, numberings, isOneHsm, findings);
 }
 
-function* numbering(log: AuditLog, start: StartRows): Generator<undefined, Numbering, undefined> {
+function* numbering(log: AuditLog, start: BootRows): Generator<undefined, Numbering, undefined> {
   const bySequence = start.bySequence();
   const repeated = new Map<number, number>();
   const conflicting = new Map<number, number>();
@@ -66,7 +66,7 @@ function* numbering(log: AuditLog, start: StartRows): Generator<undefined, Numbe
   let length = 0;
   let first = -1;
   for (const [at, index] of bySequence.entries()) {
-    if (at % rowsOfStep === 0) yield;
+    if (at % rowsPerStep === 0) yield;
     if (first < 0 || start.compare(first, index) !== 0) {
       order[length++] = index;
       first = index;
@@ -136,7 +136,7 @@ function reportConflicts(
 }
 
 /** Requires a clear majority: a shuffled log has about as many falls as rises. */
-function isNewestFirst(starts: readonly StartRows[]): boolean {
+function isNewestFirst(starts: readonly BootRows[]): boolean {
   const rises = starts.reduce((sum, start) => sum + start.rises, 0);
   const falls = starts.reduce((sum, start) => sum + start.falls, 0);
   return falls > rises * 2;
@@ -178,7 +178,7 @@ function* reportTimes(
   findings: Findings,
 ): Generator<undefined, void, undefined> {
   const { rows, before } = start.isAscending
-    ? start.backs
+    ? start.reversals
     : yield* timesBackBySequence(table, start, order);
   const back = (at: number): number => table.time(before[at] ?? 0) - table.time(rows[at] ?? 0);
   findings.addEach(
@@ -192,12 +192,12 @@ function* reportTimes(
 
 function* timesBackBySequence(
   table: EventTable,
-  start: StartRows,
+  start: BootRows,
   order: Uint32Array,
-): Generator<undefined, TimesBack, undefined> {
-  const backs = new TimesBack();
+): Generator<undefined, TimeReversals, undefined> {
+  const backs = new TimeReversals();
   for (const [at, index] of order.entries()) {
-    if (at % rowsOfStep === 0) yield;
+    if (at % rowsPerStep === 0) yield;
     const row = start.row(index);
     backs.add(row, table.time(row));
   }

@@ -1,5 +1,5 @@
 import { type AuditField, type LogEvent, fieldOf } from '../event/auditEvent';
-import { timeUnit } from '../event/timeFault';
+import { timePrecision } from '../event/timeFault';
 import type { AuditLog } from '../table/auditLog';
 
 /**
@@ -12,9 +12,9 @@ export function contradict(log: AuditLog, one: number, other: number): boolean {
   const events = [log.event(one), log.event(other)] as const;
   const apart = Math.abs(log.table.time(one) - log.table.time(other));
   if (apart > 0 && apart >= Math.max(...events.map(unitOf))) return true;
-  const said = saidIn(events[0]);
-  for (const [field, value] of saidIn(events[1])) {
-    const its = said.get(field);
+  const values = valuesByField(events[0]);
+  for (const [field, value] of valuesByField(events[1])) {
+    const its = values.get(field);
     if (its !== undefined && !mayBeSame(its, value)) return true;
   }
   return false;
@@ -25,22 +25,22 @@ function unitOf(event: LogEvent): number {
   if (event.kind === 'certificate') return 1000;
   const time = fieldOf(event, 'time');
   const isExact = time === undefined || time.text === '' || time.usecs !== time.textUsecs;
-  return isExact && time?.usecs !== undefined ? 1 : timeUnit(time?.text ?? '');
+  return isExact && time?.usecs !== undefined ? 1 : timePrecision(time?.text ?? '');
 }
 
 /** An event's values by field. The first of duplicate labels wins, as elsewhere. */
-function saidIn(event: LogEvent): ReadonlyMap<string, string> {
-  const said = new Map<string, string>();
+function valuesByField(event: LogEvent): ReadonlyMap<string, string> {
+  const values = new Map<string, string>();
   const add = (field: string, value: string | bigint | undefined): void => {
-    if (value === undefined || value === '' || said.has(field)) return;
-    said.set(field, String(value).replace(/\s+/g, ' '));
+    if (value === undefined || value === '' || values.has(field)) return;
+    values.set(field, String(value).replace(/\s+/g, ' '));
   };
   if (event.kind === 'certificate') {
     for (const { label, value } of event.fields) add(label, value);
-    return said;
+    return values;
   }
   for (const field of event.fields) addField(field, add);
-  return said;
+  return values;
 }
 
 function addField(

@@ -1,5 +1,5 @@
 import type { AuditEvent, AuditField } from '../event/auditEvent';
-import { Ended } from '../event/ended';
+import { OutcomeCode } from '../event/ended';
 import type { AuditLog } from '../table/auditLog';
 import { labels } from '../text/labels';
 import { CutNames } from './cutNames';
@@ -83,7 +83,7 @@ const documentedDetails: Readonly<Partial<Record<string, number>>> = {
  * use.
  */
 function lacksKey({ logType, ended }: EventKind['facts'], parts: number): boolean {
-  const isOnKeys = logType === 'MGMT_KEY_DETAILS_LOG' && ended === Ended.success;
+  const isOnKeys = logType === 'MGMT_KEY_DETAILS_LOG' && ended === OutcomeCode.success;
   return isOnKeys && (parts & (Part.privateKey | Part.publicKey | Part.key)) === 0;
 }
 

@@ -1,4 +1,4 @@
-import { Ended } from '../event/ended';
+import { OutcomeCode } from '../event/ended';
 import type { EventTable } from '../table/eventTable';
 import { Has, type ShapeFacts } from '../scan/shape';
 import type { TablePiece } from '../scan/tablePiece';
@@ -69,7 +69,7 @@ export class EventKinds {
 /** A key for what determines an event's last lines: opcode, log type and failure. */
 export function commandOf({ opcode, logType, ended }: ShapeFacts): string | undefined {
   if (opcode === undefined || logType === undefined) return undefined;
-  return `${ended === Ended.failure} ${logType}\n${opcode}`;
+  return `${ended === OutcomeCode.failure} ${logType}\n${opcode}`;
 }
 
 /** Groups a log's events by kind. */
@@ -132,17 +132,17 @@ export function* eventKinds(table: EventTable): Generator<undefined, EventKinds,
 }
 
 /** @param variant bit flags: 1 if the events have a time, 2 if they have a reboot counter */
-function partsOf(facts: ShapeFacts, said: number): number {
+function partsOf(facts: ShapeFacts, variant: number): number {
   const { has, commandType, opcode, ended, logType, userType, isCertificate } = facts;
   if (isCertificate) return 0;
   let parts = 0;
-  if ((said & 1) !== 0) parts |= Part.time;
-  if ((said & 2) !== 0) parts |= Part.reboot;
+  if ((variant & 1) !== 0) parts |= Part.time;
+  if ((variant & 2) !== 0) parts |= Part.reboot;
   if ((has & Has.sequence) !== 0) parts |= Part.sequence;
   if (commandType !== undefined) parts |= Part.commandType;
   if (/\w/.test(opcode ?? '')) parts |= Part.opcode;
   if ((has & Has.session) !== 0) parts |= Part.session;
-  if (ended !== Ended.unknown) parts |= Part.response;
+  if (ended !== OutcomeCode.unknown) parts |= Part.response;
   if (logType !== undefined) parts |= Part.logType;
   if ((has & Has.user) !== 0) parts |= Part.user;
   if (userType !== undefined) parts |= Part.userType;

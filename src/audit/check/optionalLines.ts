@@ -18,10 +18,10 @@ const onUsers = 'MGMT_USER_DETAILS_LOG';
 /** A line counts as added if at most one in this many similar events has it. */
 const fewest = 4;
 /** Replaces `fewest` for newer firmware. */
-const fewestInNewer = 50;
+const minInNewer = 50;
 
 /** More groups than any real log has; the rest are ignored. */
-const mostGroups = 4096;
+const maxGroups = 4096;
 
 /** An event with a line that similar events lack. */
 export interface AddedLine {
@@ -46,7 +46,7 @@ export function* optionalLines(
   lineGroups: LineGroups,
 ): Generator<undefined, readonly AddedLine[], undefined> {
   if (log.length < fewest) return [];
-  const groups = lineGroups.all.slice(0, mostGroups);
+  const groups = lineGroups.all.slice(0, maxGroups);
   const labels = new Map<Group, ReadonlySet<FieldId>>();
   const shares = new Map<string, Share>();
   const share = (...names: readonly string[]): Share => {
@@ -83,7 +83,7 @@ export function* optionalLines(
     // Newer firmware may print it in some events only.
     const mayBeRare =
       (id === 'userId' || logTypeOf(group) === onUsers) && isUsual(group, 'versionNo');
-    const least = mayBeRare && id !== 'versionNo' ? fewestInNewer : fewest;
+    const least = mayBeRare && id !== 'versionNo' ? minInNewer : fewest;
     return all >= least && having * least <= all;
   };
   const found = new Map<Group, FieldId>();

@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { duration } from '../time/moments';
+import { formatDuration } from '../time/moments';
 import { printable } from '../text/printable';
 
 /** Messages for the findings about event order. */
@@ -111,7 +111,7 @@ export function unordered(count: number): string {
 
 /** @param isOneHsm whether both events are known to come from one HSM */
 export function backwards(usecs: number, isOneHsm: boolean): string {
-  const earlier = duration(BigInt(Math.round(usecs)));
+  const earlier = formatDuration(BigInt(Math.round(usecs)));
   return isOneHsm
     ? l10n.t(
         'This event is {0} earlier than the one numbered before it. The clock of the HSM was set back, or a time or a number was changed.',

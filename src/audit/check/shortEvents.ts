@@ -7,7 +7,7 @@ import type { LineGroup, LineGroups } from './lineGroups';
 const enoughEvents = 50;
 
 /** A line still counts as mandatory if at most this share of events lacks it. */
-const mostShort = 0.02;
+const maxShort = 0.02;
 
 /** A command's events with the same number of lines up to the next event. */
 interface Distance {
@@ -34,7 +34,7 @@ class Distances {
     if (events < enoughEvents) return undefined;
     const usual = this.all.reduce((one, other) => (other.events > one.events ? other : one));
     const short = sum(this.all.filter(({ lines }) => lines < usual.lines));
-    return short === 0 || short > events * mostShort ? undefined : usual;
+    return short === 0 || short > events * maxShort ? undefined : usual;
   }
 }
 

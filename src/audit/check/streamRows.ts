@@ -6,10 +6,10 @@ import type { ExactNumber } from '../text/exactNumber';
 import { type EventKinds, Part } from './eventKinds';
 
 /** Rows checked between yields: a fraction of a millisecond. */
-export const rowsOfStep = 2048;
+export const rowsPerStep = 2048;
 
 /** Collects the rows at which time goes backwards, each with the row before it. */
-export class TimesBack {
+export class TimeReversals {
   readonly rows: number[] = [];
   readonly before: number[] = [];
   private last = -Infinity;
@@ -29,7 +29,7 @@ export class TimesBack {
 }
 
 /** The events of one HSM boot: one reboot counter in one stream. */
-export class StartRows {
+export class BootRows {
   /**
    * Run-length encoding: the first index, row and number of each consecutive run. Most boots are a
    * single run.
@@ -44,7 +44,7 @@ export class StartRows {
   falls = 0;
   /** Indexes at which the sequence number does not increase by exactly one. */
   readonly jumps: number[] = [];
-  readonly backs = new TimesBack();
+  readonly reversals = new TimeReversals();
   private next = NaN;
 
   constructor(
@@ -75,7 +75,7 @@ export class StartRows {
       else if (step < 0) this.falls++;
     }
     this.next = number + 1;
-    this.backs.add(row, time);
+    this.reversals.add(row, time);
   }
 
   /** The sequence number at `index` in text order; exact below 2^53. */
@@ -137,18 +137,18 @@ export class StartRows {
 export interface StreamRows {
   readonly stream: string | undefined;
   /** Sorted by reboot counter; a boot without one comes first. */
-  readonly starts: readonly StartRows[];
+  readonly starts: readonly BootRows[];
   /** Rows without a reliable sequence number, ascending. */
   readonly unnumbered: readonly number[];
 }
 
-class Gathered {
-  readonly starts = new Map<bigint | undefined, StartRows>();
+class StreamBuilder {
+  readonly starts = new Map<bigint | undefined, BootRows>();
   readonly unnumbered: number[] = [];
 
-  start(reboot: bigint | undefined, table: EventTable): StartRows {
+  start(reboot: bigint | undefined, table: EventTable): BootRows {
     let start = this.starts.get(reboot);
-    if (start === undefined) this.starts.set(reboot, (start = new StartRows(reboot, table)));
+    if (start === undefined) this.starts.set(reboot, (start = new BootRows(reboot, table)));
     return start;
   }
 
@@ -170,11 +170,11 @@ export function* streamRows(
   kinds: EventKinds,
   isOneStream: boolean,
 ): Generator<undefined, readonly StreamRows[], undefined> {
-  const streams = new Map<string | undefined, Gathered>();
+  const streams = new Map<string | undefined, StreamBuilder>();
   const counters = countersOfKinds(kinds, table.length);
-  const streamNamed = (name: string | undefined): Gathered => {
+  const streamNamed = (name: string | undefined): StreamBuilder => {
     let stream = streams.get(name);
-    if (stream === undefined) streams.set(name, (stream = new Gathered()));
+    if (stream === undefined) streams.set(name, (stream = new StreamBuilder()));
     return stream;
   };
   const add = (
@@ -183,8 +183,8 @@ export function* streamRows(
     row: number,
   ): void => {
     let number = -1;
-    let stream: Gathered | undefined;
-    let start: StartRows | undefined;
+    let stream: StreamBuilder | undefined;
+    let start: BootRows | undefined;
     for (let at = 0; at < rows; at++, row++) {
       const counter = counters[kinds.number(row)] ?? Counter.none;
       if (counter === Counter.none) continue;
@@ -215,14 +215,15 @@ export function* streamRows(
 const Counter = { none: 0, unreliable: 1, small: 2, wide: 3 } as const;
 
 /** The parts printed after the counters. */
-const behind = Part.opcode | Part.commandType | Part.response;
+const afterCounters = Part.opcode | Part.commandType | Part.response;
 
 /**
  * The `Counter` of each kind. If most events have lines after their counters, one without was
  * truncated and its counter may be missing digits.
  */
 function countersOfKinds(kinds: EventKinds, events: number): readonly number[] {
-  const isWhole = (parts: number): boolean => (parts & Part.reboot) !== 0 && (parts & behind) !== 0;
+  const isWhole = (parts: number): boolean =>
+    (parts & Part.reboot) !== 0 && (parts & afterCounters) !== 0;
   let whole = 0;
   for (const { parts, count } of kinds.all.values()) if (isWhole(parts)) whole += count;
   const areUsuallyWhole = whole * 2 > events;

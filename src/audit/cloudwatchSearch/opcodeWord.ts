@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { certificateOperations } from '../reference/certificateEvents';
 import { opcodeByCode, opcodes, opcodeDisagrees } from '../reference/opcodes';
-import { lettersBetween } from '../text/lettersBetween';
+import { editDistance } from '../text/lettersBetween';
 import { quoted } from '../text/printable';
 
 /** Every opcode whose name is known, as logs print it. */
@@ -20,7 +20,7 @@ export function opcodeName(word: string): string {
 }
 
 /** An error message if the typed opcode cannot be searched for. */
-export function opcodeMistake(word: string): string | undefined {
+export function invalidOpcodeMessage(word: string): string | undefined {
   const { name, code } = partsOf(word);
   if (name === undefined) {
     if (opcodeByCode(code) !== undefined) return undefined;
@@ -39,7 +39,7 @@ export function opcodeMistake(word: string): string | undefined {
 }
 
 /** A warning with a suggestion if the name is unknown. */
-export function opcodeDoubt(name: string): string | undefined {
+export function unknownOpcodeMessage(name: string): string | undefined {
   if (opcodeNames.includes(name)) return undefined;
   return l10n.t(
     'No opcode {0} is known here; it is searched for as it is written. The nearest name is {1}.',
@@ -66,8 +66,7 @@ function nearestName(name: string): string {
   const bare = (one: string): string => one.toUpperCase().replace(/^CN_/, '');
   const rated = opcodeNames.map((one) => ({
     one,
-    difference:
-      lettersBetween(bare(name), bare(one)) / Math.max(bare(name).length, bare(one).length),
+    difference: editDistance(bare(name), bare(one)) / Math.max(bare(name).length, bare(one).length),
   }));
   return rated.reduce((least, next) => (next.difference < least.difference ? next : least)).one;
 }

@@ -5,7 +5,7 @@ import { filterOfSearch } from '../search/filterOfSearch';
 import { AuditLog } from '../table/auditLog';
 import {
   filterPredicate,
-  filterWords,
+  formatFilter,
   isEmptyFilter,
   type EventFilter,
 } from '../filter/eventFilter';
@@ -23,7 +23,7 @@ export interface SearchQuery {
 }
 
 /** In characters. Source: CloudWatch Logs API Reference, FilterLogEvents. */
-export const longestPattern = 1024;
+export const maxPatternLength = 1024;
 
 /**
  * Builds a filter pattern that narrows a query on the server. It may match too much, which
@@ -37,16 +37,19 @@ export const longestPattern = 1024;
  */
 export function queryPattern({ filter, text, pattern, where }: SearchQuery): string {
   if (pattern !== undefined) return pattern;
-  const said = where === undefined ? undefined : filterOfSearch(where);
-  const kinds = [...termsOf(filter, text), ...(said ? termsOf(said.filter, said.text) : [])];
-  const sayable = kinds.filter(
+  const converted = where === undefined ? undefined : filterOfSearch(where);
+  const kinds = [
+    ...termsOf(filter, text),
+    ...(converted ? termsOf(converted.filter, converted.text) : []),
+  ];
+  const expressible = kinds.filter(
     (terms): terms is readonly string[] =>
       terms.length > 0 && !terms.some((one) => one === undefined),
   );
-  const single = sayable.flatMap((terms) => (terms.length === 1 ? terms : [])).join(' ');
-  if (single !== '' && single.length <= longestPattern) return single;
-  const several = sayable.map((terms) => terms.map((one) => `?${one}`).join(' '));
-  return several.find((one) => one.length <= longestPattern) ?? '';
+  const single = expressible.flatMap((terms) => (terms.length === 1 ? terms : [])).join(' ');
+  if (single !== '' && single.length <= maxPatternLength) return single;
+  const several = expressible.map((terms) => terms.map((one) => `?${one}`).join(' '));
+  return several.find((one) => one.length <= maxPatternLength) ?? '';
 }
 
 /** The terms for each criterion. A matching event contains at least one from each list. */
@@ -75,7 +78,7 @@ function failureTerms({ outcomes, opcodes = [] }: EventFilter): readonly string[
 }
 
 /** Whether the filter pattern expresses the whole query. If not, it matches extra events. */
-export function filterIsSaid({ filter, text, pattern }: SearchQuery): boolean {
+export function isPatternExact({ filter, text, pattern }: SearchQuery): boolean {
   return pattern === undefined
     ? text !== undefined && isEmptyFilter(filter)
     : text === undefined && isEmptyFilter(filter);
@@ -137,9 +140,9 @@ export function matching<Message>(
 }
 
 /** A printable summary: `failed, user "bob", text "DES"`. */
-export function queryWords({ filter, text, pattern, where }: SearchQuery): string {
+export function formatSearchQuery({ filter, text, pattern, where }: SearchQuery): string {
   const words = [
-    filterWords(filter),
+    formatFilter(filter),
     where === undefined ? '' : printable(where.text, 60),
     text === undefined ? '' : l10n.t('text {0}', quoted(text, 32)),
     pattern === undefined ? '' : l10n.t('pattern {0}', printable(pattern, 60)),

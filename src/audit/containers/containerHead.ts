@@ -3,7 +3,7 @@ import { segments } from '../text/segments';
 import { ByteText } from './records/byteText';
 import type { ContainerName } from './container';
 import { JsonCutter } from './json/jsonCutter';
-import { formedValues } from './json/formedValues';
+import { findFormMatches } from './json/formedValues';
 import { JsonValue } from './json/jsonValue';
 import { readPrefix, type LinePrefix } from './prefixes/linePrefix';
 
@@ -28,7 +28,7 @@ export class ContainerHead {
 
   /** The form of the first recognised JSON value, even if truncated. */
   get firstForm(): ContainerName | undefined {
-    this.json ??= { form: this.isJson ? findForm(this.text) : formBehindText(this.text) };
+    this.json ??= { form: this.isJson ? findForm(this.text) : formAfterText(this.text) };
     return this.json.form;
   }
 }
@@ -56,11 +56,11 @@ function findPrefix(text: string): LinePrefix | undefined {
 /**
  * Allows for a command line and its warnings before JSON. Anything longer is a different document.
  */
-const mostText = 4096;
+const maxText = 4096;
 
 /** Detects JSON after other text, such as the command that printed it or a damaged first record. */
-function formBehindText(text: string): ContainerName | undefined {
-  const start = text.slice(0, mostText).search(jsonLine);
+function formAfterText(text: string): ContainerName | undefined {
+  const start = text.slice(0, maxText).search(jsonLine);
   if (start <= 0) return undefined;
   for (let at = 0; at < start; at = lineEnd(text, at) + 1) {
     if (isEventStart(text, at, lineEnd(text, at))) return undefined;
@@ -77,7 +77,7 @@ function findForm(text: string): ContainerName | undefined {
   new JsonCutter().cut(bytes.text, true, ({ kind, start, end }) => {
     if (kind === 'lost' || kind === 'text' || form !== undefined) return;
     const { value } = JsonValue.read(bytes, start, end, () => undefined);
-    form = value && formedValues(value, true).find(({ form }) => form !== undefined)?.form;
+    form = value && findFormMatches(value, true).find(({ form }) => form !== undefined)?.form;
   });
   return form;
 }

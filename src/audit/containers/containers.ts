@@ -1,11 +1,11 @@
-import { awsCliText, mayGetWords } from './awsCli/awsCliText';
+import { awsCliText, mayGetColumns } from './awsCli/awsCliText';
 import type { Container, ContainerSink, UnwrapOptions, Unwrapper } from './container';
 import { colouredTexts } from './colours/colouredText';
 import { ContainerHead } from './containerHead';
 import { csvTable } from './csv/csvTable';
 import { escapedLines } from './escaped/escapedLines';
 import { jsonContainers, otherJson } from './json/jsonRecords';
-import { changedLines, leastLines, quotedLines } from './lines/changedLines';
+import { changedLines, minLines, quotedLines } from './lines/changedLines';
 import { packedText } from './packed/packedText';
 import { prefixedJson } from './prefixedJson/prefixedJson';
 import { ByteText, joined } from './records/byteText';
@@ -41,7 +41,7 @@ export const headLength = 1 << 16;
  * @param hasMore whether more input may follow, up to `headLength`
  * @returns undefined if no form is recognised yet
  */
-export function recognised(head: string, goesOn = false): Container | undefined {
+export function detectContainer(head: string, hasMore = false): Container | undefined {
   const text = withLineFeeds(head);
   const looked = new ContainerHead(text);
   const found = containers.find((container) => container.recognises(looked));
@@ -49,14 +49,14 @@ export function recognised(head: string, goesOn = false): Container | undefined 
   const isDamaged = looked.isJson && found?.isText === true && found !== certificateText;
   const mayBeText = found === rawText || found === certificateText;
   // The tail of one event plus the next one's time looks like changed lines until more arrives.
-  const isShort = found === changedLines && countLineEnds(text, 0, text.length) < leastLines;
+  const isShort = found === changedLines && countLineEnds(text, 0, text.length) < minLines;
   const isTooEarly =
-    goesOn && (isDamaged || isShort || (mayBeText && mayGetWords(text, looked.isJson)));
+    hasMore && (isDamaged || isShort || (mayBeText && mayGetColumns(text, looked.isJson)));
   return isTooEarly ? undefined : found;
 }
 
 /** The fallback container: events may still appear anywhere in the text. */
-export function unrecognised(head: string): Container {
+export function fallbackContainer(head: string): Container {
   return new ContainerHead(head).isJson ? otherJson : rawText;
 }
 
@@ -66,12 +66,12 @@ export function unwrapperOf(
   sink: ContainerSink,
   options: UnwrapOptions,
 ): Unwrapper {
-  const inside: UnwrapOptions['inside'] = (ownSink, own) => new AnyForm(ownSink, own);
+  const inside: UnwrapOptions['inside'] = (ownSink, own) => new DetectingUnwrapper(ownSink, own);
   return new LineFeeds(container.unwrap(sink, { ...options, inside }));
 }
 
 /** Buffers input until its container is detected, then unwraps it. */
-class AnyForm implements Unwrapper {
+class DetectingUnwrapper implements Unwrapper {
   private head: Uint8Array = new Uint8Array(0);
   private to: Unwrapper | undefined;
 
@@ -94,9 +94,10 @@ class AnyForm implements Unwrapper {
     this.to?.end();
   }
 
-  private begin(goesOn: boolean): void {
+  private begin(hasMore: boolean): void {
     const { text } = new ByteText(this.head.subarray(0, headLength));
-    const container = recognised(text, goesOn) ?? (goesOn ? undefined : unrecognised(text));
+    const container =
+      detectContainer(text, hasMore) ?? (hasMore ? undefined : fallbackContainer(text));
     if (container === undefined) return;
     this.to = unwrapperOf(container, this.sink, this.options);
     this.to.push(this.head);

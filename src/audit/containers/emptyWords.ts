@@ -1,14 +1,14 @@
 import type { Label } from '../text/labels';
-import { placeOf } from './fieldPlaces';
-import type { Said } from './recordOrigin';
+import { fieldForName } from './fieldPlaces';
+import type { RecordEntry } from './recordOrigin';
 
 /** Null placeholders written by databases, data frames and reports. */
-const emptyWord =
+const nullPlaceholder =
   /^(?:null|nan|nat|none|nil|n\/?a|#n\/a|undefined|\\n|<(?:null|na)>|\(null\)|[-\u2013\u2014]{1,2})$/i;
-const longestWord = 9;
+const maxWordLength = 9;
 
-export function mayBeEmpty(text: string): boolean {
-  return text.length <= longestWord && emptyWord.test(text);
+export function isNullPlaceholder(text: string): boolean {
+  return text.length <= maxWordLength && nullPlaceholder.test(text);
 }
 
 /** An HSM always prints a user type with a user name. */
@@ -22,16 +22,16 @@ const typeOf: Readonly<Partial<Record<Label['id'], Label['id']>>> = {
  * a placeholder in a field that is not free text. A user name is always kept if its type is
  * present.
  */
-export function withoutEmptyWords(said: readonly Said[]): readonly Said[] {
-  const isWord = ([, text]: Said): boolean => text !== undefined && mayBeEmpty(text);
-  if (!said.some((one) => isWord(one) && isValue(one[0]))) return said;
+export function withoutNulls(values: readonly RecordEntry[]): readonly RecordEntry[] {
+  const isWord = ([, text]: RecordEntry): boolean => text !== undefined && isNullPlaceholder(text);
+  if (!values.some((one) => isWord(one) && isValue(one[0]))) return values;
   const known = new Set(
-    said.flatMap((one) =>
-      one[1] === undefined || one[1] === '' || isWord(one) ? [] : [placeOf(one[0])?.label.id],
+    values.flatMap((one) =>
+      one[1] === undefined || one[1] === '' || isWord(one) ? [] : [fieldForName(one[0])?.label.id],
     ),
   );
-  return said.filter((one) => {
-    const id = placeOf(one[0])?.label.id;
+  return values.filter((one) => {
+    const id = fieldForName(one[0])?.label.id;
     const type = id && typeOf[id];
     return !isWord(one) || (type !== undefined && known.has(type));
   });
@@ -39,6 +39,6 @@ export function withoutEmptyWords(said: readonly Said[]): readonly Said[] {
 
 /** Whether a field holds a number, a time or an HSM-defined name rather than free text. */
 function isValue(name: string): boolean {
-  const place = placeOf(name);
+  const place = fieldForName(name);
   return place !== undefined && place.label.form !== 'text' && place.part !== 'text';
 }

@@ -1,21 +1,21 @@
 import { labels, type Label } from '../text/labels';
-import { withoutEmptyWords } from './emptyWords';
+import { withoutNulls } from './emptyWords';
 import { eventText, type EventLine } from './eventLines';
-import { placeOf, type Place, type Value } from './fieldPlaces';
-import { isOwnExport, isOwnRemark, isOwnTable } from './ownNames';
-import { originOf, saysOrigin, type Said, type Origin } from './recordOrigin';
-import { truthOf, wholeNumber } from './spreadsheetValues';
-import { valueText, withLeftOut, isoMicroseconds } from './valueText';
+import { fieldForName, type Place, type Value } from './fieldPlaces';
+import { isOwnExport, isOwnMetadata, isOwnTable } from './ownNames';
+import { originOf, repeatsOrigin, type RecordEntry, type Origin } from './recordOrigin';
+import { parseBoolean, wholeNumber } from './spreadsheetValues';
+import { valueText, restoreOmitted, isoMicroseconds } from './valueText';
 
 /** An event as the HSM would have written it. */
-export interface WrittenEvent {
+export interface RebuiltEvent {
   readonly kind: 'audit' | 'certificate';
   readonly text: string;
   readonly origin: Origin;
 }
 
 /** A record with any two of these fields is an event. */
-const telling: ReadonlySet<Label['id']> = new Set([
+const identifyingFields: ReadonlySet<Label['id']> = new Set([
   'opcode',
   'sequence',
   'response',
@@ -30,17 +30,17 @@ const ofHsm = /^(?:CN_[A-Z]|(?:\d+:)?HSM (?:Return|Error))/;
  * Source: alphagov/cyber-cloudwatch-fluentd-to-hec, fluentdhec/hsmdecoder.py.
  * @returns undefined if the values do not describe an event
  */
-export function eventOfFields(given: readonly Said[]): WrittenEvent | undefined {
-  const said = withoutEmptyWords(given);
-  const isOwn = isOwnExport(said);
+export function eventOfFields(given: readonly RecordEntry[]): RebuiltEvent | undefined {
+  const values = withoutNulls(given);
+  const isOwn = isOwnExport(values);
   // Any other timestamp next to our own `time` is a collector's ingestion time.
-  const hasTime = isOwn && said.some(([name, text]) => name === 'time' && text !== undefined);
-  const told = new Set<Label['id']>();
+  const hasTime = isOwn && values.some(([name, text]) => name === 'time' && text !== undefined);
+  const identified = new Set<Label['id']>();
   const fields = new Map<Label, Value>();
-  const others: Said[] = [];
+  const others: RecordEntry[] = [];
   let isOfHsm = false;
-  for (const [name, printed] of said) {
-    const place = printed === undefined ? undefined : placeOf(name);
+  for (const [name, printed] of values) {
+    const place = printed === undefined ? undefined : fieldForName(name);
     const text = place && printed !== undefined ? partText(place, printed) : undefined;
     const isOtherTime =
       hasTime && place?.label.id === 'time' && place.part === 'value' && name !== 'time';
@@ -49,7 +49,7 @@ export function eventOfFields(given: readonly Said[]): WrittenEvent | undefined 
       continue;
     }
     const { label, part } = place;
-    if (telling.has(label.id) && part !== 'success') told.add(label.id);
+    if (identifyingFields.has(label.id) && part !== 'success') identified.add(label.id);
     isOfHsm ||= ofHsm.test(text);
     const value = fields.get(label);
     if (value === undefined) fields.set(label, { [part]: text });
@@ -58,11 +58,12 @@ export function eventOfFields(given: readonly Said[]): WrittenEvent | undefined 
     else others.push([label.id === 'time' ? 'Other time' : label.text, text]);
   }
   // A row of units below a header has no number.
-  if (!isOfHsm && !said.some(([, text]) => text !== undefined && /\d/.test(text))) return undefined;
-  const isAudit = told.has('sequence') || told.has('sessionHandle') || isOfHsm;
-  if (!isAudit && said.some(([name, text]) => isOfCertificate(name, text)))
-    return certificate(said);
-  return told.size > 1 || isOfHsm ? auditEvent(said, fields, others, isOwn) : undefined;
+  if (!isOfHsm && !values.some(([, text]) => text !== undefined && /\d/.test(text)))
+    return undefined;
+  const isAudit = identified.has('sequence') || identified.has('sessionHandle') || isOfHsm;
+  if (!isAudit && values.some(([name, text]) => isOfCertificate(name, text)))
+    return certificate(values);
+  return identified.size > 1 || isOfHsm ? auditEvent(values, fields, others, isOwn) : undefined;
 }
 
 /** Normalises part of a value; undefined if invalid, such as `#VALUE!` for a number. */
@@ -75,7 +76,7 @@ function partText({ label, part }: Place, printed: string): string | undefined {
       return usecs?.length === 16 ? usecs : undefined;
     }
     case 'success':
-      return truthOf(printed) === undefined ? undefined : printed;
+      return parseBoolean(printed) === undefined ? undefined : printed;
     default:
       return printed;
   }
@@ -93,12 +94,12 @@ function isOfCertificate(name: string, text: string | undefined): boolean {
 const ownParts = /^(other|unparsed|warnings)(?:[^a-z0-9](.+))?$/i;
 
 function auditEvent(
-  said: readonly Said[],
+  values: readonly RecordEntry[],
   fields: ReadonlyMap<Label, Value>,
-  others: readonly Said[],
+  others: readonly RecordEntry[],
   isOwn: boolean,
-): WrittenEvent {
-  const isTable = isOwnTable(said);
+): RebuiltEvent {
+  const isTable = isOwnTable(values);
   const beside: EventLine[] = [];
   const printed: EventLine[] = [];
   const unparsed: string[] = [];
@@ -109,17 +110,18 @@ function auditEvent(
     switch (part.toLowerCase()) {
       case 'other':
         if (label !== undefined) printed.push([label, text]);
-        else printed.push(...membersOf(text).map(([key, value]) => [key, wordsOf(value)] as const));
+        else
+          printed.push(...membersOf(text).map(([key, value]) => [key, stringify(value)] as const));
         break;
       case 'unparsed':
-        unparsed.push(...membersOf(text).map(([, line]) => wordsOf(line)));
+        unparsed.push(...membersOf(text).map(([, line]) => stringify(line)));
         break;
       case 'warnings':
         hasUsecs &&= !text.includes('time-from-text');
         break;
       default:
         if (!isOwn) beside.push([name, text]);
-        else if (!isOwnRemark(name))
+        else if (!isOwnMetadata(name))
           beside.push([/^stream$/i.test(name) ? 'logStream' : name, text]);
     }
   }
@@ -128,12 +130,12 @@ function auditEvent(
   for (const label of labels) {
     const value = fields.get(label);
     if (value === undefined) continue;
-    const text = valueText(label, isTable ? withLeftOut(label, value) : value, isOwn);
+    const text = valueText(label, isTable ? restoreOmitted(label, value) : value, isOwn);
     lines.set(label.text, hasUsecs || label.id !== 'time' ? text : text.replace(/,.*/, ''));
   }
   // Verbatim lines win: the export kept them because it could not represent them otherwise.
   for (const [label, value] of printed) lines.set(label, value);
-  const text = eventText([...lines, ...beside.filter((one) => !saysOrigin(one, origin))]);
+  const text = eventText([...lines, ...beside.filter((one) => !repeatsOrigin(one, origin))]);
   return { kind: 'audit', text: [text, ...unparsed].join('\n'), origin };
 }
 
@@ -149,19 +151,19 @@ function membersOf(text: string): readonly (readonly [name: string, value: unkno
   return Object.entries(value);
 }
 
-function wordsOf(value: unknown): string {
+function stringify(value: unknown): string {
   return typeof value === 'string' ? value : JSON.stringify(value);
 }
 
 /** Rebuilds the response from the success flag. Anything but `OK` is a failure. */
-function successJson(said: string | undefined): string | undefined {
-  const isSuccess = said === undefined ? undefined : truthOf(said);
+function successJson(values: string | undefined): string | undefined {
+  const isSuccess = values === undefined ? undefined : parseBoolean(values);
   return isSuccess === undefined ? undefined : JSON.stringify(isSuccess ? 'OK' : '');
 }
 
 /** Rebuilds a certificate event's stored JSON from the names used in our exports. */
-function certificate(said: readonly Said[]): WrittenEvent {
-  const own = new Map(said);
+function certificate(values: readonly RecordEntry[]): RebuiltEvent {
+  const own = new Map(values);
   const json = (...names: readonly string[]): string | undefined => {
     const name = names.find((one) => own.has(one));
     if (name === undefined) return undefined;

@@ -1,4 +1,4 @@
-import { longestLabel } from '../text/labels';
+import { maxLabelLength } from '../text/labels';
 
 export type EventLine = readonly [label: string, value: string];
 
@@ -35,7 +35,7 @@ function labelText(label: string): string {
     oneLine(label)
       .replaceAll(':', '.')
       .trim()
-      .slice(0, longestLabel - 1) || '-'
+      .slice(0, maxLabelLength - 1) || '-'
   );
 }
 

@@ -48,7 +48,7 @@ export function plainName(name: string): string {
 }
 
 /** Maps a column or member name to an event field, if it is one. */
-export function placeOf(name: string): Place | undefined {
+export function fieldForName(name: string): Place | undefined {
   // `@version` is Logstash's own.
   return name === '@version' ? undefined : places.get(plainName(name));
 }

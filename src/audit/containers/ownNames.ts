@@ -1,5 +1,5 @@
 import { plainName } from './fieldPlaces';
-import type { Said } from './recordOrigin';
+import type { RecordEntry } from './recordOrigin';
 
 /** Column names unique to our CSV, in `plainName` form. */
 const ofTables: ReadonlySet<string> = new Set(['opcodecode', 'responsecode', 'responsetext']);
@@ -28,24 +28,24 @@ const remark =
   /^(?:v|kind|file|line|offset|length|record|source(?:file|line|offset|length|record)|opcodeknown|by(?:name|sure|login\w*)?|sure|login(?:stream|rebootcounter|sequence)|copyof\w*)$/;
 
 /** Whether a record comes from one of our exports, even with fields removed. */
-export function isOwnExport(said: readonly Said[]): boolean {
-  return said.some(([name]) => {
+export function isOwnExport(values: readonly RecordEntry[]): boolean {
+  return values.some(([name]) => {
     const plain = plainName(name);
     return ofTables.has(plain) || ofLines.has(plain) || members.has(name);
   });
 }
 
 /** Whether a record comes from our CSV, which omits parts of some values. */
-export function isOwnTable(said: readonly Said[]): boolean {
-  return said.some(([name]) => !name.includes('.') && ofTables.has(plainName(name)));
+export function isOwnTable(values: readonly RecordEntry[]): boolean {
+  return values.some(([name]) => !name.includes('.') && ofTables.has(plainName(name)));
 }
 
 /** Whether a name in our export is metadata rather than an event field. */
-export function isOwnRemark(name: string): boolean {
+export function isOwnMetadata(name: string): boolean {
   return remark.test(plainName(name));
 }
 
 /** Whether a name is one of our CSV columns that maps to no single field. */
 export function isOwnName(name: string): boolean {
-  return isOwnRemark(name) || /^(?:attributes|other|unparsed|warnings)$/i.test(name);
+  return isOwnMetadata(name) || /^(?:attributes|other|unparsed|warnings)$/i.test(name);
 }

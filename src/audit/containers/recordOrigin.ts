@@ -1,6 +1,6 @@
 import { hsmIdIn } from '../event/hsmId';
 import { terminalCodes } from '../text/printable';
-import { mayBeEmpty } from './emptyWords';
+import { isNullPlaceholder } from './emptyWords';
 import { clusterIn } from './streamNames';
 
 /** Where a container says its events come from. */
@@ -12,7 +12,7 @@ export interface Origin {
 }
 
 /** A JSON member or CSV cell. Nested members have dotted names; `null` becomes undefined. */
-export type Said = readonly [name: string, text: string | undefined];
+export type RecordEntry = readonly [name: string, text: string | undefined];
 
 /**
  * Names for a log stream: `logStreamName`, `Log Stream`, `aws.cloudwatch.log_stream`,
@@ -37,7 +37,7 @@ const inAnyName =
   /stream|group|hsm|cluster|source|host|tag|label|path|file|pod|container|log|key|arn|ur[il]/i;
 
 /** A cheap filter that rules out most names. */
-export function maySayOrigin(name: string): boolean {
+export function mayNameOrigin(name: string): boolean {
   return inAnyName.test(name);
 }
 
@@ -50,14 +50,14 @@ function plainPath(name: string): string {
  * Finds a record's stream and cluster. An explicit stream name wins over an id found in a path or
  * tag.
  */
-export function originOf(said: Iterable<Said>): Origin {
+export function originOf(values: Iterable<RecordEntry>): Origin {
   let stream: string | undefined;
   let group: string | undefined;
   let streamOfPlace: string | undefined;
   let groupOfPlace: string | undefined;
   const places: string[] = [];
-  for (const [name, value] of said) {
-    if (value === undefined || !maySayOrigin(name)) continue;
+  for (const [name, value] of values) {
+    if (value === undefined || !mayNameOrigin(name)) continue;
     const text = value.trim();
     if (text === '') continue;
     const path = plainPath(name);
@@ -81,12 +81,13 @@ export function originOf(said: Iterable<Said>): Origin {
 
 /** Extracts the stream from a name, ARN or decorated id. Non-string JSON yields none. */
 function streamOf(text: string): string | undefined {
-  if (/^(?:[[{]|true$|false$|-?\d[-+.\deE]*$)/.test(text) || mayBeEmpty(text)) return undefined;
+  if (/^(?:[[{]|true$|false$|-?\d[-+.\deE]*$)/.test(text) || isNullPlaceholder(text))
+    return undefined;
   return /[^\w.-]/.test(text) ? (hsmIdIn(text.replace(terminalCodes, ' ')) ?? text) : text;
 }
 
 /** Whether a value only repeats the origin. */
-export function saysOrigin([name, text]: Said, { stream, cluster }: Origin): boolean {
+export function repeatsOrigin([name, text]: RecordEntry, { stream, cluster }: Origin): boolean {
   if (text === undefined) return true;
   const path = plainPath(name);
   if (streamName.test(path)) return text.trim() === stream;

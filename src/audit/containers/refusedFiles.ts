@@ -3,7 +3,7 @@ import type { ContainerHead } from './containerHead';
 
 /** Column names of CHSMManagementAuditLogs that no other log combines. */
 const azureNames = /\b(?:MemberId|OperationName|SequenceNo|RebootCounter|AdditionalFields)\b/g;
-const leastNames = 3;
+const minNames = 3;
 
 /**
  * Detects an Azure Cloud HSM log by its JSON keys or CSV header. A user name is too short to fake
@@ -14,7 +14,7 @@ function isAzure({ text, isJson }: ContainerHead): boolean {
   const names = isJson
     ? (text.match(/"\w{1,32}"/g) ?? []).join()
     : (text.split('\n', 8).find((line) => /\bMemberId\b/.test(line)) ?? '');
-  return new Set(names.match(azureNames)).size >= leastNames;
+  return new Set(names.match(azureNames)).size >= minNames;
 }
 
 /** Unsupported formats, parts of which may look like events. */

@@ -13,7 +13,7 @@ interface OpenEvent {
 }
 
 /** Limit on open events, and so on sources interleaved in one file. */
-const mostOpen = 64;
+const maxOpen = 64;
 
 /** Allows one trailing newline. */
 export function isOneLine(text: string): boolean {
@@ -54,7 +54,7 @@ export class SplitEvents {
     }
     if (!isFirst) this.pass(text, place, origin);
     else {
-      if (this.open.size === mostOpen) this.end();
+      if (this.open.size === maxOpen) this.end();
       const lines = [text.trimEnd()];
       this.open.set(source, { lines, labels: new Set(), place, origin, end: 0 });
     }
@@ -97,16 +97,16 @@ function isNext(text: string, { labels }: OpenEvent): boolean {
 const timeAlone = /^\d\d\/\d\d\/\d\d [\d:.]{8,15}(?:,[ \t]*usecs:\d{1,19})?$/;
 
 /** Upper bound for an event line, including its prefix. */
-const longestLine = 512;
+const maxLineLength = 512;
 
 /** Whether a text is one line of an event, but not its first. */
 export function isFieldAlone(text: string): boolean {
-  if (text.length > longestLine || !isOneLine(text)) return false;
+  if (text.length > maxLineLength || !isOneLine(text)) return false;
   return readLine(text, 0, lineEnd(text, 0), line) && ![undefined, 'time'].includes(line.label?.id);
 }
 
 function isTimeAlone(text: string): boolean {
-  if (text.length > longestLine || !isOneLine(text) || !readLine(text, 0, lineEnd(text, 0), line))
+  if (text.length > maxLineLength || !isOneLine(text) || !readLine(text, 0, lineEnd(text, 0), line))
     return false;
   return line.label?.id === 'time' && timeAlone.test(text.slice(line.valueStart, line.valueEnd));
 }

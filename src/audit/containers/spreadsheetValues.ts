@@ -1,4 +1,4 @@
-import { plainText, typedDate } from '../time/typedDate';
+import { normaliseTimeText, typedDate } from '../time/typedDate';
 
 /**
  * Parses an integer as spreadsheets write it: `7.0`, `262,152`, `1.31079E+05`, full-width digits.
@@ -26,7 +26,7 @@ const yes = /^(?:true|yes|1|wahr|ja|vrai|oui|verdadero|sí|vero|verdadeiro|waar)
 const no = /^(?:false|no|0|falsch|nein|faux|non|falso|onwaar)$/i;
 
 /** Parses a boolean cell. */
-export function truthOf(text: string): boolean | undefined {
+export function parseBoolean(text: string): boolean | undefined {
   const plain = text.normalize('NFKC').trim();
   if (yes.test(plain)) return true;
   return no.test(plain) ? false : undefined;
@@ -38,7 +38,7 @@ export function truthOf(text: string): boolean | undefined {
  * @param isUtc whether to assume UTC if no zone is given
  */
 export function typedTime(text: string, isUtc: boolean): string | undefined {
-  const typed = typedDate(plainText(text));
+  const typed = typedDate(normaliseTimeText(text));
   const { year, month, day, hour, minute = 0, second, micros = 0, offset } = typed ?? {};
   if (year === undefined || month === undefined || day === undefined || hour === undefined)
     return undefined;

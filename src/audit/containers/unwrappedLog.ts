@@ -2,8 +2,8 @@ import type { AuditLog } from '../table/auditLog';
 import { JoinedTexts } from '../table/joinedTexts';
 import { withSpaces } from '../text/blanks';
 import type { EventRecord, SourcePlace, UnwrapOptions } from './container';
-import { headLength, recognised, unwrapperOf } from './containers';
-import { Reading } from './account/reading';
+import { headLength, detectContainer, unwrapperOf } from './containers';
+import { ReadResult } from './account/reading';
 
 /** Where a row's event came from in its container. */
 export interface EventPlace {
@@ -24,7 +24,7 @@ export interface UnwrappedLog {
    * them.
    */
   readonly log: AuditLog;
-  readonly reading: Reading;
+  readonly reading: ReadResult;
   /** UTF-16 offset of a row's event in the container's text, if it has one. */
   readonly offsetOf: (row: number) => number | undefined;
   readonly placeOf: (row: number) => EventPlace;
@@ -32,7 +32,7 @@ export interface UnwrappedLog {
 
 /** Whether a text starts like a container that needs unwrapping, such as JSON or CSV. */
 export function isWrappedLog(text: string): boolean {
-  const container = recognised(withSpaces(text.slice(0, headLength)));
+  const container = detectContainer(withSpaces(text.slice(0, headLength)));
   return container !== undefined && !container.isText;
 }
 
@@ -44,10 +44,10 @@ export function unwrappedLog(
   text: string,
   options: Pick<UnwrapOptions, 'gunzip' | 'stream' | 'cluster'> = {},
 ): UnwrappedLog | undefined {
-  const container = recognised(withSpaces(text.slice(0, headLength)));
+  const container = detectContainer(withSpaces(text.slice(0, headLength)));
   if (container === undefined || container.isText) return undefined;
   const bytes = new TextEncoder().encode(text);
-  const reading = new Reading();
+  const reading = new ReadResult();
   const unwrapper = unwrapperOf(container, reading, options);
   unwrapper.push(bytes);
   unwrapper.end();

@@ -1,4 +1,4 @@
-import { timeUnit } from '../event/timeFault';
+import { timePrecision } from '../event/timeFault';
 import { commandTypeByName } from '../reference/commandTypes';
 import { logTypeByName } from '../reference/logTypes';
 import { opcodeByName } from '../reference/opcodes';
@@ -8,19 +8,19 @@ import type { Label } from '../text/labels';
 import { parseTime } from '../text/values';
 import { timeText } from './eventLines';
 import type { Value } from './fieldPlaces';
-import { truthOf, typedTime, wholeNumber } from './spreadsheetValues';
+import { parseBoolean, typedTime, wholeNumber } from './spreadsheetValues';
 
 /**
  * Renders a field's value as an HSM prints it.
  * @param isOwn whether it comes from our own export, whose times are in UTC
  */
-export function valueText({ form }: Label, said: Value, isOwn: boolean): string {
-  const { value, code } = said;
+export function valueText({ form }: Label, given: Value, isOwn: boolean): string {
+  const { value, code } = given;
   switch (form) {
     case 'time':
-      return eventTime(said, isOwn);
+      return eventTime(given, isOwn);
     case 'response':
-      return value ?? response(said);
+      return value ?? response(given);
     case 'decimal':
       return wholeNumber(value ?? '') ?? value ?? '';
     default:
@@ -37,7 +37,7 @@ function eventTime({ value, usecs }: Value, isUtc: boolean): string {
   if (words === undefined || textUsecs === undefined) return exact;
   const inWords = words.slice(0, textEnd);
   const apart = Math.abs(Number(BigInt(usecs) - textUsecs));
-  return apart < timeUnit(inWords) ? exact : `${inWords}, usecs:${usecs}`;
+  return apart < timePrecision(inWords) ? exact : `${inWords}, usecs:${usecs}`;
 }
 
 /** Converts Unix s, ms or µs, ISO 8601 or a hand-typed time to the HSM's format. */
@@ -57,15 +57,15 @@ function momentText(text: string, isUtc: boolean): string | undefined {
 const success = 'SUCCESS';
 
 /** Given only the success flag, renders just the verdict. */
-function response({ code, text, success: said }: Value): string {
-  const isSuccess = said === undefined ? undefined : truthOf(said);
+function response({ code, text, success: given }: Value): string {
+  const isSuccess = given === undefined ? undefined : parseBoolean(given);
   if (code === undefined && text === undefined && isSuccess !== undefined)
     return isSuccess ? `HSM Return: ${success}` : 'HSM Error:';
   return [code, text].filter((part) => part !== undefined).join(':');
 }
 
 /** Restores what our CSV omits: the code for a name, and a response's verdict. */
-export function withLeftOut({ id }: Label, value: Value): Value {
+export function restoreOmitted({ id }: Label, value: Value): Value {
   const { value: name = '', code } = value;
   switch (id) {
     case 'opcode':
@@ -84,14 +84,14 @@ export function withLeftOut({ id }: Label, value: Value): Value {
   }
 }
 
-function withVerdict({ code, text, success: said }: Value): string | undefined {
+function withVerdict({ code, text, success: given }: Value): string | undefined {
   if (text === undefined || text.startsWith('HSM ')) return text;
   const isNamedSo = text.toUpperCase() === success;
-  const isSaid = said === undefined ? undefined : truthOf(said);
+  const flag = given === undefined ? undefined : parseBoolean(given);
   const isZero = code === '0' && responseByText(text) === undefined;
   // With a non-zero code, the success flag is ignored.
   const isSuccess =
-    code === undefined || code === '0' ? (isSaid ?? (isNamedSo || isZero)) : isNamedSo;
+    code === undefined || code === '0' ? (flag ?? (isNamedSo || isZero)) : isNamedSo;
   return `HSM ${isSuccess ? 'Return' : 'Error'}: ${text}`;
 }
 

@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import type { ClusterRecords } from '../record/clusterRecords';
 import { logOf, placeOf, rowOf, type Place } from '../record/recordLog';
 import type { EventTable } from '../table/eventTable';
-import { duration } from '../time/moments';
+import { formatDuration } from '../time/moments';
 import { cell } from './decodedCell';
 import type { EventOrder } from './mergedOrder';
 
@@ -43,8 +43,8 @@ export function* copyCells(
     const hsms = copiesOf.get(event);
     const kind = kindOf(tables[log]?.opcode(row));
     if (original !== undefined) {
-      const later = duration(BigInt(Math.round(timeOf(event) - timeOf(original)) || 0));
-      cells.set(entry, copyWords(kind, cell(hsmOf(logOf(original), rowOf(original))), later));
+      const later = formatDuration(BigInt(Math.round(timeOf(event) - timeOf(original)) || 0));
+      cells.set(entry, formatCopy(kind, cell(hsmOf(logOf(original), rowOf(original))), later));
     } else if (hsms !== undefined) {
       const list = hsms.join(', ');
       cells.set(
@@ -63,7 +63,7 @@ function kindOf(opcode: string | undefined): CopyKind {
   return opcode?.includes('_MASKED_OBJECT') === true ? 'key' : 'command';
 }
 
-function copyWords(kind: CopyKind, hsm: string, later: string): string {
+function formatCopy(kind: CopyKind, hsm: string, later: string): string {
   switch (kind) {
     case 'login':
       return l10n.t('login of {0}, +{1}', hsm, later);

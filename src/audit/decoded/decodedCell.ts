@@ -23,7 +23,7 @@ import { userTypeByName } from '../reference/userTypes';
 export const none = '-';
 
 /** Facts about an event that are not in its text. */
-export interface AroundEvent {
+export interface EventContext {
   /** The HSM's or the stream's name. */
   readonly stream: string | undefined;
   /** Who sent the command, if requested. */
@@ -34,16 +34,16 @@ export interface AroundEvent {
  * Formats one cell: printable, on one line, `-` if missing. It never contains two spaces in a row,
  * because those separate columns.
  */
-export function decodedCell(event: LogEvent, column: EventColumn, around: AroundEvent): string {
-  const { stream, who } = around;
+export function decodedCell(event: LogEvent, column: EventColumn, context: EventContext): string {
+  const { stream, who } = context;
   if (column === 'hsm') return stream === undefined ? none : cell(stream);
   if (column === 'by') return who === undefined ? none : byCell(who);
   return event.kind === 'audit' ? auditCell(event, column) : certificateCell(event, column);
 }
 
 /** Like `decodedCell`, but appends unlabelled text to the meaning: it has no column of its own. */
-export function tableCell(event: LogEvent, column: EventColumn, around: AroundEvent): string {
-  const shown = decodedCell(event, column, around);
+export function tableCell(event: LogEvent, column: EventColumn, context: EventContext): string {
+  const shown = decodedCell(event, column, context);
   if (column !== 'meaning' || event.kind === 'certificate') return shown;
   const text = event.unparsed.map((line) => line.text).filter(isOtherText);
   return text.length === 0 ? shown : l10n.t('{0}; also there: {1}', shown, cell(text.join(' ')));
@@ -125,15 +125,15 @@ function operationCells(
 }
 
 function auditSubject(event: AuditEvent): string {
-  const target = userWords(fieldOf(event, 'targetUserName'), fieldOf(event, 'targetUserType'));
-  const user = userWords(fieldOf(event, 'userName'), fieldOf(event, 'userType'));
+  const target = formatUser(fieldOf(event, 'targetUserName'), fieldOf(event, 'targetUserType'));
+  const user = formatUser(fieldOf(event, 'userName'), fieldOf(event, 'userType'));
   if (target !== undefined) {
     return user === undefined ? target : l10n.t('{0} by {1}', target, user);
   }
-  return [keyWords(event), user].filter((words) => words !== undefined).join(', ') || none;
+  return [formatKeys(event), user].filter((words) => words !== undefined).join(', ') || none;
 }
 
-function userWords(name: TextField | undefined, type: NamedField | undefined): string | undefined {
+function formatUser(name: TextField | undefined, type: NamedField | undefined): string | undefined {
   if (name === undefined) return undefined;
   const user = l10n.t('user {0}', quoted(name.value));
   if (type === undefined) return user;
@@ -141,7 +141,7 @@ function userWords(name: TextField | undefined, type: NamedField | undefined): s
 }
 
 /** Formats an event's key handles. A handle of 0 means no key. */
-function keyWords(event: AuditEvent): string | undefined {
+function formatKeys(event: AuditEvent): string | undefined {
   const sides = [
     ['privateKey', l10n.t('private')],
     ['publicKey', l10n.t('public')],

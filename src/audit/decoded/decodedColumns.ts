@@ -35,7 +35,7 @@ export const defaultColumns: readonly EventColumn[] = [
 ];
 
 /** Maximum padding widths. A longer cell shifts the rest of its line to the right. */
-export const widest: Readonly<Record<DecodedColumn, number>> = {
+export const maxColumnWidths: Readonly<Record<DecodedColumn, number>> = {
   time: 27,
   outcome: 12,
   opcode: 30,

@@ -2,11 +2,11 @@ import * as l10n from '@vscode/l10n';
 import type { ClusterRecords } from '../record/clusterRecords';
 import { printable } from '../text/printable';
 import { copyCells } from './copyCells';
-import { none, tableCell, type AroundEvent } from './decodedCell';
+import { none, tableCell, type EventContext } from './decodedCell';
 import {
   columnTitle,
   mergedColumns,
-  widest,
+  maxColumnWidths,
   type DecodedColumn,
   type EventColumn,
 } from './decodedColumns';
@@ -22,7 +22,7 @@ import { shownName, viewRecords, streamOfRow } from './viewRecords';
 export interface ViewRequest extends WantedEvents {
   readonly columns: readonly EventColumn[];
   /** Size limit of the text. A final note counts the events that do not fit. */
-  readonly mostCharacters: number;
+  readonly maxCharacters: number;
 }
 
 /** Events per step: about 0.5 ms. */
@@ -74,12 +74,12 @@ export function* decodedSteps(
   const cells: string[] = [];
   let characters = 0;
   let fits = same.first;
-  for (; fits < end && characters <= request.mostCharacters; fits++) {
+  for (; fits < end && characters <= request.maxCharacters; fits++) {
     if (fits % stepLength === 0) yield;
     const log = logs[order.logs[fits] ?? 0];
     const row = order.rows[fits] ?? 0;
     const event = log?.log.event(row);
-    const around: AroundEvent = {
+    const context: EventContext = {
       stream: entryHsm(fits),
       who: columns.includes('by') ? records?.by(order.logs[fits] ?? 0, row) : undefined,
     };
@@ -89,10 +89,10 @@ export function* decodedSteps(
           ? (copies.get(fits) ?? none)
           : event === undefined
             ? none
-            : tableCell(event, column, around);
+            : tableCell(event, column, context);
       cells.push(cell);
       characters += cell.length + 2;
-      const width = Math.min(cell.length, widest[column]);
+      const width = Math.min(cell.length, maxColumnWidths[column]);
       if (width > (widths[index] ?? 0)) widths[index] = width;
     });
   }
@@ -100,7 +100,7 @@ export function* decodedSteps(
     return yield* decodedSteps(request); // a wider column moves every line
   }
 
-  const lines = new ViewLines(order.length, request.mostCharacters);
+  const lines = new ViewLines(order.length, request.maxCharacters);
   if (same.first > 0 && older !== undefined) {
     lines.takeFrom(older, 0, older.parts.lineOfEntry[same.first - 1] ?? 0, 0);
   } else {
@@ -224,7 +224,8 @@ function sameEntries(
 ): SameEntries {
   const old = older.parts;
   if (records !== undefined && old.records?.agreesWith(records) !== true) return noneSame;
-  if (older.left > 0 || old.logs.length !== logs.length || old.order.length === 0) return noneSame;
+  if (older.omittedCount > 0 || old.logs.length !== logs.length || old.order.length === 0)
+    return noneSame;
   if (old.search !== (search?.text ?? '')) return noneSame;
   // Text that is read from a file on demand cannot be compared with what the file held before.
   if ([...old.logs, ...logs].some(({ isOnDisk }) => isOnDisk === true)) return noneSame;

@@ -1,5 +1,5 @@
 import type { EventPlace } from '../containers/unwrappedLog';
-import { Ended } from '../event/ended';
+import { OutcomeCode } from '../event/ended';
 import type { ClusterRecords } from '../record/clusterRecords';
 import type { AuditLog } from '../table/auditLog';
 import type { DecodedColumn } from './decodedColumns';
@@ -86,7 +86,7 @@ export class DecodedView {
   }
 
   /** The number of matching events that did not fit. */
-  get left(): number {
+  get omittedCount(): number {
     return this.parts.order.length - this.eventCount;
   }
 
@@ -137,7 +137,7 @@ export class DecodedView {
     const lines: number[] = [];
     lineOfEntry.forEach((line, entry) => {
       const table = logs[order.logs[entry] ?? 0]?.log.table;
-      if (table?.ended(order.rows[entry] ?? 0) === Ended.failure) lines.push(line);
+      if (table?.ended(order.rows[entry] ?? 0) === OutcomeCode.failure) lines.push(line);
     });
     return lines;
   }

@@ -1,4 +1,4 @@
-import { Ended } from '../event/ended';
+import { OutcomeCode } from '../event/ended';
 import { rowsOf, originOf, originKinds } from '../subjects/subjectRows';
 import { type Subject, subjectOfKind } from '../subjects/subject';
 import type { AuditLog } from '../table/auditLog';
@@ -7,7 +7,7 @@ import { exactOf } from '../text/exactNumber';
 import type { DecodedView, ShownEvent } from './decodedView';
 import type { EventOrder } from './mergedOrder';
 
-type Wanted = (table: EventTable, row: number, log: number) => boolean;
+type RowPredicate = (table: EventTable, row: number, log: number) => boolean;
 
 /** A sequence number with an optional reboot counter. */
 export interface AskedSequence {
@@ -80,7 +80,11 @@ export class ShownEvents {
   }
 
   /** The next or previous matching entry. */
-  neighbour(entry: number, direction: 'next' | 'previous', wanted: Wanted): number | undefined {
+  neighbour(
+    entry: number,
+    direction: 'next' | 'previous',
+    wanted: RowPredicate,
+  ): number | undefined {
     const step = direction === 'next' ? 1 : -1;
     const { lineOf } = this.facts;
     const line = lineOf?.(entry);
@@ -94,7 +98,7 @@ export class ShownEvents {
   }
 
   /** A predicate for events about a subject. A session matches only within the given log. */
-  about(subject: Subject, log: number): Wanted {
+  about(subject: Subject, log: number): RowPredicate {
     const rows = this.logs.map((one, index) =>
       subject.kind === 'session' && index !== log ? undefined : new Set(rowsOf(one, subject)),
     );
@@ -166,4 +170,4 @@ export class ShownEvents {
   }
 }
 
-export const hasFailed: Wanted = (table, row) => table.ended(row) === Ended.failure;
+export const hasFailed: RowPredicate = (table, row) => table.ended(row) === OutcomeCode.failure;

@@ -17,17 +17,17 @@ export class ViewLines {
 
   /**
    * @param most the maximum number of events
-   * @param mostCharacters the maximum text length, in UTF-16 code units
+   * @param maxCharacters the maximum text length, in UTF-16 code units
    */
   constructor(
     most: number,
-    private readonly mostCharacters: number,
+    private readonly maxCharacters: number,
   ) {
     this.lineOfEntry = new Int32Array(most);
   }
 
   get isFull(): boolean {
-    return this.characters > this.mostCharacters;
+    return this.characters > this.maxCharacters;
   }
 
   get eventCount(): number {

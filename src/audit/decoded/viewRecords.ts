@@ -1,5 +1,5 @@
 import { ClusterRecords, type ClusterLog } from '../record/clusterRecords';
-import { WhoActed } from '../record/who';
+import { SenderLookup } from '../record/who';
 import type { NamedLog } from './decodedView';
 
 /** The HSM name, or else the file name. */
@@ -24,9 +24,11 @@ export function viewRecords(
 }
 
 /** Resolves who sent each command, for exports. */
-export function* whoActed(logs: readonly NamedLog[]): Generator<undefined, WhoActed, undefined> {
+export function* whoActed(
+  logs: readonly NamedLog[],
+): Generator<undefined, SenderLookup, undefined> {
   const records = yield* viewRecords(logs);
-  return new WhoActed(records, logs.map(clusterLog), (log, row) => streamOfRow(logs[log], row));
+  return new SenderLookup(records, logs.map(clusterLog), (log, row) => streamOfRow(logs[log], row));
 }
 
 /** Adapts a log as input for a record. */

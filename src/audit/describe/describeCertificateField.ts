@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import type { CertificateField } from '../event/auditEvent';
 import type { AuditLog } from '../table/auditLog';
-import type { Reader } from '../time/moments';
+import type { Locale } from '../time/moments';
 import { printable, quoted } from '../text/printable';
 import {
   certificateOperationByName,
@@ -20,10 +20,10 @@ const nothing: Value = { sentences: [], facts: [] };
 export function describeCertificateField(
   field: CertificateField,
   log: AuditLog,
-  reader: Reader,
+  locale: Locale,
 ): Description {
   const fact = certificateFieldFacts[field.id];
-  const value = describeValue(field, log, reader);
+  const value = describeValue(field, log, locale);
   const is = factSentences(fact);
   return {
     title:
@@ -36,7 +36,7 @@ export function describeCertificateField(
   };
 }
 
-function describeValue(field: CertificateField, log: AuditLog, reader: Reader): Value {
+function describeValue(field: CertificateField, log: AuditLog, locale: Locale): Value {
   switch (field.id) {
     case 'opCode': {
       const operation = certificateOperationByName(unquoted(field));
@@ -49,7 +49,7 @@ function describeValue(field: CertificateField, log: AuditLog, reader: Reader): 
     }
     case 'timestamp': {
       const ms = parseDecimal(field.value);
-      return ms === undefined ? nothing : { sentences: [], facts: momentFacts(ms * 1000n, reader) };
+      return ms === undefined ? nothing : { sentences: [], facts: momentFacts(ms * 1000n, locale) };
     }
     case 'objectHandle': {
       const handle = parseDecimal(field.value);

@@ -7,7 +7,7 @@ import type {
   TimeField,
 } from '../event/auditEvent';
 import type { AuditLog } from '../table/auditLog';
-import type { Reader } from '../time/moments';
+import type { Locale } from '../time/moments';
 import { printable, quoted } from '../text/printable';
 import { fieldFacts } from '../reference/fields';
 import { factSentences, type Description } from './description';
@@ -30,9 +30,9 @@ export function describeField(
   field: AuditField,
   log: AuditLog,
   row: number,
-  reader: Reader,
+  locale: Locale,
 ): Description {
-  const value = describeValue(field, log, row, reader);
+  const value = describeValue(field, log, row, locale);
   const is = factSentences(fieldFacts[field.id]);
   return {
     title: title(field),
@@ -72,13 +72,13 @@ function describeValue(
   field: AuditField,
   log: AuditLog,
   row: number,
-  reader: Reader,
+  locale: Locale,
 ): Partial<Description> & Pick<Description, 'sentences' | 'facts'> {
   switch (field.id) {
     case 'time':
     case 'localTime':
     case 'hostTime':
-      return describeTime(field as TimeField, reader);
+      return describeTime(field as TimeField, locale);
     case 'sequence':
       return describeSequence(field as NumberField, log, row);
     case 'sessionHandle':

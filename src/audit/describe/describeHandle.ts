@@ -4,7 +4,7 @@ import type { AuditLog } from '../table/auditLog';
 import { printable, quoted } from '../text/printable';
 import { opcodeByName } from '../reference/opcodes';
 import { loginOfSession } from '../subjects/relations';
-import { type Description, eventPlace } from './description';
+import { type Description, formatEventPlace } from './description';
 
 type Words = Omit<Description, 'title' | 'link'>;
 
@@ -12,7 +12,7 @@ type Words = Omit<Description, 'title' | 'link'>;
 export function describeSession(log: AuditLog, row: number): Words {
   const login = loginOfSession(log, row);
   if (login === undefined && log.lookups.record().sessionOf(0, row) === undefined) {
-    return { sentences: [sessionNotTold()], facts: [] };
+    return { sentences: [unknownSessionMessage()], facts: [] };
   }
   if (login === undefined) {
     return {
@@ -34,21 +34,25 @@ export function describeSession(log: AuditLog, row: number): Words {
     facts: [
       [
         l10n.t('Login (inferred)'),
-        l10n.t('user {0}, {1}', user === undefined ? '-' : quoted(user), eventPlace(log, login)),
+        l10n.t(
+          'user {0}, {1}',
+          user === undefined ? '-' : quoted(user),
+          formatEventPlace(log, login),
+        ),
       ],
     ],
   };
 }
 
 /** Explains why the events of a session cannot be identified. */
-export function sessionNotTold(): string {
+export function unknownSessionMessage(): string {
   return l10n.t(
     'The user of this session cannot be determined: the log mixes several HSMs or is incomplete, and does not say which HSM wrote which event. Open the log of each HSM separately.',
   );
 }
 
 /** Further events on the key are only counted. */
-const listed = 8;
+const maxListed = 8;
 
 /** Explains a key handle and lists the other events on that key. */
 export function describeKey(field: NumberField, log: AuditLog, row: number): Words {
@@ -63,7 +67,7 @@ export function describeKey(field: NumberField, log: AuditLog, row: number): Wor
     return { sentences: [l10n.t('No other event in this document is on this key.')], facts };
   }
   for (const other of nearest(others, row))
-    facts.push([opcodeWords(log, other), eventPlace(log, other)]);
+    facts.push([formatOpcode(log, other), formatEventPlace(log, other)]);
   const sentence = !log.lookups.hsmStarts().isOfOneHsm(row)
     ? l10n.t(
         'Other events in this document with this handle: {0}. They may not all be on the same key, because the log does not say which HSM wrote which.',
@@ -71,11 +75,11 @@ export function describeKey(field: NumberField, log: AuditLog, row: number): Wor
       )
     : others.length === 1
       ? l10n.t('1 other event in this document is on this key.')
-      : others.length > listed
+      : others.length > maxListed
         ? l10n.t(
             '{0} other events in this document are on this key; the nearest {1}:',
             others.length,
-            listed,
+            maxListed,
           )
         : l10n.t('{0} other events in this document are on this key:', others.length);
   return { sentences: [sentence], facts };
@@ -83,13 +87,13 @@ export function describeKey(field: NumberField, log: AuditLog, row: number): Wor
 
 /** The rows nearest to `to`, in log order. */
 function nearest(rows: Uint32Array, to: number): Uint32Array {
-  if (rows.length <= listed) return rows;
+  if (rows.length <= maxListed) return rows;
   const before = rows.filter((row) => row < to).length;
-  const start = Math.min(Math.max(0, before - listed / 2), rows.length - listed);
-  return rows.slice(start, start + listed);
+  const start = Math.min(Math.max(0, before - maxListed / 2), rows.length - maxListed);
+  return rows.slice(start, start + maxListed);
 }
 
-function opcodeWords(log: AuditLog, row: number): string {
+function formatOpcode(log: AuditLog, row: number): string {
   const name = log.table.opcode(row);
   return name === undefined ? '-' : (opcodeByName(name)?.short ?? printable(name, 64));
 }

@@ -19,7 +19,10 @@ export function describeSequence(
   if (gap.previous === undefined) {
     return {
       sentences: [
-        l10n.t('Gap: {0} missing here before this one, from 0x0 on.', countWords(gap.missing)),
+        l10n.t(
+          'Gap: {0} missing here before this one, from 0x0 on.',
+          formatEventCount(gap.missing),
+        ),
       ],
       facts,
     };
@@ -33,7 +36,7 @@ export function describeSequence(
     sentences: [
       l10n.t(
         'Gap: {0} missing here between 0x{1} and this one. A filtered or partly loaded log has gaps by nature.',
-        countWords(gap.missing),
+        formatEventCount(gap.missing),
         previous.toString(16),
       ),
     ],
@@ -41,6 +44,6 @@ export function describeSequence(
   };
 }
 
-function countWords(count: bigint): string {
+function formatEventCount(count: bigint): string {
   return count === 1n ? l10n.t('1 event') : l10n.t('{0} events', count.toString());
 }

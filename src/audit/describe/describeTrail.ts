@@ -20,7 +20,7 @@ export function describeTrail(event: TrailEvent, column: TrailColumn): Descripti
       return describeName(event);
     case 'outcome':
       return event.rejection === undefined
-        ? plain(l10n.t('Outcome ok'), acceptedWords(event))
+        ? plain(l10n.t('Outcome ok'), acceptedMessage(event))
         : plain(
             l10n.t('Rejected: {0}', event.rejection),
             l10n.t(
@@ -68,7 +68,7 @@ export function describeTrail(event: TrailEvent, column: TrailColumn): Descripti
   }
 }
 
-function acceptedWords(event: TrailEvent): string {
+function acceptedMessage(event: TrailEvent): string {
   if (event.isServiceEvent) return l10n.t('The service did it by itself.');
   const fact = isCloudHsmEvent(event) ? trailEventByName(event.name, false) : undefined;
   return fact?.readOnly === true

@@ -3,7 +3,7 @@ import { printedActor, type Actor, type WhyUnknown } from '../record/actors';
 import { rowOf } from '../record/recordLog';
 import type { AuditLog } from '../table/auditLog';
 import { printable } from '../text/printable';
-import { type Description, type LinkedEvent, eventPlace } from './description';
+import { type Description, type LinkedEvent, formatEventPlace } from './description';
 
 /** Who sent the command of an event, how that is known, and where the login is. */
 export function describeWho(log: AuditLog, row: number): Description {
@@ -18,12 +18,12 @@ export function describeWho(log: AuditLog, row: number): Description {
       printedActor(log.table, row) !== undefined,
       login === undefined || login === row
         ? undefined
-        : { place: eventPlace(log, login), line: log.table.line(login) },
+        : { place: formatEventPlace(log, login), line: log.table.line(login) },
     ),
     facts:
       original === undefined
         ? []
-        : [[l10n.t('Copy of (inferred)'), eventPlace(log, rowOf(original))]],
+        : [[l10n.t('Copy of (inferred)'), formatEventPlace(log, rowOf(original))]],
   };
 }
 

@@ -17,18 +17,18 @@ export function shortMeaning(field: AuditField | CertificateField): ShortMeaning
   if (!('form' in field)) return undefined;
   switch (field.id) {
     case 'opcode':
-      return opcodeWords(field as NamedField);
+      return opcodeHint(field as NamedField);
     case 'response':
-      return failureWords(field as ResponseField);
+      return failureHint(field as ResponseField);
     case 'userType':
     case 'targetUserType':
-      return roleWords(field as NamedField);
+      return roleHint(field as NamedField);
     default:
       return undefined;
   }
 }
 
-function opcodeWords({ name }: NamedField): ShortMeaning | undefined {
+function opcodeHint({ name }: NamedField): ShortMeaning | undefined {
   const known = opcodeByName(name);
   if (known !== undefined) return { words: l10n.t(known.short), guess: false };
   const guess = classifyUnknownOpcode(name);
@@ -37,14 +37,14 @@ function opcodeWords({ name }: NamedField): ShortMeaning | undefined {
 }
 
 /** Success needs no hint. */
-function failureWords({ code, text, verdict }: ResponseField): ShortMeaning | undefined {
+function failureHint({ code, text, verdict }: ResponseField): ShortMeaning | undefined {
   if (responseOutcome(code, verdict) !== 'failure') return undefined;
   const known = (code === undefined ? undefined : responseByCode(code)) ?? responseByText(text);
   const words = known === undefined ? l10n.t('failed; unknown code') : l10n.t(known.meaning);
   return { words: words.replace(/\.$/, ''), guess: false };
 }
 
-function roleWords({ name, code }: NamedField): ShortMeaning | undefined {
+function roleHint({ name, code }: NamedField): ShortMeaning | undefined {
   const type = userTypeByName(name) ?? (code === undefined ? undefined : userTypeByCode(code));
   if (type === undefined) return undefined;
   const { cliRole, role } = type;

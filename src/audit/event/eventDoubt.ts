@@ -7,7 +7,7 @@ import { fieldOf, type AuditEvent } from './auditEvent';
 import type { TimeFault } from './timeFault';
 
 /** A way in which an event differs from what an HSM prints. */
-export type EventDoubt =
+export type Irregularity =
   /** No opcode. */
   | 'no-command'
   /** No opcode, in the first event of a truncated log. */
@@ -35,14 +35,14 @@ export type EventDoubt =
   /** An unknown label. */
   | 'other-label';
 
-const doubtOfTime: Readonly<Partial<Record<TimeFault, EventDoubt>>> = {
+const doubtOfTime: Readonly<Partial<Record<TimeFault, Irregularity>>> = {
   unread: 'unread-time',
   minute: 'short-time',
   cut: 'cut-time',
   different: 'other-time',
 };
 
-export function doubtOf(facts: ShapeFacts | undefined): EventDoubt | undefined {
+export function irregularityOf(facts: ShapeFacts | undefined): Irregularity | undefined {
   if (facts === undefined || facts.isCertificate) return undefined;
   if (!/\w/.test(facts.opcode ?? '')) return 'no-command';
   const { timeFault = 'half' } = facts;
@@ -63,24 +63,26 @@ function hasOddName({ commandType, opcode, logType, userType }: ShapeFacts): boo
 
 /** Whether no event with these words can have a doubt. */
 function isBeyondDoubt(vocabulary: Vocabulary): boolean {
-  const hasDoubt = (shape: number): boolean => doubtOf(vocabulary.shape(shape).facts) !== undefined;
+  const hasDoubt = (shape: number): boolean =>
+    irregularityOf(vocabulary.shape(shape).facts) !== undefined;
   return vocabulary.lostNames.size === 0 && ![...vocabulary.shapeNumbers].some(hasDoubt);
 }
 
 /** Yields the irregular events of a table, in row order. */
-export function* doubtfulEvents(
+export function* irregularEvents(
   table: EventTable,
-): Generator<{ readonly row: number; readonly doubt: EventDoubt }, void, undefined> {
+): Generator<{ readonly row: number; readonly doubt: Irregularity }, void, undefined> {
   // A large log has far fewer shapes than events.
   const vocabularies = new Set(Array.from(table.parts(), ({ piece }) => piece.vocabulary));
-  if ([...vocabularies].every((one) => one.room < table.length && isBeyondDoubt(one))) return;
+  if ([...vocabularies].every((one) => one.numberLimit < table.length && isBeyondDoubt(one)))
+    return;
   let first = 0;
   for (const { piece, rows } of table.parts()) {
-    const doubts = new Map<number, EventDoubt | undefined>();
+    const doubts = new Map<number, Irregularity | undefined>();
     const { lostNames } = piece.vocabulary;
     if (
       lostNames.size === 0 &&
-      tallyOf(piece, rows).kinds.every(({ shape }) => doubtOf(shape.facts) === undefined)
+      tallyOf(piece, rows).kinds.every(({ shape }) => irregularityOf(shape.facts) === undefined)
     ) {
       first += rows;
       continue;
@@ -89,7 +91,7 @@ export function* doubtfulEvents(
       const shape = piece.shapes[at] ?? 0;
       let doubt = doubts.get(shape);
       if (doubt === undefined && !doubts.has(shape)) {
-        doubts.set(shape, (doubt = doubtOf(piece.vocabulary.shape(shape).facts)));
+        doubts.set(shape, (doubt = irregularityOf(piece.vocabulary.shape(shape).facts)));
       }
       // If `grep` kept the Time lines, they still separate the events.
       if (doubt === 'loose-lines' && !Number.isNaN(piece.times[at])) doubt = undefined;
@@ -108,7 +110,11 @@ export function* doubtfulEvents(
  * A warning about the events in a file that share an irregularity.
  * @param line the one-based line of the first; undefined if the file has no lines
  */
-export function doubtSentence(doubt: EventDoubt, count: number, line: number | undefined): string {
+export function irregularityMessage(
+  doubt: Irregularity,
+  count: number,
+  line: number | undefined,
+): string {
   const events = count === 1 ? l10n.t('1 event') : l10n.t('{0} events', count);
   const where = line === undefined ? events : l10n.t('{0} (from line {1} on)', events, line);
   switch (doubt) {

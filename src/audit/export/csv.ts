@@ -2,7 +2,12 @@ import type { AuditEvent, AuditField, CertificateEvent, LogEvent } from '../even
 import { isoMicroseconds } from '../time/moments';
 import { outcomeOf } from '../event/outcome';
 import { printable } from '../text/printable';
-import { certificateRemainder, EventRemainder, isPlaced, type PlacedField } from './eventRemainder';
+import {
+  certificateRemainder,
+  EventRemainder,
+  isStandardField,
+  type StandardField,
+} from './eventRemainder';
 import type { EventName, Who } from '../record/who';
 import type { EventOrigin } from './exportedEvent';
 import { jsonString } from './jsonText';
@@ -78,7 +83,7 @@ class Cells {
  * The byte order mark, without which Excel reads UTF-8 as the system code page. Not for pipes,
  * where it would become part of the first column name.
  */
-export const spreadsheetMark = '\ufeff';
+export const csvByteOrderMark = '\ufeff';
 
 /**
  * The header line, ending in CRLF (RFC 4180).
@@ -141,7 +146,7 @@ function setAuditCells(event: AuditEvent, text: string, cells: Cells): void {
   const remainder = new EventRemainder(text);
   for (const field of event.fields) {
     const { id } = field;
-    if (!isPlaced(id)) {
+    if (!isStandardField(id)) {
       remainder.addOther(field);
       continue;
     }
@@ -159,7 +164,7 @@ function setAuditCells(event: AuditEvent, text: string, cells: Cells): void {
   cells.set('warnings', remainder.warnings);
 }
 
-function setPlaced(id: PlacedField, field: AuditField, cells: Cells): void {
+function setPlaced(id: StandardField, field: AuditField, cells: Cells): void {
   if (id === 'time') {
     const usecs = field.form === 'time' ? (field.usecs ?? field.textUsecs) : undefined;
     cells.set('time', usecs === undefined ? undefined : isoMicroseconds(usecs));

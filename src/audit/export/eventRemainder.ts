@@ -160,7 +160,7 @@ function hasTimeRest(field: AuditField & { readonly form: 'time' }): boolean {
   return !isDate || value.slice(end).trim() !== '';
 }
 
-const placed = [
+const standardFields = [
   'time',
   'sequence',
   'rebootCounter',
@@ -181,10 +181,10 @@ const placed = [
 ] as const satisfies readonly FieldId[];
 
 /** A field with its own key or column in exports. All others go into `other`. */
-export type PlacedField = (typeof placed)[number];
+export type StandardField = (typeof standardFields)[number];
 
-const placedIds: ReadonlySet<FieldId> = new Set(placed);
+const standardIds: ReadonlySet<FieldId> = new Set(standardFields);
 
-export function isPlaced(id: FieldId): id is PlacedField {
-  return placedIds.has(id);
+export function isStandardField(id: FieldId): id is StandardField {
+  return standardIds.has(id);
 }

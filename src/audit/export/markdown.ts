@@ -1,22 +1,22 @@
 import * as l10n from '@vscode/l10n';
 import type { LogEvent, Span } from '../event/auditEvent';
-import { byCell, decodedCell, type AroundEvent } from '../decoded/decodedCell';
+import { byCell, decodedCell, type EventContext } from '../decoded/decodedCell';
 import { defaultColumns } from '../decoded/decodedColumns';
 import { printable } from '../text/printable';
 
 /** An event's default decoded cells, separated by two spaces, without a newline. */
-export function oneLine(event: LogEvent, around: AroundEvent): string {
-  return defaultColumns.map((column) => decodedCell(event, column, around)).join('  ');
+export function oneLine(event: LogEvent, context: EventContext): string {
+  return defaultColumns.map((column) => decodedCell(event, column, context)).join('  ');
 }
 
 /**
  * Formats an event as a Markdown table of its printed fields, escaping Markdown and HTML.
  * @param text the text that the event's spans refer to
  */
-export function markdownText(event: LogEvent, text: string, around: AroundEvent): string {
-  const { stream, who } = around;
-  const meaning = decodedCell(event, 'meaning', around);
-  const time = decodedCell(event, 'time', around);
+export function markdownText(event: LogEvent, text: string, context: EventContext): string {
+  const { stream, who } = context;
+  const meaning = decodedCell(event, 'meaning', context);
+  const time = decodedCell(event, 'time', context);
   const rows: (readonly [string, string])[] = [
     ...(stream === undefined ? [] : [[l10n.t('Log stream'), stream] as const]),
     ...(who?.name === undefined ? [] : [[l10n.t('By'), byCell(who)] as const]),
@@ -26,11 +26,11 @@ export function markdownText(event: LogEvent, text: string, around: AroundEvent)
     }),
   ];
   return [
-    `**${escaped(meaning)}**, ${escaped(time)}`,
+    `**${escapeMarkdown(meaning)}**, ${escapeMarkdown(time)}`,
     '',
     `| ${l10n.t('Field')} | ${l10n.t('Value')} |`,
     '| --- | --- |',
-    ...rows.map(([label, value]) => `| ${escaped(label)} | ${escaped(value)} |`),
+    ...rows.map(([label, value]) => `| ${escapeMarkdown(label)} | ${escapeMarkdown(value)} |`),
     '',
   ].join('\n');
 }
@@ -46,6 +46,6 @@ function unlabelled(event: LogEvent): readonly Span[] {
 const marks =
   /(?<![a-z\d])_|_(?![a-z\d])|(?<!\d)\.|\.(?!\d)|(?<!\d):(?!\d)|^[-+=]|[!#$&*<>@[\\\]^`{|}~]/gi;
 
-export function escaped(text: string): string {
+export function escapeMarkdown(text: string): string {
   return printable(text, 1024).replace(marks, '\\$&');
 }

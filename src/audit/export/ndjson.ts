@@ -8,7 +8,12 @@ import type {
 import { isoMicroseconds } from '../time/moments';
 import { responseOutcome } from '../event/outcome';
 import { opcodeByName } from '../reference/opcodes';
-import { certificateRemainder, EventRemainder, isExactNumber, isPlaced } from './eventRemainder';
+import {
+  certificateRemainder,
+  EventRemainder,
+  isExactNumber,
+  isStandardField,
+} from './eventRemainder';
 import type { EventName, Who } from '../record/who';
 import type { EventOrigin, EventSource } from './exportedEvent';
 import { jsonString, JsonMembers } from './jsonText';
@@ -93,7 +98,7 @@ class AuditLine {
     this.remainder = new EventRemainder(text);
     for (const field of event.fields) {
       const { id } = field;
-      if (!isPlaced(id)) this.remainder.addOther(field);
+      if (!isStandardField(id)) this.remainder.addOther(field);
       else if (this.fields[id] === undefined) this.fields[id] = field;
       else this.remainder.addRepeated(field);
     }

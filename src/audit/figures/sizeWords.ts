@@ -4,54 +4,56 @@ import type { Metric } from '../reference/metrics';
 const sizeUnits = ['B', 'KB', 'MB', 'GB', 'TB', 'PB'] as const;
 
 /** Formats bytes in decimal units: `1.2 GB`. */
-export function sizeWords(bytes: number): string {
+export function formatBytes(bytes: number): string {
   let size = bytes;
   let unit = 0;
   while (size >= 999.5 && unit < sizeUnits.length - 1) {
     size /= 1000;
     unit++;
   }
-  return `${digits(size, unit === 0 || size >= 10 ? 0 : 1)} ${sizeUnits[unit] ?? ''}`;
+  return `${formatDecimal(size, unit === 0 || size >= 10 ? 0 : 1)} ${sizeUnits[unit] ?? ''}`;
 }
 
 /** Formats an integer as `1,234,567`. Avoids `toLocaleString`, whose first call takes 15 ms. */
-export function countDigits(count: number): string {
+export function formatInteger(count: number): string {
   return String(count).replace(/\B(?=(?:\d{3})+$)/g, ',');
 }
 
 const kilo = 1000;
 
 /** A metric value with its unit: `412 connections`, `48.3 °C`, `1.2 kB/s`, `no`. */
-export function valueWords(metric: Pick<Metric, 'unit'>, value: number): string {
+export function formatMetricValue(metric: Pick<Metric, 'unit'>, value: number): string {
   switch (metric.unit) {
     case 'yes or no':
       return value > 0 ? l10n.t('yes') : l10n.t('no');
     case '°C':
-      return `${digits(value, 1)} °C`;
+      return `${formatDecimal(value, 1)} °C`;
     case 'bytes/s':
-      return rateWords(value);
+      return formatRate(value);
     case 'keys':
-      return value === 1 ? l10n.t('1 key') : l10n.t('{0} keys', digits(value));
+      return value === 1 ? l10n.t('1 key') : l10n.t('{0} keys', formatDecimal(value));
     case 'channels':
-      return value === 1 ? l10n.t('1 channel') : l10n.t('{0} channels', digits(value));
+      return value === 1 ? l10n.t('1 channel') : l10n.t('{0} channels', formatDecimal(value));
     case 'connections':
-      return value === 1 ? l10n.t('1 connection') : l10n.t('{0} connections', digits(value));
+      return value === 1 ? l10n.t('1 connection') : l10n.t('{0} connections', formatDecimal(value));
     case 'users':
-      return value === 1 ? l10n.t('1 user') : l10n.t('{0} users', digits(value));
+      return value === 1 ? l10n.t('1 user') : l10n.t('{0} users', formatDecimal(value));
   }
 }
 
 /** A metric value for a chart axis: `412`, `48.3`, `1.2 kB/s`. */
-export function shortValue(metric: Pick<Metric, 'unit'>, value: number): string {
-  return metric.unit === 'bytes/s' ? rateWords(value) : digits(value, metric.unit === '°C' ? 1 : 0);
+export function formatAxisValue(metric: Pick<Metric, 'unit'>, value: number): string {
+  return metric.unit === 'bytes/s'
+    ? formatRate(value)
+    : formatDecimal(value, metric.unit === '°C' ? 1 : 0);
 }
 
 /** Formats a number with thousands separators and at most `decimals` decimals. */
-export function digits(value: number, decimals = 0): string {
+export function formatDecimal(value: number, decimals = 0): string {
   return value.toLocaleString('en-US', { maximumFractionDigits: decimals });
 }
 
-function rateWords(value: number): string {
+function formatRate(value: number): string {
   const units = ['B/s', 'kB/s', 'MB/s', 'GB/s'];
   let step = 0;
   let rate = value;
@@ -59,5 +61,5 @@ function rateWords(value: number): string {
     rate /= kilo;
     step += 1;
   }
-  return `${digits(rate, step === 0 ? 0 : 1)} ${units[step] ?? ''}`;
+  return `${formatDecimal(rate, step === 0 ? 0 : 1)} ${units[step] ?? ''}`;
 }

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { categoryOf } from '../event/category';
-import { Ended } from '../event/ended';
+import { OutcomeCode } from '../event/ended';
 import type { EventTable } from '../table/eventTable';
 import { isoMicroseconds } from '../time/moments';
 import type { Outcome } from '../event/outcome';
@@ -36,9 +36,9 @@ export interface EventFilter {
 }
 
 const outcomes: Readonly<Record<Outcome, number>> = {
-  success: Ended.success,
-  failure: Ended.failure,
-  unknown: Ended.unknown,
+  success: OutcomeCode.success,
+  failure: OutcomeCode.failure,
+  unknown: OutcomeCode.unknown,
 };
 
 /** Whether a filter lets every event through. */
@@ -152,7 +152,7 @@ function decoded(text: string): string | undefined {
 const named = 3;
 
 /** A printable title: `failed, user "bob", key 131079`; '' for an empty filter. */
-export function filterWords(filter: EventFilter): string {
+export function formatFilter(filter: EventFilter): string {
   const words: string[] = [];
   const outcomeNames: Readonly<Record<Outcome, string>> = {
     success: l10n.t('succeeded'),

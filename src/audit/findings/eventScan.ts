@@ -1,5 +1,5 @@
-import { Ended } from '../event/ended';
-import { inParts } from '../inParts';
+import { OutcomeCode } from '../event/ended';
+import { inBatches } from '../inParts';
 import type { ClusterRecord } from '../record/clusterRecord';
 import { documentedName } from '../record/commands';
 import { NumberList } from '../record/numberList';
@@ -7,7 +7,7 @@ import { logOf, placeOf, rowOf, type Place } from '../record/recordLog';
 import { hsmOf } from '../record/startEvents';
 import type { ShapeFacts } from '../scan/shape';
 
-const rowsOfStep = 8192;
+const rowsPerStep = 8192;
 
 type Interest = 'refusedLogins' | 'copiesIn' | 'actions';
 
@@ -56,7 +56,7 @@ function eachInSteps(
   const visitSome = (from: number, to: number): void => {
     for (let index = from; index < to; index++) visit(index);
   };
-  return inParts(0, length, visitSome, rowsOfStep);
+  return inBatches(0, length, visitSome, rowsPerStep);
 }
 
 function interestsOf(
@@ -65,8 +65,8 @@ function interestsOf(
 ): readonly Interest[] {
   if (facts === undefined || facts.isCertificate) return [];
   const opcode = documentedName(facts.opcode ?? '');
-  if (facts.ended !== Ended.success) {
-    return opcode === 'CN_LOGIN' && facts.ended === Ended.failure ? ['refusedLogins'] : [];
+  if (facts.ended !== OutcomeCode.success) {
+    return opcode === 'CN_LOGIN' && facts.ended === OutcomeCode.failure ? ['refusedLogins'] : [];
   }
   return [
     ...(opcode === 'CN_INSERT_MASKED_OBJECT_USER' ? (['copiesIn'] as const) : []),

@@ -53,7 +53,7 @@ export function findingsByRule(findings: readonly Finding[]): readonly RuleFindi
   );
 }
 
-export function levelWord(level: Level): string {
+export function formatLevel(level: Level): string {
   return {
     informational: l10n.t('informational'),
     low: l10n.t('low'),
@@ -69,7 +69,7 @@ export function findingCounts(findings: readonly Finding[]): string {
     .toReversed()
     .map((level) => {
       const own = findings.filter((one) => one.level === level && one.exception === undefined);
-      return own.length === 0 ? '' : `${own.length} ${levelWord(level)}`;
+      return own.length === 0 ? '' : `${own.length} ${formatLevel(level)}`;
     })
     .filter((one) => one !== '');
   return counts.length === 0 ? l10n.t('none') : counts.join(', ');

@@ -9,7 +9,7 @@ import type { FactRow } from './tables/factTable';
 import { factTables } from './tables/factTables';
 import { literal, testOf } from './values';
 
-const rowsOfStep = 256;
+const rowsPerStep = 256;
 
 /**
  * Applies rules to a record and returns the findings in time order.
@@ -50,7 +50,7 @@ export function* findingsInSteps(
       .map((rule) => finderOf(rule, exceptions));
     if (own.length === 0) continue;
     for (const row of table.rows(facts)) {
-      if (++tested % rowsOfStep === 0) yield;
+      if (++tested % rowsPerStep === 0) yield;
       addFindings(row, own, findings);
     }
   }

@@ -57,7 +57,7 @@ export interface RuleSet {
 }
 
 /** The active rules and the rules file, if any. */
-export interface GivenRules {
+export interface LoadedRules {
   readonly rules: RuleSet;
   readonly rulesFile: { readonly name: string; readonly sha256: string } | undefined;
 }
@@ -66,7 +66,7 @@ export interface GivenRules {
 export const bundledRules = file.rules as unknown as readonly Rule[];
 
 /** Used when there is no rules file. */
-export const defaultRules: GivenRules = {
+export const defaultRules: LoadedRules = {
   rules: { rules: bundledRules, exceptions: [] },
   rulesFile: undefined,
 };

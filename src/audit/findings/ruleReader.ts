@@ -3,7 +3,7 @@ import { parseTree, printParseErrorCode, type Node, type ParseError } from 'json
 import { quoted } from '../text/printable';
 
 /** An error at a position in a rules file. */
-export class RulesFault extends Error {
+export class RulesError extends Error {
   /** Line and column count from 1. */
   constructor(
     sentence: string,
@@ -37,7 +37,7 @@ export class RuleReader {
     const offset = typeof at === 'number' ? at : at.offset;
     const before = this.text.slice(0, offset);
     const line = before.split('\n').length;
-    throw new RulesFault(sentence, line, offset - before.lastIndexOf('\n'));
+    throw new RulesError(sentence, line, offset - before.lastIndexOf('\n'));
   }
 
   /**

@@ -1,4 +1,4 @@
-import { timeLength } from '../time/timeLength';
+import { parseDuration } from '../time/timeLength';
 import type { Condition } from './rule';
 
 /**
@@ -80,6 +80,6 @@ function numberOf(value: NonNullable<Value>, within: number | undefined): number
 /** Parses a duration such as `90d` to µs, or NaN. Numbers pass through. */
 export function amount(wanted: number | string): number {
   if (typeof wanted === 'number') return wanted;
-  const length = timeLength(wanted);
+  const length = parseDuration(wanted);
   return length === undefined || length.months > 0 ? NaN : length.usecs;
 }

@@ -12,14 +12,14 @@ export interface Failures {
 const wrongPassword = 163;
 
 /** One attempt, counted once across all HSMs. */
-interface Try {
+interface Attempt {
   readonly time: number;
   readonly event: Place;
 }
 
 /** Indexes wrong-password attempts by user. */
 export class WrongPasswords {
-  private readonly tries = new Map<string, Try[]>();
+  private readonly attempts = new Map<string, Attempt[]>();
   private logins: ReadonlyMap<string, NumberList> | undefined;
 
   /** @param refused in time order */
@@ -36,25 +36,26 @@ export class WrongPasswords {
     const user = log?.table.user(row);
     if (log === undefined || user === undefined) return;
     if (log.table.responseCode(row) !== wrongPassword) return;
-    const tries = this.tries.get(user);
+    const attempts = this.attempts.get(user);
     const one = { time: log.table.time(row), event };
-    if (tries === undefined) this.tries.set(user, [one]);
-    else tries.push(one);
+    if (attempts === undefined) this.attempts.set(user, [one]);
+    else attempts.push(one);
   }
 
   /** A user's attempts between the previous login and the one at `login`, Unix µs. */
   before(user: string, login: number): Failures {
-    const tries = this.tries.get(user);
-    if (tries === undefined || login < (tries[0]?.time ?? 0)) return { times: [], events: [] };
+    const attempts = this.attempts.get(user);
+    if (attempts === undefined || login < (attempts[0]?.time ?? 0))
+      return { times: [], events: [] };
     const since = this.loginBefore(user, login);
-    const to = lastNotAbove(tries.length, (index) => tries[index]?.time ?? 0, login);
-    const from = lastNotAbove(tries.length, (index) => tries[index]?.time ?? 0, since);
-    const found = tries.slice(from + 1, to + 1);
+    const to = lastNotAbove(attempts.length, (index) => attempts[index]?.time ?? 0, login);
+    const from = lastNotAbove(attempts.length, (index) => attempts[index]?.time ?? 0, since);
+    const found = attempts.slice(from + 1, to + 1);
     return { times: found.map(({ time }) => time), events: found.map(({ event }) => event) };
   }
 
   private loginBefore(user: string, login: number): number {
-    const times = (this.logins ??= this.record.logins.timesOf(this.tries.keys())).get(user);
+    const times = (this.logins ??= this.record.logins.timesOf(this.attempts.keys())).get(user);
     if (times === undefined) return -Infinity;
     const at = lastNotAbove(times.length, (index) => times.at(index), login - 1);
     return at < 0 ? -Infinity : times.at(at);

@@ -31,11 +31,11 @@ interface KnownGroups {
  * 100 rows printed by template earn another.
  */
 const firstTries = 500;
-const rowsOfTry = 100;
+const rowsPerTry = 100;
 /** Maximum attempts for events with the same command and response. */
-const triesOfGroup = 64;
+const maxTriesPerGroup = 64;
 /** HSMs write no longer events than this. */
-const longestText = 4096;
+const maxTextLength = 4096;
 /** Shorter ranges of rows are batched with others. */
 export const fewRows = 64;
 /**
@@ -43,10 +43,10 @@ export const fewRows = 64;
  */
 const scattered = 1024;
 /** The largest value of the `lengths` column. */
-const widest = 0xffff;
+const maxUint16 = 0xffff;
 
 /** Maximum size of the text for who acted, in bytes. */
-const longestWho = 1 << 14;
+const maxWhoLength = 1 << 14;
 /** A SIMD load may read this many bytes past the end. */
 const reach = 16;
 
@@ -95,13 +95,13 @@ export class EventWriter {
   ) {}
 
   add(text: string): void {
-    this.settle();
+    this.writeGathered();
     this.put(text);
   }
 
   /** Writes a copy of bytes. */
   addBytes(bytes: Uint8Array): void {
-    this.settle();
+    this.writeGathered();
     const { output } = this.memory;
     if (this.at + bytes.length > output.length) {
       this.before.push(output.slice(0, this.at), bytes.slice());
@@ -119,7 +119,7 @@ export class EventWriter {
 
   /** Returns the output since the last call. It is valid only until the next write. */
   take(): readonly Uint8Array[] {
-    this.settle();
+    this.writeGathered();
     const parts = this.before;
     if (this.at > 0) parts.push(this.memory.output.subarray(0, this.at));
     this.before = [];
@@ -138,10 +138,10 @@ export class EventWriter {
       }
       return;
     }
-    this.settle();
+    this.writeGathered();
     for (let row = from; row < to;) {
       const begin = row;
-      row = this.lay(events, row, to);
+      row = this.loadRows(events, row, to);
       this.writeRows(row - begin, (at) => ({ events, row: begin + at }));
       if (this.isFull) yield row;
     }
@@ -153,8 +153,8 @@ export class EventWriter {
     const start = events.table.start(row);
     const length = events.table.end(row) - start;
     const isRoom = this.gatheredBytes + length < memory.source.length;
-    if (!isRoom || gathered.length === memory.starts.length) this.settle();
-    if (length <= widest) {
+    if (!isRoom || gathered.length === memory.starts.length) this.writeGathered();
+    if (length <= maxUint16) {
       const place = this.gatheredBytes;
       events.bytes.fill(memory.source.subarray(place, place + length), start);
       // Keeps a trailing name from running into the next event.
@@ -162,11 +162,11 @@ export class EventWriter {
     }
     this.setRow(gathered.length, events, row, this.gatheredBytes);
     gathered.push({ events, row });
-    this.gatheredBytes += Math.min(length, widest) + 1;
+    this.gatheredBytes += Math.min(length, maxUint16) + 1;
   }
 
   /** Writes the queued rows. */
-  private settle(): void {
+  private writeGathered(): void {
     const { gathered } = this;
     if (gathered.length === 0) return;
     const rows = gathered.splice(0);
@@ -178,7 +178,7 @@ export class EventWriter {
    * Loads as many consecutive rows as fit.
    * @returns the first row not loaded
    */
-  private lay(events: WritableEvents, from: number, to: number): number {
+  private loadRows(events: WritableEvents, from: number, to: number): number {
     const { source, starts } = this.memory;
     const { table } = events;
     const start = table.start(from);
@@ -197,7 +197,7 @@ export class EventWriter {
     const start = table.start(row);
     const length = table.end(row) - start;
     starts[at] = place;
-    lengths[at] = Math.min(widest, length);
+    lengths[at] = Math.min(maxUint16, length);
     groups[at] = this.groupOf(events, table.facts(row));
     if (begin === undefined) {
       const { source } = events.origin(row);
@@ -225,7 +225,7 @@ export class EventWriter {
     if (place === undefined) {
       const text = printWho(who);
       const start = this.whosEnd;
-      if (3 * text.length > Math.min(longestWho, whos.length - start - reach)) return false;
+      if (3 * text.length > Math.min(maxWhoLength, whos.length - start - reach)) return false;
       const length = encoder.encodeInto(text, whos.subarray(start)).written;
       this.whosEnd += length;
       this.whos.set(who, (place = { start, length }));
@@ -286,7 +286,7 @@ export class EventWriter {
     };
     for (let at = 0; at < count; at++) {
       const next = run(at, count);
-      this.leftTries += (next - at) / rowsOfTry;
+      this.leftTries += (next - at) / rowsPerTry;
       at = next;
       if (this.at > output.length - reserve) {
         this.before.push(output.slice(0, this.at));
@@ -320,10 +320,10 @@ export class EventWriter {
   private learn(text: string, origin: EventOrigin, group: number): boolean {
     const { memory, tries } = this;
     const tried = tries[group] ?? 0;
-    if (group === 0 || this.leftTries < 1 || tried >= triesOfGroup) return false;
+    if (group === 0 || this.leftTries < 1 || tried >= maxTriesPerGroup) return false;
     this.leftTries--;
     tries[group] = tried + 1;
-    if (text.length > longestText) return false;
+    if (text.length > maxTextLength) return false;
     const template = eventTemplate(text, origin, this.print, this.printWho);
     return template !== undefined && memory.addTemplate(group, template);
   }

@@ -1,4 +1,4 @@
-import { compiled, instanceOf } from '../assembled';
+import { compileWasm, instantiateWasm } from '../assembled';
 import type { TemplatePart, TextTemplate } from './textTemplate';
 import { printModule } from './printModule';
 
@@ -34,7 +34,7 @@ type Place =
   | 'whosRoom';
 
 /** In bytes. Ensures that a template's output fits in the reserved space. */
-const longestTemplate = 1 << 14;
+const maxTemplateLength = 1 << 14;
 
 const encoder = new TextEncoder();
 
@@ -68,10 +68,10 @@ export class PrintMemory {
    * An id, from 1, for each distinct prefix of parts. Matching skips the prefix that two templates
    * share.
    */
-  private readonly beginnings = new Map<string, number>();
+  private readonly prefixIds = new Map<string, number>();
 
   constructor() {
-    const exports = instanceOf((program ??= compiled(printModule))) as PrintExports;
+    const exports = instantiateWasm((program ??= compileWasm(printModule))) as PrintExports;
     this.exports = exports;
     const { buffer } = exports.memory;
     this.bytes = new Uint8Array(buffer);
@@ -104,16 +104,16 @@ export class PrintMemory {
   addTemplate(group: number, { source, output }: TextTemplate): boolean {
     const { groupTemplates, words, free } = this;
     const { templates, templatesRoom, firstPart } = this.exports;
-    if (free + firstPart.value + 2 * longestTemplate > templates.value + templatesRoom.value)
+    if (free + firstPart.value + 2 * maxTemplateLength > templates.value + templatesRoom.value)
       return false;
-    const behindSource = this.lay(source, free + firstPart.value);
+    const behindSource = this.writeParts(source, free + firstPart.value);
     if (behindSource === undefined) return false;
-    const end = this.lay(output, behindSource);
+    const end = this.writeParts(output, behindSource);
     if (end === undefined) return false;
     words[free / 4] = groupTemplates[group] ?? 0;
     words[free / 4 + 1] = behindSource - free;
     words.fill(0, free / 4 + 2, (free + firstPart.value) / 4);
-    words.set(this.beginningsOf(source), free / 4 + 2);
+    words.set(this.prefixIdsOf(source), free / 4 + 2);
     groupTemplates[group] = free;
     this.free = end;
     return true;
@@ -124,23 +124,23 @@ export class PrintMemory {
     this.groupTemplates[group] = this.words[(this.groupTemplates[group] ?? 0) / 4] ?? 0;
   }
 
-  private beginningsOf(parts: readonly TemplatePart[]): readonly number[] {
-    const { beginnings } = this;
+  private prefixIdsOf(parts: readonly TemplatePart[]): readonly number[] {
+    const { prefixIds } = this;
     let number = 0;
     return parts.map(({ text, next }) => {
       const key = `${number} ${next} ${text}`;
-      number = beginnings.get(key) ?? beginnings.size + 1;
-      beginnings.set(key, number);
+      number = prefixIds.get(key) ?? prefixIds.size + 1;
+      prefixIds.set(key, number);
       return number;
     });
   }
 
   /** @returns the address after the parts; undefined if they are too long */
-  private lay(parts: readonly TemplatePart[], from: number): number | undefined {
+  private writeParts(parts: readonly TemplatePart[], from: number): number | undefined {
     let at = from;
     for (const { text, next } of parts) {
       const bytes = encoder.encode(text);
-      if (at + 8 + bytes.length > from + longestTemplate - 16) return undefined;
+      if (at + 8 + bytes.length > from + maxTemplateLength - 16) return undefined;
       this.words[at / 4] = next;
       this.words[at / 4 + 1] = bytes.length;
       this.bytes.set(bytes, at + 8);

@@ -57,7 +57,7 @@ export function numbered(part: number, number: number): number {
 }
 
 /** The capacity of assembly/print.ts. */
-export const mostHoles = 64;
+export const maxHoles = 64;
 
 /**
  * Placeholder values that can be found again in the output; `#` becomes the hole's number. The two
@@ -122,7 +122,7 @@ export function textTemplate(
   write: WriteMarked,
   printWho?: PrintWho,
 ): TextTemplate | undefined {
-  if (source.length > mostHoles) return undefined;
+  if (source.length > maxHoles) return undefined;
   const output = outputParts(source, write, printWho, someMarks);
   const other = outputParts(source, write, printWho, otherMarks);
   const isSame =
@@ -138,7 +138,7 @@ export function textTemplate(
  * Shorter digit marks could match by accident and are not searched for. Output that includes one
  * gets no template.
  */
-const leastDigits = 8;
+const minDigits = 8;
 
 /** @param number two digits that make the mark unique to its hole */
 function filling(next: number, number: string, marks: Marks): string {
@@ -155,7 +155,7 @@ function filling(next: number, number: string, marks: Marks): string {
       return marks.decimal.replace('#', number);
     case Hole.digits: {
       const count = next >> 8;
-      return count < leastDigits
+      return count < minDigits
         ? marks.digit.repeat(count)
         : marks.digit.repeat(count - number.length) + number;
     }
@@ -192,7 +192,7 @@ function outputParts(
       places.set(filling(Hole.date, number, marks), Put.date);
       places.set(filling(Hole.usecs, number, marks), Put.usecs);
     }
-    if ((next & 0xff) !== Hole.digits || its.length >= leastDigits)
+    if ((next & 0xff) !== Hole.digits || its.length >= minDigits)
       places.set(its, numbered(Put.hole, index));
   });
   const written = write(marked, marks);

@@ -1,4 +1,4 @@
-import { Ended } from '../event/ended';
+import { OutcomeCode } from '../event/ended';
 import { connectionOf } from '../event/sessionHandle';
 import type { EventTable } from '../table/eventTable';
 import { namesSender } from './commands';
@@ -8,7 +8,7 @@ import { none, unlessNaN, Timeline } from './numberList';
 import type { Place } from './recordLog';
 
 /** Whether a fact is printed in an event, inferred from several, or not in the log. */
-export type Sure = 'recorded' | 'inferred' | 'unknown';
+export type Certainty = 'recorded' | 'inferred' | 'unknown';
 
 /**
  * Why the sender is unknown: there is no login, a gap follows the login, or the log mixes several
@@ -70,30 +70,30 @@ export function actorOf(
 ): Actor {
   const name = recordedActor(event, start, userIds);
   if (name !== undefined && !needsLogin) return { name, sure: 'recorded', login: undefined };
-  const stay = start === undefined ? none : stayOf(event, start);
-  const stays = stay === none ? undefined : start?.stays;
-  const user = stays?.user(stay);
-  const login = stays && unlessNaN(stays.event.at(stay));
+  const hsmLogin = start === undefined ? none : hsmLoginOf(event, start);
+  const hsmLogins = hsmLogin === none ? undefined : start?.hsmLogins;
+  const user = hsmLogins?.user(hsmLogin);
+  const login = hsmLogins && unlessNaN(hsmLogins.event.at(hsmLogin));
   if (name !== undefined)
     return { name, sure: 'recorded', login: user === name ? login : undefined };
   // No source says which user a quorum command prints. As far as is known, it is the logged-in
   // user.
   const likely = event.facts.isUserUnstated ? event.user : undefined;
-  const isKnown = user !== undefined && start?.isDoubtful(stay, event.sequence) === false;
+  const isKnown = user !== undefined && start?.isDoubtful(hsmLogin, event.sequence) === false;
   if (isKnown) {
     return { name: user, sure: user === likely ? 'recorded' : 'inferred', login };
   }
   if (likely !== undefined) return { name: likely, sure: 'inferred', login: undefined };
-  const why = start === undefined ? 'several-hsms' : stay === none ? 'no-login' : 'gap';
+  const why = start === undefined ? 'several-hsms' : hsmLogin === none ? 'no-login' : 'gap';
   return { name: undefined, sure: 'unknown', why };
 }
 
 /** The HSM login that was active on an event's connection, or `none`. */
-export function stayOf(event: EventReader, start: LoginStart): number {
+export function hsmLoginOf(event: EventReader, start: LoginStart): number {
   const { session, sequence, facts } = event;
   if (session === undefined || Number.isNaN(sequence)) return none;
-  const isFailedLogin = facts.ended !== Ended.success && facts.opcode === 'CN_LOGIN';
-  return isFailedLogin ? none : start.stayAt(connectionOf(session), sequence, event.time);
+  const isFailedLogin = facts.ended !== OutcomeCode.success && facts.opcode === 'CN_LOGIN';
+  return isFailedLogin ? none : start.hsmLoginAt(connectionOf(session), sequence, event.time);
 }
 
 /** Maps the `User id` of newer firmware to names, learned from events that print both. */

@@ -15,7 +15,7 @@ interface OpenToken extends Token {
 }
 
 /** An upper bound on the size of a quorum. */
-const mostApprovals = 64;
+const maxApprovals = 64;
 
 /** Tracks quorum tokens and their approvals during the replay. */
 export class Approvals {
@@ -57,6 +57,6 @@ export class Approvals {
   /** The approvals between a command and the last token request on its connection. */
   of(command: Place): readonly Change[] {
     const [from, to] = this.approved.get(command) ?? [0, 0];
-    return this.approvals.slice(Math.max(from, to - mostApprovals), to);
+    return this.approvals.slice(Math.max(from, to - maxApprovals), to);
   }
 }

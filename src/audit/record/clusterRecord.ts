@@ -1,8 +1,8 @@
-import { actorOf, stayOf, type Actor } from './actors';
+import { actorOf, hsmLoginOf, type Actor } from './actors';
 import type { Gap, Hsm } from './hsms';
 import type { ConnectionSession, LoginStart } from './connections';
 import { KeyLives } from './keyLives';
-import type { Stay } from './loginColumns';
+import type { HsmLogin } from './loginColumns';
 import { LoginList } from './loginList';
 import { none } from './numberList';
 import type { Change } from './presence';
@@ -117,9 +117,11 @@ export class ClusterRecord {
    */
   actorEvidence(event: Place): readonly Place[] {
     const onHsm = (command: Place): readonly Place[] => {
-      const stay = this.stayOf(command);
-      if (stay === undefined || stay.login.user !== this.nameOnHsm(command)) return [];
-      return [stay.event ?? stay.login.event, stay.logout].filter((one) => one !== undefined);
+      const hsmLogin = this.hsmLoginOf(command);
+      if (hsmLogin === undefined || hsmLogin.login.user !== this.nameOnHsm(command)) return [];
+      return [hsmLogin.event ?? hsmLogin.login.event, hsmLogin.logout].filter(
+        (one) => one !== undefined,
+      );
     };
     const own = onHsm(event);
     const witness = this.tables.witnesses.get(event);
@@ -127,11 +129,11 @@ export class ClusterRecord {
   }
 
   /** The login that was active on an event's connection. */
-  stayOf(event: Place): Stay | undefined {
+  hsmLoginOf(event: Place): HsmLogin | undefined {
     const { fields, start } = this.eventAt(logOf(event), rowOf(event));
     if (start === undefined) return undefined;
-    const stay = stayOf(fields, start);
-    return stay === none ? undefined : start.stays.view(stay);
+    const hsmLogin = hsmLoginOf(fields, start);
+    return hsmLogin === none ? undefined : start.hsmLogins.view(hsmLogin);
   }
 
   /** The sender according to the event's own HSM only. */
@@ -223,9 +225,9 @@ function* replayOf(
   scope: ReplayScope,
   before?: Replay,
 ): Generator<undefined, Replay, undefined> {
-  if (before !== undefined && (yield* before.readOn(logs))) return before;
+  if (before !== undefined && (yield* before.readNew(logs))) return before;
   const replay = new Replay(scope);
-  yield* replay.readOn(logs);
+  yield* replay.readNew(logs);
   return replay;
 }
 

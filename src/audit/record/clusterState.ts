@@ -1,9 +1,9 @@
 import { userTypeByName } from '../reference/userTypes';
-import type { Sure } from './actors';
+import type { Certainty } from './actors';
 import type { ClusterRecord } from './clusterRecord';
 import type { Gap, Hsm } from './hsms';
 import type { KeyLife } from './keys';
-import { placesAt, type Change } from './presence';
+import { hsmsHolding, type Change } from './presence';
 import { logOf, rowOf, type Place } from './recordLog';
 import type { UserLife } from './users';
 
@@ -23,7 +23,7 @@ export interface UserState {
   /** The HSMs that are known to have it. */
   readonly on: readonly string[];
   /** Applies to `made` and `madeBy`. */
-  readonly sure: Sure;
+  readonly sure: Certainty;
   /** The event that created it, or else its first appearance. */
   readonly event: Place | undefined;
 }
@@ -35,7 +35,7 @@ export interface KeyState {
   readonly made: number | null;
   readonly madeBy: string | null;
   readonly on: readonly string[];
-  readonly sure: Sure;
+  readonly sure: Certainty;
   /** The event that created it, or else its first appearance. */
   readonly event: Place | undefined;
 }
@@ -122,11 +122,11 @@ function userState(
   at: number,
   lastLogins: ReadonlyMap<string, number>,
 ): readonly UserState[] {
-  const on = placesAt(user, record.hsms, at);
+  const on = hsmsHolding(user, record.hsms, at);
   // Only the creating client copies a user, so it is gone with the last HSM that had it.
   if (on === undefined || (on.length === 0 && user.made !== undefined)) return [];
   const isActive = user.activated === undefined || user.activated.time <= at;
-  const { made, madeBy, sure } = makingOf(record, user.made, user.isFirst);
+  const { made, madeBy, sure } = creationOf(record, user.made, user.isFirst);
   const lastLogin = lastLogins.get(user.name) ?? null;
   return [
     {
@@ -145,10 +145,10 @@ function userState(
 }
 
 function keyState(record: ClusterRecord, key: KeyLife, at: number): readonly KeyState[] {
-  const on = placesAt(key, record.hsms, at);
+  const on = hsmsHolding(key, record.hsms, at);
   if (on === undefined) return [];
   const { handle, kind = null, origin = null } = key;
-  const { made, madeBy, sure } = makingOf(record, key.made);
+  const { made, madeBy, sure } = creationOf(record, key.made);
   const event = (key.made ?? key.appeared)?.event;
   return [{ handle: String(handle), kind, origin, made, madeBy, sure, on: namesOf(on), event }];
 }
@@ -158,11 +158,11 @@ function namesOf(hsms: readonly Hsm[]): readonly string[] {
 }
 
 /** @param isFirst true for the user that initialisation creates, which has no creator */
-export function makingOf(
+export function creationOf(
   record: ClusterRecord,
   made: Change | undefined,
   isFirst = false,
-): { readonly made: number | null; readonly madeBy: string | null; readonly sure: Sure } {
+): { readonly made: number | null; readonly madeBy: string | null; readonly sure: Certainty } {
   if (made === undefined) return { made: null, madeBy: null, sure: 'unknown' };
   if (isFirst) return { made: made.time, madeBy: null, sure: 'inferred' };
   const by = record.by(logOf(made.event), rowOf(made.event), false);

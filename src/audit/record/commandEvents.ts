@@ -1,8 +1,8 @@
-import { Ended } from '../event/ended';
+import { OutcomeCode } from '../event/ended';
 import type { ExactNumber } from '../text/exactNumber';
 import { KeyIs } from './keyColumns';
 import type { Change } from './presence';
-import type { ReadEvent, RecordTables } from './tables';
+import type { ReplayEvent, RecordTables } from './tables';
 
 const unknownUser: ReadonlySet<number | undefined> = new Set([157, 206]);
 const wrongPassword = 163;
@@ -19,9 +19,9 @@ export class CommandEvents {
   constructor(private readonly tables: RecordTables) {}
 
   /** @param isCopy whether another HSM already recorded this command */
-  read(event: ReadEvent, isCopy: boolean): void {
+  read(event: ReplayEvent, isCopy: boolean): void {
     const { command, ended } = event.fields.facts;
-    if (ended !== Ended.success) {
+    if (ended !== OutcomeCode.success) {
       if (command === 'login') this.refused(event);
       return;
     }
@@ -62,7 +62,7 @@ export class CommandEvents {
   }
 
   /** A refused login shows whether the HSM has the user. */
-  private refused({ fields, start, time, place }: ReadEvent): void {
+  private refused({ fields, start, time, place }: ReplayEvent): void {
     const user = fields.user;
     if (user === undefined) return;
     const code = fields.facts.responseCode;
@@ -72,7 +72,7 @@ export class CommandEvents {
     else if (unknownUser.has(code)) this.tables.users.missing(user, type, start.life, time);
   }
 
-  private onConnection(event: ReadEvent): void {
+  private onConnection(event: ReplayEvent): void {
     const { fields, start } = event;
     const { facts } = event.fields;
     const { command } = facts;
@@ -90,7 +90,7 @@ export class CommandEvents {
     approvals.drop(connection);
   }
 
-  private onUser(event: ReadEvent, isCopy: boolean): void {
+  private onUser(event: ReplayEvent, isCopy: boolean): void {
     const { fields, start, time, place } = event;
     const { command } = event.fields.facts;
     const { users } = this.tables;
@@ -112,12 +112,12 @@ export class CommandEvents {
     }
   }
 
-  private useToken(event: ReadEvent, change: Change): void {
+  private useToken(event: ReplayEvent, change: Change): void {
     const connection = this.tables.connectionOf(event);
     if (connection !== undefined) this.tables.approvals.use(connection, change);
   }
 
-  private onQuorum(event: ReadEvent, isCopy: boolean): void {
+  private onQuorum(event: ReplayEvent, isCopy: boolean): void {
     const { time, place } = event;
     const { command } = event.fields.facts;
     const { approvals, quorums } = this.tables;
@@ -135,7 +135,7 @@ export class CommandEvents {
     }
   }
 
-  private onKey(event: ReadEvent, handle: ExactNumber, isCopy: boolean): void {
+  private onKey(event: ReplayEvent, handle: ExactNumber, isCopy: boolean): void {
     if (handle === 0) return;
     const { command } = event.fields.facts;
     const { life } = event.start;
@@ -163,7 +163,7 @@ export class CommandEvents {
     }
   }
 
-  private makeKey(event: ReadEvent, handle: ExactNumber, origin: number): void {
+  private makeKey(event: ReplayEvent, handle: ExactNumber, origin: number): void {
     const connection = this.tables.connectionOf(event);
     const session = event.fields.session ?? 0;
     this.tables.keys.make(handle, origin, event.start.life, event, connection, session);

@@ -1,11 +1,11 @@
 import type { ExactNumber } from '../text/exactNumber';
-import type { StayColumns } from './loginColumns';
+import type { HsmLoginColumns } from './loginColumns';
 import { none, Timeline } from './numberList';
 
 /** A client connection within one start of an HSM. */
 export class Connection {
   /** Its HSM logins, by first sequence number. */
-  readonly stays = new Timeline<number>();
+  readonly hsmLogins = new Timeline<number>();
   /** The latest HSM login. */
   last = none;
   /** The last sequence number that cannot belong to the next login. */
@@ -19,14 +19,14 @@ export class Connection {
 
   /** The open HSM login, or `none`. */
   get open(): number {
-    return this.last !== none && this.start.stays.isOpen(this.last) ? this.last : none;
+    return this.last !== none && this.start.hsmLogins.isOpen(this.last) ? this.last : none;
   }
 
   /** The sequence number up to which the login state is known. */
   get settled(): number {
     const { last, free } = this;
     if (last === none) return free;
-    const { from, to } = this.start.stays;
+    const { from, to } = this.start.hsmLogins;
     return Math.max(free, to.at(last) === Infinity ? from.at(last) : to.at(last));
   }
 }
@@ -55,12 +55,12 @@ export class LoginStart {
   private readonly doubts = new Timeline<number>();
   readonly hsmNumber: number;
 
-  /** @param stays shared by the whole cluster */
+  /** @param hsmLogins shared by the whole cluster */
   constructor(
     readonly hsm: string,
-    readonly stays: StayColumns,
+    readonly hsmLogins: HsmLoginColumns,
   ) {
-    this.hsmNumber = stays.logins.hsmNumber(hsm);
+    this.hsmNumber = hsmLogins.logins.hsmNumber(hsm);
   }
 
   /** @param isDoubtful whether the gap could hide a login */
@@ -76,34 +76,37 @@ export class LoginStart {
    * @param time Unix µs; needed if the login ended on another HSM, where sequence numbers do not
    * apply
    */
-  stayAt(connection: ExactNumber, sequence: number, time: number): number {
-    const known = this.connections.get(connection)?.stays;
+  hsmLoginAt(connection: ExactNumber, sequence: number, time: number): number {
+    const known = this.connections.get(connection)?.hsmLogins;
     if (known === undefined) return none;
     const index = known.indexAt(sequence);
     if (index === none) return none;
-    const stay = known.values[index] ?? none;
-    const { stays } = this;
-    const to = stays.to.at(stay);
+    const hsmLogin = known.values[index] ?? none;
+    const { hsmLogins } = this;
+    const to = hsmLogins.to.at(hsmLogin);
     const isOver =
-      to === Infinity ? time > stays.logins.until.at(stays.login.at(stay)) : sequence > to;
-    return isOver ? none : stay;
+      to === Infinity
+        ? time > hsmLogins.logins.until.at(hsmLogins.login.at(hsmLogin))
+        : sequence > to;
+    return isOver ? none : hsmLogin;
   }
 
   /** An event's session: a login, or the stretch before, between or after logins. */
   sessionAt(connection: ExactNumber, sequence: number, time: number): ConnectionSession {
     // An event without a sequence number cannot be placed among the logins.
     if (Number.isNaN(sequence)) return { start: this, connection, number: -2, isOver: false };
-    const known = this.connections.get(connection)?.stays;
+    const known = this.connections.get(connection)?.hsmLogins;
     const at = known?.indexAt(sequence) ?? none;
-    const stay = this.stayAt(connection, sequence, time);
+    const hsmLogin = this.hsmLoginAt(connection, sequence, time);
     const isOver =
-      at + 1 < (known?.values.length ?? 0) || (stay !== none && !this.stays.isOpen(stay));
-    return { start: this, connection, number: 2 * at + (stay === none ? 1 : 0), isOver };
+      at + 1 < (known?.values.length ?? 0) ||
+      (hsmLogin !== none && !this.hsmLogins.isOpen(hsmLogin));
+    return { start: this, connection, number: 2 * at + (hsmLogin === none ? 1 : 0), isOver };
   }
 
   /** Whether a gap between the login and an event could hide another login. */
-  isDoubtful(stay: number, sequence: number): boolean {
+  isDoubtful(hsmLogin: number, sequence: number): boolean {
     const index = this.doubts.indexAt(sequence);
-    return index !== none && (this.doubts.values[index] ?? 0) > this.stays.named.at(stay);
+    return index !== none && (this.doubts.values[index] ?? 0) > this.hsmLogins.named.at(hsmLogin);
   }
 }

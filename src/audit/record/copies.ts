@@ -36,17 +36,17 @@ interface HsmEvent {
 }
 
 /** Limits the search through a burst of identical commands. */
-const mostAtOnce = 64;
+const maxAtOnce = 64;
 
 /** The target of a command, compared by value. */
 type Subject = string | ExactNumber | undefined;
 
 /** The maximum delay before another HSM records the same command, in µs. */
-const longestDelay = 1_000_000;
+const maxDelay = 1_000_000;
 /** The maximum delay between extracting a key and inserting it on another HSM, in µs. */
-const longestWay = 5_000_000;
+const maxWayLength = 5_000_000;
 /** Above this size, expired commands are evicted. */
-const mostRemembered = 1000;
+const maxRemembered = 1000;
 
 /** The latest commands of one kind. */
 class Recent {
@@ -76,12 +76,12 @@ class Recent {
     const { newest, others, longest } = this;
     const last = this.lastOn(subject);
     const isInTime = last !== undefined && time - last.time <= longest;
-    const before = isInTime && last.depth < mostAtOnce ? last : undefined;
+    const before = isInTime && last.depth < maxAtOnce ? last : undefined;
     const depth = before === undefined ? 0 : before.depth + 1;
     if (newest !== undefined && time - newest.time <= longest) others.set(newest.subject, newest);
     const hsms = { hsm: start.hsmNumber, others: undefined };
     this.newest = { subject, by, event: place, time, hsms, before, depth };
-    if (others.size > mostRemembered && time - this.oldest > longest) {
+    if (others.size > maxRemembered && time - this.oldest > longest) {
       for (const [old, action] of others) {
         if (time - action.time > longest) others.delete(old);
       }
@@ -100,7 +100,7 @@ export class Copies {
   /** By log and row, the index in `copies`. */
   private readonly indexes: (IntegerList | undefined)[] = [];
   private readonly commands = new Map<string, Recent>();
-  private readonly ways = new Recent(longestWay);
+  private readonly keyTransfers = new Recent(maxWayLength);
 
   add(copy: Place, original: Place): void {
     (this.indexes[logOf(copy)] ??= new IntegerList()).set(rowOf(copy), this.copies.length);
@@ -120,7 +120,7 @@ export class Copies {
     by: string | undefined,
   ): Action | undefined {
     let recent = this.commands.get(command);
-    if (recent === undefined) this.commands.set(command, (recent = new Recent(longestDelay)));
+    if (recent === undefined) this.commands.set(command, (recent = new Recent(maxDelay)));
     return this.folded(recent, subject, event, by);
   }
 
@@ -142,12 +142,12 @@ export class Copies {
 
   /** Records that a key was extracted. */
   keyOut(handle: ExactNumber, event: HsmEvent): void {
-    this.ways.add(handle, event, undefined);
+    this.keyTransfers.add(handle, event, undefined);
   }
 
   /** Records that a key was inserted, as a copy of its extraction from another HSM. */
   keyIn(handle: ExactNumber, event: HsmEvent): void {
-    this.folded(this.ways, handle, event, undefined);
+    this.folded(this.keyTransfers, handle, event, undefined);
   }
 
   /** Undefined if the event is not a copy. */

@@ -2,13 +2,13 @@ import { EventReader } from './eventReader';
 import { placeOf, type RecordLog } from './recordLog';
 import type { RowRuns } from './rowRuns';
 import { sequenceAfter } from './startEvents';
-import type { ReadEvent, ReplayStart } from './tables';
+import type { ReplayEvent, ReplayStart } from './tables';
 
 /** About a millisecond of work. */
-const eventsOfStep = 2048;
+const eventsPerStep = 2048;
 
 /** Points at the next event of one start. */
-class Cursor implements ReadEvent {
+class Cursor implements ReplayEvent {
   readonly fields = new EventReader();
   place = NaN;
   time = NaN;
@@ -65,7 +65,7 @@ class Cursor implements ReadEvent {
 }
 
 export interface EventVisitor {
-  visit(event: ReadEvent): void;
+  visit(event: ReplayEvent): void;
 }
 
 /**
@@ -92,7 +92,7 @@ export function* visitInOrder(
 
 /** A separate function, because loops run much slower inside generators. */
 function visitSome(heap: Cursor[], last: { usecs: number }, visitor: EventVisitor): void {
-  for (let visited = 0; visited < eventsOfStep; visited++) {
+  for (let visited = 0; visited < eventsPerStep; visited++) {
     const cursor = heap[0];
     if (cursor === undefined) break;
     if (Number.isNaN(cursor.time)) cursor.time = last.usecs;

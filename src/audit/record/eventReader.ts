@@ -1,4 +1,4 @@
-import { Ended } from '../event/ended';
+import { OutcomeCode } from '../event/ended';
 import { Has, Shape } from '../scan/shape';
 import { TablePiece } from '../scan/tablePiece';
 import { Vocabulary } from '../scan/vocabulary';
@@ -13,7 +13,7 @@ const noForm = { rows: 0, extras: 0, start: 0, line: 0, wide: false, isUnbroken:
 const noPiece = new TablePiece(noForm, new Vocabulary());
 const noTable = new EventTable();
 const noFacts = commandFacts(
-  new Shape({ isCertificate: false, ended: Ended.unknown, has: 0, bare: 0 }),
+  new Shape({ isCertificate: false, ended: OutcomeCode.unknown, has: 0, bare: 0 }),
 );
 
 /**

@@ -1,6 +1,6 @@
-import { Ended } from '../event/ended';
+import { OutcomeCode } from '../event/ended';
 import type { HsmLife, Backup } from './hsms';
-import type { ReadEvent, RecordTables, ReplayStart } from './tables';
+import type { ReplayEvent, RecordTables, ReplayStart } from './tables';
 
 /** Tracks each HSM's restarts, gaps, backups and end of log. */
 export class HsmEvents {
@@ -10,7 +10,7 @@ export class HsmEvents {
   constructor(private readonly tables: RecordTables) {}
 
   /** Call for every event, before its command is applied. */
-  next(event: ReadEvent): void {
+  next(event: ReplayEvent): void {
     const { start, time, sequence } = event;
     const { life } = start;
     const isFirst = Number.isNaN(life.first);
@@ -26,7 +26,7 @@ export class HsmEvents {
     this.tables.users.check(life, event);
   }
 
-  private begin(event: ReadEvent, sequence: number, isFirst: boolean): void {
+  private begin(event: ReplayEvent, sequence: number, isFirst: boolean): void {
     const { start, time } = event;
     const { command } = event.fields.facts;
     const { life } = start;
@@ -48,7 +48,7 @@ export class HsmEvents {
     const isNew = sequence === 0 && command !== 'initialise';
     if (isNew) life.replaces = replaced?.name;
     // An HSM that joins later is restored from a backup, even if its log does not show it.
-    if (isNew && command !== 'restore-begin' && this.tables.hsms.length > 0) this.fill(event);
+    if (isNew && command !== 'restore-begin' && this.tables.hsms.length > 0) this.addRestore(event);
     if (command === 'initialise' && this.tables.hsms.length === 0) {
       this.tables.users.isFromStart = true;
       this.tables.keys.isFromStart = true;
@@ -56,12 +56,12 @@ export class HsmEvents {
     life.index = this.tables.hsms.push(life) - 1;
   }
 
-  private fill({ start, time }: ReadEvent): void {
-    start.life.fillings.push({ at: time, backup: this.backup ?? 'cluster' });
+  private addRestore({ start, time }: ReplayEvent): void {
+    start.life.restores.push({ at: time, backup: this.backup ?? 'cluster' });
   }
 
   /** Records the gap before an event, if there is one. */
-  private number(event: ReadEvent, sequence: number): void {
+  private number(event: ReplayEvent, sequence: number): void {
     const { fields, start, time, place } = event;
     const own = fields.table.exactSequence(fields.row);
     if (own === undefined) {
@@ -107,11 +107,11 @@ export class HsmEvents {
   }
 
   /** Applies commands that affect the HSM itself. */
-  read(event: ReadEvent): void {
+  read(event: ReplayEvent): void {
     const { start, time } = event;
     const { facts } = event.fields;
     const { command } = facts;
-    if (facts.ended === Ended.failure) return;
+    if (facts.ended === OutcomeCode.failure) return;
     const { life } = start;
     switch (command) {
       case 'backup-begin':
@@ -122,14 +122,14 @@ export class HsmEvents {
         life.backupBegan = undefined;
         return;
       case 'restore-begin':
-        this.fill(event);
+        this.addRestore(event);
         return;
       case 'initialise':
         this.tables.users.initialise(time, event.place);
-        if (life.first < time) life.fillings.push({ at: time, backup: 'nothing' });
+        if (life.first < time) life.restores.push({ at: time, backup: 'nothing' });
         return;
       case 'zeroize':
-        life.fillings.push({ at: time, backup: 'nothing' });
+        life.restores.push({ at: time, backup: 'nothing' });
         return;
       case 'end':
         this.stop(start, event);
@@ -141,7 +141,7 @@ export class HsmEvents {
   }
 
   /** Closes all connections of a start. */
-  private stop(start: ReplayStart, event: ReadEvent): void {
+  private stop(start: ReplayStart, event: ReplayEvent): void {
     this.tables.logins.stop(start, event);
     for (const connection of start.connections.values()) {
       this.tables.keys.disconnect(connection, event);

@@ -13,11 +13,11 @@ export interface Hsm {
   readonly ended: number | undefined;
   /** The HSM that ended before this one joined. */
   readonly replaces: string | undefined;
-  readonly fillings: readonly Filling[];
+  readonly restores: readonly Restore[];
 }
 
 /** A restore or an erasure, which replaces all contents of an HSM. */
-export interface Filling {
+export interface Restore {
   /** Unix µs. */
   readonly at: number;
   /**
@@ -43,7 +43,7 @@ export class HsmLife implements Hsm {
   readonly restarts: number[] = [];
   ended: number | undefined;
   replaces: string | undefined;
-  readonly fillings: Filling[] = [];
+  readonly restores: Restore[] = [];
   /** The end of its last gap, Unix µs. */
   gapEnd = -Infinity;
   /** The start time of the backup in progress. */

@@ -3,7 +3,7 @@ import type { Hsm } from './hsms';
 import { KeyIs, type KeyColumns } from './keyColumns';
 import type { KeyLife, KeyOrigin } from './keys';
 import { lastNotAbove, none, RowViews } from './numberList';
-import { lastFilling, type Change, type Mark } from './presence';
+import { lastRestore, type Change, type Mark } from './presence';
 
 /** Keys grouped by handle number. Group n runs from `starts[n]` up to `starts[n + 1]`. */
 interface ByHandle {
@@ -41,7 +41,7 @@ export class KeyLives extends RowViews<KeyLife> {
   candidatesAt(time: number): RowViews<KeyLife> {
     const { columns } = this;
     const restored = columns.hsms.reduce(
-      (last, hsm) => Math.max(last, lastFilling(hsm, time)?.at ?? last),
+      (last, hsm) => Math.max(last, lastRestore(hsm, time)?.at ?? last),
       -Infinity,
     );
     const found: number[] = [];
@@ -133,7 +133,7 @@ class KeyView implements KeyLife {
     return this.is(KeyIs.goneUnseen);
   }
 
-  get isKept(): boolean {
+  get isBackedUp(): boolean {
     return this.kind !== 'session';
   }
 

@@ -19,7 +19,7 @@ export interface Login {
 }
 
 /** A login as one HSM sees it: a range of events on one connection. */
-export interface Stay {
+export interface HsmLogin {
   readonly login: Login;
   /** The CN_LOGIN on this HSM. */
   readonly event: Place | undefined;
@@ -44,7 +44,7 @@ export class LoginColumns {
   /** Infinity while it is open. */
   readonly until = new NumberList();
   /** The head of its list of HSM logins: the one recorded first. */
-  readonly firstStay = new IntegerList();
+  readonly firstHsmLogin = new IntegerList();
 
   get length(): number {
     return this.known.length;
@@ -88,7 +88,7 @@ export class LoginColumns {
 }
 
 /** The members of `HsmLogin` as columns, with NaN for undefined. An HSM login is its index. */
-export class StayColumns {
+export class HsmLoginColumns {
   readonly login = new IntegerList();
   /** `Connection.index`. */
   readonly connection = new IntegerList();
@@ -105,37 +105,37 @@ export class StayColumns {
   constructor(readonly logins: LoginColumns) {}
 
   add(login: number, connection: number, event: Place, from: number): number {
-    const stay = this.login.length;
+    const hsmLogin = this.login.length;
     this.login.add(login);
     this.connection.add(connection);
     this.event.add(event);
     this.from.add(from);
     this.to.add(Infinity);
     this.named.add(from);
-    const first = this.logins.firstStay.at(login);
-    if (first === none) this.logins.firstStay.set(login, stay);
+    const first = this.logins.firstHsmLogin.at(login);
+    if (first === none) this.logins.firstHsmLogin.set(login, hsmLogin);
     else {
-      this.next.set(stay, this.next.at(first));
-      this.next.set(first, stay);
+      this.next.set(hsmLogin, this.next.at(first));
+      this.next.set(first, hsmLogin);
     }
-    return stay;
+    return hsmLogin;
   }
 
-  user(stay: number): string {
-    return this.logins.user(this.login.at(stay));
+  user(hsmLogin: number): string {
+    return this.logins.user(this.login.at(hsmLogin));
   }
 
-  isOpen(stay: number): boolean {
-    return this.to.at(stay) === Infinity && this.logins.isOpen(this.login.at(stay));
+  isOpen(hsmLogin: number): boolean {
+    return this.to.at(hsmLogin) === Infinity && this.logins.isOpen(this.login.at(hsmLogin));
   }
 
-  view(stay: number): Stay {
+  view(hsmLogin: number): HsmLogin {
     return {
-      login: this.logins.view(this.login.at(stay)),
-      event: unlessNaN(this.event.at(stay)),
-      from: this.from.at(stay),
-      named: this.named.at(stay),
-      logout: this.logout.get(stay),
+      login: this.logins.view(this.login.at(hsmLogin)),
+      event: unlessNaN(this.event.at(hsmLogin)),
+      from: this.from.at(hsmLogin),
+      named: this.named.at(hsmLogin),
+      logout: this.logout.get(hsmLogin),
     };
   }
 }

@@ -1,21 +1,21 @@
 import type { ExactNumber } from '../text/exactNumber';
 import { Connection, type LoginStart } from './connections';
-import { LoginColumns, StayColumns } from './loginColumns';
+import { LoginColumns, HsmLoginColumns } from './loginColumns';
 import { IntegerList, none } from './numberList';
 import type { Place, TimedEvent } from './recordLog';
 
 /** Called for a connection that ended during a gap. */
-export type WhenLost = (connection: Connection, end: TimedEvent) => void;
+export type OnConnectionLost = (connection: Connection, end: TimedEvent) => void;
 
 /** The maximum delay before another HSM records the same login, in µs. */
-const longestDelay = 1_000_000;
+const maxDelay = 1_000_000;
 /** Limits the search through a burst of logins by one user. */
-const mostAtOnce = 128;
+const maxAtOnce = 128;
 
 /** Tracks a cluster's logins during the replay. */
 export class Logins {
   readonly all = new LoginColumns();
-  readonly stays = new StayColumns(this.all);
+  readonly hsmLogins = new HsmLoginColumns(this.all);
   /** Counts logins known only from their end. Each changes the sender of earlier events. */
   foundLate = 0;
   private readonly connections: Connection[] = [];
@@ -28,7 +28,7 @@ export class Logins {
   private readonly latest = new IntegerList();
   private readonly before = new IntegerList();
 
-  constructor(private readonly whenLost: WhenLost) {}
+  constructor(private readonly onConnectionLost: OnConnectionLost) {}
 
   connection(start: LoginStart, number: ExactNumber): Connection {
     let connection = start.connections.get(number);
@@ -68,8 +68,8 @@ export class Logins {
     const original = this.lastNotOn(account, hsmNumber, event);
     const login =
       original === none ? all.add(account, hsmNumber, event.time, event.place) : original;
-    const stay = this.addStay(login, connection, event.place, sequence);
-    if (!all.isOpen(login)) this.stays.to.set(stay, sequence);
+    const hsmLogin = this.addHsmLogin(login, connection, event.place, sequence);
+    if (!all.isOpen(login)) this.hsmLogins.to.set(hsmLogin, sequence);
     if (original !== none) return all.event.at(original);
     this.before.set(login, this.latest.at(account));
     this.latest.set(account, login);
@@ -80,8 +80,8 @@ export class Logins {
   private lastNotOn(account: number, hsm: number, { time }: TimedEvent): number {
     if (this.all.hsms.length === 1) return none;
     let login = this.latest.at(account);
-    for (let left = mostAtOnce; left > 0 && login !== none; left--) {
-      if (this.all.known.at(login) < time - longestDelay) break;
+    for (let left = maxAtOnce; left > 0 && login !== none; left--) {
+      if (this.all.known.at(login) < time - maxDelay) break;
       if (!this.isRecordedOn(login, hsm)) return login;
       login = this.before.at(login);
     }
@@ -99,12 +99,12 @@ export class Logins {
     event: TimedEvent,
     isLogout: boolean,
   ): void {
-    const { stays } = this;
+    const { hsmLogins } = this;
     const { sequence, gapEnd } = connection.start;
     const { open } = connection;
-    if (open !== none && (user === undefined || user === stays.user(open))) {
-      stays.named.set(open, sequence);
-      if (isLogout) this.all.until.set(stays.login.at(open), event.time);
+    if (open !== none && (user === undefined || user === hsmLogins.user(open))) {
+      hsmLogins.named.set(open, sequence);
+      if (isLogout) this.all.until.set(hsmLogins.login.at(open), event.time);
       this.leave(open, sequence, event);
     } else {
       // Another user logged in, at the latest during the last gap. Without a gap the log is
@@ -123,17 +123,17 @@ export class Logins {
     userType: string | undefined,
     end: TimedEvent,
   ): void {
-    const { all, stays } = this;
+    const { all, hsmLogins } = this;
     const { sequence, gapEnd, gapEndTime, hsmNumber } = connection.start;
     let login = this.recordedElsewhere(connection.start, user);
     if (login === none) login = all.add(this.account(user, userType), hsmNumber, gapEndTime, NaN);
     this.foundLate++;
     all.hsm.set(login, hsmNumber);
     all.until.set(login, end.time);
-    const stay = this.addStay(login, connection, NaN, gapEnd);
-    stays.to.set(stay, sequence);
-    stays.named.set(stay, sequence);
-    stays.logout.set(stay, end.place);
+    const hsmLogin = this.addHsmLogin(login, connection, NaN, gapEnd);
+    hsmLogins.to.set(hsmLogin, sequence);
+    hsmLogins.named.set(hsmLogin, sequence);
+    hsmLogins.logout.set(hsmLogin, end.place);
   }
 
   /** A user's open login that other HSMs recorded during this one's last gap, or `none`. */
@@ -144,7 +144,7 @@ export class Logins {
     const { all } = this;
     for (let login = all.length - 1; login >= 0; login--) {
       const known = all.known.at(login);
-      if (known < gapStartTime - longestDelay) break;
+      if (known < gapStartTime - maxDelay) break;
       const isOpen = known <= gapEndTime && all.isOpen(login) && all.user(login) === user;
       if (isOpen && !this.isRecordedOn(login, hsmNumber)) return login;
     }
@@ -163,16 +163,16 @@ export class Logins {
    */
   private replace({ open, start }: Connection, event: TimedEvent): void {
     if (open === none) return;
-    const { stays } = this;
+    const { hsmLogins } = this;
     this.leave(open, start.sequence - 1, event);
-    const first = this.all.firstStay.at(stays.login.at(open));
-    const executing = this.connections[stays.connection.at(first)];
-    if (executing === undefined || stays.to.at(first) !== Infinity) return;
+    const first = this.all.firstHsmLogin.at(hsmLogins.login.at(open));
+    const executing = this.connections[hsmLogins.connection.at(first)];
+    if (executing === undefined || hsmLogins.to.at(first) !== Infinity) return;
     const { gapEnd, gapEndTime } = executing.start;
-    if (gapEnd <= stays.from.at(first)) return;
+    if (gapEnd <= hsmLogins.from.at(first)) return;
     const end = { place: event.place, time: gapEndTime };
     this.leave(first, gapEnd - 1, end);
-    this.whenLost(executing, end);
+    this.onConnectionLost(executing, end);
   }
 
   /** Ends all logins on an HSM that restarts or shuts down. */
@@ -190,25 +190,29 @@ export class Logins {
   }
 
   private isRecordedOn(login: number, hsm: number): boolean {
-    const { next, connection } = this.stays;
-    for (let stay = this.all.firstStay.at(login); stay !== none; stay = next.at(stay)) {
-      if (this.connections[connection.at(stay)]?.start.hsmNumber === hsm) return true;
+    const { next, connection } = this.hsmLogins;
+    for (
+      let hsmLogin = this.all.firstHsmLogin.at(login);
+      hsmLogin !== none;
+      hsmLogin = next.at(hsmLogin)
+    ) {
+      if (this.connections[connection.at(hsmLogin)]?.start.hsmNumber === hsm) return true;
     }
     return false;
   }
 
-  private addStay(login: number, connection: Connection, event: Place, from: number): number {
-    connection.last = this.stays.add(login, connection.index, event, from);
-    connection.stays.add(from, connection.last);
+  private addHsmLogin(login: number, connection: Connection, event: Place, from: number): number {
+    connection.last = this.hsmLogins.add(login, connection.index, event, from);
+    connection.hsmLogins.add(from, connection.last);
     return connection.last;
   }
 
   /** Ends a login on one HSM, or on all if that HSM executes its commands. */
-  private leave(stay: number, last: number, { time }: TimedEvent): void {
-    if (stay === none) return;
-    const { all, stays } = this;
-    stays.to.set(stay, Math.max(stays.from.at(stay), last));
-    const login = stays.login.at(stay);
-    if (all.firstStay.at(login) === stay && all.isOpen(login)) all.until.set(login, time);
+  private leave(hsmLogin: number, last: number, { time }: TimedEvent): void {
+    if (hsmLogin === none) return;
+    const { all, hsmLogins } = this;
+    hsmLogins.to.set(hsmLogin, Math.max(hsmLogins.from.at(hsmLogin), last));
+    const login = hsmLogins.login.at(hsmLogin);
+    if (all.firstHsmLogin.at(login) === hsmLogin && all.isOpen(login)) all.until.set(login, time);
   }
 }

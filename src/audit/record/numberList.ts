@@ -3,7 +3,7 @@ export const none = -1;
 
 /** A growable `Float64Array`. */
 export class NumberList {
-  private room = new Float64Array(8);
+  private buffer = new Float64Array(8);
   private count = 0;
 
   get length(): number {
@@ -11,36 +11,36 @@ export class NumberList {
   }
 
   add(value: number): void {
-    if (this.count === this.room.length) this.reserve(2 * this.count);
-    this.room[this.count++] = value;
+    if (this.count === this.buffer.length) this.reserve(2 * this.count);
+    this.buffer[this.count++] = value;
   }
 
   reserve(length: number): void {
-    if (length <= this.room.length) return;
+    if (length <= this.buffer.length) return;
     const wider = new Float64Array(length);
-    wider.set(this.room);
-    this.room = wider;
+    wider.set(this.buffer);
+    this.buffer = wider;
   }
 
   /** The index must already exist. */
   set(index: number, value: number): void {
-    this.room[index] = value;
+    this.buffer[index] = value;
   }
 
   at(index: number): number {
-    return this.room[index] ?? NaN;
+    return this.buffer[index] ?? NaN;
   }
 
   /** A view that is valid until the next `add`. */
   values(): Float64Array {
-    return this.room.subarray(0, this.count);
+    return this.buffer.subarray(0, this.count);
   }
 }
 
 /** A growable `Int32Array`, mostly for row indexes. Unset entries read as `none`. */
 export class IntegerList {
   /** Stored inverted, so that new memory reads as `none`. */
-  private room = new Int32Array(16);
+  private buffer = new Int32Array(16);
   private count = 0;
 
   get length(): number {
@@ -53,20 +53,20 @@ export class IntegerList {
 
   /** @param index may be past the end */
   set(index: number, value: number): void {
-    if (index >= this.room.length) this.reserve(2 * index);
+    if (index >= this.buffer.length) this.reserve(2 * index);
     if (index >= this.count) this.count = index + 1;
-    this.room[index] = ~value;
+    this.buffer[index] = ~value;
   }
 
   reserve(length: number): void {
-    if (length <= this.room.length) return;
+    if (length <= this.buffer.length) return;
     const wider = new Int32Array(length);
-    wider.set(this.room);
-    this.room = wider;
+    wider.set(this.buffer);
+    this.buffer = wider;
   }
 
   at(index: number): number {
-    return ~(this.room[index] ?? 0);
+    return ~(this.buffer[index] ?? 0);
   }
 }
 

@@ -1,4 +1,4 @@
-import type { Filling, Hsm } from './hsms';
+import type { Restore, Hsm } from './hsms';
 import type { Place } from './recordLog';
 
 /** An observation that a user or key is, or is not, on an HSM. */
@@ -30,7 +30,7 @@ export interface Life {
   /** The HSMs known to have missed the deletion. */
   readonly keptOn: readonly Hsm[];
   /** Whether backups include it. */
-  readonly isKept: boolean;
+  readonly isBackedUp: boolean;
 }
 
 /** Whether an HSM holds a user or a key at a time, as far as the log shows. */
@@ -38,8 +38,8 @@ export function isOn(life: Life, hsm: Hsm, time: number): boolean {
   if (hsm.ended !== undefined && hsm.ended <= time) return false;
   const { ended } = life;
   const mark = lastMark(life.marks, hsm, time);
-  const filling = lastFilling(hsm, time);
-  const since = Math.max(mark?.time ?? -Infinity, filling?.at ?? -Infinity);
+  const restore = lastRestore(hsm, time);
+  const since = Math.max(mark?.time ?? -Infinity, restore?.at ?? -Infinity);
   // A deletion applies here too, unless the HSM was later restored from an older backup.
   if (
     ended !== undefined &&
@@ -49,10 +49,10 @@ export function isOn(life: Life, hsm: Hsm, time: number): boolean {
   ) {
     return false;
   }
-  if (mark !== undefined && (filling === undefined || mark.time >= filling.at)) return mark.isThere;
-  if (filling === undefined || filling.backup === 'nothing' || !life.isKept) return false;
-  if (filling.backup === 'cluster') return isAlive(life, filling.at);
-  return isOn(life, filling.backup.hsm, filling.backup.at) || isOld(life, filling.backup.at);
+  if (mark !== undefined && (restore === undefined || mark.time >= restore.at)) return mark.isThere;
+  if (restore === undefined || restore.backup === 'nothing' || !life.isBackedUp) return false;
+  if (restore.backup === 'cluster') return isAlive(life, restore.at);
+  return isOn(life, restore.backup.hsm, restore.backup.at) || isOld(life, restore.backup.at);
 }
 
 /** An HSM's last mark at or before a time. A plain loop, because this runs for every login. */
@@ -65,10 +65,10 @@ export function lastMark(marks: readonly Mark[], hsm: Hsm, time: number): Mark |
 }
 
 /** An HSM's last restore at or before a time. */
-export function lastFilling({ fillings }: Hsm, time: number): Filling | undefined {
+export function lastRestore({ restores: fillings }: Hsm, time: number): Restore | undefined {
   for (let index = fillings.length - 1; index >= 0; index--) {
-    const filling = fillings[index];
-    if (filling !== undefined && filling.at <= time) return filling;
+    const restore = fillings[index];
+    if (restore !== undefined && restore.at <= time) return restore;
   }
   return undefined;
 }
@@ -90,7 +90,7 @@ function isAlive(life: Life, time: number): boolean {
 }
 
 /** The HSMs known to hold a user or key at a time; undefined if it does not exist then. */
-export function placesAt(
+export function hsmsHolding(
   life: Life,
   hsms: readonly Hsm[],
   time: number,
@@ -99,7 +99,9 @@ export function placesAt(
   const { ended, keptOn } = life;
   // Fast path: most keys are deleted, and only a restore can bring one back.
   if (ended !== undefined && ended.time <= time && keptOn.length === 0) {
-    const isFilled = hsms.some(({ fillings }) => fillings.some(({ at }) => at > ended.time));
+    const isFilled = hsms.some(({ restores: fillings }) =>
+      fillings.some(({ at }) => at > ended.time),
+    );
     if (!isFilled) return undefined;
   }
   const on = hsms.filter((hsm) => isOn(life, hsm, time));

@@ -6,14 +6,14 @@ import { reserveRows } from './numberList';
 import type { RecordLog } from './recordLog';
 import { SenderEvents } from './senderEvents';
 import { hsmOf, startEvents, startId, type StartEvents } from './startEvents';
-import { RecordTables, ReplayStart, type ReadEvent } from './tables';
+import { RecordTables, ReplayStart, type ReplayEvent } from './tables';
 import { UnnamedHsms } from './unnamedHsms';
 
 /** How far new events may lag behind those already replayed, in µs. */
-const mostLate = 60_000_000;
+const maxLate = 60_000_000;
 
 /** Detects whether a row still holds the same event. */
-function rowWords({ table }: RecordLog, row: number): string {
+function rowFingerprint({ table }: RecordLog, row: number): string {
   const words = [table.start(row), table.startKey(row), table.exactSequence(row), table.time(row)];
   return [...words, table.opcode(row), table.ended(row)].join(' ');
 }
@@ -50,7 +50,7 @@ export class Replay implements EventVisitor {
    * @returns false if they do not continue the earlier ones; the caller must then start a new
    * replay
    */
-  *readOn(given: readonly RecordLog[]): Generator<undefined, boolean, undefined> {
+  *readNew(given: readonly RecordLog[]): Generator<undefined, boolean, undefined> {
     if (this.isReading || !this.isGrown(given)) return false;
     this.isReading = true; // stays set if the generator is abandoned halfway
     const logs: RecordLog[] = [];
@@ -73,7 +73,7 @@ export class Replay implements EventVisitor {
     if (userIds.learned + logins.foundLate + witnesses.size > late) this.answers = {};
     this.read = logs.map((log) => {
       const rows = log.table.length;
-      return { rows, last: rows === 0 ? '' : rowWords(log, rows - 1) };
+      return { rows, last: rows === 0 ? '' : rowFingerprint(log, rows - 1) };
     });
     this.isReading = false;
     return true;
@@ -83,7 +83,7 @@ export class Replay implements EventVisitor {
   private reserve(events: number): void {
     const { logins, keys, copies } = this.tables;
     const rows = Math.ceil(events / 4);
-    reserveRows(logins.stays, rows);
+    reserveRows(logins.hsmLogins, rows);
     reserveRows(logins.all, Math.ceil(rows / Math.max(1, this.lives.size)));
     if (this.lives.size > 1) reserveRows(copies, 2 * rows);
     if (this.commandEvents === undefined) return;
@@ -94,7 +94,7 @@ export class Replay implements EventVisitor {
     return this.read.every(({ rows, last }, index) => {
       const log = logs[index];
       if (log === undefined || log.name !== this.logs[index]?.name) return false;
-      return log.table.length >= rows && (rows === 0 || rowWords(log, rows - 1) === last);
+      return log.table.length >= rows && (rows === 0 || rowFingerprint(log, rows - 1) === last);
     });
   }
 
@@ -104,7 +104,7 @@ export class Replay implements EventVisitor {
     const start = this.starts.get(startId(hsm, rebootCounter));
     const table = this.logs[rows.logs.at(0)]?.table;
     const time = table?.time(rows.firsts.at(0)) ?? NaN;
-    if (time < this.time - mostLate) return false;
+    if (time < this.time - maxLate) return false;
     // Copies are not tracked for a single HSM, so a second one needs a new replay.
     if (start === undefined) return this.lives.size !== 1 || this.lives.has(hsm);
     // Nothing is inferred from a mixed start, so new events cannot invalidate it.
@@ -113,7 +113,7 @@ export class Replay implements EventVisitor {
     return isOneHsm && (isNamed ? next > start.sequence : next === start.sequence + 1);
   }
 
-  visit(event: ReadEvent): void {
+  visit(event: ReplayEvent): void {
     this.hsmEvents.next(event);
     this.senderEvents.read(event);
     const isCopy = this.lives.size > 1 && this.senderEvents.fold(event);
@@ -127,7 +127,7 @@ export class Replay implements EventVisitor {
     if (start === undefined) {
       const life = this.lives.get(hsm) ?? new HsmLife(hsm);
       this.lives.set(hsm, life);
-      start = new ReplayStart(life, rebootCounter, isOneHsm, this.tables.logins.stays);
+      start = new ReplayStart(life, rebootCounter, isOneHsm, this.tables.logins.hsmLogins);
       this.starts.set(id, start);
     }
     return start;

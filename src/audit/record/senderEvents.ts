@@ -1,8 +1,8 @@
-import { Ended } from '../event/ended';
+import { OutcomeCode } from '../event/ended';
 import type { ExactNumber } from '../text/exactNumber';
 import { actorOf, printedId } from './actors';
 import type { Command } from './commands';
-import type { ReadEvent, RecordTables } from './tables';
+import type { ReplayEvent, RecordTables } from './tables';
 
 /** Commands that a client sends to every HSM. */
 const sentToAll: ReadonlySet<Command> = new Set([
@@ -23,9 +23,9 @@ const sentToAll: ReadonlySet<Command> = new Set([
 export class SenderEvents {
   constructor(private readonly tables: RecordTables) {}
 
-  read(event: ReadEvent): void {
+  read(event: ReplayEvent): void {
     const { command, ended, namesId } = event.fields.facts;
-    if (ended !== Ended.success) return;
+    if (ended !== OutcomeCode.success) return;
     if (namesId) this.learnId(event);
     if (
       command === 'login' ||
@@ -36,7 +36,7 @@ export class SenderEvents {
       this.onConnection(event);
   }
 
-  private learnId({ fields, start, time }: ReadEvent): void {
+  private learnId({ fields, start, time }: ReplayEvent): void {
     const id = printedId(fields);
     const name = fields.user;
     if (id !== undefined && name !== undefined) {
@@ -44,7 +44,7 @@ export class SenderEvents {
     }
   }
 
-  private onConnection(event: ReadEvent): void {
+  private onConnection(event: ReplayEvent): void {
     const { fields } = event;
     const { command } = event.fields.facts;
     const { logins, copies } = this.tables;
@@ -64,11 +64,11 @@ export class SenderEvents {
    * Pairs an event with its original on another HSM. `read` does this for successful logins.
    * @returns whether it repeats a successful command that was sent to every HSM
    */
-  fold(event: ReadEvent): boolean {
+  fold(event: ReplayEvent): boolean {
     const { fields } = event;
     const { command, ended } = event.fields.facts;
-    if (ended !== Ended.success) {
-      if (ended === Ended.failure && sentToAll.has(command)) this.foldFailure(event);
+    if (ended !== OutcomeCode.success) {
+      if (ended === OutcomeCode.failure && sentToAll.has(command)) this.foldFailure(event);
       return false;
     }
     switch (command) {
@@ -100,14 +100,14 @@ export class SenderEvents {
     }
   }
 
-  private foldKey(event: ReadEvent, handle: ExactNumber): void {
+  private foldKey(event: ReplayEvent, handle: ExactNumber): void {
     if (handle === 0) return;
     if (event.fields.facts.command === 'extract-key') this.tables.copies.keyOut(handle, event);
     else this.tables.copies.keyIn(handle, event);
   }
 
   /** A command that several HSMs refuse for the same reason is one attempt. */
-  private foldFailure(event: ReadEvent): void {
+  private foldFailure(event: ReplayEvent): void {
     const { fields } = event;
     const subject = fields.key || (fields.targetUser ?? fields.user);
     this.isCopy(event, subject, `${fields.facts.opcode} ${fields.facts.responseCode}`);
@@ -115,7 +115,7 @@ export class SenderEvents {
 
   /** Whether another HSM already recorded this command. */
   private isCopy(
-    event: ReadEvent,
+    event: ReplayEvent,
     subject: string | ExactNumber | undefined,
     command = event.fields.facts.opcode,
   ): boolean {

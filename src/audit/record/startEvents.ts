@@ -1,5 +1,5 @@
 import { hsmIdIn } from '../event/hsmId';
-import { areAsNamed, areOfOneHsmInSteps, fewestInRow } from '../subjects/hsmStarts';
+import { areAsNamed, areOfOneHsmInSteps, minConsecutive } from '../subjects/hsmStarts';
 import type { EventTable } from '../table/eventTable';
 import { logOf, rowOf, type RecordLog } from './recordLog';
 import { RowRuns } from './rowRuns';
@@ -26,7 +26,7 @@ export function sequenceAfter(before: number, own: number): number {
   return Number.isNaN(own) ? before + noNumber : own;
 }
 
-const rowsOfStep = 8192;
+const rowsPerStep = 8192;
 
 class Start {
   readonly rows = new RowRuns();
@@ -69,8 +69,8 @@ export function* startEvents(
   const starts = new Map<string, Start>();
   for (const [log, recordLog] of logs.entries()) {
     const reader = new StartReader(recordLog, (row) => startOf(recordLog, row, starts));
-    for (let row = from[log] ?? 0; row < recordLog.table.length; row += rowsOfStep) {
-      addRows(log, reader, row, Math.min(recordLog.table.length, row + rowsOfStep));
+    for (let row = from[log] ?? 0; row < recordLog.table.length; row += rowsPerStep) {
+      addRows(log, reader, row, Math.min(recordLog.table.length, row + rowsPerStep));
       yield;
     }
   }
@@ -165,7 +165,7 @@ function* isOfOneHsm(
   all: RowRuns,
   logs: readonly RecordLog[],
 ): Generator<undefined, boolean, undefined> {
-  if (start.isNamed || (start.isWhole && all.length >= fewestInRow)) return true;
+  if (start.isNamed || (start.isWhole && all.length >= minConsecutive)) return true;
   const areOne = hsmIdIn(start.hsm) === start.hsm ? areAsNamed : areOfOneHsmInSteps;
   for (const { log, rows } of all.byLog()) {
     const table = logs[log]?.table;

@@ -1,4 +1,4 @@
-import type { Sure } from './actors';
+import type { Certainty } from './actors';
 import type { ClusterRecord } from './clusterRecord';
 import { gapState, roleOf, type GapState } from './clusterState';
 import type { Change } from './presence';
@@ -12,7 +12,7 @@ import type { Place } from './recordLog';
 interface Done {
   readonly time: number;
   readonly by: string | null;
-  readonly sure: Sure;
+  readonly sure: Certainty;
   readonly event: Place;
 }
 

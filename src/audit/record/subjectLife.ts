@@ -1,12 +1,12 @@
-import { Ended } from '../event/ended';
+import { OutcomeCode } from '../event/ended';
 import type { ExactNumber } from '../text/exactNumber';
-import type { Actor, Sure } from './actors';
+import type { Actor, Certainty } from './actors';
 import type { ClusterRecord } from './clusterRecord';
 import { placeOf, rowOf, type Place, type RecordLog } from './recordLog';
 import { hsmOf } from './startEvents';
-import { makingOf, roleOf } from './clusterState';
+import { creationOf, roleOf } from './clusterState';
 import type { KeyLife, KeyOrigin } from './keys';
-import { placesAt, type Life } from './presence';
+import { hsmsHolding, type Life } from './presence';
 
 /** An event in the history of a key or user, counted once across all HSMs. */
 export interface LifeEvent {
@@ -101,7 +101,7 @@ function lifeEvent(
     event,
     time: table.time(row),
     opcode: table.opcode(row),
-    success: ended === Ended.unknown ? undefined : ended === Ended.success,
+    success: ended === OutcomeCode.unknown ? undefined : ended === OutcomeCode.success,
     user: table.targetUser(row) ?? table.user(row),
     keys: keysOf(table, row),
     by: record.actor(event),
@@ -127,7 +127,7 @@ export interface SubjectLife {
   /** The HSMs that are known to have it at the end of the log. */
   readonly on: readonly string[];
   /** Applies to `made` and `madeBy`. */
-  readonly sure: Sure;
+  readonly sure: Certainty;
 }
 
 /** @param keys defaults to all keys that had the handle */
@@ -161,14 +161,14 @@ function fateOf(
   isFirst: boolean,
 ): Omit<SubjectLife, 'role' | 'kind' | 'origin'> {
   const { made, ended } = life;
-  const { sure, ...making } = makingOf(record, made, isFirst);
+  const { sure, ...making } = creationOf(record, made, isFirst);
   return {
     ...making,
     madeApprovedBy: made === undefined ? [] : record.approvedBy(made.event),
     deleted: ended?.time ?? null,
     deletedBy: ended === undefined ? null : (record.actor(ended.event).name ?? null),
     deletedApprovedBy: ended === undefined ? [] : record.approvedBy(ended.event),
-    on: (placesAt(life, record.hsms, record.last) ?? []).map(({ name }) => name),
+    on: (hsmsHolding(life, record.hsms, record.last) ?? []).map(({ name }) => name),
     sure,
   };
 }

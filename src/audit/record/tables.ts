@@ -6,7 +6,7 @@ import { Copies } from './copies';
 import type { EventReader } from './eventReader';
 import type { HsmLife, Gap } from './hsms';
 import { Keys } from './keys';
-import type { StayColumns } from './loginColumns';
+import type { HsmLoginColumns } from './loginColumns';
 import { Logins } from './logins';
 import type { Change } from './presence';
 import type { Place } from './recordLog';
@@ -31,7 +31,7 @@ export class RecordTables {
   readonly quorums: Change[] = [];
 
   /** An event's connection; undefined if it has no session or its HSM is unknown. */
-  connectionOf({ fields, start }: ReadEvent): Connection | undefined {
+  connectionOf({ fields, start }: ReplayEvent): Connection | undefined {
     const session = fields.session;
     return session === undefined || !start.isOneHsm
       ? undefined
@@ -55,14 +55,14 @@ export class ReplayStart extends LoginStart {
     readonly rebootCounter: bigint | undefined,
     /** See `StartEvents.isOneHsm`. */
     readonly isOneHsm: boolean,
-    stays: StayColumns,
+    hsmLogins: HsmLoginColumns,
   ) {
-    super(life.name, stays);
+    super(life.name, hsmLogins);
   }
 }
 
 /** The event that is being replayed. The object is reused for the next one. */
-export interface ReadEvent {
+export interface ReplayEvent {
   readonly place: Place;
   /** Unix µs; if missing, the previous event's time. */
   readonly time: number;

@@ -4,7 +4,7 @@ import { Kind, type EventTable } from '../table/eventTable';
 import { EventReader } from './eventReader';
 import type { RecordLog } from './recordLog';
 
-const rowsOfStep = 65_536;
+const rowsPerStep = 65_536;
 
 /** The events of one start whose session handles share their first byte. */
 interface Part {
@@ -66,7 +66,7 @@ export class UnnamedHsms {
     }
     let hasUnknown = false;
     const event = new EventReader();
-    for (const to = Math.min(table.length, this.rows + rowsOfStep); this.rows < to; this.rows++) {
+    for (const to = Math.min(table.length, this.rows + rowsPerStep); this.rows < to; this.rows++) {
       event.moveTo(table, this.rows);
       const own = partitionOf(event.session ?? 0);
       this.partitions[this.rows] = own;

@@ -25,7 +25,7 @@ class User implements UserLife {
   ended: Change | undefined;
   readonly marks: Mark[] = [];
   readonly keptOn: Hsm[] = [];
-  readonly isKept = true;
+  readonly isBackedUp = true;
 
   constructor(
     readonly name: string,
@@ -42,7 +42,7 @@ class User implements UserLife {
 
   isNotOn(hsm: HsmLife, time: number): void {
     const last = lastMark(this.marks, hsm, Infinity);
-    const filled = hsm.fillings.at(-1)?.at ?? -Infinity;
+    const filled = hsm.restores.at(-1)?.at ?? -Infinity;
     if (last?.isThere === false && last.time >= filled) return;
     this.marks.push({ hsm, time, isThere: false });
   }
@@ -59,7 +59,7 @@ function isSameType(one: string | undefined, other: string | undefined): boolean
 /** The time for a command to reach all HSMs, in µs. */
 const settled = 1_000_000;
 
-interface Told extends Change {
+interface UserCommand extends Change {
   readonly user: User;
   readonly hsm: Hsm;
   readonly isDeletion: boolean;
@@ -71,7 +71,7 @@ export class Users {
   /** By name, the latest user of each type, newest first. */
   private readonly latest = new Map<string, User[]>();
   /** Creations and deletions, for `check`. */
-  private readonly told: Told[] = [];
+  private readonly told: UserCommand[] = [];
   /** The cluster's initialisation, if it is in the log. */
   private initialised: Change | undefined;
   /** Whether the log starts at the cluster's initialisation, so that no user predates it. */

@@ -1,4 +1,4 @@
-import type { Sure } from './actors';
+import type { Certainty } from './actors';
 import type { ClusterLog, ClusterRecords } from './clusterRecords';
 import { logOf, rowOf, type Place } from './recordLog';
 
@@ -14,7 +14,7 @@ export interface EventName {
 export interface Who {
   /** Untrusted text; undefined if the sender is unknown. */
   readonly name: string | undefined;
-  readonly sure: Sure;
+  readonly sure: Certainty;
   /** The supporting login. */
   readonly login: EventName | undefined;
   /** The original on another HSM, if this event is a copy. */
@@ -30,10 +30,10 @@ export const nobody: Who = {
 };
 
 /** The cache size. */
-const mostRemembered = 4096;
+const maxRemembered = 4096;
 
 /** Looks up senders in bulk. Nearby events with the same result share one object. */
-export class WhoActed {
+export class SenderLookup {
   /** By login, or by name if there is none. */
   private readonly recorded = new Map<Place | string, Who>();
   private readonly inferred = new Map<Place | string, Who>();
@@ -61,11 +61,11 @@ export class WhoActed {
     return name === undefined ? nobody : this.who(name, sure, undefined);
   }
 
-  private who(name: string, sure: Sure, login: Place | undefined): Who {
+  private who(name: string, sure: Certainty, login: Place | undefined): Who {
     const known = sure === 'inferred' ? this.inferred : this.recorded;
     let who = known.get(login ?? name);
     if (who === undefined) {
-      if (known.size === mostRemembered) known.clear();
+      if (known.size === maxRemembered) known.clear();
       const event = login === undefined ? undefined : this.nameOf(login);
       known.set(login ?? name, (who = { name, sure, login: event, copyOf: undefined }));
     }

@@ -26,7 +26,7 @@ export function auditMetricNamespace(cluster: string): string {
 export const newerHsmType = 'hsm2m.medium';
 
 /** A warning threshold, inclusive. */
-export interface Concern {
+export interface Threshold {
   readonly at: number;
   /** Which side of the threshold needs attention. */
   readonly side: 'above' | 'below';
@@ -54,7 +54,7 @@ export interface Metric extends Fact {
   readonly isCounter: boolean;
   readonly onNewerType: boolean;
   readonly limits: readonly Limit[];
-  readonly concern: Concern | undefined;
+  readonly concern: Threshold | undefined;
 }
 
 const documented = {
@@ -68,7 +68,7 @@ const documented = {
   concern: undefined,
 } as const;
 
-const guidance = (at: number): Concern => ({ at, side: 'above', from: 'guidance' });
+const guidance = (at: number): Threshold => ({ at, side: 'above', from: 'guidance' });
 
 const keyLimits: readonly Limit[] = [
   { value: 3300, hsmType: 'hsm1.medium' },
@@ -191,7 +191,7 @@ export function limitOf({ limits }: Metric, hsmType: string | undefined): number
  * The warning threshold for an HSM type. AWS wrote its key alarms for hsm1.medium, so they are
  * scaled to the same share of the larger limit.
  */
-export function concernOf(metric: Metric, hsmType: string | undefined): Concern | undefined {
+export function thresholdOf(metric: Metric, hsmType: string | undefined): Threshold | undefined {
   const { concern } = metric;
   if (concern === undefined || metric.unit !== 'keys' || hsmType !== newerHsmType) return concern;
   const [older, newer] = keyLimits.map(({ value }) => value);

@@ -1,4 +1,4 @@
-import { type GivenRules, defaultRules } from '../findings/rule';
+import { type LoadedRules, defaultRules } from '../findings/rule';
 import type { ClusterRecord } from '../record/clusterRecord';
 import { logOf, rowOf } from '../record/recordLog';
 import { hsmOf } from '../record/startEvents';
@@ -17,7 +17,7 @@ interface LogReportRequest extends Pick<ReportRequest, 'record' | 'files' | 'ver
   /** Unix µs. Defaults to the whole log. */
   readonly from?: number;
   readonly to?: number;
-  readonly rules?: GivenRules | undefined;
+  readonly rules?: LoadedRules | undefined;
 }
 
 /** Builds the HTML report for in-memory logs. */

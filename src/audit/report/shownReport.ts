@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../text/printable';
-import { timeWords } from '../time/moments';
+import { formatUtc } from '../time/moments';
 import { type RecordTable, type RecordRow, cellText } from './recordTable';
 import {
   sectionIds,
@@ -11,7 +11,7 @@ import {
 } from './report';
 
 /** Per table, in HTML and Markdown. */
-const mostRows = 500;
+const maxRows = 500;
 
 export interface ShownTable {
   readonly name: string;
@@ -41,7 +41,7 @@ export function shownReport(report: AuditReport): ShownReport {
   const events = new Set<number>();
   const shown = (table: Required<ReportPart>['table']): ShownTable => {
     const { name, columns, forPrograms = [], rows } = table;
-    const some = rows.slice(0, mostRows);
+    const some = rows.slice(0, maxRows);
     for (const { evidence: numbers } of some) {
       for (const number of (numbers ?? []) as readonly number[]) events.add(number);
     }
@@ -74,7 +74,7 @@ export function numberedTitle({ id, title }: Pick<ReportSection, 'id' | 'title'>
 }
 
 /** Formats a cell. The result is not escaped and may contain untrusted names from the log. */
-export function cellWords(
+export function formatCell(
   { columns }: Pick<RecordTable, 'columns'>,
   row: RecordRow,
   key: string,
@@ -83,7 +83,7 @@ export function cellWords(
   if (value === null) return '–';
   if (typeof value === 'boolean') return value ? l10n.t('yes') : l10n.t('no');
   const form = columns[key]?.form ?? 'plain';
-  if (form === 'time') return timeWords(Number(value));
+  if (form === 'time') return formatUtc(Number(value));
   const text = cellText(value, form) ?? '';
   return text === '' ? '–' : text;
 }
@@ -104,7 +104,7 @@ export function eventTitle(number: number): string {
 }
 
 /** An event's HSM, file and line. */
-export function sourceWords({ hsm, file, line, record }: EvidenceEvent): string {
+export function formatEventSource({ hsm, file, line, record }: EvidenceEvent): string {
   const name = printable(hsm);
   if (file === null) return name;
   if (line !== null) return l10n.t('{0}, {1}, line {2}', name, printable(file), line);

@@ -1,13 +1,13 @@
 import * as l10n from '@vscode/l10n';
-import { namesOf } from '../findings/names';
+import { formatNames } from '../findings/names';
 import type { ClusterState } from '../record/clusterState';
-import { timeWords } from '../time/moments';
+import { formatUtc } from '../time/moments';
 import type { LogTimes } from '../time/timeInput';
 import { alignedTable } from './alignedTable';
 import type { RecordTable } from './recordTable';
 import { stateTables } from './stateTables';
 
-export function logSpanWords({ first, last }: LogTimes, time: (usecs: number) => string): string {
+export function logSpanMessage({ first, last }: LogTimes, time: (usecs: number) => string): string {
   return l10n.t('The log goes from {0} to {1}.', time(first), time(last));
 }
 
@@ -18,7 +18,7 @@ export function stateHead(
   time: (usecs: number) => string,
 ): string {
   const lines = [l10n.t('At {0}', time(at))];
-  if (log !== undefined) lines.push(logSpanWords(log, time));
+  if (log !== undefined) lines.push(logSpanMessage(log, time));
   if (gaps.length > 0) {
     lines.push(l10n.t('Events are missing: what they hold could change each answer.'));
   }
@@ -32,7 +32,7 @@ export function stateHead(
       ),
   );
   if (doubtful.length > 0) {
-    const users = namesOf([...new Set(doubtful.map(({ user }) => user))]);
+    const users = formatNames([...new Set(doubtful.map(({ user }) => user))]);
     lines.push(l10n.t('They may include a logout of {0}.', users));
   }
   if (hsms.length === 1 && logins.length > 0) {
@@ -51,11 +51,11 @@ export function stateDocument(state: ClusterState, log: LogTimes, other?: Cluste
   const others = other && stateTables(other);
   const tables = stateTables(state).map((table, index) =>
     alignedTable(other === undefined ? table : withoutLastSeen(table), {
-      time: timeWords,
+      time: formatUtc,
       alignWith: others?.[index]?.rows,
     }),
   );
-  return [stateHead(state, log, (usecs) => `${timeWords(usecs)} UTC`), ...tables].join('\n');
+  return [stateHead(state, log, (usecs) => `${formatUtc(usecs)} UTC`), ...tables].join('\n');
 }
 
 /** The last login and the last event would mark every active user and HSM as changed. */

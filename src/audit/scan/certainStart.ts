@@ -4,7 +4,7 @@ import type { LogBytes } from './logBytes';
 
 /** Initial and maximum size of the search window. */
 const firstLook = 4096;
-const longestLook = 1 << 20;
+const maxLookLength = 1 << 20;
 
 const brace = 0x7b;
 
@@ -34,7 +34,7 @@ export function certainStart(log: LogBytes, from: number, to: number): number | 
       if (stop === text.length) break; // the line may be truncated
       if (isCertain(text, line, stop)) return part.placeOf(line);
     }
-    if (end === to || size >= longestLook) return undefined;
+    if (end === to || size >= maxLookLength) return undefined;
   }
 }
 
@@ -53,6 +53,6 @@ export function lastCertainStart(log: LogBytes, from: number, to: number): numbe
       if (isCertain(text, line, end)) return part.placeOf(line);
       end = line - 1;
     }
-    if (start === from || size >= longestLook) return undefined;
+    if (start === from || size >= maxLookLength) return undefined;
   }
 }

@@ -1,6 +1,6 @@
 import { readPrefix } from '../containers/prefixes/linePrefix';
 import { decodeCertificate } from '../event/decodeCertificate';
-import { Ended } from '../event/ended';
+import { OutcomeCode } from '../event/ended';
 import { skipBlanks, valueOf, visitLines, type FieldLine } from '../text/fieldLine';
 import { LinePlaces } from '../text/linePlaces';
 import {
@@ -72,7 +72,7 @@ function noFields(): EventFields {
     responseText: undefined,
     odd: 0,
     bare: 0,
-    ended: Ended.unknown,
+    ended: OutcomeCode.unknown,
   };
 }
 
@@ -151,7 +151,7 @@ function readField(text: string, line: FieldLine, fields: EventFields): void {
       fields.responseCode = code;
       fields.responseText = printed.slice(textStart);
       fields.responseFault = responseFault(code, verdict, fields.responseText);
-      fields.ended = Ended[responseOutcome(code, verdict)];
+      fields.ended = OutcomeCode[responseOutcome(code, verdict)];
       return;
     }
     default:
@@ -169,5 +169,5 @@ function readCertificate(text: string, segment: Segment, fields: EventFields): v
   fields.key = event.objectHandle ?? undefined;
   fields.opcode = event.opCode;
   fields.responseText = event.response;
-  fields.ended = Ended[certificateOutcome(event.response)];
+  fields.ended = OutcomeCode[certificateOutcome(event.response)];
 }

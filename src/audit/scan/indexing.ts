@@ -13,7 +13,7 @@ import type { Vocabulary } from './vocabulary';
 /** Size of the text handed to the decoder. It doubles while odd events follow each other. */
 const smallestPart = 1024;
 const largestPart = 1 << 18;
-const widest = 0xffff;
+const maxUint16 = 0xffff;
 const newline = 0x0a;
 
 /**
@@ -21,7 +21,7 @@ const newline = 0x0a;
  * The scanner accepts only events that it fully understands; any other ("odd") event falls back to
  * the decoder. That keeps the fast path narrow. Property tests check that both agree.
  */
-export class Indexing {
+export class Indexer {
   /** Log offset of the next line to read. */
   private at: number;
   /** The range of the log that is in the scanner's input buffer. */
@@ -230,7 +230,7 @@ export class Indexing {
     column: number,
   ): void {
     const { scanner, vocabulary } = this;
-    const hasPlace = start - this.pieceStart < 2 ** 32 && line - this.pieceLine <= widest;
+    const hasPlace = start - this.pieceStart < 2 ** 32 && line - this.pieceLine <= maxUint16;
     if (!scanner.hasRoom || !hasPlace) {
       this.flush();
       this.pieceStart = start;
@@ -265,9 +265,9 @@ export class Indexing {
     if (isWide(sequence)) extra(Has.wideSequence, high(sequence ?? 0n));
     if (sessionHandle !== undefined) has |= Has.session;
     if (isWide(sessionHandle)) extra(Has.wideSession, high(sessionHandle ?? 0n));
-    if (end - start > widest) extra(Has.wideLength, end - start);
+    if (end - start > maxUint16) extra(Has.wideLength, end - start);
     columns.starts[row] = start - this.pieceStart;
-    columns.lengths[row] = Math.min(end - start, widest);
+    columns.lengths[row] = Math.min(end - start, maxUint16);
     columns.lines[row] = line - this.pieceLine;
     columns.extrasAt[row] = scanner.extras;
     columns.times[row] = fields.time === undefined ? NaN : Number(fields.time);

@@ -20,7 +20,7 @@ export interface LogBytes {
 }
 
 /** Code units copied at a time: enough to amortise the calls. */
-const stretch = 1 << 16;
+const blockLength = 1 << 16;
 const notAscii = 0x80;
 
 /** A string, addressed by UTF-16 code units. */
@@ -31,8 +31,8 @@ export class TextBytes implements LogBytes {
 
   fill(target: Uint8Array, offset: number): number {
     const end = Math.min(this.content.length, offset + target.length);
-    for (let start = offset; start < end; start += stretch) {
-      const stop = Math.min(end, start + stretch);
+    for (let start = offset; start < end; start += blockLength) {
+      const stop = Math.min(end, start + blockLength);
       this.fillStretch(target.subarray(start - offset, stop - offset), start, stop);
     }
     return end - offset;

@@ -1,9 +1,9 @@
-import { compiled, instanceOf } from '../assembled';
+import { compileWasm, instantiateWasm } from '../assembled';
 import { scanModule } from './scanModule';
 
 /** Compiles the scanner's WebAssembly module. */
 export function compiledScan(): object {
-  return compiled(scanModule);
+  return compileWasm(scanModule);
 }
 
 /** The exports of assembly/scan.ts. */
@@ -51,7 +51,7 @@ export const State = {
 } as const;
 
 /** Capacity of the `extras` column. */
-export const extrasRoom = 65_536;
+export const extrasCapacity = 65_536;
 
 /** A WebAssembly instance of the scanner, with typed views of its memory. */
 export class ScanMemory {
@@ -64,7 +64,7 @@ export class ScanMemory {
 
   /** @param module from `compiledScan`; can be shared between threads */
   constructor(module: object) {
-    const exports = instanceOf(module) as ScanExports;
+    const exports = instantiateWasm(module) as ScanExports;
     this.exports = exports;
     const { buffer } = exports.memory;
     this.bytes = new Uint8Array(buffer);
@@ -82,7 +82,7 @@ export class ScanMemory {
       sessions: new Uint32Array(buffer, exports.sessions.value, rows),
       reboots: new Uint32Array(buffer, exports.reboots.value, rows),
       shapes: new Uint32Array(buffer, exports.shapes.value, rows),
-      extras: new Uint32Array(buffer, exports.extras.value, extrasRoom),
+      extras: new Uint32Array(buffer, exports.extras.value, extrasCapacity),
     };
   }
 }

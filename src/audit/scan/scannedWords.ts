@@ -1,4 +1,4 @@
-import { Ended } from '../event/ended';
+import { OutcomeCode } from '../event/ended';
 import { certificateOutcome, responseFault, responseOutcome } from '../event/outcome';
 import { parseHex, parseNamed, parseResponse } from '../text/values';
 import { ValueClass } from './scanLabels';
@@ -15,7 +15,7 @@ interface Named {
 /**
  * Memoises a parser: the same few opcodes, types and responses recur in thousands of small files.
  */
-function remembered<Value>(read: (text: string) => Value): (text: string) => Value {
+function memoised<Value>(read: (text: string) => Value): (text: string) => Value {
   const known = new Map<string, Value>();
   return (text) => {
     if (known.size > 4096) known.clear();
@@ -31,17 +31,17 @@ const utf8 = new TextDecoder();
  * Fills a vocabulary from the scanner's interned values. The scanner never interprets a value; each
  * is parsed here, once, with the decoder's parsers.
  */
-export class ScannedWords {
+export class ScannedValues {
   vocabulary: Vocabulary | undefined;
   private knownValues = 0;
   private knownShapes = 0;
   /** Indexed by value class, then by number. */
   private texts: string[][] = [];
-  private readonly named = remembered((printed): Named => {
+  private readonly named = memoised((printed): Named => {
     const { nameEnd, code } = parseNamed(printed);
     return { name: printed.slice(0, nameEnd), code };
   });
-  private readonly response = remembered(parseResponse);
+  private readonly response = memoised(parseResponse);
 
   constructor(private readonly memory: ScanMemory) {}
 
@@ -109,7 +109,7 @@ export class ScannedWords {
     if ((low & 0x200) !== 0) {
       const response = value(ValueClass.result, result);
       const opcode = value(ValueClass.operation, operation);
-      const ended = Ended[certificateOutcome(response)];
+      const ended = OutcomeCode[certificateOutcome(response)];
       return { isCertificate: true, opcode, responseText: response, ended, has, bare: 0 };
     }
     let bare = 0;
@@ -143,7 +143,7 @@ export class ScannedWords {
       responseFault: responseFault(code, verdict, responseText),
       responseText,
       timeFault: (low & 0x400) === 0 ? undefined : 'different',
-      ended: Ended[responseOutcome(code, verdict)],
+      ended: OutcomeCode[responseOutcome(code, verdict)],
       has,
       bare,
     };

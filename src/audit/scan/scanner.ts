@@ -1,13 +1,13 @@
-import { ScannedWords } from './scannedWords';
+import { ScannedValues } from './scannedWords';
 import { writeLabels } from './scanLabels';
-import { extrasRoom, ScanMemory, State, type ScanColumns } from './scanMemory';
+import { extrasCapacity, ScanMemory, State, type ScanColumns } from './scanMemory';
 import type { Vocabulary } from './vocabulary';
 
 /** Why a scan stopped. */
 export const Stopped = { forMore: 0, atOdd: 1, full: 2 } as const;
 
 /** Upper bound on the extras of one row. */
-const extrasOfRow = 24;
+const maxExtrasPerRow = 24;
 /** Newlines written after the input: the length of a memo (assembly/memos.ts). */
 const sentinels = 128;
 
@@ -17,7 +17,7 @@ const sentinels = 128;
  */
 export class Scanner {
   private readonly memory: ScanMemory;
-  private readonly words: ScannedWords;
+  private readonly words: ScannedValues;
   private readonly state: Uint32Array;
   /** The buffer that `scan` reads. */
   readonly input: Uint8Array;
@@ -29,7 +29,7 @@ export class Scanner {
   /** @param module from `compiledScan`; can be shared between threads */
   constructor(module: object) {
     this.memory = new ScanMemory(module);
-    this.words = new ScannedWords(this.memory);
+    this.words = new ScannedValues(this.memory);
     ({ state: this.state, input: this.input, columns: this.columns } = this.memory);
     writeLabels(this.memory);
   }
@@ -61,7 +61,9 @@ export class Scanner {
 
   /** Whether a row of any size still fits. */
   get hasRoom(): boolean {
-    return this.rows < this.columns.starts.length && this.extras + extrasOfRow <= extrasRoom;
+    return (
+      this.rows < this.columns.starts.length && this.extras + maxExtrasPerRow <= extrasCapacity
+    );
   }
 
   /** Commits a row that the caller wrote into `columns`. */

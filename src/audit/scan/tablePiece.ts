@@ -1,7 +1,7 @@
 import type { Vocabulary } from './vocabulary';
 
 /** The layout of a piece's buffer and its position in the log. */
-export interface PieceForm {
+export interface PieceLayout {
   readonly rows: number;
   readonly extras: number;
   /** The log offset that row starts are relative to. */
@@ -17,7 +17,7 @@ export interface PieceForm {
 export type PieceParts = Pick<TablePiece, 'form' | 'vocabulary' | 'buffer'>;
 
 /** The terms are in column order. */
-function bufferLength({ rows, extras, wide }: PieceForm): number {
+function bufferLength({ rows, extras, wide }: PieceLayout): number {
   return rows * (8 + 4 + 4 + 4 + (wide ? 8 : 4) + 2 + 2 + 2) + extras * 4;
 }
 
@@ -47,7 +47,7 @@ export class TablePiece {
   }
 
   constructor(
-    readonly form: PieceForm,
+    readonly form: PieceLayout,
     readonly vocabulary: Vocabulary,
     readonly buffer: ArrayBuffer = new ArrayBuffer(bufferLength(form)),
   ) {

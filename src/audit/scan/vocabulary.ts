@@ -39,7 +39,7 @@ export function shapeKey(facts: ShapeFacts): string {
 }
 
 /** New entries, sent to the copy of a vocabulary in another thread. */
-export interface VocabularyNews {
+export interface VocabularyDelta {
   readonly names: readonly (readonly [number: number, name: string])[];
   readonly starts: readonly (readonly [number: number, start: Start])[];
   readonly shapes: readonly (readonly [number: number, facts: ShapeFacts])[];
@@ -55,7 +55,7 @@ class Numbered<Value> {
   }
 
   /** Exclusive upper bound of the numbers. */
-  get room(): number {
+  get numberLimit(): number {
     return firstOwn + this.own.length;
   }
 
@@ -103,8 +103,8 @@ export class Vocabulary {
   }
 
   /** Exclusive upper bound of all name, start and shape numbers. */
-  get room(): number {
-    return Math.max(this.names.room, this.starts.room, this.shapes.room);
+  get numberLimit(): number {
+    return Math.max(this.names.numberLimit, this.starts.numberLimit, this.shapes.numberLimit);
   }
 
   get nameNumbers(): Iterable<number> {
@@ -184,13 +184,13 @@ export class Vocabulary {
   }
 
   /** Returns the entries added since the last call. */
-  takeNews(): VocabularyNews {
+  takeDelta(): VocabularyDelta {
     const { news } = this;
     this.news = { names: [], starts: [], shapes: [] };
     return news;
   }
 
-  add({ names, starts, shapes }: VocabularyNews): void {
+  add({ names, starts, shapes }: VocabularyDelta): void {
     for (const [number, name] of names) this.addName(number, name);
     for (const [number, start] of starts) this.addStart(number, start);
     for (const [number, facts] of shapes) this.shapes.set(number, new Shape(facts));

@@ -2,11 +2,11 @@ import { categoryOf } from '../event/category';
 import { sessionBits } from '../event/sessionHandle';
 import type { EventFilter } from '../filter/eventFilter';
 import { opcodeName, opcodeNames } from '../cloudwatchSearch/opcodeWord';
-import type { Search, Term, Wanted } from './search';
+import type { Search, Term, TermCondition } from './search';
 import { isWholeHsm } from './searchTerms';
 
 /** A search approximated by a filter and a text. */
-export interface SaidSearch {
+export interface SearchAsFilter {
   /** Passes every match of the search, and more if `rest` is not empty. */
   readonly filter: EventFilter;
   /** Exact text that the events must contain. */
@@ -16,7 +16,7 @@ export interface SaidSearch {
 }
 
 /** Converts as much of a search as a filter can express: the first term of each field. */
-export function filterOfSearch({ terms }: Search): SaidSearch {
+export function filterOfSearch({ terms }: Search): SearchAsFilter {
   const filter: Record<string, unknown> = {};
   const rest: Term[] = [];
   let text: string | undefined;
@@ -26,8 +26,8 @@ export function filterOfSearch({ terms }: Search): SaidSearch {
       ({ text } = wanted);
       continue;
     }
-    const said = isNot ? undefined : filterOf(wanted);
-    const [[kind, values] = []] = Object.entries(said ?? {});
+    const converted = isNot ? undefined : filterOf(wanted);
+    const [[kind, values] = []] = Object.entries(converted ?? {});
     const isFree = kind !== undefined && !Object.hasOwn(filter, kind);
     if (isFree) filter[kind] = values;
     // A user named in an event is not necessarily its actor.
@@ -36,7 +36,7 @@ export function filterOfSearch({ terms }: Search): SaidSearch {
   return { filter, ...(text !== undefined && { text }), rest };
 }
 
-function filterOf(wanted: Wanted): EventFilter | undefined {
+function filterOf(wanted: TermCondition): EventFilter | undefined {
   switch (wanted.kind) {
     case 'user':
     case 'by':

@@ -1,15 +1,15 @@
 import type { TablePiece } from '../scan/tablePiece';
 import type { Vocabulary } from '../scan/vocabulary';
 import { atOnce } from '../slices';
-import { inParts } from '../inParts';
-import type { Search, Wanted, Term } from './search';
+import { inBatches } from '../inParts';
+import type { Search, TermCondition, Term } from './search';
 import { termTest, type RowTest, type SearchedLog, type TermTest, startTest } from './termTests';
 
 /** Which events of a shape match. `some` needs a test per row. */
 const Plan = { unknown: 0, none: 1, all: 2, some: 3 } as const;
 
 /** The batch size when event text has to be read, possibly from disk. */
-export const textsOfStep = 512;
+export const textsPerStep = 512;
 
 /** The matching rows, ascending. Typically 10 ms for three million. */
 export function matchingRows(search: Search, log: SearchedLog): Uint32Array {
@@ -20,7 +20,7 @@ export function* matchingRowsInSteps(
   search: Search,
   log: SearchedLog,
 ): Generator<undefined, Uint32Array, undefined> {
-  const size = search.terms.some(({ wanted }) => wanted.kind === 'text') ? textsOfStep : undefined;
+  const size = search.terms.some(({ wanted }) => wanted.kind === 'text') ? textsPerStep : undefined;
   const terms = [...search.terms].sort((one, other) => cost(one.wanted) - cost(other.wanted));
   const found = new FoundRows(search.time, neededSession(terms));
   let first = 0;
@@ -37,7 +37,7 @@ export function* matchingRowsInSteps(
       );
     plansOf.set(vocabulary, plans);
     if (terms.every((term) => mayFindInPiece(term, piece)))
-      yield* inParts(0, rows, (from, to) => found.add(plans, piece, first, from, to), size);
+      yield* inBatches(0, rows, (from, to) => found.add(plans, piece, first, from, to), size);
     first += rows;
   }
   return found.rows.slice(0, found.count);
@@ -92,7 +92,7 @@ class ShapePlans {
     private readonly vocabulary: Vocabulary,
     private readonly tests: readonly TermTest[],
   ) {
-    this.kinds = new Uint8Array(vocabulary.room);
+    this.kinds = new Uint8Array(vocabulary.numberLimit);
   }
 
   make(number: number): number {
@@ -100,9 +100,9 @@ class ShapePlans {
     const left: RowTest[] = [];
     let kind: number = Plan.all;
     for (const test of this.tests) {
-      const said = test(shape);
-      if (said === false) kind = Plan.none;
-      if (typeof said === 'function') left.push(said);
+      const result = test(shape);
+      if (result === false) kind = Plan.none;
+      if (typeof result === 'function') left.push(result);
     }
     if (kind === Plan.all && left.length > 0) {
       kind = Plan.some;
@@ -115,12 +115,12 @@ class ShapePlans {
 }
 
 /** Orders terms so that the expensive ones run last: actor lookups, then text. */
-function cost({ kind }: Wanted): number {
+function cost({ kind }: TermCondition): number {
   return kind === 'text' ? 2 : kind === 'by' || kind === 'user' || kind === 'word' ? 1 : 0;
 }
 
 /** The largest number that fits in a column. */
-const widest = 0xffffffffn;
+const maxColumnValue = 0xffffffffn;
 
 /**
  * False if a piece cannot match a numeric term. Scanning a column is much faster than testing its
@@ -131,7 +131,9 @@ function mayFindInPiece({ isNot, wanted }: Term, piece: TablePiece): boolean {
   if (wanted.kind === 'start') return startTest(piece.vocabulary, wanted.numbers) !== false;
   if (wanted.kind !== 'key' && wanted.kind !== 'session' && wanted.kind !== 'seq') return true;
   const column = { key: piece.extras, session: piece.sessions, seq: piece.sequences }[wanted.kind];
-  return wanted.numbers.some((number) => number > widest || column.includes(Number(number)));
+  return wanted.numbers.some(
+    (number) => number > maxColumnValue || column.includes(Number(number)),
+  );
 }
 
 /**
@@ -142,7 +144,8 @@ function neededSession(terms: readonly Term[]): number | undefined {
   for (const { isNot, wanted } of terms) {
     if (isNot || wanted.kind !== 'session') continue;
     const [handle, other] = wanted.numbers;
-    if (handle !== undefined && other === undefined && handle <= widest) return Number(handle);
+    if (handle !== undefined && other === undefined && handle <= maxColumnValue)
+      return Number(handle);
   }
   return undefined;
 }

@@ -1,6 +1,6 @@
 import { tallyOf } from '../table/pieceTally';
 import { categoryOf } from '../event/category';
-import { Ended } from '../event/ended';
+import { OutcomeCode } from '../event/ended';
 import type { Search, Term } from './search';
 import { matchingRows } from './matchingRows';
 import { allTimes } from './searchTimes';
@@ -13,22 +13,22 @@ export class NothingFound {
   /** The number of matches outside the time range. `last` is the time of the latest, Unix µs. */
   atOtherTimes = 0;
   last = NaN;
-  private readonly lonely: Set<Term>;
+  private readonly unmatched: Set<Term>;
   private readonly counts = new Map<KnownValue['field'], Map<string, number>>();
 
   constructor(private readonly search: Search) {
     // Skip exact text, which would mean reading the logs again.
-    this.lonely = new Set(search.terms.filter(({ wanted }) => wanted.kind !== 'text'));
+    this.unmatched = new Set(search.terms.filter(({ wanted }) => wanted.kind !== 'text'));
   }
 
   /** Adds a log without matches. */
   add(log: SearchedLog): void {
-    const { search, lonely } = this;
+    const { search, unmatched } = this;
     const { table } = log;
     this.events += table.length;
-    for (const term of [...lonely]) {
+    for (const term of [...unmatched]) {
       const alone = { ...search, terms: [term], time: allTimes };
-      if (matchingRows(alone, log).length > 0) lonely.delete(term);
+      if (matchingRows(alone, log).length > 0) unmatched.delete(term);
     }
     if (search.time.from !== -Infinity || search.time.to !== Infinity) {
       const rows = matchingRows({ ...search, time: allTimes }, log);
@@ -43,7 +43,7 @@ export class NothingFound {
     const values = [...this.counts].flatMap(([field, counts]) =>
       Array.from(counts, ([value, count]): KnownValue => ({ field, value, count })),
     );
-    const terms = this.search.terms.filter((term) => this.lonely.has(term));
+    const terms = this.search.terms.filter((term) => this.unmatched.has(term));
     return correctionOf({ ...this.search, terms }, values);
   }
 
@@ -63,7 +63,7 @@ export class NothingFound {
       }
       for (const { shape, events } of kinds) {
         const { opcode } = shape.facts;
-        add('is', shape.facts.ended === Ended.failure ? 'failed' : undefined, events);
+        add('is', shape.facts.ended === OutcomeCode.failure ? 'failed' : undefined, events);
         add('opcode', opcode, events);
         add('what', opcode === undefined ? undefined : categoryOf(opcode), events);
       }

@@ -2,9 +2,9 @@ import * as l10n from '@vscode/l10n';
 import type { Outcome } from '../event/outcome';
 import { quoted } from '../text/printable';
 import { parseHex } from '../text/values';
-import { timeDoubt } from '../time/timeDoubt';
+import { ambiguousTimeMessage } from '../time/timeDoubt';
 import { exactNumberOf } from './saidValues';
-import type { Search, SearchFault, Term, Wanted } from './search';
+import type { Search, SearchFault, Term, TermCondition } from './search';
 import { likelyField, searchFieldOf, type SearchField } from './searchFields';
 import { allTimes, readEnd, readTime, type SearchClock, type SearchedTime } from './searchTimes';
 import { searchTokens, type Token, type TypedValue } from './searchTokens';
@@ -58,7 +58,7 @@ export function parseSearch(text: string, clock: SearchClock): Search {
 }
 
 /** Parses a token without a known field; undefined for empty quotes. */
-function wordOf({ field, values }: Token): Wanted | undefined {
+function wordOf({ field, values }: Token): TermCondition | undefined {
   const [value] = values;
   if (field === undefined && value?.isQuoted === true) {
     return value.text === '' ? undefined : { kind: 'text', text: value.text };
@@ -71,7 +71,7 @@ function wordOf({ field, values }: Token): Wanted | undefined {
 function valuesOf(
   field: Exclude<SearchField, 'since' | 'until'>,
   values: readonly TypedValue[],
-): Wanted | string {
+): TermCondition | string {
   if (values.length === 0) {
     return l10n.t('{0}: needs a value right after the colon, with no space.', field);
   }
@@ -143,7 +143,7 @@ function timeOf(
         : readTime(typed, clock);
     const place = { from: token.from, to: token.to, isLeftOut: true };
     if (usecs === undefined) {
-      faults.push({ ...place, sentence: timeDoubt(typed) ?? noTime(field, typed) });
+      faults.push({ ...place, sentence: ambiguousTimeMessage(typed) ?? noTime(field, typed) });
     } else if (field === 'since') {
       from = Math.max(from, usecs);
       start ??= { typed, usecs };

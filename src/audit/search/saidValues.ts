@@ -3,7 +3,7 @@ import { opcodeByCode } from '../reference/opcodes';
 import type { ShapeFacts } from '../scan/shape';
 import { opcodeName, opcodeNames } from '../cloudwatchSearch/opcodeWord';
 import { parseDecimal, parseHex } from '../text/values';
-import type { Wanted } from './search';
+import type { TermCondition } from './search';
 import type { TypedValue } from './searchTokens';
 import { operationWords, responseWords } from './shapeWords';
 
@@ -40,7 +40,7 @@ export function isAbout(facts: ShapeFacts, { text }: TypedValue): boolean {
  */
 export function isOpcode(
   { opcode, opcodeCode }: ShapeFacts,
-  { numbers, values }: Extract<Wanted, { kind: 'opcode' | 'response' }>,
+  { numbers, values }: Extract<TermCondition, { kind: 'opcode' | 'response' }>,
 ): boolean {
   const isNumber = (number: bigint): boolean =>
     opcodeCode === undefined
@@ -57,7 +57,7 @@ function isNamed(opcode: string | undefined, { text, isQuoted }: TypedValue): bo
     : opcode.toLowerCase().includes(text.toLowerCase());
 }
 
-export function saysResponse(facts: ShapeFacts, text: string): boolean {
+export function matchesResponse(facts: ShapeFacts, text: string): boolean {
   const { responseText } = facts;
   if (responseText === undefined) return false;
   const typed = text.toLowerCase();

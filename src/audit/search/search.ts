@@ -17,7 +17,7 @@ export interface SearchFault extends Place {
 }
 
 /** A term's condition. Any one of several values may match. */
-export type Wanted =
+export type TermCondition =
   /** Occurs in the printed values or their descriptions, ignoring case. */
   | { readonly kind: 'word'; readonly word: string }
   /** Occurs verbatim in the raw text. */
@@ -37,7 +37,7 @@ export type Wanted =
 
 export interface Term extends Place {
   readonly isNot: boolean;
-  readonly wanted: Wanted;
+  readonly wanted: TermCondition;
 }
 
 /** A parsed search. An event matches if it is in the time range and satisfies every term. */

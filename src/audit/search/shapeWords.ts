@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { categoryOf } from '../event/category';
-import { Ended } from '../event/ended';
+import { OutcomeCode } from '../event/ended';
 import { certificateOperationByName } from '../reference/certificateEvents';
 import { opcodeByName } from '../reference/opcodes';
 import { responseByCode, responseByText, type HsmResponse } from '../reference/responses';
@@ -34,14 +34,14 @@ export function operationOf({ opcode = '', isCertificate }: ShapeFacts) {
 /** The sentence in the explorer's table. */
 function sentence(facts: ShapeFacts): string | undefined {
   const known = operationOf(facts);
-  if (facts.ended !== Ended.failure) return known?.done;
+  if (facts.ended !== OutcomeCode.failure) return known?.done;
   return known !== undefined && 'failed' in known ? known.failed : undefined;
 }
 
 function endWords({ ended, isCertificate }: ShapeFacts): readonly string[] {
-  if (ended === Ended.unknown) return [];
+  if (ended === OutcomeCode.unknown) return [];
   const [word, verdict] =
-    ended === Ended.success ? ['succeeded', 'HSM Return'] : ['failed', 'HSM Error'];
+    ended === OutcomeCode.success ? ['succeeded', 'HSM Return'] : ['failed', 'HSM Error'];
   return isCertificate ? [word] : [word, verdict];
 }
 

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
-import { lettersBetween } from '../text/lettersBetween';
+import { editDistance } from '../text/lettersBetween';
 import { printable } from '../text/printable';
-import type { Search, Wanted } from './search';
+import type { Search, TermCondition } from './search';
 import { searchFieldNames, searchFieldOf, searchFields, type SearchField } from './searchFields';
 import { searchTokens } from './searchTokens';
 import { termOf } from './searchTerms';
@@ -50,7 +50,11 @@ export function suggestions(
     .sort((one, other) => other.count - one.count);
   const items = fitting.slice(0, maxSuggestions).map((known) => {
     const term = termOf(known.field, known.value);
-    return { label: printable(term, 80), detail: countWords(known.count), insert: `${term}${end}` };
+    return {
+      label: printable(term, 80),
+      detail: formatCount(known.count),
+      insert: `${term}${end}`,
+    };
   });
   const fields = token.field === undefined ? fieldsFor(typed) : [];
   return { from, items: [...fields, ...items].slice(0, maxSuggestions) };
@@ -62,7 +66,7 @@ function fieldsFor(typed: string): readonly Suggestion[] {
     .map((name) => ({ label: `${name}:`, detail: searchFields[name](), insert: `${name}:` }));
 }
 
-function countWords(count: number): string {
+function formatCount(count: number): string {
   return count === 1 ? l10n.t('1 event') : l10n.t('{0} events', count.toLocaleString('en'));
 }
 
@@ -75,7 +79,7 @@ export interface Correction {
 }
 
 /** Allows one typo per this many letters. */
-const lettersOfMistake = 3;
+const lettersPerTypo = 3;
 
 /** Corrects the first term that matches no known value but is close to one. */
 export function correctionOf(
@@ -92,8 +96,8 @@ export function correctionOf(
     );
     if (isThere) continue;
     const rated = ofField
-      .map((known) => ({ known, letters: lettersBetween(lower, known.value.toLowerCase()) }))
-      .filter(({ letters }) => letters * lettersOfMistake <= lower.length)
+      .map((known) => ({ known, letters: editDistance(lower, known.value.toLowerCase()) }))
+      .filter(({ letters }) => letters * lettersPerTypo <= lower.length)
       .sort((one, other) => one.letters - other.letters || other.known.count - one.known.count);
     const [nearest] = rated;
     if (nearest === undefined) continue;
@@ -105,7 +109,7 @@ export function correctionOf(
   return undefined;
 }
 
-function typedIn(wanted: Wanted): string | undefined {
+function typedIn(wanted: TermCondition): string | undefined {
   switch (wanted.kind) {
     case 'word':
       return wanted.word;

@@ -1,4 +1,4 @@
-import { Ended } from '../event/ended';
+import { OutcomeCode } from '../event/ended';
 import { sessionBits } from '../event/sessionHandle';
 import { printedActor } from '../record/actors';
 import { Has, type Shape, type ShapeFacts } from '../scan/shape';
@@ -6,8 +6,8 @@ import type { TablePiece } from '../scan/tablePiece';
 import type { Vocabulary } from '../scan/vocabulary';
 import type { EventTable } from '../table/eventTable';
 import { exactOf, type ExactNumber } from '../text/exactNumber';
-import { isAbout, isHsm, isOpcode, numberIn, saysResponse } from './saidValues';
-import type { Term, Wanted, Search } from './search';
+import { isAbout, isHsm, isOpcode, numberIn, matchesResponse } from './saidValues';
+import type { Term, TermCondition, Search } from './search';
 import { shapeWords } from './shapeWords';
 
 export interface SearchedLog {
@@ -42,12 +42,12 @@ export function termTest(
   const test = wantedTest(wanted, log, vocabulary);
   if (!isNot) return test;
   return (shape) => {
-    const said = test(shape);
-    return typeof said === 'boolean' ? !said : (piece, at, row) => !said(piece, at, row);
+    const result = test(shape);
+    return typeof result === 'boolean' ? !result : (piece, at, row) => !result(piece, at, row);
   };
 }
 
-function wantedTest(wanted: Wanted, log: SearchedLog, vocabulary: Vocabulary): TermTest {
+function wantedTest(wanted: TermCondition, log: SearchedLog, vocabulary: Vocabulary): TermTest {
   const { table, textOf, by } = log;
   switch (wanted.kind) {
     case 'word':
@@ -98,7 +98,7 @@ function wantedTest(wanted: Wanted, log: SearchedLog, vocabulary: Vocabulary): T
       return (shape) => numberTest(table, shape, sequences, { sequence: true });
     }
     case 'is': {
-      const ends: readonly number[] = wanted.outcomes.map((outcome) => Ended[outcome]);
+      const ends: readonly number[] = wanted.outcomes.map((outcome) => OutcomeCode[outcome]);
       return ({ facts }) => ends.includes(facts.ended);
     }
     case 'what':
@@ -108,7 +108,7 @@ function wantedTest(wanted: Wanted, log: SearchedLog, vocabulary: Vocabulary): T
     case 'response':
       return ({ facts }) =>
         isResponse(facts, wanted.numbers) ||
-        wanted.values.some(({ text }) => saysResponse(facts, text));
+        wanted.values.some(({ text }) => matchesResponse(facts, text));
   }
 }
 
@@ -130,9 +130,9 @@ function either(tests: readonly (boolean | RowTest)[]): boolean | RowTest {
 function wordTest(word: string, log: SearchedLog, vocabulary: Vocabulary): TermTest {
   const { table } = log;
   const typed = word.toLowerCase();
-  const says = (name: string): boolean => name.toLowerCase().includes(typed);
-  const names = nameTest(vocabulary, says);
-  const places = [streamTest(log, vocabulary, says), byTest(log.by, says)];
+  const containsWord = (name: string): boolean => name.toLowerCase().includes(typed);
+  const names = nameTest(vocabulary, containsWord);
+  const places = [streamTest(log, vocabulary, containsWord), byTest(log.by, containsWord)];
   const number = numberIn(typed);
   if (number === undefined) {
     return (shape) => shapeWords(shape.facts).includes(typed) || either([names(shape), ...places]);
@@ -180,7 +180,7 @@ function nameTest(
 
 /** Marks the matching numbers of a vocabulary; undefined if there are none. */
 function answersOf(
-  { room }: Vocabulary,
+  { numberLimit: room }: Vocabulary,
   numbers: Iterable<number>,
   isOne: (number: number) => boolean,
 ): Uint8Array | undefined {
@@ -193,12 +193,12 @@ function answersOf(
 
 function byTest(by: SearchedLog['by'], isOne: (name: string) => boolean): false | RowTest {
   if (by === undefined) return false;
-  const asked = remembered(isOne);
+  const asked = memoized(isOne);
   return (_piece, _at, row) => asked(by(row));
 }
 
 /** Memoizes a predicate over a small set of strings. */
-function remembered(ask: (text: string) => boolean): (text: string | undefined) => boolean {
+function memoized(ask: (text: string) => boolean): (text: string | undefined) => boolean {
   const answers = new Map<string, boolean>();
   return (text) => {
     if (text === undefined) return false;
@@ -219,7 +219,7 @@ function streamTest(
     return stream !== undefined && isOne(stream);
   });
   if (streamOf === undefined && answers === undefined && !isOther) return false;
-  const asked = remembered(isOne);
+  const asked = memoized(isOne);
   return ({ reboots }, at, row) => {
     const number = reboots[at] ?? 0;
     if (vocabulary.start(number)?.stream !== undefined) return answers?.[number] === 1;

@@ -1,4 +1,4 @@
-import { Ended } from '../event/ended';
+import { OutcomeCode } from '../event/ended';
 import { connectionOf, partitionOf } from '../event/sessionHandle';
 import { EventReader } from '../record/eventReader';
 import { atOnce } from '../slices';
@@ -33,7 +33,7 @@ export function areOfOneStart(
 }
 
 /** In µs. An HSM's clock gets adjusted, but hardly ever this far back. */
-const mostBack = 60_000_000;
+const maxBack = 60_000_000;
 
 /**
  * Decides whether the events with one reboot counter come from a single HSM, since sessions can
@@ -62,7 +62,7 @@ export class HsmStarts {
 }
 
 /** In a shorter run, numbers from two HSMs could be consecutive by chance. */
-export const fewestInRow = 20;
+export const minConsecutive = 20;
 
 /**
  * Whether events without a stream appear to come from one HSM.
@@ -79,7 +79,7 @@ export function* areOfOneHsmInSteps(
   const numbering = new Numbering();
   if (!(yield* allFit(table, rows, numbering))) return false;
   const { isWhole, isOnePartition } = numbering;
-  if (isWhole && rows.length >= fewestInRow) return true;
+  if (isWhole && rows.length >= minConsecutive) return true;
   return (isWhole || isOnePartition) && (yield* allFit(table, rows, new Turns(isWhole)));
 }
 
@@ -101,7 +101,7 @@ interface RowTest {
 }
 
 /** So many rows are tested between two steps. */
-const rowsOfStep = 16_384;
+const rowsPerStep = 16_384;
 
 function* allFit(
   table: EventTable,
@@ -116,8 +116,8 @@ function* allFit(
     }
     return true;
   };
-  for (let from = 0; from < rows.length; from += rowsOfStep) {
-    if (!fit(from, Math.min(rows.length, from + rowsOfStep))) return false;
+  for (let from = 0; from < rows.length; from += rowsPerStep) {
+    if (!fit(from, Math.min(rows.length, from + rowsPerStep))) return false;
     yield;
   }
   return true;
@@ -145,7 +145,7 @@ class Numbering implements RowTest {
     const { number, latest } = this;
     this.number = sequence <= Number.MAX_SAFE_INTEGER ? sequence : table.exactSequence(row);
     this.latest = time;
-    return time >= latest - mostBack && (this.number !== number || time === latest);
+    return time >= latest - maxBack && (this.number !== number || time === latest);
   }
 }
 
@@ -167,7 +167,7 @@ class Turns implements RowTest {
     const isEnd = ends.includes(opcode);
     if (!isEnd && opcode !== login && opcode !== beginning) return true;
     const { session, user } = event;
-    if (session === undefined || ended !== Ended.success) return true;
+    if (session === undefined || ended !== OutcomeCode.success) return true;
     const connection = connectionOf(session);
     const before = users.get(connection);
     const isOther = user !== undefined && before !== undefined && user !== before.last;

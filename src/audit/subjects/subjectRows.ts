@@ -1,4 +1,4 @@
-import { Ended } from '../event/ended';
+import { OutcomeCode } from '../event/ended';
 import type { AuditLog } from '../table/auditLog';
 import { opcodeByName } from '../reference/opcodes';
 import { loginOfSession, sessionOf } from './relations';
@@ -54,7 +54,7 @@ export function originOf(log: AuditLog, subject: Subject, asOf = -Infinity): Ori
   ): Origin | undefined => {
     const { table } = log;
     const made = Array.from(rows).filter(
-      (row) => table.ended(row) !== Ended.failure && creates(table.opcode(row)),
+      (row) => table.ended(row) !== OutcomeCode.failure && creates(table.opcode(row)),
     );
     // A log may begin with its newest event.
     const before = made

@@ -2,7 +2,7 @@ import type { LogEvent } from '../event/auditEvent';
 import { decodeEvent } from '../event/decodeEvent';
 import { EventLookups } from './eventLookups';
 import type { TextPlace } from '../text/linePlaces';
-import { type LogText, commonStart } from '../text/logText';
+import { type LogText, commonPrefixLength } from '../text/logText';
 import { EventTable, Kind } from './eventTable';
 import { indexSteps, type IndexFrom } from './indexLog';
 import { lastCertainStart } from '../scan/certainStart';
@@ -106,7 +106,7 @@ export class AuditLog {
  * again, since it may have gained lines.
  */
 function sharedRows(before: AuditLog, text: string): IndexFrom | undefined {
-  const same = commonStart(before.text, text);
+  const same = commonPrefixLength(before.text, text);
   const offset = lastCertainStart(new TextBytes(text), 0, same);
   if (offset === undefined) return undefined;
   let rows = before.table.rowAtOrBefore(offset);

@@ -12,7 +12,7 @@ import { StartOrder } from './startOrder';
  * and cached until the table grows. Rows are returned in log order.
  */
 export class EventLookups {
-  private orders = new Map<string, unknown>();
+  private cache = new Map<string, unknown>();
   private length = -1;
 
   constructor(private readonly table: EventTable) {}
@@ -99,15 +99,15 @@ export class EventLookups {
   };
 
   private has(name: string): boolean {
-    return this.length === this.table.length && this.orders.has(name);
+    return this.length === this.table.length && this.cache.has(name);
   }
 
   private once<Order>(name: string, make: () => Order): Order {
     if (this.length !== this.table.length) {
-      this.orders = new Map();
+      this.cache = new Map();
       this.length = this.table.length;
     }
-    if (!this.orders.has(name)) this.orders.set(name, make());
-    return this.orders.get(name) as Order;
+    if (!this.cache.has(name)) this.cache.set(name, make());
+    return this.cache.get(name) as Order;
   }
 }

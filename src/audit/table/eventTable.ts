@@ -2,7 +2,7 @@ import { exactNumber, type ExactNumber } from '../text/exactNumber';
 import { Has, type Shape, type ShapeFacts } from '../scan/shape';
 import type { TablePiece } from '../scan/tablePiece';
 
-export { Ended } from '../event/ended';
+export { OutcomeCode as Ended } from '../event/ended';
 
 export const Kind = { audit: 0, certificate: 1 } as const;
 

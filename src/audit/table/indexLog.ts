@@ -1,5 +1,5 @@
 import { EventTable } from './eventTable';
-import { Indexing } from '../scan/indexing';
+import { Indexer } from '../scan/indexing';
 import type { LogBytes } from '../scan/logBytes';
 import { Scanner } from '../scan/scanner';
 import { compiledScan } from '../scan/scanMemory';
@@ -7,23 +7,23 @@ import { Vocabulary } from '../scan/vocabulary';
 import { atOnce } from '../slices';
 
 /** Scanners are pooled because creating one takes longer than indexing a small log. */
-class IdleScanners {
+class ScannerPool {
   private module: object | undefined;
   private readonly idle: Scanner[] = [];
 
-  lend(): Scanner {
+  acquire(): Scanner {
     return this.idle.pop() ?? new Scanner((this.module ??= compiledScan()));
   }
 
-  giveBack(scanner: Scanner): void {
+  release(scanner: Scanner): void {
     if (this.idle.length < 2) this.idle.push(scanner);
   }
 }
 
-const scanners = new IdleScanners();
+const scanners = new ScannerPool();
 
 /** A series starts a new vocabulary at this size, long before the scanner runs out of numbers. */
-const mostWords = 2048;
+const maxWords = 2048;
 
 /**
  * Logs that are indexed one after the other and share a vocabulary: the files of a folder, the parts of a pipe. In a
@@ -35,7 +35,7 @@ export class LogSeries {
   /** Prepares a scanner for the next log. */
   vocabularyFor(scanner: Scanner): Vocabulary {
     const { vocabulary } = this;
-    if (vocabulary && vocabulary === scanner.vocabulary && vocabulary.size < mostWords) {
+    if (vocabulary && vocabulary === scanner.vocabulary && vocabulary.size < maxWords) {
       scanner.clearRows();
       return vocabulary;
     }
@@ -71,15 +71,15 @@ export function* indexSteps(
     series = new LogSeries(),
   }: Partial<IndexFrom> = {},
 ): Generator<EventTable, EventTable, undefined> {
-  const scanner = scanners.lend();
+  const scanner = scanners.acquire();
   try {
     const vocabulary = series.vocabularyFor(scanner);
-    const indexing = new Indexing(log, offset, length, scanner, vocabulary, line, (piece) => {
+    const indexing = new Indexer(log, offset, length, scanner, vocabulary, line, (piece) => {
       table.add(piece);
     });
     while (indexing.step()) yield table;
   } finally {
-    scanners.giveBack(scanner);
+    scanners.release(scanner);
   }
   return table;
 }

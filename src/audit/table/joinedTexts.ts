@@ -24,10 +24,10 @@ export class JoinedTexts {
     let parts: string[] = [];
     let length = 0;
     texts.forEach((text, index) => {
-      const parting = index === 0 ? '' : partingBefore(text);
-      length += parting.length;
+      const separator = index === 0 ? '' : separatorBefore(text);
+      length += separator.length;
       this.starts[index] = length;
-      parts.push(parting, text);
+      parts.push(separator, text);
       length += text.length;
       if (length - joined.length < joinedLength && index + 1 < texts.length) return;
       joined.add(parts.join(''));
@@ -49,7 +49,7 @@ export class JoinedTexts {
 const eventBeginning = /Time|\{/y;
 
 /** A separator that keeps the previous event from absorbing lines of this text. */
-function partingBefore(text: string): string {
+function separatorBefore(text: string): string {
   if (text.startsWith('Time')) return '\n\n';
   eventBeginning.lastIndex = contentStart(text, 0, lineEnd(text, 0));
   return eventBeginning.test(text) ? '\n\n' : '\n--\n';
@@ -71,9 +71,9 @@ export function joinedLog(logs: readonly AuditLog[]): AuditLog {
     if (index === logs.length - 1) return;
     const last = table.length - 1;
     const rest = content.slice(table.start(last));
-    const parting = rest.endsWith('\n') ? '' : '\n\n';
-    text.add(parting);
-    line += table.line(last) + countLineEnds(rest, 0, rest.length) + parting.length;
+    const separator = rest.endsWith('\n') ? '' : '\n\n';
+    text.add(separator);
+    line += table.line(last) + countLineEnds(rest, 0, rest.length) + separator.length;
   });
   return new AuditLog(text, joined);
 }

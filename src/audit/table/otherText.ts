@@ -3,7 +3,7 @@ import { isBlank } from '../text/blanks';
 import { lineEnd } from '../text/fieldLine';
 import { LinePlaces } from '../text/linePlaces';
 import type { LogText } from '../text/logText';
-import { isTimeLine } from '../time/timeLine';
+import { isTimestampLine } from '../time/timeLine';
 import type { AuditLog } from './auditLog';
 
 /** A summary of the text that belongs to no event. */
@@ -74,8 +74,8 @@ export function firstOtherLine(log: AuditLog, row: number, start: number, end: n
  */
 export function firstWord(text: LogText, start: number, end: number): number {
   for (let at = start; ;) {
-    while (at < end && isNothing(text.charCodeAt(at))) at++;
-    const length = at < end ? timeLength(text.slice(at, Math.min(end, at + longestTime))) : 0;
+    while (at < end && isFiller(text.charCodeAt(at))) at++;
+    const length = at < end ? timeLength(text.slice(at, Math.min(end, at + maxTimeLength))) : 0;
     if (length === 0) return at;
     at += length;
   }
@@ -87,14 +87,14 @@ export function isOtherText(line: string): boolean {
 }
 
 /** Maximum length of a timestamp with trailing whitespace. The rest of a line is not examined. */
-const longestTime = 64;
+const maxTimeLength = 64;
 
 function timeLength(text: string): number {
   const end = lineEnd(text, 0);
-  return isTimeLine(text.slice(0, end).trimEnd()) ? end : 0;
+  return isTimestampLine(text.slice(0, end).trimEnd()) ? end : 0;
 }
 
-function isNothing(code: number): boolean {
+function isFiller(code: number): boolean {
   if (code > 0x5d) return code > 0x7f && isBlank(code);
   return code <= 0x20
     ? code === 0x20 || (code >= 0x09 && code <= 0x0d)

@@ -1,4 +1,4 @@
-import { Ended } from '../event/ended';
+import { OutcomeCode } from '../event/ended';
 import type { Shape } from '../scan/shape';
 import type { TablePiece } from '../scan/tablePiece';
 
@@ -10,7 +10,7 @@ export interface Tally {
 }
 
 /** The events of one shape. */
-export interface AlikeEvents {
+export interface ShapeTally {
   readonly shape: Shape;
   /** The first such row, relative to the piece. */
   readonly at: number;
@@ -27,14 +27,14 @@ export class PieceTally {
   constructor(
     private readonly piece: TablePiece,
     private readonly rows: number,
-    readonly kinds: readonly AlikeEvents[],
+    readonly kinds: readonly ShapeTally[],
   ) {}
 
   /** Counts by `Vocabulary.start` number. */
   get starts(): readonly Pick<Tally, 'number' | 'events'>[] {
     const { piece, rows } = this;
     const { reboots } = piece;
-    counter.reserve(piece.vocabulary.room);
+    counter.reserve(piece.vocabulary.numberLimit);
     for (let from = 0, to = 0; from < rows; from = to) {
       const start = reboots[from] ?? 0;
       while (to < rows && reboots[to] === start) to++;
@@ -48,11 +48,11 @@ export class PieceTally {
     const { piece, rows } = this;
     for (const { shape, at } of this.kinds) {
       const place = 4 * (piece.shapes[at] ?? 0);
-      byShape[place + 1] = shape.facts.ended === Ended.failure ? 1 : 0;
+      byShape[place + 1] = shape.facts.ended === OutcomeCode.failure ? 1 : 0;
       byShape[place + 2] = shape.user;
       byShape[place + 3] = shape.target;
     }
-    counter.reserve(piece.vocabulary.room);
+    counter.reserve(piece.vocabulary.numberLimit);
     countNames(piece, rows, byShape);
     return counter.take();
   }
@@ -121,7 +121,7 @@ class Counter {
  */
 let byShape = new Int32Array(0);
 const counter = new Counter();
-const known = new WeakMap<TablePiece, readonly AlikeEvents[]>();
+const known = new WeakMap<TablePiece, readonly ShapeTally[]>();
 
 /** Tallies the first `rows` rows of a piece. */
 export function tallyOf(piece: TablePiece, rows: number): PieceTally {
@@ -131,9 +131,10 @@ export function tallyOf(piece: TablePiece, rows: number): PieceTally {
   return new PieceTally(piece, rows, kinds);
 }
 
-function kindsOf(piece: TablePiece, rows: number): readonly AlikeEvents[] {
+function kindsOf(piece: TablePiece, rows: number): readonly ShapeTally[] {
   const { shapes, vocabulary } = piece;
-  if (byShape.length < 4 * vocabulary.room) byShape = new Int32Array(8 * vocabulary.room);
+  if (byShape.length < 4 * vocabulary.numberLimit)
+    byShape = new Int32Array(8 * vocabulary.numberLimit);
   return countShapes(piece, rows, byShape).map((at) => {
     const number = shapes[at] ?? 0;
     const events = byShape[4 * number] ?? 0;

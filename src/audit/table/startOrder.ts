@@ -3,7 +3,7 @@ import { exactOf, type ExactNumber } from '../text/exactNumber';
 import { Postings } from './postings';
 
 /** Binary search: the first index for which `isLow` is false, or `length`. */
-export function firstNotLow(length: number, isLow: (index: number) => boolean): number {
+export function partitionPoint(length: number, isLow: (index: number) => boolean): number {
   let low = 0;
   let high = length;
   while (low < high) {
@@ -63,7 +63,7 @@ export class StartOrder {
   }
 
   /** Finds the first row with a sequence number, and the first row with the next lower one. */
-  around(
+  locate(
     rows: Uint32Array,
     sequence: bigint,
   ): { readonly own: number | undefined; readonly lower: number | undefined } {
@@ -77,6 +77,6 @@ export class StartOrder {
   }
 
   private firstFrom(rows: Uint32Array, value: ExactNumber): number {
-    return firstNotLow(rows.length, (index) => this.sequence(rows[index] ?? 0) < value);
+    return partitionPoint(rows.length, (index) => this.sequence(rows[index] ?? 0) < value);
   }
 }

@@ -1,6 +1,6 @@
-import { commonStart } from '../text/logText';
+import { commonPrefixLength } from '../text/logText';
 import type { AuditLog } from './auditLog';
-import { firstNotLow } from './startOrder';
+import { partitionPoint } from './startOrder';
 
 /** The number of leading and trailing events that are the same as in an earlier version. */
 export interface UnchangedRows {
@@ -11,8 +11,8 @@ export interface UnchangedRows {
 /** Compares the text of two versions of a log. A live tail appends; older pages are prepended. */
 export function unchangedRows(before: AuditLog, now: AuditLog): UnchangedRows {
   if (before === now) return { first: now.length, last: 0 };
-  const same = commonStart(before.text, now.text);
-  let first = firstNotLow(before.length, (row) => before.table.end(row) < same);
+  const same = commonPrefixLength(before.text, now.text);
+  let first = partitionPoint(before.length, (row) => before.table.end(row) < same);
   // The previously last event may have gained lines.
   first = Math.min(first, now.length);
   if (first > 0 && !isSameRow(before, first - 1, now, first - 1, 0)) first = 0;
@@ -21,7 +21,7 @@ export function unchangedRows(before: AuditLog, now: AuditLog): UnchangedRows {
   const shift = now.text.length - before.text.length;
   let last =
     before.length -
-    firstNotLow(before.length, (row) => before.table.start(row) <= before.text.length - sameEnd);
+    partitionPoint(before.length, (row) => before.table.start(row) <= before.text.length - sameEnd);
   last = Math.min(last, now.length - first, before.length - first);
   if (last > 0 && !isSameRow(before, before.length - last, now, now.length - last, shift)) last = 0;
   return { first: Math.max(0, first), last: Math.max(0, last) };

@@ -1,6 +1,6 @@
 import { prefixEnd, prefixStart } from '../containers/prefixes/linePrefix';
 import { blankClass, isBlank, withAscii } from './blanks';
-import { labelOf, labelPattern, labels, longestLabel, type Label } from './labels';
+import { labelOf, labelPattern, labels, maxLabelLength, type Label } from './labels';
 
 const colon = 0x3a;
 
@@ -75,8 +75,8 @@ function isLabelCode(code: number): boolean {
  * @returns false when the line has no label
  */
 export function readLine(text: string, start: number, end: number, line: FieldLine): boolean {
-  const from = behindMarks(text, contentStart(text, start, end), end);
-  const limit = Math.min(end, from + longestLabel);
+  const from = skipMarkers(text, contentStart(text, start, end), end);
+  const limit = Math.min(end, from + maxLabelLength);
   let at = from;
   while (at < limit && isLabelCode(text.charCodeAt(at))) at++;
   if (at === from || at >= end || text.charCodeAt(at) !== colon) return false;
@@ -95,7 +95,7 @@ const marks = /[>*#!=~+•→-]{1,8}[ \t]{0,4}(?=[A-SU-Z])/y;
 const firstLetters: ReadonlySet<string> = new Set(labels.map(({ text }) => text.slice(0, 3)));
 
 /** Skips a marker if what follows could be a known label. */
-function behindMarks(text: string, from: number, end: number): number {
+function skipMarkers(text: string, from: number, end: number): number {
   const code = text.charCodeAt(from);
   if (from >= end || isLabelCode(code)) return from;
   marks.lastIndex = from;
@@ -136,7 +136,7 @@ const labelInside = new RegExp(`${blank}(${otherLabels})${blank}*:`, 'g');
 const labelNext = new RegExp(`${blank}+(?:${otherLabels})${blank}*:`, 'y');
 
 /** Longer than a plain Time line, shorter than a line with two events. */
-const shortestCollapsed = 100;
+const minCollapsedLength = 100;
 
 /** The lookbehind anchors at the first blank of a run, to avoid quadratic time. */
 const timeInside = new RegExp(
@@ -149,7 +149,7 @@ const timeInside = new RegExp(
  * intact log cannot start an event.
  */
 export function collapsedEventAfter(text: string, start: number, end: number): number | undefined {
-  if (end - start < shortestCollapsed) return undefined;
+  if (end - start < minCollapsedLength) return undefined;
   const line = newFieldLine();
   if (!readLine(text, start, end, line) || line.label?.id !== 'time') return undefined;
   timeWithMore.lastIndex = line.valueStart;
@@ -164,7 +164,7 @@ const timeAtEnd = /usecs:\d{1,19}\r?$/;
 const timeJoined = new RegExp(`Time${blank}*:${blank}*${moment}\\r?$`);
 
 /** The shortest `Time` line; also enough to hold `usecs` and some blanks (assembly/lines.ts). */
-const shortestTime = 32;
+const minTimeLength = 32;
 
 /** The labels that can follow the Time line. */
 const secondLabels: ReadonlySet<string | undefined> = new Set(['sequence', 'versionNo']);
@@ -174,10 +174,10 @@ const secondLabels: ReadonlySet<string | undefined> = new Set(['sequence', 'vers
  * a full time, and the next line has one of `secondLabels`. The event includes any tool prefix.
  */
 export function joinedEventIn(text: string, start: number, end: number): number | undefined {
-  if (end - start <= shortestTime || end + 1 >= text.length) return undefined;
+  if (end - start <= minTimeLength || end + 1 >= text.length) return undefined;
   const last = text.charCodeAt(end - 1);
   if (last !== 0x0d && (last < 0x30 || last > 0x39)) return undefined; // fast path
-  if (!timeAtEnd.test(text.slice(end - shortestTime, end))) return undefined;
+  if (!timeAtEnd.test(text.slice(end - minTimeLength, end))) return undefined;
   const first = contentStart(text, start, end) + 1;
   const index = text.slice(first, end).search(timeJoined);
   if (index < 0) return undefined;

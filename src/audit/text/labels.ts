@@ -67,4 +67,4 @@ export function labelPattern(some: readonly Label[], blank = ' '): string {
 }
 
 /** A line whose first colon comes later has no label. */
-export const longestLabel = 48;
+export const maxLabelLength = 48;

@@ -1,5 +1,5 @@
 /** The Levenshtein distance. */
-export function lettersBetween(one: string, other: string): number {
+export function editDistance(one: string, other: string): number {
   let row = Array.from({ length: other.length + 1 }, (_, index) => index);
   for (const [line, letter] of Array.from(one).entries()) {
     const next = [line + 1];

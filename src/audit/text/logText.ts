@@ -50,7 +50,7 @@ export function lastAtOrBefore(numbers: ArrayLike<number>, value: number): numbe
 const piece = 1 << 16;
 
 /** The length of the common prefix. */
-export function commonStart(one: string, other: string): number {
+export function commonPrefixLength(one: string, other: string): number {
   const length = Math.min(one.length, other.length);
   let at = 0;
   while (at < length && one.slice(at, at + piece) === other.slice(at, at + piece)) at += piece;

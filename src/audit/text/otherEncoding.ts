@@ -34,7 +34,7 @@ export function isInUtf16(text: string): boolean {
 }
 
 /** @param line where the other encoding starts; undefined if the log has no lines */
-export function otherEncodingSentence(line: number | undefined): string {
+export function otherEncodingMessage(line: number | undefined): string {
   return line === undefined
     ? l10n.t(
         'a part of it is written in another encoding, as PowerShell appends text. Save all of it as UTF-8, and read it again.',

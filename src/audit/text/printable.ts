@@ -50,7 +50,7 @@ const maxFileNameLength = 120;
  * Makes a portable file name. Invisible characters and those that Windows forbids become `_`.
  * Truncation keeps the extension.
  */
-export function fileName(words: string): string {
+export function safeFileName(words: string): string {
   const extension = /\.\w{1,12}$/.exec(words)?.[0] ?? '';
   const name = words
     .slice(0, words.length - extension.length)
@@ -60,7 +60,7 @@ export function fileName(words: string): string {
 }
 
 /** Quotes an argument for a POSIX shell. */
-export function shellWord(text: string): string {
+export function shellQuote(text: string): string {
   return /^[\w./:@-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 }
 

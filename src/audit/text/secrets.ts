@@ -7,39 +7,39 @@ const value = String.raw`(?!\*{4,}(?!\S))(?:\\+"(?:(?!\\").)*(?:\\")?|(?:"(?:[^"
 const clue = /pass|pswd|pin|-p[\s"'\\]|loginHSM|createUser/i;
 
 /** @param before the pattern that precedes the secret */
-function secretBehind(before: string, flags: string): RegExp {
+function secretAfter(before: string, flags: string): RegExp {
   return new RegExp(`(${before})${value}`, flags);
 }
 
 const secrets = [
   // HSM_PASSWORD=…, password: …, pin-value=…
-  secretBehind(
+  secretAfter(
     String.raw`(?:pass(?:w(?:or)?d|phrase)|_pass|pin(?:-value|\[\d+\])?)\\*["']*\s*(?:=>|=(?!>\s)|:(?!:))\s*(?!CKR_)`,
     'gi',
   ),
   // "name": "HSM_PASSWORD", "value": …
-  secretBehind(String.raw`password\\?["'],\s*\\?["']value\\?["']\s*:\s*`, 'gi'),
+  secretAfter(String.raw`password\\?["'],\s*\\?["']value\\?["']\s*:\s*`, 'gi'),
   // ENV HSM_PASSWORD …, setProperty("HSM_PASSWORD", …), ["--password", …]
-  secretBehind(String.raw`\b(?:ENV|setx|setenv)\s+\w*(?:PASSWORD|PIN)\s+`, 'g'),
-  secretBehind(String.raw`(?:_PASSWORD|--password|--pin)\\?["'],\s*(?!\\?["']value)`, 'g'),
+  secretAfter(String.raw`\b(?:ENV|setx|setenv)\s+\w*(?:PASSWORD|PIN)\s+`, 'g'),
+  secretAfter(String.raw`(?:_PASSWORD|--password|--pin)\\?["'],\s*(?!\\?["']value)`, 'g'),
   // keytool -storepass …, openssl -passin …
-  secretBehind(String.raw`\s-(?:\w*pass|passin|passout|password|pin)\s+`, 'g'),
+  secretAfter(String.raw`\s-(?:\w*pass|passin|passout|password|pin)\s+`, 'g'),
   // --password …, --new-password …, --pin …
-  secretBehind(String.raw`--(?:[a-z]+-)*(?:password|pin)\s+`, 'gi'),
+  secretAfter(String.raw`--(?:[a-z]+-)*(?:password|pin)\s+`, 'gi'),
   // PIN user:password
-  secretBehind(String.raw`(?:\b|_)pin\s+(?:is\s+)?(?=[^\s:]+:\S)`, 'gi'),
+  secretAfter(String.raw`(?:\b|_)pin\s+(?:is\s+)?(?=[^\s:]+:\S)`, 'gi'),
   // loginHSM CO admin …
-  secretBehind(
+  secretAfter(
     String.raw`\b(?:loginHSM|createUser|changePswd)\s+(?:CO|CU|AU|PCO|PRECO)\s+\S+\s+(?!-hpswd\b)`,
     'gi',
   ),
   // -p …, unless it is a port: a password has at least seven characters
-  secretBehind(String.raw`(?:^|\s)-p(?<!mkdir -p)\s+(?!\d{1,5}(?::\d{1,5})?(?!\S))`, 'g'),
+  secretAfter(String.raw`(?:^|\s)-p(?<!mkdir -p)\s+(?!\d{1,5}(?::\d{1,5})?(?!\S))`, 'g'),
   // ["-p", …], as in a container's command
-  secretBehind(String.raw`["']-p\\?["'],\s*(?=\\?["'](?!\d{1,5}(?::\d{1,5})?\\?["']))`, 'g'),
+  secretAfter(String.raw`["']-p\\?["'],\s*(?=\\?["'](?!\d{1,5}(?::\d{1,5})?\\?["']))`, 'g'),
 ];
 
-const loginOption = secretBehind(String.raw`\s-p\s*`, 'g');
+const loginOption = secretAfter(String.raw`\s-p\s*`, 'g');
 
 /** Masks passwords and PINs in a line from a command, an environment or a tool transcript. */
 export function withoutSecrets(line: string): string {

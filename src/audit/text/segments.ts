@@ -130,11 +130,11 @@ function knownLabel(text: string, start: number, end: number): FieldId | undefin
 }
 
 /** A tab between a value and an object. An object right after the colon is the value itself. */
-const objectBehindTab =
+const objectAfterTab =
   /(?<![\s:])\t(?=\{(?:$|\s*"(?:object_handle|op_code|response|attributes|timestamp)"))/;
 
 /** Shorter than any certificate event but longer than any user name, which must not start one. */
-const shortestObject = 48;
+const minObjectLength = 48;
 
 /**
  * Finds the end of an audit event that a certificate event follows on the line [start, end). AWS
@@ -143,17 +143,17 @@ const shortestObject = 48;
 function endBeforeObject(text: string, start: number, end: number): number | undefined {
   const last = trimBlanks(text, start, end);
   const line = text.slice(start, last);
-  const index = line.includes('\t{') ? line.search(objectBehindTab) : -1;
+  const index = line.includes('\t{') ? line.search(objectAfterTab) : -1;
   if (index < 0) return undefined;
   const object = start + index + 1;
   if (!isCertificateStart(text, object)) return undefined;
   // The text may be truncated right after the brace.
-  const isObject = object + 1 === last || certificateEnd(text, object) - object >= shortestObject;
+  const isObject = object + 1 === last || certificateEnd(text, object) - object >= minObjectLength;
   return isObject ? object - 1 : undefined;
 }
 
 /** Whether the line [start, end) is only dashes: the separator between groups of `grep` matches. */
-export function isPieceEnd(text: string, start: number, end: number): boolean {
+export function isGrepSeparator(text: string, start: number, end: number): boolean {
   if (!text.startsWith('--', start)) return false;
   const last = trimBlanks(text, start, end);
   for (let at = start + 2; at < last; at++) if (text.charCodeAt(at) !== 0x2d) return false;
@@ -165,7 +165,7 @@ function trimLineEnd(text: string, end: number): number {
 }
 
 /** Fields that an HSM prints only after the opcode. */
-const behindOpcode: readonly FieldId[] = ['response', 'userName', 'privateKey', 'key'];
+const afterOpcode: readonly FieldId[] = ['response', 'userName', 'privateKey', 'key'];
 
 /** The end of the audit event whose first line is [start, firstEnd). */
 function auditEnd(text: string, start: number, firstEnd: number): number {
@@ -185,7 +185,7 @@ function auditEnd(text: string, start: number, firstEnd: number): number {
     } else {
       if (isEventStart(text, at, end)) break;
       if (isCertificateStart(text, contentStart(text, at, end))) break;
-      if (isPrefixOfObject(text, at, end) || isPieceEnd(text, at, end)) break;
+      if (isPrefixOfObject(text, at, end) || isGrepSeparator(text, at, end)) break;
       const label = knownLabel(text, at, end);
       if (blank && label === undefined) break;
       // A repeated label starts the next event, whose first lines were lost, unless the line is
@@ -194,7 +194,7 @@ function auditEnd(text: string, start: number, firstEnd: number): number {
       const isRepeated = label !== undefined && seen.has(label) && !isDoubled;
       if (isRepeated && (blank || label !== 'time')) break;
       // `grep` kept a response without its opcode, so this opcode belongs to a later event.
-      if (label === 'opcode' && !seen.has('time') && behindOpcode.some((id) => seen.has(id))) break;
+      if (label === 'opcode' && !seen.has('time') && afterOpcode.some((id) => seen.has(id))) break;
       seen.add(label);
       blank = false;
       const joined = joinedEventIn(text, at, end);

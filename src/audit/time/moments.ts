@@ -4,23 +4,23 @@ import * as l10n from '@vscode/l10n';
  * The user's clock, language and time zone, injected so that output does not depend on the machine.
  * Formatters are cached because creating one is too slow for a hover.
  */
-export class Reader {
+export class Locale {
   private localFormat: Intl.DateTimeFormat | undefined;
   private relativeFormat: Intl.RelativeTimeFormat | undefined;
 
   /**
    * @param now Unix ms
-   * @param locale a BCP 47 tag; defaults to the system's
+   * @param languageTag a BCP 47 tag; defaults to the system's
    * @param timeZone an IANA name; defaults to the system's
    */
   constructor(
     readonly now: () => number,
-    private readonly locale?: string,
+    private readonly languageTag?: string,
     private readonly timeZone?: string,
   ) {}
 
   get local(): Intl.DateTimeFormat {
-    this.localFormat ??= new Intl.DateTimeFormat(this.locale, {
+    this.localFormat ??= new Intl.DateTimeFormat(this.languageTag, {
       year: 'numeric',
       month: 'short',
       day: 'numeric',
@@ -36,7 +36,7 @@ export class Reader {
   }
 
   get relative(): Intl.RelativeTimeFormat {
-    this.relativeFormat ??= new Intl.RelativeTimeFormat(this.locale, { numeric: 'auto' });
+    this.relativeFormat ??= new Intl.RelativeTimeFormat(this.languageTag, { numeric: 'auto' });
     return this.relativeFormat;
   }
 }
@@ -54,7 +54,7 @@ export function isoTime(ms: number): string {
 }
 
 /** Formats Unix µs in UTC: `2026-03-12 03:12:07`. */
-export function timeWords(usecs: number): string {
+export function formatUtc(usecs: number): string {
   const date = new Date(Math.floor(usecs / 1000));
   return Number.isNaN(date.getTime()) ? '' : date.toISOString().slice(0, 19).replace('T', ' ');
 }
@@ -63,7 +63,7 @@ export function timeWords(usecs: number): string {
  * Formats Unix ms in UTC for a file name. Windows does not allow colons.
  * @param to the precision: `2026-03-25 02.09` or `2026-03-25 02.09.18`
  */
-export function timeInName(ms: number, to: 'minutes' | 'seconds'): string {
+export function formatTimeForFileName(ms: number, to: 'minutes' | 'seconds'): string {
   const length = to === 'minutes' ? 16 : 19;
   return new Date(ms).toISOString().slice(0, length).replace('T', ' ').replaceAll(':', '.');
 }
@@ -86,8 +86,8 @@ function isoText(ms: number, fraction: number): string {
 }
 
 /** Formats Unix µs in the user's time zone: `Dec 19, 2017, 13:01:17.140 PST`. */
-export function localTime(usecs: bigint, reader: Reader): string | undefined {
-  return inRange(usecs) ? reader.local.format(new Date(Number(usecs / 1000n))) : undefined;
+export function localTime(usecs: bigint, locale: Locale): string | undefined {
+  return inRange(usecs) ? locale.local.format(new Date(Number(usecs / 1000n))) : undefined;
 }
 
 const units: readonly (readonly [unit: Intl.RelativeTimeFormatUnit, seconds: number])[] = [
@@ -99,18 +99,18 @@ const units: readonly (readonly [unit: Intl.RelativeTimeFormatUnit, seconds: num
 ];
 
 /** Formats Unix µs relative to now: `8 years ago`. */
-export function relativeTime(usecs: bigint, reader: Reader): string {
-  const seconds = Number(usecs / 1000n - BigInt(reader.now())) / 1000;
+export function relativeTime(usecs: bigint, locale: Locale): string {
+  const seconds = Number(usecs / 1000n - BigInt(locale.now())) / 1000;
   for (const [unit, length] of units) {
     if (Math.abs(seconds) >= length) {
-      return reader.relative.format(Math.trunc(seconds / length), unit);
+      return locale.relative.format(Math.trunc(seconds / length), unit);
     }
   }
-  return reader.relative.format(Math.trunc(seconds), 'second');
+  return locale.relative.format(Math.trunc(seconds), 'second');
 }
 
 /** Formats a duration: `350 µs`, `27.4 ms`, `2.1 s`, `3 h 5 min`. */
-export function duration(usecs: bigint): string {
+export function formatDuration(usecs: bigint): string {
   const absolute = Number(usecs < 0n ? -usecs : usecs);
   if (absolute < 1000) return l10n.t('{0} µs', absolute);
   if (absolute < 1_000_000) return l10n.t('{0} ms', (absolute / 1000).toFixed(1));

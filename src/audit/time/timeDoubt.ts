@@ -1,11 +1,11 @@
 import * as l10n from '@vscode/l10n';
 import { quoted } from '../text/printable';
-import { numericDates, plainText } from './typedDate';
+import { numericDates, normaliseTimeText } from './typedDate';
 
 /** Common time zone abbreviations. */
 const zoneLetters =
   'ACDT ACST ADT AEDT AEST AKDT AKST AST AWST BRT BST CDT CEST CET CST EAT EDT EEST EET EST HKT HST IDT IST JST KST MDT MESZ MEZ MSK MST NDT NST NZDT NZST PDT PKT PST SAST SGT WAT WEST WET WIB';
-const lettersBehindTime = new RegExp(
+const zoneAfterTime = new RegExp(
   `(?:\\d:\\d\\d(?::\\d\\d(?:[.,]\\d{1,9})?)?|\\d\\s?[ap]\\.?m\\.?)\\s*[([]?(${zoneLetters.replaceAll(' ', '|')})[)\\]]?(?:\\s+\\d{4})?\\W*$`,
   'i',
 );
@@ -15,11 +15,11 @@ const lettersBehindTime = new RegExp(
  * in the US, China and Cuba, and `PDT` is meaningless for a winter date.
  */
 export function zoneAbbreviation(text: string): string | undefined {
-  return lettersBehindTime.exec(text.slice(-60))?.[1]?.toUpperCase();
+  return zoneAfterTime.exec(text.slice(-60))?.[1]?.toUpperCase();
 }
 
 /** Ambiguous forms, each with a message that suggests what to write instead. */
-const doubts: readonly (readonly [
+const ambiguousForms: readonly (readonly [
   form: RegExp,
   words: (found: string, ...parts: readonly string[]) => string | undefined,
 ])[] = [
@@ -70,8 +70,8 @@ const doubts: readonly (readonly [
  * Explains why a time or range is ambiguous and what to write instead. Returns undefined if it is
  * not ambiguous.
  */
-export function timeDoubt(text: string): string | undefined {
-  const typed = plainText(text.slice(0, 1000));
+export function ambiguousTimeMessage(text: string): string | undefined {
+  const typed = normaliseTimeText(text.slice(0, 1000));
   const zone = zoneAbbreviation(typed);
   if (zone !== undefined) {
     return l10n.t(
@@ -79,10 +79,10 @@ export function timeDoubt(text: string): string | undefined {
       zone,
     );
   }
-  for (const [form, words] of doubts) {
+  for (const [form, words] of ambiguousForms) {
     for (const [found, ...parts] of typed.matchAll(form)) {
-      const said = words(found, ...parts);
-      if (said !== undefined) return said;
+      const message = words(found, ...parts);
+      if (message !== undefined) return message;
     }
   }
   return undefined;

@@ -1,6 +1,6 @@
 import { zoneAbbreviation } from './timeDoubt';
-import { moved, timeLength } from './timeLength';
-import { isRealDay, plainText, type TypedDate, typedDate } from './typedDate';
+import { addDuration, parseDuration } from './timeLength';
+import { isRealDay, normaliseTimeText, type TypedDate, typedDate } from './typedDate';
 
 /** The reference points for parsing a typed or pasted time. */
 export interface TimeContext {
@@ -14,11 +14,11 @@ export interface TimeContext {
   /** The zone that `local` refers to, as minutes ahead of UTC. Defaults to the system's. */
   readonly offsetMinutes?: (ms: number) => number;
   /** The zone for times that name none. Defaults to UTC. */
-  readonly clock?: Clock;
+  readonly clock?: ZoneOffset;
 }
 
 /** Returns a zone's offset at a time (Unix ms), in minutes ahead of UTC. */
-export type Clock = (ms: number) => number;
+export type ZoneOffset = (ms: number) => number;
 
 /** The whole month, day, hour, minute or second that a text names. Unix µs, inclusive. */
 export interface NamedTime {
@@ -31,9 +31,9 @@ export interface NamedTime {
 const localZone = /\blocal\s*$/i;
 
 /** More than any typed time or range needs. A pasted line may be longer. */
-export const longestTime = 1000;
+export const maxTimeLength = 1000;
 
-const usecsASecond = 1_000_000;
+const usecsPerSecond = 1_000_000;
 const minuteMs = 60_000;
 const dayMs = 1440 * minuteMs;
 
@@ -71,7 +71,7 @@ export function isMoment(usecs: number): boolean {
 
 /** Like `parseTimeInput`, but returns the whole period that the text names. */
 export function namedTime(text: string, given: TimeContext): NamedTime | undefined {
-  if (text.length > longestTime) return undefined;
+  if (text.length > maxTimeLength) return undefined;
   const context = zoned(text, given);
   const typed = withDate(bareTime(text), context);
   const known = fromLog(typed, context) ?? fromDistance(typed, context);
@@ -79,26 +79,26 @@ export function namedTime(text: string, given: TimeContext): NamedTime | undefin
   if (date !== undefined) return lastTime(date, context);
   // Tried after dates, because a date can be all digits too.
   const from = known ?? fromEpoch(typed);
-  return from === undefined ? undefined : { from, to: from + usecsASecond - 1, isDay: false };
+  return from === undefined ? undefined : { from, to: from + usecsPerSecond - 1, isDay: false };
 }
 
 /** Like `parseTimeInput`, but an unsigned duration counts back: `2h`, `1d 12h`, `last 2 hours`. */
 export function parseTimeBack(text: string, context: TimeContext): number | undefined {
-  return lengthBack(text, context.near) ?? parseTimeInput(text, context);
+  return parseDurationBack(text, context.near) ?? parseTimeInput(text, context);
 }
 
 /**
  * Goes back from `from` (Unix µs) by an unsigned or negative duration; undefined for other text.
  */
-export function lengthBack(text: string, from: number): number | undefined {
-  if (text.length > longestTime) return undefined;
-  const length = timeLength(plainText(text).replace(/^(?:-|(?:last|past) )\s?/i, ''));
-  return length && moved(from, length, -1);
+export function parseDurationBack(text: string, from: number): number | undefined {
+  if (text.length > maxTimeLength) return undefined;
+  const length = parseDuration(normaliseTimeText(text).replace(/^(?:-|(?:last|past) )\s?/i, ''));
+  return length && addDuration(from, length, -1);
 }
 
 /** The next occurrence of a time of day at or after `near`; undefined for other text. */
 export function nextTimeOfDay(text: string, given: TimeContext): number | undefined {
-  if (text.length > longestTime) return undefined;
+  if (text.length > maxTimeLength) return undefined;
   const context = zoned(text, given);
   const date = typedDate(bareTime(text));
   if (date === undefined || date.month !== undefined) return undefined;
@@ -107,17 +107,17 @@ export function nextTimeOfDay(text: string, given: TimeContext): number | undefi
 }
 
 /** The zone that a text names (`local` or a UTC offset), if any. */
-export function clockOf(text: string, context: TimeContext): Clock | undefined {
+export function zoneOf(text: string, context: TimeContext): ZoneOffset | undefined {
   if (localZone.test(text)) return zoned(text, context).clock;
   const offset = typedDate(bareTime(text))?.offset;
   return offset === undefined ? undefined : () => offset;
 }
 
 function bareTime(text: string): string {
-  return plainText(text.replace(localZone, ''));
+  return normaliseTimeText(text.replace(localZone, ''));
 }
 
-type Zoned = TimeContext & { readonly clock: Clock };
+type Zoned = TimeContext & { readonly clock: ZoneOffset };
 
 function zoned(text: string, context: TimeContext): Zoned {
   const { offsetMinutes = machineMinutes, clock = () => 0 } = context;
@@ -135,7 +135,7 @@ function machineMinutes(ms: number): number {
  */
 export function parsePastedTime(text: string, context: TimeContext): number | undefined {
   if (zoneAbbreviation(text) !== undefined) return undefined;
-  const line = text.slice(0, longestTime);
+  const line = text.slice(0, maxTimeLength);
   const [inside = ''] = [isoInside, usInside, syslog].flatMap((form) => form.exec(line)?.[0] ?? []);
   return (
     parseTimeInput(line, context) ??
@@ -186,7 +186,7 @@ function timeOf(date: TypedDate, context: Zoned, daysBack = 0): NamedTime {
   }
   if (hour === undefined) return { from, to: at(y, m, d + 1, 0, 0, 0) - 1, isDay: true };
   const length = second !== undefined ? 1 : minute !== undefined ? 60 : 3600;
-  return { from, to: from + length * usecsASecond - 1, isDay: false };
+  return { from, to: from + length * usecsPerSecond - 1, isDay: false };
 }
 
 /** The year that puts a date closest to `near` without being in the future. */
@@ -215,7 +215,7 @@ function fromEpoch(text: string): number | undefined {
   const [, digits, fraction = ''] = epoch.exec(text) ?? [];
   if (digits === undefined) return undefined;
   if (digits.length <= 11) {
-    return Number(digits) * usecsASecond + Number(fraction.padEnd(6, '0'));
+    return Number(digits) * usecsPerSecond + Number(fraction.padEnd(6, '0'));
   }
   if (digits.length <= 14)
     return Number(digits) * 1000 + Number(fraction.padEnd(3, '0').slice(0, 3));
@@ -227,9 +227,9 @@ function fromDistance(typed: string, { near, now }: TimeContext): number | undef
   const [, ago] = /^(.+) ago$/i.exec(typed) ?? [];
   const [, isNow, sign, amounts = ago ?? ''] = /^(now ?)?([+-]) ?(.+)$/i.exec(typed) ?? [];
   const from = (isNow ?? ago) === undefined ? near : now;
-  const length = timeLength(amounts);
+  const length = parseDuration(amounts);
   if (from === undefined || length === undefined) return undefined;
-  return moved(from, length, sign === '+' ? 1 : -1);
+  return addDuration(from, length, sign === '+' ? 1 : -1);
 }
 
 /** What `start` and `end` mean, Unix µs. */
@@ -249,10 +249,10 @@ export function parseMoment(text: string, now: number, log?: LogTimes): number |
   const { first = 0, last = now * 1000 } = log ?? {};
   // A missing date or year is taken from the log.
   const context = { near: last, first, last, now: now * 1000 };
-  const usecs = lengthBack(typed, now * 1000) ?? parseTimeInput(typed, context);
+  const usecs = parseDurationBack(typed, now * 1000) ?? parseTimeInput(typed, context);
   if (usecs === undefined || !isMoment(usecs) || usecs < 0) return undefined;
   const named = /\d/.test(typed) ? namedTime(typed, context) : undefined;
-  if (named?.from !== usecs || named.to - named.from >= usecsASecond) return usecs;
-  const step = usecs % usecsASecond === 0 ? usecsASecond : usecs % 1000 === 0 ? 1000 : 1;
+  if (named?.from !== usecs || named.to - named.from >= usecsPerSecond) return usecs;
+  const step = usecs % usecsPerSecond === 0 ? usecsPerSecond : usecs % 1000 === 0 ? 1000 : 1;
   return usecs + step - 1;
 }

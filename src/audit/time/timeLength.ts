@@ -1,27 +1,27 @@
 /** A duration: calendar months plus a fixed part. */
-export interface TimeLength {
+export interface Duration {
   readonly months: number;
   readonly usecs: number;
 }
 
-const usecsASecond = 1_000_000;
-const usecsADay = 86_400 * usecsASecond;
+const usecsPerSecond = 1_000_000;
+const usecsPerDay = 86_400 * usecsPerSecond;
 
 /** A capital M is rejected because it could mean months or minutes. */
-const units: readonly (readonly [name: RegExp, length: Partial<TimeLength>])[] = [
+const units: readonly (readonly [name: RegExp, length: Partial<Duration>])[] = [
   [/^y(?:(?:ea)?rs?)?$/i, { months: 12 }],
   [/^mo(?:n|s|nths?)?$/i, { months: 1 }],
-  [/^w(?:eeks?|ks?)?$/i, { usecs: 7 * usecsADay }],
-  [/^d(?:ays?)?$/i, { usecs: usecsADay }],
-  [/^h(?:ours?|rs?)?$/i, { usecs: 3600 * usecsASecond }],
-  [/^(?:m|[Mm][Ii][Nn](?:[Uu][Tt][Ee])?[Ss]?)$/, { usecs: 60 * usecsASecond }],
-  [/^s(?:ec(?:ond)?s?)?$/i, { usecs: usecsASecond }],
+  [/^w(?:eeks?|ks?)?$/i, { usecs: 7 * usecsPerDay }],
+  [/^d(?:ays?)?$/i, { usecs: usecsPerDay }],
+  [/^h(?:ours?|rs?)?$/i, { usecs: 3600 * usecsPerSecond }],
+  [/^(?:m|[Mm][Ii][Nn](?:[Uu][Tt][Ee])?[Ss]?)$/, { usecs: 60 * usecsPerSecond }],
+  [/^s(?:ec(?:ond)?s?)?$/i, { usecs: usecsPerSecond }],
   [/^(?:ms|msecs?|milliseconds?)$/i, { usecs: 1000 }],
   [/^(?:[uμ]s|usecs?|microseconds?)$/i, { usecs: 1 }],
 ];
 
 /** Parses `2h`, `1d 3h 20m`, `90 seconds` or ISO 8601 (`P1DT3H`); undefined if invalid. */
-export function timeLength(text: string): TimeLength | undefined {
+export function parseDuration(text: string): Duration | undefined {
   const [, days = '', hours = ''] = /^P(?=.)([\dYMWD]*)(?:T([\dHMS.]+))?$/.exec(text) ?? [];
   const iso = `${days.replace('M', 'mo')}${hours.replace('M', 'm')}`;
   const amounts = iso || text.replace(/^an? /i, '1 ');
@@ -37,7 +37,7 @@ export function timeLength(text: string): TimeLength | undefined {
 }
 
 /** Adds a duration to Unix µs, or subtracts it. The day is clamped in shorter months. */
-export function moved(usecs: number, length: TimeLength, sign: 1 | -1): number {
+export function addDuration(usecs: number, length: Duration, sign: 1 | -1): number {
   const to = Math.round(usecs + sign * length.usecs);
   if (length.months === 0) return to;
   const date = new Date(to / 1000);

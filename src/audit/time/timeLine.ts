@@ -9,7 +9,7 @@ const word = new RegExp(
 );
 
 /** Whether a line is only a timestamp. Consoles and tools put a redundant one above each event. */
-export function isTimeLine(line: string): boolean {
+export function isTimestampLine(line: string): boolean {
   if (line.length > longest || !/\d:\d\d|\d{10}/.test(line)) return false;
   return line.split(/[\s[\]()]+/).every((one) => word.test(one));
 }

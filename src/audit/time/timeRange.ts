@@ -1,9 +1,9 @@
-import { plainText, typedDate } from './typedDate';
+import { normaliseTimeText, typedDate } from './typedDate';
 import {
-  clockOf,
+  zoneOf,
   isMoment,
-  lengthBack,
-  longestTime,
+  parseDurationBack,
+  maxTimeLength,
   namedTime,
   nextTimeOfDay,
   type TimeContext,
@@ -38,8 +38,8 @@ export function parseTimeRange(
   context: TimeContext,
   alone: TimeAlone,
 ): TimeSpan | undefined {
-  if (text.length > longestTime) return undefined;
-  const typed = plainText(text);
+  if (text.length > maxTimeLength) return undefined;
+  const typed = normaliseTimeText(text);
   const [, start, end] =
     /^(?:from )?(.+?)(?: (?:to|until|till) | ?\.\.+ ?| - |\/(?=\d{4}-))(.+)$/i.exec(typed) ?? [];
   if (start !== undefined && end !== undefined) return between(start, end, context);
@@ -49,11 +49,11 @@ export function parseTimeRange(
 }
 
 /** No valid range has more dashes. */
-const mostDashes = 9;
+const maxDashes = 9;
 
 /** `03:00-04:00`, `2026-03-12-2026-03-13`: the first dash that has a time on both sides. */
 function aroundDash(typed: string, context: TimeContext): TimeSpan | undefined {
-  for (const { index } of [...typed.matchAll(/(?<=\S)-(?=\S)/g)].slice(0, mostDashes)) {
+  for (const { index } of [...typed.matchAll(/(?<=\S)-(?=\S)/g)].slice(0, maxDashes)) {
     const span = between(typed.slice(0, index), typed.slice(index + 1), context);
     if (span !== undefined) return span;
   }
@@ -61,7 +61,7 @@ function aroundDash(typed: string, context: TimeContext): TimeSpan | undefined {
 }
 
 function between(start: string, end: string, given: TimeContext): TimeSpan | undefined {
-  const clock = clockOf(start, given) ?? clockOf(end, given);
+  const clock = zoneOf(start, given) ?? zoneOf(end, given);
   const context = { ...given, ...(clock && { clock }) };
   const last = namedTime(end, context);
   const isOfItsYear = typedDate(start)?.year === undefined && typedDate(end)?.year !== undefined;
@@ -78,7 +78,7 @@ function between(start: string, end: string, given: TimeContext): TimeSpan | und
 }
 
 function oneTime(typed: string, context: TimeContext, alone: TimeAlone): TimeSpan | undefined {
-  const start = lengthBack(typed, Math.max(context.near, context.last));
+  const start = parseDurationBack(typed, Math.max(context.near, context.last));
   if (start !== undefined) return span(start, context.last);
   const time = namedTime(typed, context);
   if (time === undefined) return undefined;

@@ -57,13 +57,13 @@ const fillers = new Set(
   'at on of the um uhr den am le à às a las la el de del alle ore om kl klo'.split(' '),
 );
 /** No date has more pieces. */
-const mostPieces = 20;
+const maxPieces = 20;
 
 /**
  * Normalises Unicode spaces, dashes, digits and letters. Strips a leading field name, and a zone
  * name after an offset.
  */
-export function plainText(text: string): string {
+export function normaliseTimeText(text: string): string {
   return (
     text
       .normalize('NFKC')
@@ -83,37 +83,37 @@ export function plainText(text: string): string {
 
 /** Parses a date, a time of day or both into parts. Returns undefined for other text. */
 export function typedDate(text: string): TypedDate | undefined {
-  const said = new Map<string, string>();
+  const parts = new Map<string, string>();
   for (let at = 0, count = 0; at < text.length; count++) {
     const blank = matchAt(between, text, at)?.[0].length ?? 0;
-    const piece = blank === 0 && count < mostPieces ? nextPiece(text, at, said) : undefined;
+    const piece = blank === 0 && count < maxPieces ? nextPiece(text, at, parts) : undefined;
     if (blank === 0 && piece === undefined) return undefined;
     at += blank + (piece?.[0].length ?? 0);
     const { word, numeric, ...groups } = groupsOf(piece);
-    if (word !== undefined && !takesWord(word, said)) return undefined;
+    if (word !== undefined && !takesWord(word, parts)) return undefined;
     if (numeric !== undefined) {
       const [date, other] = numericDates(numeric);
-      if (date === undefined || other !== undefined || said.has('month')) return undefined;
+      if (date === undefined || other !== undefined || parts.has('month')) return undefined;
       const [year = '', month = '', day = ''] = date.split('-');
       Object.assign(groups, { year, month, day });
     }
     for (const [name, value] of Object.entries(groups)) {
-      if (value !== undefined) said.set(name, value);
+      if (value !== undefined) parts.set(name, value);
     }
   }
-  return dateOf(said);
+  return dateOf(parts);
 }
 
 /** The first match at `at` that sets no group twice. */
 function nextPiece(
   text: string,
   at: number,
-  said: ReadonlyMap<string, string>,
+  parts: ReadonlyMap<string, string>,
 ): RegExpExecArray | undefined {
   for (const piece of pieces) {
     const found = matchAt(piece, text, at);
     const isTwice = Object.entries(groupsOf(found)).some(
-      ([name, value]) => value !== undefined && said.has(name),
+      ([name, value]) => value !== undefined && parts.has(name),
     );
     if (found !== undefined && !isTwice) return found;
   }
@@ -131,34 +131,35 @@ function matchAt(pattern: RegExp, text: string, at: number): RegExpExecArray | u
 }
 
 /** Consumes a month, weekday or filler word. Returns false for any other word. */
-function takesWord(word: string, said: Map<string, string>): boolean {
+function takesWord(word: string, parts: Map<string, string>): boolean {
   const month = monthOf(word);
   const isDay = isWeekday(word);
   // French and Spanish have a word that is both: mar. 10 mars
-  const isFree = !said.has('month') || said.get('weekday') === said.get('month');
-  if (isDay) said.set('weekday', said.has('day') ? '' : String(month));
-  if (month !== undefined && isFree) said.set('month', String(month));
+  const isFree = !parts.has('month') || parts.get('weekday') === parts.get('month');
+  if (isDay) parts.set('weekday', parts.has('day') ? '' : String(month));
+  if (month !== undefined && isFree) parts.set('month', String(month));
   return (month !== undefined && isFree) || isDay || fillers.has(word.toLowerCase());
 }
 
-function dateOf(said: ReadonlyMap<string, string>): TypedDate | undefined {
+function dateOf(parts: ReadonlyMap<string, string>): TypedDate | undefined {
   const number = (name: string): number | undefined =>
-    said.has(name) ? Number(said.get(name)) : undefined;
+    parts.has(name) ? Number(parts.get(name)) : undefined;
   const [year, month, day, minute, second] = ['year', 'month', 'day', 'minute', 'second'].map(
     number,
   );
-  const hour = hourOf(number('hour'), said.get('half'));
-  const offset = said.has('offset') || said.has('zone') ? minutesOf(said.get('offset')) : undefined;
+  const hour = hourOf(number('hour'), parts.get('half'));
+  const offset =
+    parts.has('offset') || parts.has('zone') ? minutesOf(parts.get('offset')) : undefined;
   const isDated = month !== undefined && (day ?? year) !== undefined;
   const isTimeAlone = hour !== undefined && (month ?? day ?? year) === undefined;
-  if (!isDated && (!isTimeAlone || said.has('weekday'))) return undefined;
+  if (!isDated && (!isTimeAlone || parts.has('weekday'))) return undefined;
   const [h, m, s] = [hour ?? 0, minute ?? 0, second ?? 0];
   // 24:00 is the end of a day.
   const isOnClock = m <= 59 && s <= 59 && (h <= 23 || (h === 24 && m + s === 0));
-  if (!isOnClock || Math.abs(offset ?? 0) > mostAhead) return undefined;
+  if (!isOnClock || Math.abs(offset ?? 0) > maxAhead) return undefined;
   // 2024 has a 29 February.
   if (isDated && !isRealDay(year ?? 2024, month, day ?? 1)) return undefined;
-  const micros = Number((said.get('fraction') ?? '').slice(0, 6).padEnd(6, '0'));
+  const micros = Number((parts.get('fraction') ?? '').slice(0, 6).padEnd(6, '0'));
   const fullYear = year !== undefined && year < 100 ? 2000 + year : year;
   return { year: fullYear, month, day, hour, minute, second, micros, offset };
 }
@@ -170,7 +171,7 @@ function hourOf(hour: number | undefined, half: string | undefined): number | un
 }
 
 /** The largest UTC offset in either direction, in minutes. */
-const mostAhead = 14 * 60;
+const maxAhead = 14 * 60;
 
 function minutesOf(offset = '+00'): number {
   const [, sign, hours, minutes = '0'] = /^([+-])(\d\d?):?(\d\d)?$/.exec(offset) ?? [];

@@ -129,15 +129,15 @@ const cloudHsmId = /^(?:hsm|backup|cluster)-[0-9a-zA-Z]{1,32}$/;
 const cloudHsmArn =
   /^arn:[a-z-]+:cloudhsm:[^:]*:[^:]*:(?:hsm|backup|cluster)\/((?:hsm|backup|cluster)-[0-9a-zA-Z]{1,32})$/;
 /** Real parameters are never nested deeper. */
-const deepest = 6;
-const mostParameters = 12;
+const maxDepth = 6;
+const maxParameters = 12;
 
 function targetsOf(record: Members): readonly string[] {
   const found = new Set<string>();
   const look = (value: unknown, depth: number): void => {
     const id = typeof value === 'string' ? idIn(value) : undefined;
     if (id !== undefined) found.add(id);
-    else if (typeof value === 'object' && value !== null && depth < deepest) {
+    else if (typeof value === 'object' && value !== null && depth < maxDepth) {
       for (const member of Object.values(value)) look(member, depth + 1);
     }
   };
@@ -158,9 +158,9 @@ function idIn(text: string): string | undefined {
 function parametersOf(record: Members): readonly (readonly [name: string, value: string])[] {
   const found: (readonly [string, string])[] = [];
   const look = (value: unknown, name: string, depth: number): void => {
-    if (found.length >= mostParameters) return;
+    if (found.length >= maxParameters) return;
     if (typeof value === 'object' && value !== null) {
-      if (depth >= deepest) return;
+      if (depth >= maxDepth) return;
       for (const [member, own] of Object.entries(value)) {
         look(own, name === '' ? member : `${name}.${member}`, depth + 1);
       }

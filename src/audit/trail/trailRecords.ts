@@ -10,10 +10,10 @@ export interface TrailRecords {
 }
 
 /** Limits recursion into nested wrappers. */
-const deepest = 8;
+const maxDepth = 8;
 
 /** The members that hold records in the known wrappers. */
-const holders = [
+const wrapperKeys = [
   'Records', // a file that CloudTrail delivers
   'Events', // aws cloudtrail lookup-events
   'CloudTrailEvent', // one of those, as a string
@@ -97,7 +97,7 @@ function parsed(text: string): unknown {
 }
 
 function recordsIn(value: unknown, depth: number): readonly TrailEvent[] {
-  if (depth > deepest) return [];
+  if (depth > maxDepth) return [];
   if (isTrailRecord(value)) return [trailEvent(value)];
   if (Array.isArray(value)) return value.flatMap((item) => recordsIn(item, depth + 1));
   if (typeof value === 'string') {
@@ -106,5 +106,7 @@ function recordsIn(value: unknown, depth: number): readonly TrailEvent[] {
   }
   if (typeof value !== 'object' || value === null) return [];
   const members = value as Readonly<Record<string, unknown>>;
-  return holders.flatMap((name) => (name in members ? recordsIn(members[name], depth + 1) : []));
+  return wrapperKeys.flatMap((name) =>
+    name in members ? recordsIn(members[name], depth + 1) : [],
+  );
 }

@@ -45,11 +45,11 @@ export function trailText(events: readonly TrailEvent[], notes: readonly string[
       .join('  ')
       .trimEnd(),
   );
-  const said = notes.map((note) => `! ${printable(note, 500)}`);
+  const noteLines = notes.map((note) => `! ${printable(note, 500)}`);
   return {
-    text: `${[head, ...said, ...lines].join('\n')}\n`,
+    text: `${[head, ...noteLines, ...lines].join('\n')}\n`,
     events: sorted,
-    eventOfLine: [undefined, ...said.map(() => undefined), ...sorted],
+    eventOfLine: [undefined, ...noteLines.map(() => undefined), ...sorted],
   };
 }
 
@@ -104,11 +104,11 @@ function cells(event: TrailEvent): Cells {
   return {
     time: trailTime(event),
     outcome: event.rejection === undefined ? 'ok' : `REJECTED ${cell(event.rejection)}`,
-    event: isCloudHsmEvent(event) ? cell(event.name) : `${serviceWord(event)}:${cell(event.name)}`,
+    event: isCloudHsmEvent(event) ? cell(event.name) : `${serviceName(event)}:${cell(event.name)}`,
     on: event.targets.map((target) => cell(target)).join(' ') || none,
     who: event.who === undefined ? none : quoted(event.who, 120),
     from:
-      [event.address, agentWord(event.agent)]
+      [event.address, agentName(event.agent)]
         .flatMap((part) => (part ? [cell(part)] : []))
         .join(' ') || none,
     meaning: meaning(event),
@@ -133,11 +133,11 @@ function cell(text: string): string {
   return printable(text, 120).replace(/ {2,}/g, ' ').trim() || none;
 }
 
-function serviceWord({ source }: TrailEvent): string {
+function serviceName({ source }: TrailEvent): string {
   return cell(source.replace(/\.amazonaws\.com$/, ''));
 }
 
 /** The user agent without its version: `aws-cli`. The hover shows all of it. */
-function agentWord(agent: string | undefined): string | undefined {
+function agentName(agent: string | undefined): string | undefined {
   return agent === undefined ? undefined : /^[^\s/]{1,40}/.exec(agent)?.[0];
 }

@@ -1,18 +1,18 @@
 import * as l10n from '@vscode/l10n';
 import type { Finding } from '../../audit/findings/finding';
 import { findingsOf } from '../../audit/findings/findings';
-import { levels, type Level, type GivenRules, defaultRules } from '../../audit/findings/rule';
+import { levels, type Level, type LoadedRules, defaultRules } from '../../audit/findings/rule';
 import { reportFormats, type ReportFormat } from '../../audit/report/reportWriter';
 import { allTime } from '../../sources/timeRange';
-import { sinceOption, timeMistake, timeRangeOf, untilOption } from '../cloudwatch/timeOption';
-import { stringValue, type Command, type CommandWords } from '../command';
-import { Complaints, shownName } from '../complaints';
+import { sinceOption, validateTimeRange, timeRangeOf, untilOption } from '../cloudwatch/timeOption';
+import { stringValue, type Command, type CommandArgs } from '../command';
+import { InputProblems, shownName } from '../complaints';
 import { exitCodes } from '../exitCodes';
 import { writeAll, type Io } from '../io';
-import { filesMistake } from '../fileWords';
-import { localMistake, localOption } from '../localClock';
+import { validateFiles } from '../fileWords';
+import { validateLocal, localOption } from '../localClock';
 import { readRecord, clusterOperands, clusterOptions } from '../record/readRecord';
-import { FoundInRecord, recordSearchMistake } from '../where/foundInRecord';
+import { FoundInRecord, validateRecordSearch } from '../where/foundInRecord';
 import { whereOption } from '../where/whereOption';
 import { version } from '../version';
 import { findingsSarif, findingsText } from './findingReports';
@@ -20,8 +20,8 @@ import { ReadEvents } from './readEvents';
 import { reportFiles, writeReport } from './reportOutput';
 import { createHash } from 'node:crypto';
 import { readRules } from '../../audit/findings/readRules';
-import { RulesFault } from '../../audit/findings/ruleReader';
-import { unreadable } from '../../sources/files/unreadable';
+import { RulesError } from '../../audit/findings/ruleReader';
+import { readErrorMessage } from '../../sources/files/unreadable';
 
 export const audit: Command = {
   name: 'audit',
@@ -66,18 +66,18 @@ export const audit: Command = {
     l10n.t('a finding reaches that level, the period has no events, or a file has no audit events'),
     l10n.t('a file could not be read completely, or the arguments are invalid'),
   ],
-  mistake: (words) =>
-    timeMistake(words) ??
-    recordSearchMistake(words) ??
+  validate: (words) =>
+    validateTimeRange(words) ??
+    validateRecordSearch(words) ??
     (words.values.where !== undefined && isReport(stringValue(words, 'format') ?? 'text')
       ? l10n.t(
           '--where selects findings for --format text and sarif; a report always covers its whole period',
         )
       : undefined) ??
-    localMistake(words) ??
-    filesMistake(words),
+    validateLocal(words) ??
+    validateFiles(words),
   async run(words, io) {
-    const complaints = new Complaints(io);
+    const complaints = new InputProblems(io);
     const given = await readRulesFile(stringValue(words, 'rules'), io);
     if (given === undefined) return exitCodes.failed;
     const events = new ReadEvents();
@@ -93,7 +93,7 @@ export const audit: Command = {
       return complaints.end(false);
     }
     const format = stringValue(words, 'format') ?? 'text';
-    const { accounts } = complaints;
+    const { fileResults: accounts } = complaints;
     let findings: readonly Finding[];
     if (isReport(format)) {
       const files = await reportFiles(accounts, (name) => events.canReadAgain(name), io);
@@ -121,7 +121,7 @@ export const audit: Command = {
     if (least !== undefined && findings.some(alarms)) {
       complaints.raise(exitCodes.found);
     }
-    complaints.tellDoubts();
+    complaints.reportIrregularities();
     return complaints.end(false);
   },
 };
@@ -131,7 +131,7 @@ function isReport(format: string): format is ReportFormat {
 }
 
 /** The reporting period, in Unix µs. */
-function periodOf(words: CommandWords): { readonly from: number; readonly to: number } {
+function periodOf(words: CommandArgs): { readonly from: number; readonly to: number } {
   const { from, to } = timeRangeOf(words, Date.now());
   return {
     from: from === allTime.from ? -Infinity : from * 1000,
@@ -146,7 +146,7 @@ function periodOf(words: CommandWords): { readonly from: number; readonly to: nu
 async function readRulesFile(
   file: string | undefined,
   io: Pick<Io, 'read' | 'complain'>,
-): Promise<GivenRules | undefined> {
+): Promise<LoadedRules | undefined> {
   if (file === undefined) return defaultRules;
   const name = shownName(file);
   try {
@@ -157,9 +157,9 @@ async function readRulesFile(
     return { rules: readRules(bytes.toString()), rulesFile: { name: file, sha256 } };
   } catch (error) {
     const said =
-      error instanceof RulesFault
+      error instanceof RulesError
         ? `${name}:${error.line}:${error.column}: ${error.message}`
-        : `${name}: ${unreadable(error, file)}`;
+        : `${name}: ${readErrorMessage(error, file)}`;
     io.complain(`cloudhsm-logs: ${l10n.t('these rules cannot be used: {0}', said)}\n`);
     return undefined;
   }

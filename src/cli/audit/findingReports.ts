@@ -2,23 +2,23 @@ import * as l10n from '@vscode/l10n';
 import {
   type Finding,
   findingsByRule,
-  levelWord,
+  formatLevel,
   findingCounts,
 } from '../../audit/findings/finding';
 import type { Level, RuleSet } from '../../audit/findings/rule';
 import type { EventOrigin } from '../../audit/export/exportedEvent';
 import type { ClusterRecord } from '../../audit/record/clusterRecord';
 import { rowOf, type Place } from '../../audit/record/recordLog';
-import { timeWords } from '../../audit/time/moments';
+import { formatUtc } from '../../audit/time/moments';
 import { styled } from '../colours';
-import type { FileAccount } from '../complaints';
+import type { FileResult } from '../complaints';
 import type { Io } from '../io';
 import { localClock } from '../localClock';
 import { sarifParts, type SarifLevel } from '../sarif';
 import type { ReadEvents } from './readEvents';
 
 /** Findings listed per rule in the text output. */
-const mostListed = 20;
+const maxListed = 20;
 
 /** Renders findings as text, grouped by rule, most severe first. */
 export function findingsText(
@@ -29,15 +29,15 @@ export function findingsText(
   isLocal: boolean,
 ): string {
   const clock = (usecs: number): string =>
-    (isLocal ? localClock(usecs, 0)?.replace('.', '') : undefined) ?? timeWords(usecs);
+    (isLocal ? localClock(usecs, 0)?.replace('.', '') : undefined) ?? formatUtc(usecs);
   const begin = Math.max(from, record.first);
   const end = Math.min(to, record.last);
   const lines = [l10n.t('From {0} to {1}', clock(begin), clock(end)), ''];
   for (const { rule, level, found } of findingsByRule(findings)) {
     const isHigh = level === 'high' || level === 'critical';
-    const word = isHigh ? styled(io, 'red', levelWord(level)) : levelWord(level);
+    const word = isHigh ? styled(io, 'red', formatLevel(level)) : formatLevel(level);
     lines.push(`${word}: ${styled(io, 'bold', l10n.t(rule.title))} [${rule.id}]`);
-    for (const { time, sentence, sure, gaps } of found.slice(0, mostListed)) {
+    for (const { time, sentence, sure, gaps } of found.slice(0, maxListed)) {
       const notes = [
         ...(sure === 'inferred' ? [l10n.t('inferred')] : []),
         ...(gaps.length > 0 ? [l10n.t('missing events could change it')] : []),
@@ -45,8 +45,8 @@ export function findingsText(
       const note = notes.length === 0 ? '' : ` (${notes.join('; ')})`;
       lines.push(`  ${clock(time)}  ${sentence}${note}`);
     }
-    if (found.length > mostListed) {
-      lines.push(`  ${l10n.t('and {0} more', found.length - mostListed)}`);
+    if (found.length > maxListed) {
+      lines.push(`  ${l10n.t('and {0} more', found.length - maxListed)}`);
     }
     lines.push('');
   }
@@ -74,7 +74,7 @@ export async function findingsSarif(
   record: ClusterRecord,
   { rules }: RuleSet,
   events: ReadEvents,
-  files: readonly FileAccount[],
+  files: readonly FileResult[],
 ): Promise<Iterable<string>> {
   const places = Float64Array.from(new Set(findings.flatMap((one) => one.events))).sort();
   const origins = new Map<Place, EventOrigin>();

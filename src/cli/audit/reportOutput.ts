@@ -5,7 +5,7 @@ import { printedFacts } from '../../audit/report/logReport';
 import { reportWriter, type ReportFormat } from '../../audit/report/reportWriter';
 import type { ReportFile } from '../../audit/report/sections/sectionFacts';
 import { atOnce } from '../../audit/slices';
-import type { FileAccount } from '../complaints';
+import type { FileResult } from '../complaints';
 import type { Io } from '../io';
 import type { ReadEvents } from './readEvents';
 
@@ -44,7 +44,7 @@ export async function writeReport(
 
 /** Lists a report's input files, with checksums for those that can be read again. */
 export async function reportFiles(
-  accounts: readonly FileAccount[],
+  accounts: readonly FileResult[],
   isFile: (name: string) => boolean,
   io: Pick<Io, 'read'>,
 ): Promise<readonly ReportFile[]> {

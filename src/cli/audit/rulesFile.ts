@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto';
 import * as l10n from '@vscode/l10n';
 import { readRules } from '../../audit/findings/readRules';
-import { type GivenRules, defaultRules } from '../../audit/findings/rule';
-import { RulesFault } from '../../audit/findings/ruleReader';
+import { type LoadedRules, defaultRules } from '../../audit/findings/rule';
+import { RulesError } from '../../audit/findings/ruleReader';
 import { shownName } from '../complaints';
 import type { Io } from '../io';
-import { unreadable } from '../../sources/files/unreadable';
+import { readErrorMessage } from '../../sources/files/unreadable';
 
 /**
  * Reads the `--rules` file.
@@ -14,7 +14,7 @@ import { unreadable } from '../../sources/files/unreadable';
 export async function readRulesFile(
   file: string | undefined,
   io: Pick<Io, 'read' | 'complain'>,
-): Promise<GivenRules | undefined> {
+): Promise<LoadedRules | undefined> {
   if (file === undefined) return defaultRules;
   const name = shownName(file);
   try {
@@ -25,9 +25,9 @@ export async function readRulesFile(
     return { rules: readRules(bytes.toString()), rulesFile: { name: file, sha256 } };
   } catch (error) {
     const said =
-      error instanceof RulesFault
+      error instanceof RulesError
         ? `${name}:${error.line}:${error.column}: ${error.message}`
-        : `${name}: ${unreadable(error, file)}`;
+        : `${name}: ${readErrorMessage(error, file)}`;
     io.complain(`cloudhsm-logs: ${l10n.t('these rules cannot be used: {0}', said)}\n`);
     return undefined;
   }

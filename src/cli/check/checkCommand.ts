@@ -3,14 +3,14 @@ import type { CheckOptions } from '../../audit/check/findings';
 import { LogSeries } from '../../audit/table/indexLog';
 import { systemClock } from '../../sources/clock';
 import { TextSpill } from '../../sources/files/textSpill';
-import { stringValue, type Command, type CommandWords } from '../command';
-import { Complaints, type FileAccount } from '../complaints';
-import { fileStreamOption, filesMistake, sampleOption } from '../fileWords';
+import { stringValue, type Command, type CommandArgs } from '../command';
+import { InputProblems, type FileResult } from '../complaints';
+import { fileStreamOption, validateFiles, sampleOption } from '../fileWords';
 import { exitCodes } from '../exitCodes';
 import type { FileBatch } from '../input/eventBatch';
 import { namedLogs } from '../input/logFile';
 import { writeAll, type Io } from '../io';
-import { eventWords, Progress, readingProgress } from '../progress';
+import { formatEventProgress, Progress, readingProgress } from '../progress';
 import { whereOption } from '../where/whereOption';
 import { CheckedStream, type PlacedFinding } from './checkedStream';
 import { reportJson, reportSarif, reportText } from './reports';
@@ -49,13 +49,13 @@ export const check: Command = {
     l10n.t('errors, warnings or text outside events were found, or a file has no audit events'),
     l10n.t('a file could not be read completely, or the arguments are invalid'),
   ],
-  mistake: filesMistake,
+  validate: validateFiles,
   async run(words, io) {
     const options: CheckOptions = {
       partial: words.values.partial === true,
       filtered: words.values.filtered === true,
     };
-    const complaints = new Complaints(io);
+    const complaints = new InputProblems(io);
     const streams = new Map<string, CheckedStream>();
     const said = stringValue(words, 'stream');
     const logs = await namedLogs(words.words, io, said, complaints);
@@ -70,7 +70,7 @@ export const check: Command = {
           complaints.read(name, batch);
           progress(batch);
           spill.add(batch.log.content);
-          for (const stream of deal(batch, streams, name)) {
+          for (const stream of addToStreams(batch, streams, name)) {
             stream.isKnown &&= batch.isNamed || (said !== undefined && stream.name === said);
           }
         }
@@ -79,7 +79,7 @@ export const check: Command = {
       }
     }
     const isReported = reportedRows(words, [...streams.values()], io);
-    const checking = new Progress(io, systemClock, eventWords);
+    const checking = new Progress(io, systemClock, formatEventProgress);
     const { events } = complaints;
     let checked = 0;
     const findings = [...streams.values()].flatMap((stream) => {
@@ -93,7 +93,7 @@ export const check: Command = {
       }
     });
     spill.close();
-    const files = complaints.accounts;
+    const files = complaints.fileResults;
     await writeAll(io, report(stringValue(words, 'format'), findings, files, io));
     // Stray text may be an event damaged beyond recognition.
     const hasOther = files.some(({ places }) => places > 0);
@@ -107,7 +107,7 @@ export const check: Command = {
 function report(
   format: string | undefined,
   findings: readonly PlacedFinding[],
-  files: readonly FileAccount[],
+  files: readonly FileResult[],
   io: Pick<Io, 'hasColours'>,
 ): Iterable<string> {
   switch (format) {
@@ -121,7 +121,7 @@ function report(
 }
 
 /** Adds each event of a batch to its stream. */
-function deal(
+function addToStreams(
   batch: FileBatch,
   streams: Map<string, CheckedStream>,
   file: string,
@@ -156,7 +156,7 @@ function streamOf(
  * last event of all streams.
  */
 function reportedRows(
-  words: CommandWords,
+  words: CommandArgs,
   streams: readonly CheckedStream[],
   io: Pick<Io, 'complain'>,
 ): ((log: AuditLog, stream: string | undefined) => ReadonlySet<number>) | undefined {

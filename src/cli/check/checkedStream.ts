@@ -116,7 +116,7 @@ export class CheckedStream {
 }
 
 /** A run of at least this many findings of one kind is folded into one. */
-const shortestRun = 1000;
+const minRunLength = 1000;
 
 function withRunsFolded(findings: readonly PlacedFinding[]): readonly PlacedFinding[] {
   const runs: [PlacedFinding, ...PlacedFinding[]][] = [];
@@ -129,7 +129,7 @@ function withRunsFolded(findings: readonly PlacedFinding[]): readonly PlacedFind
     else runs.push([placed]);
   }
   return runs.flatMap((run) => {
-    if (run.length < shortestRun) return run;
+    if (run.length < minRunLength) return run;
     const [first] = run;
     const more = l10n.t('{0} more findings of this kind follow in a row.', run.length - 1);
     return {

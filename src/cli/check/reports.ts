@@ -2,17 +2,17 @@ import * as l10n from '@vscode/l10n';
 import { checkByCode, checks, checkTitle, type Severity } from '../../audit/check/checks';
 import type { EventOrigin, EventSource } from '../../audit/export/exportedEvent';
 import { JsonMembers, jsonString } from '../../audit/export/jsonText';
-import { countDigits } from '../../audit/figures/sizeWords';
+import { formatInteger } from '../../audit/figures/sizeWords';
 import { printable } from '../../audit/text/printable';
 import { styled } from '../colours';
-import { shownName, type FileAccount } from '../complaints';
+import { shownName, type FileResult } from '../complaints';
 import type { Io } from '../io';
 import { sarifParts, type SarifLevel } from '../sarif';
 import type { PlacedFinding } from './checkedStream';
 
 export function* reportText(
   findings: readonly PlacedFinding[],
-  files: readonly FileAccount[],
+  files: readonly FileResult[],
   io: Pick<Io, 'hasColours'>,
 ): Iterable<string> {
   const words: Readonly<Record<Severity, string>> = {
@@ -38,7 +38,7 @@ function place({ source, stream }: EventOrigin): string {
   return `${shownName(source.file)}:${at}`;
 }
 
-function verdictText(findings: readonly PlacedFinding[], files: readonly FileAccount[]): string {
+function verdictText(findings: readonly PlacedFinding[], files: readonly FileResult[]): string {
   const count = (severity: Severity): number =>
     findings.filter(({ finding }) => finding.severity === severity).length;
   const places = files.reduce((sum, file) => sum + file.places, 0);
@@ -46,7 +46,7 @@ function verdictText(findings: readonly PlacedFinding[], files: readonly FileAcc
   return [
     l10n.t(
       'Events checked: {0}. Errors: {1}, warnings: {2}, notes: {3}.',
-      countDigits(eventsIn(files)),
+      formatInteger(eventsIn(files)),
       count('error'),
       count('warning'),
       count('information'),
@@ -57,14 +57,14 @@ function verdictText(findings: readonly PlacedFinding[], files: readonly FileAcc
   ].join('\n');
 }
 
-function eventsIn(files: readonly FileAccount[]): number {
+function eventsIn(files: readonly FileResult[]): number {
   return files.reduce((sum, { events }) => sum + events, 0);
 }
 
 /** Streams the findings as one JSON object. */
 export function* reportJson(
   findings: readonly PlacedFinding[],
-  files: readonly FileAccount[],
+  files: readonly FileResult[],
 ): Iterable<string> {
   const json = ({ finding, origin, related, sequence }: PlacedFinding): string | undefined =>
     new JsonMembers()
@@ -113,7 +113,7 @@ const levels: Readonly<Record<Severity, SarifLevel>> = {
 
 export function reportSarif(
   findings: readonly PlacedFinding[],
-  files: readonly FileAccount[],
+  files: readonly FileResult[],
 ): Iterable<string> {
   const rules = checks.map((check) => ({
     id: check.code,

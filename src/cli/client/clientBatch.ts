@@ -50,11 +50,11 @@ const noEvents = AuditLog.of('');
 /** A batch of client log lines, in file order. */
 export class ClientBatch implements FileBatch {
   readonly log = noEvents;
-  readonly betweens = [];
+  readonly strayTexts = [];
   readonly isOneStream = true;
   readonly isNamed = false;
   readonly bytesBetween = 0;
-  readonly placesBetween = 0;
+  readonly strayPlaces = 0;
   readonly skipped = 0;
   readonly whole: FileBatch;
   private readonly rows: Uint32Array | undefined;

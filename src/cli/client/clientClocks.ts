@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { clockSentence, refusedRows } from '../../client/auditLinks';
 import { ClientMentions } from '../../client/clientMentions';
 import { clockOffset } from '../../client/clockOffset';
-import type { Complaints } from '../complaints';
+import type { InputProblems } from '../complaints';
 import type { FileBatch } from '../input/eventBatch';
 import { ClientBatch } from './clientBatch';
 
@@ -23,7 +23,7 @@ export class ClientClocks {
     mentions.addPiece(batch.piece);
   }
 
-  warn(complaints: Pick<Complaints, 'say'>): void {
+  warn(complaints: Pick<InputProblems, 'say'>): void {
     for (const [file, { failedLogins }] of this.clients) {
       const failed = failedLogins.map(({ time }) => time);
       const offset = clockOffset(

@@ -10,11 +10,11 @@ import { explanationOf } from '../../client/describeClientLine';
 import { failureTitle } from '../../client/describeClientFailure';
 import { HumanError } from '../../sources/humanError';
 import { styled } from '../colours';
-import type { Complaints } from '../complaints';
+import type { InputProblems } from '../complaints';
 import type { FileBatch } from '../input/eventBatch';
 import type { LogFile } from '../input/logFile';
 import type { Io } from '../io';
-import { momentWords } from '../record/momentOption';
+import { formatMoment } from '../record/momentOption';
 import { ClientBatch } from './clientBatch';
 
 class ClientLog {
@@ -50,7 +50,7 @@ export class ClientReport {
   }
 
   /** Looks up what the client logs mention, once all files are read. */
-  async link(record: ClusterRecord, complaints: Pick<Complaints, 'say'>): Promise<void> {
+  async link(record: ClusterRecord, complaints: Pick<InputProblems, 'say'>): Promise<void> {
     if (this.isEmpty) return;
     const links = new AuditLinks(record, await this.listedHsms(complaints));
     this.links = {
@@ -72,7 +72,7 @@ export class ClientReport {
   }
 
   private async listedHsms(
-    complaints: Pick<Complaints, 'say'>,
+    complaints: Pick<InputProblems, 'say'>,
   ): Promise<readonly ListedHsm[] | undefined> {
     const hasAddress = [...this.files.values()].some(({ mentions }) => mentions.addresses.size > 0);
     if (this.group === undefined || !hasAddress) return undefined;
@@ -143,7 +143,7 @@ export class ClientReport {
 function paragraph(row: RecordRow, isLocal: boolean): string {
   const text = (key: string): string => printable(cellText(row[key], 'plain') ?? '', 1024);
   const times = [...new Set([row.first, row.last])].flatMap((time) =>
-    typeof time === 'number' ? momentWords(time, isLocal) : [],
+    typeof time === 'number' ? formatMoment(time, isLocal) : [],
   );
   const where = [
     `${text('file')}:${text('line')}`,

@@ -1,7 +1,7 @@
 import type { EventWriter } from '../../audit/print/eventWriter';
 import { ClientMemory } from '../../client/clientMemory';
-import { longestPattern, type LinePattern } from '../../client/linePattern';
-import { lineTemplate, longestPrinted } from '../../client/lineTemplate';
+import { maxPatternLength, type LinePattern } from '../../client/linePattern';
+import { lineTemplate, maxPrintedLength } from '../../client/lineTemplate';
 import type { Format } from '../decode/format';
 import type { ClientBatch } from './clientBatch';
 
@@ -47,12 +47,12 @@ export class ClientWriter {
     const { bytes, offset, patterns, columns } = batch.piece;
     const { kinds, starts, lineNumbers, times } = columns;
     const first = starts[batch.rowInPiece(from)] ?? 0;
-    const last = Math.min(starts[batch.rowInPiece(to - 1)] ?? 0, first + longestPrinted);
-    source.set(bytes.subarray(first, last + longestPattern));
+    const last = Math.min(starts[batch.rowInPiece(to - 1)] ?? 0, first + maxPrintedLength);
+    source.set(bytes.subarray(first, last + maxPatternLength));
     for (let next = from; next < to; next++) {
       const row = batch.rowInPiece(next);
       const start = starts[row] ?? 0;
-      if (start > last || this.at + longestPrinted > output.length) return next;
+      if (start > last || this.at + maxPrintedLength > output.length) return next;
       const pattern = patterns[kinds[row] ?? 0];
       if (pattern?.time !== undefined && (isLocal || pattern.zoneMs !== 0)) {
         source.set(this.shownMinute(times[row] ?? 0), start - first + pattern.time.at);
@@ -98,7 +98,7 @@ export class ClientWriter {
 
   private add(text: string): void {
     // A UTF-16 code unit takes at most three bytes.
-    if (3 * text.length <= longestPrinted) {
+    if (3 * text.length <= maxPrintedLength) {
       this.at += encoder.encodeInto(text, this.memory.output.subarray(this.at)).written;
     } else {
       this.flush();

@@ -2,8 +2,8 @@ import { parseSearch } from '../../audit/search/parseSearch';
 import type { Search } from '../../audit/search/search';
 import { clockOfNow } from '../../audit/search/searchTimes';
 import { type LogTimes, parseMoment } from '../../audit/time/timeInput';
-import { stringValue, type CommandWords } from '../command';
-import type { Complaints } from '../complaints';
+import { stringValue, type CommandArgs } from '../command';
+import type { InputProblems } from '../complaints';
 import type { FileBatch } from '../input/eventBatch';
 import type { LogFile } from '../input/logFile';
 import { ClientBatch } from './clientBatch';
@@ -26,7 +26,7 @@ export class ClientsAt {
 
   /** @param now Unix ms */
   constructor(
-    private readonly words: CommandWords,
+    private readonly words: CommandArgs,
     private readonly now: number,
   ) {
     const one = this.selection(undefined);
@@ -62,7 +62,7 @@ export class ClientsAt {
 
   async end(
     log: LogTimes | undefined,
-    complaints: Pick<Complaints, 'failed'>,
+    complaints: Pick<InputProblems, 'failed'>,
   ): Promise<ClientReport> {
     const selection = this.selection(log);
     for (const [file, read] of this.later) {

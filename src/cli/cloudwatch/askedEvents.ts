@@ -2,11 +2,11 @@ import * as l10n from '@vscode/l10n';
 import { HumanError } from '../../sources/humanError';
 import type { Cluster, LogSource, StreamName } from '../../sources/logSource';
 import type { TimeRange } from '../../sources/timeRange';
-import type { CommandWords, Option } from '../command';
+import type { CommandArgs, Option } from '../command';
 import { exitCodes } from '../exitCodes';
-import { matchCode } from '../fileWords';
+import { matchExitCode } from '../fileWords';
 import type { Io } from '../io';
-import { clusterOf, complain, sourceOf, namedStreams, askedStreams } from './connectionOptions';
+import { clusterOf, complain, sourceOf, namedStreams, requestedStreams } from './connectionOptions';
 import { EventPrinter } from './eventPrinter';
 import { timeRangeOf } from './timeOption';
 
@@ -17,7 +17,7 @@ export const streamsOption: Option = {
 };
 
 /** The resolved options of `fetch` and `tail`. */
-export interface AskedEvents {
+export interface EventRequest {
   readonly source: LogSource;
   readonly cluster: Cluster;
   readonly range: TimeRange;
@@ -33,13 +33,13 @@ export interface AskedEvents {
  * @param since the default start in Unix ms; if omitted, the start of the log
  * @throws HumanError if the connection options are unusable
  */
-export async function askedEvents(
-  words: CommandWords,
+export async function resolveEventRequest(
+  words: CommandArgs,
   io: Io,
   now: number,
   signal: AbortSignal,
   since?: number,
-): Promise<AskedEvents> {
+): Promise<EventRequest> {
   const source = await sourceOf(words, io, signal);
   const cluster = clusterOf(words.words[0] ?? '');
   const range = timeRangeOf(words, now, since);
@@ -49,19 +49,19 @@ export async function askedEvents(
     range,
     printer: new EventPrinter(io, words),
     named: namedStreams(words),
-    streams: (signal) => askedStreams(words, source, cluster, range.from, signal),
+    streams: (signal) => requestedStreams(words, source, cluster, range.from, signal),
   };
 }
 
-export interface Answer {
+export interface CommandResult {
   /** Whether everything requested could be read. */
   readonly isWhole: boolean;
   readonly hasMatch: boolean;
 }
 
-function exitCodeOf(words: CommandWords, { isWhole, hasMatch }: Answer): number {
+function exitCodeOf(words: CommandArgs, { isWhole, hasMatch }: CommandResult): number {
   if (words.values['exit-code'] !== true) return isWhole ? exitCodes.done : exitCodes.found;
-  return matchCode(hasMatch, isWhole);
+  return matchExitCode(hasMatch, isWhole);
 }
 
 /**
@@ -69,9 +69,9 @@ function exitCodeOf(words: CommandWords, { isWhole, hasMatch }: Answer): number 
  * @param run receives the controller that an interrupt aborts
  */
 export async function untilInterrupted(
-  words: CommandWords,
+  words: CommandArgs,
   io: Io,
-  run: (stopping: AbortController) => Promise<Answer>,
+  run: (stopping: AbortController) => Promise<CommandResult>,
 ): Promise<number> {
   const stopping = new AbortController();
   const stop = (): void => stopping.abort();

@@ -4,16 +4,16 @@ import {
   type StreamName,
   streamsSince,
 } from '../../sources/logSource';
-import { type CommandWords, stringValues } from '../command';
+import { type CommandArgs, stringValues } from '../command';
 
 /** The distinct `--stream` values. */
-export function namedStreams(words: CommandWords): readonly string[] {
+export function namedStreams(words: CommandArgs): readonly string[] {
   return [...new Set(stringValues(words, 'stream'))];
 }
 
 /** The `--stream` values, or else the streams that may have events after `since` (Unix ms). */
 export async function askedStreams(
-  words: CommandWords,
+  words: CommandArgs,
   source: LogSource,
   cluster: Cluster,
   since: number,

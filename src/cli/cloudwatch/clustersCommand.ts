@@ -13,7 +13,7 @@ export const clusters: Command = {
   about: () =>
     l10n.t('Prints the log group of each cluster in the account and region, one per line.'),
   exits: listExits,
-  mistake: ({ words: [word] }) =>
+  validate: ({ words: [word] }) =>
     word === undefined ? undefined : l10n.t('unexpected argument {0}', quoted(word)),
   run: (words, io) =>
     printListing(words, io, {

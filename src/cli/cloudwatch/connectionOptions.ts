@@ -18,7 +18,7 @@ import {
   type StreamName,
   streamsSince,
 } from '../../sources/logSource';
-import { type CommandWords, type Option, stringValue, stringValues } from '../command';
+import { type CommandArgs, type Option, stringValue, stringValues } from '../command';
 import type { Io } from '../io';
 
 export const connectionOptions: Readonly<Record<string, Option>> = {
@@ -30,7 +30,7 @@ export const connectionOptions: Readonly<Record<string, Option>> = {
     value: 'REGION',
     about: () =>
       l10n.t('the region (default: AWS_REGION, AWS_DEFAULT_REGION or that of the profile)'),
-    mistake: (region) =>
+    validate: (region) =>
       isRegion(region)
         ? undefined
         : l10n.t('{0} does not look like a region. Write it as in eu-central-1.', quoted(region)),
@@ -38,7 +38,7 @@ export const connectionOptions: Readonly<Record<string, Option>> = {
   endpoint: {
     value: 'URL',
     about: () => l10n.t('a custom endpoint URL'),
-    mistake: (url) =>
+    validate: (url) =>
       isEndpoint(url)
         ? undefined
         : l10n.t(
@@ -52,7 +52,7 @@ export const connectionOptions: Readonly<Record<string, Option>> = {
 };
 
 /** @throws HumanError if the options give no usable region */
-export async function connectionOf(words: CommandWords): Promise<AwsConnection> {
+export async function connectionOf(words: CommandArgs): Promise<AwsConnection> {
   const profile = stringValue(words, 'profile');
   const endpoint = stringValue(words, 'endpoint');
   const given = {
@@ -90,7 +90,7 @@ export async function connectionOf(words: CommandWords): Promise<AwsConnection> 
  * @throws HumanError if the options are unusable
  */
 export async function sourceOf(
-  words: CommandWords,
+  words: CommandArgs,
   io: Pick<Io, 'ask' | 'complain'>,
   signal?: AbortSignal,
 ): Promise<LogSource> {
@@ -107,7 +107,7 @@ export async function sourceOf(
 }
 
 /** Attempts at entering a well-formed MFA code. */
-const mostMistakes = 3;
+const maxMistakes = 3;
 
 /** @throws HumanError if there is no terminal */
 async function askForMfaCode(
@@ -124,7 +124,7 @@ async function askForMfaCode(
       ),
     );
   }
-  for (let left = mostMistakes; left > 0; left--) {
+  for (let left = maxMistakes; left > 0; left--) {
     const question = l10n.t(
       'MFA code of {0} for profile {1}:',
       printable(device),
@@ -147,7 +147,7 @@ export function clusterOf(name: string): Cluster {
 }
 
 /** Validates the log group operands. */
-export function groupMistake({ words }: CommandWords, most = 1): string | undefined {
+export function validateGroups({ words }: CommandArgs, most = 1): string | undefined {
   if (words.length === 0) return l10n.t('specify a log group');
   if (words.length > most) {
     return most === 1
@@ -171,13 +171,13 @@ export function complain(io: Pick<Io, 'complain'>, error: unknown): void {
 }
 
 /** The distinct `--stream` values. */
-export function namedStreams(words: CommandWords): readonly string[] {
+export function namedStreams(words: CommandArgs): readonly string[] {
   return [...new Set(stringValues(words, 'stream'))];
 }
 
 /** The `--stream` values, or else the streams that may have events after `since` (Unix ms). */
-export async function askedStreams(
-  words: CommandWords,
+export async function requestedStreams(
+  words: CommandArgs,
   source: LogSource,
   cluster: Cluster,
   since: number,
@@ -189,7 +189,7 @@ export async function askedStreams(
 }
 
 /** Prints each distinct error that is being retried, since an outage can last a minute or more. */
-export function waitedOut({ complain }: Pick<Io, 'complain'>): (trouble: HumanError) => void {
+export function retryReporter({ complain }: Pick<Io, 'complain'>): (trouble: HumanError) => void {
   const told = new Set<string>();
   return ({ message }) => {
     if (told.has(message)) return;

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { printableLines } from '../../audit/text/printable';
-import { type CommandWords, type Option, stringValue } from '../command';
+import { type CommandArgs, type Option, stringValue } from '../command';
 import type { Format } from '../decode/format';
 import { FormattedOutput } from '../decode/formattedOutput';
 import { eventFormat, eventLimit, printOptions } from '../decode/printOptions';
@@ -39,7 +39,7 @@ export class EventPrinter {
 
   constructor(
     private readonly io: Io,
-    words: CommandWords,
+    words: CommandArgs,
   ) {
     this.limit = eventLimit(words);
     const { columns, local, utc } = words.values;
@@ -65,7 +65,7 @@ export class EventPrinter {
       return;
     }
     const batch = this.batch(events, format.needsWho);
-    if (format.between === undefined) this.leftOut += batch.betweens.length;
+    if (format.between === undefined) this.leftOut += batch.strayTexts.length;
     output.begin(batch, 0, batch.length);
     await output.write(batch, 0, batch.length, true);
     await output.flush();

@@ -1,20 +1,25 @@
 import * as l10n from '@vscode/l10n';
 import { matching, queryPattern } from '../../audit/cloudwatchSearch/searchQuery';
 import { systemClock } from '../../sources/clock';
-import { unreadWords } from '../../sources/fetch/unreadWords';
-import type { Command, CommandWords } from '../command';
-import { printMistake } from '../decode/printOptions';
+import { unreadMessages } from '../../sources/fetch/unreadWords';
+import type { Command, CommandArgs } from '../command';
+import { validatePrintOptions } from '../decode/printOptions';
 import { exitCodeOption } from '../fileWords';
 import type { Io } from '../io';
-import { eventWords, Progress } from '../progress';
-import { type Answer, askedEvents, streamsOption, untilInterrupted } from './askedEvents';
-import { connectionOptions, groupMistake } from './connectionOptions';
+import { formatEventProgress, Progress } from '../progress';
+import {
+  type CommandResult,
+  resolveEventRequest,
+  streamsOption,
+  untilInterrupted,
+} from './askedEvents';
+import { connectionOptions, validateGroups } from './connectionOptions';
 import { fetchedOptions } from './eventPrinter';
 import { printFound } from './searchCommand';
-import { searchDoubts, searchQuery } from './searchWords';
+import { searchWarnings, searchQuery } from './searchWords';
 import { whereOption } from '../where/whereOption';
 import { FetchedRange } from './fetchedRange';
-import { clockNotes, sayRange, sinceOption, timeMistake, untilOption } from './timeOption';
+import { clockNotes, printRange, sinceOption, validateTimeRange, untilOption } from './timeOption';
 
 export const fetch: Command = {
   name: 'fetch',
@@ -38,20 +43,21 @@ export const fetch: Command = {
     l10n.t('some of the log could not be read'),
     l10n.t('the arguments are invalid'),
   ],
-  mistake: (words) => groupMistake(words) ?? timeMistake(words) ?? printMistake(words),
+  validate: (words) =>
+    validateGroups(words) ?? validateTimeRange(words) ?? validatePrintOptions(words),
   run: (words, io) => untilInterrupted(words, io, ({ signal }) => run(words, io, signal)),
 };
 
-async function run(words: CommandWords, io: Io, signal: AbortSignal): Promise<Answer> {
+async function run(words: CommandArgs, io: Io, signal: AbortSignal): Promise<CommandResult> {
   const query = searchQuery(words);
   // Filtering on the server transfers less.
   if (queryPattern(query) !== '') return printFound(words, io, signal, Infinity);
-  for (const doubt of searchDoubts(words)) io.complain(`cloudhsm-logs: ${doubt}\n`);
-  const asked = await askedEvents(words, io, systemClock.now(), signal);
+  for (const doubt of searchWarnings(words)) io.complain(`cloudhsm-logs: ${doubt}\n`);
+  const asked = await resolveEventRequest(words, io, systemClock.now(), signal);
   const { source, range, printer } = asked;
-  sayRange(io, range);
+  printRange(io, range);
   const streams = await asked.streams(signal);
-  const progress = new Progress(io, systemClock, eventWords);
+  const progress = new Progress(io, systemClock, formatEventProgress);
   const fetched = new FetchedRange(
     {
       source,
@@ -91,7 +97,7 @@ async function run(words: CommandWords, io: Io, signal: AbortSignal): Promise<An
           : l10n.t('There are no events.');
     io.complain(`cloudhsm-logs: ${sentence}\n`);
   }
-  for (const sentence of [...clockNotes(words, source), ...unreadWords(unread)]) {
+  for (const sentence of [...clockNotes(words, source), ...unreadMessages(unread)]) {
     io.complain(`cloudhsm-logs: ${sentence}\n`);
   }
   return { isWhole: unread.length === 0, hasMatch: printer.count > 0 };

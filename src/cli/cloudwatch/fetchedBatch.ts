@@ -1,7 +1,7 @@
 import type { EventOrigin } from '../../audit/export/exportedEvent';
 import type { Who } from '../../audit/record/who';
 import type { StreamEvent } from '../../sources/fetch/eventMerge';
-import { type Between, LogBatch } from '../input/eventBatch';
+import { type StrayText, LogBatch } from '../input/eventBatch';
 import { JoinedTexts } from '../../audit/table/joinedTexts';
 
 export interface PrintedEvent extends StreamEvent {
@@ -16,7 +16,7 @@ const shownLength = 200;
 export class FetchedBatch extends LogBatch {
   /** CloudWatch gives the stream of every event. */
   readonly isNamed = true;
-  readonly betweens: readonly Between[];
+  readonly strayTexts: readonly StrayText[];
   /** Who sent a row's command. Only set if the format needs it. */
   whoOf: ((row: number) => Who) | undefined;
   /** Each row's index in `events`. */
@@ -26,7 +26,7 @@ export class FetchedBatch extends LogBatch {
     const texts = new JoinedTexts(events.map(({ event }) => event.message));
     super(texts.log);
     this.fetched = Array.from({ length: this.length }, (_, row) => texts.textOf(row));
-    const betweens: Between[] = [];
+    const betweens: StrayText[] = [];
     let row = 0;
     for (const [index, { event }] of events.entries()) {
       const first = row;
@@ -35,7 +35,7 @@ export class FetchedBatch extends LogBatch {
       const text = event.message.trim().slice(0, shownLength);
       betweens.push({ before: row, line: undefined, text });
     }
-    this.betweens = betweens;
+    this.strayTexts = betweens;
   }
 
   stream(row: number): string | undefined {

@@ -14,9 +14,9 @@ import * as l10n from '@vscode/l10n';
 import { HumanError } from '../../sources/humanError';
 import { Spool } from '../../sources/spool/spool';
 import { nodeSpoolFiles } from '../../sources/spool/spoolFiles';
-import { waitedOut } from './connectionOptions';
+import { retryReporter } from './connectionOptions';
 
-export interface AskedRange {
+export interface RangeRequest {
   readonly source: LogSource;
   readonly streams: readonly StreamName[];
   readonly range: TimeRange;
@@ -32,7 +32,7 @@ export class FetchedRange {
   private left: readonly Unread[] = [];
 
   constructor(
-    private readonly asked: AskedRange,
+    private readonly asked: RangeRequest,
     private readonly io: Io,
   ) {}
 
@@ -56,7 +56,7 @@ export class FetchedRange {
         clock: systemClock,
         random: () => Math.random(),
         signal,
-        onTrouble: waitedOut(this.io),
+        onTrouble: retryReporter(this.io),
       });
       yield* orderedFetch(fetching, into, range, onProgress);
       this.left = fetching.unread;

@@ -1,15 +1,15 @@
 import * as l10n from '@vscode/l10n';
 import type { StreamEvent } from '../../sources/fetch/eventMerge';
-import { unreadWords } from '../../sources/fetch/unreadWords';
+import { unreadMessages } from '../../sources/fetch/unreadWords';
 import { HumanError } from '../../sources/humanError';
 import type { LogSource } from '../../sources/logSource';
 import { allTime } from '../../sources/timeRange';
-import type { CommandWords } from '../command';
+import type { CommandArgs } from '../command';
 import type { FileBatch } from '../input/eventBatch';
 import type { LogFile } from '../input/logFile';
 import { DamagedFile } from '../input/openedBatches';
 import type { Io } from '../io';
-import { clusterOf, sourceOf, askedStreams } from './connectionOptions';
+import { clusterOf, sourceOf, requestedStreams } from './connectionOptions';
 import { FetchedBatch } from './fetchedBatch';
 import { FetchedRange } from './fetchedRange';
 
@@ -27,7 +27,7 @@ export function isGroup(word: string, { identify }: Pick<Io, 'identify'>): boole
  * Presents a whole log group, in time order, as a file that can be read once.
  * @param words supplies the connection options and `--stream`
  */
-export function groupLog(name: string, words: CommandWords, io: Io): LogFile {
+export function groupLog(name: string, words: CommandArgs, io: Io): LogFile {
   let source: LogSource | undefined;
   return {
     name,
@@ -42,10 +42,16 @@ export function groupLog(name: string, words: CommandWords, io: Io): LogFile {
       const ends = io.onInterrupt(() => stopping.abort());
       try {
         source = await sourceOf(words, io, signal);
-        const streams = await askedStreams(words, source, clusterOf(name), allTime.from, signal);
+        const streams = await requestedStreams(
+          words,
+          source,
+          clusterOf(name),
+          allTime.from,
+          signal,
+        );
         const fetched = new FetchedRange({ source, streams, range: allTime, signal }, io);
         for await (const events of fetched.events()) yield new GroupBatch(events);
-        if (fetched.unread.length > 0) throw new DamagedFile(unreadWords(fetched.unread));
+        if (fetched.unread.length > 0) throw new DamagedFile(unreadMessages(fetched.unread));
       } catch (error) {
         if (!signal.aborted || error instanceof HumanError || error instanceof DamagedFile) {
           throw error;
@@ -64,14 +70,14 @@ class GroupBatch extends FetchedBatch implements FileBatch {
   readonly isOneStream: boolean;
   readonly bytes: number;
   readonly bytesBetween: number;
-  readonly placesBetween: number;
+  readonly strayPlaces: number;
   readonly skipped = 0;
 
   constructor(events: readonly StreamEvent[]) {
     super(events);
     this.isOneStream = events.every(({ stream }) => stream === events[0]?.stream);
     this.bytes = events.reduce((sum, { event }) => sum + Buffer.byteLength(event.message), 0);
-    this.placesBetween = this.betweens.length;
-    this.bytesBetween = this.betweens.reduce((sum, { text }) => sum + Buffer.byteLength(text), 0);
+    this.strayPlaces = this.strayTexts.length;
+    this.bytesBetween = this.strayTexts.reduce((sum, { text }) => sum + Buffer.byteLength(text), 0);
   }
 }

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import type { LogSource } from '../../sources/logSource';
-import { type CommandWords, type Option, stringValue } from '../command';
+import { type CommandArgs, type Option, stringValue } from '../command';
 import { exitCodes } from '../exitCodes';
 import type { Io } from '../io';
 import { complain, sourceOf } from './connectionOptions';
@@ -33,7 +33,7 @@ export interface Listing<Item> {
 
 /** Prints a list page by page and returns the exit code. JSON is printed whole or not at all. */
 export async function printListing<Item>(
-  words: CommandWords,
+  words: CommandArgs,
   io: Io,
   { key, pages, line, json, none }: Listing<Item>,
 ): Promise<number> {

@@ -1,40 +1,40 @@
 import * as l10n from '@vscode/l10n';
 import { printable, quoted } from '../../audit/text/printable';
 import { systemClock } from '../../sources/clock';
-import { rangeWords } from '../../sources/fetch/unreadWords';
+import { formatUtcRange } from '../../sources/fetch/unreadWords';
 import { HumanError } from '../../sources/humanError';
 import { runInsights } from '../../sources/insights/insightsRun';
 import {
-  QueryMistake,
+  QuerySyntaxError,
   type InsightsSource,
-  mostLogGroups,
+  maxLogGroups,
   type InsightsQuery,
 } from '../../sources/insights/insightsSource';
 import type { InsightsTable } from '../../sources/insights/insightsTable';
 import { readQueryDocument, runnableQuery } from '../../sources/insights/queryDocument';
 import {
   estimateBytes,
-  estimateWords,
-  priceWords,
-  scannedWords,
+  formatEstimate,
+  priceMessage,
+  scannedMessage,
 } from '../../sources/insights/queryCost';
-import { type Command, type CommandWords, stringValue, type Option } from '../command';
+import { type Command, type CommandArgs, stringValue, type Option } from '../command';
 import { exitCodeOption } from '../fileWords';
 import type { Io } from '../io';
-import { localMistake, localOption, localClock } from '../localClock';
-import { type Answer, untilInterrupted } from './askedEvents';
+import { validateLocal, localOption, localClock } from '../localClock';
+import { type CommandResult, untilInterrupted } from './askedEvents';
 import {
   clusterOf,
   connectionOptions,
-  groupMistake,
+  validateGroups,
   sourceOf,
-  waitedOut,
+  retryReporter,
 } from './connectionOptions';
 import {
   clockNotes,
-  sayRange,
+  printRange,
   sinceOption,
-  timeMistake,
+  validateTimeRange,
   timeRangeOf,
   untilOption,
 } from './timeOption';
@@ -53,7 +53,7 @@ const queryOption: Option = {
     ),
 };
 
-function queryMistake(words: CommandWords): string | undefined {
+function validateQuery(words: CommandArgs): string | undefined {
   const query = stringValue(words, 'query');
   const names = queryLibrary().map(({ id }) => id);
   if (query === undefined) {
@@ -67,14 +67,14 @@ function queryMistake(words: CommandWords): string | undefined {
   );
 }
 
-function askedLibraryQuery(words: CommandWords): LibraryQuery | undefined {
+function findLibraryQuery(words: CommandArgs): LibraryQuery | undefined {
   return queryLibrary().find(({ id }) => id === stringValue(words, 'query'));
 }
 
-async function queryTextOf(words: CommandWords, io: Io): Promise<string> {
+async function queryTextOf(words: CommandArgs, io: Io): Promise<string> {
   const query = stringValue(words, 'query') ?? '';
   if (query === '-') return text((await Utf8.of(new ByteQueue(io.read('-')))).chunks);
-  return askedLibraryQuery(words)?.text ?? query;
+  return findLibraryQuery(words)?.text ?? query;
 }
 
 /** Library ids contain no whitespace, while every valid query does. */
@@ -83,7 +83,7 @@ function isText(query: string): boolean {
 }
 
 /** The default lookback, in ms. */
-const usualBack = 86_400_000;
+const defaultLookbackMs = 86_400_000;
 
 export const query: Command = {
   name: 'query',
@@ -116,31 +116,31 @@ export const query: Command = {
     l10n.t('some of the log could not be read'),
     l10n.t('the arguments are invalid'),
   ],
-  mistake: (words) =>
-    (isDocument(words) ? undefined : groupMistake(words, mostLogGroups)) ??
-    queryMistake(words) ??
-    timeMistake(words) ??
-    localMistake(words),
+  validate: (words) =>
+    (isDocument(words) ? undefined : validateGroups(words, maxLogGroups)) ??
+    validateQuery(words) ??
+    validateTimeRange(words) ??
+    validateLocal(words),
   run: (words, io) => untilInterrupted(words, io, ({ signal }) => run(words, io, signal)),
 };
 
 /** A query on standard input may name its log groups in its header. */
-function isDocument({ values, words }: CommandWords): boolean {
+function isDocument({ values, words }: CommandArgs): boolean {
   return values.query === '-' && words.length === 0;
 }
 
-async function run(words: CommandWords, io: Io, signal: AbortSignal): Promise<Answer> {
+async function run(words: CommandArgs, io: Io, signal: AbortSignal): Promise<CommandResult> {
   const now = systemClock.now();
   const { insights } = await sourceOf(words, io, signal);
   if (insights === undefined) throw new HumanError(l10n.t('Only CloudWatch answers queries.'));
-  const back = askedLibraryQuery(words)?.needsAllTime === true ? Infinity : usualBack;
-  const asked = await askedQuery(words, io, now, Math.max(0, now - back));
-  sayRange(io, asked.range);
+  const back = findLibraryQuery(words)?.needsAllTime === true ? Infinity : defaultLookbackMs;
+  const asked = await resolveQuery(words, io, now, Math.max(0, now - back));
+  printRange(io, asked.range);
   if (words.values.estimate === true) {
     await io.write(`${await estimate(insights, asked, now, signal)}\n`);
     return { isWhole: true, hasMatch: true };
   }
-  const table = await tableOf(insights, asked, signal, waitedOut(io));
+  const table = await tableOf(insights, asked, signal, retryReporter(io));
   await io.write(tableText(table, stringValue(words, 'format'), words.values.local === true));
   for (const sentence of [...clockNotes(words, insights, back), ...notes(table, asked)]) {
     io.complain(`cloudhsm-logs: ${printable(sentence, 2048)}\n`);
@@ -152,8 +152,8 @@ async function run(words: CommandWords, io: Io, signal: AbortSignal): Promise<An
  * Builds the query. Command-line options override the header of a query document.
  * @throws HumanError if the header is invalid
  */
-async function askedQuery(
-  words: CommandWords,
+async function resolveQuery(
+  words: CommandArgs,
   io: Io,
   now: number,
   usualStart: number,
@@ -192,7 +192,7 @@ async function estimate(
   const bytes = known.length < stored.length ? undefined : estimateBytes(known, range, now);
   return bytes === undefined
     ? l10n.t('The scan cannot be estimated because the size of the log groups is unknown.')
-    : l10n.t('The query {0} ({1}).', estimateWords(bytes), priceWords());
+    : l10n.t('The query {0} ({1}).', formatEstimate(bytes), priceMessage());
 }
 
 async function tableOf(
@@ -210,12 +210,12 @@ async function tableOf(
       if (value.trouble !== undefined) onTrouble(value.trouble);
     }
   } catch (error) {
-    throw error instanceof QueryMistake ? withPlace(error, asked.text) : error;
+    throw error instanceof QuerySyntaxError ? withPlace(error, asked.text) : error;
   }
 }
 
 /** Converts the service's character offset to a line and column. */
-function withPlace(mistake: QueryMistake, text: string): HumanError {
+function withPlace(mistake: QuerySyntaxError, text: string): HumanError {
   if (mistake.place === undefined) return mistake;
   const before = text.slice(0, mistake.place.from).split('\n');
   const column = (before.at(-1)?.length ?? 0) + 1;
@@ -237,17 +237,17 @@ function* notes(
       : l10n.t('Nothing was found in the whole log.');
   }
   for (const { range, reason } of unread) {
-    yield l10n.t('Not read completely: {0}. {1}', rangeWords(range), reason);
+    yield l10n.t('Not read completely: {0}. {1}', formatUtcRange(range), reason);
   }
   const found =
     rows.length === 1 ? l10n.t('1 row') : l10n.t('{0} rows', rows.length.toLocaleString('en-US'));
   yield statistics === undefined
-    ? l10n.t('{0}. {1}', found, scannedWords(statistics))
+    ? l10n.t('{0}. {1}', found, scannedMessage(statistics))
     : l10n.t(
         '{0} from {1} events. {2}',
         found,
         statistics.recordsScanned.toLocaleString('en-US'),
-        scannedWords(statistics),
+        scannedMessage(statistics),
       );
 }
 

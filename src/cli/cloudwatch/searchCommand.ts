@@ -2,35 +2,35 @@ import * as l10n from '@vscode/l10n';
 import { printable } from '../../audit/text/printable';
 import { systemClock } from '../../sources/clock';
 import type { StreamEvent } from '../../sources/fetch/eventMerge';
-import { rangeWords } from '../../sources/fetch/unreadWords';
+import { formatUtcRange } from '../../sources/fetch/unreadWords';
 import {
-  mostFound,
+  maxFound,
   searchableRange,
   searchLogs,
   type SearchResult,
 } from '../../sources/search/logSearch';
 import { allTime } from '../../sources/timeRange';
-import type { Command, CommandWords } from '../command';
-import { printMistake } from '../decode/printOptions';
+import type { Command, CommandArgs } from '../command';
+import { validatePrintOptions } from '../decode/printOptions';
 import { exitCodeOption } from '../fileWords';
 import type { Io } from '../io';
-import { eventWords, Progress } from '../progress';
-import { type Answer, streamsOption, untilInterrupted } from './askedEvents';
+import { formatEventProgress, Progress } from '../progress';
+import { type CommandResult, streamsOption, untilInterrupted } from './askedEvents';
 import {
   clusterOf,
   connectionOptions,
-  groupMistake,
+  validateGroups,
   sourceOf,
   namedStreams,
-  waitedOut,
+  retryReporter,
 } from './connectionOptions';
 import { EventPrinter, fetchedOptions } from './eventPrinter';
-import { searchDoubts, searchMistake, searchOptions, searchQuery } from './searchWords';
+import { searchWarnings, validateSearch, searchOptions, searchQuery } from './searchWords';
 import {
   clockNotes,
-  sayRange,
+  printRange,
   sinceOption,
-  timeMistake,
+  validateTimeRange,
   timeRangeOf,
   untilOption,
 } from './timeOption';
@@ -61,8 +61,11 @@ export const search: Command = {
     l10n.t('part of the time range could not be searched'),
     l10n.t('the arguments are invalid'),
   ],
-  mistake: (words) =>
-    groupMistake(words) ?? searchMistake(words) ?? timeMistake(words) ?? printMistake(words),
+  validate: (words) =>
+    validateGroups(words) ??
+    validateSearch(words) ??
+    validateTimeRange(words) ??
+    validatePrintOptions(words),
   run: (words, io) =>
     untilInterrupted(words, io, ({ signal }) => printFound(words, io, signal, defaultBack)),
 };
@@ -72,19 +75,19 @@ export const search: Command = {
  * @param back the default lookback, in ms
  */
 export async function printFound(
-  words: CommandWords,
+  words: CommandArgs,
   io: Io,
   signal: AbortSignal,
   back: number,
-): Promise<Answer> {
+): Promise<CommandResult> {
   const now = systemClock.now();
   const source = await sourceOf(words, io, signal);
   const cluster = clusterOf(words.words[0] ?? '');
-  for (const doubt of searchDoubts(words)) io.complain(`cloudhsm-logs: ${doubt}\n`);
+  for (const doubt of searchWarnings(words)) io.complain(`cloudhsm-logs: ${doubt}\n`);
   const range = searchableRange(timeRangeOf(words, now, Math.max(allTime.from, now - back)));
-  sayRange(io, range);
+  printRange(io, range);
   const named = namedStreams(words);
-  const progress = new Progress(io, systemClock, eventWords);
+  const progress = new Progress(io, systemClock, formatEventProgress);
   const result = await searchLogs(
     source,
     {
@@ -98,7 +101,7 @@ export async function printFound(
       random: () => Math.random(),
       signal,
       onProgress: ({ part, found }) => progress.reached(found, part),
-      onTrouble: waitedOut(io),
+      onTrouble: retryReporter(io),
     },
   );
   const printer = new EventPrinter(io, words);
@@ -126,8 +129,8 @@ function* missing({ unread, failure, isCapped }: SearchResult): Generator<string
   if (isCapped) {
     yield l10n.t(
       'The search stopped at {0} events. Narrow the time range or the search.',
-      mostFound.toLocaleString('en-US'),
+      maxFound.toLocaleString('en-US'),
     );
   }
-  for (const range of unread) yield l10n.t('Not searched to the end: {0}.', rangeWords(range));
+  for (const range of unread) yield l10n.t('Not searched to the end: {0}.', formatUtcRange(range));
 }

@@ -4,28 +4,28 @@ import { isEmptyFilter } from '../../audit/filter/eventFilter';
 import { allTimes } from '../../audit/search/searchTimes';
 import { asksFor } from '../../audit/search/search';
 import {
-  longestPattern,
+  maxPatternLength,
   queryPattern,
   type SearchQuery,
 } from '../../audit/cloudwatchSearch/searchQuery';
 import { quoted } from '../../audit/text/printable';
-import { askedSearch, whereOption } from '../where/whereOption';
-import { type CommandWords, type Option, stringValue, stringValues } from '../command';
+import { parseWhere, whereOption } from '../where/whereOption';
+import { type CommandArgs, type Option, stringValue, stringValues } from '../command';
 import {
-  opcodeDoubt,
-  opcodeMistake,
+  unknownOpcodeMessage,
+  invalidOpcodeMessage,
   opcodeName,
   opcodeNames,
 } from '../../audit/cloudwatchSearch/opcodeWord';
 
 /** The event filters that `search` and `tail` share. */
-export const wantedOptions: Readonly<Record<string, Option>> = {
+export const filterOptions: Readonly<Record<string, Option>> = {
   failed: { about: () => l10n.t('only commands that failed') },
   opcode: {
     value: 'NAME',
     about: () => l10n.t('only this opcode: CN_LOGIN, login, 0xd or 13'),
     multiple: true,
-    mistake: opcodeMistake,
+    validate: invalidOpcodeMessage,
   },
   category: {
     value: 'NAME',
@@ -51,7 +51,7 @@ export const wantedOptions: Readonly<Record<string, Option>> = {
 };
 
 export const searchOptions: Readonly<Record<string, Option>> = {
-  ...wantedOptions,
+  ...filterOptions,
   pattern: {
     value: 'TEXT',
     about: () => l10n.t('a CloudWatch Logs filter pattern'),
@@ -59,7 +59,7 @@ export const searchOptions: Readonly<Record<string, Option>> = {
   },
 };
 
-export function wantedMistake(words: CommandWords): string | undefined {
+export function validateFilters(words: CommandArgs): string | undefined {
   const key = stringValues(words, 'key').find((text) => !/^\d{1,19}$/.test(text));
   if (key !== undefined) {
     return l10n.t('--key {0} is not a key handle, which is a number such as 262177', quoted(key));
@@ -76,12 +76,12 @@ export function wantedMistake(words: CommandWords): string | undefined {
   return undefined;
 }
 
-export function searchMistake(words: CommandWords): string | undefined {
-  const mistake = wantedMistake(words);
+export function validateSearch(words: CommandArgs): string | undefined {
+  const mistake = validateFilters(words);
   if (mistake !== undefined) return mistake;
   const { filter, text = '', pattern = '', where } = searchQuery(words);
-  if (pattern.length > longestPattern) {
-    return l10n.t('--pattern takes {0} characters at most', longestPattern);
+  if (pattern.length > maxPatternLength) {
+    return l10n.t('--pattern takes {0} characters at most', maxPatternLength);
   }
   if (!isEmptyFilter(filter) || text !== '' || pattern !== '' || where) return undefined;
   return l10n.t(
@@ -90,9 +90,9 @@ export function searchMistake(words: CommandWords): string | undefined {
 }
 
 /** Values of one option are combined with OR, different options with AND. */
-export function searchQuery(words: CommandWords): SearchQuery {
+export function searchQuery(words: CommandArgs): SearchQuery {
   const [text, pattern] = [stringValue(words, 'text'), stringValue(words, 'pattern')];
-  const where = askedSearch(words, Date.now());
+  const where = parseWhere(words, Date.now());
   return {
     filter: {
       ...(words.values.failed === true && { outcomes: ['failure'] as const }),
@@ -109,9 +109,9 @@ export function searchQuery(words: CommandWords): SearchQuery {
 }
 
 /** Notes about a search: unknown opcodes, doubtful terms, and how much CloudWatch can filter. */
-export function searchDoubts(words: CommandWords): readonly string[] {
+export function searchWarnings(words: CommandArgs): readonly string[] {
   const opcodes = stringValues(words, 'opcode').flatMap(
-    (word) => opcodeDoubt(opcodeName(word)) ?? [],
+    (word) => unknownOpcodeMessage(opcodeName(word)) ?? [],
   );
   const query = searchQuery(words);
   const { where } = query;

@@ -2,8 +2,8 @@ import * as l10n from '@vscode/l10n';
 import { JsonMembers } from '../../audit/export/jsonText';
 import { printable } from '../../audit/text/printable';
 import type { Command } from '../command';
-import { localClock, localMistake, localOption } from '../localClock';
-import { clusterOf, connectionOptions, groupMistake } from './connectionOptions';
+import { localClock, validateLocal, localOption } from '../localClock';
+import { clusterOf, connectionOptions, validateGroups } from './connectionOptions';
 import { listExits, listFormatOption, printListing } from './listing';
 
 export const streams: Command = {
@@ -20,7 +20,7 @@ export const streams: Command = {
       'Prints the streams of a log group, the one with the newest event first: the name, a tab and the time of the last event, which can be an hour old. GROUP is a log group or the id of a cluster.',
     ),
   exits: listExits,
-  mistake: (words) => groupMistake(words) ?? localMistake(words),
+  validate: (words) => validateGroups(words) ?? validateLocal(words),
   run(words, io) {
     const iso = (ms: number): string => new Date(ms).toISOString();
     const time = (ms: number): string =>

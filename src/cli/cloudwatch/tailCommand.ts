@@ -4,13 +4,13 @@ import { systemClock } from '../../sources/clock';
 import { liveCost, liveForOneSession } from '../../sources/tail/attention';
 import { tail as tailEvents, type TailState } from '../../sources/tail/tail';
 import type { Command } from '../command';
-import { printMistake } from '../decode/printOptions';
+import { validatePrintOptions } from '../decode/printOptions';
 import type { Io } from '../io';
-import { askedEvents, streamsOption, untilInterrupted } from './askedEvents';
-import { connectionOptions, groupMistake } from './connectionOptions';
+import { resolveEventRequest, streamsOption, untilInterrupted } from './askedEvents';
+import { connectionOptions, validateGroups } from './connectionOptions';
 import { fetchedOptions } from './eventPrinter';
-import { searchDoubts, searchQuery, wantedMistake, wantedOptions } from './searchWords';
-import { sayRange, sinceOption, timeMistake, timeRangeOf } from './timeOption';
+import { searchWarnings, searchQuery, validateFilters, filterOptions } from './searchWords';
+import { printRange, sinceOption, validateTimeRange, timeRangeOf } from './timeOption';
 
 /** The default lookback, in ms. */
 const defaultBack = 600_000;
@@ -19,7 +19,7 @@ export const tail: Command = {
   name: 'tail',
   operands: 'GROUP',
   options: {
-    ...wantedOptions,
+    ...filterOptions,
     stream: streamsOption,
     since: sinceOption(() => '10m'),
     ...fetchedOptions,
@@ -35,16 +35,25 @@ export const tail: Command = {
     l10n.t('the log cannot be read any more'),
     l10n.t('the arguments are invalid'),
   ],
-  mistake: (words) =>
-    groupMistake(words) ?? wantedMistake(words) ?? timeMistake(words) ?? printMistake(words),
+  validate: (words) =>
+    validateGroups(words) ??
+    validateFilters(words) ??
+    validateTimeRange(words) ??
+    validatePrintOptions(words),
   run: (words, io) =>
     untilInterrupted(words, io, async (stopping) => {
-      for (const doubt of searchDoubts(words)) io.complain(`cloudhsm-logs: ${doubt}\n`);
+      for (const doubt of searchWarnings(words)) io.complain(`cloudhsm-logs: ${doubt}\n`);
       const start = systemClock.now();
-      const asked = await askedEvents(words, io, start, stopping.signal, start - defaultBack);
+      const asked = await resolveEventRequest(
+        words,
+        io,
+        start,
+        stopping.signal,
+        start - defaultBack,
+      );
       const { cluster, named, printer, source } = asked;
-      sayRange(io, asked.range);
-      const teller = new StateTeller(io);
+      printRange(io, asked.range);
+      const teller = new StateReporter(io);
       const events = tailEvents({
         source,
         cluster,
@@ -55,7 +64,7 @@ export const tail: Command = {
         clock: systemClock,
         signal: stopping.signal,
         whyNotLive: liveForOneSession(systemClock),
-        onState: (state) => teller.tell(state),
+        onState: (state) => teller.report(state),
       });
       for await (const batch of events) {
         await printer.print(batch);
@@ -66,12 +75,12 @@ export const tail: Command = {
 };
 
 /** Reports changes of the tail's state on standard error. */
-class StateTeller {
+class StateReporter {
   private told: TailState | undefined;
 
   constructor(private readonly io: Io) {}
 
-  tell(state: TailState): void {
+  report(state: TailState): void {
     const { told } = this;
     this.told = state;
     const { isSampled, reason, trouble, way } = state;

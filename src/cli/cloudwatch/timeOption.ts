@@ -1,11 +1,11 @@
 import * as l10n from '@vscode/l10n';
 import { quoted } from '../../audit/text/printable';
-import { timeDoubt } from '../../audit/time/timeDoubt';
+import { ambiguousTimeMessage } from '../../audit/time/timeDoubt';
 import { allTimes, clockOfNow, readEnd, readTime } from '../../audit/search/searchTimes';
-import { askedSearch } from '../where/whereOption';
-import { type CommandWords, type Option, stringValue } from '../command';
+import { parseWhere } from '../where/whereOption';
+import { type CommandArgs, type Option, stringValue } from '../command';
 import type { Io } from '../io';
-import { rangeWords } from '../../sources/fetch/unreadWords';
+import { formatUtcRange } from '../../sources/fetch/unreadWords';
 import type { LogSource } from '../../sources/logSource';
 import { allTime, type TimeRange } from '../../sources/timeRange';
 
@@ -44,12 +44,12 @@ export const untilOption: Option = {
 };
 
 /** Validates `--since` and `--until`. */
-export function timeMistake(words: CommandWords): string | undefined {
+export function validateTimeRange(words: CommandArgs): string | undefined {
   const now = Date.now();
   for (const name of ['since', 'until']) {
     const text = stringValue(words, name);
     if (text !== undefined && parseTimeOption(text, now) === undefined) {
-      const doubt = timeDoubt(text);
+      const doubt = ambiguousTimeMessage(text);
       return doubt === undefined
         ? l10n.t(
             '--{0} {1} is not a time. Use 2h, 3d, 2026-03-12T03:12:07Z or seconds since 1970.',
@@ -67,8 +67,8 @@ export function timeMistake(words: CommandWords): string | undefined {
  * Intersects `--since` and `--until` with the time terms of `--where`.
  * @param since the default start, in Unix ms
  */
-export function timeRangeOf(words: CommandWords, now: number, since = allTime.from): TimeRange {
-  const { from, to } = askedSearch(words, now)?.time ?? allTimes;
+export function timeRangeOf(words: CommandArgs, now: number, since = allTime.from): TimeRange {
+  const { from, to } = parseWhere(words, now)?.time ?? allTimes;
   const isSince = from !== -Infinity;
   // The default lookback counts from the end of the range.
   const back = Math.min(0, Math.ceil(to / 1000) - now);
@@ -89,7 +89,7 @@ export function timeRangeOf(words: CommandWords, now: number, since = allTime.fr
  * one.
  * @param since the default start, in Unix ms
  */
-function optionsRange(words: CommandWords, now: number, since: number): TimeRange {
+function optionsRange(words: CommandArgs, now: number, since: number): TimeRange {
   const start = stringValue(words, 'since');
   const end = stringValue(words, 'until');
   const from = start === undefined ? undefined : parseTimeOption(start, now);
@@ -104,9 +104,9 @@ function optionsRange(words: CommandWords, now: number, since: number): TimeRang
 }
 
 /** Prints how the times were interpreted, unless the range is the whole log. */
-export function sayRange(io: Pick<Io, 'complain'>, range: TimeRange): void {
+export function printRange(io: Pick<Io, 'complain'>, range: TimeRange): void {
   if (range.from === allTime.from && range.to === allTime.to) return;
-  io.complain(`cloudhsm-logs: ${l10n.t('Time: {0}.', rangeWords(range))}\n`);
+  io.complain(`cloudhsm-logs: ${l10n.t('Time: {0}.', formatUtcRange(range))}\n`);
 }
 
 /**
@@ -115,7 +115,7 @@ export function sayRange(io: Pick<Io, 'complain'>, range: TimeRange): void {
  * @param back the default lookback, in ms
  */
 export function clockNotes(
-  words: CommandWords,
+  words: CommandArgs,
   { clockAhead = 0 }: Pick<LogSource, 'clockAhead'>,
   back = Infinity,
 ): readonly string[] {

@@ -22,7 +22,7 @@ export function completion(commands: () => readonly Command[]): Command {
       l10n.t('never'),
       l10n.t('the arguments are invalid'),
     ],
-    mistake({ words }) {
+    validate({ words }) {
       const [shell] = words;
       if (shell === undefined) return l10n.t('specify a shell: {0}', shells);
       return words.length === 1 && Object.hasOwn(scripts, shell)

@@ -2,14 +2,14 @@ import * as l10n from '@vscode/l10n';
 import { systemClock } from '../../sources/clock';
 import { ClientClocks } from '../client/clientClocks';
 import { stringValue, type Command } from '../command';
-import { Complaints } from '../complaints';
+import { InputProblems } from '../complaints';
 import { exitCodes } from '../exitCodes';
 import {
   fileStreamOption,
-  filesMistake,
+  validateFiles,
   sampleOption,
   exitCodeOption,
-  matchCode,
+  matchExitCode,
 } from '../fileWords';
 import type { EventRun } from '../input/cursor';
 import { namedLogs, type LogFile } from '../input/logFile';
@@ -18,10 +18,10 @@ import type { Io } from '../io';
 import { whoFiles } from '../record/whoBatch';
 import { SearchedFiles } from '../where/searchedFiles';
 import { whereOption } from '../where/whereOption';
-import { eventWords, Progress, readingProgress } from '../progress';
+import { formatEventProgress, Progress, readingProgress } from '../progress';
 import type { Format } from './format';
 import { FormattedOutput } from './formattedOutput';
-import { eventFormat, eventLimit, printMistake, printOptions } from './printOptions';
+import { eventFormat, eventLimit, validatePrintOptions, printOptions } from './printOptions';
 
 export const decode: Command = {
   name: 'decode',
@@ -50,9 +50,9 @@ export const decode: Command = {
     l10n.t('a file has no audit events'),
     l10n.t('a file could not be read completely, or the arguments are invalid'),
   ],
-  mistake: (words) => printMistake(words) ?? filesMistake(words),
+  validate: (words) => validatePrintOptions(words) ?? validateFiles(words),
   async run(words, io) {
-    const complaints = new Complaints(io);
+    const complaints = new InputProblems(io);
     const named = await namedLogs(words.words, io, stringValue(words, 'stream'), complaints, true);
     const format = eventFormat(stringValue(words, 'format'), words, io, named.length > 1);
     const where = await SearchedFiles.of(words, named, io, format.needsWho);
@@ -65,11 +65,11 @@ export const decode: Command = {
       complaints.changed(error);
     }
     where?.end();
-    complaints.tellDoubts(format.shows);
+    complaints.reportIrregularities(format.shows);
     const isShown = where === undefined && files.length === 1 && format.between !== undefined;
     const code = complaints.end(isShown);
     if (words.values['exit-code'] !== true) return code;
-    return matchCode(where?.hasFound ?? complaints.events > 0, code < exitCodes.failed);
+    return matchExitCode(where?.hasFound ?? complaints.events > 0, code < exitCodes.failed);
   },
 };
 
@@ -77,7 +77,7 @@ async function print(
   files: readonly LogFile[],
   format: Format,
   limit: number,
-  complaints: Complaints,
+  complaints: InputProblems,
   io: Io,
   isReadBefore: boolean,
 ): Promise<void> {
@@ -91,7 +91,7 @@ async function print(
   const output = new FormattedOutput(format, io);
   const runs = isMerged
     ? mergedEvents(files, {
-        looked({ name }, batch) {
+        onBatch({ name }, batch) {
           complaints.read(name, batch);
           clocks.add(name, batch);
           reading(batch);
@@ -103,7 +103,7 @@ async function print(
       ? []
       : fileRuns(only, complaints, reading);
   let printed = 0;
-  const printing = new Progress(io, systemClock, eventWords);
+  const printing = new Progress(io, systemClock, formatEventProgress);
   let all: number | undefined;
   let isShown = false;
   for await (const some of runs) {
@@ -147,7 +147,7 @@ async function readBefore(
 /** The events of one file, in file order. */
 async function* fileRuns(
   file: LogFile,
-  complaints: Complaints,
+  complaints: InputProblems,
   reading: (batch: { readonly bytes: number }) => void,
 ): AsyncGenerator<readonly EventRun[], void, undefined> {
   try {

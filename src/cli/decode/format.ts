@@ -1,4 +1,4 @@
-import type { EventDoubt } from '../../audit/event/eventDoubt';
+import type { Irregularity } from '../../audit/event/eventDoubt';
 import type { PrintedCell, PrintWho } from '../../audit/print/textTemplate';
 import type { EventBatch, PlacedClientLine } from '../input/eventBatch';
 import { csvHeader, csvLine, whoCells, whoColumns } from '../../audit/export/csv';
@@ -25,7 +25,7 @@ export interface Format {
    */
   readonly printWho?: PrintWho | undefined;
   /** The irregularities that are visible in the output and need no warning. */
-  readonly shows: readonly EventDoubt[];
+  readonly shows: readonly Irregularity[];
   /** Formats stray text as a line. Undefined if the format cannot show it. */
   readonly between: ((text: string, line: number | undefined) => string) | undefined;
 }

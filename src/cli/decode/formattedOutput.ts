@@ -85,7 +85,7 @@ function* written(
   to: number,
 ): Generator<number, void, undefined> {
   let row = from;
-  for (const { before, text, line } of between === undefined ? [] : batch.betweens) {
+  for (const { before, text, line } of between === undefined ? [] : batch.strayTexts) {
     // Nothing is printed after the event that reaches `--limit`.
     if (before > to || (before === to && to < batch.length)) break;
     yield* writtenRows(writer, format, batch, row, before);

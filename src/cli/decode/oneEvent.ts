@@ -6,7 +6,7 @@ import type { EventBatch } from '../input/eventBatch';
 /** A batch of one event, decoded from its text. */
 export class OneEvent implements EventBatch {
   readonly length = 1;
-  readonly betweens = [];
+  readonly strayTexts = [];
   private readonly decoded: LogEvent;
 
   constructor(

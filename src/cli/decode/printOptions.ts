@@ -1,9 +1,9 @@
 import * as l10n from '@vscode/l10n';
 import { chosenColumns, eventColumns } from '../../audit/decoded/decodedColumns';
 import { quoted } from '../../audit/text/printable';
-import { type CommandWords, type Option, stringValue } from '../command';
+import { type CommandArgs, type Option, stringValue } from '../command';
 import type { Io } from '../io';
-import { localMistake, localOption } from '../localClock';
+import { validateLocal, localOption } from '../localClock';
 import { type Format, ndjsonWhoFormat, ndjsonFormat, csvWhoFormat, csvFormat } from './format';
 import { TableFormat } from './tableFormat';
 
@@ -12,7 +12,7 @@ export const printOptions: Readonly<Record<string, Option>> = {
   columns: {
     value: 'NAMES',
     about: () => l10n.t('the table columns to show, comma-separated: {0}', eventColumns.join(', ')),
-    mistake(names) {
+    validate(names) {
       const odd = names.split(',').find((name) => !eventColumns.some((known) => known === name));
       return odd === undefined
         ? undefined
@@ -34,30 +34,30 @@ export const printOptions: Readonly<Record<string, Option>> = {
   limit: {
     value: 'COUNT',
     about: () => l10n.t('stop after this many events'),
-    mistake: (count) =>
+    validate: (count) =>
       /^[1-9]\d{0,14}$/.test(count)
         ? undefined
         : l10n.t('{0} is not a number of events, such as 100', quoted(count)),
   },
 };
 
-export function printMistake(words: CommandWords): string | undefined {
+export function validatePrintOptions(words: CommandArgs): string | undefined {
   const { columns, local, utc } = words.values;
   if (utc === true && local === true) return l10n.t('choose one of --utc and --local');
   if (columns !== undefined && (stringValue(words, 'format') ?? 'table') !== 'table') {
     return l10n.t('--columns is for the table; the other formats always include every field');
   }
-  return localMistake(words);
+  return validateLocal(words);
 }
 
-export function eventLimit(words: CommandWords): number {
+export function eventLimit(words: CommandArgs): number {
   return Number(stringValue(words, 'limit') ?? Infinity);
 }
 
 /** @param isMerged whether the events come from several files */
 export function eventFormat(
   name: string | undefined,
-  words: CommandWords,
+  words: CommandArgs,
   io: Io,
   isMerged = false,
 ): Format {

@@ -3,11 +3,11 @@ import { byCell, none, tableCell } from '../../audit/decoded/decodedCell';
 import {
   columnTitle,
   defaultColumns,
-  widest,
+  maxColumnWidths,
   type EventColumn,
 } from '../../audit/decoded/decodedColumns';
 import type { LogEvent } from '../../audit/event/auditEvent';
-import type { EventDoubt } from '../../audit/event/eventDoubt';
+import type { Irregularity } from '../../audit/event/eventDoubt';
 import { outcomeOf } from '../../audit/event/outcome';
 import { printedText } from '../../audit/print/eventWriter';
 import type { PrintedCell, PrintWho } from '../../audit/print/textTemplate';
@@ -42,9 +42,9 @@ const gap = '  ';
 const measuredEvents = 500;
 
 /** A column is dropped if it would be cut to fewer characters than this. */
-const fewest = 16;
+const minColumnWidth = 16;
 
-export interface TableChoice {
+export interface TableOptions {
   /** From `--columns`. By default, as many of the standard columns as fit the terminal. */
   readonly columns?: readonly EventColumn[];
   /** Local time instead of UTC. */
@@ -67,14 +67,14 @@ export class TableFormat implements Format {
 
   constructor(
     private readonly io: Pick<Io, 'width' | 'hasColours'>,
-    private readonly choice: TableChoice = {},
+    private readonly choice: TableOptions = {},
   ) {
     this.columns = choice.columns ?? defaultColumns;
     this.room = choice.columns === undefined ? (io.width ?? Infinity) : Infinity;
   }
 
   /** Unlabelled text follows the meaning, so it is only visible if that column is not cut. */
-  get shows(): readonly EventDoubt[] {
+  get shows(): readonly Irregularity[] {
     return this.columns.includes('meaning') && this.room === Infinity ? ['other-text'] : [];
   }
 
@@ -86,7 +86,7 @@ export class TableFormat implements Format {
       this.widths = this.measured(batch, from, end);
       let left = this.room;
       const count = this.widths.findIndex((width) => {
-        const fits = left >= Math.min(width, fewest);
+        const fits = left >= Math.min(width, minColumnWidth);
         left -= width + gap.length;
         return !fits;
       });
@@ -187,7 +187,7 @@ export class TableFormat implements Format {
     for (let row = from; row < to && batch.client === undefined; row++)
       lines.push(this.texts(batch.event(row), batch, row));
     return this.columns.map((column, index) => {
-      const most = column === 'time' ? localTimeWidth : widest[column];
+      const most = column === 'time' ? localTimeWidth : maxColumnWidths[column];
       const found = lines.reduce(
         (width, line) => Math.max(width, Math.min(textWidth(line[index] ?? ''), most)),
         0,

@@ -8,7 +8,7 @@ import { describeClientLine, describeClientCode } from '../../client/describeCli
 import type { Command } from '../command';
 import { exitCodes } from '../exitCodes';
 import type { Io } from '../io';
-import { unreadable } from '../../sources/files/unreadable';
+import { readErrorMessage } from '../../sources/files/unreadable';
 import { describeOpcode } from '../../audit/describe/describeName';
 import { opcodeByName } from '../../audit/reference/opcodes';
 import { responseByCode, responseByText } from '../../audit/reference/responses';
@@ -29,7 +29,7 @@ export const explain: Command = {
     l10n.t('a code, or all of the text, is unknown'),
     l10n.t('the text could not be read, or the arguments are invalid'),
   ],
-  mistake: ({ words }) =>
+  validate: ({ words }) =>
     words.length === 0
       ? l10n.t('specify a code or some text; - reads the text from standard input')
       : undefined,
@@ -40,7 +40,7 @@ export const explain: Command = {
     try {
       await explained.read(text === '-' ? linesOf(io.read(text)) : text.split(/\r?\n/));
     } catch (error) {
-      complain(io, unreadable(error, text));
+      complain(io, readErrorMessage(error, text));
       return exitCodes.failed;
     }
     const { descriptions } = explained;

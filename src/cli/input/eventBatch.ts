@@ -11,7 +11,7 @@ export interface PlacedClientLine {
 }
 
 /** Stray text: text in a file that belongs to no event. */
-export interface Between {
+export interface StrayText {
   /** The row that it precedes; the batch's length if it follows the last row. */
   readonly before: number;
   /** 1-based; undefined if the container has no line numbers. */
@@ -39,7 +39,7 @@ export interface EventBatch {
   /** Whether the row arrived late, so that newer events may precede it. */
   isLate?(row: number): boolean;
   /** Stray text other than whitespace. */
-  readonly betweens: readonly Between[];
+  readonly strayTexts: readonly StrayText[];
   /** Set for a client log, whose rows are lines rather than events. */
   readonly client?: ((row: number) => PlacedClientLine) | undefined;
 }
@@ -56,7 +56,7 @@ export interface FileBatch extends EventBatch {
   /** Bytes outside events, including whitespace. */
   readonly bytesBetween: number;
   /** The number of places with stray text. The list may hold only the first ones. */
-  readonly placesBetween: number;
+  readonly strayPlaces: number;
   /** Records that declare that they hold no events. */
   readonly skipped: number;
   /** The unfiltered batch, if this is a selection. */
@@ -65,7 +65,7 @@ export interface FileBatch extends EventBatch {
 
 /** A batch backed by an `AuditLog`. Subclasses supply the origins. */
 export abstract class LogBatch implements EventBatch {
-  abstract readonly betweens: readonly Between[];
+  abstract readonly strayTexts: readonly StrayText[];
 
   constructor(readonly log: AuditLog) {}
 

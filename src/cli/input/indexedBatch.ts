@@ -5,10 +5,10 @@ import { firstOtherLine, otherPlaces } from '../../audit/table/otherText';
 import { tallyOf } from '../../audit/table/pieceTally';
 import type { IndexedFile } from '../../sources/files/indexedFile';
 import type { WritableEvents } from '../../audit/print/eventWriter';
-import { type Between, type FileBatch, LogBatch } from './eventBatch';
+import { type StrayText, type FileBatch, LogBatch } from './eventBatch';
 
 /** Stray texts beyond this many are counted but not listed. */
-const mostPlaces = 1000;
+const maxPlaces = 1000;
 /** Characters of stray text to show. */
 const shownLength = 200;
 
@@ -17,11 +17,11 @@ export class IndexedBatch extends LogBatch implements FileBatch {
   readonly skipped = 0;
   readonly bytes: number;
   readonly bytesBetween: number;
-  readonly placesBetween: number;
+  readonly strayPlaces: number;
   /** The byte offset in the file. */
   readonly from: number;
   readonly own: WritableEvents | undefined;
-  readonly betweens: readonly Between[];
+  readonly strayTexts: readonly StrayText[];
   readonly isOneStream: boolean;
   readonly isNamed: boolean;
 
@@ -48,7 +48,7 @@ export class IndexedBatch extends LogBatch implements FileBatch {
           }
         : undefined;
     this.isNamed = log.length > 0 && !streams.has(undefined);
-    const betweens: Between[] = [];
+    const betweens: StrayText[] = [];
     let places = 0;
     for (const place of otherPlaces(log)) {
       if (place === undefined) continue;
@@ -56,15 +56,15 @@ export class IndexedBatch extends LogBatch implements FileBatch {
       const text = log.content.slice(start, Math.min(end, start + shownLength)).trim();
       if (withSpaces(text).trim() === '') continue; // a byte order mark or Unicode spaces
       places++;
-      if (places > mostPlaces) continue;
+      if (places > maxPlaces) continue;
       const line =
         record === undefined
           ? firstLine + firstOtherLine(log, row, start, end).line + 1
           : undefined;
       betweens.push({ before: row, line, text });
     }
-    this.betweens = betweens;
-    this.placesBetween = places;
+    this.strayTexts = betweens;
+    this.strayPlaces = places;
   }
 
   stream(row: number): string | undefined {

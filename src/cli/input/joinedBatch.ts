@@ -1,12 +1,12 @@
 import type { LogEvent } from '../../audit/event/auditEvent';
 import type { EventOrigin } from '../../audit/export/exportedEvent';
 import { lastAtOrBefore } from '../../audit/text/chainedText';
-import type { Between, EventBatch } from './eventBatch';
+import type { StrayText, EventBatch } from './eventBatch';
 
 /** Joins the batches of one file, optionally reordering the rows. */
 export class JoinedBatch implements EventBatch {
   readonly length: number;
-  readonly betweens: readonly Between[] = [];
+  readonly strayTexts: readonly StrayText[] = [];
   readonly client: EventBatch['client'];
   /** The first row of each batch. */
   private readonly firsts: readonly number[];

@@ -1,12 +1,12 @@
-import { namesIn } from '../../sources/files/namesIn';
+import { namesInPath } from '../../sources/files/namesIn';
 import type { ListedHsm } from '../../client/hsmAddress';
 import { isClientLog } from '../../sources/files/clientFile';
 import { clientBatches } from '../client/clientBatch';
-import type { Complaints } from '../complaints';
+import type { InputProblems } from '../complaints';
 import type { Io } from '../io';
 import { assertMemory } from '../memory';
-import { changedEncoding, holdsUtf16 } from '../../sources/files/utf8';
-import { doubtfulEvents } from '../../audit/event/eventDoubt';
+import { changedEncoding, utf16Start } from '../../sources/files/utf8';
+import { irregularEvents } from '../../audit/event/eventDoubt';
 import type { FileBatch } from './eventBatch';
 import { IndexedBatch } from './indexedBatch';
 import { openedBatches } from './openedBatches';
@@ -33,7 +33,7 @@ export async function namedLogs(
   words: readonly string[],
   io: Io,
   otherwise: string | undefined,
-  complaints: Pick<Complaints, 'again' | 'foundIn' | 'leftOut'>,
+  complaints: Pick<InputProblems, 'again' | 'foundIn' | 'leftOut'>,
   hasClients = false,
 ): Promise<readonly LogFile[]> {
   const logs: LogFile[] = [];
@@ -66,7 +66,7 @@ function logFile(
   isOnce: boolean,
   hasClients: boolean,
 ): LogFile {
-  const { stream = otherwise, cluster } = namesIn(file);
+  const { stream = otherwise, cluster } = namesInPath(file);
   return {
     name: file,
     isOnce,
@@ -102,8 +102,8 @@ function logFile(
 
 /** The offset at which a file switches to UTF-16, as happens when PowerShell appends to it. */
 function otherEncodingIn({ log, from }: IndexedBatch): number | undefined {
-  for (const { row } of doubtfulEvents(log.table)) {
-    const at = holdsUtf16(log.eventText(row));
+  for (const { row } of irregularEvents(log.table)) {
+    const at = utf16Start(log.eventText(row));
     if (at !== undefined) return from + log.table.start(row) + at;
   }
   return undefined;

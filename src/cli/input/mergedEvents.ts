@@ -1,4 +1,4 @@
-import { replaced } from '../../sources/files/fileBytes';
+import { replacedFileError } from '../../sources/files/fileBytes';
 import { TextSpill } from '../../sources/files/textSpill';
 import { OutOfMemory } from '../memory';
 import { Cursor, CursorHeap, type EventRun } from './cursor';
@@ -10,7 +10,7 @@ import { beforeAll, compareKeys, orderKey, rowsByTime, type OrderKey } from './t
 
 export interface MergeWatcher {
   /** Called for each batch of the first pass, in file order. */
-  looked(file: LogFile, batch: FileBatch): void;
+  onBatch(file: LogFile, batch: FileBatch): void;
   /** Called if a file could not be read completely. */
   failed(file: LogFile, error: unknown): void;
   /** Called after the last run. The text of the events cannot be read once this resolves. */
@@ -18,7 +18,7 @@ export interface MergeWatcher {
 }
 
 /** Runs per yield. */
-const mostRuns = 1000;
+const maxRuns = 1000;
 
 /**
  * Merges files by time, then stream, then sequence number; ties keep the order of the files. An
@@ -35,7 +35,7 @@ export async function* mergedEvents(
   try {
     const cursors: Cursor[] = [];
     for (const file of files) {
-      const { least, open } = await lookThrough(file, watcher, spill);
+      const { least, open } = await firstPass(file, watcher, spill);
       if (least !== undefined) cursors.push(new Cursor(least, cursors.length, open()));
     }
     yield* runsOf(new CursorHeap(cursors));
@@ -51,7 +51,7 @@ async function* runsOf(heap: CursorHeap): AsyncGenerator<readonly EventRun[], vo
   for (let cursor = heap.least; cursor !== undefined; cursor = heap.least) {
     const run = cursor.nextRun(heap.second);
     if (run !== undefined) runs.push(run);
-    if (cursor.isEmpty || runs.length === mostRuns) {
+    if (cursor.isEmpty || runs.length === maxRuns) {
       if (runs.length > 0) yield runs;
       runs = [];
     }
@@ -60,7 +60,7 @@ async function* runsOf(heap: CursorHeap): AsyncGenerator<readonly EventRun[], vo
   }
 }
 
-interface Looked {
+interface FirstPass {
   /** The lowest key; undefined if the file has no events. */
   readonly least: OrderKey | undefined;
   /** Reads the events in sorted order. */
@@ -68,11 +68,11 @@ interface Looked {
 }
 
 /** The first pass over a file. */
-async function lookThrough(
+async function firstPass(
   file: LogFile,
   watcher: MergeWatcher,
   spill: TextSpill,
-): Promise<Looked> {
+): Promise<FirstPass> {
   const kept: EventBatch[] = [];
   const keep = (batch: FileBatch): void => {
     spill.add(batch.log.content);
@@ -85,7 +85,7 @@ async function lookThrough(
   let length = 0;
   try {
     for await (const batch of file.batches()) {
-      watcher.looked(file, batch);
+      watcher.onBatch(file, batch);
       length += batch.length;
       if (file.isOnce) keep(batch);
       for (let row = 0; row < batch.length; row++) {
@@ -116,7 +116,7 @@ async function lookThrough(
         left -= batch.length;
         yield batch;
       }
-      if (left > 0) throw new DamagedFile([replaced(file.name).message]);
+      if (left > 0) throw new DamagedFile([replacedFileError(file.name).message]);
     } catch (error) {
       if (!isReported(error)) watcher.failed(file, error);
     }

@@ -1,5 +1,5 @@
 import type { EventRecord } from '../../audit/containers/container';
-import type { Reading } from '../../audit/containers/account/reading';
+import type { ReadResult } from '../../audit/containers/account/reading';
 import { damageNotes } from '../../audit/containers/account/readingNotes';
 import type { EventOrigin } from '../../audit/export/exportedEvent';
 import { LogSeries } from '../../audit/table/indexLog';
@@ -19,7 +19,7 @@ export class DamagedFile extends Error {
 }
 
 /** Smaller batches are combined up to this size. */
-const fewestEvents = 256;
+const minBatchEvents = 256;
 
 /**
  * Reads an opened file in batches.
@@ -39,28 +39,28 @@ export async function* openedBatches(
       yield new IndexedBatch({ path, mark: 0, ...part, ...place }, names);
       record += part.log.length;
     }
-    tellDamage(reading);
+    throwIfDamaged(reading);
     return;
   }
-  const account = new Account(reading);
+  const account = new BatchBuilder(reading);
   let kept: readonly EventRecord[] = [];
   for await (const records of opened.batches()) {
     kept = kept.length === 0 ? records : [...kept, ...records];
-    if (kept.length < (isLive ? 1 : fewestEvents)) continue;
+    if (kept.length < (isLive ? 1 : minBatchEvents)) continue;
     yield account.batch(path, kept, names);
     kept = [];
   }
   if (kept.length > 0 || account.hasMore) yield account.batch(path, kept, names);
-  tellDamage(reading);
+  throwIfDamaged(reading);
 }
 
-function tellDamage(reading: Reading): void {
+function throwIfDamaged(reading: ReadResult): void {
   const notes = damageNotes(reading);
   if (notes.length > 0) throw new DamagedFile(notes);
 }
 
 /** Builds a file's batches, giving each the stray text found since the previous one. */
-class Account {
+class BatchBuilder {
   private readonly series = new LogSeries();
   private readonly streams = new StreamNames();
   private bytes = 0;
@@ -68,7 +68,7 @@ class Account {
   private places = 0;
   private skipped = 0;
 
-  constructor(private readonly reading: Reading) {}
+  constructor(private readonly reading: ReadResult) {}
 
   get hasMore(): boolean {
     return this.reading.foreignBytes > this.bytes || this.reading.skippedCount > this.skipped;

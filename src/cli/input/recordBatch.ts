@@ -2,12 +2,12 @@ import type { WritableEvents } from '../../audit/print/eventWriter';
 import { TextBytes } from '../../audit/scan/logBytes';
 import type { ForeignText } from '../../audit/containers/account/reading';
 import type { EventOrigin } from '../../audit/export/exportedEvent';
-import { type Between, type FileBatch, LogBatch } from './eventBatch';
+import { type StrayText, type FileBatch, LogBatch } from './eventBatch';
 import type { JoinedTexts } from '../../audit/table/joinedTexts';
 import type { RecordColumns } from './recordColumns';
 
 /** Everything in a batch that is not an event. */
-export interface AmongRecords {
+export interface NonEvents {
   /** Stray text; only the first places if there are many. */
   readonly foreign: readonly ForeignText[];
   /** The total number of places. */
@@ -22,9 +22,9 @@ export interface AmongRecords {
 export class RecordBatch extends LogBatch implements FileBatch {
   readonly bytes: number;
   readonly bytesBetween: number;
-  readonly placesBetween: number;
+  readonly strayPlaces: number;
   readonly skipped: number;
-  readonly betweens: readonly Between[];
+  readonly strayTexts: readonly StrayText[];
   readonly isOneStream: boolean;
   readonly own: WritableEvents | undefined;
   readonly isNamed: boolean;
@@ -34,12 +34,12 @@ export class RecordBatch extends LogBatch implements FileBatch {
     private readonly texts: JoinedTexts,
     private readonly records: RecordColumns,
     private readonly names: Pick<EventOrigin, 'stream' | 'cluster'>,
-    among: AmongRecords,
+    among: NonEvents,
   ) {
     super(texts.log);
     this.bytes = records.bytes + among.bytes;
     this.bytesBetween = among.bytes;
-    this.placesBetween = among.places;
+    this.strayPlaces = among.places;
     this.skipped = among.skipped;
     this.isOneStream = records.isOneStream;
     this.isNamed = records.isNamed;
@@ -51,15 +51,15 @@ export class RecordBatch extends LogBatch implements FileBatch {
         origin: (row) => this.origin(row),
       };
     }
-    this.betweens = among.foreign.map(({ place, text }) => ({
-      before: place === undefined ? this.length : this.rowBehind(place.offset),
+    this.strayTexts = among.foreign.map(({ place, text }) => ({
+      before: place === undefined ? this.length : this.rowAfter(place.offset),
       line: place?.line,
       text: text.trim(),
     }));
   }
 
   /** The first row after a file offset. */
-  private rowBehind(offset: number): number {
+  private rowAfter(offset: number): number {
     let low = 0;
     let high = this.length;
     while (low < high) {

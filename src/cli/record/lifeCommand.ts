@@ -2,16 +2,16 @@ import * as l10n from '@vscode/l10n';
 import { jsonString } from '../../audit/export/jsonText';
 import type { LifeSubject } from '../../audit/record/subjectLife';
 import { tableJson, tablesCsv } from '../../audit/report/recordTable';
-import { logSpanWords } from '../../audit/report/stateText';
+import { logSpanMessage } from '../../audit/report/stateText';
 import { exactOf } from '../../audit/text/exactNumber';
 import { quoted } from '../../audit/text/printable';
-import { stringValue, type Command, type CommandWords } from '../command';
-import { Complaints } from '../complaints';
+import { stringValue, type Command, type CommandArgs } from '../command';
+import { InputProblems } from '../complaints';
 import { exitCodes } from '../exitCodes';
-import { filesMistake } from '../fileWords';
-import { localMistake } from '../localClock';
+import { validateFiles } from '../fileWords';
+import { validateLocal } from '../localClock';
 import { lifeTables } from './lifeTables';
-import { momentWords, tableText } from './momentOption';
+import { formatMoment, tableText } from './momentOption';
 import { readRecord, recordOptions, clusterOperands } from './readRecord';
 
 /** Decimal as in the log, or hexadecimal like the key references of newer tools. */
@@ -39,9 +39,9 @@ export const life: Command = {
     l10n.t('a file has no audit events, or no event involves the key or user'),
     l10n.t('a file could not be read completely, or the arguments are invalid'),
   ],
-  mistake: (words) => subjectMistake(words) ?? localMistake(words) ?? filesMistake(words),
+  validate: (words) => validateSubject(words) ?? validateLocal(words) ?? validateFiles(words),
   async run(words, io) {
-    const complaints = new Complaints(io);
+    const complaints = new InputProblems(io);
     const record = await readRecord(words, io, complaints);
     if (record === undefined) return exitCodes.failed;
     const subject = subjectOf(words);
@@ -63,16 +63,16 @@ export const life: Command = {
       const tables = gaps.rows.length > 0 ? [lives, events, gaps] : [lives, events];
       const parts = tables.map((table) => tableText(table, io, isLocal));
       if (Number.isFinite(record.first)) {
-        parts.push(`${logSpanWords(record, (usecs) => momentWords(usecs, isLocal))}\n`);
+        parts.push(`${logSpanMessage(record, (usecs) => formatMoment(usecs, isLocal))}\n`);
       }
       await io.write(parts.join('\n'));
     }
-    complaints.tellDoubts();
+    complaints.reportIrregularities();
     return complaints.end(false);
   },
 };
 
-function subjectMistake(words: CommandWords): string | undefined {
+function validateSubject(words: CommandArgs): string | undefined {
   const key = stringValue(words, 'key');
   const user = stringValue(words, 'user');
   if ((key === undefined) === (user === undefined)) {
@@ -83,7 +83,7 @@ function subjectMistake(words: CommandWords): string | undefined {
     : l10n.t('--key {0} is not a key handle, which is a number such as 262177', quoted(key));
 }
 
-function subjectOf(words: CommandWords): LifeSubject {
+function subjectOf(words: CommandArgs): LifeSubject {
   const key = stringValue(words, 'key');
   return key === undefined
     ? { user: stringValue(words, 'user') ?? '' }

@@ -1,9 +1,9 @@
 import * as l10n from '@vscode/l10n';
 import { isoMicroseconds } from '../../audit/time/moments';
 import { quoted } from '../../audit/text/printable';
-import { timeDoubt } from '../../audit/time/timeDoubt';
+import { ambiguousTimeMessage } from '../../audit/time/timeDoubt';
 import { parseMoment } from '../../audit/time/timeInput';
-import { type CommandWords, type Option, stringValue } from '../command';
+import { type CommandArgs, type Option, stringValue } from '../command';
 import { localClock } from '../localClock';
 import { alignedTable } from '../../audit/report/alignedTable';
 import type { RecordTable } from '../../audit/report/recordTable';
@@ -15,11 +15,11 @@ export function momentOption(about: () => string): Option {
 }
 
 /** Validates options that take a time. */
-export function momentMistake(words: CommandWords, names: readonly string[]): string | undefined {
+export function validateMoments(words: CommandArgs, names: readonly string[]): string | undefined {
   for (const name of names) {
     const text = stringValue(words, name);
     if (text === undefined || parseMoment(text, Date.now()) !== undefined) continue;
-    const doubt = timeDoubt(text);
+    const doubt = ambiguousTimeMessage(text);
     return doubt === undefined
       ? l10n.t(
           '--{0} {1} is not a time. Use 2026-03-12, 2026-03-12T03:12:07Z, 3d or seconds since 1970.',
@@ -32,7 +32,7 @@ export function momentMistake(words: CommandWords, names: readonly string[]): st
 }
 
 /** Formats Unix µs as UTC or local time. */
-export function momentWords(usecs: number, isLocal = false): string {
+export function formatMoment(usecs: number, isLocal = false): string {
   const local = isLocal ? localClock(usecs) : undefined;
   return local ?? isoMicroseconds(BigInt(Math.trunc(usecs))) ?? String(usecs);
 }
@@ -43,7 +43,7 @@ export function tableText(
   isLocal: boolean,
 ): string {
   return alignedTable(table, {
-    time: (usecs) => momentWords(usecs, isLocal),
+    time: (usecs) => formatMoment(usecs, isLocal),
     heading: (title) => styled(io, 'bold', title),
   });
 }

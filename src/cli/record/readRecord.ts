@@ -1,8 +1,8 @@
 import * as l10n from '@vscode/l10n';
 import { ClusterRecord } from '../../audit/record/clusterRecord';
 import type { RecordLog } from '../../audit/record/recordLog';
-import { type CommandWords, type Option, stringValue } from '../command';
-import type { Complaints } from '../complaints';
+import { type CommandArgs, type Option, stringValue } from '../command';
+import type { InputProblems } from '../complaints';
 import { exitCodes } from '../exitCodes';
 import type { FileBatch } from '../input/eventBatch';
 import { type LogFile, namedLogs } from '../input/logFile';
@@ -33,9 +33,9 @@ export const clusterOptions: Readonly<Record<string, Option>> = {
  * @param hasClients whether to read client logs too
  */
 export async function clusterLogs(
-  words: CommandWords,
+  words: CommandArgs,
   io: Io,
-  complaints: Complaints,
+  complaints: InputProblems,
   hasClients = false,
 ): Promise<readonly LogFile[]> {
   const groups = [...new Set(words.words.filter((word) => isGroup(word, io)))];
@@ -71,9 +71,9 @@ interface OnRead {
  * @returns undefined, after printing an error, if they come from several clusters
  */
 export async function readRecord(
-  words: CommandWords,
+  words: CommandArgs,
   io: Io,
-  complaints: Complaints,
+  complaints: InputProblems,
   { onClient, onLog }: OnRead = {},
 ): Promise<ClusterRecord | undefined> {
   const files = await clusterLogs(words, io, complaints, onClient !== undefined);

@@ -8,14 +8,14 @@ import { parseMoment, type LogTimes } from '../../audit/time/timeInput';
 import { stringValue, type Command } from '../command';
 import type { ClientReport } from '../client/clientReport';
 import { ClientsAt } from '../client/clientsAt';
-import { Complaints } from '../complaints';
+import { InputProblems } from '../complaints';
 import { exitCodes } from '../exitCodes';
-import { filesMistake } from '../fileWords';
+import { validateFiles } from '../fileWords';
 import type { Io } from '../io';
-import { localMistake } from '../localClock';
-import { FoundInRecord, recordSearchMistake } from '../where/foundInRecord';
+import { validateLocal } from '../localClock';
+import { FoundInRecord, validateRecordSearch } from '../where/foundInRecord';
 import { whereOption } from '../where/whereOption';
-import { momentMistake, momentOption, momentWords, tableText } from './momentOption';
+import { validateMoments, momentOption, formatMoment, tableText } from './momentOption';
 import { readRecord, recordOptions, clusterOperands } from './readRecord';
 import type { ClusterRecord } from '../../audit/record/clusterRecord';
 import { changesBetween } from '../../audit/record/stateChanges';
@@ -44,13 +44,13 @@ export const state: Command = {
     l10n.t('a file has no audit events, or the log begins later than the time'),
     l10n.t('a file could not be read completely, or the arguments are invalid'),
   ],
-  mistake: (words) =>
-    momentMistake(words, ['at', 'compare']) ??
-    recordSearchMistake(words) ??
-    localMistake(words) ??
-    filesMistake(words),
+  validate: (words) =>
+    validateMoments(words, ['at', 'compare']) ??
+    validateRecordSearch(words) ??
+    validateLocal(words) ??
+    validateFiles(words),
   async run(words, io) {
-    const complaints = new Complaints(io);
+    const complaints = new InputProblems(io);
     const now = Date.now();
     const clients = new ClientsAt(words, now);
     const record = await readRecord(words, io, complaints, {
@@ -70,7 +70,7 @@ export const state: Command = {
     if (log !== undefined && Math.min(at, other ?? at) < log.first) {
       const sentence = l10n.t(
         'the log begins at {0}: nothing is known of the time before.',
-        momentWords(log.first, isLocal),
+        formatMoment(log.first, isLocal),
       );
       io.complain(`cloudhsm-logs: ${sentence}\n`);
       complaints.raise(exitCodes.found);
@@ -85,7 +85,7 @@ export const state: Command = {
       const [from, to] = [Math.min(at, other), Math.max(at, other)];
       await io.write(changesText(record, from, to, format, io, isLocal, where));
     }
-    complaints.tellDoubts();
+    complaints.reportIrregularities();
     return complaints.end(false);
   },
 };
@@ -105,9 +105,9 @@ function stateText(
   if (format === 'csv') return tablesCsv(tables);
   if (format === 'json') {
     const members = tables.map((table) => `"${table.name}":${tableJson(table)}`);
-    return `{"v":1,"at":${jsonString(momentWords(found.at))},${members.join()}}\n`;
+    return `{"v":1,"at":${jsonString(formatMoment(found.at))},${members.join()}}\n`;
   }
-  const head = stateHead(found, log, (usecs) => momentWords(usecs, isLocal));
+  const head = stateHead(found, log, (usecs) => formatMoment(usecs, isLocal));
   const ofCluster = log === undefined && !client.isEmpty ? [] : (where?.in(all) ?? all);
   const texts = ofCluster.map((table) => tableText(table, io, isLocal));
   if (ofClient.length > 0) texts.push(client.text(io, isLocal));
@@ -129,9 +129,9 @@ function changesText(
   if (format === 'csv') return tablesCsv(tables);
   if (format === 'json') {
     const members = tables.map((table) => `"${table.name}":${tableJson(table)}`);
-    const range = `"from":${jsonString(momentWords(from))},"to":${jsonString(momentWords(to))}`;
+    const range = `"from":${jsonString(formatMoment(from))},"to":${jsonString(formatMoment(to))}`;
     return `{"v":1,${range},${members.join()}}\n`;
   }
-  const head = l10n.t('From {0} to {1}', momentWords(from, isLocal), momentWords(to, isLocal));
+  const head = l10n.t('From {0} to {1}', formatMoment(from, isLocal), formatMoment(to, isLocal));
   return `${head}\n\n${tables.map((table) => tableText(table, io, isLocal)).join('\n')}`;
 }

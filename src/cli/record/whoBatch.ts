@@ -3,7 +3,7 @@ import type { EventOrigin } from '../../audit/export/exportedEvent';
 import type { WritableEvents } from '../../audit/print/eventWriter';
 import type { Who } from '../../audit/record/who';
 import type { AuditLog } from '../../audit/table/auditLog';
-import type { Between, FileBatch } from '../input/eventBatch';
+import type { StrayText, FileBatch } from '../input/eventBatch';
 import type { LogFile } from '../input/logFile';
 import { WhoLogs } from './whoLogs';
 
@@ -11,12 +11,12 @@ import { WhoLogs } from './whoLogs';
 export class WhoBatch implements FileBatch {
   readonly length: number;
   readonly log: AuditLog;
-  readonly betweens: readonly Between[];
+  readonly strayTexts: readonly StrayText[];
   readonly isOneStream: boolean;
   readonly isNamed: boolean;
   readonly bytes: number;
   readonly bytesBetween: number;
-  readonly placesBetween: number;
+  readonly strayPlaces: number;
   readonly skipped: number;
   readonly own: WritableEvents | undefined;
 
@@ -26,12 +26,12 @@ export class WhoBatch implements FileBatch {
   ) {
     this.length = batch.length;
     this.log = batch.log;
-    this.betweens = batch.betweens;
+    this.strayTexts = batch.strayTexts;
     this.isOneStream = batch.isOneStream;
     this.isNamed = batch.isNamed;
     this.bytes = batch.bytes;
     this.bytesBetween = batch.bytesBetween;
-    this.placesBetween = batch.placesBetween;
+    this.strayPlaces = batch.strayPlaces;
     this.skipped = batch.skipped;
     this.own = batch.own && {
       ...batch.own,

@@ -1,5 +1,5 @@
 import { ClusterRecords, type ClusterLog } from '../../audit/record/clusterRecords';
-import { nobody, WhoActed, type Who } from '../../audit/record/who';
+import { nobody, SenderLookup, type Who } from '../../audit/record/who';
 import { atOnce } from '../../audit/slices';
 import { EventTable } from '../../audit/table/eventTable';
 import type { FileBatch } from '../input/eventBatch';
@@ -7,7 +7,7 @@ import type { FileBatch } from '../input/eventBatch';
 /** Attributes commands to users, based on the events added so far. */
 export class WhoLogs {
   private readonly logs: readonly RecordedLog[];
-  private who: WhoActed | undefined;
+  private who: SenderLookup | undefined;
   private records: ClusterRecords | undefined;
 
   /**
@@ -37,10 +37,10 @@ export class WhoLogs {
     return this.needsEvidence ? who.of(log, row) : who.withoutEvidence(log, row);
   }
 
-  private ask(): WhoActed {
+  private ask(): SenderLookup {
     const logs = this.logs.map(({ log }) => log);
     this.records = atOnce(ClusterRecords.inSteps(logs, this.records));
-    return new WhoActed(this.records, logs, (log, row) => this.logs[log]?.streamOf(row));
+    return new SenderLookup(this.records, logs, (log, row) => this.logs[log]?.streamOf(row));
   }
 }
 

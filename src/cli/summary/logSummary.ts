@@ -1,6 +1,6 @@
 import { Ended, Kind } from '../../audit/table/eventTable';
 import { fieldOf } from '../../audit/event/auditEvent';
-import { doubtOf } from '../../audit/event/eventDoubt';
+import { irregularityOf } from '../../audit/event/eventDoubt';
 import type { TablePiece } from '../../audit/scan/tablePiece';
 import { tallyOf } from '../../audit/table/pieceTally';
 import { ClientReport } from '../client/clientReport';
@@ -67,7 +67,7 @@ export class LogSummary {
   add(file: FileSummary, batch: FileBatch): void {
     file.bytes += batch.bytes;
     file.bytesBetween += batch.bytesBetween;
-    file.places += batch.placesBetween;
+    file.places += batch.strayPlaces;
     file.skipped += batch.skipped;
     file.events += batch.length;
     const failuresBefore = this.failures;
@@ -123,7 +123,7 @@ export class LogSummary {
       this.events += events;
       this.failures += failures;
       add(this.opcodes, facts.opcode, events, failures);
-      if (doubtOf(facts) === 'no-command') file.unclear += events;
+      if (irregularityOf(facts) === 'no-command') file.unclear += events;
       if (facts.isCertificate) this.certificates += events;
       else {
         if (facts.ended === Ended.unknown) this.withoutResult += events;

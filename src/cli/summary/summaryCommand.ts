@@ -1,17 +1,17 @@
 import * as l10n from '@vscode/l10n';
 import { stringValue, type Command } from '../command';
-import { Complaints } from '../complaints';
+import { InputProblems } from '../complaints';
 import { exitCodes } from '../exitCodes';
 import {
   fileStreamOption,
-  filesMistake,
+  validateFiles,
   sampleOption,
   exitCodeOption,
-  matchCode,
+  matchExitCode,
 } from '../fileWords';
 import { namedLogs } from '../input/logFile';
 import { writeAll } from '../io';
-import { localMistake, localOption } from '../localClock';
+import { validateLocal, localOption } from '../localClock';
 import { readingProgress } from '../progress';
 import { SearchedFiles } from '../where/searchedFiles';
 import { whereOption } from '../where/whereOption';
@@ -44,10 +44,10 @@ export const summary: Command = {
     l10n.t('a file has no audit events'),
     l10n.t('a file could not be read completely, or the arguments are invalid'),
   ],
-  mistake: (words) => localMistake(words) ?? filesMistake(words),
+  validate: (words) => validateLocal(words) ?? validateFiles(words),
   async run(words, io) {
     const counted = new LogSummary();
-    const complaints = new Complaints(io);
+    const complaints = new InputProblems(io);
     const files = await namedLogs(words.words, io, stringValue(words, 'stream'), complaints, true);
     const where = await SearchedFiles.of(words, files, io);
     const logs = where?.files ?? files;
@@ -72,9 +72,9 @@ export const summary: Command = {
     const isLocal = words.values.local === true;
     await writeAll(io, isJson ? summaryJson(counted) : summaryText(counted, io, isLocal));
     where?.end();
-    complaints.tellDoubts();
+    complaints.reportIrregularities();
     const code = complaints.end(true);
     if (words.values['exit-code'] !== true) return code;
-    return matchCode(where?.hasFound ?? complaints.events > 0, code < exitCodes.failed);
+    return matchExitCode(where?.hasFound ?? complaints.events > 0, code < exitCodes.failed);
   },
 };

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
-import { duration, isoMicroseconds } from '../../audit/time/moments';
-import { countDigits as number } from '../../audit/figures/sizeWords';
+import { formatDuration, isoMicroseconds } from '../../audit/time/moments';
+import { formatInteger as number } from '../../audit/figures/sizeWords';
 import { printable, quoted } from '../../audit/text/printable';
 import { jsonString } from '../../audit/export/jsonText';
 import { opcodeByName } from '../../audit/reference/opcodes';
@@ -110,7 +110,7 @@ function timeLines(
   if (from === undefined || to === undefined) return [];
   return [
     l10n.t('First     {0}', from),
-    l10n.t('Last      {0}  ({1} later)', to, duration(BigInt(last) - BigInt(first))),
+    l10n.t('Last      {0}  ({1} later)', to, formatDuration(BigInt(last) - BigInt(first))),
   ];
 }
 

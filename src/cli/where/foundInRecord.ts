@@ -7,13 +7,13 @@ import type { ClusterRecord } from '../../audit/record/clusterRecord';
 import { logOf, rowOf, type Place } from '../../audit/record/recordLog';
 import { hsmOf } from '../../audit/record/startEvents';
 import type { RecordTable } from '../../audit/report/recordTable';
-import { type CommandWords, stringValue } from '../command';
+import { type CommandArgs, stringValue } from '../command';
 import type { Io } from '../io';
-import { askedSearch } from './whereOption';
+import { parseWhere } from './whereOption';
 
 /** Rejects exact-text terms, because the record keeps no text. */
-export function recordSearchMistake(words: CommandWords): string | undefined {
-  const search = askedSearch(words, 0);
+export function validateRecordSearch(words: CommandArgs): string | undefined {
+  const search = parseWhere(words, 0);
   return search?.terms.some(({ wanted }) => wanted.kind === 'text') === true
     ? l10n.t('--where takes no exact text here: write the words without quotes')
     : undefined;
@@ -48,7 +48,7 @@ export class FoundInRecord {
 
   /** Undefined without `--where`. Relative times count back from the end of the record. */
   static of(
-    words: CommandWords,
+    words: CommandArgs,
     record: ClusterRecord,
     io: Pick<Io, 'complain'>,
   ): FoundInRecord | undefined {

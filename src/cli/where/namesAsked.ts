@@ -7,10 +7,10 @@ export function asksForNames({ terms }: Search): boolean {
   return terms.some(({ wanted: { kind } }) => kind === 'user' || kind === 'by' || kind === 'word');
 }
 
-type IsAsked = (name: string) => boolean;
+type NameMatcher = (name: string) => boolean;
 
-function namesIn({ terms }: Search): readonly IsAsked[] {
-  return terms.flatMap(({ wanted }): readonly IsAsked[] => {
+function namesIn({ terms }: Search): readonly NameMatcher[] {
+  return terms.flatMap(({ wanted }): readonly NameMatcher[] => {
     if (wanted.kind === 'user' || wanted.kind === 'by') {
       return [(name) => wanted.names.includes(name)];
     }
@@ -24,8 +24,8 @@ function namesIn({ terms }: Search): readonly IsAsked[] {
  * Checks whether a search matches any user name in the logs. If not, the replay that attributes
  * commands, which is the slowest step, can be skipped.
  */
-export class NamesAsked {
-  private readonly asked: readonly IsAsked[];
+export class SearchedNames {
+  private readonly asked: readonly NameMatcher[];
   /** The last seen size of each vocabulary, which grows with later parts of a log. */
   private readonly seen = new WeakMap<Vocabulary, number>();
   private isThere = false;

@@ -8,15 +8,15 @@ import type { SearchedLog } from '../../audit/search/termTests';
 import { tallyOf } from '../../audit/table/pieceTally';
 import { printable } from '../../audit/text/printable';
 import { isoTime } from '../../audit/time/moments';
-import { rangeWords } from '../../sources/fetch/unreadWords';
+import { formatUtcRange } from '../../sources/fetch/unreadWords';
 import { allTime } from '../../sources/timeRange';
 import { ClientBatch } from '../client/clientBatch';
-import { type CommandWords, stringValue } from '../command';
+import { type CommandArgs, stringValue } from '../command';
 import type { FileBatch } from '../input/eventBatch';
 import type { LogFile } from '../input/logFile';
 import type { Io } from '../io';
 import { WhoBatch, whoFiles } from '../record/whoBatch';
-import { asksForNames, NamesAsked } from './namesAsked';
+import { asksForNames, SearchedNames } from './namesAsked';
 import { SelectedBatch } from './selectedBatch';
 
 /** The events and client lines that `--where` selects. */
@@ -32,7 +32,7 @@ export class SearchedFiles {
     private readonly search: Search,
     files: readonly LogFile[],
     private readonly io: Pick<Io, 'complain'>,
-    private readonly names: NamesAsked,
+    private readonly names: SearchedNames,
     private readonly showsWho: boolean,
   ) {
     this.nothing = new NothingFound(search);
@@ -50,7 +50,7 @@ export class SearchedFiles {
    * @param showsWho whether the output includes who sent each command
    */
   static async of(
-    words: CommandWords,
+    words: CommandArgs,
     named: readonly LogFile[],
     io: Pick<Io, 'complain'>,
     showsWho = false,
@@ -59,8 +59,8 @@ export class SearchedFiles {
     if (text === undefined) return undefined;
     const now = Date.now() * 1000;
     let search = parseSearch(text, clockOfNow(now));
-    const isRelative = goesByClock(text, search, now);
-    const names = new NamesAsked(search);
+    const isRelative = hasRelativeTimes(text, search, now);
+    const names = new SearchedNames(search);
     const asksWho = showsWho || asksForNames(search);
     const files = asksWho ? whoFiles(named, showsWho) : named;
     // Later events can reveal who sent earlier ones, and relative times count back from the last
@@ -69,7 +69,7 @@ export class SearchedFiles {
       asksWho || isRelative ? await readBefore(files, now, names, isRelative) : clockOfNow(now);
     if (isRelative) {
       search = parseSearch(text, clock);
-      io.complain(`cloudhsm-logs: ${l10n.t('Time: {0}.', timeWords(search))}\n`);
+      io.complain(`cloudhsm-logs: ${l10n.t('Time: {0}.', formatSearchRange(search))}\n`);
     }
     for (const { sentence } of search.faults) io.complain(`cloudhsm-logs: ${sentence}\n`);
     // A time term that is invalid for this log is dropped, which would match everything.
@@ -98,14 +98,14 @@ export class SearchedFiles {
   end(): void {
     const { nothing, hasFound, io } = this;
     if (hasFound) return;
-    if (nothing.events > 0) io.complain(`cloudhsm-logs: ${nothingWords(nothing)}\n`);
+    if (nothing.events > 0) io.complain(`cloudhsm-logs: ${noMatchMessage(nothing)}\n`);
     if (this.clientLines === 0) return;
     const count = this.clientLines.toLocaleString('en-US');
     io.complain(`cloudhsm-logs: ${l10n.t('No client line matches. {0} were searched.', count)}\n`);
   }
 }
 
-function nothingWords({ events, correction, atOtherTimes, last }: NothingFound): string {
+function noMatchMessage({ events, correction, atOtherTimes, last }: NothingFound): string {
   if (correction !== undefined) {
     const { typed, known } = correction;
     return l10n.t(
@@ -138,15 +138,15 @@ function searchedLog(batch: FileBatch, asksWho: boolean): SearchedLog {
   };
 }
 
-function timeWords({ time: { from, to } }: Search): string {
-  return rangeWords({
+function formatSearchRange({ time: { from, to } }: Search): string {
+  return formatUtcRange({
     from: Math.max(allTime.from, Math.floor(from / 1000)),
     to: Math.min(allTime.to, Math.ceil(to / 1000)),
   });
 }
 
 /** Whether a search has relative times. */
-function goesByClock(text: string, { time }: Search, now: number): boolean {
+function hasRelativeTimes(text: string, { time }: Search, now: number): boolean {
   const hours = 25 * 3_600_000_000;
   const { from, to } = parseSearch(text, clockOfNow(now - hours)).time;
   return from !== time.from || to !== time.to;
@@ -159,7 +159,7 @@ function goesByClock(text: string, { time }: Search, now: number): boolean {
 async function readBefore(
   files: readonly LogFile[],
   now: number,
-  names: NamesAsked,
+  names: SearchedNames,
   needsTimes: boolean,
 ): Promise<SearchClock> {
   let [earliest, latest] = [Infinity, -Infinity];

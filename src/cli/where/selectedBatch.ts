@@ -9,12 +9,12 @@ import { type FileBatch, LogBatch } from '../input/eventBatch';
  * batch.
  */
 export class SelectedBatch extends LogBatch implements FileBatch {
-  readonly betweens = [];
+  readonly strayTexts = [];
   readonly isNamed: boolean;
   readonly isOneStream: boolean;
   readonly bytes: number;
   readonly bytesBetween: number;
-  readonly placesBetween: number;
+  readonly strayPlaces: number;
   readonly skipped: number;
   readonly own: WritableEvents | undefined;
 
@@ -24,12 +24,20 @@ export class SelectedBatch extends LogBatch implements FileBatch {
     private readonly rows: Uint32Array,
   ) {
     super(new AuditLog(whole.log.content, selectedTable(whole.log.table, rows)));
-    const { isNamed, isOneStream, bytes, bytesBetween, placesBetween, skipped, own } = whole;
+    const {
+      isNamed,
+      isOneStream,
+      bytes,
+      bytesBetween,
+      strayPlaces: placesBetween,
+      skipped,
+      own,
+    } = whole;
     this.isNamed = isNamed;
     this.isOneStream = isOneStream;
     this.bytes = bytes;
     this.bytesBetween = bytesBetween;
-    this.placesBetween = placesBetween;
+    this.strayPlaces = placesBetween;
     this.skipped = skipped;
     const who = own?.who;
     this.own = own && {

@@ -4,7 +4,7 @@ import type { ClientMessage } from './clientMessage';
 import { connectionMessages } from './connectionMessages';
 import { keyMessages } from './keyMessages';
 import { loginMessages } from './loginMessages';
-import { newsMessages } from './newsMessages';
+import { infoMessages } from './newsMessages';
 
 /** All client messages that a public source explains. */
 export const clientMessages: readonly ClientMessage[] = table([
@@ -12,7 +12,7 @@ export const clientMessages: readonly ClientMessage[] = table([
   ...keyMessages,
   ...loginMessages,
   ...callMessages,
-  ...newsMessages,
+  ...infoMessages,
 ]);
 
 /** The fixed parts of each message. Generic messages come last, so that a specific match wins. */

@@ -4,7 +4,7 @@ const keyGeneration = reported('aws-samples/aws-cloudhsm-pkcs11-examples#68');
 const session = reported('OpenSC/libp11#412');
 
 /** Informational messages. */
-export const newsMessages: readonly ClientMessage[] = [
+export const infoMessages: readonly ClientMessage[] = [
   {
     name: 'Adding HSM connection to connection pool',
     tells: 'connected',

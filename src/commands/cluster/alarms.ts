@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { alarmForms } from '../../alarms/alarmForms';
+import { alarmFormats } from '../../alarms/alarmForms';
 import type { AlarmPlace, AlarmPlan } from '../../alarms/alarmPlan';
 import { recommendedAlarms, type WatchedCluster } from '../../alarms/recommendedAlarms';
 import { searchAlarm, type WatchedSearch } from '../../alarms/searchAlarm';
@@ -129,7 +129,7 @@ function alarmPlace(aws: AwsConnection | undefined, { arn }: Pick<Cluster, 'arn'
 /** Asks for a format and opens the alarms as an untitled document. Creates nothing in AWS. */
 async function openAlarms(plan: AlarmPlan): Promise<void> {
   const form = await vscode.window.showQuickPick(
-    alarmForms().map((one) => ({ label: one.title, description: one.detail, one })),
+    alarmFormats().map((one) => ({ label: one.title, description: one.detail, one })),
     {
       title: plan.title,
       placeHolder: vscode.l10n.t('Write them as… (nothing is created in AWS)'),

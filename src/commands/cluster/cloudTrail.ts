@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import { withoutLinks } from '../../audit/text/withoutLinks';
 import { looksLikeTrail } from '../../audit/trail/trailRecords';
 import { streamUri } from '../../documents/streams/streamAddress';
-import { readToBegin } from '../../documents/streams/streamBegin';
+import { readToStart } from '../../documents/streams/streamBegin';
 import { trailAddress, trailUri } from '../../documents/trail/trailAddress';
 import { openTrailStreamCommand, type TrailStreamLink } from '../../editor/trail/trailLens';
 import { type ClusterNode, type ConnectionNode, connectionOf } from '../../sidebar/nodes';
@@ -34,7 +34,7 @@ export const openTrail: CommandFactory =
   };
 
 /** How many characters of a file to search for the first record. */
-const mostHead = 20_000;
+const maxHead = 20_000;
 
 /** Decodes a CloudTrail file: the clicked one, the active one, or one that the user picks. */
 export const openTrailFile: CommandFactory =
@@ -50,7 +50,7 @@ export const openTrailFile: CommandFactory =
 function trailInEditor(): vscode.Uri | undefined {
   const document = vscode.window.activeTextEditor?.document;
   if (document?.uri.scheme !== 'file') return undefined;
-  const head = document.getText(new vscode.Range(0, 0, 100, 0)).slice(0, mostHead);
+  const head = document.getText(new vscode.Range(0, 0, 100, 0)).slice(0, maxHead);
   return looksLikeTrail(head) ? document.uri : undefined;
 }
 
@@ -97,7 +97,7 @@ export const openTrailStream: CommandFactory =
         const day = Number.isNaN(time)
           ? undefined
           : streamUri({ ...whole, range: { from: time, to: time + dayMs } });
-        const begin = await readToBegin(
+        const begin = await readToStart(
           stream,
           day && (() => streams.open(day, signal)),
           () => streams.announce(uri),

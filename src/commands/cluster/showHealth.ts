@@ -7,7 +7,7 @@ import { baseName } from '../../documents/files/tabName';
 import { eventGone } from '../../documents/streams/fetchedLog';
 import { streamUri } from '../../documents/streams/streamAddress';
 import { trailUri } from '../../documents/trail/trailAddress';
-import { writeWhole } from '../../documents/files/wholeFiles';
+import { writeFileAtomically } from '../../documents/files/wholeFiles';
 import type { HealthExport, ViewActions, ViewedCluster } from '../../health/healthViews';
 import type { EventPlace, EventSources } from '../../health/timelineEvents';
 import { clusterId } from '../../sources/clusterHealth/healthSource';
@@ -17,7 +17,7 @@ import { connectionOf, type ClusterNode, type HealthNode } from '../../sidebar/n
 import type { Command, CommandFactory, Context } from '../context';
 import { askForTarget, folderOf, offerToOpen } from '../export/exportTarget';
 import { withCancellableProgress } from '../progress';
-import { reporting } from '../reporting';
+import { withErrorReporting } from '../reporting';
 import { showInText } from '../goTo/showAt';
 import { pickClusterRow } from '../tree/rowPick';
 
@@ -39,7 +39,7 @@ function viewActions(context: Context): ViewActions {
   const reported =
     <Args extends readonly unknown[]>(act: (...args: Args) => Promise<void>) =>
     async (...args: Args): Promise<void> => {
-      await reporting(
+      await withErrorReporting(
         () => act(...args),
         (error) => context.log.error(error as Error),
       )();
@@ -154,6 +154,6 @@ async function saveExport(
     { [extension.toUpperCase()]: [extension] },
   );
   if (target === undefined) return;
-  await writeWhole(target, bytes);
+  await writeFileAtomically(target, bytes);
   await offerToOpen(target, vscode.l10n.t('Saved the health export to {0}.', baseName(target)));
 }

@@ -16,7 +16,7 @@ import type { EventList } from '../../documents/export/exportedEvents';
 import { auditLanguage } from '../../editor/languages';
 import { selectedLines, selectedRows } from '../../editor/selection/selectedEvents';
 import { HumanError } from '../../sources/humanError';
-import { noLog } from '../activeLog';
+import { noLogError } from '../activeLog';
 import type { Context } from '../context';
 
 /** The events a command acts on: those in the active editor (raw, decoded or explorer). */
@@ -41,7 +41,7 @@ export async function chosenEvents({
   const tab = activeExplorer();
   if (tab !== undefined) {
     if (tab.hasClientLogs && tab.logs.every(({ log }) => log.length === 0))
-      throw new HumanError(onlyAuditEvents());
+      throw new HumanError(auditOnlyMessage());
     const { events, at } = tab.events();
     const { address, explored } = tab.document;
     return {
@@ -65,7 +65,7 @@ export async function chosenEvents({
     };
   }
   if (editor?.document.languageId !== auditLanguage) {
-    throw await noLog(vscode.l10n.t('Open an audit log or the explorer first.'));
+    throw await noLogError(vscode.l10n.t('Open an audit log or the explorer first.'));
   }
   const { document, selection } = editor;
   const log = audit.log(document);
@@ -100,7 +100,7 @@ export async function allChosenEvents(
 }
 
 /** Narrows logs to a contiguous part: in evidence and reports, unread events would look lost. */
-export async function unbrokenEvents(
+export async function contiguousEvents(
   context: Parameters<typeof chosenEvents>[0],
 ): Promise<ChosenEvents> {
   const chosen = await allChosenEvents(context);
@@ -113,7 +113,7 @@ export async function unbrokenEvents(
   };
 }
 
-export function onlyAuditEvents(): string {
+export function auditOnlyMessage(): string {
   return vscode.l10n.t(
     'This command is for audit events. To export client lines, use Open as Text or “cloudhsm-logs decode”.',
   );
@@ -165,11 +165,11 @@ export async function exportChoice(
 }
 
 /** Exports are built in memory. */
-const mostEvents = 1_500_000;
+const maxEvents = 1_500_000;
 
 function allEvents(order: EventOrder): readonly ShownEvent[] {
   if (order.length === 0) throw new HumanError(vscode.l10n.t('There is no event to export here.'));
-  if (order.length > mostEvents) {
+  if (order.length > maxEvents) {
     throw new HumanError(
       vscode.l10n.t(
         'More than 1.5 million events cannot be exported here. Narrow the search, or use cloudhsm-logs decode.',

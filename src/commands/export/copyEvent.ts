@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import type { ShownEvent } from '../../audit/decoded/decodedView';
 import { whoActed } from '../../audit/decoded/viewRecords';
-import type { WhoActed } from '../../audit/record/who';
+import type { SenderLookup } from '../../audit/record/who';
 import { hostSlicing, inSlices } from '../../audit/slices';
 import { markdownText, oneLine } from '../../audit/export/markdown';
 import { jsonText } from '../../audit/export/ndjson';
@@ -41,7 +41,7 @@ function copying(text: (events: readonly CopiedEvent[]) => string): CommandFacto
 }
 
 interface CopiedEvent {
-  readonly list: Pick<EventList, 'sources' | 'logs'> & { readonly who: WhoActed };
+  readonly list: Pick<EventList, 'sources' | 'logs'> & { readonly who: SenderLookup };
   readonly event: ShownEvent;
 }
 

@@ -7,9 +7,9 @@ import {
 } from '../../documents/export/exportedEvents';
 import { hostSlicing, inSlices } from '../../audit/slices';
 import { baseName, bareName } from '../../documents/files/tabName';
-import { joinedBytes, writeWhole } from '../../documents/files/wholeFiles';
+import { joinedBytes, writeFileAtomically } from '../../documents/files/wholeFiles';
 import type { CommandFactory } from '../context';
-import { allChosenEvents, onlyAuditEvents, exportChoice } from './chosenEvents';
+import { allChosenEvents, auditOnlyMessage, exportChoice } from './chosenEvents';
 import { askForTarget, folderOf, offerToOpen } from './exportTarget';
 import { withCancellableProgress } from '../progress';
 
@@ -30,7 +30,7 @@ export const exportEvents: CommandFactory = (context) => async () => {
     async (signal, progress) => {
       const bytes = await exported(list, format.format, signal, progress);
       signal.throwIfAborted();
-      await writeWhole(target, bytes);
+      await writeFileAtomically(target, bytes);
     },
   );
   const { length } = list.events;
@@ -47,7 +47,7 @@ export const exportEvents: CommandFactory = (context) => async () => {
 /** Asks for confirmation if events are known to be missing, since the file cannot record that. */
 async function acceptsPart({ logs }: EventList, hasClientLogs = false): Promise<boolean> {
   const missing = new Set(logs.flatMap((log) => log.missing ?? []));
-  if (hasClientLogs) missing.add(onlyAuditEvents());
+  if (hasClientLogs) missing.add(auditOnlyMessage());
   if (missing.size === 0) return true;
   const accept = hasClientLogs
     ? vscode.l10n.t('Export the Audit Events')

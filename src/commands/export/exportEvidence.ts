@@ -2,10 +2,10 @@ import * as vscode from 'vscode';
 import { evidenceFiles } from '../../documents/export/evidence/evidenceFiles';
 import { hostSlicing } from '../../audit/slices';
 import { baseName } from '../../documents/files/tabName';
-import { writeWholeFolder } from '../../documents/files/wholeFiles';
+import { writeFolderAtomically } from '../../documents/files/wholeFiles';
 import { HumanError } from '../../sources/humanError';
 import type { CommandFactory } from '../context';
-import { unbrokenEvents, exportChoice } from './chosenEvents';
+import { contiguousEvents, exportChoice } from './chosenEvents';
 import { folderOf } from './exportTarget';
 import { withoutLinks } from '../../audit/text/withoutLinks';
 import { withCancellableProgress } from '../progress';
@@ -13,7 +13,7 @@ import { rawSources } from './rawSource';
 
 /** Writes the raw logs, their decoded events, a manifest and checksums to a new folder. */
 export const exportEvidence: CommandFactory = (context) => async () => {
-  const chosen = await unbrokenEvents(context);
+  const chosen = await contiguousEvents(context);
   const unsaved = vscode.workspace.textDocuments.find(
     (document) =>
       document.isDirty &&
@@ -48,7 +48,7 @@ export const exportEvidence: CommandFactory = (context) => async () => {
       },
       { slicing: hostSlicing, signal, progress },
     );
-    await writeWholeFolder(target, files, signal);
+    await writeFolderAtomically(target, files, signal);
   });
   await offerToShow(target);
 };

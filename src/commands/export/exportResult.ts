@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { bareName, baseName } from '../../documents/files/tabName';
-import { writeWhole } from '../../documents/files/wholeFiles';
-import { spreadsheetMark } from '../../audit/export/csv';
+import { writeFileAtomically } from '../../documents/files/wholeFiles';
+import { csvByteOrderMark } from '../../audit/export/csv';
 import { HumanError } from '../../sources/humanError';
 import type { InsightsTable } from '../../sources/insights/insightsTable';
 import { resultCsv, resultNdjson } from '../../sources/insights/tableLines';
@@ -24,7 +24,7 @@ export const exportResult: CommandFactory =
           description: '.csv',
           detail: vscode.l10n.t('For spreadsheets; nothing in it runs as a formula'),
           extension: 'csv',
-          write: (table: InsightsTable) => spreadsheetMark + resultCsv(table),
+          write: (table: InsightsTable) => csvByteOrderMark + resultCsv(table),
         },
         {
           label: vscode.l10n.t('JSON lines'),
@@ -44,7 +44,7 @@ export const exportResult: CommandFactory =
       `${name}.${format.extension}`,
     );
     if (target === undefined) return;
-    await writeWhole(target, new TextEncoder().encode(format.write(result.table)));
+    await writeFileAtomically(target, new TextEncoder().encode(format.write(result.table)));
     const count = result.table.rows.length.toLocaleString(vscode.env.language);
     const file = baseName(target);
     await offerToOpen(target, vscode.l10n.t('{0} rows are in {1}.', count, file));

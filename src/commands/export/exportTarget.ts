@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { fileName } from '../../audit/text/printable';
+import { safeFileName } from '../../audit/text/printable';
 import { withoutLinks } from '../../audit/text/withoutLinks';
 
 /** A file's folder, or the workspace folder for a virtual document. */
@@ -24,7 +24,7 @@ export async function askForTarget(
   return vscode.window.showSaveDialog({
     title,
     ...(filters && { filters }),
-    ...(folder && { defaultUri: vscode.Uri.joinPath(folder, fileName(name)) }),
+    ...(folder && { defaultUri: vscode.Uri.joinPath(folder, safeFileName(name)) }),
   });
 }
 

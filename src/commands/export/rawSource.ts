@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import type { NamedLog } from '../../audit/decoded/decodedView';
-import { queryWords } from '../../audit/cloudwatchSearch/searchQuery';
+import { formatSearchQuery } from '../../audit/cloudwatchSearch/searchQuery';
 import { isoMicroseconds } from '../../audit/time/moments';
 import {
   searchAddress,
@@ -21,7 +21,7 @@ type Sources = Pick<Context, 'arnOf'> & {
 };
 
 /** Evidence is built in memory and compared with its log as a single string. */
-const mostBytes = 500_000_000;
+const maxBytes = 500_000_000;
 
 /** One source per log. Logs from the same file share an object. */
 export async function rawSources(
@@ -29,7 +29,7 @@ export async function rawSources(
   logs: readonly SourceLog[],
   signal: AbortSignal,
 ): Promise<readonly RawSource[]> {
-  if (logs.some(({ log }) => log.content.length > mostBytes)) {
+  if (logs.some(({ log }) => log.content.length > maxBytes)) {
     throw new HumanError(
       vscode.l10n.t(
         'A log of more than 500 MB cannot be exported as evidence. Keep the file itself, with the report of cloudhsm-logs audit.',
@@ -118,7 +118,7 @@ async function rawFound(
     logGroup,
     whole: false,
     complete: missing === undefined,
-    excerpt: `search: ${queryWords(query)}`,
+    excerpt: `search: ${formatSearchQuery(query)}`,
     range: sourceRange(range),
     ...(missing === undefined ? {} : { missing }),
     ...(arn === undefined ? {} : { arn }),

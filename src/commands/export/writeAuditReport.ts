@@ -2,8 +2,8 @@ import * as vscode from 'vscode';
 import type { ClusterRecord } from '../../audit/record/clusterRecord';
 import { logReport } from '../../audit/report/logReport';
 import { hostSlicing, inSlices } from '../../audit/slices';
-import { timeWords } from '../../audit/time/moments';
-import { timeDoubt } from '../../audit/time/timeDoubt';
+import { formatUtc } from '../../audit/time/moments';
+import { ambiguousTimeMessage } from '../../audit/time/timeDoubt';
 import { parseTimeRange, type TimeSpan } from '../../audit/time/timeRange';
 import { placesIn } from '../../documents/export/evidence/evidenceRecord';
 import { baseName } from '../../documents/files/tabName';
@@ -64,13 +64,13 @@ async function askForPeriod({ first, last }: ClusterRecord): Promise<TimeSpan | 
     title: vscode.l10n.t('Write Audit Report'),
     prompt: vscode.l10n.t(
       'The log holds {0} to {1} (UTC). Type a month, a day or two times. Leave empty for the whole log.',
-      timeWords(first),
-      timeWords(last),
+      formatUtc(first),
+      formatUtc(last),
     ),
     ignoreFocusOut: true,
     validateInput: (text) =>
       period(text) === undefined
-        ? (timeDoubt(text) ??
+        ? (ambiguousTimeMessage(text) ??
           vscode.l10n.t('Type a time such as 2026-03, or two with “to” between.'))
         : undefined,
   });

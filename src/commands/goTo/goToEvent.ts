@@ -5,7 +5,7 @@ import { allOf, withoutTime } from '../../audit/search/search';
 import { type Subject, subjectAt } from '../../audit/subjects/subject';
 import type { AuditLog } from '../../audit/table/auditLog';
 import { isoMicroseconds } from '../../audit/time/moments';
-import { timeDoubt } from '../../audit/time/timeDoubt';
+import { ambiguousTimeMessage } from '../../audit/time/timeDoubt';
 import { parsePastedTime, type TimeContext } from '../../audit/time/timeInput';
 import { HumanError } from '../../sources/humanError';
 import { activeLog } from '../activeLog';
@@ -195,7 +195,7 @@ async function askForTime(
       const usecs = parsePastedTime(text, context);
       if (usecs === undefined) {
         return (
-          timeDoubt(text) ??
+          ambiguousTimeMessage(text) ??
           vscode.l10n.t(
             'This time is not recognised. Try 03:12, 2026-03-12 03:12 +01:00, 12 March 2026, 1773285127 or -2h. A zone is written as +01:00.',
           )

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { shownWith } from '../../documents/readingPlaces';
+import { waitForLineCount } from '../../documents/readingPlaces';
 
 /**
  * Shows a document at a position, even a file that is too large for extensions (over 50 MB).
@@ -29,7 +29,7 @@ export async function showAt(uri: vscode.Uri, place?: vscode.Position): Promise<
  * to catch up with `text`, or the cursor would stop at its old end.
  */
 export async function showInText(uri: vscode.Uri, text: string, offset: number): Promise<void> {
-  await shownWith(await vscode.workspace.openTextDocument(uri), lineEnds(text));
+  await waitForLineCount(await vscode.workspace.openTextDocument(uri), lineEnds(text));
   await showAt(uri, new vscode.Position(lineEnds(text.slice(0, offset)), 0));
 }
 

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { withException } from '../../audit/findings/readRules';
-import { RulesFault } from '../../audit/findings/ruleReader';
-import { timeWords } from '../../audit/time/moments';
+import { RulesError } from '../../audit/findings/ruleReader';
+import { formatUtc } from '../../audit/time/moments';
 import type { FindingCase } from '../../editor/problems/findingDiagnostic';
 import { HumanError } from '../../sources/humanError';
 import type { CommandFactory } from '../context';
@@ -35,12 +35,12 @@ export const addException: CommandFactory =
     try {
       await editFile(uri, (text) => withException(text, { rule, where, reason, since, until }));
     } catch (error) {
-      throw error instanceof RulesFault ? unusableRules(uri, error) : error;
+      throw error instanceof RulesError ? unusableRules(uri, error) : error;
     }
   };
 
 function dayOf(usecs: number): string {
-  return timeWords(usecs).slice(0, 10);
+  return formatUtc(usecs).slice(0, 10);
 }
 
 function askForReason(title: string): Thenable<string | undefined> {

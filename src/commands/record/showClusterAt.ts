@@ -1,8 +1,8 @@
 import * as vscode from 'vscode';
 import { stateAt, type ClusterState } from '../../audit/record/clusterState';
 import { stateDocument } from '../../audit/report/stateText';
-import { timeWords } from '../../audit/time/moments';
-import { timeDoubt } from '../../audit/time/timeDoubt';
+import { formatUtc } from '../../audit/time/moments';
+import { ambiguousTimeMessage } from '../../audit/time/timeDoubt';
 import { type LogTimes, parseMoment } from '../../audit/time/timeInput';
 import { parseTimeRange } from '../../audit/time/timeRange';
 import { scratchText } from '../../documents/files/scratchTexts';
@@ -56,7 +56,7 @@ async function showStates(context: Context, question: Question): Promise<void> {
   if (moments === undefined) return;
   const write = (state: ClusterState, other?: ClusterState): Promise<vscode.Uri> =>
     scratchText(
-      `${vscode.l10n.t('Cluster at {0}', timeWords(state.at).replaceAll(':', '.'))}.txt`,
+      `${vscode.l10n.t('Cluster at {0}', formatUtc(state.at).replaceAll(':', '.'))}.txt`,
       stateDocument(state, record, other),
       (error) => context.log.error(error),
     );
@@ -66,7 +66,7 @@ async function showStates(context: Context, question: Question): Promise<void> {
   } else {
     const before = stateAt(record, moments.from);
     const sides = await Promise.all([write(before, after), write(after, before)]);
-    const title = `${timeWords(before.at)} ↔ ${timeWords(after.at)}`;
+    const title = `${formatUtc(before.at)} ↔ ${formatUtc(after.at)}`;
     await vscode.commands.executeCommand('vscode.diff', ...sides, title, { preview: false });
   }
   // Anything typed into the scratch file would be deleted with it.
@@ -79,8 +79,8 @@ async function askForMoments(
 ): Promise<Moments | undefined> {
   const span = vscode.l10n.t(
     'The log holds {0} to {1} (UTC).',
-    timeWords(log.first),
-    timeWords(log.last),
+    formatUtc(log.first),
+    formatUtc(log.last),
   );
   const typed = await vscode.window.showInputBox({
     title,
@@ -88,7 +88,7 @@ async function askForMoments(
     ignoreFocusOut: true,
     validateInput: (text) => {
       const moments = parse(text.trim(), log);
-      if (moments === undefined) return timeDoubt(text) ?? hint;
+      if (moments === undefined) return ambiguousTimeMessage(text) ?? hint;
       return moments.to < log.first ? `${span} ${vscode.l10n.t('Type a later time.')}` : undefined;
     },
   });

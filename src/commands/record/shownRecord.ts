@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import { baseName } from '../../documents/files/tabName';
-import { areOfSeveralClusters } from '../../explorerModel/exploredLog';
+import { spanSeveralClusters } from '../../explorerModel/exploredLog';
 import type { NamedLog } from '../../audit/decoded/decodedView';
 import { clusterLog } from '../../audit/decoded/viewRecords';
 import { ClusterRecord } from '../../audit/record/clusterRecord';
@@ -8,7 +8,7 @@ import { hostSlicing, inSlices } from '../../audit/slices';
 import { searchAddress } from '../../documents/asText/releasedAddresses';
 import { HumanError } from '../../sources/humanError';
 import type { Context } from '../context';
-import { unbrokenEvents } from '../export/chosenEvents';
+import { contiguousEvents } from '../export/chosenEvents';
 import { withCancellableProgress } from '../progress';
 
 interface ShownRecord {
@@ -22,9 +22,9 @@ interface ShownRecord {
  * @throws HumanError for search results, several clusters, or logs without times
  */
 export async function shownRecord(context: Context): Promise<ShownRecord> {
-  const { logs } = await unbrokenEvents(context);
+  const { logs } = await contiguousEvents(context);
   const sources = logs.map(({ source }) => source);
-  if (areOfSeveralClusters(logs) || sources.some((source) => searchAddress(source) !== undefined)) {
+  if (spanSeveralClusters(logs) || sources.some((source) => searchAddress(source) !== undefined)) {
     throw new HumanError(
       vscode.l10n.t(
         'This needs the whole logs of one cluster. Explore those, not the results of a search.',

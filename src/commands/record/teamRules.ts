@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
-import { type GivenRules, type RuleSet, defaultRules } from '../../audit/findings/rule';
-import { RulesFault } from '../../audit/findings/ruleReader';
+import { type LoadedRules, type RuleSet, defaultRules } from '../../audit/findings/rule';
+import { RulesError } from '../../audit/findings/ruleReader';
 import { sha256 } from '../../documents/files/wholeFiles';
 import { findingSource } from '../../editor/problems/problemSource';
 import { HumanError } from '../../sources/humanError';
@@ -43,7 +43,7 @@ export class TeamRules implements vscode.Disposable {
    * Reads the rules from disk.
    * @throws HumanError if the file is unreadable or invalid; Problems shows that too
    */
-  async read(): Promise<GivenRules> {
+  async read(): Promise<LoadedRules> {
     const { uri } = this;
     const mayBeMissing = this.setting.value === defaultRulesFile;
     this.watch ??= this.watchFor(uri);
@@ -84,7 +84,7 @@ export class TeamRules implements vscode.Disposable {
   }
 
   private showFault(uri: vscode.Uri, { message, cause }: HumanError): void {
-    const { line, column } = cause instanceof RulesFault ? cause : { line: 1, column: 1 };
+    const { line, column } = cause instanceof RulesError ? cause : { line: 1, column: 1 };
     const at = new vscode.Position(line - 1, column - 1);
     const problem = new vscode.Diagnostic(new vscode.Range(at, at), message);
     problem.source = findingSource;
@@ -129,7 +129,7 @@ export class TeamRules implements vscode.Disposable {
 export function unusableRules(uri: vscode.Uri, cause: unknown): HumanError {
   const name = vscode.workspace.asRelativePath(uri);
   const message =
-    cause instanceof RulesFault
+    cause instanceof RulesError
       ? vscode.l10n.t(
           'Correct line {0} of the rules file {1}: {2}',
           cause.line,

@@ -42,7 +42,7 @@ export async function pickCluster(
   const { connections, sourceOf } = context;
   const aws = connections.all().map(({ name }) => name);
   const names = withSample ? [...aws, sampleConnectionName] : aws;
-  if (names.length === 0) throw noConnection();
+  if (names.length === 0) throw noConnectionError();
   const lists = names.map((connection) => ({ connection, items: [] as Item[] }));
   const abort = new AbortController();
   const pick = vscode.window.createQuickPick<Item>();
@@ -144,7 +144,7 @@ function failureItem(connection: string, answer: HumanError): Item {
   };
 }
 
-export function noConnection(): HumanError {
+export function noConnectionError(): HumanError {
   return new HumanError(
     vscode.l10n.t('There is no connection to AWS. Add one first.'),
     'addConnection',

@@ -4,19 +4,19 @@ import type { ClusterNode, ConnectionNode, StreamNode } from '../../sidebar/node
 import type { Cluster, ListPage } from '../../sources/logSource';
 import type { Context } from '../context';
 import { withCancellableProgress } from '../progress';
-import { clustersWithoutLogs, noConnection, pickCluster } from './clusterPick';
+import { clustersWithoutLogs, noConnectionError, pickCluster } from './clusterPick';
 
 /*
  * Pickers for tree commands run from the Command Palette, which passes no row. All return undefined
  * on Escape.
  */
 
-type Asking = Pick<Context, 'connections' | 'log' | 'sourceOf' | 'tree'>;
+type RowPickContext = Pick<Context, 'connections' | 'log' | 'sourceOf' | 'tree'>;
 type Row = ConnectionNode | ClusterNode | StreamNode;
 
 /** @param withUnlogged includes clusters without logs */
 export async function pickClusterRow(
-  context: Asking,
+  context: RowPickContext,
   title: string,
   withUnlogged = false,
 ): Promise<ClusterNode | undefined> {
@@ -26,7 +26,7 @@ export async function pickClusterRow(
 
 /** Asks for a cluster, then for one of its streams. */
 export async function pickStreamRow(
-  context: Asking,
+  context: RowPickContext,
   title: string,
 ): Promise<StreamNode | undefined> {
   const cluster = await pickClusterRow(context, title);
@@ -35,7 +35,7 @@ export async function pickStreamRow(
 
 /** Asks for a cluster, then for the cluster itself or one of its streams. */
 export async function pickLogRow(
-  context: Asking,
+  context: RowPickContext,
   title: string,
 ): Promise<ClusterNode | StreamNode | undefined> {
   const cluster = await pickClusterRow(context, title);
@@ -49,12 +49,12 @@ export async function pickLogRow(
  * @throws HumanError if there is none
  */
 export async function pickConnectionRow(
-  context: Pick<Asking, 'tree'>,
+  context: Pick<RowPickContext, 'tree'>,
   title: string,
   withSample = true,
 ): Promise<ConnectionNode | undefined> {
   const rows = context.tree.connectionNodes().filter(({ aws }) => withSample || aws !== undefined);
-  if (rows.length === 0) throw noConnection();
+  if (rows.length === 0) throw noConnectionError();
   return rows.length === 1 ? rows[0] : pickOne(title, rows.map(itemIn(context)));
 }
 
@@ -63,7 +63,7 @@ export async function pickConnectionRow(
  * @param withUnlogged includes clusters without logs
  */
 export async function pickListRow(
-  context: Asking,
+  context: RowPickContext,
   title: string,
   withUnlogged = false,
 ): Promise<ConnectionNode | ClusterNode | undefined> {
@@ -94,7 +94,7 @@ export async function pickListRow(
 
 /** Asks for one of `rows`, each shown with its parent, unless there is only one. */
 export async function pickAmong<One extends Row>(
-  context: Pick<Asking, 'tree'>,
+  context: Pick<RowPickContext, 'tree'>,
   rows: readonly One[],
   title: string,
 ): Promise<One | undefined> {
@@ -109,7 +109,9 @@ export async function pickAmong<One extends Row>(
 type RowItem<One extends Row> = vscode.QuickPickItem & { readonly row: One };
 
 /** Labels rows as the tree does. */
-function itemIn({ tree }: Pick<Asking, 'tree'>): <One extends Row>(row: One) => RowItem<One> {
+function itemIn({
+  tree,
+}: Pick<RowPickContext, 'tree'>): <One extends Row>(row: One) => RowItem<One> {
   return (row) => {
     const { label, description } = tree.getTreeItem(row);
     return {
@@ -121,7 +123,7 @@ function itemIn({ tree }: Pick<Asking, 'tree'>): <One extends Row>(row: One) => 
 }
 
 async function streamsOf(
-  { sourceOf }: Asking,
+  { sourceOf }: RowPickContext,
   parent: ClusterNode,
 ): Promise<readonly StreamNode[]> {
   const { cluster, connection } = parent;

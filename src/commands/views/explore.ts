@@ -10,7 +10,7 @@ import type { DecodedAddress } from '../../documents/asText/decodedAddress';
 import { baseName } from '../../documents/files/tabName';
 import { clientLanguage, isAudit } from '../../editor/languages';
 import type { TabRequest } from '../../explorer/explorerTab';
-import { Wish } from '../../explorer/readableLogs';
+import { ReadAction } from '../../explorer/readableLogs';
 import { clientLineId } from '../../explorerModel/client/clientTimeline';
 import { idOfRow } from '../../explorerModel/eventIds';
 import type { Node } from '../../sidebar/nodes';
@@ -137,7 +137,7 @@ export const mergeOpenLogs: CommandFactory = (context) => async () => {
 };
 
 export const searchEvents = leadingTo(() => ({ focus: 'focusSearch' }));
-export const searchAgain = leadingTo(() => ({ wish: Wish.reload }));
+export const searchAgain = leadingTo(() => ({ readAction: ReadAction.reload }));
 export const openTimeRange = leadingTo(() => ({ focus: 'focusTime' }));
 export const resumeTail = leadingTo(() => ({ live: 'on' }));
 export const pauseTail = leadingTo(() => ({ live: 'paused' }));
@@ -167,7 +167,7 @@ export function orInExplorer(wish: string, onStream: CommandFactory): CommandFac
     return async (...args) => {
       const tab = args.length === 0 ? context.activeExplorer() : undefined;
       if (tab === undefined) await command(...args);
-      else tab.request({ wish });
+      else tab.request({ readAction: wish });
     };
   };
 }

@@ -132,7 +132,7 @@ export async function askForLogs(context: Context): Promise<readonly Chosen[]> {
     [vscode.l10n.t('Logs')]: logExtensions,
     [vscode.l10n.t('All files')]: ['*'],
   };
-  const ways = [
+  const choices = [
     ...(open === undefined
       ? []
       : [{ label: vscode.l10n.t('The Active Log'), ask: () => Promise.resolve(open) }]),
@@ -147,6 +147,6 @@ export async function askForLogs(context: Context): Promise<readonly Chosen[]> {
         vscode.window.showOpenDialog({ title, canSelectFolders: true, canSelectFiles: false }),
     },
   ];
-  const way = await vscode.window.showQuickPick(ways, { title });
-  return [(await way?.ask()) ?? []].flat();
+  const choice = await vscode.window.showQuickPick(choices, { title });
+  return [(await choice?.ask()) ?? []].flat();
 }

@@ -4,7 +4,7 @@ import { idOfRow } from '../../explorerModel/eventIds';
 import { searchOfFilter } from '../../audit/search/filterSearch';
 import { allOf } from '../../audit/search/search';
 import type { EventFilter } from '../../audit/filter/eventFilter';
-import { sessionNotTold } from '../../audit/describe/describeHandle';
+import { unknownSessionMessage } from '../../audit/describe/describeHandle';
 import { sessionOf } from '../../audit/subjects/relations';
 import { hostSlicing, inSlices } from '../../audit/slices';
 import type { AuditLog } from '../../audit/table/auditLog';
@@ -102,7 +102,7 @@ export const filterBySession = filteringBy(
     if (handle === undefined) return undefined;
     await inSlices(log.lookups.recordSteps(), hostSlicing);
     const session = sessionOf(log, row);
-    if (session === undefined) throw new HumanError(sessionNotTold());
+    if (session === undefined) throw new HumanError(unknownSessionMessage());
     const [first, last] = timesOf(table, session.rows);
     const reboot = table.rebootCounter(row);
     return {

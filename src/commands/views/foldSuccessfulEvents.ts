@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { Ended } from '../../audit/event/ended';
+import { OutcomeCode } from '../../audit/event/ended';
 import { auditLanguage } from '../../editor/languages';
 import { HumanError } from '../../sources/humanError';
 import type { CommandFactory } from '../context';
@@ -18,7 +18,7 @@ function onSuccessfulEvents(command: 'editor.fold' | 'editor.unfold'): CommandFa
       const { table } = audit.log(document);
       const selectionLines: number[] = [];
       for (let row = 0; row < table.length; row++) {
-        if (table.ended(row) === Ended.success) selectionLines.push(table.line(row));
+        if (table.ended(row) === OutcomeCode.success) selectionLines.push(table.line(row));
       }
       await vscode.commands.executeCommand(command, { selectionLines, levels: 1 });
     };

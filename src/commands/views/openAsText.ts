@@ -44,11 +44,11 @@ export async function openText(
     preview: false,
     ...(line !== undefined && { selection: new vscode.Range(line, 0, line, 0) }),
   });
-  if (view === undefined || view.left === 0) return;
+  if (view === undefined || view.omittedCount === 0) return;
   void vscode.window.showWarningMessage(
     vscode.l10n.t(
       '{0} more events do not fit into one text. Narrow the search in the explorer.',
-      view.left.toLocaleString(vscode.env.language),
+      view.omittedCount.toLocaleString(vscode.env.language),
     ),
   );
 }

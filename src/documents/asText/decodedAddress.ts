@@ -4,9 +4,9 @@ import type { WantedEvents } from '../../audit/decoded/foundOrder';
 import { parseSearch } from '../../audit/search/parseSearch';
 import { clockOfNow } from '../../audit/search/searchTimes';
 import { parsedUris } from '../explorerAddress';
-import { tabName, logPath, mergedName, longestName } from '../files/tabName';
+import { tabName, logPath, mergedName, maxNameLength } from '../files/tabName';
 import { decodedScheme, tailScheme, explorerScheme } from '../schemes';
-import { tailAddress, releasedSearch } from './releasedAddresses';
+import { tailAddress, legacySearch } from './releasedAddresses';
 
 const extension = '.hsmdecoded';
 
@@ -25,7 +25,7 @@ export interface DecodedAddress {
 export function viewUri({ sources, search }: DecodedAddress): vscode.Uri {
   const [first] = sources;
   const name = sources.length === 1 && first !== undefined ? logPath(first) : mergedName(sources);
-  const words = search === '' ? '' : ` (${tabName(search, longestName)})`;
+  const words = search === '' ? '' : ` (${tabName(search, maxNameLength)})`;
   const parts = sources.map((source) => source.toString());
   if (search !== '') parts.push(`?${new URLSearchParams({ search }).toString()}`);
   return vscode.Uri.from({
@@ -41,7 +41,7 @@ export function decodedAddress(uri: vscode.Uri): DecodedAddress | undefined {
   if (uri.scheme !== decodedScheme || uri.query === '') return undefined;
   const parts = uri.query.split(' ');
   const query = parts.at(-1)?.startsWith('?') === true ? (parts.pop()?.slice(1) ?? '') : '';
-  const search = new URLSearchParams(query).get('search') ?? releasedSearch(query);
+  const search = new URLSearchParams(query).get('search') ?? legacySearch(query);
   const sources = parsedUris(parts);
   return search === undefined || sources === undefined || sources.length === 0
     ? undefined

@@ -7,10 +7,10 @@ import { distinctNames } from '../files/tabName';
 import { explorerScheme, tailScheme, decodedScheme } from '../schemes';
 import { decodedAddress, type DecodedAddress, wantedEvents } from './decodedAddress';
 import { MergedPlaces } from './mergedPlaces';
-import { shownWith } from '../readingPlaces';
+import { waitForLineCount } from '../readingPlaces';
 import { ReadonlyFiles, type FileContent, type FileContents } from '../files/readonlyFiles';
 import { hostSlicing, inSlices } from '../../audit/slices';
-import { restBeforeReading, restMs, type MadeIn } from './restBeforeReading';
+import { reloadDelay, minReloadDelayMs, type BuildTime } from './restBeforeReading';
 import type { SourceLogs, SourceLog } from './sourceLogs';
 import { SourceWatch } from './sourceWatch';
 import { streamAddress } from '../streams/streamAddress';
@@ -21,7 +21,7 @@ interface DecodedDocument extends FileContent {
   readonly logs: readonly SourceLog[];
   /** The configured columns. A merged view adds one. */
   readonly columns: readonly EventColumn[];
-  readonly making: MadeIn;
+  readonly making: BuildTime;
 }
 
 /** Logs that the explorer's reader holds for a view until disposed. */
@@ -48,7 +48,7 @@ export interface ExploredSources {
 }
 
 /** A view that is being built. */
-interface Making {
+interface PendingView {
   readonly logs: readonly SourceLog[];
   readonly columns: readonly EventColumn[];
   readonly abort: AbortController;
@@ -64,7 +64,7 @@ export interface ColumnSetting {
 /**
  * VS Code hides documents over 50 MB from extensions, which would break hovers and Go to Raw Event.
  */
-const mostCharacters = 45_000_000;
+const maxCharacters = 45_000_000;
 
 /**
  * Serves decoded views (one event per line) as `cloudhsm-decoded` files and updates them when their
@@ -72,12 +72,12 @@ const mostCharacters = 45_000_000;
  */
 export class DecodedDocuments implements FileContents, vscode.Disposable {
   private readonly documents = new Map<string, DecodedDocument>();
-  private readonly making = new Map<string, Making>();
+  private readonly making = new Map<string, PendingView>();
   /** By view, then by source. */
   private readonly held = new Map<string, Map<string, Promise<HeldLogs>>>();
   private readonly subscriptions: vscode.Disposable[] = [];
   /** Debounce timers, by log URI. */
-  private readonly rests = new Map<string, NodeJS.Timeout>();
+  private readonly refreshTimers = new Map<string, NodeJS.Timeout>();
   /** When each log was last refreshed, in Unix ms. */
   private readonly refreshed = new Map<string, number>();
   private readonly places = new MergedPlaces();
@@ -103,7 +103,7 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
         for (const key of this.documents.keys()) this.files.changed(vscode.Uri.parse(key, true));
       }),
       vscode.workspace.onDidChangeTextDocument(({ document }) => {
-        this.refreshAtRest(document.uri);
+        this.refreshDebounced(document.uri);
       }),
       vscode.workspace.onDidCloseTextDocument((document) => {
         // A language change also fires close and open, although the document stays open.
@@ -159,7 +159,7 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
     const document = vscode.workspace.textDocuments.find((open) => sameUri(open.uri, uri));
     if (document === undefined) return now.view;
     if (now !== before) this.files.changed(uri);
-    await shownWith(document, now.view.lineCount);
+    await waitForLineCount(document, now.view.lineCount);
     return now.view;
   }
 
@@ -183,9 +183,9 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
     const logs = await this.named(uri, address);
     const columns = this.columns.value;
     const known = this.documents.get(key);
-    if (known !== undefined && isOf(known, logs, columns)) return known;
+    if (known !== undefined && isBuiltFrom(known, logs, columns)) return known;
     const making = this.making.get(key);
-    if (making !== undefined && isOf(making, logs, columns)) return making.document;
+    if (making !== undefined && isBuiltFrom(making, logs, columns)) return making.document;
     // The running build is stale. Its callers get the new result.
     making?.abort.abort();
     const made = this.make(uri, address, logs, columns, since);
@@ -245,13 +245,13 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
     logs: readonly SourceLog[],
     columns: readonly EventColumn[],
     since: number,
-  ): Making {
+  ): PendingView {
     const key = uri.toString();
     const abort = new AbortController();
     const known = this.documents.get(key);
     const newest = uri.scheme === tailScheme ? this.explored.tailLimit() : Infinity;
     const steps = decodedSteps(
-      { ...wantedEvents(address, logs, since), newest, columns, mostCharacters },
+      { ...wantedEvents(address, logs, since), newest, columns, maxCharacters },
       known?.view,
     );
     const make = async (): Promise<DecodedDocument> => {
@@ -279,8 +279,8 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
   }
 
   dispose(): void {
-    for (const timer of this.rests.values()) clearTimeout(timer);
-    this.rests.clear();
+    for (const timer of this.refreshTimers.values()) clearTimeout(timer);
+    this.refreshTimers.clear();
     for (const view of this.held.keys()) this.release(view);
     for (const { abort } of this.making.values()) abort.abort();
     vscode.Disposable.from(
@@ -293,10 +293,10 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
   }
 
   /** Refreshes a log's views once typing pauses. */
-  private refreshAtRest(source: vscode.Uri): void {
+  private refreshDebounced(source: vscode.Uri): void {
     if (source.scheme === decodedScheme || this.viewsOf(source).length === 0) return;
-    clearTimeout(this.rests.get(source.toString()));
-    this.refreshIn(source, restMs);
+    clearTimeout(this.refreshTimers.get(source.toString()));
+    this.refreshIn(source, minReloadDelayMs);
   }
 
   /**
@@ -305,19 +305,19 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
   private refreshGrown(source: vscode.Uri): void {
     const key = source.toString();
     const views = this.viewsOf(source);
-    if (views.length === 0 || this.rests.has(key)) return;
+    if (views.length === 0 || this.refreshTimers.has(key)) return;
     const making = views.flatMap((uri) => this.documents.get(uri.toString())?.making ?? []);
-    this.refreshIn(source, restBeforeReading(making, this.refreshed.get(key), this.clock()));
+    this.refreshIn(source, reloadDelay(making, this.refreshed.get(key), this.clock()));
   }
 
   private refreshIn(source: vscode.Uri, ms: number): void {
     const key = source.toString();
-    const atRest = (): void => {
-      this.rests.delete(key);
+    const onTimeout = (): void => {
+      this.refreshTimers.delete(key);
       this.refreshed.set(key, this.clock());
       this.refresh(source);
     };
-    this.rests.set(key, setTimeout(atRest, ms));
+    this.refreshTimers.set(key, setTimeout(onTimeout, ms));
   }
 
   private watchSources(): void {
@@ -369,8 +369,8 @@ function sameUri(one: vscode.Uri, other: vscode.Uri): boolean {
 }
 
 /** Whether a view was built from these logs and columns. */
-function isOf(
-  shown: Pick<Making, 'logs' | 'columns'>,
+function isBuiltFrom(
+  shown: Pick<PendingView, 'logs' | 'columns'>,
   logs: readonly SourceLog[],
   columns: readonly EventColumn[],
 ): boolean {

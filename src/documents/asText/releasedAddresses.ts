@@ -12,10 +12,10 @@ import type { StreamAddress } from '../streams/streamAddress';
 // Parses the URIs of tabs restored from version 0.1.0. Nothing creates them any more.
 
 /** A restored tail starts this long before the window opened, in ms. */
-const tailBack = 600_000;
+const tailLookbackMs = 600_000;
 
 /** Converts a URI's filter to a search; undefined if the filter is invalid. */
-export function releasedSearch(query: string): string | undefined {
+export function legacySearch(query: string): string | undefined {
   const filter = parseFilter(query);
   return filter && searchOfFilter(filter);
 }
@@ -25,9 +25,9 @@ export function tailAddress({
   query,
 }: vscode.Uri): { readonly sources: readonly vscode.Uri[]; readonly search: string } | undefined {
   const { connection, logGroup, stream, filter = '' } = membersOf(query);
-  const search = releasedSearch(filter);
+  const search = legacySearch(filter);
   if (connection === undefined || logGroup === undefined || search === undefined) return undefined;
-  const from = Math.floor((performance.timeOrigin - tailBack) / 1000) * 1e6;
+  const from = Math.floor((performance.timeOrigin - tailLookbackMs) / 1000) * 1e6;
   return {
     sources: [clusterUri(connection, logGroup)],
     search: allOf(

@@ -4,33 +4,33 @@ import type { TimeSpan } from '../../audit/time/timeRange';
 import type { Clock } from '../../sources/clock';
 import { openIndexedFile, type IndexedFile } from '../../sources/files/indexedFile';
 import { HumanError } from '../../sources/humanError';
-import type { KeptSearch } from '../../sources/search/keptSearches';
+import type { StoredSearch } from '../../sources/search/keptSearches';
 import { searchLogs } from '../../sources/search/logSearch';
-import { missingWords } from '../../sources/search/missingWords';
+import { incompleteSearchMessage } from '../../sources/search/missingWords';
 import { type FileContent, type FileContents, ReadonlyFiles } from '../files/readonlyFiles';
-import { RecentlyUsed } from '../recentlyUsed';
+import { LruCache } from '../recentlyUsed';
 import { eventTexts } from '../streams/fetchedLog';
 import type { FindSource } from '../streams/streamDocuments';
 import { type FoundAddress, searchAddress, rangeAddress } from './releasedAddresses';
 
 /** The number of texts cached in memory. */
-const mostKept = 32;
+const maxKept = 32;
 /** VS Code hides documents over 50 MB from extensions. */
-const mostCharacters = 45_000_000;
+const maxCharacters = 45_000_000;
 
 interface Excerpt extends FileContent {
   readonly missing?: string | undefined;
 }
 
 /** Restores the raw tabs of version 0.1.0: time ranges of files and search results. */
-export class ReleasedDocuments implements FileContents, vscode.Disposable {
-  private readonly excerpts = new RecentlyUsed<Promise<Excerpt>>(mostKept);
+export class LegacyDocuments implements FileContents, vscode.Disposable {
+  private readonly excerpts = new LruCache<Promise<Excerpt>>(maxKept);
   readonly files: ReadonlyFiles;
 
   /** @param kept reads a stored result from disk */
   constructor(
     private readonly findSource: FindSource,
-    private readonly kept: (address: FoundAddress) => Promise<KeptSearch | undefined>,
+    private readonly kept: (address: FoundAddress) => Promise<StoredSearch | undefined>,
     private readonly clock: Clock,
     private readonly report: (error: unknown) => void,
   ) {
@@ -79,14 +79,14 @@ export class ReleasedDocuments implements FileContents, vscode.Disposable {
     stream,
     query,
     range,
-  }: FoundAddress): Promise<KeptSearch> {
+  }: FoundAddress): Promise<StoredSearch> {
     const result = await searchLogs(
       this.findSource(connection),
       { cluster: { logGroup, name: logGroup, arn: undefined }, streams: [stream], query, range },
       { clock: this.clock, random: Math.random, signal: new AbortController().signal },
     );
     if (result.failure !== undefined) throw result.failure;
-    return { events: result.events, missing: missingWords(result) };
+    return { events: result.events, missing: incompleteSearchMessage(result) };
   }
 }
 
@@ -106,7 +106,7 @@ function textOf(file: IndexedFile, { from, to }: TimeSpan): string {
     if (isIn) first ??= row;
     if (isIn || first === undefined) continue;
     size += table.end(row - 1) - table.start(first);
-    if (size > mostCharacters) {
+    if (size > maxCharacters) {
       throw new HumanError(
         l10n.t('The events in this range exceed 45 MB. Explore the file instead.'),
       );

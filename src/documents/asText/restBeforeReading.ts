@@ -1,14 +1,14 @@
 /** The minimum delay before a changed log is reloaded. */
-export const restMs = 300;
+export const minReloadDelayMs = 300;
 
 /** Spend at most a fifth of the time reloading a file that keeps growing. */
 const share = 5;
 
 /** A build that appears to need more was interrupted by system sleep. */
-const mostRestMs = 30_000;
+const maxDelayMs = 30_000;
 
 /** The start and end of a view's build, including reading its logs, in Unix ms. */
-export interface MadeIn {
+export interface BuildTime {
   readonly since: number;
   readonly until: number;
 }
@@ -19,14 +19,14 @@ export interface MadeIn {
  * @param begun the start of a later build, which may still be running, in Unix ms
  * @param now Unix ms
  */
-export function restBeforeReading(
-  made: readonly MadeIn[],
+export function reloadDelay(
+  made: readonly BuildTime[],
   begun: number | undefined,
   now: number,
 ): number {
-  const rests = made.map(
+  const delays = made.map(
     ({ since, until }) =>
-      Math.min(share * (until - since), mostRestMs) - (now - Math.max(since, begun ?? since)),
+      Math.min(share * (until - since), maxDelayMs) - (now - Math.max(since, begun ?? since)),
   );
-  return Math.min(Math.max(restMs, ...rests), mostRestMs);
+  return Math.min(Math.max(minReloadDelayMs, ...delays), maxDelayMs);
 }

@@ -6,7 +6,7 @@ import { unwrappedLog, type UnwrappedLog } from '../../audit/containers/unwrappe
 import type { NamedLog } from '../../audit/decoded/decodedView';
 import { hsmIdIn } from '../../audit/event/hsmId';
 import { hostSlicing, inSlices } from '../../audit/slices';
-import { namesIn } from '../../sources/files/namesIn';
+import { namesInPath } from '../../sources/files/namesIn';
 import { recordGunzip } from '../../sources/files/gunzip';
 import { baseName } from '../files/tabName';
 import { streamAddress } from '../streams/streamAddress';
@@ -73,7 +73,9 @@ export class SourceLogs {
   /** The name of a log's HSM, if its URI, file name or folder reveals it. */
   nameOf(source: vscode.Uri): string | undefined {
     const file = rangeAddress(source)?.source ?? source;
-    return streamAddress(source)?.stream ?? namesIn(file.path).stream ?? hsmIdIn(baseName(source));
+    return (
+      streamAddress(source)?.stream ?? namesInPath(file.path).stream ?? hsmIdIn(baseName(source))
+    );
   }
 
   forget(source: vscode.Uri): void {

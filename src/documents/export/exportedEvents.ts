@@ -1,10 +1,10 @@
 import type { EventOrigin } from '../../audit/export/exportedEvent';
-import { csvHeader, csvLine, spreadsheetMark } from '../../audit/export/csv';
+import { csvHeader, csvLine, csvByteOrderMark } from '../../audit/export/csv';
 import { ndjsonLine } from '../../audit/export/ndjson';
 import type { EventPlace } from '../../audit/containers/unwrappedLog';
 import type { NamedLog, ShownEvent } from '../../audit/decoded/decodedView';
 import { whoActed, streamOfRow } from '../../audit/decoded/viewRecords';
-import type { WhoActed } from '../../audit/record/who';
+import type { SenderLookup } from '../../audit/record/who';
 import type { AuditLog } from '../../audit/table/auditLog';
 import { searchAddress } from '../asText/releasedAddresses';
 import { streamAddress } from '../streams/streamAddress';
@@ -32,14 +32,14 @@ export function* exportPieces(
   list: EventList,
   format: ExportFormat,
 ): Generator<{ readonly text: string; readonly done: number }, void, undefined> {
-  let who: WhoActed | undefined;
+  let who: SenderLookup | undefined;
   if (format === 'csv' || format === 'ndjson-who') {
     const steps = whoActed(list.logs);
     let step = steps.next();
     for (; step.done !== true; step = steps.next()) yield { text: '', done: 0 };
     who = step.value;
   }
-  if (format === 'csv') yield { text: spreadsheetMark + csvHeader(true), done: 0 };
+  if (format === 'csv') yield { text: csvByteOrderMark + csvHeader(true), done: 0 };
   for (let from = 0; from < list.events.length; from += pieceLength) {
     const piece = list.events.slice(from, from + pieceLength);
     const text = piece.map((event) => exportedText(list, event, format, who)).join('');
@@ -51,7 +51,7 @@ function exportedText(
   list: EventList,
   event: ShownEvent,
   format: ExportFormat,
-  who: WhoActed | undefined,
+  who: SenderLookup | undefined,
 ): string {
   const log = list.logs[event.log]?.log;
   if (log === undefined) return '';

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { fileName } from '../../audit/text/printable';
+import { safeFileName } from '../../audit/text/printable';
 import { temporaryFile } from '../../sources/files/temporaryFile';
 
 /**
@@ -12,7 +12,7 @@ export async function scratchText(
   text: string,
   report: (error: Error) => void,
 ): Promise<vscode.Uri> {
-  const file = await temporaryFile(fileName(name), text);
+  const file = await temporaryFile(safeFileName(name), text);
   const uri = vscode.Uri.file(file.path);
   const shows = (tab: vscode.Tab): boolean =>
     urisOf(tab).some((one) => one.toString() === uri.toString());

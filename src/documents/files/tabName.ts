@@ -55,11 +55,11 @@ export function mergedName(sources: readonly vscode.Uri[]): string {
   const isOne = range !== '' && words.every((word) => word.endsWith(range));
   const names = words
     .slice(0, named)
-    .map((word) => tabName(isOne ? word.slice(0, -range.length) : word, longestName));
+    .map((word) => tabName(isOne ? word.slice(0, -range.length) : word, maxNameLength));
   const more = sources.length - named;
   if (more > 0) names.push(l10n.t('{0} more', more));
-  return `${names.join(' + ')}${isOne ? tabName(range, longestName) : ''}`;
+  return `${names.join(' + ')}${isOne ? tabName(range, maxNameLength) : ''}`;
 }
 
 /** Longer names make a tab that is wider than the window. */
-export const longestName = 100;
+export const maxNameLength = 100;

@@ -14,8 +14,8 @@ export function joinedBytes(pieces: readonly Uint8Array[]): Uint8Array {
  * Writes a file atomically, through a temporary name. Overwrites, since the save dialog has already
  * confirmed that.
  */
-export async function writeWhole(uri: vscode.Uri, bytes: Uint8Array): Promise<void> {
-  await wholeOrNothing(uri, async (unfinished) => {
+export async function writeFileAtomically(uri: vscode.Uri, bytes: Uint8Array): Promise<void> {
+  await atomically(uri, async (unfinished) => {
     await vscode.workspace.fs.writeFile(unfinished, bytes);
   });
 }
@@ -24,12 +24,12 @@ export async function writeWhole(uri: vscode.Uri, bytes: Uint8Array): Promise<vo
  * Writes a folder atomically.
  * @param files by name
  */
-export async function writeWholeFolder(
+export async function writeFolderAtomically(
   uri: vscode.Uri,
   files: ReadonlyMap<string, Uint8Array>,
   signal: AbortSignal,
 ): Promise<void> {
-  await wholeOrNothing(uri, async (unfinished) => {
+  await atomically(uri, async (unfinished) => {
     await vscode.workspace.fs.createDirectory(unfinished);
     for (const [name, bytes] of files) {
       signal.throwIfAborted();
@@ -38,7 +38,7 @@ export async function writeWholeFolder(
   });
 }
 
-async function wholeOrNothing(
+async function atomically(
   uri: vscode.Uri,
   write: (unfinished: vscode.Uri) => Promise<void>,
 ): Promise<void> {

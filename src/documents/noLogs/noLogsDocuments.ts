@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import * as vscode from 'vscode';
-import { escaped } from '../../audit/export/markdown';
+import { escapeMarkdown } from '../../audit/export/markdown';
 import { printable } from '../../audit/text/printable';
 import type { AwsConnection } from '../../sources/connections/connection';
 import type { CheckOutcome, CheckStep } from '../../sources/noLogs/checkStep';
@@ -99,8 +99,8 @@ export function reportText(
 ): string {
   const time = new Date(now).toISOString().replace('T', ' ').slice(0, 19);
   const head = [
-    `# ${escaped(l10n.t('Logs of {0}', name))}`,
-    escaped(
+    `# ${escapeMarkdown(l10n.t('Logs of {0}', name))}`,
+    escapeMarkdown(
       l10n.t('Checked at {0} UTC using connection {1}. {2}', time, connection, verdict(steps)),
     ),
   ];
@@ -109,9 +109,9 @@ export function reportText(
 
 function stepText({ title, outcome, finding, remedy, command }: CheckStep, index: number): string {
   const parts = [
-    `## ${index + 1}\\. ${escaped(title)}: ${outcomeWord(outcome)}`,
-    escaped(finding),
-    ...(remedy === undefined ? [] : [escaped(remedy)]),
+    `## ${index + 1}\\. ${escapeMarkdown(title)}: ${outcomeWord(outcome)}`,
+    escapeMarkdown(finding),
+    ...(remedy === undefined ? [] : [escapeMarkdown(remedy)]),
     ...(command === undefined ? [] : [codeBlock(command)]),
   ];
   return parts.join('\n\n');

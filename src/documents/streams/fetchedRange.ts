@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import type { FetchProgress } from '../../sources/fetch/rangeFetch';
-import { unreadWords } from '../../sources/fetch/unreadWords';
+import { unreadMessages } from '../../sources/fetch/unreadWords';
 import type { RangeRead } from '../../sources/fetch/rangeReader';
 import { HumanError } from '../../sources/humanError';
 import type { LogSource } from '../../sources/logSource';
@@ -57,7 +57,7 @@ export class FetchedRange implements FetchedLog {
   }
 
   load(signal?: AbortSignal, onProgress?: (progress: FetchProgress) => void): Promise<void> {
-    return this.inTurn(async () => {
+    return this.enqueue(async () => {
       if (this.loaded) return;
       await this.read(signal, onProgress);
       this.loaded = true;
@@ -71,7 +71,7 @@ export class FetchedRange implements FetchedLog {
 
   /** Retries what is missing and picks up late events. */
   loadNewer(signal?: AbortSignal): Promise<number> {
-    return this.inTurn(async () => {
+    return this.enqueue(async () => {
       const before = this.count;
       await this.read(signal);
       return this.count - before;
@@ -79,7 +79,7 @@ export class FetchedRange implements FetchedLog {
   }
 
   fetchAgain(part: TimeRange, signal?: AbortSignal): Promise<number> {
-    return this.inTurn(async () => {
+    return this.enqueue(async () => {
       const before = this.count;
       const { failure, isTooLong } = await this.read(signal, undefined, part);
       if (failure !== undefined) throw failure;
@@ -98,7 +98,7 @@ export class FetchedRange implements FetchedLog {
     // Nothing to forget: a range is restored from its URI alone.
   }
 
-  private inTurn<Result>(fetch: () => Promise<Result>): Promise<Result> {
+  private enqueue<Result>(fetch: () => Promise<Result>): Promise<Result> {
     const turn = this.loading.then(fetch);
     this.loading = turn.catch(() => undefined); // the caller sees the error; the queue continues
     return turn;
@@ -122,7 +122,7 @@ export class FetchedRange implements FetchedLog {
     // Show the error rather than an empty document.
     const [first] = unread;
     if (events.length === 0 && first?.reason !== undefined) throw first.reason;
-    [this.notRead] = unreadWords(unread);
+    [this.notRead] = unreadMessages(unread);
     this.shown = eventTexts(events);
     this.count = events.length;
     this.changed = Math.max(this.clock(), this.changed + 1);

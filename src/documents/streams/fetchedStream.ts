@@ -3,7 +3,7 @@ import * as l10n from '@vscode/l10n';
 import { type Gap, gapOf, isClosed, takePage, type GapSide } from '../../sources/fetch/gap';
 import type { FetchProgress } from '../../sources/fetch/rangeFetch';
 import type { RangeRead, RangeReadOptions } from '../../sources/fetch/rangeReader';
-import { unreadWords } from '../../sources/fetch/unreadWords';
+import { unreadMessages } from '../../sources/fetch/unreadWords';
 import { HumanError } from '../../sources/humanError';
 import type {
   EventPage,
@@ -33,7 +33,7 @@ export class FetchedStream implements FetchedLog {
   /** The unread time before the oldest fetched event. */
   private olderGap: Gap = gapOf(allTime);
   /** The pagination token for the previous page; undefined to request it by time. */
-  private olderPlace: string | undefined;
+  private olderToken: string | undefined;
   private loading: Promise<unknown> = Promise.resolve();
   private loaded = false;
   private isShown = true;
@@ -79,7 +79,7 @@ export class FetchedStream implements FetchedLog {
    * calls wait for the same fetch.
    */
   load(signal?: AbortSignal, onProgress?: (progress: FetchProgress) => void): Promise<void> {
-    return this.inTurn(async () => {
+    return this.enqueue(async () => {
       if (this.loaded) return;
       const shownFrom = this.store.shown.from(this.address);
       const read =
@@ -99,7 +99,7 @@ export class FetchedStream implements FetchedLog {
    * @returns the number of new events
    */
   loadOlder(signal?: AbortSignal): Promise<number> {
-    return this.inTurn(async () => {
+    return this.enqueue(async () => {
       const before = this.eventCount;
       if (this.hasOlder) await this.addPage(signal);
       return this.eventCount - before;
@@ -113,7 +113,7 @@ export class FetchedStream implements FetchedLog {
    * @returns the number of new events
    */
   loadNewer(signal?: AbortSignal): Promise<number> {
-    return this.inTurn(async () => {
+    return this.enqueue(async () => {
       const before = this.eventCount;
       if (this.notRead !== undefined) {
         await this.restore(this.shownFrom, { ...(signal && { signal }) });
@@ -136,7 +136,7 @@ export class FetchedStream implements FetchedLog {
   }
 
   fetchAgain(part: TimeRange, signal?: AbortSignal): Promise<number> {
-    return this.inTurn(async () => {
+    return this.enqueue(async () => {
       const before = this.eventCount;
       const read = await this.restore(this.shownFrom, { again: part, ...(signal && { signal }) });
       if (read.failure !== undefined) throw read.failure;
@@ -157,7 +157,7 @@ export class FetchedStream implements FetchedLog {
   }
 
   /** Serialises fetches so that no page is requested twice. */
-  private inTurn<Result>(fetch: () => Promise<Result>): Promise<Result> {
+  private enqueue<Result>(fetch: () => Promise<Result>): Promise<Result> {
     const turn = this.loading.then(fetch);
     this.loading = turn.catch(() => undefined); // the caller sees the error; the queue continues
     return turn;
@@ -182,8 +182,8 @@ export class FetchedStream implements FetchedLog {
     this.fetched = new StreamText();
     this.fetched.addOlder(events, from === 0);
     this.olderGap = gapOf({ from: 0, to: from });
-    this.olderPlace = undefined;
-    [this.notRead] = unreadWords(unread);
+    this.olderToken = undefined;
+    [this.notRead] = unreadMessages(unread);
     this.touch();
     return read;
   }
@@ -191,11 +191,11 @@ export class FetchedStream implements FetchedLog {
   /** Prepends the next older page that has events, if any. */
   private async addPage(signal: AbortSignal | undefined): Promise<void> {
     try {
-      await this.addFrom(this.olderPlace, signal);
+      await this.addFrom(this.olderToken, signal);
     } catch (error) {
       if (!(error instanceof HumanError) || error.nature !== 'placeLost') throw error;
       // Pagination tokens expire after a day.
-      this.olderPlace = undefined;
+      this.olderToken = undefined;
       await this.addFrom(undefined, signal);
     }
     if (this.isShown) this.store.shown.note(this.address, this.shownFrom);
@@ -210,8 +210,8 @@ export class FetchedStream implements FetchedLog {
     const size = this.eventCount === 0 ? { pageEvents: firstEvents } : {};
     for await (const page of this.pages({ direction: 'older', ...begin, ...size }, signal)) {
       // A request by time returns the boundary millisecond again.
-      if (byTime && this.olderPlace === undefined) gap.high.pending = [];
-      this.olderPlace = page.next;
+      if (byTime && this.olderToken === undefined) gap.high.pending = [];
+      this.olderToken = page.next;
       const events = fresh(page.events);
       this.keep(gap, 'high', page, readAt);
       this.fetched.addOlder(events, isClosed(gap));

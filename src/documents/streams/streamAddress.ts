@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { timeInName } from '../../audit/time/moments';
+import { formatTimeForFileName } from '../../audit/time/moments';
 import { endOfTime, type TimeRange } from '../../sources/timeRange';
 import type { LogSource } from '../../sources/logSource';
 import { streamScheme } from '../schemes';
@@ -39,8 +39,8 @@ export function streamUri({ connection, logGroup, stream, range }: StreamAddress
  * contains.
  */
 function rangeName({ from, to }: TimeRange): string {
-  const first = from === 0 ? '' : timeInName(from, 'minutes');
-  const last = to === endOfTime ? '' : timeInName(to, 'minutes');
+  const first = from === 0 ? '' : formatTimeForFileName(from, 'minutes');
+  const last = to === endOfTime ? '' : formatTimeForFileName(to, 'minutes');
   const day = first.slice(0, first.indexOf(' ') + 1);
   return `${first}–${last.startsWith(day) ? last.slice(day.length) : last}`;
 }

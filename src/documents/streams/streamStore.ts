@@ -21,7 +21,7 @@ export interface StreamStore {
 
 const stateKey = 'shownStreams';
 /** Only the most recently extended streams are remembered. */
-const mostRemembered = 100;
+const maxRemembered = 100;
 
 /** Remembers how far back each stream is loaded (Unix ms), to restore it after a window reload. */
 export class ShownStreams {
@@ -54,7 +54,7 @@ export class ShownStreams {
   }
 
   private write(entries: readonly (readonly [string, unknown])[]): void {
-    const kept = Object.fromEntries(entries.slice(-mostRemembered));
+    const kept = Object.fromEntries(entries.slice(-maxRemembered));
     Promise.resolve(this.state.update(stateKey, kept)).catch(this.report);
   }
 }

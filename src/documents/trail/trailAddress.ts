@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import { tabName, baseName } from '../files/tabName';
-import { timeInName } from '../../audit/time/moments';
+import { formatTimeForFileName } from '../../audit/time/moments';
 import type { TimeRange } from '../../sources/timeRange';
 import { trailScheme } from '../schemes';
 
@@ -29,7 +29,7 @@ export function trailUri(address: TrailAddress): vscode.Uri {
   const part =
     range === undefined
       ? ''
-      : ` (from ${timeInName(range.from, 'minutes')} to ${timeInName(range.to, 'minutes')})`;
+      : ` (from ${formatTimeForFileName(range.from, 'minutes')} to ${formatTimeForFileName(range.to, 'minutes')})`;
   return uri(`/${tabName(connection)}/${tabName(name + part)}`, {
     connection,
     ...(logGroup !== undefined && { logGroup }),

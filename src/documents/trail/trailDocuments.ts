@@ -15,7 +15,7 @@ import type { FindSource } from '../streams/streamDocuments';
 import { trailAddress, type TrailAddress } from './trailAddress';
 
 /** Ten seconds at CloudTrail's quota of two requests per second. */
-const mostPages = 20;
+const maxPages = 20;
 
 /** Serves decoded CloudTrail events as `cloudhsm-trail` files. */
 export class TrailDocuments implements FileContents, vscode.Disposable {
@@ -110,7 +110,7 @@ export class TrailDocuments implements FileContents, vscode.Disposable {
     const reading = await readTrail(
       health,
       { ...(range !== undefined && { range }), ...(signal !== undefined && { signal }) },
-      mostPages,
+      maxPages,
     );
     const { events, cutAt, partNames, cause } = reading;
     if (cause !== undefined && events.length === 0) throw cause as Error;

@@ -7,7 +7,7 @@ import { recordsIn, type WrappedRecord } from '../../client/wrappedRecords';
 import { descriptionMarkdown } from '../descriptionMarkdown';
 
 /** How many lines above a failed call to search for its cause. */
-const mostAbove = 500;
+const maxAbove = 500;
 
 /** Explains a line's message and codes, their usual causes and what to do. */
 export class ClientHover implements vscode.HoverProvider {
@@ -50,5 +50,5 @@ function* linesAbove(
   index: number,
 ): Generator<string> {
   for (const { text } of records.slice(0, index).reverse()) yield text;
-  for (let at = line - 1; at >= Math.max(0, line - mostAbove); at--) yield textAt(document, at);
+  for (let at = line - 1; at >= Math.max(0, line - maxAbove); at--) yield textAt(document, at);
 }

@@ -18,7 +18,7 @@ interface Reading {
 }
 
 /** One or two milliseconds of work. */
-const linesOfStep = 512;
+const linesPerStep = 512;
 
 /** Analyses open client logs once per version, in slices so that typing is not blocked. */
 export class ClientLogs {
@@ -43,11 +43,11 @@ function* readingSteps(
   const secrets: number[] = [];
   const encoder = new TextEncoder();
   let reader: ClientReader | undefined;
-  for (let from = 0; from < document.lineCount; from += linesOfStep) {
+  for (let from = 0; from < document.lineCount; from += linesPerStep) {
     yield;
     if (document.version !== version || document.isClosed) return undefined;
     let text = '';
-    for (let at = from; at < Math.min(from + linesOfStep, document.lineCount); at++) {
+    for (let at = from; at < Math.min(from + linesPerStep, document.lineCount); at++) {
       const plain = withoutColours(document.lineAt(at).text);
       if (withoutSecrets(plain) !== plain) secrets.push(at);
       text += `${plain}\n`;

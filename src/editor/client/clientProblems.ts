@@ -6,10 +6,10 @@ import { clientLanguage } from '../languages';
 import { problemSource } from '../problems/problemSource';
 import type { ClientLogs } from './clientLogs';
 
-const restMs = 400;
+const debounceMs = 400;
 
 /** VS Code's limit per file. */
-const most = 1000;
+const maxProblems = 1000;
 
 /** Reports distinct failures and exposed passwords in open client logs as Problems. */
 export class ClientProblems implements vscode.Disposable {
@@ -24,7 +24,7 @@ export class ClientProblems implements vscode.Disposable {
     const { workspace } = vscode;
     this.subscription = vscode.Disposable.from(
       workspace.onDidOpenTextDocument((document) => this.listIn(document, 0)),
-      workspace.onDidChangeTextDocument(({ document }) => this.listIn(document, restMs)),
+      workspace.onDidChangeTextDocument(({ document }) => this.listIn(document, debounceMs)),
       // A language change also fires close and open.
       workspace.onDidCloseTextDocument(({ uri }) => this.forget(uri)),
     );
@@ -50,7 +50,7 @@ export class ClientProblems implements vscode.Disposable {
     const { failures, secrets } = log;
     this.collection.set(document.uri, [
       ...secretRemark(document, secrets),
-      ...failures.slice(0, most - 1).map((failure) => problemOf(document, failure)),
+      ...failures.slice(0, maxProblems - 1).map((failure) => problemOf(document, failure)),
     ]);
   }
 

@@ -6,7 +6,7 @@ import { colourLegend, isTooLarge, type ColourType } from '../viewportColours';
 import { cellsOf, type ShownCell } from './decodedViews';
 
 /** Far more than any viewport shows. */
-const mostLines = 2000;
+const maxLines = 2000;
 
 /** Colours decoded views that are too large for VS Code to tokenise. */
 export class DecodedColours implements vscode.DocumentRangeSemanticTokensProvider {
@@ -19,7 +19,7 @@ export class DecodedColours implements vscode.DocumentRangeSemanticTokensProvide
     const view = isTooLarge(document) ? this.lookup(document.uri) : undefined;
     if (view === undefined) return undefined;
     const builder = new vscode.SemanticTokensBuilder(colourLegend);
-    const last = Math.min(end.line, start.line + mostLines, document.lineCount - 1);
+    const last = Math.min(end.line, start.line + maxLines, document.lineCount - 1);
     for (let line = start.line; line <= last; line++) {
       const { text } = document.lineAt(line);
       if (view.eventAt(line) === undefined) {
@@ -60,17 +60,17 @@ const subjectPart = /"(?:[^"\\]|\\.)*(?:"|$)|\([^()]*\)|\d+|\p{L}+(?= ["\d])/gu;
 
 /** Follows the grammar: a parenthesis is a role after a name, and otherwise half of a key pair. */
 function subjectColours({ start, text }: ShownCell): readonly Coloured[] {
-  let behindName = false;
+  let isAfterName = false;
   return Array.from(text.matchAll(subjectPart), ({ 0: part, index }) => {
-    const type = subjectColour(part, behindName);
-    behindName = part.startsWith('"');
+    const type = subjectColour(part, isAfterName);
+    isAfterName = part.startsWith('"');
     return { start: start + index, length: part.length, type };
   });
 }
 
-function subjectColour(part: string, behindName: boolean): ColourType {
+function subjectColour(part: string, isAfterName: boolean): ColourType {
   if (part.startsWith('"')) return 'cloudhsmText';
-  if (part.startsWith('(')) return behindName ? 'cloudhsmUserType' : 'cloudhsmName';
+  if (part.startsWith('(')) return isAfterName ? 'cloudhsmUserType' : 'cloudhsmName';
   return /^\d/.test(part) ? 'cloudhsmNumber' : 'cloudhsmLabel';
 }
 

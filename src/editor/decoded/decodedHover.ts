@@ -13,7 +13,7 @@ import { none } from '../../audit/decoded/decodedCell';
 import { printedActor } from '../../audit/record/actors';
 import { describeCertificateField } from '../../audit/describe/describeCertificateField';
 import { describeField } from '../../audit/describe/describeField';
-import type { Reader } from '../../audit/time/moments';
+import type { Locale } from '../../audit/time/moments';
 import { descriptionMarkdown } from '../descriptionMarkdown';
 import { loginLine } from './decodedNavigation';
 import { cellsOf } from './decodedViews';
@@ -25,7 +25,7 @@ export type DecodedLookup = (uri: vscode.Uri) => DecodedView | undefined;
 export class DecodedHover implements vscode.HoverProvider {
   constructor(
     private readonly lookup: DecodedLookup,
-    private readonly reader: Reader,
+    private readonly locale: Locale,
   ) {}
 
   provideHover(document: vscode.TextDocument, position: vscode.Position): vscode.Hover | undefined {
@@ -46,10 +46,10 @@ export class DecodedHover implements vscode.HoverProvider {
           ? who(view, shown)
           : event.kind === 'audit'
             ? auditFields(event, cell.column).map((field) =>
-                describeField(field, log, row, this.reader),
+                describeField(field, log, row, this.locale),
               )
             : certificateFields(event.fields, cell.column).map((field) =>
-                describeCertificateField(field, log, this.reader),
+                describeCertificateField(field, log, this.locale),
               );
     if (descriptions.length === 0) return undefined;
     return new vscode.Hover(

@@ -41,9 +41,9 @@ export class DecodedNavigation implements vscode.DefinitionProvider, vscode.Refe
     document: vscode.TextDocument,
     position: vscode.Position,
   ): vscode.Location | undefined {
-    const asked = this.asked(document, position);
-    if (asked === undefined) return undefined;
-    const { view, events, event, column, subject } = asked;
+    const atCursor = this.atCursor(document, position);
+    if (atCursor === undefined) return undefined;
+    const { view, events, event, column, subject } = atCursor;
     const target = column === 'by' ? loginOf(view, event) : events.origin(subject, event);
     if (target === undefined) return undefined;
     const line = exactLine(view, target);
@@ -63,9 +63,9 @@ export class DecodedNavigation implements vscode.DefinitionProvider, vscode.Refe
   }
 
   provideReferences(document: vscode.TextDocument, position: vscode.Position): vscode.Location[] {
-    const asked = this.asked(document, position);
-    if (asked === undefined) return [];
-    const { view, events, event, subject } = asked;
+    const atCursor = this.atCursor(document, position);
+    if (atCursor === undefined) return [];
+    const { view, events, event, subject } = atCursor;
     const isAbout = events.about(subject, event.log);
     const locations: vscode.Location[] = [];
     for (
@@ -84,7 +84,7 @@ export class DecodedNavigation implements vscode.DefinitionProvider, vscode.Refe
   }
 
   /** The event on a line and the subject of the cell at the cursor. */
-  private asked(document: vscode.TextDocument, { line, character }: vscode.Position) {
+  private atCursor(document: vscode.TextDocument, { line, character }: vscode.Position) {
     const view = this.lookup(document.uri);
     const event = view?.eventAt(line);
     if (view === undefined || event === undefined) return undefined;

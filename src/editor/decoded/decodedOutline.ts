@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import type { DecodedView } from '../../audit/decoded/decodedView';
-import { Ended } from '../../audit/event/ended';
+import { OutcomeCode } from '../../audit/event/ended';
 import { inSlices, backgroundSlicing } from '../../audit/slices';
 import { EventNames, dayName } from '../symbols/eventName';
 import { runs } from '../symbols/outlineGroups';
@@ -10,7 +10,7 @@ import type { DecodedLookup } from './decodedHover';
  * Larger views list only failures, up to this many, because VS Code copies every symbol to the
  * renderer.
  */
-const mostListed = 10_000;
+const maxListed = 10_000;
 
 /** The outline of a decoded view: events grouped by day. */
 export class DecodedOutline implements vscode.DocumentSymbolProvider {
@@ -40,9 +40,9 @@ function* daySymbols({
     const range = new vscode.Range(lineOfEntry[first] ?? 0, 0, lineOfEntry[last] ?? 0, 2 ** 16);
     return new vscode.DocumentSymbol(name, detail, kind, range, range.with({ end: range.start }));
   };
-  const isCut = eventCount > mostListed;
+  const isCut = eventCount > maxListed;
   const days: vscode.DocumentSymbol[] = [];
-  let left = mostListed;
+  let left = maxListed;
   for (const { from, to, value } of yield* runs(0, eventCount, (entry) =>
     logOf(entry)?.names.day(order.rows[entry] ?? 0),
   )) {
@@ -56,7 +56,7 @@ function* daySymbols({
     );
     for (let entry = from; entry < to && left > 0; entry++) {
       const [log, row] = [logOf(entry), order.rows[entry] ?? 0];
-      if (log === undefined || (isCut && log.table.ended(row) !== Ended.failure)) continue;
+      if (log === undefined || (isCut && log.table.ended(row) !== OutcomeCode.failure)) continue;
       day.children.push(
         symbol(log.names.name(row), log.names.user(row), log.names.kind(row), entry),
       );

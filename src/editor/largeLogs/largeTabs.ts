@@ -1,10 +1,10 @@
 import * as vscode from 'vscode';
 
 /** VS Code hides larger files from extensions. */
-export const mostSyncedBytes = 50 * 1024 * 1024;
+export const maxSyncedBytes = 50 * 1024 * 1024;
 
 /** How long VS Code may take to sync a document to extensions. */
-const patienceMs = 1500;
+const syncDelayMs = 1500;
 
 /** Calls back for each tab that may hold an audit log but is too large for extensions. */
 export class LargeTabs implements vscode.Disposable {
@@ -30,7 +30,7 @@ export class LargeTabs implements vscode.Disposable {
       if (uri.scheme !== 'file' || !/\.(hsmaudit|log|txt)$/i.test(uri.path)) continue;
       if (this.seen.has(uri.toString())) continue;
       this.seen.add(uri.toString());
-      setTimeout(() => void this.check(uri).catch(this.report), patienceMs);
+      setTimeout(() => void this.check(uri).catch(this.report), syncDelayMs);
     }
   }
 
@@ -38,6 +38,6 @@ export class LargeTabs implements vscode.Disposable {
     const key = uri.toString();
     if (vscode.workspace.textDocuments.some((document) => document.uri.toString() === key)) return;
     const { size } = await vscode.workspace.fs.stat(uri);
-    if (size > mostSyncedBytes) await this.found(uri);
+    if (size > maxSyncedBytes) await this.found(uri);
   }
 }

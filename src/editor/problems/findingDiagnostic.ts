@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { type Finding, levelWord } from '../../audit/findings/finding';
+import { type Finding, formatLevel } from '../../audit/findings/finding';
 import type { Where } from '../../audit/findings/rule';
 import { findingSource } from './problemSource';
 
@@ -19,8 +19,8 @@ export class FindingDiagnostic extends vscode.Diagnostic {
     const { Warning, Information } = vscode.DiagnosticSeverity;
     const words =
       sure === 'inferred'
-        ? vscode.l10n.t('{0} ({1}, inferred): {2}', rule.title, levelWord(level), sentence)
-        : vscode.l10n.t('{0} ({1}): {2}', rule.title, levelWord(level), sentence);
+        ? vscode.l10n.t('{0} ({1}, inferred): {2}', rule.title, formatLevel(level), sentence)
+        : vscode.l10n.t('{0} ({1}): {2}', rule.title, formatLevel(level), sentence);
     super(
       range,
       gaps.length === 0 ? words : `${words} ${vscode.l10n.t('Missing events could change this.')}`,

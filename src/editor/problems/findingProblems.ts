@@ -14,7 +14,7 @@ import type { Problems, Excerpts } from './problems';
 import { findingSource } from './problemSource';
 
 /** The limit per log. The most severe findings win, then the newest. */
-const most = 200;
+const maxFindings = 200;
 
 /** Rules on these tables judge the end of the log, which an excerpt does not show. */
 const stateTables: readonly string[] = ['users', 'cluster'];
@@ -153,8 +153,8 @@ export class FindingProblems implements vscode.Disposable {
       yield;
     }
     listed.sort((one, other) => levels.indexOf(one.level) - levels.indexOf(other.level));
-    const problems = listed.length > most ? [moreRemark(listed.length - most)] : [];
-    for (const finding of listed.slice(-most).reverse()) {
+    const problems = listed.length > maxFindings ? [moreRemark(listed.length - maxFindings)] : [];
+    for (const finding of listed.slice(-maxFindings).reverse()) {
       const problem = new FindingDiagnostic(rangeOf(firstLine(log, rowOf(finding.event))), finding);
       problem.relatedInformation = evidenceOf(finding, group);
       problems.push(problem);

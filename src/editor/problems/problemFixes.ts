@@ -6,7 +6,7 @@ import { partlyLoaded } from './problems';
 import { problemCode, problemSource } from './problemSource';
 
 /** Problems that retrying an incomplete fetch may resolve. */
-const answeredByMissing: readonly string[] = [
+const resolvedByRetry: readonly string[] = [
   partlyLoaded,
   'sequence-gap',
   'late-start',
@@ -14,7 +14,7 @@ const answeredByMissing: readonly string[] = [
 ];
 
 /** Problems that loading older events may resolve. A gap between loaded events is not one. */
-const answeredByOlder: readonly string[] = [partlyLoaded, 'late-start', 'filtered-log'];
+const resolvedByOlder: readonly string[] = [partlyLoaded, 'late-start', 'filtered-log'];
 
 /** Quick fixes: fetch missing events, add an exception, or hide the problem. */
 export class ProblemFixes implements vscode.CodeActionProvider {
@@ -33,7 +33,7 @@ export class ProblemFixes implements vscode.CodeActionProvider {
       ({ code, source }) => source === problemSource && code !== undefined,
     );
     const fetched = this.fetched(uri);
-    const way = fetched && wayToMore(fetched);
+    const way = fetched && fetchCommand(fetched);
     const ofFindings = diagnostics
       .filter((problem) => problem instanceof FindingDiagnostic)
       .flatMap((problem) => [
@@ -46,11 +46,11 @@ export class ProblemFixes implements vscode.CodeActionProvider {
     const ofChecks = own.flatMap((problem) => {
       const code = problemCode(problem);
       const fetch =
-        way?.answers.includes(code) === true
+        way?.resolves.includes(code) === true
           ? action(way.title, problem, { command: way.command, arguments: [uri] })
           : undefined;
       const again =
-        fetched && code === 'sequence-gap' ? this.againFix(document, problem) : undefined;
+        fetched && code === 'sequence-gap' ? this.refetchFix(document, problem) : undefined;
       const preferred = fetch ?? again;
       if (preferred) preferred.isPreferred = true;
       return [
@@ -67,7 +67,7 @@ export class ProblemFixes implements vscode.CodeActionProvider {
   }
 
   /** Refetches the time between the events on either side of a gap. */
-  private againFix(
+  private refetchFix(
     document: vscode.TextDocument,
     problem: vscode.Diagnostic,
   ): vscode.CodeAction | undefined {
@@ -88,26 +88,26 @@ export class ProblemFixes implements vscode.CodeActionProvider {
 }
 
 /** A command that fetches more events, and the problems it may resolve. */
-interface WayToMore extends vscode.Command {
-  readonly answers: readonly string[];
+interface FetchCommand extends vscode.Command {
+  readonly resolves: readonly string[];
 }
 
 /** Undefined if there is nothing more to fetch. */
-function wayToMore({ hasOlder, isRange, missing }: FetchedDocument): WayToMore | undefined {
+function fetchCommand({ hasOlder, isRange, missing }: FetchedDocument): FetchCommand | undefined {
   if (missing !== undefined) {
     return {
       title: isRange
         ? vscode.l10n.t('Fetch what is missing from the range')
         : vscode.l10n.t('Fetch what is missing from the stream'),
       command: 'cloudhsm.openNewerEvents',
-      answers: answeredByMissing,
+      resolves: resolvedByRetry,
     };
   }
   if (isRange || !hasOlder) return undefined;
   return {
     title: vscode.l10n.t('Open older events'),
     command: 'cloudhsm.openOlderEvents',
-    answers: answeredByOlder,
+    resolves: resolvedByOlder,
   };
 }
 

@@ -47,10 +47,10 @@ const otherText = 'other-text';
 /** The diagnostic code for content that could not be decoded. */
 const unclear = 'not-understood';
 
-const restMs = 400;
+const debounceMs = 400;
 
 /** VS Code's limit per file. */
-const most = 1000;
+const maxProblems = 1000;
 
 /** A rule's configured level. */
 type Level = Severity | 'hint' | 'off';
@@ -88,20 +88,21 @@ export class Problems implements vscode.Disposable {
   ) {
     this.subscription = vscode.Disposable.from(
       vscode.workspace.onDidOpenTextDocument((document) => {
-        if (isAudit(document)) this.checkIn(document.uri, 0);
+        if (isAudit(document)) this.scheduleCheck(document.uri, 0);
       }),
       vscode.workspace.onDidChangeTextDocument(({ contentChanges, document }) => {
-        if (contentChanges.length > 0 && isAudit(document)) this.checkIn(document.uri, restMs);
+        if (contentChanges.length > 0 && isAudit(document))
+          this.scheduleCheck(document.uri, debounceMs);
       }),
       vscode.workspace.onDidCloseTextDocument((document) => this.closed(document)),
       views.onDidChangeLog((uri) => {
         // An open document fires its own change event.
-        if (openDocument(uri) === undefined) this.checkIn(uri, 0);
+        if (openDocument(uri) === undefined) this.scheduleCheck(uri, 0);
       }),
       rules.onDidChange(() => this.checkAll()),
       // Wait for the text change that usually comes with it.
       excerpts.onDidChange((uri) => {
-        if (this.checks.has(uri.toString())) this.checkIn(uri, restMs);
+        if (this.checks.has(uri.toString())) this.scheduleCheck(uri, debounceMs);
       }),
     );
     this.checkAll();
@@ -120,10 +121,10 @@ export class Problems implements vscode.Disposable {
 
   private checkAll(): void {
     const open = [...vscode.workspace.textDocuments.filter(isAudit), ...this.views.logs()];
-    for (const { uri } of open) this.checkIn(uri, 0);
+    for (const { uri } of open) this.scheduleCheck(uri, 0);
   }
 
-  private checkIn(uri: vscode.Uri, ms: number): void {
+  private scheduleCheck(uri: vscode.Uri, ms: number): void {
     this.checks.get(uri.toString())?.abort();
     const check = new AbortController();
     this.checks.set(uri.toString(), check);
@@ -163,7 +164,7 @@ export class Problems implements vscode.Disposable {
   /** VS Code drops documents without a tab, but a decoded view may still show the log. */
   private closed({ isClosed, uri }: vscode.TextDocument): void {
     if (!this.checks.has(uri.toString())) return;
-    if (isClosed) this.checkIn(uri, 0);
+    if (isClosed) this.scheduleCheck(uri, 0);
     else this.forget(uri); // its language changed
   }
 
@@ -195,7 +196,7 @@ export class Problems implements vscode.Disposable {
       .filter(({ level }) => level !== 'off')
       .sort((one, other) => severities[one.level] - severities[other.level]);
     // Reserve room for the remarks: excerpt, other text, not understood (two) and overflow.
-    const worst = listed.length > most - 4 ? listed.slice(0, most - 5) : listed;
+    const worst = listed.length > maxProblems - 4 ? listed.slice(0, maxProblems - 5) : listed;
     const shown: vscode.Diagnostic[] = [];
     for (const { finding, level } of worst) {
       shown.push(diagnostic(uri, log, names, finding, severities[level]));
@@ -344,10 +345,10 @@ function excerptRemark(
   excerpt: Excerpt,
   severity: vscode.DiagnosticSeverity,
 ): vscode.Diagnostic {
-  return remark(firstLine(log, 0), excerptWords(excerpt), severity, partlyLoaded);
+  return remark(firstLine(log, 0), excerptMessage(excerpt), severity, partlyLoaded);
 }
 
-function excerptWords(excerpt: Excerpt): string {
+function excerptMessage(excerpt: Excerpt): string {
   switch (excerpt) {
     case 'newest':
       return vscode.l10n.t(

@@ -6,7 +6,7 @@ import { DocumentRecord, type FirstEdits } from './documentRecord';
 import type { OpenSaved } from './savedBytes';
 
 /** After this many restarts caused by edits, a document is read synchronously. */
-const mostEdits = 3;
+const maxEdits = 3;
 
 /**
  * Caches the index of each open document. Providers use `read`, so that a large log does not block
@@ -38,7 +38,7 @@ export class AuditDocuments {
    * text is loaded lazily, so a caller that needs it after an edit must read `text` right away.
    */
   async read(document: vscode.TextDocument): Promise<AuditLog | undefined> {
-    for (let edits = 0; edits < mostEdits && !document.isClosed; edits++) {
+    for (let edits = 0; edits < maxEdits && !document.isClosed; edits++) {
       const reading = this.reading(document);
       const log = await reading.inSlices(this.slicing);
       if (log !== undefined && reading.isCurrent) return log;

@@ -3,7 +3,7 @@ import { AuditLog } from '../../audit/table/auditLog';
 import { EventTable } from '../../audit/table/eventTable';
 import { indexSteps } from '../../audit/table/indexLog';
 import { inSlices, type Slicing } from '../../audit/slices';
-import { PartedText, textLength } from './documentText';
+import { ChunkedText, textLength } from './documentText';
 import { isTextOf, savedBytes, type OpenSaved, type SavedBytes } from './savedBytes';
 
 /** Indexes one version of a document, in slices or synchronously. All callers share the result. */
@@ -88,13 +88,13 @@ function* readingSteps(
     try {
       const table = yield* savedTable(saved);
       if (isTextOf(document, saved, table)) {
-        return new AuditLog(new PartedText(document, saved.size, table), table);
+        return new AuditLog(new ChunkedText(document, saved.size, table), table);
       }
     } finally {
       saved.close();
     }
   }
-  return yield* AuditLog.inSteps(new PartedText(document, textLength(document)));
+  return yield* AuditLog.inSteps(new ChunkedText(document, textLength(document)));
 }
 
 /** Indexes a file, stopping early if it proves unusable. */

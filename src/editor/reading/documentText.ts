@@ -10,7 +10,7 @@ const partLength = 1 << partBits;
 const crlf = 2;
 
 /** Whether the lines of a document end with `\r\n`. */
-export function hasReturns({ eol }: vscode.TextDocument): boolean {
+export function usesCrlf({ eol }: vscode.TextDocument): boolean {
   return (eol as number) === crlf;
 }
 
@@ -24,7 +24,7 @@ export function textLength(document: vscode.TextDocument): number {
  * and joining 50 MB of them blocks for 0.3 s. Loaded chunks survive edits; reading any other chunk
  * after an edit throws.
  */
-export class PartedText implements LogText {
+export class ChunkedText implements LogText {
   private readonly parts: (string | undefined)[] = [];
   private whole: string | undefined;
   /** Cleared once the full text is loaded, so that a closed document can be freed. */
@@ -118,7 +118,7 @@ class DocumentLines {
       const position = document.positionAt(offset);
       return { line: position.line, offset: document.offsetAt(position) - position.character };
     }
-    const lineEnd = hasReturns(document) ? 2 : 1;
+    const lineEnd = usesCrlf(document) ? 2 : 1;
     let line = table.line(row);
     let start = table.start(row) - table.column(row);
     for (let next; line < document.lineCount - 1; line++, start = next) {

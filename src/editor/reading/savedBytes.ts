@@ -1,7 +1,7 @@
 import type * as vscode from 'vscode';
 import type { LogBytes } from '../../audit/scan/logBytes';
 import type { EventTable } from '../../audit/table/eventTable';
-import { hasReturns, textLength } from './documentText';
+import { usesCrlf, textLength } from './documentText';
 
 /** A file that is read in place of a document's text. */
 export interface SavedBytes extends LogBytes {
@@ -28,9 +28,9 @@ const firstVersion = 1;
 export function savedBytes(document: vscode.TextDocument, open: OpenSaved): SavedBytes | undefined {
   const { encoding, uri } = document;
   if (!isUntouched(document) || uri.scheme !== 'file' || encoding !== 'utf8') return undefined;
-  const saved = open(uri.fsPath, hasReturns(document));
+  const saved = open(uri.fsPath, usesCrlf(document));
   // VS Code normalises line endings, so a file with mixed ones is shorter than its text.
-  if (saved === undefined || !hasReturns(document) || saved.size === textLength(document)) {
+  if (saved === undefined || !usesCrlf(document) || saved.size === textLength(document)) {
     return saved;
   }
   saved.close();

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { sessionNotTold } from '../../audit/describe/describeHandle';
+import { unknownSessionMessage } from '../../audit/describe/describeHandle';
 import { sessionOf } from '../../audit/subjects/relations';
 import { subjectAt, type Subject } from '../../audit/subjects/subject';
 import { opcodePlace, subjectPlaces } from '../../audit/subjects/subjectPlaces';
@@ -8,7 +8,7 @@ import type { ViewedLogs } from '../decoded/decodedViews';
 import type { AuditDocuments } from '../reading/auditDocuments';
 import { eventRange, rangeOf } from '../eventRange';
 import { notice } from '../notice';
-import { noOthers, othersOfCluster, openLog, sayWhatIsLeftOut, type OpenLog } from './openLogs';
+import { noOthers, othersOfCluster, openLog, reportSkippedLogs, type OpenLog } from './openLogs';
 
 /**
  * Goes from a key to its creation or import, from a user to their creation, and from a session to
@@ -45,13 +45,13 @@ export class Definitions implements vscode.DefinitionProvider {
       if (found?.origin === undefined) continue;
       if (subject.kind === 'session') {
         notice([vscode.l10n.t('Inferred: the last login of the same client connection.')]);
-      } else sayWhatIsLeftOut(others);
+      } else reportSkippedLogs(others);
       const place = target(found.open, found.origin.row, subject);
       return [{ originSelectionRange: rangeOf(printed.span), ...place }];
     }
     if (subject.kind === 'session' && sessionOf(own, subject.row) === undefined) {
-      notice([sessionNotTold()]);
-    } else sayWhatIsLeftOut(others);
+      notice([unknownSessionMessage()]);
+    } else reportSkippedLogs(others);
     return [];
   }
 }

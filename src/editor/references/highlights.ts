@@ -6,7 +6,7 @@ import type { AuditDocuments } from '../reading/auditDocuments';
 import { rangeOf } from '../eventRange';
 
 /** Only this many events around the cursor are highlighted. */
-const most = 1000;
+const maxHighlights = 1000;
 
 /**
  * Highlights the occurrences of the key, user or session at the cursor, and suppresses VS Code's
@@ -42,9 +42,9 @@ function nothing(
 }
 
 function nearest(rows: readonly number[], to: number): readonly number[] {
-  if (rows.length <= most) return rows;
+  if (rows.length <= maxHighlights) return rows;
   const after = rows.findIndex((row) => row >= to);
   const middle = after < 0 ? rows.length : after;
-  const start = Math.min(Math.max(0, middle - most / 2), rows.length - most);
-  return rows.slice(start, start + most);
+  const start = Math.min(Math.max(0, middle - maxHighlights / 2), rows.length - maxHighlights);
+  return rows.slice(start, start + maxHighlights);
 }

@@ -71,7 +71,7 @@ export function openLog({ uri, log }: ViewedLog): OpenLog {
 }
 
 /** Reports skipped logs in the status bar: those with an unknown cluster or an unloaded tab. */
-export function sayWhatIsLeftOut({ areLeftOut = false, unread }: Omit<OpenLogs, 'logs'>): void {
+export function reportSkippedLogs({ areLeftOut = false, unread }: Omit<OpenLogs, 'logs'>): void {
   const words = areLeftOut
     ? [
         vscode.l10n.t(
@@ -79,11 +79,11 @@ export function sayWhatIsLeftOut({ areLeftOut = false, unread }: Omit<OpenLogs, 
         ),
       ]
     : [];
-  notice([...words, ...unreadWords(unread)]);
+  notice([...words, ...skippedTabMessages(unread)]);
 }
 
 /** @param unread the number of log tabs that were not searched */
-export function unreadWords(unread: number): readonly string[] {
+export function skippedTabMessages(unread: number): readonly string[] {
   if (unread === 0) return [];
   return [
     unread === 1

@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import { subjectAt } from '../../audit/subjects/subject';
-import { sessionNotTold } from '../../audit/describe/describeHandle';
+import { unknownSessionMessage } from '../../audit/describe/describeHandle';
 import { sessionOf } from '../../audit/subjects/relations';
 import { opcodePlace } from '../../audit/subjects/subjectPlaces';
 import { rowsOf } from '../../audit/subjects/subjectRows';
@@ -8,7 +8,7 @@ import type { ViewedLogs } from '../decoded/decodedViews';
 import type { AuditDocuments } from '../reading/auditDocuments';
 import { rangeOf } from '../eventRange';
 import { notice } from '../notice';
-import { noOthers, othersOfCluster, openLog, sayWhatIsLeftOut } from './openLogs';
+import { noOthers, othersOfCluster, openLog, reportSkippedLogs } from './openLogs';
 
 /**
  * Finds the events of a key, user or session in all open logs of the cluster. Results point at the
@@ -41,10 +41,10 @@ export class References implements vscode.ReferenceProvider {
     const locations = found.flatMap(({ open, rows }) =>
       rows.map((row) => new vscode.Location(open.uri, rangeOf(opcodePlace(open.log, row)))),
     );
-    sayWhatIsLeftOut(others);
+    reportSkippedLogs(others);
     if (subject.kind === 'session') {
-      const isTold = sessionOf(own, subject.row) !== undefined;
-      notice([isTold ? inferred(locations.length) : sessionNotTold()]);
+      const isKnown = sessionOf(own, subject.row) !== undefined;
+      notice([isKnown ? inferred(locations.length) : unknownSessionMessage()]);
     }
     return locations;
   }

@@ -1,12 +1,12 @@
 import * as vscode from 'vscode';
-import { Ended } from '../../audit/event/ended';
-import { duration } from '../../audit/time/moments';
+import { OutcomeCode } from '../../audit/event/ended';
+import { formatDuration } from '../../audit/time/moments';
 import type { AuditDocuments } from '../reading/auditDocuments';
 import type { DecodedLookup } from '../decoded/decodedHover';
 import { auditLanguage } from '../languages';
 import { selectedLines, selectedRows, type SelectedEvent } from './selectedEvents';
 
-const restMs = 100;
+const debounceMs = 100;
 
 /** Shows the count, time span and failures of the selected events in the status bar. */
 export class SelectionStatus implements vscode.Disposable {
@@ -25,10 +25,10 @@ export class SelectionStatus implements vscode.Disposable {
   ) {
     this.item.name = vscode.l10n.t('CloudHSM: Selected Events');
     this.subscription = vscode.Disposable.from(
-      vscode.window.onDidChangeTextEditorSelection(() => this.updateAtRest()),
-      vscode.window.onDidChangeActiveTextEditor(() => this.updateAtRest()),
+      vscode.window.onDidChangeTextEditorSelection(() => this.scheduleUpdate()),
+      vscode.window.onDidChangeActiveTextEditor(() => this.scheduleUpdate()),
     );
-    this.updateAtRest();
+    this.scheduleUpdate();
   }
 
   dispose(): void {
@@ -36,9 +36,9 @@ export class SelectionStatus implements vscode.Disposable {
     vscode.Disposable.from(this.subscription, this.item).dispose();
   }
 
-  private updateAtRest(): void {
+  private scheduleUpdate(): void {
     clearTimeout(this.timer);
-    this.timer = setTimeout(() => void this.update().catch(this.report), restMs);
+    this.timer = setTimeout(() => void this.update().catch(this.report), debounceMs);
   }
 
   private async update(): Promise<void> {
@@ -51,7 +51,7 @@ export class SelectionStatus implements vscode.Disposable {
       this.item.hide();
       return;
     }
-    const words = statusWords(count);
+    const words = formatStatus(count);
     this.item.text = words;
     this.item.tooltip = vscode.l10n.t('In the selection: {0}', words);
     this.item.accessibilityInformation = { label: vscode.l10n.t('In the selection: {0}', words) };
@@ -81,7 +81,7 @@ function counted(rows: Iterable<SelectedEvent>): Count {
   let [first, last] = [Infinity, -Infinity];
   for (const { table, row } of rows) {
     events++;
-    if (table.ended(row) === Ended.failure) failures++;
+    if (table.ended(row) === OutcomeCode.failure) failures++;
     const time = table.time(row);
     if (isNaN(time)) continue;
     first = Math.min(first, time);
@@ -90,12 +90,12 @@ function counted(rows: Iterable<SelectedEvent>): Count {
   return { events, failures, usecs: last > first ? last - first : undefined };
 }
 
-function statusWords({ events, failures, usecs }: Count): string {
+function formatStatus({ events, failures, usecs }: Count): string {
   const parts = [
     events === 1 ? vscode.l10n.t('1 event') : vscode.l10n.t('{0} events', events),
     ...(usecs === undefined
       ? []
-      : [vscode.l10n.t('over {0}', duration(BigInt(Math.round(usecs))))]),
+      : [vscode.l10n.t('over {0}', formatDuration(BigInt(Math.round(usecs))))]),
     failures === 0
       ? vscode.l10n.t('no failure')
       : failures === 1

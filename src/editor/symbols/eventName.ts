@@ -1,12 +1,12 @@
 import * as vscode from 'vscode';
-import { Ended } from '../../audit/event/ended';
+import { OutcomeCode } from '../../audit/event/ended';
 import type { AuditLog } from '../../audit/table/auditLog';
 import type { ShapeFacts } from '../../audit/scan/shape';
 import type { OpcodeCategory } from '../../audit/reference/opcode';
 import { classifyUnknownOpcode, opcodeByName } from '../../audit/reference/opcodes';
 import { plainLabel } from '../plainLabel';
 
-const usecsADay = 86_400_000_000;
+const usecsPerDay = 86_400_000_000;
 
 /** Names a log's events by time, opcode and outcome, caching the shared parts. */
 export class EventNames {
@@ -18,7 +18,7 @@ export class EventNames {
   /** The UTC day since 1970; undefined if the event has no time. */
   day(row: number): number | undefined {
     const usecs = this.log.table.time(row);
-    return isNaN(usecs) ? undefined : Math.floor(usecs / usecsADay);
+    return isNaN(usecs) ? undefined : Math.floor(usecs / usecsPerDay);
   }
 
   /** `03:12:07.140 CN_LOGIN failed` */
@@ -65,7 +65,7 @@ interface NamedKind {
 function namedKind(facts: ShapeFacts | undefined): NamedKind {
   const opcode = facts?.opcode;
   const name = opcode === undefined ? vscode.l10n.t('event without an opcode') : plainLabel(opcode);
-  const failed = facts?.ended === Ended.failure ? ` ${vscode.l10n.t('failed')}` : '';
+  const failed = facts?.ended === OutcomeCode.failure ? ` ${vscode.l10n.t('failed')}` : '';
   return {
     name: name + failed,
     kind: opcode === undefined ? vscode.SymbolKind.Event : kindOf(opcode),
@@ -80,19 +80,19 @@ export function dayName(day: number): string {
 /** Formats Unix µs as `03:12:07.140 `, with the trailing space; '' for NaN. */
 export function timeOfDay(usecs: number): string {
   if (isNaN(usecs)) return '';
-  const ms = Math.floor((usecs - Math.floor(usecs / usecsADay) * usecsADay) / 1000);
+  const ms = Math.floor((usecs - Math.floor(usecs / usecsPerDay) * usecsPerDay) / 1000);
   const seconds = Math.floor(ms / 1000);
   const minutes = Math.floor(seconds / 60);
   return (
-    (minuteWords[minutes] ??= `${two(Math.floor(minutes / 60))}:${two(minutes % 60)}:`) +
+    (minuteTexts[minutes] ??= `${two(Math.floor(minutes / 60))}:${two(minutes % 60)}:`) +
     two(seconds % 60) +
-    (msWords[ms % 1000] ??= `.${String(ms % 1000).padStart(3, '0')} `)
+    (msTexts[ms % 1000] ??= `.${String(ms % 1000).padStart(3, '0')} `)
   );
 }
 
 /** Cached fragments, since an outline formats up to 100,000 times. */
-const minuteWords: string[] = [];
-const msWords: string[] = [];
+const minuteTexts: string[] = [];
+const msTexts: string[] = [];
 const digits = Array.from({ length: 60 }, (_, number) => String(number).padStart(2, '0'));
 
 function two(number: number): string {

@@ -5,7 +5,7 @@ import type { AuditDocuments } from '../reading/auditDocuments';
 import { lastLine } from '../eventRange';
 
 /** About a millisecond of work. */
-const rowsOfStep = 2048;
+const rowsPerStep = 2048;
 
 /** Folds each event to its first line. Runs at background priority, after the checks. */
 export class Folding implements vscode.FoldingRangeProvider {
@@ -20,7 +20,7 @@ export class Folding implements vscode.FoldingRangeProvider {
 function* foldingSteps(log: AuditLog): Generator<undefined, vscode.FoldingRange[], undefined> {
   const ranges: vscode.FoldingRange[] = [];
   for (let row = 0; row < log.length; row++) {
-    if ((row + 1) % rowsOfStep === 0) yield;
+    if ((row + 1) % rowsPerStep === 0) yield;
     const line = log.table.line(row);
     const last = lastLine(log, row);
     if (last > line) ranges.push(new vscode.FoldingRange(line, last));

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { Ended } from '../../audit/event/ended';
+import { OutcomeCode } from '../../audit/event/ended';
 import { backgroundSlicing, inSlices } from '../../audit/slices';
 import type { AuditLog } from '../../audit/table/auditLog';
 import type { AuditDocuments } from '../reading/auditDocuments';
@@ -10,22 +10,22 @@ import {
   groupsByDay,
   groupsBySession,
   joined,
-  rowsOfStep,
+  rowsPerStep,
   runs,
   type OutlineGroup,
 } from './outlineGroups';
 
 /** More events than this are grouped. */
-const most = 2000;
+const maxUngrouped = 2000;
 
 /**
  * Larger logs list only failures. VS Code sends every symbol to the renderer as JSON: 100,000 block
  * both processes for a second, on every edit.
  */
-const mostListed = 10_000;
+const maxListed = 10_000;
 
 /** Above this, sessions without a failure are combined into one branch. */
-const mostSessions = 1000;
+const maxSessions = 1000;
 
 /** The outline settings for grouped logs. */
 export interface OutlineChoice {
@@ -50,13 +50,13 @@ export class Outline implements vscode.DocumentSymbolProvider {
 
   private *symbolSteps(log: AuditLog): Generator<undefined, vscode.DocumentSymbol[], undefined> {
     const names = new EventNames(log);
-    if (log.length <= most) return yield* allEvents(log, names);
+    if (log.length <= maxUngrouped) return yield* allEvents(log, names);
     const { events, groups } = this.choice();
     const branches = groups === 'session' ? groupsBySession : groupsByDay;
-    const failedOnly = log.length > mostListed && events === 'auto';
-    const listing: Listing = { failedOnly, left: failedOnly ? mostListed : Infinity };
+    const failedOnly = log.length > maxListed && events === 'auto';
+    const listing: Listing = { failedOnly, left: failedOnly ? maxListed : Infinity };
     const found = yield* branches(log, names);
-    const isCut = failedOnly && groups === 'session' && found.length > mostSessions;
+    const isCut = failedOnly && groups === 'session' && found.length > maxSessions;
     const symbols: vscode.DocumentSymbol[] = [];
     for (const group of isCut ? failedSessions(log, found, listing) : found) {
       symbols.push(yield* branch(log, names, group, listing));
@@ -80,7 +80,7 @@ function failedSessions(
   listing: Listing,
 ): readonly OutlineGroup[] {
   const failed = sessions.filter((session) => failuresIn(log, session) > 0);
-  const listed = failed.slice(0, mostListed / 2);
+  const listed = failed.slice(0, maxListed / 2);
   listing.left -= listed.length;
   const more = failed.slice(listed.length);
   const others = sessions.filter((session) => failuresIn(log, session) === 0);
@@ -171,13 +171,13 @@ function* eventSymbols(
   listing: Listing,
 ): Generator<undefined, vscode.DocumentSymbol[], undefined> {
   const symbols: EventSymbol[] = [];
-  let untilStep = rowsOfStep;
+  let untilStep = rowsPerStep;
   for (const row of rows) {
     if (--untilStep === 0) {
       yield;
-      untilStep = rowsOfStep;
+      untilStep = rowsPerStep;
     }
-    if (listing.failedOnly && log.table.ended(row) !== Ended.failure) continue;
+    if (listing.failedOnly && log.table.ended(row) !== OutcomeCode.failure) continue;
     if (listing.left-- <= 0) break;
     symbols.push(new EventSymbol(log, names, row, ''));
   }

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { Ended } from '../../audit/event/ended';
+import { OutcomeCode } from '../../audit/event/ended';
 import type { AuditLog } from '../../audit/table/auditLog';
 import { loginOfSession } from '../../audit/subjects/relations';
 import { dayName, timeOfDay, type EventNames } from './eventName';
@@ -15,12 +15,12 @@ export interface OutlineGroup {
 }
 
 /** A day with more events is split by hour. */
-const mostOfDay = 2000;
+const maxEventsPerDay = 2000;
 
-const usecsAnHour = 3_600_000_000;
+const usecsPerHour = 3_600_000_000;
 
 /** A few tenths of a millisecond of work. */
-export const rowsOfStep = 4096;
+export const rowsPerStep = 4096;
 
 type Steps<Result> = Generator<undefined, Result, undefined>;
 
@@ -30,7 +30,7 @@ export function* groupsByDay(log: AuditLog, names: EventNames): Steps<readonly O
   for (const { from, to, value } of yield* runs(0, log.length, (row) => names.day(row))) {
     const name = value === undefined ? vscode.l10n.t('No time') : dayName(value);
     const hours =
-      to - from <= mostOfDay
+      to - from <= maxEventsPerDay
         ? undefined
         : (yield* runs(from, to, (row) => hour(log.table.time(row)))).map((run) =>
             group(
@@ -53,7 +53,7 @@ export function* groupsBySession(log: AuditLog, names: EventNames): Steps<readon
   const record = log.lookups.record();
   const rowsOf = new Map<number | string | undefined, number[]>();
   for (let row = 0; row < log.length; row++) {
-    if ((row + 1) % rowsOfStep === 0) yield;
+    if ((row + 1) % rowsPerStep === 0) yield;
     const session = table.exactSession(row);
     const key =
       session === undefined
@@ -83,7 +83,7 @@ export function* groupsBySession(log: AuditLog, names: EventNames): Steps<readon
 }
 
 export function failuresIn({ table }: AuditLog, { rows }: OutlineGroup): number {
-  return rows.reduce((sum, row) => sum + (table.ended(row) === Ended.failure ? 1 : 0), 0);
+  return rows.reduce((sum, row) => sum + (table.ended(row) === OutcomeCode.failure ? 1 : 0), 0);
 }
 
 /** Merges groups into one. */
@@ -120,7 +120,7 @@ export function* runs(
   let start = from;
   let current: number | undefined;
   for (let row = from; row < to; row++) {
-    if ((row + 1) % rowsOfStep === 0) yield;
+    if ((row + 1) % rowsPerStep === 0) yield;
     const value = valueOf(row);
     if (value === undefined || value === current) continue;
     if (current !== undefined) {
@@ -134,5 +134,5 @@ export function* runs(
 }
 
 function hour(usecs: number): number | undefined {
-  return isNaN(usecs) ? undefined : Math.floor(usecs / usecsAnHour) % 24;
+  return isNaN(usecs) ? undefined : Math.floor(usecs / usecsPerHour) % 24;
 }

@@ -5,11 +5,11 @@ import type { Subject } from '../../audit/subjects/subject';
 import type { ViewedLogs } from '../decoded/decodedViews';
 import type { AuditDocuments } from '../reading/auditDocuments';
 import { rangeOf } from '../eventRange';
-import { openLogs, unreadWords, type OpenLog } from '../references/openLogs';
+import { openLogs, skippedTabMessages, type OpenLog } from '../references/openLogs';
 import { notice } from '../notice';
 import { plainLabel } from '../plainLabel';
 
-const most = 500;
+const maxSymbols = 500;
 
 /** The keys and users of all open logs as workspace symbols, each located at its origin. */
 export class WorkspaceSymbols implements vscode.WorkspaceSymbolProvider {
@@ -25,23 +25,23 @@ export class WorkspaceSymbols implements vscode.WorkspaceSymbolProvider {
     const found: Found[][] = Array.from({ length: worstFit + 1 }, () => []);
     for (const one of subjects(logs)) found[fitOf(one.text.toLowerCase(), wanted)]?.push(one);
     const fitting = found.slice(0, worstFit).flat();
-    say(fitting.length, unread);
-    return fitting.slice(0, most).map(symbol);
+    reportOmitted(fitting.length, unread);
+    return fitting.slice(0, maxSymbols).map(symbol);
   }
 }
 
-function say(count: number, unread: number): void {
+function reportOmitted(count: number, unread: number): void {
   const words: string[] = [];
-  if (count > most) {
+  if (count > maxSymbols) {
     words.push(
       vscode.l10n.t(
         '{0} of {1} keys and users are listed: keep typing to narrow the list.',
-        most,
+        maxSymbols,
         count.toLocaleString(vscode.env.language),
       ),
     );
   }
-  notice([...words, ...unreadWords(unread)]);
+  notice([...words, ...skippedTabMessages(unread)]);
 }
 
 /** A key or user and its label. */
@@ -87,7 +87,8 @@ function symbol({ open: { uri, log }, subject, text }: Found): vscode.SymbolInfo
   const rows = rowsOf(log, subject);
   const row = originOf(log, subject)?.row ?? rows[0] ?? 0;
   const [place = opcodePlace(log, row)] = subjectPlaces(log, row, subject);
-  const words = subject.kind === 'key' ? keyWords(rows.length) : userWords(rows.length);
+  const words =
+    subject.kind === 'key' ? formatKeyDetail(rows.length) : formatUserDetail(rows.length);
   return new vscode.SymbolInformation(
     plainLabel(text),
     subject.kind === 'key' ? vscode.SymbolKind.Field : vscode.SymbolKind.Class,
@@ -97,10 +98,10 @@ function symbol({ open: { uri, log }, subject, text }: Found): vscode.SymbolInfo
   );
 }
 
-function keyWords(events: number): string {
+function formatKeyDetail(events: number): string {
   return events === 1 ? vscode.l10n.t('key, 1 event') : vscode.l10n.t('key, {0} events', events);
 }
 
-function userWords(events: number): string {
+function formatUserDetail(events: number): string {
   return events === 1 ? vscode.l10n.t('user, 1 event') : vscode.l10n.t('user, {0} events', events);
 }

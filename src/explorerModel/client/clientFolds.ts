@@ -1,4 +1,4 @@
-import { inParts } from '../../audit/inParts';
+import { inBatches } from '../../audit/inParts';
 import { lastNotAbove } from '../../audit/record/numberList';
 import { clientOutcome } from '../../client/clientFailures';
 import type { ClientLine } from '../../client/clientLine';
@@ -8,7 +8,7 @@ import type { Overview } from '../shown';
 import type { ClientTimeline } from './clientTimeline';
 
 /** A failure that comes back within this many µs joins its line. */
-const longestPause = 300e6;
+const maxPause = 300e6;
 
 /**
  * The table lines for the client rows that a search finds, oldest first. Retries alternate between several messages,
@@ -46,7 +46,7 @@ export class ClientFolds {
         open.clear();
       }
       const fold = open.get(kind);
-      if (fold !== undefined && Math.abs(time - (times[fold.end] ?? 0)) <= longestPause) {
+      if (fold !== undefined && Math.abs(time - (times[fold.end] ?? 0)) <= maxPause) {
         if (fold.count++ === 1) repeated.set(fold.face, fold);
         fold.end = place;
         return true;
@@ -54,7 +54,7 @@ export class ClientFolds {
       open.set(kind, { face: place, end: place, count: 1 });
       return false;
     };
-    yield* inParts(0, length, (from, to) => {
+    yield* inBatches(0, length, (from, to) => {
       for (let at = from; at < to; at++) {
         const place = order === 'newest' ? length - 1 - at : at;
         if (found[place] === 0) continue;

@@ -14,7 +14,7 @@ import { causeOf, clientOutcome } from '../../client/clientFailures';
 import type { ExploredClients } from './clientSelection';
 
 /** How far above a failed call its cause is looked for, in rows. */
-const mostAbove = 500;
+const maxAbove = 500;
 /** A link to the events around a line covers this many µs on each side. */
 const margin = 30e6;
 
@@ -113,7 +113,7 @@ export function clientDetails({ clients, clock }: Explored, place: number): Deta
 }
 
 function* textsAbove(log: ClientLog, row: number): Generator<string> {
-  for (let at = row - 1; at >= Math.max(0, row - mostAbove); at--) yield log.text(at);
+  for (let at = row - 1; at >= Math.max(0, row - maxAbove); at--) yield log.text(at);
 }
 
 function linkWords({ links }: ExploredClients, log: ClientLog, line: ClientLine): readonly Words[] {

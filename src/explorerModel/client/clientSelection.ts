@@ -1,4 +1,4 @@
-import { inParts } from '../../audit/inParts';
+import { inBatches } from '../../audit/inParts';
 import type { Search } from '../../audit/search/search';
 import type { AuditLinks } from '../../client/auditLinks';
 import { clientOutcome } from '../../client/clientFailures';
@@ -45,7 +45,7 @@ export function* findClientRows(
   const counts = new Uint32Array(rows.samples.length);
   const firsts = new Uint32Array(rows.samples.length);
   const [start, end] = [rows.placeAt(time.from), rows.placeAt(time.to)];
-  yield* inParts(0, rows.length, (from, to) => {
+  yield* inBatches(0, rows.length, (from, to) => {
     for (let place = from; place < to; place++) {
       const row = rows.rows[place] ?? 0;
       if (byField[row] === 0 || byText[row] === 0) continue;

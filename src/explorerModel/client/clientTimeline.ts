@@ -1,4 +1,4 @@
-import { inParts } from '../../audit/inParts';
+import { inBatches } from '../../audit/inParts';
 import { lastNotAbove } from '../../audit/record/numberList';
 import type { Term } from '../../audit/search/search';
 import { clientOutcome } from '../../client/clientFailures';
@@ -66,7 +66,7 @@ export class ClientTimeline {
     for (const [index, { log }] of logs.entries()) {
       const start = starts[index] ?? 0;
       const firstTime = log.times.find(Number.isFinite) ?? -Infinity;
-      yield* inParts(0, log.length, (from, to) => {
+      yield* inBatches(0, log.length, (from, to) => {
         for (let row = from, at = start + from; row < to; row++, at++) {
           const time = log.times[row] ?? NaN;
           times[at] = Number.isNaN(time) ? (row === 0 ? firstTime : (times[at - 1] ?? 0)) : time;
@@ -77,13 +77,13 @@ export class ClientTimeline {
       firstKind += log.samples.length;
     }
     yield* sortByTime(rows, times);
-    yield* inParts(0, length, (from, to) => {
+    yield* inBatches(0, length, (from, to) => {
       for (let place = from; place < to; place++) {
         merged.times[place] = times[rows[place] ?? 0] ?? 0;
         merged.kinds[place] = kinds[rows[place] ?? 0] ?? 0;
       }
     });
-    yield* inParts(0, length, (from, to) => addUp(merged.counts, kinds, from, to));
+    yield* inBatches(0, length, (from, to) => addUp(merged.counts, kinds, from, to));
     return merged;
   }
 
@@ -177,6 +177,6 @@ function* sortByTime(
       for (let start = from; start + width < to; start += 2 * width)
         merge(start, start + width, Math.min(start + 2 * width, to));
     };
-    yield* inParts(0, rows.length, mergeRuns, Math.max(2 * width, 1 << 17));
+    yield* inBatches(0, rows.length, mergeRuns, Math.max(2 * width, 1 << 17));
   }
 }

@@ -24,10 +24,10 @@ import type { ClientOptions } from './calls/clientSettings';
 import { type ClustersApi, openClustersApi, clusterFacts } from './clusters/clustersApi';
 import { MetricPoints } from './metrics/metricPoints';
 import { ClusterAlarms } from './metrics/clusterAlarms';
-import { metricIds, mostQueries, periodFor } from './metrics/metricQueries';
+import { metricIds, maxQueries, periodFor } from './metrics/metricQueries';
 import { type MetricsApi, openMetricsApi } from './metrics/metricsApi';
 import { openRolesApi, type RolesApi } from './clusters/rolesApi';
-import { answers, everything, pages } from './calls/answers';
+import { paginate, collectItems, pages } from './calls/answers';
 import { type ApiRates, RequestRates } from './calls/requestRates';
 import { ServiceClient, type ServiceClientOptions } from './calls/serviceClient';
 import { openTrailApi, type TrailApi } from './trailApi';
@@ -100,10 +100,10 @@ export class CloudWatchHealth implements HealthSource {
       this.options.hsms(cluster, range.from, signal).catch(() => []), // optional: live HSMs are listed anyway
     ]);
     const ids = metricIds(listed, clusterId(cluster), hsms);
-    const periodMs = periodFor(range, Math.min(ids.length, mostQueries), this.now());
+    const periodMs = periodFor(range, Math.min(ids.length, maxQueries), this.now());
     const parts: MetricPoints[] = [];
-    for (let start = 0; start < ids.length; start += mostQueries) {
-      const part = ids.slice(start, start + mostQueries);
+    for (let start = 0; start < ids.length; start += maxQueries) {
+      const part = ids.slice(start, start + maxQueries);
       const points = new MetricPoints(part, periodMs, this.linkedAccount(cluster));
       await this.readPoints(points, range, signal);
       // Retry partial and failed results once.
@@ -192,7 +192,7 @@ export class CloudWatchHealth implements HealthSource {
     const found = pages(
       'NextToken',
       async (place) => {
-        await this.rates.apart('LookupEvents', lookupSpacingMs).next(signal);
+        await this.rates.spacing('LookupEvents', lookupSpacingMs).next(signal);
         return this.cloudTrail.call({ operation: 'LookupEvents' }, signal, (api) =>
           api.lookupEvents({ ...request, ...place }, signal),
         );
@@ -213,7 +213,7 @@ export class CloudWatchHealth implements HealthSource {
       ScanBy: 'TimestampAscending' as const,
       MetricDataQueries: points.queries(),
     };
-    const found = answers('NextToken', (place) =>
+    const found = paginate('NextToken', (place) =>
       this.cloudWatch.call({ operation: 'GetMetricData' }, signal, (api) =>
         api.getMetricData({ ...request, ...place }, signal),
       ),
@@ -250,7 +250,7 @@ export class CloudWatchHealth implements HealthSource {
       Dimensions: [{ Name: 'ClusterId', Value: clusterId(cluster) }],
       ...(account !== undefined && { IncludeLinkedAccounts: true, OwningAccount: account }),
     };
-    return everything(
+    return collectItems(
       pages(
         'NextToken',
         (place) =>

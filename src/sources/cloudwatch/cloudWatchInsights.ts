@@ -6,14 +6,14 @@ import {
   type QueryState,
   type ResultPage,
   type StoredLogs,
-  mostRows,
+  maxRows,
   type InsightsQuery,
 } from '../insights/insightsSource';
 import type { InsightsRow } from '../insights/insightsTable';
 import type { LogLists } from './logLists';
 import type { CallLogs, LogsApi } from './logsApi';
-import { nextPlace } from './calls/answers';
-import type { AskedCall } from './calls/serviceClient';
+import { nextPageToken } from './calls/answers';
+import type { CallTarget } from './calls/serviceClient';
 import { goneError, isQueryOver, queryError } from './errors/queryErrors';
 
 /** Logs Insights for one account and region. */
@@ -30,7 +30,7 @@ export class CloudWatchInsights implements InsightsSource {
   }
 
   async start(
-    { logGroups, text, range, limit = mostRows }: InsightsQuery,
+    { logGroups, text, range, limit = maxRows }: InsightsQuery,
     signal?: AbortSignal,
   ): Promise<string> {
     const request = {
@@ -65,7 +65,7 @@ export class CloudWatchInsights implements InsightsSource {
       rows: (answer.results ?? []).map(rowOf),
       statistics:
         bytesScanned === undefined ? undefined : { recordsMatched, recordsScanned, bytesScanned },
-      next: nextPlace(answer.nextToken, from),
+      next: nextPageToken(answer.nextToken, from),
     };
   }
 
@@ -109,7 +109,7 @@ export class CloudWatchInsights implements InsightsSource {
 
   /** @param gone the error message if the resource no longer exists */
   private async answer<Answer>(
-    what: AskedCall,
+    what: CallTarget,
     signal: AbortSignal | undefined,
     send: (api: LogsApi) => Promise<Answer>,
     gone: string,

@@ -1,6 +1,6 @@
 import { setMaxListeners } from 'node:events';
 import { type Clock, systemClock } from '../clock';
-import type { AwsConnection, SetEndpoint } from '../connections/connection';
+import type { AwsConnection, EndpointOverride } from '../connections/connection';
 import {
   type Cluster,
   type EventPage,
@@ -21,23 +21,23 @@ import { endOfTime } from '../timeRange';
 import { accountOf } from './arn';
 import type { HealthSource } from '../clusterHealth/healthSource';
 import type { InsightsSource } from '../insights/insightsSource';
-import { setEndpoints } from './calls/serviceConnection';
+import { endpointOverrides } from './calls/serviceConnection';
 import { LogLists } from './logLists';
 import { type CallLogs, type LogsApi, openAwsLogsApi, type OpenLogsApi } from './logsApi';
 import { CloudWatchInsights } from './cloudWatchInsights';
 import { awsErrorKind, awsErrorOf } from './errors/awsErrorKind';
-import { mayBeOfClass, onlyQueried } from './errors/queryErrors';
+import { mayBeLogClassError, insightsOnlyError } from './errors/queryErrors';
 import { liveUpdates, refusedLiveTail, unavailableLiveTail } from './liveTail';
-import { nextPlace } from './calls/answers';
+import { nextPageToken } from './calls/answers';
 import { type ApiRates, RequestRates } from './calls/requestRates';
-import { type AskedCall, ServiceClient, type ServiceClientOptions } from './calls/serviceClient';
+import { type CallTarget, ServiceClient, type ServiceClientOptions } from './calls/serviceClient';
 
 /** Stream names per request. Source: the service model, InputLogStreamNames. */
-const mostStreamNames = 100;
+const maxStreamNames = 100;
 /**
  * Smaller clock skew (ms) is ignored: the Date header has whole seconds and arrives with a delay.
  */
-const leastAhead = 60_000;
+const minSkewMs = 60_000;
 
 export interface CloudWatchOptions extends ServiceClientOptions {
   /** Defaults to the AWS SDK. */
@@ -55,7 +55,7 @@ export class CloudWatchSource implements LogSource {
   private readonly rates: ApiRates;
   private readonly lists: LogLists;
   private ahead = 0;
-  private around: Promise<HealthSource> | undefined;
+  private healthSource: Promise<HealthSource> | undefined;
   readonly insights: InsightsSource;
 
   constructor(
@@ -87,16 +87,16 @@ export class CloudWatchSource implements LogSource {
   }
 
   health(): Promise<HealthSource> {
-    this.around ??= this.openHealth();
-    return this.around;
+    this.healthSource ??= this.openHealth();
+    return this.healthSource;
   }
 
-  endpoints(): Promise<readonly SetEndpoint[]> {
-    return setEndpoints(this.connection);
+  endpoints(): Promise<readonly EndpointOverride[]> {
+    return endpointOverrides(this.connection);
   }
 
   get clockAhead(): number {
-    return Math.abs(this.ahead) < leastAhead ? 0 : this.ahead;
+    return Math.abs(this.ahead) < minSkewMs ? 0 : this.ahead;
   }
 
   get pace(): ReadingPace {
@@ -151,7 +151,7 @@ export class CloudWatchSource implements LogSource {
       signal,
       (api) => api.getLogEvents(request, signal),
     );
-    const next = nextPlace(older ? answer.nextBackwardToken : answer.nextForwardToken, place);
+    const next = nextPageToken(older ? answer.nextBackwardToken : answer.nextForwardToken, place);
     const events = (answer.events ?? []).map(({ timestamp = 0, message = '' }) => ({
       timestamp,
       message,
@@ -172,7 +172,7 @@ export class CloudWatchSource implements LogSource {
       logGroupIdentifiers: [arn ?? (await this.lists.arnOf(logGroup, signal)) ?? logGroup],
       // With more streams than the limit, the caller filters.
       ...(streams !== undefined &&
-        streams.length <= mostStreamNames && { logStreamNames: [...streams] }),
+        streams.length <= maxStreamNames && { logStreamNames: [...streams] }),
       ...(pattern !== '' && { logEventFilterPattern: pattern }),
     };
     const what = { operation: 'StartLiveTail', logGroup } as const;
@@ -201,7 +201,7 @@ export class CloudWatchSource implements LogSource {
   ): AsyncIterable<FoundPage> {
     const { logGroup } = cluster;
     // With more streams than the limit, the caller filters.
-    const named = streams !== undefined && streams.length <= mostStreamNames ? streams : undefined;
+    const named = streams !== undefined && streams.length <= maxStreamNames ? streams : undefined;
     const request = {
       ...(await this.lists.named(logGroup, signal)),
       // The service's range is inclusive at both ends.
@@ -232,7 +232,7 @@ export class CloudWatchSource implements LogSource {
           message,
         }),
       );
-      nextToken = nextPlace(answer.nextToken, nextToken);
+      nextToken = nextPageToken(answer.nextToken, nextToken);
       yield { items, next: nextToken };
     } while (nextToken !== undefined);
   }
@@ -303,26 +303,26 @@ export class CloudWatchSource implements LogSource {
    * @throws HumanError suggesting a query if the log class supports only Logs Insights
    */
   private async page<Answer>(
-    what: AskedCall & { readonly logGroup: string },
+    what: CallTarget & { readonly logGroup: string },
     signal: AbortSignal | undefined,
     send: (api: LogsApi) => Promise<Answer>,
   ): Promise<Answer> {
     const { logGroup } = what;
-    const known = this.lists.queriedClass(logGroup);
-    if (known !== undefined) throw onlyQueried(logGroup, known);
+    const known = this.lists.insightsOnlyClass(logGroup);
+    if (known !== undefined) throw insightsOnlyError(logGroup, known);
     try {
       return await this.call(what, signal, send);
     } catch (error) {
-      if (!mayBeOfClass(error)) throw error;
+      if (!mayBeLogClassError(error)) throw error;
       await this.lists.group(logGroup, signal).catch(() => undefined); // report the first error
-      const found = this.lists.queriedClass(logGroup);
-      throw found === undefined ? error : onlyQueried(logGroup, found, error.cause);
+      const found = this.lists.insightsOnlyClass(logGroup);
+      throw found === undefined ? error : insightsOnlyError(logGroup, found, error.cause);
     }
   }
 
   /** Makes one rate-limited call. */
   private async call<Answer>(
-    what: AskedCall,
+    what: CallTarget,
     signal: AbortSignal | undefined,
     send: (api: LogsApi) => Promise<Answer>,
   ): Promise<Answer> {
@@ -330,7 +330,7 @@ export class CloudWatchSource implements LogSource {
     // Every pending request adds a listener, so more than ten is not a leak.
     if (signal !== undefined) setMaxListeners(0, signal);
     const rate = this.rates.of(what.operation);
-    await rate.turn(signal);
+    await rate.acquire(signal);
     const sentAt = this.clock.now();
     const answer = await this.client.call(what, signal, send, () => rate.throttled(sentAt));
     rate.succeeded();

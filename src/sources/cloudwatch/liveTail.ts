@@ -3,7 +3,7 @@ import * as l10n from '@vscode/l10n';
 import type { AwsConnection } from '../connections/connection';
 import { HumanError } from '../humanError';
 import type { LiveEvent, LiveUpdate } from '../logSource';
-import { isOfLogs } from './calls/serviceConnection';
+import { isLogsEndpoint } from './calls/serviceConnection';
 import { awsErrorOf } from './errors/awsErrorKind';
 
 /** Regions of the partitions without live tail. Source: CloudWatch Logs User Guide, Live Tail. */
@@ -11,7 +11,7 @@ const withoutLiveTail = /^(?:cn|us-gov)-/;
 
 /** Returns an error if the region is known to have no live tail. */
 export function unavailableLiveTail({ region, endpoint }: AwsConnection): HumanError | undefined {
-  if ((endpoint !== undefined && !isOfLogs(endpoint)) || !withoutLiveTail.test(region))
+  if ((endpoint !== undefined && !isLogsEndpoint(endpoint)) || !withoutLiveTail.test(region))
     return undefined;
   return unavailable(l10n.t('CloudWatch Logs has no live tail in region {0}.', region), undefined);
 }

@@ -9,7 +9,7 @@ import type { CallLogs } from './logsApi';
 const listPageSize = 50;
 
 /** Source: CloudWatch Logs User Guide, Log classes; the names are AWS's own. */
-const queriedClassNames: ReadonlyMap<string | undefined, string> = new Map([
+const insightsOnlyClassNames: ReadonlyMap<string | undefined, string> = new Map([
   ['INFREQUENT_ACCESS', 'Infrequent Access'],
   ['ESSENTIALS', 'Essentials'],
 ]);
@@ -21,7 +21,7 @@ export class LogLists {
   /** Cache of log group ARNs, by name. */
   private readonly arns = new Map<string, string>();
   /** Class names of the log groups known to support only Logs Insights, by log group. */
-  private readonly queriedClasses = new Map<string, string>();
+  private readonly insightsOnlyClasses = new Map<string, string>();
 
   /** @param onArn called with each ARN received */
   constructor(
@@ -128,8 +128,8 @@ export class LogLists {
   }
 
   /** Returns the class name if the log group is known to support only Logs Insights. */
-  queriedClass(logGroup: string): string | undefined {
-    return this.queriedClasses.get(logGroup);
+  insightsOnlyClass(logGroup: string): string | undefined {
+    return this.insightsOnlyClasses.get(logGroup);
   }
 
   /** One page is enough: an exact match sorts first. */
@@ -159,8 +159,8 @@ export class LogLists {
   }
 
   private learnClass({ logGroupName = '', logGroupClass }: LogGroup): void {
-    const name = queriedClassNames.get(logGroupClass);
-    if (name !== undefined) this.queriedClasses.set(logGroupName, name);
+    const name = insightsOnlyClassNames.get(logGroupClass);
+    if (name !== undefined) this.insightsOnlyClasses.set(logGroupName, name);
   }
 
   private arnIn({ logGroupName, logGroupArn, arn = logGroupArn }: LogGroup): string | undefined {

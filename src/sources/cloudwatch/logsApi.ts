@@ -26,11 +26,11 @@ import {
   callOptions,
   type ClientOptions,
   clientSettings,
-  refuseEmptyAnswers,
+  rejectEmptyResponses,
 } from './calls/clientSettings';
-import type { AskedCall } from './calls/serviceClient';
+import type { CallTarget } from './calls/serviceClient';
 import {
-  isOfLogs,
+  isLogsEndpoint,
   type ServiceApi,
   type ServiceConnection,
   serviceConnection,
@@ -66,7 +66,7 @@ export interface LogsApi extends ServiceApi {
 
 /** Makes one call and converts a failure to `HumanError`. */
 export type CallLogs = <Answer>(
-  what: AskedCall,
+  what: CallTarget,
   signal: AbortSignal | undefined,
   send: (api: LogsApi) => Promise<Answer>,
 ) => Promise<Answer>;
@@ -114,7 +114,7 @@ export const openAwsLogsApi: OpenLogsApi = async (given, listener, options) => {
       // AWS serves live tail from a separate host. A custom endpoint has only one.
       disableHostPrefix: reached.endpoint !== undefined,
     });
-    refuseEmptyAnswers(client.middlewareStack);
+    rejectEmptyResponses(client.middlewareStack);
     // Innermost, so it sees every attempt. The caller sees only the last.
     client.middlewareStack.add(
       (next, { commandName = '' }) =>
@@ -146,7 +146,8 @@ export const openAwsLogsApi: OpenLogsApi = async (given, listener, options) => {
   const { endpoint, ...atAws } = connection;
   // A Logs VPC endpoint does not serve live tail. That has its own endpoint, reached through the
   // public host name.
-  const liveClient = endpoint !== undefined && isOfLogs(endpoint) ? await clientOf(atAws) : client;
+  const liveClient =
+    endpoint !== undefined && isLogsEndpoint(endpoint) ? await clientOf(atAws) : client;
   return {
     connection,
     describeLogGroups: (request, signal) =>

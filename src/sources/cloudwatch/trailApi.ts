@@ -4,7 +4,7 @@ import {
   callOptions,
   type ClientOptions,
   clientSettings,
-  refuseEmptyAnswers,
+  rejectEmptyResponses,
 } from './calls/clientSettings';
 import { type ServiceApi, serviceConnection } from './calls/serviceConnection';
 
@@ -29,7 +29,7 @@ export async function openTrailApi(
     ...(await clientSettings(connection, options)),
     protocol: TolerantJson1_1,
   });
-  refuseEmptyAnswers(client.middlewareStack);
+  rejectEmptyResponses(client.middlewareStack);
   return {
     connection,
     lookupEvents: (request, signal) =>

@@ -20,7 +20,7 @@ export interface AlarmChange {
  * Derives an alarm's ALARM periods from its history.
  * @param changes the changes within the range, in any order
  */
-export function toldAlarmTimes(
+export function alarmTimesFromHistory(
   alarm: ClusterAlarm,
   changes: readonly AlarmChange[],
   range: TimeRange,

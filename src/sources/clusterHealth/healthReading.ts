@@ -1,10 +1,10 @@
 import {
-  concernOf,
+  thresholdOf,
   limitOf,
   metricNames,
   metrics,
   newerHsmType,
-  type Concern,
+  type Threshold,
   type Metric,
   type MetricName,
   rates,
@@ -39,7 +39,7 @@ export interface HsmReading {
   readonly at: number | undefined;
   readonly state: HealthState;
   /** The HSM's state in CloudHSM, if known: `ACTIVE`, `DEGRADED`. */
-  readonly standing: string | undefined;
+  readonly hsmState: string | undefined;
   /** Whether the service returned incomplete data. */
   readonly isUnread: boolean;
 }
@@ -60,7 +60,7 @@ export interface MetricReading {
   /** HSMs in service that have no recent data. */
   readonly silent: readonly string[];
   readonly limit: number | undefined;
-  readonly concern: Concern | undefined;
+  readonly concern: Threshold | undefined;
   readonly alarms: readonly ClusterAlarm[];
   /** Whether the service returned incomplete data. */
   readonly isUnread: boolean;
@@ -136,10 +136,10 @@ export function metricReadings(
   now: number,
 ): readonly MetricReading[] {
   const hsmType = facts?.hsmType;
-  const standings = facts && new Map(facts.hsms.map(({ id, state }) => [id, state]));
+  const hsmStates = facts && new Map(facts.hsms.map(({ id, state }) => [id, state]));
   return metricNames.map((name): MetricReading => {
     const metric = metrics[name];
-    const concern = concernOf(metric, hsmType);
+    const concern = thresholdOf(metric, hsmType);
     const own = alarms.filter((alarm) => alarm.metric === name);
     const missed = unread.filter((one) => one.metric === name);
     const alarmed = (hsm: string | undefined): boolean =>
@@ -147,27 +147,27 @@ export function metricReadings(
     const pointState = (
       point: Point | undefined,
       more: number,
-      standing: string | undefined,
+      hsmState: string | undefined,
     ): HealthState => {
       if (point !== undefined && isConcerning(concern, point.value + more)) return 'concern';
-      if (name === 'HsmUnhealthy' && standing === 'DEGRADED') return 'concern';
+      if (name === 'HsmUnhealthy' && hsmState === 'DEGRADED') return 'concern';
       return point === undefined || now - point.at > freshMs ? 'unknown' : 'fine';
     };
     const reading = (hsm: string | undefined, point: Point | undefined, more = 0): HsmReading => {
-      const standing = hsm === undefined ? undefined : standings?.get(hsm);
+      const hsmState = hsm === undefined ? undefined : hsmStates?.get(hsm);
       // An empty HSM list does not prove that an HSM which still publishes is gone.
       const isGone =
         hsm !== undefined &&
-        standings?.has(hsm) === false &&
-        (standings.size > 0 || point === undefined || now - point.at > freshMs);
+        hsmStates?.has(hsm) === false &&
+        (hsmStates.size > 0 || point === undefined || now - point.at > freshMs);
       return {
         hsm,
         value: point?.value,
         at: point?.at,
-        standing,
+        hsmState,
         isUnread: missed.some((one) => one.hsm === hsm),
         // A replaced HSM's data does not affect cluster health.
-        state: isGone ? 'gone' : alarmed(hsm) ? 'alarm' : pointState(point, more, standing),
+        state: isGone ? 'gone' : alarmed(hsm) ? 'alarm' : pointState(point, more, hsmState),
       };
     };
     const read = series.flatMap((one) => {
@@ -175,11 +175,11 @@ export function metricReadings(
       return point === undefined ? [] : [reading(one.hsm, point, countedWith(one, series))];
     });
     const isPublished = metric.onNewerType || (hsmType !== undefined && hsmType !== newerHsmType);
-    const pointless =
+    const withoutData =
       isPublished || read.length > 0
         ? (facts?.hsms ?? []).filter(({ id }) => !read.some(({ hsm }) => hsm === id))
         : [];
-    const all = [...read, ...pointless.map(({ id }) => reading(id, undefined))];
+    const all = [...read, ...withoutData.map(({ id }) => reading(id, undefined))];
     const here = all.filter(({ state }) => state !== 'gone');
     const isUnread = missed.length > 0;
     return {
@@ -210,15 +210,15 @@ function stateOf(
     return hsmType === newerHsmType && !metric.onNewerType ? 'unpublished' : 'unknown';
   }
   // A dead HSM publishes nothing, so every HSM in service must report.
-  const expected = hsms.filter(({ standing }) => isInService(standing));
+  const expected = hsms.filter(({ hsmState }) => isInService(hsmState));
   return expected.length > 0 && expected.every(({ state }) => state === 'fine')
     ? 'fine'
     : 'unknown';
 }
 
 function isSilent(reading: HsmReading, now: number): boolean {
-  const { at, isUnread, standing } = reading;
-  return isInService(standing) && !isUnread && (at === undefined || now - at > freshMs);
+  const { at, isUnread, hsmState } = reading;
+  return isInService(hsmState) && !isUnread && (at === undefined || now - at > freshMs);
 }
 
 function hasPoint(reading: HsmReading): reading is HsmPoint {
@@ -247,7 +247,7 @@ function countedWith({ metric, hsm }: MetricSeries, series: readonly MetricSerie
   return series.find((one) => one.metric === other && one.hsm === hsm)?.values.at(-1) ?? 0;
 }
 
-export function isConcerning(concern: Concern | undefined, value: number): boolean {
+export function isConcerning(concern: Threshold | undefined, value: number): boolean {
   if (concern === undefined) return false;
   return concern.side === 'above' ? value >= concern.at : value <= concern.at;
 }

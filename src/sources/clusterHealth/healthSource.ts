@@ -86,14 +86,14 @@ export function isInService(state: string | undefined): boolean {
 }
 
 /** CloudWatch can take this long to update a stream's last event time. */
-const latelyMs = 60 * 60 * 1000;
+const recentMs = 60 * 60 * 1000;
 
 /**
  * A cluster or HSM that logged recently is alive even if CloudHSM does not list it: the list may be
  * empty or from another account. Times are Unix ms.
  */
-export function wroteLately(lastEventTime: number | undefined, now: number): boolean {
-  return lastEventTime !== undefined && now - lastEventTime < latelyMs;
+export function loggedRecently(lastEventTime: number | undefined, now: number): boolean {
+  return lastEventTime !== undefined && now - lastEventTime < recentMs;
 }
 
 /** A cluster as CloudHSM describes it. */

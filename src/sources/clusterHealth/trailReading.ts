@@ -25,12 +25,12 @@ export interface TrailReading {
  * so past the page limit only mutating events are requested, by name. Other services use the same
  * names, so each name can take several pages.
  * @param range defaults to the whole history
- * @param mostPages 50 events each, at two pages per second
+ * @param maxPages 50 events each, at two pages per second
  */
 export async function readTrail(
   health: Pick<HealthSource, 'trail'>,
   { range, signal }: Pick<TrailOptions, 'range' | 'signal'>,
-  mostPages: number,
+  maxPages: number,
 ): Promise<TrailReading> {
   const events: TrailEvent[] = [];
   let cutAt: number | undefined;
@@ -40,7 +40,7 @@ export async function readTrail(
     for await (const { records, hasMore } of health.trail(part)) {
       events.push(...records.flatMap((record) => trailRecords(record).events));
       pages += 1;
-      if (pages < mostPages || !hasMore) continue;
+      if (pages < maxPages || !hasMore) continue;
       cutAt = oldest(events);
       break;
     }
@@ -66,7 +66,7 @@ export function nothingReadBefore({
 
 /** Limits per event name: CloudHSM events found, and pages scanned across all services. */
 const enoughOfName = 50;
-const mostPagesOfName = 4;
+const maxPagesOfName = 4;
 
 /**
  * On failure, returns the events so far and the names still unread.
@@ -95,7 +95,7 @@ async function changesIn(
         found += own.length;
         pages += 1;
         isWhole = !hasMore;
-        if (isWhole || found >= enoughOfName || pages >= mostPagesOfName) break;
+        if (isWhole || found >= enoughOfName || pages >= maxPagesOfName) break;
       }
       if (isWhole) partNames.delete(name);
     }

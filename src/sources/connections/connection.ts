@@ -18,7 +18,7 @@ export interface AwsConnection {
 }
 
 /** An endpoint set by the environment or the profile rather than the connection. */
-export interface SetEndpoint {
+export interface EndpointOverride {
   readonly url: string;
   /** The setting, for display: `AWS_ENDPOINT_URL`. */
   readonly setBy: string;
@@ -36,7 +36,7 @@ export const sampleConnectionName = 'sample';
  * version, so that cached events survive updates. The sample's key changes with the extension.
  * @param connection undefined for the sample
  */
-export function storagePlace(
+export function storageKey(
   connection: AwsConnection | undefined,
   extensionVersion: string,
 ): string {
@@ -45,7 +45,7 @@ export function storagePlace(
 }
 
 /** Names a setting for an error message: `the region of connection "prod"`, `--region`. */
-export function settingWords(
+export function formatSetting(
   { byOptions, name }: Pick<AwsConnection, 'byOptions' | 'name'>,
   setting: 'profile' | 'region' | 'endpoint',
 ): string {

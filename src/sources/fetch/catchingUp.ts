@@ -7,7 +7,7 @@ import type { StoredEvent } from '../logSource';
 const fullEvents = 9000;
 const fullBytes = 900_000;
 /** Overhead that the service counts per event. */
-const bytesBeside = 26;
+const eventOverheadBytes = 26;
 
 /**
  * Detects when a forward read has caught up with a growing log. A busy stream never ends, as each
@@ -44,7 +44,7 @@ export class CatchingUp {
 
 function isFull(page: readonly StoredEvent[]): boolean {
   if (page.length >= fullEvents) return true;
-  const beside = bytesBeside * page.length;
+  const beside = eventOverheadBytes * page.length;
   // Characters approximate bytes: they are cheaper to count, and HSM logs are almost all ASCII.
   return page.reduce((sum, { message }) => sum + message.length, beside) >= fullBytes;
 }

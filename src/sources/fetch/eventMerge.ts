@@ -1,7 +1,7 @@
 import { compareEvents } from '../eventOrder';
 import type { StoredEvent, StreamName } from '../logSource';
 import type { TimeRange } from '../timeRange';
-import type { FetchedInto } from './lanePlan';
+import type { FetchTarget } from './lanePlan';
 import type { FetchProgress, RangeFetch } from './rangeFetch';
 
 export interface StreamEvent {
@@ -20,7 +20,7 @@ interface Cursor {
 
 /** Merges the spooled events of several streams in time order. Ties go to the earlier stream. */
 export async function* mergedEvents(
-  streams: readonly FetchedInto[],
+  streams: readonly FetchTarget[],
   range: TimeRange,
 ): AsyncGenerator<readonly StreamEvent[]> {
   let cursors: Cursor[] = streams.map(({ stream, spool }) => ({
@@ -65,7 +65,7 @@ function isBefore(one: Cursor, other: Cursor): boolean {
 }
 
 /** Pages between checks of the frontier. */
-const pagesALook = 6;
+const pagesPerCheck = 6;
 
 /**
  * Runs a fetch and yields the merged events, oldest first, as soon as nothing can precede them.
@@ -73,7 +73,7 @@ const pagesALook = 6;
  */
 export async function* orderedFetch(
   fetch: RangeFetch,
-  streams: readonly FetchedInto[],
+  streams: readonly FetchTarget[],
   range: TimeRange,
   onProgress: (progress: FetchProgress) => void = () => undefined,
 ): AsyncGenerator<readonly StreamEvent[]> {
@@ -81,7 +81,7 @@ export async function* orderedFetch(
   let looked = 0;
   for await (const progress of fetch.run()) {
     onProgress(progress);
-    if (progress.pages < looked + pagesALook) continue;
+    if (progress.pages < looked + pagesPerCheck) continue;
     looked = progress.pages;
     const to = fetch.frontier;
     if (to <= from) continue;

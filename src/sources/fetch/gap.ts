@@ -35,7 +35,7 @@ export interface Gap {
 const spare = 0.2;
 
 /** The range that a page covers completely, and its events. */
-export interface Taken {
+export interface CoveredRange {
   readonly events: readonly StoredEvent[];
   readonly range: TimeRange;
 }
@@ -52,11 +52,11 @@ export function isClosed({ from, to }: Gap): boolean {
  * Shrinks the gap by what a page covers. The gap closes if the page reaches the other end or is the
  * last page.
  */
-export function takePage(gap: Gap, side: GapSide, page: EventPage): Taken {
+export function takePage(gap: Gap, side: GapSide, page: EventPage): CoveredRange {
   return side === 'low' ? takeForward(gap, page) : takeBackward(gap, page);
 }
 
-function takeForward(gap: Gap, { events, next }: EventPage): Taken {
+function takeForward(gap: Gap, { events, next }: EventPage): CoveredRange {
   const { from, to, low } = gap;
   const known = [...low.pending, ...events];
   const last = events.at(-1)?.timestamp ?? from;
@@ -68,7 +68,7 @@ function takeForward(gap: Gap, { events, next }: EventPage): Taken {
   return { events: inside(known, from, end), range: { from, to: end } };
 }
 
-function takeBackward(gap: Gap, { events, next }: EventPage): Taken {
+function takeBackward(gap: Gap, { events, next }: EventPage): CoveredRange {
   const { from, to, high } = gap;
   const known = [...events, ...high.pending];
   const first = events[0]?.timestamp ?? to;
@@ -93,7 +93,7 @@ export function pagesLeft({ from, to, low, high }: Gap, pageBytes: number): numb
  * Splits a dense gap, keeping the older part and returning the newer. Splits near the middle at an
  * estimated page boundary, as a part's last page costs a full request however little is left.
  */
-export function cutGap(gap: Gap, pageBytes: number): Gap | undefined {
+export function splitGap(gap: Gap, pageBytes: number): Gap | undefined {
   const { from, to, low, high, within } = gap;
   const pages = Math.max(1, Math.round((pagesLeft(gap, pageBytes) ?? 0) / 2)) - spare;
   const cut = Math.round(from + timeOf(pages * pageBytes, gap));

@@ -5,27 +5,27 @@ import type { SegmentWriter } from '../spool/segmentWriter';
 import type { StreamSpool } from '../spool/streamSpool';
 import type { TimeRange } from '../timeRange';
 import {
-  cutGap,
+  splitGap,
   type Gap,
   gapOf,
   type GapSide,
   isClosed,
   pagesLeft,
-  type Taken,
+  type CoveredRange,
   takePage,
 } from './gap';
 
 /** Smaller gaps are not worth splitting. */
-const fewestPagesToCut = 3;
+const minPagesToSplit = 3;
 
 /** A stream and where its events go. */
-export interface FetchedInto {
+export interface FetchTarget {
   readonly stream: StreamName;
   readonly spool: StreamSpool;
 }
 
 /** A stream being fetched. */
-export interface Reading extends FetchedInto {
+export interface Reading extends FetchTarget {
   readonly gaps: Gap[];
   failure: HumanError | undefined;
 }
@@ -49,7 +49,7 @@ export class LanePlan {
 
   constructor(private readonly clock: Clock) {}
 
-  add(into: FetchedInto, parts: readonly TimeRange[]): void {
+  add(into: FetchTarget, parts: readonly TimeRange[]): void {
     this.readings.push({ ...into, gaps: parts.map(gapOf), failure: undefined });
   }
 
@@ -88,7 +88,7 @@ export class LanePlan {
         return this.laneAt(reading, gap, side);
       }
     }
-    return this.cutLargest(open);
+    return this.splitLargest(open);
   }
 
   /** Whether the request in flight at the other end is likely to close the gap. */
@@ -98,7 +98,7 @@ export class LanePlan {
   }
 
   /** Records a lane's page and returns what it covers. */
-  take({ reading, gap, side }: Lane, page: EventPage): Taken {
+  take({ reading, gap, side }: Lane, page: EventPage): CoveredRange {
     const characters = page.events.reduce((sum, { message }) => sum + message.length, 0);
     this.pageSize = Math.max(this.pageSize, characters);
     const taken = takePage(gap, side, page);
@@ -129,8 +129,8 @@ export class LanePlan {
     );
   }
 
-  private cutLargest(open: readonly { reading: Reading; gap: Gap }[]): Lane | undefined {
-    let most = fewestPagesToCut;
+  private splitLargest(open: readonly { reading: Reading; gap: Gap }[]): Lane | undefined {
+    let most = minPagesToSplit;
     let largest: { reading: Reading; gap: Gap } | undefined;
     for (const candidate of open) {
       const { low, high } = candidate.gap;
@@ -142,7 +142,7 @@ export class LanePlan {
     }
     if (largest === undefined) return undefined;
     const { reading, gap } = largest;
-    const newer = cutGap(gap, this.pageSize);
+    const newer = splitGap(gap, this.pageSize);
     if (newer === undefined) return undefined;
     reading.gaps.push(newer);
     for (const lane of this.lanes) {

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { systemClock } from '../clock';
-import { KeptTables } from '../insights/keptTables';
-import { KeptSearches } from '../search/keptSearches';
+import { QueryResultStore } from '../insights/keptTables';
+import { SearchResultStore } from '../search/keptSearches';
 import { Spool } from '../spool/spool';
 import { nodeSpoolFiles } from '../spool/spoolFiles';
 import { RangeReader } from './rangeReader';
@@ -9,8 +9,8 @@ import { RangeReader } from './rangeReader';
 /** The disk caches, which share one size limit. */
 export interface OpenSpool {
   readonly ranges: RangeReader;
-  readonly searches: KeptSearches;
-  readonly tables: KeptTables;
+  readonly searches: SearchResultStore;
+  readonly tables: QueryResultStore;
 }
 
 /**
@@ -27,7 +27,7 @@ export function openSpool(folder: string, limit: () => number): OpenSpool {
   });
   return {
     ranges: new RangeReader(spool, systemClock, () => Math.random()),
-    searches: new KeptSearches(spool),
-    tables: new KeptTables(spool),
+    searches: new SearchResultStore(spool),
+    tables: new QueryResultStore(spool),
   };
 }

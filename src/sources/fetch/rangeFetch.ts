@@ -9,12 +9,12 @@ import { isDiskFull } from '../spool/spoolFiles';
 import type { StreamSpool } from '../spool/streamSpool';
 import { type TimeRange, uncovered } from '../timeRange';
 import { isClosed } from './gap';
-import { type FetchedInto, type Lane, LanePlan, laneRange } from './lanePlan';
+import { type FetchTarget, type Lane, LanePlan, laneRange } from './lanePlan';
 import { type OnTrouble, Retries } from './retries';
 
 export interface FetchOptions {
   readonly source: LogSource;
-  readonly streams: readonly FetchedInto[];
+  readonly streams: readonly FetchTarget[];
   readonly range: TimeRange;
   /** A part to refetch even if cached, to pick up late events. */
   readonly again?: TimeRange;
@@ -50,7 +50,7 @@ export interface Unread {
 
 const defaultLanes = 12;
 /** Lanes that run even when requests are queued, as other fetches may share the rate limiter. */
-const fewestLanes = 4;
+const minLanes = 4;
 /** A segment is committed at this size. */
 const segmentBytes = 4 << 20;
 
@@ -63,11 +63,11 @@ const segmentBytes = 4 << 20;
  */
 export class RangeFetch {
   private readonly plan: LanePlan;
-  private readonly changes = new Changes();
+  private readonly changes = new ChangeSignal();
   private readonly abort = new AbortController();
   private fatal: HumanError | undefined;
   /** Whether the fetch ended without being aborted. */
-  private isThrough = false;
+  private isComplete = false;
   private events = 0;
   private characters = 0;
   private pages = 0;
@@ -97,7 +97,7 @@ export class RangeFetch {
         await this.changes.next();
         yield this.progress;
       }
-      this.isThrough = !this.abort.signal.aborted;
+      this.isComplete = !this.abort.signal.aborted;
       yield this.progress;
     } finally {
       stop();
@@ -118,7 +118,7 @@ export class RangeFetch {
 
   /** The missing parts of each stream, oldest first. */
   get unread(): readonly Unread[] {
-    const gone = this.isThrough ? givenUp() : undefined;
+    const gone = this.isComplete ? evictedError() : undefined;
     return this.options.streams.flatMap(({ stream, spool }) => {
       const reason = this.plan.readingInto(spool)?.failure ?? this.fatal ?? gone;
       return this.missing(spool).map((range) => ({ stream, range, reason }));
@@ -157,7 +157,7 @@ export class RangeFetch {
    */
   private fill(): void {
     const { lanes = defaultLanes, source } = this.options;
-    const isOfUse = (): boolean => this.plan.busy < fewestLanes || source.pace?.isAwaited !== true;
+    const isOfUse = (): boolean => this.plan.busy < minLanes || source.pace?.isAwaited !== true;
     while (this.plan.busy < lanes && !this.isOver() && isOfUse()) {
       const lane = this.plan.nextLane();
       if (lane === undefined) return;
@@ -168,7 +168,7 @@ export class RangeFetch {
         .finally(() => {
           this.plan.release(lane);
           this.fill();
-          this.changes.tell();
+          this.changes.notify();
         });
     }
   }
@@ -204,7 +204,7 @@ export class RangeFetch {
           ...(from !== undefined && { from }),
         });
         await eachPage(pages, async (page) => {
-          retries.worked();
+          retries.succeeded();
           from = page.next;
           await this.accept(lane, page);
           lane.askedAt = clock.now();
@@ -237,7 +237,7 @@ export class RangeFetch {
     if ((lane.writer?.bytes ?? 0) >= segmentBytes) await this.writing(() => this.commit(lane));
     this.events += taken.events.length;
     this.characters += taken.events.reduce((sum, { message }) => sum + message.length, 0);
-    this.changes.tell();
+    this.changes.notify();
   }
 
   private async commit(lane: Lane): Promise<void> {
@@ -270,11 +270,11 @@ export class RangeFetch {
 }
 
 /** Notifies a single waiter of changes. */
-class Changes {
+class ChangeSignal {
   private changed = false;
   private wake: (() => void) | undefined;
 
-  tell(): void {
+  notify(): void {
     this.changed = true;
     this.wake?.();
   }
@@ -330,7 +330,7 @@ function diskFailed(cause: unknown): HumanError {
 }
 
 /** Part of the range was evicted from the spool. */
-function givenUp(): HumanError {
+function evictedError(): HumanError {
   return new HumanError(
     l10n.t(
       'Another window removed part of this log from the cache to make room. Reload it, or raise cloudhsm.storage.limit.',

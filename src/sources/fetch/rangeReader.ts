@@ -6,12 +6,12 @@ import type { LogSource, StoredEvent, StreamName } from '../logSource';
 import type { Spool } from '../spool/spool';
 import type { StreamSpool } from '../spool/streamSpool';
 import type { TimeRange } from '../timeRange';
-import type { Taken } from './gap';
+import type { CoveredRange } from './gap';
 import { isFileGone } from '../spool/spoolFiles';
 import { RangeFetch, type FetchProgress, type Unread } from './rangeFetch';
 
 /** VS Code does not expose documents over 50 MB to extensions. */
-const mostCharacters = 48_000_000;
+const maxCharacters = 48_000_000;
 
 export interface RangeReadOptions {
   readonly source: LogSource;
@@ -27,7 +27,7 @@ export interface RangeReadOptions {
 }
 
 /** A page read elsewhere, with all events of its range. */
-export interface KeptPage extends Taken {
+export interface KeptPage extends CoveredRange {
   readonly stream: StreamName;
   readonly key: readonly string[];
   /** Request time by the service's clock, in Unix ms. */
@@ -86,7 +86,7 @@ export class RangeReader {
       });
       for await (const progress of fetching.run()) {
         onProgress?.(progress);
-        if (progress.characters <= mostCharacters) continue;
+        if (progress.characters <= maxCharacters) continue;
         isTooLong = true;
         abort();
       }
@@ -146,7 +146,7 @@ async function fitting(batches: AsyncIterable<readonly StoredEvent[]>): Promise<
   for await (const batch of batches) {
     for (const event of batch) {
       characters += event.message.length;
-      if (characters > mostCharacters) return { events, cutAt: event.timestamp };
+      if (characters > maxCharacters) return { events, cutAt: event.timestamp };
       events.push(event);
     }
   }

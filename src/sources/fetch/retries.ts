@@ -2,15 +2,15 @@ import type { Clock } from '../clock';
 import { HumanError } from '../humanError';
 
 /** Consecutive retries before giving up. */
-const patience = 8;
+const maxRetries = 8;
 /** Consecutive failures before the user is notified. */
-const worthTelling = 3;
+const notifyAfter = 3;
 /** In ms. */
 const firstPause = 500;
-const longestPause = 30_000;
+const maxPause = 30_000;
 
 /** Whether to resume from the pagination token or from a timestamp. */
-export type GoOn = 'fromPlace' | 'fromTime';
+export type ResumeFrom = 'fromPlace' | 'fromTime';
 
 /** Called once per run of repeated failures. */
 export type OnTrouble = (trouble: HumanError) => void;
@@ -27,7 +27,7 @@ export class Retries {
     private readonly onTrouble?: OnTrouble,
   ) {}
 
-  worked(): void {
+  succeeded(): void {
     this.failures = 0;
     this.signIns = 0;
   }
@@ -36,20 +36,20 @@ export class Retries {
    * Backs off before the next attempt.
    * @throws the error if a retry cannot help
    */
-  async failed(error: unknown, signal: AbortSignal): Promise<GoOn> {
+  async failed(error: unknown, signal: AbortSignal): Promise<ResumeFrom> {
     this.failures++;
-    if (!(error instanceof HumanError) || this.failures > patience) throw error;
+    if (!(error instanceof HumanError) || this.failures > maxRetries) throw error;
     const { nature } = error;
     if (nature === undefined) throw error;
     // Retry once: the next call reloads credentials, which may have been renewed.
     if (nature === 'signIn' && ++this.signIns > 1) throw error;
-    if (this.failures === worthTelling) this.onTrouble?.(error);
+    if (this.failures === notifyAfter) this.onTrouble?.(error);
     if (nature === 'passing') await this.pause(signal);
     return nature === 'placeLost' ? 'fromTime' : 'fromPlace';
   }
 
   private async pause(signal: AbortSignal): Promise<void> {
-    const longest = Math.min(longestPause, firstPause * 2 ** (this.failures - 1));
+    const longest = Math.min(maxPause, firstPause * 2 ** (this.failures - 1));
     // Jitter keeps readers from retrying at the same moment.
     const milliseconds = longest * (0.5 + this.random() / 2);
     try {

@@ -5,10 +5,10 @@ import { endOfTime, type TimeRange } from '../timeRange';
 import type { Unread } from './rangeFetch';
 
 /** Missing ranges listed per stream. */
-const mostNamed = 5;
+const maxNamed = 5;
 
 /** Returns one message per incomplete stream. */
-export function unreadWords(unread: readonly Unread[]): readonly string[] {
+export function unreadMessages(unread: readonly Unread[]): readonly string[] {
   const byStream = new Map<StreamName, Unread[]>();
   for (const part of unread) {
     const parts = byStream.get(part.stream);
@@ -17,8 +17,8 @@ export function unreadWords(unread: readonly Unread[]): readonly string[] {
   }
   return [...byStream].map(([{ name }, parts]) => {
     const reason = parts[0]?.reason?.message ?? l10n.t('It was cancelled.');
-    const times = parts.slice(0, mostNamed).map(({ range }) => rangeWords(range));
-    const rest = parts.length - mostNamed;
+    const times = parts.slice(0, maxNamed).map(({ range }) => formatUtcRange(range));
+    const rest = parts.length - maxNamed;
     const all = rest > 0 ? [...times, l10n.t('{0} more parts', rest)] : times;
     return printable(
       l10n.t('{0} was not read whole. {1} Missing: {2}.', name, reason, all.join('; ')),
@@ -28,7 +28,7 @@ export function unreadWords(unread: readonly Unread[]): readonly string[] {
 }
 
 /** Formats a range in UTC. */
-export function rangeWords({ from, to }: TimeRange): string {
+export function formatUtcRange({ from, to }: TimeRange): string {
   const start = from === 0 ? l10n.t('the start') : new Date(from).toISOString();
   const end = to === endOfTime ? l10n.t('the end') : new Date(to).toISOString();
   return l10n.t('{0} to {1}', start, end);
@@ -41,7 +41,7 @@ export interface ReadSoFar {
 }
 
 /** `1,200 events, GetLogEvents in eu-central-1: 23.4 requests/s, throttled`. */
-export function readingWords(
+export function formatFetchProgress(
   { events, pages }: ReadSoFar,
   seconds: number,
   pace: ReadingPace | undefined,

@@ -36,11 +36,11 @@ export async function* byteChunks(
     read += chunk.length;
     yield chunk;
   }
-  if (read < size) throw shorter(read);
+  if (read < size) throw truncatedFileError(read);
 }
 
 /** @param read the byte offset at which the file ended */
-export function shorter(read: number): HumanError {
+export function truncatedFileError(read: number): HumanError {
   return new HumanError(
     l10n.t(
       'the file became shorter while it was read, and ends at byte {0}. Read it again once it is written; a log that is rotated has its older part in another file.',

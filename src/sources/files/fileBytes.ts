@@ -2,7 +2,7 @@ import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import * as l10n from '@vscode/l10n';
 import { placedText, type LogBytes, type PlacedText } from '../../audit/scan/logBytes';
 import { HumanError } from '../humanError';
-import { shorter } from './byteChunks';
+import { truncatedFileError } from './byteChunks';
 
 /** The file has changed since it was indexed, so its text can no longer be read. */
 export class ChangedFile extends HumanError {
@@ -21,7 +21,7 @@ export class FileBytes implements LogBytes {
   fill(target: Uint8Array, offset: number): number {
     // Callers stay within the known size, so a short read means truncation.
     const read = this.read(target, offset);
-    if (read < target.length) throw shorter(offset + read);
+    if (read < target.length) throw truncatedFileError(offset + read);
     return target.length;
   }
 
@@ -37,7 +37,7 @@ export class FileBytes implements LogBytes {
   }
 }
 
-export function replaced(path: string): ChangedFile {
+export function replacedFileError(path: string): ChangedFile {
   return new ChangedFile(
     l10n.t(
       'the file was deleted or replaced while it was read. Read it again; a log that is rotated has its older part in another file.',
@@ -106,7 +106,8 @@ export class ReopenedBytes extends FileBytes {
 
   override fill(target: Uint8Array, offset: number): number {
     const read = this.read(target, offset);
-    if (read < target.length) throw new ChangedFile(shorter(offset + read).message, this.path);
+    if (read < target.length)
+      throw new ChangedFile(truncatedFileError(offset + read).message, this.path);
     return read;
   }
 
@@ -117,7 +118,7 @@ export class ReopenedBytes extends FileBytes {
       const { size, ino, mtimeMs } = fstatSync(descriptor);
       // Rotation changes the inode. Appending is fine, and changes the size.
       const isOverwritten = size === this.size && mtimeMs !== this.written;
-      if (ino !== this.inode || isOverwritten) throw replaced(this.path);
+      if (ino !== this.inode || isOverwritten) throw replacedFileError(this.path);
       return readAt(descriptor, target, offset);
     } finally {
       closeSync(descriptor);
@@ -128,7 +129,9 @@ export class ReopenedBytes extends FileBytes {
     try {
       return openSync(this.path, 'r');
     } catch (error) {
-      throw (error as NodeJS.ErrnoException).code === 'ENOENT' ? replaced(this.path) : error;
+      throw (error as NodeJS.ErrnoException).code === 'ENOENT'
+        ? replacedFileError(this.path)
+        : error;
     }
   }
 }

@@ -45,7 +45,7 @@ export interface IndexingOptions {
  * The work is CPU-bound, mostly in the scanner and in the kernel's copying. Larger parts, other
  * buffer sizes and starting workers earlier made no difference.
  */
-export class FileIndexing {
+export class FileIndexer {
   private readonly plan: PartPlan;
   private readonly parts: FileParts;
   private readonly counters = new Int32Array(new SharedArrayBuffer(16));
@@ -101,7 +101,7 @@ export class FileIndexing {
           }
           this.done[number] = undefined;
           isWhole = number + 1 === this.parts.count;
-          this.tellRead(number + 1);
+          this.publishConsumed(number + 1);
           yield part;
           break;
         }
@@ -109,7 +109,7 @@ export class FileIndexing {
     } finally {
       signal?.removeEventListener('abort', wake);
       Atomics.store(this.counters, Counter.isStopped, 1);
-      this.tellRead(this.parts.count);
+      this.publishConsumed(this.parts.count);
       // The descriptor must stay open while a worker may read. Once all parts are in, none does, so
       // there is no need to wait.
       if (!isWhole) await Promise.all(threads);
@@ -117,7 +117,7 @@ export class FileIndexing {
   }
 
   /** Publishes the number of consumed parts to the workers. */
-  private tellRead(count: number): void {
+  private publishConsumed(count: number): void {
     Atomics.store(this.counters, Counter.read, count);
     Atomics.notify(this.counters, Counter.read);
   }

@@ -61,7 +61,7 @@ export async function* gunzipped(
     unpacked > limits.size ||
     (unpacked > limits.ratioFrom && unpacked > limits.ratio * (input.offset - start));
   try {
-    for (let isTold = true; await findMember(input, isTold, onDamage);) {
+    for (let isReported = true; await findMember(input, isReported, onDamage);) {
       const member = new Member(input, limits.kept, again);
       if (!(await member.readHeader())) {
         onDamage('cut', input.offset);
@@ -79,7 +79,7 @@ export async function* gunzipped(
         onDamage(member.damage, input.offset);
         yield lineEnd;
       }
-      isTold = member.damage === 'gzip';
+      isReported = member.damage === 'gzip';
     }
   } finally {
     await input.close();
@@ -90,10 +90,14 @@ const lineEnd = Uint8Array.of(0x0a);
 
 /**
  * Skips to the next member.
- * @param isTold whether damage at this position has already been reported
+ * @param isReported whether damage at this position has already been reported
  */
-async function findMember(input: ByteQueue, isTold: boolean, onDamage: OnDamage): Promise<boolean> {
-  for (let told = isTold; ;) {
+async function findMember(
+  input: ByteQueue,
+  isReported: boolean,
+  onDamage: OnDamage,
+): Promise<boolean> {
+  for (let reported = isReported; ;) {
     const head = await input.peek(4);
     if (head.length === 4 && isGzip(head)) return true;
     if (head.length === 0) return false;
@@ -103,8 +107,8 @@ async function findMember(input: ByteQueue, isTold: boolean, onDamage: OnDamage)
       // Zero padding from a tape or disk is not damage.
       next = more.findIndex((byte) => byte !== 0);
     } else {
-      if (!told) onDamage('gzip', input.offset);
-      told = true;
+      if (!reported) onDamage('gzip', input.offset);
+      reported = true;
       next = more.indexOf(0x1f, 1);
     }
     input.take(next < 0 ? more.length : next);
@@ -123,7 +127,7 @@ class Member {
 
   constructor(
     private readonly input: ByteQueue,
-    private readonly mostKept: number,
+    private readonly maxKept: number,
     private readonly again: ReadAgain | undefined,
   ) {
     if (again === undefined) this.kept = [];
@@ -163,7 +167,7 @@ class Member {
   /** Yields the decompressed data, and sets `damage` on failure. */
   async *chunks(): AsyncGenerator<Uint8Array, void, undefined> {
     this.dataStart = this.input.offset;
-    const inflating = new Inflating(this.again === undefined ? outputBytesOnce : outputBytes);
+    const inflater = new Inflater(this.again === undefined ? outputBytesOnce : outputBytes);
     try {
       for (;;) {
         const some = await this.input.some(inputBytes);
@@ -173,7 +177,7 @@ class Member {
         }
         this.keep(some);
         const sound = this.input.offset - this.dataStart;
-        const { output, taken, state } = await inflating.push(some);
+        const { output, taken, state } = await inflater.push(some);
         this.input.take(taken);
         for (const chunk of output) {
           this.count(chunk);
@@ -188,7 +192,7 @@ class Member {
         if (state === 'ended') break;
       }
     } finally {
-      inflating.close();
+      inflater.close();
     }
     await this.readTrailer();
   }
@@ -216,7 +220,7 @@ class Member {
   private keep(some: Uint8Array): void {
     this.kept?.push(some);
     this.keptLength += some.length;
-    if (this.keptLength > this.mostKept) this.kept = undefined;
+    if (this.keptLength > this.maxKept) this.kept = undefined;
   }
 
   /**
@@ -228,14 +232,14 @@ class Member {
   private async *upToFault(sound: number): AsyncGenerator<Uint8Array, number, undefined> {
     const data = this.again?.(this.dataStart) ?? inOrder(this.kept);
     const input = new ByteQueue(data);
-    const inflating = new Inflating(outputBytes);
+    const inflater = new Inflater(outputBytes);
     let rest = this.length;
     try {
       for (let state = 'more'; state === 'more';) {
         const pace = input.offset < sound ? Math.min(inputBytes, sound - input.offset) : 1;
         const some = await input.some(pace);
         if (some.length === 0) break;
-        const step = await inflating.push(some);
+        const step = await inflater.push(some);
         input.take(some.length);
         state = step.state;
         for (const chunk of step.output) {
@@ -245,7 +249,7 @@ class Member {
       }
       return input.offset;
     } finally {
-      inflating.close();
+      inflater.close();
       await input.close();
     }
   }
@@ -264,7 +268,7 @@ interface Inflated {
 }
 
 /** Wraps zlib's stream so that each write returns its output and state. */
-class Inflating {
+class Inflater {
   private readonly inflate: InflateRaw;
   private output: Uint8Array[] = [];
   private settle: ((state: Inflated['state']) => void) | undefined;

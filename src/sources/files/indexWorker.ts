@@ -35,7 +35,7 @@ function work({ module, descriptor, plan, counters }: WorkerTask): void {
       part,
       lines,
       pieces: pieces.map(({ form, buffer }) => ({ form, buffer })),
-      news: vocabulary.takeNews(),
+      news: vocabulary.takeDelta(),
     };
     parentPort?.postMessage(
       message,

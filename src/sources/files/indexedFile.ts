@@ -8,7 +8,7 @@ import { AuditLog } from '../../audit/table/auditLog';
 import { EventTable } from '../../audit/table/eventTable';
 import { indexBytes, type LogSeries } from '../../audit/table/indexLog';
 import { BytesFrom, ReopenedBytes } from './fileBytes';
-import { FileIndexing, type IndexingOptions } from './fileIndexing';
+import { FileIndexer, type IndexingOptions } from './fileIndexing';
 import { FileText } from './fileText';
 import { isGzip } from './gunzip';
 import { isRawLog } from './rawLog';
@@ -58,7 +58,7 @@ export interface IndexOptions {
 }
 
 /** Files up to this size are kept in memory and closed, since there may be thousands. */
-const mostInMemory = 1 << 20;
+const maxInMemory = 1 << 20;
 
 /** How many parts may be indexed ahead of the consumer. */
 const partsAhead = 24;
@@ -134,7 +134,7 @@ async function indexedWhole(
     const log = new AuditLog(new FileText(bytes, size), table);
     const about = { path: bytes.path, size, mark, from: 0, line: 0 };
     const file = indexedFile(about, log, () => bytes.close());
-    const indexing = new FileIndexing(bytes.descriptor, mark, size, indexingOptions(options));
+    const indexing = new FileIndexer(bytes.descriptor, mark, size, indexingOptions(options));
     let line = 0;
     for await (const { part, pieces, lines } of indexing.inOrder()) {
       signal?.throwIfAborted();
@@ -161,7 +161,7 @@ async function* indexedParts(
       return;
     }
     const { size, mark } = opened;
-    const indexing = new FileIndexing(bytes.descriptor, mark, size, {
+    const indexing = new FileIndexer(bytes.descriptor, mark, size, {
       ...indexingOptions(options),
       ahead: partsAhead,
     });
@@ -192,7 +192,7 @@ type Loaded =
 function loaded(bytes: ReopenedBytes, { partSize, series }: IndexOptions): Loaded {
   const { path, size } = bytes;
   const { name, mark } = textEncoding(bytes.head(headLength));
-  if (name === 'utf-8' && (size > mostInMemory || partSize !== undefined)) return { size, mark };
+  if (name === 'utf-8' && (size > maxInMemory || partSize !== undefined)) return { size, mark };
   const content = bytes.head(size);
   bytes.close();
   return loadedFile({ path, size, mark, from: 0, line: 0 }, content, name, series);

@@ -11,7 +11,7 @@ export interface PathNames {
  * Infers stream and cluster from a path. The file name wins. For numbered files, as in exports with
  * a folder per stream, the nearest folder named exactly like an HSM or cluster is used.
  */
-export function namesIn(file: string): PathNames {
+export function namesInPath(file: string): PathNames {
   const { dir, base } = path.parse(path.normalize(file));
   const named = /^\d+(?:\.\w+)*$/.test(base)
     ? dir.split(path.sep).findLast((one) => hsmIdIn(one) === one || clusterIn(one) === one)

@@ -10,11 +10,11 @@ import type {
 } from '../../audit/containers/container';
 import {
   headLength,
-  recognised,
-  unrecognised,
+  detectContainer,
+  fallbackContainer,
   unwrapperOf,
 } from '../../audit/containers/containers';
-import { Reading } from '../../audit/containers/account/reading';
+import { ReadResult } from '../../audit/containers/account/reading';
 import { byteChunks } from './byteChunks';
 import { ByteQueue } from './byteQueue';
 import {
@@ -27,7 +27,7 @@ import {
   recordGunzip,
 } from './gunzip';
 import { indexedChunks, type ChunkPart } from './indexedChunks';
-import { namesIn, type PathNames } from './namesIn';
+import { namesInPath, type PathNames } from './namesIn';
 import { asciiText, Utf8 } from './utf8';
 
 /** A file or standard input whose format has been detected but whose events are unread. */
@@ -45,7 +45,7 @@ export interface OpenedLog extends PathNames {
   /** The length of the byte order mark before that text. */
   readonly mark: number;
   /** Everything found besides events. Complete once `batches` ends. */
-  readonly reading: Reading;
+  readonly reading: ReadResult;
   /**
    * Streams the events in file order, in bounded memory. Can be iterated once.
    * @throws a file system error
@@ -76,7 +76,7 @@ export interface OpenLogOptions {
 const headMs = 100;
 
 /** Maximum depth of nested gzip. */
-const deepest = 3;
+const maxGzipDepth = 3;
 
 /**
  * Opens a file, or standard input for `-`, and detects its format from the content.
@@ -84,10 +84,10 @@ const deepest = 3;
  */
 export async function openLog(path: string, options: OpenLogOptions = {}): Promise<OpenedLog> {
   const { signal, standardInput = process.stdin } = options;
-  const names = namesIn(path);
+  const names = namesInPath(path);
   const stream = options.stream ?? names.stream;
   const cluster = options.cluster ?? names.cluster;
-  const reading = new Reading();
+  const reading = new ReadResult();
   // A pipe cannot be reread.
   const again = (await isFile(path)) ? fromOffset(path, signal) : undefined;
   const source = path === '-' ? standardInput : byteChunks(path, signal);
@@ -96,7 +96,7 @@ export async function openLog(path: string, options: OpenLogOptions = {}): Promi
   const utf8 = await Utf8.of(queue);
   const { chunks, isOriginal, mark } = utf8;
   const { head, container, isKnown } = await recognise(chunks, options);
-  const other = isKnown ? undefined : otherForm(head);
+  const other = isKnown ? undefined : unsupportedFormat(head);
   if (other !== undefined) reading.note({ kind: 'damaged', place: undefined, damage: other });
   const hasPlaces = isOriginal && !isCompressed;
   const isRaw = container.name === 'raw' && isOriginal && hasBareReturns(head, true) !== true;
@@ -158,12 +158,12 @@ function fromOffset(path: string, signal: AbortSignal | undefined): ReadAgain {
 /** Removes any layers of gzip. */
 async function unpacked(
   bytes: ByteQueue,
-  reading: Reading,
+  reading: ReadResult,
   { limits }: OpenLogOptions,
   again: ReadAgain | undefined,
 ): Promise<{ readonly queue: ByteQueue; readonly isCompressed: boolean }> {
   let queue = bytes;
-  for (let depth = 0; depth < deepest; depth++) {
+  for (let depth = 0; depth < maxGzipDepth; depth++) {
     if (!isGzip(await queue.peek(4))) return { queue, isCompressed: depth > 0 };
     const onDamage: OnDamage = (damage, offset) => {
       reading.note({ kind: 'damaged', place: { offset, length: 0 }, damage });
@@ -189,10 +189,11 @@ async function recognise(
     const { text } = new ByteText(head.subarray(0, headLength));
     const isOther = isOtherLog?.(text) === true;
     // Trying every container takes longer than reading a short file.
-    const container = isOther && head.length < headLength ? undefined : recognised(text, goesOn);
+    const container =
+      isOther && head.length < headLength ? undefined : detectContainer(text, goesOn);
     if (container !== undefined) return { head, container, isKnown: true };
     if (!goesOn || isOther) {
-      return { head, container: unrecognised(text), isKnown: false };
+      return { head, container: fallbackContainer(text), isKnown: false };
     }
     const next = await chunks.next();
     if (next.done !== true) head = joined(head, next.value);
@@ -216,14 +217,14 @@ const workbook =
 /** Tokens unique to audit events. In a text without events, they indicate reformatted lines. */
 const wordsOfEvents =
   /usecs\W{1,4}\d{13}|\bCN_[A-Z_]{3,40}\W{1,3}0x|HSM (?:Return|Error)\b|\bMGMT_\w{3,20}_LOG\b/gi;
-const leastWords = 4;
+const minWords = 4;
 /** Events without a `Time` line are still readable. */
 const ownLine = /^[ \t]*Opcode[ \t]*:/m;
 
 const ownTable = /^Time \(.{1,40}\) +Outcome +Opcode /m;
 
 /** Detects an unsupported format that may hold a log, in a file that matched no container. */
-function otherForm(head: Uint8Array): Damage | undefined {
+function unsupportedFormat(head: Uint8Array): Damage | undefined {
   if (workbook.test(new TextDecoder('latin1').decode(head.subarray(0, 256)))) return 'workbook';
   const starts = (bytes: readonly number[]): boolean =>
     bytes.every((byte, at) => head[at] === byte);
@@ -231,5 +232,5 @@ function otherForm(head: Uint8Array): Damage | undefined {
   const text = new TextDecoder('latin1').decode(head);
   if (ownTable.test(text)) return 'table';
   const words = text.match(wordsOfEvents)?.length ?? 0;
-  return words < leastWords || ownLine.test(text) ? undefined : 'lines';
+  return words < minWords || ownLine.test(text) ? undefined : 'lines';
 }

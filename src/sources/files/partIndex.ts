@@ -1,8 +1,8 @@
-import { Indexing } from '../../audit/scan/indexing';
+import { Indexer } from '../../audit/scan/indexing';
 import type { LogBytes } from '../../audit/scan/logBytes';
 import type { Scanner } from '../../audit/scan/scanner';
 import type { PieceParts, TablePiece } from '../../audit/scan/tablePiece';
-import type { Vocabulary, VocabularyNews } from '../../audit/scan/vocabulary';
+import type { Vocabulary, VocabularyDelta } from '../../audit/scan/vocabulary';
 import type { FilePart, FileParts, PartPlan } from './fileParts';
 
 /** A worker's `workerData`. */
@@ -32,7 +32,7 @@ export interface PartMessage {
   readonly part: FilePart;
   readonly lines: number;
   readonly pieces: readonly Omit<PieceParts, 'vocabulary'>[];
-  readonly news: VocabularyNews;
+  readonly news: VocabularyDelta;
 }
 
 /** The rows of a part. Lines are relative to its start. */
@@ -69,7 +69,7 @@ export function* indexPart(
 ): Generator<undefined, IndexedPart, undefined> {
   const pieces: TablePiece[] = [];
   const { from, to } = part;
-  const indexing = new Indexing(log, from, to, scanner, vocabulary, 0, (piece) =>
+  const indexing = new Indexer(log, from, to, scanner, vocabulary, 0, (piece) =>
     pieces.push(piece),
   );
   while (indexing.step()) yield;

@@ -1,4 +1,4 @@
-import { headLength, recognised } from '../../audit/containers/containers';
+import { headLength, detectContainer } from '../../audit/containers/containers';
 import { ByteText } from '../../audit/containers/records/byteText';
 import { hasBareReturns } from '../../audit/containers/text/bareReturns';
 import { lastCertainStart } from '../../audit/scan/certainStart';
@@ -23,7 +23,7 @@ export function isRawLog(head: Uint8Array, table?: EventTable): boolean {
   const begin = new ByteText(text).text;
   return (
     !beginsClientLog(begin) &&
-    recognised(begin)?.name === 'raw' &&
+    detectContainer(begin)?.name === 'raw' &&
     hasBareReturns(head, true) !== true
   );
 }

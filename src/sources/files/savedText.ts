@@ -9,14 +9,14 @@ const slowMs = 20;
 
 /**
  * Opens a saved file as a faster source for a document's text.
- * @param mayReturn whether the document's text can contain `\r`
+ * @param allowsCarriageReturn whether the document's text can contain `\r`
  * @returns undefined if the file cannot be read
  */
-export function openSavedText(path: string, mayReturn: boolean): SavedText | undefined {
+export function openSavedText(path: string, allowsCarriageReturn: boolean): SavedText | undefined {
   let descriptor: number | undefined;
   try {
     descriptor = openSync(path, 'r');
-    return new SavedText(descriptor, fstatSync(descriptor).size, mayReturn);
+    return new SavedText(descriptor, fstatSync(descriptor).size, allowsCarriageReturn);
   } catch {
     // The caller falls back to the document.
     if (descriptor !== undefined) closeSync(descriptor);
@@ -33,7 +33,7 @@ class SavedText extends FileBytes {
   constructor(
     descriptor: number,
     readonly size: number,
-    private readonly mayReturn: boolean,
+    private readonly allowsCarriageReturn: boolean,
   ) {
     super(descriptor);
   }
@@ -44,7 +44,7 @@ class SavedText extends FileBytes {
     const read = this.read(bytes, offset);
     bytes.fill(0, read);
     // The editor normalises line endings, so its text would differ at a stray `\r`.
-    const isText = isAscii(bytes) && (this.mayReturn || !bytes.includes(carriageReturn));
+    const isText = isAscii(bytes) && (this.allowsCarriageReturn || !bytes.includes(carriageReturn));
     this.isGood &&= read === bytes.length && isText && performance.now() - start < slowMs;
     return bytes.length;
   }

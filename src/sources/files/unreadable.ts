@@ -3,7 +3,7 @@ import * as l10n from '@vscode/l10n';
 import { HumanError } from '../humanError';
 
 /** Explains a read error and its remedy in plain words. */
-export function unreadable(error: unknown, file: string): string {
+export function readErrorMessage(error: unknown, file: string): string {
   if (error instanceof HumanError) return error.message;
   const code = (error as NodeJS.ErrnoException | undefined)?.code;
   switch (code) {

@@ -64,7 +64,7 @@ async function* encoded(
 const wideText = wideLetters(12);
 
 /** The offset at which UTF-16 starts in a text decoded as Latin-1, if any. */
-export function holdsUtf16(text: string): number | undefined {
+export function utf16Start(text: string): number | undefined {
   const at = text.search(wideText);
   return at < 0 ? undefined : at;
 }
@@ -86,7 +86,7 @@ async function* ofOneEncoding(
 ): AsyncGenerator<Uint8Array, void, undefined> {
   let offset = start;
   for await (const chunk of chunks) {
-    const at = chunk.includes(0) ? holdsUtf16(Buffer.from(chunk).toString('latin1')) : undefined;
+    const at = chunk.includes(0) ? utf16Start(Buffer.from(chunk).toString('latin1')) : undefined;
     if (at !== undefined) {
       yield chunk.subarray(0, at);
       throw changedEncoding(offset + at);

@@ -2,30 +2,30 @@ import * as l10n from '@vscode/l10n';
 import type { Clock } from '../clock';
 import { type OnTrouble, Retries } from '../fetch/retries';
 import { HumanError } from '../humanError';
-import { latestAhead } from '../timeRange';
+import { maxFutureMs } from '../timeRange';
 import {
   type InsightsSource,
-  OutsideLogs,
-  QueryMistake,
+  OutsideRetentionError,
+  QuerySyntaxError,
   type ResultPage,
   type InsightsQuery,
-  rowsOfPage,
+  rowsPerPage,
 } from './insightsSource';
 import { type InsightsTable, type QueryStatistics, tableRows } from './insightsTable';
 import { RangeQuery } from './rangeQuery';
 
 /** Polling interval in ms. Most queries finish in seconds; some take minutes. */
 const firstPause = 250;
-const longestPause = 4000;
+const maxPause = 4000;
 const pauseGrowth = 1.4;
 /** Polling interval while waiting for a sign-in, in ms. */
 const loginPause = 5000;
 /** In ms. */
-const usualLoginPatience = 15 * 60_000;
+const defaultLoginTimeout = 15 * 60_000;
 /** Attempts for a query that fails at the service. */
-const mostTries = 2;
+const maxTries = 2;
 
-export interface RunSurroundings {
+export interface RunContext {
   readonly clock: Clock;
   /** In [0, 1). */
   readonly random: () => number;
@@ -35,7 +35,7 @@ export interface RunSurroundings {
    * How long to wait for a new sign-in if credentials expire mid-query, in ms. Defaults to 15
    * minutes.
    */
-  readonly loginPatience?: number;
+  readonly loginTimeout?: number;
   readonly onTrouble?: OnTrouble;
 }
 
@@ -56,25 +56,25 @@ export interface InsightsProgress {
 export async function* runInsights(
   source: InsightsSource,
   query: InsightsQuery,
-  surroundings: RunSurroundings,
+  context: RunContext,
 ): AsyncGenerator<InsightsProgress, InsightsTable> {
   const asked = new RangeQuery(query.text);
   // Events can be dated in the future. Use the local clock until the skew is known.
-  const latest = surroundings.clock.now() + (source.clockAhead ?? 0) + latestAhead;
+  const latest = context.clock.now() + (source.clockAhead ?? 0) + maxFutureMs;
   const range = { from: query.range.from, to: Math.min(query.range.to, latest) };
-  const run = new Run(source, { ...query, range, text: asked.textFor(range) }, surroundings);
+  const run = new Run(source, { ...query, range, text: asked.textFor(range) }, context);
   let reason: string | undefined;
   try {
-    if (range.from < range.to) yield* run.toItsEnd();
+    if (range.from < range.to) yield* run.toCompletion();
     const { rows, state } = run.found;
     if (state === 'timeout') reason = timedOut();
     else if (query.limit === undefined && !asked.hasLimit && mayBeCutOff(rows.length)) {
       reason = tooMany(rows.length);
     }
   } catch (error) {
-    if (surroundings.signal.aborted) reason = l10n.t('The query was stopped.');
-    else if (error instanceof QueryMistake) throw asked.inQuery(error, range);
-    else if (!(error instanceof OutsideLogs)) throw error;
+    if (context.signal.aborted) reason = l10n.t('The query was stopped.');
+    else if (error instanceof QuerySyntaxError) throw asked.inQuery(error, range);
+    else if (!(error instanceof OutsideRetentionError)) throw error;
   }
   return {
     ...tableRows(run.found.rows),
@@ -98,33 +98,33 @@ class Run {
   constructor(
     private readonly source: InsightsSource,
     private readonly query: InsightsQuery,
-    private readonly surroundings: RunSurroundings,
+    private readonly context: RunContext,
   ) {
-    const { clock, random, onTrouble } = surroundings;
+    const { clock, random, onTrouble } = context;
     this.retries = new Retries(clock, random, onTrouble);
   }
 
   /** @throws HumanError if the query fails, or the abort reason */
-  async *toItsEnd(): AsyncGenerator<InsightsProgress, void> {
+  async *toCompletion(): AsyncGenerator<InsightsProgress, void> {
     for (let tries = 1; ; tries++) {
       yield* this.once();
       const { state } = this.found;
       if (state === 'cancelled') throw stoppedElsewhere();
       if (state !== 'failed') return;
-      if (tries === mostTries) throw notFinished();
+      if (tries === maxTries) throw notFinished();
     }
   }
 
   /** Starts the query, polls until it ends and reads its rows. */
   private async *once(): AsyncGenerator<InsightsProgress, void> {
-    const { clock, signal } = this.surroundings;
-    const id = await this.untilItWorks(() => this.source.start(this.query, signal));
+    const { clock, signal } = this.context;
+    const id = await this.withRetries(() => this.source.start(this.query, signal));
     let hasEnded = false;
     try {
-      for (let pause = firstPause; !hasEnded; pause = Math.min(longestPause, pause * pauseGrowth)) {
+      for (let pause = firstPause; !hasEnded; pause = Math.min(maxPause, pause * pauseGrowth)) {
         await clock.sleep(pause, signal);
         let page = yield* this.page(id);
-        hasEnded = !underWay.has(page.state);
+        hasEnded = !activeStates.has(page.state);
         this.found = page;
         yield this.progress();
         while (hasEnded && page.next !== undefined) {
@@ -143,11 +143,11 @@ class Run {
    * billed anyway.
    */
   private async *page(id: string, from?: string): AsyncGenerator<InsightsProgress, ResultPage> {
-    const { clock, signal, loginPatience = usualLoginPatience } = this.surroundings;
-    const deadline = clock.now() + loginPatience;
+    const { clock, signal, loginTimeout = defaultLoginTimeout } = this.context;
+    const deadline = clock.now() + loginTimeout;
     for (;;) {
       try {
-        return await this.untilItWorks(() => this.source.results(id, from, signal));
+        return await this.withRetries(() => this.source.results(id, from, signal));
       } catch (error) {
         const isLogin = error instanceof HumanError && error.nature === 'signIn';
         if (signal.aborted || !isLogin || clock.now() >= deadline) throw error;
@@ -162,13 +162,13 @@ class Run {
     return { statistics, rows: rows.length, trouble };
   }
 
-  private async untilItWorks<Answer>(call: () => Promise<Answer>): Promise<Answer> {
-    const { signal } = this.surroundings;
+  private async withRetries<Answer>(call: () => Promise<Answer>): Promise<Answer> {
+    const { signal } = this.context;
     for (;;) {
       signal.throwIfAborted();
       try {
         const answer = await call();
-        this.retries.worked();
+        this.retries.succeeded();
         return answer;
       } catch (error) {
         if (signal.aborted) throw error;
@@ -190,14 +190,14 @@ class Run {
   }
 }
 
-const underWay: ReadonlySet<ResultPage['state']> = new Set(['scheduled', 'running', 'unknown']);
+const activeStates: ReadonlySet<ResultPage['state']> = new Set(['scheduled', 'running', 'unknown']);
 
 /**
  * AWS returns up to ten full pages and some emulators just one, so a full last page may mean
  * truncation.
  */
 function mayBeCutOff(rows: number): boolean {
-  return rows > 0 && rows % rowsOfPage === 0;
+  return rows > 0 && rows % rowsPerPage === 0;
 }
 
 function notFinished(): HumanError {

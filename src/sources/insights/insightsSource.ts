@@ -4,20 +4,20 @@ import type { TimeRange } from '../timeRange';
 import type { InsightsRow, QueryStatistics } from './insightsTable';
 
 /** Rows per query. Source: CloudWatch Logs API Reference, StartQuery. */
-export const mostRows = 100_000;
+export const maxRows = 100_000;
 /** Source: CloudWatch Logs API Reference, GetQueryResults. */
-export const rowsOfPage = 10_000;
+export const rowsPerPage = 10_000;
 /** Log groups per query. Source: CloudWatch Logs API Reference, StartQuery. */
-export const mostLogGroups = 50;
+export const maxLogGroups = 50;
 
 export interface InsightsQuery {
-  /** Names of log groups: 1 to `mostLogGroups`. */
+  /** Names of log groups: 1 to `maxLogGroups`. */
   readonly logGroups: readonly string[];
   /** In the Logs Insights query language. */
   readonly text: string;
   /** Applies to CloudWatch timestamps. */
   readonly range: TimeRange;
-  /** From 1 to `mostRows`, which is the default. */
+  /** From 1 to `maxRows`, which is the default. */
   readonly limit?: number;
 }
 
@@ -68,7 +68,7 @@ export interface InsightsSource {
 }
 
 /** The service could not parse a query. */
-export class QueryMistake extends HumanError {
+export class QuerySyntaxError extends HumanError {
   override readonly name = 'QuerySyntaxError';
 
   /** @param place character offsets (`to` exclusive), if the service reports them */
@@ -82,6 +82,6 @@ export class QueryMistake extends HumanError {
 }
 
 /** The whole range is older than the log groups or their retention. */
-export class OutsideLogs extends HumanError {
+export class OutsideRetentionError extends HumanError {
   override readonly name = 'OutsideRetentionError';
 }

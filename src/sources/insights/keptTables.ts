@@ -18,7 +18,7 @@ type Head = Omit<QueryResult, 'table'> & {
 };
 
 /** Stores query results in the spool, one folder each: a header, then the rows. */
-export class KeptTables {
+export class QueryResultStore {
   constructor(private readonly spool: Spool) {}
 
   /** @param id must be unique */

@@ -14,18 +14,18 @@ export interface QueryCommand {
  */
 export function queryCommands(query: string): readonly QueryCommand[] {
   const commands: QueryCommand[] = [];
-  let said: { readonly at: number; end: number } | undefined;
+  let span: { readonly at: number; end: number } | undefined;
   const finish = (): void => {
-    if (said === undefined) return;
-    const text = query.slice(said.at, said.end);
-    commands.push({ word: /^\w+/.exec(text)?.[0].toLowerCase() ?? '', text, at: said.at });
-    said = undefined;
+    if (span === undefined) return;
+    const text = query.slice(span.at, span.end);
+    commands.push({ word: /^\w+/.exec(text)?.[0].toLowerCase() ?? '', text, at: span.at });
+    span = undefined;
   };
   for (const { kind, at, end } of pieces(query)) {
     if (kind === 'pipe') finish();
     else if (kind !== 'other') continue;
-    else if (said === undefined) said = { at, end };
-    else said.end = end;
+    else if (span === undefined) span = { at, end };
+    else span.end = end;
   }
   finish();
   return commands;

@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { sizeWords } from '../../audit/figures/sizeWords';
+import { formatBytes } from '../../audit/figures/sizeWords';
 import { overlap, type TimeRange } from '../timeRange';
 import type { StoredLogs } from './insightsSource';
 import type { QueryStatistics } from './insightsTable';
@@ -57,31 +57,31 @@ function shareOf(range: TimeRange, retentionDays: number | undefined, now: numbe
 }
 
 /** Formats the cost of a scan: `about $0.12`. */
-export function costWords(bytes: number): string {
+export function formatCost(bytes: number): string {
   const dollars = queryCost(bytes);
   if (dollars < 0.01) return l10n.t('less than $0.01');
   return l10n.t('about ${0}', dollars.toFixed(2));
 }
 
 /** Formats the estimated scan size and cost. */
-export function estimateWords(bytes: number | undefined): string {
+export function formatEstimate(bytes: number | undefined): string {
   return bytes === undefined
     ? l10n.t('scan size unknown')
-    : l10n.t('scans at most about {0}, {1}', sizeWords(bytes), costWords(bytes));
+    : l10n.t('scans at most about {0}, {1}', formatBytes(bytes), formatCost(bytes));
 }
 
 /** Reports the actual scan size and cost. */
-export function scannedWords(statistics: QueryStatistics | undefined): string {
+export function scannedMessage(statistics: QueryStatistics | undefined): string {
   if (statistics === undefined) {
     return l10n.t('Scan size and cost are unknown: the service did not report them.');
   }
   const { bytesScanned } = statistics;
-  const size = sizeWords(bytesScanned);
-  return l10n.t('Scanned {0}: {1} ({2}).', size, costWords(bytesScanned), priceWords());
+  const size = formatBytes(bytesScanned);
+  return l10n.t('Scanned {0}: {1} ({2}).', size, formatCost(bytesScanned), priceMessage());
 }
 
 /** Names the region and date of the price. */
-export function priceWords(): string {
+export function priceMessage(): string {
   return l10n.t(
     'at the price of {0} in {1}; your region may differ',
     queryPrice.region,

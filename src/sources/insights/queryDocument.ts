@@ -1,8 +1,8 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../audit/text/printable';
-import { timeDoubt } from '../../audit/time/timeDoubt';
-import { typedRange, type RangeMoments } from '../rangeChoice';
-import { type InsightsQuery, mostRows, mostLogGroups } from './insightsSource';
+import { ambiguousTimeMessage } from '../../audit/time/timeDoubt';
+import { typedRange, type ReferenceTimes } from '../rangeChoice';
+import { type InsightsQuery, maxRows, maxLogGroups } from './insightsSource';
 
 /**
  * A query document: header comments that give the connection, log groups and range, then the query.
@@ -32,7 +32,7 @@ export interface HeaderValue {
   readonly place: Place;
 }
 
-export interface DocumentMistake {
+export interface HeaderError {
   readonly message: string;
   readonly place: Place;
 }
@@ -62,18 +62,18 @@ export function readQueryDocument(document: string): QueryDocument {
   let textAt = 0;
   let isList = false;
   for (const line of document.split('\n')) {
-    const said = line.trim();
-    if (said !== '' && !said.startsWith('#')) break;
+    const trimmed = line.trim();
+    if (trimmed !== '' && !trimmed.startsWith('#')) break;
     const list = header.get('log groups');
-    const [, name, rest = ''] = headerLine.exec(said) ?? [];
-    const more = isList && name === undefined ? moreGroups(said, list?.value) : undefined;
+    const [, name, rest = ''] = headerLine.exec(trimmed) ?? [];
+    const more = isList && name === undefined ? moreGroups(trimmed, list?.value) : undefined;
     const key = more === undefined ? keyOf(name) : 'log groups';
     const value = more ?? rest.trim();
     const to = at + line.trimEnd().length;
     at = Math.min(document.length, at + line.length + 1);
     if (key === undefined) {
-      title ??= /^#+\s*(.*\S)/.exec(said)?.[1];
-      isList &&= /^#*$/.test(said);
+      title ??= /^#+\s*(.*\S)/.exec(trimmed)?.[1];
+      isList &&= /^#*$/.test(trimmed);
       continue;
     }
     textAt = at;
@@ -111,10 +111,10 @@ function keyOf(name: string | undefined): HeaderKey | undefined {
  */
 export function runnableQuery(
   { header, text, textAt }: QueryDocument,
-  moments: RangeMoments,
+  moments: ReferenceTimes,
   given: Partial<Pick<RunnableQuery, 'connection' | 'logGroups' | 'range'>> = {},
-): RunnableQuery | readonly DocumentMistake[] {
-  const mistakes: DocumentMistake[] = [];
+): RunnableQuery | readonly HeaderError[] {
+  const mistakes: HeaderError[] = [];
   const start = { from: 0, to: Math.max(1, textAt) };
   const mistake = (key: HeaderKey, message: string): void => {
     mistakes.push({ message, place: header.get(key)?.place ?? start });
@@ -127,11 +127,11 @@ export function runnableQuery(
   const groupMistake = logGroupMistake(logGroups);
   if (groupMistake !== undefined) mistake('log groups', groupMistake);
   const range = given.range ?? typedRange(value('range'), moments);
-  if (range === undefined) mistake('range', timeDoubt(value('range')) ?? rangeAdvice());
+  if (range === undefined) mistake('range', ambiguousTimeMessage(value('range')) ?? rangeAdvice());
   const limit = limitOf(value('limit'));
   if (limit === undefined) mistake('limit', limitAdvice());
   if (mistakes.length > 0 || range === undefined || limit === undefined) return mistakes;
-  return { connection, logGroups, text, range, ...(limit < mostRows && { limit }) };
+  return { connection, logGroups, text, range, ...(limit < maxRows && { limit }) };
 }
 
 function connectionAdvice(): string {
@@ -150,10 +150,10 @@ function logGroupMistake(names: readonly string[]): string | undefined {
       'Specify the log groups in a line above the query: # log groups: /aws/cloudhsm/cluster-…',
     );
   }
-  if (names.length > mostLogGroups) {
+  if (names.length > maxLogGroups) {
     return l10n.t(
       'A query takes {0} log groups at most; this one has {1}.',
-      mostLogGroups,
+      maxLogGroups,
       names.length,
     );
   }
@@ -173,17 +173,17 @@ function rangeAdvice(): string {
 }
 
 /** The service's former maximum. Older documents use it to mean all rows. */
-const formerMost = '10000';
+const formerMaxRows = '10000';
 
 function limitOf(value: string): number | undefined {
-  if (value === '' || value === formerMost) return mostRows;
+  if (value === '' || value === formerMaxRows) return maxRows;
   if (!/^\d{1,9}$/.test(value)) return undefined;
   const limit = Number(value);
-  return limit >= 1 && limit <= mostRows ? limit : undefined;
+  return limit >= 1 && limit <= maxRows ? limit : undefined;
 }
 
 function limitAdvice(): string {
-  return l10n.t('The limit is a number of rows from 1 to {0}.', mostRows);
+  return l10n.t('The limit is a number of rows from 1 to {0}.', maxRows);
 }
 
 export interface NewQueryDocument {
@@ -205,7 +205,7 @@ export function writeQueryDocument(made: NewQueryDocument): string {
     `# connection: ${printable(connection)}`,
     `# log groups: ${printable(logGroups.join(', '), Infinity)}`,
     `# range: ${range}`,
-    `# limit: ${mostRows}`,
+    `# limit: ${maxRows}`,
     '',
     text,
   ];

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { HumanError } from '../humanError';
 import type { TimeRange } from '../timeRange';
-import { QueryMistake } from './insightsSource';
+import { QuerySyntaxError } from './insightsSource';
 import { type QueryCommand, queryCommands } from './queryCommands';
 
 /** Commands that read only the requested range and log groups. */
@@ -39,13 +39,13 @@ export class RangeQuery {
   }
 
   /** Maps an error position from `textFor` back to the original query. */
-  inQuery(mistake: QueryMistake, { from, to }: TimeRange): QueryMistake {
+  inQuery(mistake: QuerySyntaxError, { from, to }: TimeRange): QuerySyntaxError {
     const at = this.filterPlace;
     if (at === undefined || mistake.place === undefined) return mistake;
     const { length } = rangeFilter(from, to);
     const moved = (place: number): number => (place < at ? place : Math.max(at, place - length));
     const place = { from: moved(mistake.place.from), to: moved(mistake.place.to) };
-    return new QueryMistake(mistake.message, place, { cause: mistake.cause });
+    return new QuerySyntaxError(mistake.message, place, { cause: mistake.cause });
   }
 
   /** Undefined for a query with commands that look beyond its range or choose its log groups. */

@@ -1,15 +1,15 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../audit/text/printable';
-import { rangeWords } from '../fetch/unreadWords';
+import { formatUtcRange } from '../fetch/unreadWords';
 import type { TimeRange } from '../timeRange';
 import type { QueryResult } from './keptTables';
-import { scannedWords } from './queryCost';
+import { scannedMessage } from './queryCost';
 import { tableLines } from './tableLines';
 
 /** VS Code does not expose documents over 50 MB to extensions. */
-const mostCharacters = 48_000_000;
+const maxCharacters = 48_000_000;
 /** Missing ranges to list. */
-const mostNamed = 5;
+const maxNamed = 5;
 
 /** A rendered result: a header, notes that start with `!`, then one line per row. */
 export interface ResultText {
@@ -27,7 +27,7 @@ export function resultText(result: QueryResult, locale: string): ResultText {
   let characters = 0;
   for (const line of tableLines(result.table)) {
     characters += line.length + 1;
-    if (characters > mostCharacters) break;
+    if (characters > maxCharacters) break;
     lines.push(line);
   }
   const [header, ...shown] = lines;
@@ -61,7 +61,7 @@ function* notesOf({ title, query, table }: QueryResult, locale: string): Generat
   const count = (number: number): string => number.toLocaleString(locale);
   // Separate lines keep the range visible in a narrow window.
   yield l10n.t('{0}, of {1}', title, printable(query.logGroups.join(', '), 500));
-  yield rangeWords(asked(query.range));
+  yield formatUtcRange(asked(query.range));
   const found = rows.length === 1 ? l10n.t('1 row.') : l10n.t('{0} rows.', count(rows.length));
   yield statistics === undefined
     ? found
@@ -71,13 +71,13 @@ function* notesOf({ title, query, table }: QueryResult, locale: string): Generat
         count(statistics.recordsMatched),
         count(statistics.recordsScanned),
       );
-  yield scannedWords(statistics);
+  yield scannedMessage(statistics);
   if (rows.length === 0 && unread.length === 0) {
     yield l10n.t('Nothing matches. Widen the time range or the filter and run the query again.');
   }
-  for (const { range, reason } of unread.slice(0, mostNamed)) {
-    yield l10n.t('Not read whole: {0}. {1}', rangeWords(range), reason);
+  for (const { range, reason } of unread.slice(0, maxNamed)) {
+    yield l10n.t('Not read whole: {0}. {1}', formatUtcRange(range), reason);
   }
-  const more = unread.length - mostNamed;
+  const more = unread.length - maxNamed;
   if (more > 0) yield l10n.t('{0} more parts were not read whole.', count(more));
 }

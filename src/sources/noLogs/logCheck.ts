@@ -1,10 +1,14 @@
 import * as l10n from '@vscode/l10n';
-import { shellWord } from '../../audit/text/printable';
+import { shellQuote } from '../../audit/text/printable';
 import type { Attempt, CheckStep } from './checkStep';
 import { newestStep, readStep, retentionStep, searchStep } from './readingSteps';
 import { clusterStep, groupStep, roleStep, streamStep } from './writingSteps';
 import { HumanError } from '../humanError';
-import { wroteLately, type ClusterFacts, type HealthSource } from '../clusterHealth/healthSource';
+import {
+  loggedRecently,
+  type ClusterFacts,
+  type HealthSource,
+} from '../clusterHealth/healthSource';
 import type { Cluster, LogSource, LogStream, StreamName } from '../logSource';
 
 /** Diagnoses missing logs, step by step from the cluster to its newest event. */
@@ -19,7 +23,7 @@ export interface CheckedCluster {
 }
 
 /** Streams to inspect. The most recently active are listed first. */
-const mostStreams = 200;
+const maxStreams = 200;
 
 /** Search window on each side of the newest event. */
 const searchedMs = 60_000;
@@ -34,7 +38,7 @@ export async function checkLogs(
     ...(profile === undefined ? [] : ['--profile', profile]),
   ];
   const aws = (...words: readonly string[]): string =>
-    ['aws', ...words, ...where].map(shellWord).join(' ');
+    ['aws', ...words, ...where].map(shellQuote).join(' ');
   const [facts, role, group, streams] = await Promise.all([
     attempt(factsOf(source, cluster, signal), signal),
     attempt(roleOf(source, signal), signal),
@@ -44,7 +48,7 @@ export async function checkLogs(
   const hasGroup = 'error' in group ? undefined : group.value !== undefined;
   const newest = 'error' in streams ? undefined : streams.value[0];
   return [
-    clusterStep(cluster, facts, wroteLately(newest?.lastEventTime, now), region, aws),
+    clusterStep(cluster, facts, loggedRecently(newest?.lastEventTime, now), region, aws),
     groupStep(cluster, group, region, aws),
     roleStep(role, hasGroup, aws),
     streamStep(facts, streams, hasGroup),
@@ -122,7 +126,7 @@ async function streamsOf(
   const streams: LogStream[] = [];
   for await (const { items } of source.streams(cluster, signal)) {
     streams.push(...items);
-    if (streams.length >= mostStreams) break;
+    if (streams.length >= maxStreams) break;
   }
   return streams;
 }

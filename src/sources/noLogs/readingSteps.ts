@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { isInService, type ClusterFacts } from '../clusterHealth/healthSource';
 import type { HumanError } from '../humanError';
 import type { Cluster, LogStream, StreamName } from '../logSource';
-import { untaken, type Attempt, type CheckStep, type Command } from './checkStep';
+import { blockedStep, type Attempt, type CheckStep, type Command } from './checkStep';
 
 /** Checks that a cluster's events exist and can be read. */
 
@@ -17,7 +17,7 @@ export function retentionStep(
   aws: Command,
 ): CheckStep {
   const title = l10n.t('Events are kept');
-  if ('error' in group) return untaken(title, group.error);
+  if ('error' in group) return blockedStep(title, group.error);
   if (hasGroup !== true) {
     return {
       title,
@@ -57,7 +57,7 @@ export function newestStep(
   now: number,
 ): CheckStep {
   const title = l10n.t('There are events');
-  if ('error' in streams) return untaken(title, streams.error);
+  if ('error' in streams) return blockedStep(title, streams.error);
   const living = livingStreams(facts, streams.value);
   const times = living.flatMap(({ lastEventTime }) => lastEventTime ?? []);
   if (times.length === 0) {
@@ -158,7 +158,7 @@ function untried(title: string): CheckStep {
 }
 
 function denied(title: string, error: HumanError): CheckStep {
-  const taken = untaken(title, error);
+  const taken = blockedStep(title, error);
   // Throttling and network errors say nothing about permissions.
   return error.nature === 'passing'
     ? { ...taken, remedy: l10n.t('Run the check again in a minute.') }

@@ -6,7 +6,7 @@ import {
   type ClusterFacts,
 } from '../clusterHealth/healthSource';
 import type { Cluster, LogStream } from '../logSource';
-import { untaken, type Attempt, type CheckStep, type Command } from './checkStep';
+import { blockedStep, type Attempt, type CheckStep, type Command } from './checkStep';
 
 /**
  * Checks that a cluster writes logs. Source: AWS CloudHSM User Guide, "Viewing audit logs",
@@ -29,7 +29,7 @@ export function clusterStep(
   aws: Command,
 ): CheckStep {
   const title = l10n.t('The cluster exists and is activated');
-  if ('error' in facts) return untaken(title, facts.error);
+  if ('error' in facts) return blockedStep(title, facts.error);
   const id = clusterId(cluster);
   const place = region ?? l10n.t('this region');
   const found = facts.value;
@@ -108,7 +108,7 @@ export function groupStep(
   aws: Command,
 ): CheckStep {
   const title = l10n.t('The log group exists in this region');
-  if ('error' in group) return untaken(title, group.error);
+  if ('error' in group) return blockedStep(title, group.error);
   const place = region ?? l10n.t('this region');
   if (group.value !== undefined) {
     return { title, outcome: 'passed', finding: l10n.t('{0} is there.', logGroup) };
@@ -132,7 +132,7 @@ export function roleStep(
 ): CheckStep {
   const title = l10n.t('CloudHSM may write logs (service-linked role)');
   if ('error' in role) {
-    const taken = untaken(title, role.error);
+    const taken = blockedStep(title, role.error);
     // Only CloudHSM creates this log group, and it needs the role to do so.
     const made = l10n.t('The log group shows that CloudHSM has had the role {0}.', serviceRoleName);
     return {
@@ -171,7 +171,7 @@ export function streamStep(
   if (hasGroup === false) {
     return { title, outcome: 'unknown', finding: l10n.t('Without a log group there are none.') };
   }
-  if ('error' in streams) return untaken(title, streams.error);
+  if ('error' in streams) return blockedStep(title, streams.error);
   const names = new Set(streams.value.map(({ name }) => name));
   if ('error' in facts || facts.value === undefined) {
     const count = streams.value.filter(({ kind }) => kind === 'hsm').length;

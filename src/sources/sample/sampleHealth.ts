@@ -117,13 +117,13 @@ export class SampleHealth implements HealthSource {
 
   // eslint-disable-next-line @typescript-eslint/require-await -- as above
   async alarmTimes(
-    told: readonly ClusterAlarm[],
+    requested: readonly ClusterAlarm[],
     range: TimeRange,
     signal?: AbortSignal,
   ): Promise<readonly AlarmTime[]> {
     signal?.throwIfAborted();
     const { series } = this.read(range, alarmPeriod);
-    return told.flatMap((alarm) => {
+    return requested.flatMap((alarm) => {
       const own = series.filter(({ metric }) => metric === alarm.metric);
       const times = computedAlarmTimes(alarm, own, alarmPeriod, range);
       return times.map((time) => ({ ...time, to: endOf(alarm, time, times) }));

@@ -34,7 +34,7 @@ const cluster: Cluster = {
 export class SampleSource implements LogSource {
   private readonly pageSize: number;
   private loaded: readonly SampleStream[] | undefined;
-  private readonly around = new SampleHealth();
+  private readonly healthSource = new SampleHealth();
 
   constructor({ pageSize = defaultPageSize }: SampleOptions = {}) {
     this.pageSize = pageSize;
@@ -67,13 +67,13 @@ export class SampleSource implements LogSource {
     stream: StreamName,
     { direction, range = allTime, from, signal }: ReadOptions,
   ): AsyncIterable<EventPage> {
-    const told =
+    const found =
       stream.cluster.logGroup === cluster.logGroup
         ? this.story.find(({ name }) => name === stream.name)
         : undefined;
-    if (!told) throw notInSample(`${stream.cluster.logGroup}/${stream.name}`);
+    if (!found) throw notInSample(`${stream.cluster.logGroup}/${stream.name}`);
 
-    const events = told.events.filter(
+    const events = found.events.filter(
       ({ timestamp }) => timestamp >= range.from && timestamp < range.to,
     );
     const older = direction === 'older';
@@ -94,7 +94,7 @@ export class SampleSource implements LogSource {
   }
 
   health(): Promise<SampleHealth> {
-    return Promise.resolve(this.around);
+    return Promise.resolve(this.healthSource);
   }
 
   private get story(): readonly SampleStream[] {

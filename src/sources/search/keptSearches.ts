@@ -3,7 +3,7 @@ import type { Spool } from '../spool/spool';
 import type { TimeRange } from '../timeRange';
 
 /** Search results for one stream. */
-export interface KeptSearch {
+export interface StoredSearch {
   /** Oldest first. */
   readonly events: readonly StoredEvent[];
   readonly missing: string | undefined;
@@ -16,7 +16,7 @@ interface Head {
 }
 
 /** Reads the search results that version 0.1.0 kept in the spool, a folder for each stream of each search. */
-export class KeptSearches {
+export class SearchResultStore {
   constructor(private readonly spool: Spool) {}
 
   /**
@@ -27,7 +27,7 @@ export class KeptSearches {
     key: readonly string[],
     stream: string,
     { from, to }: TimeRange,
-  ): Promise<KeptSearch | undefined> {
+  ): Promise<StoredSearch | undefined> {
     return this.spool.use(['search', ...key, stream], async (spool) => {
       const batches: (readonly StoredEvent[])[] = [];
       for await (const batch of spool.events({ from: from - 1, to })) batches.push(batch);

@@ -11,7 +11,7 @@ import {
   type LogSource,
   newestFirstSince,
 } from '../logSource';
-import { endOfTime, evenParts, joined, latestAhead, overlap, type TimeRange } from '../timeRange';
+import { endOfTime, evenParts, joined, maxFutureMs, overlap, type TimeRange } from '../timeRange';
 
 /**
  * Slices read concurrently. Each costs a request, and some regions allow only five per second. The
@@ -19,7 +19,7 @@ import { endOfTime, evenParts, joined, latestAhead, overlap, type TimeRange } fr
  */
 const readers = 8;
 /** Results are held in memory: about 40 MB at this limit. */
-export const mostFound = 100_000;
+export const maxFound = 100_000;
 
 /** CloudHSM has written audit logs since August 2018. Source: CloudHSM User Guide, document history. */
 const firstLogs = Date.UTC(2018, 7, 1);
@@ -41,7 +41,7 @@ export interface Search {
   readonly range: TimeRange;
   /** Restricts the search to these parts of the range, oldest first. */
   readonly parts?: readonly TimeRange[];
-  /** Events found earlier, which count towards `mostFound`. */
+  /** Events found earlier, which count towards `maxFound`. */
   readonly known?: number;
 }
 
@@ -52,7 +52,7 @@ export interface SearchResult {
   readonly unread: readonly TimeRange[];
   readonly failure: HumanError | undefined;
   readonly isCancelled: boolean;
-  /** Whether there are more than `mostFound`. */
+  /** Whether there are more than `maxFound`. */
   readonly isCapped: boolean;
 }
 
@@ -63,7 +63,7 @@ export interface SearchProgress {
   readonly latest: FoundEvent | undefined;
 }
 
-export interface SearchSurroundings {
+export interface LogSearchContext {
   readonly clock: Clock;
   /** In [0, 1) */
   readonly random: () => number;
@@ -84,7 +84,7 @@ export interface SearchSurroundings {
 export async function searchLogs(
   source: LogSource,
   search: Search,
-  surroundings: SearchSurroundings,
+  context: LogSearchContext,
 ): Promise<SearchResult> {
   if (source.search === undefined && search.query.pattern !== undefined) {
     throw new HumanError(
@@ -93,10 +93,10 @@ export async function searchLogs(
       ),
     );
   }
-  return new Searching(source, search, surroundings).result();
+  return new SearchRun(source, search, context).result();
 }
 
-class Searching {
+class SearchRun {
   private readonly found = new Map<string, FoundEvent>();
   private latest: FoundEvent | undefined;
   private readonly unread: TimeRange[] = [];
@@ -114,12 +114,12 @@ class Searching {
   constructor(
     private readonly source: LogSource,
     private readonly search: Search,
-    private readonly surroundings: SearchSurroundings,
+    private readonly context: LogSearchContext,
   ) {
     const { range, parts = [range] } = search;
-    const { clock, signal } = surroundings;
+    const { clock, signal } = context;
     this.signal = AbortSignal.any([signal, this.stop.signal]);
-    this.usualEnd = clock.now() + (source.clockAhead ?? 0) + latestAhead;
+    this.usualEnd = clock.now() + (source.clockAhead ?? 0) + maxFutureMs;
     this.whole = parts.reduce((sum, part) => sum + this.lengthOf(part), 0);
     const ages = [
       { from: 0, to: newestFirstSince },
@@ -136,7 +136,7 @@ class Searching {
       events: [...this.found.values()].sort(compareEvents),
       unread: joined(this.unread),
       failure: this.failure,
-      isCancelled: this.surroundings.signal.aborted,
+      isCancelled: this.context.signal.aborted,
       isCapped: this.isCapped,
     };
   }
@@ -162,14 +162,14 @@ class Searching {
 
   /** Reads a slice to its end, or splits it among idle readers. */
   private async readSlice(slice: TimeRange): Promise<void> {
-    const { clock, random, onTrouble } = this.surroundings;
+    const { clock, random, onTrouble } = this.context;
     const retries = new Retries(clock, random, onTrouble);
     let from: string | undefined;
     let pages = 0;
     for (;;) {
       try {
         for await (const { items, next } of this.pages(slice, from)) {
-          retries.worked();
+          retries.succeeded();
           this.add(items);
           from = next;
           pages++;
@@ -199,7 +199,7 @@ class Searching {
       if (event.timestamp >= (this.latest?.timestamp ?? 0)) this.latest = event;
     }
     this.report();
-    if (known + this.found.size < mostFound) return;
+    if (known + this.found.size < maxFound) return;
     this.isCapped = true;
     this.stop.abort();
   }
@@ -207,7 +207,7 @@ class Searching {
   /** Splits a slice among idle readers. Returns false if it is too short. */
   private share({ from, to }: TimeRange): boolean {
     // The last part of an open-ended range stays open.
-    const end = from < this.usualEnd ? this.usualEnd : from + latestAhead;
+    const end = from < this.usualEnd ? this.usualEnd : from + maxFutureMs;
     const parts = evenParts({ from, to: Math.min(to, end) }, this.queue.waiting + 1);
     const last = parts.pop();
     if (last === undefined || parts.length === 0) return false;
@@ -218,7 +218,7 @@ class Searching {
   private report(): void {
     const { found, latest, searched, whole } = this;
     const part = searched / Math.max(1, whole);
-    this.surroundings.onProgress?.({ part, found: found.size, latest });
+    this.context.onProgress?.({ part, found: found.size, latest });
   }
 
   private lengthOf({ from, to }: TimeRange): number {

@@ -1,13 +1,13 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../audit/text/printable';
-import { rangeWords } from '../fetch/unreadWords';
-import { mostFound, type SearchResult } from './logSearch';
+import { formatUtcRange } from '../fetch/unreadWords';
+import { maxFound, type SearchResult } from './logSearch';
 
 /** Missing ranges to list. */
-const mostNamed = 3;
+const maxNamed = 3;
 
 /** Explains which ranges were not searched and why. Returns undefined for a complete search. */
-export function missingWords({
+export function incompleteSearchMessage({
   events,
   unread,
   failure,
@@ -16,8 +16,8 @@ export function missingWords({
   readonly events: { readonly length: number };
 }): string | undefined {
   if (unread.length === 0) return undefined;
-  const times = unread.slice(0, mostNamed).map(rangeWords);
-  const rest = unread.length - mostNamed;
+  const times = unread.slice(0, maxNamed).map(formatUtcRange);
+  const rest = unread.length - maxNamed;
   if (rest > 0) times.push(l10n.t('{0} more parts', rest));
   const missing = times.join(', ');
   const count = events.length.toLocaleString(undefined);
@@ -37,7 +37,7 @@ export function missingWords({
     ? l10n.t(
         'Not searched to the end: {0}. The search stopped at {1} events. Search a shorter time, or for less.',
         missing,
-        mostFound.toLocaleString(undefined),
+        maxFound.toLocaleString(undefined),
       )
     : l10n.t(
         'Not searched to the end: {0}. The search was cancelled. {1} events were found.',

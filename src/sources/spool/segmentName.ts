@@ -42,7 +42,7 @@ export interface SegmentIndex {
   readonly lengths: Uint32Array;
 }
 
-export const bytesAnEvent = 16;
+export const indexBytesPerEvent = 16;
 
 export function encodeIndex({ timestamps, offsets, lengths }: SegmentIndex): Uint8Array {
   const parts = [timestamps, offsets, lengths];
@@ -88,7 +88,10 @@ export async function* segmentEvents(
 ): AsyncGenerator<readonly StoredEvent[]> {
   if (name.events === 0) return;
   const file = path.join(folder, indexFileName(name));
-  const index = decodeIndex(await files.read(file, 0, name.events * bytesAnEvent), name.events);
+  const index = decodeIndex(
+    await files.read(file, 0, name.events * indexBytesPerEvent),
+    name.events,
+  );
   const end = rowAtTime(index, range.to);
   let row = rowAtTime(index, range.from);
   while (row < end) {

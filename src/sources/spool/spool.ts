@@ -3,7 +3,7 @@ import * as path from 'node:path';
 import * as l10n from '@vscode/l10n';
 import type { Clock } from '../clock';
 import { HumanError } from '../humanError';
-import { parseIndexFileName, type SegmentName, bytesAnEvent } from './segmentName';
+import { parseIndexFileName, type SegmentName, indexBytesPerEvent } from './segmentName';
 import type { SpoolFiles } from './spoolFiles';
 import { allTime, type TimeRange } from '../timeRange';
 import { StreamSpool, usedFile } from './streamSpool';
@@ -53,7 +53,7 @@ interface MeasuredStream {
 export class Spool {
   private readonly streams = new Map<string, OpenStream>();
   /** Last use of the streams that this window has released, in Unix ms. */
-  private readonly givenBack = new Map<string, number>();
+  private readonly releasedAt = new Map<string, number>();
 
   private freeing: Promise<void> | undefined;
 
@@ -102,7 +102,7 @@ export class Spool {
     ranges.splice(ranges.indexOf(range) >>> 0, 1);
     if (ranges.length > 0) return;
     this.streams.delete(name);
-    if (spool.usedAt !== undefined) this.givenBack.set(name, spool.usedAt);
+    if (spool.usedAt !== undefined) this.releasedAt.set(name, spool.usedAt);
   }
 
   /** Removes superseded segments, unless someone else may be reading them. */
@@ -127,7 +127,7 @@ export class Spool {
       await remove();
       total -= bytes;
     }
-    if (total > limit) throw tooMuch(total, limit);
+    if (total > limit) throw overLimitError(total, limit);
   }
 
   /** Evicts all it can, for a full disk. Concurrent calls share one run. */
@@ -160,13 +160,13 @@ export class Spool {
     const since = this.options.clock.now() - inUseMs;
     return streams
       .filter(({ name, isWritten }) => !isWritten && !this.streams.has(name))
-      .filter(({ name, used }) => used < since || this.isGivenBack(name, used))
+      .filter(({ name, used }) => used < since || this.wasReleasedHere(name, used))
       .sort((one, other) => one.used - other.used);
   }
 
   /** Whether this window was the last to use a stream. If not, another may still be using it. */
-  private isGivenBack(name: string, used: number): boolean {
-    const own = this.givenBack.get(name);
+  private wasReleasedHere(name: string, used: number): boolean {
+    const own = this.releasedAt.get(name);
     return own !== undefined && Math.abs(own - used) < 2; // file times are imprecise
   }
 
@@ -210,11 +210,11 @@ export class Spool {
 
 /** In bytes, including the index. */
 function sizeOf({ bytes, events }: SegmentName): number {
-  return bytes + events * bytesAnEvent;
+  return bytes + events * indexBytesPerEvent;
 }
 
 /** @param total bytes in use or about to be written */
-function tooMuch(total: number, limit: number): HumanError {
+function overLimitError(total: number, limit: number): HumanError {
   const megabytes = Math.ceil(total / 1e6);
   return new HumanError(
     l10n.t(

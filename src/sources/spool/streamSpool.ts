@@ -6,7 +6,7 @@ import {
   parseIndexFileName,
   textFileName,
   type SegmentName,
-  bytesAnEvent,
+  indexBytesPerEvent,
   segmentEvents,
 } from './segmentName';
 import { SegmentWriter } from './segmentWriter';
@@ -22,7 +22,7 @@ export const settleMs = 3_600_000;
 export const usedFile = 'used';
 
 /** The number of partly superseded segments that triggers compaction. */
-const mostLeft = 16;
+const maxLeft = 16;
 /** Smaller segments are compacted too. */
 const smallBytes = 1 << 18;
 
@@ -85,7 +85,10 @@ export class StreamSpool {
 
   /** Bytes of texts and indexes. */
   get bytes(): number {
-    return this.segments.reduce((sum, { bytes, events }) => sum + bytes + events * bytesAnEvent, 0);
+    return this.segments.reduce(
+      (sum, { bytes, events }) => sum + bytes + events * indexBytesPerEvent,
+      0,
+    );
   }
 
   /**
@@ -161,7 +164,7 @@ export class StreamSpool {
     if (segment === undefined) return 0;
     this.segments = [...this.segments, segment];
     await this.touch();
-    return segment.bytes + segment.events * bytesAnEvent;
+    return segment.bytes + segment.events * indexBytesPerEvent;
   }
 
   /**
@@ -184,7 +187,7 @@ export class StreamSpool {
     const settled = this.pieces(allTime).filter(
       ({ segment, to }) => to <= segment.readAt - settleMs,
     );
-    if (settled.filter(isPart).length < mostLeft) return;
+    if (settled.filter(isPart).length < maxLeft) return;
     const left = settled.filter((piece) => isPart(piece) || piece.segment.bytes < smallBytes);
     for (const run of touching(left)) {
       if (run.length < 2) continue;

@@ -2,13 +2,13 @@ import * as l10n from '@vscode/l10n';
 import type { Clock } from '../clock';
 
 /** How long an unwatched live session keeps running, in ms. */
-const patience = 15 * 60_000;
+const idleTimeoutMs = 15 * 60_000;
 
 /**
  * Decides whether a tail may be live or must poll. AWS bills live tail by the minute, so the user
  * must have requested it in this window and viewed it recently.
  */
-export class Attention {
+export class LivePolicy {
   /** False for a tail that was restored by a window reload. */
   isAsked = false;
   /** When the tail was last viewed, in Unix ms. */
@@ -32,7 +32,7 @@ export class Attention {
         liveCost(),
       );
     }
-    if (now - this.seenAt < patience) return undefined;
+    if (now - this.seenAt < idleTimeoutMs) return undefined;
     return l10n.t('The tail goes live again when you view it. {0}', liveCost());
   }
 }

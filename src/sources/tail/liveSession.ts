@@ -4,9 +4,9 @@ import { HumanError } from '../humanError';
 import type { LiveUpdate } from '../logSource';
 
 /** A session sends an update every second and is considered dead after this many ms without one. */
-const longestSilence = 15_000;
+const maxSilence = 15_000;
 /** Updates to buffer before applying backpressure. */
-const mostKept = 30;
+const maxKept = 30;
 
 /** Buffers a live session's updates while the consumer is busy. */
 export class LiveSession {
@@ -48,7 +48,7 @@ export class LiveSession {
   }
 
   private ask(): void {
-    if (this.isAsking || this.ending !== undefined || this.kept.length >= mostKept) return;
+    if (this.isAsking || this.ending !== undefined || this.kept.length >= maxKept) return;
     this.isAsking = true;
     void this.receive()
       .catch((error: unknown) => (this.ending = { error }))
@@ -62,15 +62,13 @@ export class LiveSession {
   private async receive(): Promise<void> {
     const { clock, signal, updates } = this;
     const timer = new AbortController();
-    const silence = clock
-      .sleep(longestSilence, AbortSignal.any([timer.signal, signal]))
-      .then(() => {
-        throw new HumanError(
-          l10n.t('The live tail has gone silent. Check the network and the VPN.'),
-          'retry',
-          { nature: 'passing' },
-        );
-      });
+    const silence = clock.sleep(maxSilence, AbortSignal.any([timer.signal, signal])).then(() => {
+      throw new HumanError(
+        l10n.t('The live tail has gone silent. Check the network and the VPN.'),
+        'retry',
+        { nature: 'passing' },
+      );
+    });
     try {
       const next = await Promise.race([updates.next(), silence]);
       if (next.done === true) this.ending = {};

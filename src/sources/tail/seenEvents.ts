@@ -1,11 +1,11 @@
 import type { StoredEvent } from '../logSource';
 
 /** How far back to look for late events, in ms. */
-export const longestDelay = 3_600_000;
+export const maxDelay = 3_600_000;
 /** Events to remember. A stream with more per hour gets a shorter look-back. */
-const mostKnown = 50_000;
+const maxKnown = 50_000;
 /** Events to remember regardless of age, to deduplicate very late live events. */
-const leastKnown = 2000;
+const minKnown = 2000;
 /** Interval between sweeps, in ms of log time. */
 const sweepEvery = 15_000;
 
@@ -84,7 +84,7 @@ export class SeenEvents {
       if (known?.count === 1) known.isLearned = true;
     }
     this.since = Math.min(this.since, from);
-    return this.known.size < mostKnown;
+    return this.known.size < maxKnown;
   }
 
   /**
@@ -112,13 +112,13 @@ export class SeenEvents {
 
   /** Forgets events that are too old or exceed the limit. */
   private sweep(): void {
-    const isFull = this.known.size > mostKnown * 1.2;
+    const isFull = this.known.size > maxKnown * 1.2;
     if (!isFull && this.confirmed - this.sweptAt < sweepEvery) return;
     this.sweptAt = this.confirmed;
     for (const [key, { timestamp }] of this.known) {
-      if (this.known.size <= leastKnown) return;
-      const isOld = timestamp < this.confirmed - longestDelay;
-      const isTooMuch = timestamp < this.confirmed && this.known.size > mostKnown;
+      if (this.known.size <= minKnown) return;
+      const isOld = timestamp < this.confirmed - maxDelay;
+      const isTooMuch = timestamp < this.confirmed && this.known.size > maxKnown;
       if (!isOld && !isTooMuch) continue;
       this.known.delete(key);
       this.reading.delete(key);

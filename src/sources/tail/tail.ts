@@ -55,13 +55,13 @@ interface Reading extends StreamReading {
   readonly session?: LiveSession;
 }
 
-const usualInterval = 2000;
+const defaultInterval = 2000;
 /** How often live events are confirmed against pages, in ms. */
 const confirmEvery = 20_000;
 /** In ms. */
-const longestPause = 30_000;
+const maxPause = 30_000;
 /** Failed session starts, while reads succeed, before switching to polling permanently. */
-const patience = 3;
+const maxSessionFailures = 3;
 
 /**
  * Yields a cluster's events from a start time until the signal aborts, live if possible, otherwise
@@ -105,7 +105,7 @@ class Tail {
         await this.pause();
       } catch (error) {
         if (isAborted(signal)) return;
-        await this.waitOut(error);
+        await this.backOff(error);
       }
     }
   }
@@ -130,8 +130,8 @@ class Tail {
   private async pause(): Promise<void> {
     const { clock, interval, signal } = this.options;
     const begun = clock.now();
-    do await clock.sleep(usualInterval, signal);
-    while (clock.now() - begun < (interval?.() ?? usualInterval));
+    do await clock.sleep(defaultInterval, signal);
+    while (clock.now() - begun < (interval?.() ?? defaultInterval));
   }
 
   /** Runs one session, or reads once if it fails to start. */
@@ -206,7 +206,7 @@ class Tail {
     }
     // If this throws too, the problem is not specific to live tail.
     yield* this.read();
-    if (++this.sessionFailures >= patience) this.refusal = error.message;
+    if (++this.sessionFailures >= maxSessionFailures) this.refusal = error.message;
   }
 
   private updates(signal: AbortSignal): AsyncIterator<LiveUpdate> {
@@ -292,7 +292,7 @@ class Tail {
   }
 
   /** Backs off, or rethrows if a retry cannot help. */
-  private async waitOut(error: unknown): Promise<void> {
+  private async backOff(error: unknown): Promise<void> {
     const { clock, signal } = this.options;
     const nature = error instanceof HumanError ? error.nature : undefined;
     // The user can sign in again, and the next attempt reloads credentials.
@@ -300,7 +300,7 @@ class Tail {
     if (!canPass || !(error instanceof HumanError)) throw error;
     this.failures++;
     this.change({ trouble: error });
-    const pause = Math.min(longestPause, usualInterval * 2 ** Math.min(this.failures, 5));
+    const pause = Math.min(maxPause, defaultInterval * 2 ** Math.min(this.failures, 5));
     await clock.sleep(pause, signal).catch(() => undefined); // an abort ends the loop
   }
 

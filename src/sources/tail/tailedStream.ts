@@ -4,7 +4,7 @@ import { CatchingUp } from '../fetch/catchingUp';
 import type { StreamEvent } from '../fetch/eventMerge';
 import type { LogSource, StoredEvent, StreamName } from '../logSource';
 import { endOfTime } from '../timeRange';
-import { longestDelay, SeenEvents } from './seenEvents';
+import { maxDelay, SeenEvents } from './seenEvents';
 
 export interface TailedEvent extends StreamEvent {
   /** Whether the event arrived after its time had already been read. */
@@ -78,7 +78,7 @@ export class TailedStream {
     const isAll = this.isBehind || begun >= this.next.all;
     const isMinute = isAll || looksBack || begun >= this.next.minute;
     const range = {
-      from: isMinute ? seen.horizon(isAll ? longestDelay : lastMinute) : seen.place,
+      from: isMinute ? seen.horizon(isAll ? maxDelay : lastMinute) : seen.place,
       to: endOfTime,
     };
     const catchingUp = new CatchingUp(() => clock.now());
@@ -117,7 +117,7 @@ export class TailedStream {
   /** Records the events that predate the tail. Any found in that period afterwards are late. */
   private async learn(source: LogSource, signal: AbortSignal): Promise<void> {
     const { seen, stream } = this;
-    const range = { from: Math.min(seen.start, seen.place - longestDelay), to: seen.start };
+    const range = { from: Math.min(seen.start, seen.place - maxDelay), to: seen.start };
     seen.beginReading();
     if (range.from < range.to) {
       const pages = source.read(stream, { direction: 'older', range, signal });

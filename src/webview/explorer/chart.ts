@@ -1,7 +1,7 @@
 import type { Chart } from '../../explorerModel/shown';
 import { element } from '../element';
 import { hatching, laneParts, lanesHeight, textsInRow } from './chartLanes';
-import { drawn } from './icon';
+import { svgElement } from './icon';
 import type { PageWords } from './messages';
 
 /** In CSS pixels. */
@@ -57,7 +57,7 @@ export class ChartView {
     if (this.at !== undefined && this.at > last) this.at = undefined;
     this.slider.setAttribute('aria-valuemin', '0');
     this.slider.setAttribute('aria-valuemax', String(Math.max(0, last)));
-    this.sayAt();
+    this.setAriaValue();
     this.draw();
   }
 
@@ -86,7 +86,7 @@ export class ChartView {
     const bottom = lanesTop + lanesHeight(lanes);
     const tall = hidesBars ? bottom : barsHeight + 3;
     const parts = [
-      drawn('defs', {}, ...['missing', 'unread', 'restored'].map(hatching)),
+      svgElement('defs', {}, ...['missing', 'unread', 'restored'].map(hatching)),
       ...unread.flatMap(([start, end]) => this.unreadParts(x(start), x(end), tall)),
       ...(hidesBars ? [] : this.barParts(chart)),
       ...laneParts(lanes, x, lanesTop),
@@ -96,7 +96,7 @@ export class ChartView {
     const marked = this.chosen;
     if (marked !== undefined) {
       parts.push(
-        drawn('rect', {
+        svgElement('rect', {
           x: left + marked.from * this.barWidth,
           y: 0,
           width: (marked.to - marked.from + 1) * this.barWidth,
@@ -106,22 +106,24 @@ export class ChartView {
       );
     }
     const height = bottom + 15;
-    this.slider.replaceChildren(drawn('svg', { width, height, 'aria-hidden': 'true' }, ...parts));
+    this.slider.replaceChildren(
+      svgElement('svg', { width, height, 'aria-hidden': 'true' }, ...parts),
+    );
   }
 
   private unreadParts(start: number, end: number, height: number): readonly SVGElement[] {
     const width = end - start;
     if (width < 1) return [];
-    const area = drawn('rect', { x: start, y: 0, width, height, class: 'unread' });
+    const area = svgElement('rect', { x: start, y: 0, width, height, class: 'unread' });
     return width < 60
       ? [area]
-      : [area, drawn('text', { x: start + 6, y: 24 }, this.host.words.unread)];
+      : [area, svgElement('text', { x: start + 6, y: 24 }, this.host.words.unread)];
   }
 
   private barParts({ from, to, events, failed, chosen }: Chart): readonly SVGElement[] {
     const { width, barWidth } = this;
     const most = Math.max(1, ...events);
-    const parts: SVGElement[] = [drawn('text', { x: 0, y: 9 }, most.toLocaleString('en-US'))];
+    const parts: SVGElement[] = [svgElement('text', { x: 0, y: 9 }, most.toLocaleString('en-US'))];
     events.forEach((count, bar) => {
       if (count === 0) return;
       // A square-root scale keeps 3 events visible next to 84.
@@ -134,7 +136,7 @@ export class ChartView {
       const base = 2 + barsHeight;
       if (tall > bad) {
         parts.push(
-          drawn('rect', {
+          svgElement('rect', {
             ...place,
             y: base - tall + bad,
             height: tall - bad,
@@ -143,10 +145,12 @@ export class ChartView {
         );
       }
       if (bad > 0) {
-        parts.push(drawn('rect', { ...place, y: base - tall, height: bad, class: `bad${look}` }));
+        parts.push(
+          svgElement('rect', { ...place, y: base - tall, height: bad, class: `bad${look}` }),
+        );
       }
     });
-    parts.push(drawn('path', { d: `M${left} ${barsHeight + 2.5}H${width}`, class: 'axis' }));
+    parts.push(svgElement('path', { d: `M${left} ${barsHeight + 2.5}H${width}`, class: 'axis' }));
     return parts;
   }
 
@@ -194,7 +198,7 @@ export class ChartView {
 
   private goTo(bar: number): void {
     this.at = bar;
-    this.sayAt();
+    this.setAriaValue();
     this.draw();
     const { chosen, chart } = this;
     if (chosen === undefined || chart === undefined) return;
@@ -207,7 +211,7 @@ export class ChartView {
     this.tip.style.right = isRight ? `${this.width - middle + 20}px` : '';
   }
 
-  private sayAt(): void {
+  private setAriaValue(): void {
     const at = this.at ?? 0;
     this.slider.setAttribute('aria-valuenow', String(at));
     this.slider.setAttribute('aria-valuetext', this.chart?.labels[at] ?? '');
@@ -244,7 +248,7 @@ function frame(start: number, end: number, height: number): readonly SVGElement[
   // Pad it, or the borders would hide a short range.
   const [first, last] = [start - 2, Math.max(end, start + 2) + 2];
   return [
-    drawn('rect', { x: first, y: 0, width: last - first, height, class: 'chosen' }),
-    drawn('path', { d: `M${first} 0v${height}M${last} 0v${height}`, class: 'border' }),
+    svgElement('rect', { x: first, y: 0, width: last - first, height, class: 'chosen' }),
+    svgElement('path', { d: `M${first} 0v${height}M${last} 0v${height}`, class: 'border' }),
   ];
 }

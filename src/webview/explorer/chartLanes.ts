@@ -1,5 +1,5 @@
 import type { Chart } from '../../explorerModel/shown';
-import { drawn } from './icon';
+import { svgElement } from './icon';
 
 type Lane = Chart['lanes'][number];
 /** Maps a time to x, clamped to the chart. */
@@ -9,10 +9,10 @@ type Scale = (time: number) => number;
 const letterWidth = 6;
 const labelHeight = 13;
 /** With more lanes than this, their labels are hidden. */
-const mostNamed = 6;
+const maxNamed = 6;
 
 function laneHeight(lanes: readonly Lane[]): number {
-  if (lanes.length > mostNamed) return 6;
+  if (lanes.length > maxNamed) return 6;
   return lanes.some(({ isLife }) => isLife) ? 16 : 12;
 }
 
@@ -36,21 +36,21 @@ export function laneParts(lanes: readonly Lane[], x: Scale, top: number): readon
     ...textsInRow(labelsOf(lanes), x, top + 10, 'label'),
     ...lanes.map((lane, index) => {
       const y = first + index * step;
-      const words = lanes.length > mostNamed ? [] : laneWords(lane, x, y + 3.5);
+      const words = lanes.length > maxNamed ? [] : laneLabels(lane, x, y + 3.5);
       const marks = lane.marks.map(({ time, title, isWarning }) =>
-        drawn(
+        svgElement(
           'path',
           {
             d: `M${x(time)} ${y - 5}l5 5-5 5-5-5z`,
             class: isWarning ? 'moment isWarning' : 'moment',
           },
-          drawn('title', {}, title),
+          svgElement('title', {}, title),
         ),
       );
-      return drawn(
+      return svgElement(
         'g',
         {},
-        drawn('title', {}, lane.title),
+        svgElement('title', {}, lane.title),
         ...words,
         ...spanParts(lane, x, y),
         ...marks,
@@ -59,18 +59,18 @@ export function laneParts(lanes: readonly Lane[], x: Scale, top: number): readon
   ];
 }
 
-function laneWords(
+function laneLabels(
   { name, spans, before, after }: Lane,
   x: Scale,
   y: number,
 ): readonly SVGElement[] {
   const [start, end] = [x(spans[0]?.[0] ?? -Infinity) - 6, x(spans.at(-1)?.[1] ?? Infinity) + 8];
-  const words = [drawn('text', { x: 0, y }, name)];
+  const words = [svgElement('text', { x: 0, y }, name)];
   if (before !== undefined && start - before.length * letterWidth > x(-Infinity)) {
-    words.push(drawn('text', { x: start, y, 'text-anchor': 'end' }, before));
+    words.push(svgElement('text', { x: start, y, 'text-anchor': 'end' }, before));
   }
   if (after !== undefined && end + after.length * letterWidth < x(Infinity)) {
-    words.push(drawn('text', { x: end, y }, after));
+    words.push(svgElement('text', { x: end, y }, after));
   }
   return words;
 }
@@ -81,7 +81,7 @@ function spanParts(
   y: number,
 ): readonly SVGElement[] {
   const band = (from: number, to: number, height: number, look: string): SVGElement =>
-    drawn('rect', {
+    svgElement('rect', {
       x: x(from),
       y: y - height / 2,
       width: Math.max(height / 2, x(to) - x(from)),
@@ -111,12 +111,16 @@ export function textsInRow(
     const start = Math.min(x(time) - (look === 'label' ? long / 2 : 0), x(Infinity) - long);
     if (start < free) return [];
     free = start + long + 8;
-    return drawn('text', { x: start, y, class: look }, label);
+    return svgElement('text', { x: start, y, class: look }, label);
   });
 }
 
 /** A hatch pattern, coloured by the style sheet. */
 export function hatching(id: string): SVGElement {
   const turned = { patternUnits: 'userSpaceOnUse', patternTransform: 'rotate(45)' };
-  return drawn('pattern', { id, width: 5, height: 5, ...turned }, drawn('path', { d: 'M1 0V5' }));
+  return svgElement(
+    'pattern',
+    { id, width: 5, height: 5, ...turned },
+    svgElement('path', { d: 'M1 0V5' }),
+  );
 }

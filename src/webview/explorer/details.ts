@@ -1,7 +1,7 @@
 import type { Details, RawLook } from '../../explorerModel/shown';
 import { element } from '../element';
 import type { PageWords } from './messages';
-import { actionButton, worded, type WordHost } from './wording';
+import { actionButton, renderWords, type LinkHost } from './wording';
 
 /** The details and raw text of the selected event. */
 export class DetailsView {
@@ -14,7 +14,7 @@ export class DetailsView {
 
   constructor(
     words: PageWords,
-    private readonly host: WordHost,
+    private readonly host: LinkHost,
   ) {
     this.root = element('section', { class: 'details', hidden: '' }, this.meaning, this.raw);
     this.root.setAttribute('aria-label', words.details);
@@ -33,13 +33,13 @@ export class DetailsView {
     const { title, paragraphs, facts, rawTitle, raw, actions = [] } = details;
     this.meaning.replaceChildren(
       element('h2', {}, title),
-      ...paragraphs.map((words) => element('p', {}, ...worded(words, host))),
+      ...paragraphs.map((words) => element('p', {}, ...renderWords(words, host))),
       element(
         'dl',
         {},
         ...facts.flatMap(({ label, value }) => [
           element('dt', {}, label),
-          element('dd', {}, ...worded(value, host)),
+          element('dd', {}, ...renderWords(value, host)),
         ]),
       ),
     );

@@ -1,6 +1,6 @@
 import type { Line } from '../../explorerModel/shown';
 import { lineView, type LineState } from './lineView';
-import type { WordHost } from './wording';
+import type { LinkHost } from './wording';
 
 /** A visible line; `content` is undefined while it loads. */
 export interface ScreenLine extends LineState {
@@ -15,7 +15,7 @@ export class DrawnRows {
 
   constructor(
     private readonly root: HTMLElement,
-    private readonly host: WordHost,
+    private readonly host: LinkHost,
   ) {}
 
   show(lines: readonly ScreenLine[]): void {

@@ -1,5 +1,5 @@
 import type { Facet } from '../../explorerModel/shown';
-import { element, filled, countText } from '../element';
+import { element, fillPlaceholders, countText } from '../element';
 import type { PageWords } from './messages';
 
 export interface FacetHost {
@@ -61,7 +61,7 @@ export class FacetsView {
       const made = element(
         'button',
         { type: 'button', class: 'link' },
-        filled(words.more, countText(more)),
+        fillPlaceholders(words.more, countText(more)),
       );
       made.dataset.term = `${field}…`;
       made.addEventListener('click', () => host.beginTerm(field));

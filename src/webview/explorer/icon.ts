@@ -1,7 +1,7 @@
 const namespace = 'http://www.w3.org/2000/svg';
 
 /** Creates an SVG element. */
-export function drawn<Tag extends keyof SVGElementTagNameMap>(
+export function svgElement<Tag extends keyof SVGElementTagNameMap>(
   tag: Tag,
   attributes: Readonly<Record<string, string | number>> = {},
   ...children: readonly (Node | string)[]
@@ -23,9 +23,9 @@ const paths = {
 } as const;
 
 export function icon(name: keyof typeof paths): SVGSVGElement {
-  return drawn(
+  return svgElement(
     'svg',
     { class: 'icon', viewBox: '0 0 16 16', 'aria-hidden': 'true' },
-    drawn('path', { d: paths[name] }),
+    svgElement('path', { d: paths[name] }),
   );
 }

@@ -3,7 +3,7 @@ import type { Line } from '../../explorerModel/shown';
 /** Lines per request. */
 const blockLength = 128;
 /** The cache limit: a few hundred screens. */
-const mostKept = 100 * blockLength;
+const maxKept = 100 * blockLength;
 
 /** Caches the lines and requests of the table's current version. */
 export class LineStore {
@@ -28,7 +28,7 @@ export class LineStore {
 
   add(version: number, first: number, lines: readonly Line[]): boolean {
     if (version !== this.version) return false;
-    if (this.lines.size > mostKept) {
+    if (this.lines.size > maxKept) {
       this.lines = new Map();
       this.asked = new Set();
     }

@@ -1,7 +1,7 @@
 import type { EventLine, Line, Overview } from '../../explorerModel/shown';
 import { element } from '../element';
 import { icon } from './icon';
-import { actionButton, plain, worded, type WordHost } from './wording';
+import { actionButton, plain, renderWords, type LinkHost } from './wording';
 
 /** A line's display state. */
 export interface LineState {
@@ -21,7 +21,7 @@ export function lineId(line: number): string {
 export function lineView(
   line: Line | undefined,
   { line: number, isActive, isSelected, columns }: LineState,
-  host: WordHost,
+  host: LinkHost,
 ): HTMLElement {
   const row = element('div', { role: 'row', id: lineId(number), 'aria-rowindex': `${number + 2}` });
   switch (line?.kind) {
@@ -30,7 +30,7 @@ export function lineView(
       break;
     case 'day':
       row.className = 'row day';
-      row.append(element('span', { role: 'rowheader' }, ...worded(line.words, host, false)));
+      row.append(element('span', { role: 'rowheader' }, ...renderWords(line.words, host, false)));
       break;
     case 'note':
       row.className = 'row note';
@@ -43,7 +43,7 @@ export function lineView(
     case 'gap':
       row.className = 'row gap';
       row.append(
-        element('span', { role: 'gridcell' }, ...worded(line.words, host, false)),
+        element('span', { role: 'gridcell' }, ...renderWords(line.words, host, false)),
         element(
           'span',
           { role: 'gridcell' },
@@ -87,7 +87,7 @@ export function addedCell(role: string, text: string, width: number): HTMLElemen
 
 function eventCells(
   { fold, isFailed, time, fullTime, who, what, repeated, hsms, missing = [] }: EventLine,
-  host: WordHost,
+  host: LinkHost,
 ): readonly HTMLElement[] {
   const cell = (name: string, title: string, ...children: readonly (Node | string)[]) =>
     element('span', { role: 'gridcell', class: name, ...(title && { title }) }, ...children);
@@ -103,8 +103,8 @@ function eventCells(
   return [
     cell('mark', '', ...mark),
     cell('time', fullTime, time),
-    cell('who', plain(who), ...worded(who, host, false)),
-    cell('what', plain(what), element('span', {}, ...worded(what, host, false)), ...times),
+    cell('who', plain(who), ...renderWords(who, host, false)),
+    cell('what', plain(what), element('span', {}, ...renderWords(what, host, false)), ...times),
     cell(
       'hsms',
       [...hsms, ...missing].map(({ title }) => title).join('\n'),

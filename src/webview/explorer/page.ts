@@ -1,5 +1,5 @@
 import type { Overview } from '../../explorerModel/shown';
-import { button, element, filled } from '../element';
+import { button, element, fillPlaceholders } from '../element';
 import { ChartView } from './chart';
 import { DetailsView } from './details';
 import style from './explorer.css';
@@ -9,7 +9,7 @@ import type { FromPage, PageCommand, PageState, PageWords, ToPage } from './mess
 import { SearchLine } from './searchLine';
 import { Table } from './table';
 import { TimeMenu } from './timeMenu';
-import { actionButton, plain, worded, type WordHost } from './wording';
+import { actionButton, plain, renderWords, type LinkHost } from './wording';
 
 declare function acquireVsCodeApi(): {
   postMessage(message: FromPage): void;
@@ -22,7 +22,7 @@ const announcedMs = 5000;
 
 /** The explorer's page. Renders the extension's messages and sends back user input. */
 class Page {
-  private readonly host: WordHost;
+  private readonly host: LinkHost;
   private readonly search: SearchLine;
   private readonly times: TimeMenu;
   private readonly live: HTMLButtonElement;
@@ -35,7 +35,7 @@ class Page {
   private readonly empty = element('div', { class: 'empty', hidden: '' });
   private readonly fresh: HTMLButtonElement;
   private readonly details: DetailsView;
-  private readonly said = element('div', { class: 'said', 'aria-live': 'polite' });
+  private readonly liveRegion = element('div', { class: 'said', 'aria-live': 'polite' });
   private readonly toast = element('div', { class: 'toast', 'aria-hidden': 'true', hidden: '' });
   private toasting: ReturnType<typeof setTimeout> | undefined;
   private announced = { text: '', at: 0 };
@@ -117,7 +117,7 @@ class Page {
       this.coverage,
       this.chart.root,
       element('div', { class: 'body' }, this.facets.root, main),
-      this.said,
+      this.liveRegion,
       this.toast,
     );
     document.addEventListener('keydown', (event) => this.key(event));
@@ -147,7 +147,7 @@ class Page {
         this.table.reveal(message.version, message.line);
         break;
       case 'command':
-        this.obey(message.command);
+        this.runCommand(message.command);
         break;
       case 'say':
         this.say(message.sentence);
@@ -174,11 +174,11 @@ class Page {
     const count = coverage.shown - this.seen;
     const isFollowed = live === 'on' && overview.order === 'newest' && before?.search === search;
     this.fresh.hidden = top === 0 || count <= 0 || !isFollowed;
-    this.fresh.textContent = `↑ ${filled(this.words.newEvents, count)}`;
+    this.fresh.textContent = `↑ ${fillPlaceholders(this.words.newEvents, count)}`;
     if (empty === undefined) this.empty.hidden = true;
     else {
       this.showEmpty(
-        [element('p', {}, ...worded(empty.words, this.host))],
+        [element('p', {}, ...renderWords(empty.words, this.host))],
         empty.actions.map((action) => actionButton(action, this.host)),
       );
     }
@@ -205,7 +205,7 @@ class Page {
         return element(
           'p',
           { class: level },
-          element('span', { title: plain(words) }, ...worded(words, this.host)),
+          element('span', { title: plain(words) }, ...renderWords(words, this.host)),
           ...(link === '' || search === shown ? [] : [show]),
         );
       }),
@@ -220,7 +220,7 @@ class Page {
         element(
           'span',
           isWarning ? { class: 'isWarning' } : {},
-          ...worded(words, this.host),
+          ...renderWords(words, this.host),
           ...(action === undefined ? [] : [' ', actionButton(action, this.host)]),
         ),
       ),
@@ -238,7 +238,7 @@ class Page {
     this.filterButton.setAttribute('aria-expanded', String(isShown));
   }
 
-  private obey(command: PageCommand): void {
+  private runCommand(command: PageCommand): void {
     switch (command) {
       case 'focusSearch':
         this.search.focus();
@@ -314,7 +314,7 @@ class Page {
   }
 
   private say(text: string): void {
-    this.said.textContent = text;
+    this.liveRegion.textContent = text;
   }
 
   private showToast(text: string): void {

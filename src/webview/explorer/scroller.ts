@@ -1,5 +1,5 @@
 /** Browsers limit an element's height to about 16 million pixels. */
-const longestTrack = 8_000_000;
+const maxTrackLength = 8_000_000;
 
 /**
  * The pixel-exact scroll position of a table of any length, mapped to a scroll bar with a shorter
@@ -34,7 +34,7 @@ export class Scroller {
 
   /** The length of the scroll bar's track, in pixels. */
   get track(): number {
-    return Math.min(this.lines * this.lineHeight, Math.max(longestTrack, this.height));
+    return Math.min(this.lines * this.lineHeight, Math.max(maxTrackLength, this.height));
   }
 
   /** The scroll bar's offset on its track. */

@@ -5,14 +5,14 @@ import type { FromPage, PageWords } from './messages';
 import { LineStore } from './lineStore';
 import { lineId, addedCell } from './lineView';
 import { Scroller } from './scroller';
-import { plain, type WordHost } from './wording';
+import { plain, type LinkHost } from './wording';
 
 /** In CSS pixels; must match the style sheet. */
 const lineHeight = 22;
 /** The delay before the scroll position is reported. */
-const restMs = 150;
+const debounceMs = 150;
 
-export interface TableHost extends WordHost {
+export interface TableHost extends LinkHost {
   readonly words: PageWords;
   send(message: FromPage): void;
   /** Called when the top or selected event changes. */
@@ -61,7 +61,7 @@ export class Table {
   private isStale = false;
   private barPlace = 0;
   private frame: number | undefined;
-  private resting: ReturnType<typeof setTimeout> | undefined;
+  private debounceTimer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(private readonly host: TableHost) {
     const { words } = host;
@@ -245,11 +245,11 @@ export class Table {
 
   private moved(): void {
     this.draw();
-    clearTimeout(this.resting);
-    this.resting = setTimeout(() => this.tellTop(), restMs);
+    clearTimeout(this.debounceTimer);
+    this.debounceTimer = setTimeout(() => this.reportTop(), debounceMs);
   }
 
-  private tellTop(): void {
+  private reportTop(): void {
     const { offset, shown } = this.scroller;
     let top: string | undefined;
     for (let line = shown.first; offset > 0 && top === undefined && line < shown.end; line++) {

@@ -2,7 +2,7 @@ import type { Action, Words } from '../../explorerModel/shown';
 import { button, element } from '../element';
 
 /** Handles clicks on links in a sentence. */
-export interface WordHost {
+export interface LinkHost {
   /** Adds a term to the search. */
   term(term: string, not: boolean): void;
   /** Navigates to another search. Escape goes back. */
@@ -12,13 +12,13 @@ export interface WordHost {
 
 /**
  * Renders a sentence as nodes, never as HTML.
- * @param isReached whether its links are tab stops
+ * @param isTabStop whether its links are tab stops
  */
-export function worded(words: Words, host: WordHost, isReached = true): readonly Node[] {
+export function renderWords(words: Words, host: LinkHost, isTabStop = true): readonly Node[] {
   return words.map(({ text, look, term, search = term }) => {
     if (search !== undefined) {
       const made = element('button', { type: 'button', class: `link ${look ?? ''}` }, text);
-      if (!isReached) made.tabIndex = -1;
+      if (!isTabStop) made.tabIndex = -1;
       made.addEventListener('click', ({ altKey }) =>
         altKey && term !== undefined ? host.term(term, true) : host.follow(search),
       );
@@ -38,7 +38,7 @@ export function worded(words: Words, host: WordHost, isReached = true): readonly
 }
 
 /** A link that runs an action. */
-export function actionButton({ id, label }: Action, host: WordHost): HTMLButtonElement {
+export function actionButton({ id, label }: Action, host: LinkHost): HTMLButtonElement {
   const made = button(label, () => host.act(id));
   made.className = 'link';
   return made;

@@ -7,7 +7,7 @@ import { writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
 import { checkLog } from '../../../src/audit/check/checkLog';
-import { Reader } from '../../../src/audit/time/moments';
+import { Locale } from '../../../src/audit/time/moments';
 import { AuditDocuments } from '../../../src/editor/reading/auditDocuments';
 import { AuditHover } from '../../../src/editor/auditHover';
 import { Folding } from '../../../src/editor/symbols/folding';
@@ -129,7 +129,7 @@ async function measured(): Promise<EditorTimes> {
     return medianOf(async () => read(await outline.provideDocumentSymbols(document)));
   };
   const hover = await hoverTimes(
-    new AuditHover(documents, new Reader(() => Date.now(), 'en')),
+    new AuditHover(documents, new Locale(() => Date.now(), 'en')),
     document,
   );
   return {

@@ -18,7 +18,7 @@ export interface QueryResult {
 
 /** Only `limit` may follow this. Source: CloudWatch Logs User Guide, dedup. */
 const lastButLimit = 'dedup';
-const mostStats = 2;
+const maxStats = 2;
 
 /** A parsed query. */
 export class Query {
@@ -79,7 +79,7 @@ function mayFollow(name: string, before: readonly Command[]): boolean {
 
 function checkStats({ name }: Command, before: readonly Command[], { at, end }: Token): void {
   const stats = before.filter((command) => command.name === 'stats').length;
-  if (name === 'stats' && stats >= mostStats) {
+  if (name === 'stats' && stats >= maxStats) {
     throw uncompilableQuery('A query can have two stats commands.', at, end);
   }
 }

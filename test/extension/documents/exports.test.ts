@@ -16,7 +16,10 @@ import {
   type ExportFormat,
 } from '../../../src/documents/export/exportedEvents';
 import type { EvidenceSource, Manifest } from '../../../src/documents/export/evidence/manifest';
-import { writeWhole, writeWholeFolder } from '../../../src/documents/files/wholeFiles';
+import {
+  writeFileAtomically,
+  writeFolderAtomically,
+} from '../../../src/documents/files/wholeFiles';
 import { streamArn } from '../../../src/documents/streams/streamAddress';
 import { auditLog, loginOf, someTime } from '../auditTexts';
 import { FakeSource } from '../fakeSource';
@@ -140,11 +143,11 @@ describe('exported events', () => {
 
   it('replace a file whole, and leave nothing behind when that fails', async () => {
     const uri = await file('export/whole.csv', 'old');
-    await writeWhole(uri, new TextEncoder().encode('new'));
+    await writeFileAtomically(uri, new TextEncoder().encode('new'));
     assert.equal(await readFile(uri.fsPath, 'utf8'), 'new');
     const folder = await file('export/folder/inside.txt', 'x');
     const taken = vscode.Uri.joinPath(folder, '../../whole.csv/not-a-folder.csv');
-    await assert.rejects(writeWhole(taken, new Uint8Array(1)));
+    await assert.rejects(writeFileAtomically(taken, new Uint8Array(1)));
     assert.deepEqual(
       (await readdir(path.dirname(uri.fsPath))).filter((name) => name.includes('unfinished')),
       [],
@@ -157,7 +160,9 @@ describe('exported events', () => {
     const target = vscode.Uri.joinPath(base, '../evidence-cancelled');
     const files = new Map([['a', new Uint8Array(1)]]);
     abort.abort();
-    await assert.rejects(writeWholeFolder(target, files, abort.signal), { name: 'AbortError' });
+    await assert.rejects(writeFolderAtomically(target, files, abort.signal), {
+      name: 'AbortError',
+    });
     assert.ok(!existsSync(target.fsPath));
     assert.ok(!existsSync(`${target.fsPath}.unfinished`));
   });
@@ -259,7 +264,7 @@ describe('evidence', () => {
       if (process.platform === 'win32') this.skip();
       const base = await file('export/evidence.txt', '');
       const target = vscode.Uri.joinPath(base, `../evidence-${name.length}`);
-      await writeWholeFolder(target, await evidence(name), new AbortController().signal);
+      await writeFolderAtomically(target, await evidence(name), new AbortController().signal);
       const check = () =>
         execFileSync('sha256sum', ['-c', 'SHA256SUMS'], { cwd: target.fsPath, encoding: 'utf8' });
       assert.equal(check().match(/: OK$/gm)?.length, 6);

@@ -4,7 +4,7 @@ import * as vscode from 'vscode';
 import type { Context } from '../../../src/commands/context';
 import { queryInsights, runQuery } from '../../../src/commands/queries';
 import { insightsLanguage } from '../../../src/editor/languages';
-import { isMistaken, QueryDocuments } from '../../../src/queries/queryDocuments';
+import { hasMistakes, QueryDocuments } from '../../../src/queries/queryDocuments';
 import { CloudWatchSource } from '../../../src/sources/cloudwatch/cloudWatchSource';
 import { sampleConnectionName } from '../../../src/sources/connections/connection';
 import { writeQueryDocument } from '../../../src/sources/insights/queryDocument';
@@ -175,9 +175,9 @@ describe('a query with Logs Insights', () => {
       const groups = [logGroup, '/elsewhere/audit'];
       const document = await show(documentOf('fields @timestamp\n', {}, groups));
       const query = queries.query(document);
-      assert.ok(!isMistaken(query));
+      assert.ok(!hasMistakes(query));
       assert.equal(queries.estimate(query), undefined);
-      await queries.learn(query, new AbortController().signal);
+      await queries.loadSizes(query, new AbortController().signal);
       assert.ok((queries.estimate(query) ?? 0) > 1000);
     } finally {
       queries.dispose();
@@ -192,7 +192,7 @@ describe('a query with Logs Insights', () => {
       const document = await show(documentOf('fields @timestamp\n', { range: '1h' }));
       const ends = [0, -7_200_000].map((ahead) => {
         const query = queries.query(document, ahead);
-        assert.ok(!isMistaken(query));
+        assert.ok(!hasMistakes(query));
         return query.range.to - now;
       });
       assert.equal((ends[1] ?? 0) - (ends[0] ?? 0), -7_200_000);

@@ -1,6 +1,6 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { Reader } from '../../../src/audit/time/moments';
+import { Locale } from '../../../src/audit/time/moments';
 import { AuditDocuments } from '../../../src/editor/reading/auditDocuments';
 import { AuditHover } from '../../../src/editor/auditHover';
 import { auditLog, auditText, loginOf } from '../auditTexts';
@@ -147,7 +147,7 @@ async function hoverEverywhere(
   places = 200,
   asked = 3,
 ): Promise<void> {
-  const reader = new Reader(() => Date.UTC(2026, 2, 12), 'en', 'UTC');
+  const reader = new Locale(() => Date.UTC(2026, 2, 12), 'en', 'UTC');
   const hover = new AuditHover(new AuditDocuments(), reader);
   const length = document.getText().length;
   for (let i = 0; i <= places; i++) {

@@ -3,7 +3,7 @@ import * as vscode from 'vscode';
 import { AuditLog } from '../../../src/audit/table/auditLog';
 import { indexBytes } from '../../../src/audit/table/indexLog';
 import { AuditDocuments } from '../../../src/editor/reading/auditDocuments';
-import { PartedText } from '../../../src/editor/reading/documentText';
+import { ChunkedText } from '../../../src/editor/reading/documentText';
 import { isTextOf, savedBytes } from '../../../src/editor/reading/savedBytes';
 import { openSavedText } from '../../../src/sources/files/savedText';
 import { tableRows } from '../../fixtures/tableRows';
@@ -54,7 +54,7 @@ describe('a large audit document', () => {
       const document = await opened(`large/${index}.hsmaudit`, content);
       assert.equal(isReadFrom(document), isText);
       const log = await new AuditDocuments(openSavedText).read(document);
-      assert.ok(log?.content instanceof PartedText);
+      assert.ok(log?.content instanceof ChunkedText);
       const expected = AuditLog.of(document.getText());
       assert.deepEqual(tableRows(log.table), tableRows(expected.table));
       for (let row = 0; row < log.length; row += 7) {
@@ -97,7 +97,7 @@ describe('a large audit document', () => {
 
   it('never takes the text of an edited document for the one before', async () => {
     const document = await opened('large/stale.hsmaudit', text);
-    const parted = new PartedText(document, text.length);
+    const parted = new ChunkedText(document, text.length);
     const first = parted.slice(0, 10);
     const edit = new vscode.WorkspaceEdit();
     edit.insert(document.uri, new vscode.Position(0, 0), 'x');

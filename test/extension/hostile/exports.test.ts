@@ -3,7 +3,7 @@ import * as vscode from 'vscode';
 import { termOf } from '../../../src/audit/search/searchTerms';
 import { markdownText, oneLine } from '../../../src/audit/export/markdown';
 import { AuditLog } from '../../../src/audit/table/auditLog';
-import { fileName } from '../../../src/audit/text/printable';
+import { safeFileName } from '../../../src/audit/text/printable';
 import { evidenceFiles } from '../../../src/documents/export/evidence/evidenceFiles';
 import {
   exportPieces,
@@ -127,7 +127,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
     longest: 130,
     also: (name) => assert.match(name, /^[^<>:"/\\|?*]+\.csv$/),
     shown: () =>
-      hostileTexts.map(({ text }) => fileName(`${text.slice(0, 50)}${text.slice(-20)}.csv`)),
+      hostileTexts.map(({ text }) => safeFileName(`${text.slice(0, 50)}${text.slice(-20)}.csv`)),
   },
 };
 

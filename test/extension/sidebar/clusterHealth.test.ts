@@ -3,7 +3,7 @@ import type * as vscode from 'vscode';
 import { ClusterTree } from '../../../src/sidebar/clusterTree';
 import { Favourites } from '../../../src/sidebar/favourites';
 import type { Node } from '../../../src/sidebar/nodes';
-import { StreamTime } from '../../../src/sidebar/streamTime';
+import { TreeTimeFormat } from '../../../src/sidebar/streamTime';
 import { CloudWatchSource } from '../../../src/sources/cloudwatch/cloudWatchSource';
 import type { LogSource } from '../../../src/sources/logSource';
 import { SampleSource } from '../../../src/sources/sample/sampleSource';
@@ -21,7 +21,7 @@ function treeOf(source: LogSource) {
     { value: false },
     (node) => ({ command: 'cloudhsm.openStream', title: 'Open', arguments: [node] }),
     (error) => reported.push(error),
-    new StreamTime(() => Date.UTC(2026, 5, 1), 'en'),
+    new TreeTimeFormat(() => Date.UTC(2026, 5, 1), 'en'),
     () => Date.UTC(2026, 5, 1),
     new Favourites(memory()),
   );

@@ -3,7 +3,7 @@ import * as vscode from 'vscode';
 import { ClusterTree } from '../../../src/sidebar/clusterTree';
 import { Favourites } from '../../../src/sidebar/favourites';
 import type { Node } from '../../../src/sidebar/nodes';
-import { StreamTime } from '../../../src/sidebar/streamTime';
+import { TreeTimeFormat } from '../../../src/sidebar/streamTime';
 import { checkConnections } from '../../../src/sources/connections/connectionCheck';
 import { HumanError } from '../../../src/sources/humanError';
 import type { LogSource } from '../../../src/sources/logSource';
@@ -58,7 +58,7 @@ export function treeOf(
     { value: showSample },
     (node) => ({ command: 'cloudhsm.openStream', title: 'Open', arguments: [node] }),
     (error) => reported.push(error),
-    new StreamTime(() => Date.UTC(2026, 5, 1), 'en'),
+    new TreeTimeFormat(() => Date.UTC(2026, 5, 1), 'en'),
     () => Date.UTC(2026, 5, 1),
     new Favourites(memory()),
   );

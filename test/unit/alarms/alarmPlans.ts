@@ -79,7 +79,7 @@ export const longPlan: AlarmPlan = {
   title: '鍵'.repeat(400),
   alarms: plainPlan.alarms.map((alarm) => ({ ...alarm, why: '鍵'.repeat(400) })),
 };
-export const longestDescription = '鍵'.repeat(341);
+export const maxDescriptionLength = '鍵'.repeat(341);
 
 /** Clusters with unknown, per-HSM and cluster-wide metrics. */
 export const plans = [

@@ -7,7 +7,7 @@ import {
   cluster,
   hostileValues,
   hostilePlan,
-  longestDescription,
+  maxDescriptionLength,
   longPlan,
   plans,
 } from './alarmPlans';
@@ -113,6 +113,6 @@ describe('alarms as AWS CLI', () => {
 
   it('describe themselves in no more than CloudWatch takes', () => {
     const [, alarm = {}] = callsOf(awsCli(longPlan)).map(optionsOf);
-    assert.equal(alarm['--alarm-description'], longestDescription);
+    assert.equal(alarm['--alarm-description'], maxDescriptionLength);
   });
 });

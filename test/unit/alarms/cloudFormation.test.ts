@@ -10,7 +10,7 @@ import {
   hostilePlan,
   plans,
   published,
-  longestDescription,
+  maxDescriptionLength,
   longPlan,
 } from './alarmPlans';
 import { isInstalled } from './isInstalled';
@@ -172,7 +172,7 @@ describe('alarms as CloudFormation', () => {
 
   it('describe themselves in no more than CloudWatch and CloudFormation take', () => {
     const { Resources, Description } = templateOf(longPlan);
-    assert.equal(Resources.BAlarm?.Properties.AlarmDescription, longestDescription);
-    assert.equal(Description, longestDescription);
+    assert.equal(Resources.BAlarm?.Properties.AlarmDescription, maxDescriptionLength);
+    assert.equal(Description, maxDescriptionLength);
   });
 });

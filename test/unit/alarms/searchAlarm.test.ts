@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import * as fc from 'fast-check';
-import { alarmForms } from '../../../src/alarms/alarmForms';
+import { alarmFormats } from '../../../src/alarms/alarmForms';
 import { alarmName, isLogAlarm } from '../../../src/alarms/alarmPlan';
 import { awsCli } from '../../../src/alarms/awsCli';
 import { searchAlarm } from '../../../src/alarms/searchAlarm';
@@ -132,7 +132,7 @@ describe('the alarm of a search', () => {
   it('is written in every form, and says so where the search was of one stream', () => {
     const plan = planOf({ filter: { users: ['bob'] } }, 'hsm-a');
     assert.ok(plan);
-    for (const { write } of alarmForms()) {
+    for (const { write } of alarmFormats()) {
       const text = write(plan);
       assert.match(text, /\bbob\b/);
       assert.match(text, /stream hsm-a alone/);

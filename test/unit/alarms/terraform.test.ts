@@ -8,7 +8,7 @@ import {
   hostileValues,
   hostilePlan,
   plans,
-  longestDescription,
+  maxDescriptionLength,
   longPlan,
 } from './alarmPlans';
 import { isInstalled } from './isInstalled';
@@ -122,7 +122,7 @@ describe('alarms as Terraform', function () {
   it('describe themselves in no more than CloudWatch takes', async () => {
     const { resource } = await parsedTerraform(longPlan);
     const [alarm] = resource.aws_cloudwatch_metric_alarm!.b!;
-    assert.equal(alarm?.alarm_description, longestDescription);
+    assert.equal(alarm?.alarm_description, maxDescriptionLength);
   });
 
   it('say where they belong', () => {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { inSlices, Turns } from '../../../src/audit/slices';
+import { inSlices, PauseQueue } from '../../../src/audit/slices';
 
 function* steps(clock: { ms: number }, count: number): Generator<undefined, number, undefined> {
   for (let step = 0; step < count; step++) {
@@ -58,7 +58,7 @@ describe('a computation in slices', () => {
 describe('turns', () => {
   it('are one for each pause, however many pause at once', async () => {
     const waiting: (() => void)[] = [];
-    const { pause } = new Turns((then) => waiting.push(then));
+    const { pause } = new PauseQueue((then) => waiting.push(then));
     const ended: number[] = [];
     const all = [1, 2, 3].map((number) => pause().then(() => ended.push(number)));
     for (const number of [1, 2, 3]) {
@@ -73,7 +73,7 @@ describe('turns', () => {
 
   it('come for those behind when none of the others waits', async () => {
     const waiting: (() => void)[] = [];
-    const { pause, pauseBehind } = new Turns((then) => waiting.push(then));
+    const { pause, pauseLowPriority: pauseBehind } = new PauseQueue((then) => waiting.push(then));
     const ended: string[] = [];
     const run = async (name: string, wait: () => Promise<void>): Promise<void> => {
       for (const slice of [1, 2]) {

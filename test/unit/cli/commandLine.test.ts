@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { Command } from '../../../src/cli/command';
 import { parseCommandLine } from '../../../src/cli/commandLine';
 import { commands } from '../../../src/cli/commands';
-import { filesMistake } from '../../../src/cli/fileWords';
+import { validateFiles } from '../../../src/cli/fileWords';
 import { commandHelp, usage } from '../../../src/cli/help';
 
 const print: Command = {
@@ -16,7 +16,7 @@ const print: Command = {
   summary: () => 'prints it',
   about: () => 'Prints it.',
   exits: () => ['printed', 'not all', 'wrong'],
-  mistake: filesMistake,
+  validate: validateFiles,
   run: () => Promise.resolve(0),
 };
 

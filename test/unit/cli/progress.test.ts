@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
-import { eventWords, Progress } from '../../../src/cli/progress';
+import { formatEventProgress, Progress } from '../../../src/cli/progress';
 
 describe('the progress of long work', () => {
   function tellings(...steps: readonly (readonly [ms: number, amount: number, part?: number])[]) {
     let now = 1000;
     const lines: string[] = [];
     const io = { status: (line: string) => void lines.push(line) };
-    const progress = new Progress(io, { now: () => now }, eventWords);
+    const progress = new Progress(io, { now: () => now }, formatEventProgress);
     for (const [ms, amount, part] of steps) {
       now = 1000 + ms;
       progress.reached(amount, part);

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { FetchedStream } from '../../../src/documents/streams/fetchedStream';
 import { CloudWatchSource } from '../../../src/sources/cloudwatch/cloudWatchSource';
 import { asHumanError } from '../../../src/sources/humanError';
-import { runInsights, type RunSurroundings } from '../../../src/sources/insights/insightsRun';
+import { runInsights, type RunContext } from '../../../src/sources/insights/insightsRun';
 import { searchLogs } from '../../../src/sources/search/logSearch';
 import { tail } from '../../../src/sources/tail/tail';
 import { type Endpoint, startEndpoint } from '../../endpoint/server';
@@ -145,7 +145,7 @@ describe('what is open when its login expires, and is renewed', function () {
       limit: 10_000,
     };
     const { signal } = new AbortController();
-    const surroundings: RunSurroundings = { clock, random: () => 0, signal, loginPatience: 60_000 };
+    const surroundings: RunContext = { clock, random: () => 0, signal, loginTimeout: 60_000 };
     const running = runInsights(source.insights, query, surroundings);
     let step = await running.next();
     expire();

@@ -13,7 +13,7 @@ import {
   type ClusterMemory,
 } from '../../../src/explorer/clusterLogs';
 import { tailNotes } from '../../../src/explorer/clusterNotes';
-import { type ReadLogs, Wish, type ReadableLogs } from '../../../src/explorer/readableLogs';
+import { type ReadLogs, ReadAction, type ReadableLogs } from '../../../src/explorer/readableLogs';
 import { RangeReader } from '../../../src/sources/fetch/rangeReader';
 import { HumanError } from '../../../src/sources/humanError';
 import type { ListPage, LogSource, LogStream, StoredEvent } from '../../../src/sources/logSource';
@@ -127,7 +127,7 @@ describe('the logs of a cluster in the explorer', function () {
     let now = await read(logs);
     assert.match(said(logs), /^Not read: before 2026-04-\d\d \d\d:\d\d\. \[Read more\]$/);
     while (said(logs) !== '') {
-      logs.want(Wish.more, all);
+      logs.want(ReadAction.more, all);
       now = await read(logs);
     }
     assert.equal(storedText(now), eventTexts(stored));
@@ -158,7 +158,7 @@ describe('the logs of a cluster in the explorer', function () {
       if (isOffered) {
         assert.ok(!logs.needs(search));
         assert.match(said(logs, search), /Search that time/);
-        logs.want(Wish.search, search);
+        logs.want(ReadAction.search, search);
       }
       const failures = (log: string) => log.match(/HSM Error/g)?.length;
       assert.equal(failures(storedText(await read(logs, search))), failures(eventTexts(stored)));

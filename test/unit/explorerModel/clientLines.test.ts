@@ -28,7 +28,7 @@ function explored(
     log: atOnce(clientLogOf(lines.join('\n'))),
     name: 'app.log',
   }));
-  atOnce(model.take(recordLogs(cluster.events), false, { clients, hsms }));
+  atOnce(model.setLogs(recordLogs(cluster.events), false, { clients, hsms }));
   atOnce(model.explain());
   return model;
 }
@@ -164,7 +164,7 @@ describe('client lines in the explorer', () => {
     const model = emptyExplorer(new SimulatedCluster(1));
     let isGone = false;
     const guarded = { ...log, text: (row: number) => (isGone ? assert.fail() : log.text(row)) };
-    atOnce(model.take([], false, { clients: [{ name: 'app.log', log: guarded }] }));
+    atOnce(model.setLogs([], false, { clients: [{ name: 'app.log', log: guarded }] }));
     const count = (search: string): number => atOnce(model.search(search)).coverage.shown;
     assert.deepEqual(['-4711', '4711'].map(count), [1, 2]);
     isGone = true;

@@ -54,7 +54,7 @@ describe('the explorer', () => {
     const cluster = clusterStory(3);
     const logs = recordLogs(cluster.events);
     const model = emptyExplorer(cluster);
-    atOnce(model.take(logs));
+    atOnce(model.setLogs(logs));
     for (const text of searches) {
       const search = parseSearch(text, clockOfNow(Number(cluster.now)));
       const expected = logs.flatMap(({ log, name }) =>
@@ -128,9 +128,10 @@ describe('the explorer', () => {
         recordLogs(cluster.events, ({ usecs }) => usecs >= (limits[index] ?? 0n) && usecs < to),
       );
     const parts = logs.reverse();
-    for (let count = 3; count < parts.length; count += 3) atOnce(model.take(parts.slice(0, count)));
+    for (let count = 3; count < parts.length; count += 3)
+      atOnce(model.setLogs(parts.slice(0, count)));
     atOnce(model.explain());
-    atOnce(model.take(parts));
+    atOnce(model.setLogs(parts));
     atOnce(model.explain());
     const lines = (one: typeof model): string =>
       one.copy(Array.from({ length: one.overview.lines }, (_, line) => line));
@@ -144,7 +145,7 @@ describe('the explorer', () => {
     const model = emptyExplorer(cluster);
     const [first, second] = logs;
     if (first === undefined || second === undefined) return assert.fail();
-    atOnce(model.take([...logs, { ...first, name: 'copy.log' }, second]));
+    atOnce(model.setLogs([...logs, { ...first, name: 'copy.log' }, second]));
     atOnce(model.explain());
     const repeats = first.events.length + second.events.length;
     assert.equal(model.overview.coverage.count, whole.overview.coverage.count);
@@ -156,8 +157,8 @@ describe('the explorer', () => {
   it('starts over when a file has been replaced', () => {
     const [old, cluster] = [clusterStory(7), clusterStory(8)];
     const model = exploredCluster(old);
-    atOnce(model.take(recordLogs(cluster.events).slice(0, 2)));
-    atOnce(model.take(recordLogs(cluster.events)));
+    atOnce(model.setLogs(recordLogs(cluster.events).slice(0, 2)));
+    atOnce(model.setLogs(recordLogs(cluster.events)));
     atOnce(model.explain());
     const whole = exploredCluster(cluster);
     assert.deepEqual(eventLinesOf(model).map(sentenceOf), eventLinesOf(whole).map(sentenceOf));
@@ -175,7 +176,7 @@ describe('the explorer', () => {
         const log = before[index] ?? one.log;
         return { ...one, log, table: log.table };
       });
-      atOnce(model.take(grown));
+      atOnce(model.setLogs(grown));
       atOnce(model.explain());
     }
     const whole = exploredCluster(cluster);
@@ -261,7 +262,7 @@ describe('a line of the explorer', () => {
     const once = recordLogs(cluster.events).map(({ log, name }) => ({ log, name }));
     const logs = [...once, once[0]!];
     const model = emptyExplorer(cluster);
-    atOnce(model.take(logs.map(exploredLog)));
+    atOnce(model.setLogs(logs.map(exploredLog)));
     atOnce(model.explain());
     const records = atOnce(viewRecords(logs));
     for (const text of ['', 'failed', 'by:security_officer', '-user:admin key', '"CN_LOGIN"']) {

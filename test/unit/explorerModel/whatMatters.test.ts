@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { searchedFor } from '../../../src/explorerModel/emptyWords';
+import { searchOfAction } from '../../../src/explorerModel/emptyWords';
 import { whatHappened } from '../../../src/explorerModel/sentences';
 import { certificateOperations } from '../../../src/audit/reference/certificateEvents';
 import { opcodes } from '../../../src/audit/reference/opcodes';
@@ -213,14 +213,14 @@ describe('what matters in the explorer', () => {
   it('suggests a correction if nothing matches', () => {
     const { empty } = atOnce(exploredCluster(clusterStory()).search('paymets_app'));
     assert.equal(textOf(empty?.words), 'No event contains paymets_app. Did you mean payments_app?');
-    assert.equal(searchedFor(empty?.actions[0]?.id ?? ''), 'user:payments_app');
+    assert.equal(searchOfAction(empty?.actions[0]?.id ?? ''), 'user:payments_app');
   });
 
   it('offers all times if nothing matches in the searched range', () => {
     const model = exploredCluster(clusterStory());
     const { empty } = atOnce(model.search('is:failed since:2026-03-02T08:29:50Z'));
     assert.equal(textOf(empty?.words), 'No event matches in this time range.');
-    assert.equal(searchedFor(empty?.actions[0]?.id ?? ''), 'is:failed');
+    assert.equal(searchOfAction(empty?.actions[0]?.id ?? ''), 'is:failed');
   });
 });
 

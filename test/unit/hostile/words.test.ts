@@ -3,7 +3,7 @@ import { defaultColumns } from '../../../src/audit/decoded/decodedColumns';
 import { decodedSteps } from '../../../src/audit/decoded/decodedSteps';
 import { clientLogOf } from '../../../src/client/clientIndex';
 import { ExplorerModel } from '../../../src/explorerModel/explorerModel';
-import { queryWords } from '../../../src/audit/cloudwatchSearch/searchQuery';
+import { formatSearchQuery } from '../../../src/audit/cloudwatchSearch/searchQuery';
 import { atOnce } from '../../../src/audit/slices';
 import { AuditLog } from '../../../src/audit/table/auditLog';
 import { trailEvent } from '../../../src/audit/trail/trailEvent';
@@ -14,7 +14,7 @@ import { HumanError } from '../../../src/sources/humanError';
 import { writeQueryDocument } from '../../../src/sources/insights/queryDocument';
 import { resultText } from '../../../src/sources/insights/resultText';
 import { resultCsv, resultNdjson } from '../../../src/sources/insights/tableLines';
-import { missingWords } from '../../../src/sources/search/missingWords';
+import { incompleteSearchMessage } from '../../../src/sources/search/missingWords';
 import { auditLog, auditText, loginOf } from '../../extension/auditTexts';
 import { clientRecord } from '../../fixtures/clientLines';
 import { searchedBy } from '../../fixtures/filters';
@@ -34,7 +34,7 @@ const formula = /(?:^|,)"?[=+@-](?!\d)/;
 function decoded(text: string, missing?: string): readonly string[] {
   const log = { log: AuditLog.of(text), name: 'hsm-a', missing };
   const view = atOnce(
-    decodedSteps({ logs: [log], columns: defaultColumns, mostCharacters: 10_000_000 }),
+    decodedSteps({ logs: [log], columns: defaultColumns, maxCharacters: 10_000_000 }),
   );
   return view.text.trimEnd().split('\n').slice(1);
 }
@@ -58,9 +58,9 @@ const surfaces: Readonly<Record<string, Surface>> = {
         log: atOnce(clientLogOf(clientRecord({ message: text }))),
         name: text,
       }));
-      atOnce(model.take(logs, false, { clients }));
+      atOnce(model.setLogs(logs, false, { clients }));
       atOnce(model.explain());
-      atOnce(model.judge());
+      atOnce(model.checkRules());
       const lines = model.lines(0, model.overview.lines);
       const details = lines.map((_, line) => model.details(line));
       return [
@@ -79,7 +79,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
             name: text,
           })),
           columns: defaultColumns,
-          mostCharacters: 10_000_000,
+          maxCharacters: 10_000_000,
         }),
       );
       const lines = view.text.trimEnd().split('\n');
@@ -99,7 +99,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
             logs: [{ log: AuditLog.of(hostileLog), name: 'hsm-a' }],
             search: searchedBy(filter),
             columns: defaultColumns,
-            mostCharacters: 10_000_000,
+            maxCharacters: 10_000_000,
           }),
         );
         return [...view.text.split('\n').slice(0, 2)];
@@ -161,7 +161,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
       texts.flatMap((text) => {
         const unread = [{ from: 0, to: 1 }];
         const failure = new HumanError(text);
-        const missing = missingWords({ events: [], unread, failure, isCapped: false });
+        const missing = incompleteSearchMessage({ events: [], unread, failure, isCapped: false });
         return decoded(auditLog(auditText()), missing);
       }),
   },
@@ -169,7 +169,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
     holds: 'some',
     longest: 500,
     shown: () =>
-      texts.map((text) => queryWords({ filter: { users: [text] }, text, pattern: text })),
+      texts.map((text) => formatSearchQuery({ filter: { users: [text] }, text, pattern: text })),
   },
   'what CloudTrail recorded': {
     holds: 'all',

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { clusterStanding, streamStanding } from '../../../src/sidebar/clusterStanding';
+import { clusterState, streamState } from '../../../src/sidebar/clusterStanding';
 import type { ClusterNode, StreamNode } from '../../../src/sidebar/nodes';
 import type { AwsConnection } from '../../../src/sources/connections/connection';
 
@@ -33,7 +33,7 @@ function streamOf(
 describe('whether a cluster and its HSMs exist', () => {
   const standings = (...given: Parameters<typeof streamOf>): readonly string[] => {
     const node = streamOf(...given);
-    return [clusterStanding(node.parent, now), streamStanding(node, now)];
+    return [clusterState(node.parent, now), streamState(node, now)];
   };
 
   it('is told by a list of CloudHSM that has others', () => {

@@ -61,7 +61,7 @@ describe('a list of the tree', () => {
   it('shows of the favourites what its filter lets through', async () => {
     const { list } = listOf(['a1', 'b1', 'a2', 'b2', 'a3'], ['b2', 'a2'], { filter: 'a' });
     assert.deepEqual((await list.shown()).items, ['a2', 'a1']);
-    list.narrow('');
+    list.setFilter('');
     assert.deepEqual((await list.shown()).items, ['b2', 'a2', 'a1', 'b1']);
   });
 
@@ -71,7 +71,7 @@ describe('a list of the tree', () => {
     list.reset();
     assert.deepEqual((await list.shown()).items, ['c']);
     assert.equal(list.filter, 'c');
-    list.narrow(undefined);
+    list.setFilter(undefined);
     list.reset();
     const before = asked.length;
     assert.deepEqual((await list.shown()).items, ['c', 'a', 'b']);
@@ -85,12 +85,12 @@ describe('a list of the tree', () => {
       ['a', false],
       ['b', true],
     ] as const) {
-      list.narrow(filter);
+      list.setFilter(filter);
       await list.shown();
-      assert.deepEqual([list.showsPart, list.hasMore], [isPart, true], filter);
+      assert.deepEqual([list.canLoadMore, list.hasMore], [isPart, true], filter);
     }
     await list.more();
     await list.shown();
-    assert.equal(list.showsPart, false);
+    assert.equal(list.canLoadMore, false);
   });
 });

@@ -1,8 +1,8 @@
 import * as assert from 'node:assert/strict';
-import { rangePresets, typedRange, type RangeMoments } from '../../../src/sources/rangeChoice';
+import { rangePresets, typedRange, type ReferenceTimes } from '../../../src/sources/rangeChoice';
 import { allTime } from '../../../src/sources/timeRange';
 
-const moments: RangeMoments = {
+const moments: ReferenceTimes = {
   now: Date.parse('2026-03-12T10:00:00Z') - 1,
   newest: Date.parse('2026-03-12T09:59:00Z'),
   offsetMinutes: () => 60,

@@ -3,7 +3,7 @@ import type { Damage } from '../container';
 import type { DamagedPart } from './reading';
 
 /** Places listed for each kind of damage; the rest are only counted. */
-const mostPlaces = 3;
+const maxPlaces = 3;
 
 /** Damage that applies to the whole file and so has no place. */
 const wholeFile: ReadonlySet<Damage> = new Set([
@@ -28,17 +28,17 @@ export function describeDamage(
   others: readonly DamagedPart[] = [],
   count = 1 + others.length,
 ): string {
-  const where = placeOf(part);
-  const sentences = sentencesOf(part.damage);
+  const where = formatPlace(part);
+  const sentences = damageMessage(part.damage);
   if (where === undefined) return sentences;
   return [
     `${where}: ${sentences}`,
-    ...samePlaces(others.slice(0, mostPlaces - 1).map(placeOf), count - 1),
+    ...samePlaces(others.slice(0, maxPlaces - 1).map(formatPlace), count - 1),
   ].join(' ');
 }
 
 /** Compressed data has no offsets, so the preceding event locates a part there. */
-function placeOf({ place, damage, event }: DamagedPart): string | undefined {
+function formatPlace({ place, damage, event }: DamagedPart): string | undefined {
   if (wholeFile.has(damage)) return undefined;
   if (place === undefined) {
     return event === undefined || event === 0
@@ -63,7 +63,7 @@ function samePlaces(places: readonly (string | undefined)[], count: number): rea
   ];
 }
 
-function sentencesOf(damage: Damage): string {
+function damageMessage(damage: Damage): string {
   switch (damage) {
     case 'cut':
       return l10n.t(

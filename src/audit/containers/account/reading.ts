@@ -2,7 +2,7 @@ import { withSpaces } from '../../text/blanks';
 import type { ContainerNote, ContainerSink, Damage, EventRecord, NotePlace } from '../container';
 
 /** Places kept for each kind of note; the rest are only counted. */
-const mostPlaces = 100;
+const maxPlaces = 100;
 
 /** Text that belongs to no event. */
 export interface ForeignText {
@@ -22,7 +22,7 @@ export interface DamagedPart {
  * Collects the result of reading one file: pending events, and a tally of everything that is not an
  * event.
  */
-export class Reading implements ContainerSink {
+export class ReadResult implements ContainerSink {
   private batch: EventRecord[] = [];
   events = 0;
   /** Bytes outside events: text and whitespace between them, other messages, damaged parts. */
@@ -87,13 +87,13 @@ export class Reading implements ContainerSink {
     // Ignore a blank table row, but do report a record with an empty message.
     if (bytes > 0 && withSpaces(text).trim() === '') return;
     this.foreignCount++;
-    if (this.foreign.length < mostPlaces) this.foreign.push({ place, text });
+    if (this.foreign.length < maxPlaces) this.foreign.push({ place, text });
   }
 
   private damagedPart({ place, damage }: Pick<DamagedPart, 'place' | 'damage'>): void {
     const before = this.damages.get(damage) ?? 0;
     this.damages.set(damage, before + 1);
-    if (before < mostPlaces) {
+    if (before < maxPlaces) {
       this.damaged.push({ place, damage, ...(place === undefined && { event: this.events }) });
     }
   }

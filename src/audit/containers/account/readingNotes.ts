@@ -2,10 +2,10 @@ import * as l10n from '@vscode/l10n';
 import { printable } from '../../text/printable';
 import { withoutSecrets } from '../../text/secrets';
 import { describeDamage } from './describeDamage';
-import type { Reading } from './reading';
+import type { ReadResult } from './reading';
 
 /** The message for skipped control records, if there were any. */
-export function skippedSentence(count: number): string | undefined {
+export function skippedRecordsMessage(count: number): string | undefined {
   switch (count) {
     case 0:
       return undefined;
@@ -17,7 +17,7 @@ export function skippedSentence(count: number): string | undefined {
 }
 
 /** One message for each kind of damage, with its places. */
-export function damageNotes({ damaged, damages }: Reading): readonly string[] {
+export function damageNotes({ damaged, damages }: ReadResult): readonly string[] {
   return [...damages].flatMap(([damage, count]) => {
     const [first, ...others] = damaged.filter((part) => part.damage === damage);
     return first === undefined ? [] : [describeDamage(first, others, count)];
@@ -25,7 +25,7 @@ export function damageNotes({ damaged, damages }: Reading): readonly string[] {
 }
 
 /** Messages for everything that was not an event: foreign text, skipped records, damage. */
-export function readingNotes(reading: Reading): readonly string[] {
+export function readingNotes(reading: ReadResult): readonly string[] {
   const { foreign, foreignCount, skippedCount } = reading;
   const texts = foreign.map(({ place, text }) =>
     place?.line === undefined
@@ -40,7 +40,7 @@ export function readingNotes(reading: Reading): readonly string[] {
   return [
     ...texts,
     ...(more > 0 ? [l10n.t('More places with text that is not an audit event: {0}.', more)] : []),
-    skippedSentence(skippedCount),
+    skippedRecordsMessage(skippedCount),
     ...damageNotes(reading),
   ].filter((note) => note !== undefined);
 }

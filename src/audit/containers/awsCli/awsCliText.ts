@@ -13,7 +13,7 @@ import { clusterIn, streamAmong } from '../streamNames';
 export const awsCliText: Container = {
   name: 'aws-cli-text',
   isText: false,
-  recognises: ({ text, isJson }) => (isJson ? wordsBehind(text, 0) > 0 : beginsWithRecord(text)),
+  recognises: ({ text, isJson }) => (isJson ? columnsAfter(text, 0) > 0 : beginsWithRecord(text)),
   unwrap: (sink, options) => new CliTextRecords(sink, options),
 };
 
@@ -22,14 +22,14 @@ function beginsWithRecord(text: string): boolean {
   for (let at = 0; at < text.length;) {
     if (recordAt(text, at) !== undefined) return true;
     const end = lineEnd(text, at);
-    if (isEventStart(text, at, end)) return wordsBehind(text, at) > 0;
+    if (isEventStart(text, at, end)) return columnsAfter(text, at) > 0;
     at = end + 1;
   }
   return false;
 }
 
 /** Whether more input could still add columns after the first event. */
-export function mayGetWords(text: string, isJson: boolean): boolean {
+export function mayGetColumns(text: string, isJson: boolean): boolean {
   if (isJson) return isOpenMessage(text, 0);
   for (let at = 0; at < text.length;) {
     const end = lineEnd(text, at);
@@ -41,7 +41,7 @@ export function mayGetWords(text: string, isJson: boolean): boolean {
 }
 
 /** In bytes. A record holds one event of at most 1 MiB. */
-const longestRecord = 4 << 20;
+const maxRecordLength = 4 << 20;
 
 /** Terminals and editors leave trailing spaces on copied lines, and some tools add a second CR. */
 const lineEndAhead = '(?=[ \\r]{0,512}(?:\\n|$))';
@@ -51,20 +51,20 @@ const rowEnd = new RegExp(`\\t(\\d{12,13})${lineEndAhead}`, 'g');
 const rowEndCut = /[ \t\r\n]*\t\d{0,13}$/;
 
 /** Rows that are not events: page tokens and searched streams. */
-const aroundRows =
+const metadataRows =
   /^(?:(?:SEARCHEDLOGSTREAMS|NEXTTOKEN)\t.*|[bf]\/\d+(?:\/s)?\t[bf]\/\d+(?:\/s)?) {0,512}\r{0,2}(?:\n|$)/gm;
 
 /** Streams events out of AWS CLI text output, one record at a time. */
 class CliTextRecords extends WindowedRecords {
   /** Number of columns after a message that starts its row, taken from the first such row. */
-  private behind: number | undefined;
+  private trailingColumns: number | undefined;
 
   constructor(sink: ContainerSink, options: UnwrapOptions) {
-    super(sink, options, longestRecord);
+    super(sink, options, maxRecordLength);
   }
 
   protected override read(ended: boolean): void {
-    const seen = this.window.look();
+    const seen = this.window.peek();
     const { text, placeOf } = seen;
     let start = 0;
     let record = this.recordAt(text, 0);
@@ -73,16 +73,16 @@ class CliTextRecords extends WindowedRecords {
       if (!ended && !text.includes('\n', at)) break;
       const next = this.recordAt(text, at, record);
       if (next === undefined) continue;
-      this.give(seen, start, at, record, false);
+      this.emit(seen, start, at, record, false);
       start = at;
       record = next;
     }
-    const isTooLong = !ended && text.length - start >= longestRecord;
+    const isTooLong = !ended && text.length - start >= maxRecordLength;
     if (isTooLong) {
       this.sink.note({ kind: 'damaged', place: placeOf(start, text.length), damage: 'long' });
     }
     if (ended || isTooLong) {
-      this.give(seen, start, text.length, record, ended);
+      this.emit(seen, start, text.length, record, ended);
       start = text.length;
     }
     this.window.drop(start);
@@ -95,7 +95,7 @@ class CliTextRecords extends WindowedRecords {
     return { message: at, stream: undefined, isRow: false, isFirst: true };
   }
 
-  private give(
+  private emit(
     seen: WindowText,
     start: number,
     end: number,
@@ -103,11 +103,11 @@ class CliTextRecords extends WindowedRecords {
     isLast: boolean,
   ): void {
     if (record === undefined) {
-      this.giveOther(seen, start, end);
+      this.emitOther(seen, start, end);
       return;
     }
     if (record.isFirst === true) {
-      this.giveFirst(seen, record.message, end, isLast);
+      this.emitMessageFirst(seen, record.message, end, isLast);
       return;
     }
     const { bytes, text, placeOf } = seen;
@@ -121,32 +121,34 @@ class CliTextRecords extends WindowedRecords {
       stream,
       cluster: clusterIn(stream),
     });
-    if (own !== undefined) this.giveOther(seen, record.message + own.index + own[0].length, end);
+    if (own !== undefined) this.emitOther(seen, record.message + own.index + own[0].length, end);
     if (isCut) this.sink.note({ kind: 'damaged', place: placeOf(end, end), damage: 'cut' });
   }
 
   /** Emits a row that starts with its message. */
-  private giveFirst(seen: WindowText, start: number, end: number, isLast: boolean): void {
+  private emitMessageFirst(seen: WindowText, start: number, end: number, isLast: boolean): void {
     const { bytes, text, placeOf } = seen;
-    this.behind ??= wordsBehind(text.slice(0, end), start);
+    this.trailingColumns ??= columnsAfter(text.slice(0, end), start);
     const row = text.slice(start, end);
     const found =
-      this.behind === 0 ? undefined : [...row.matchAll(wordsAtLineEnd(this.behind))].at(-1);
+      this.trailingColumns === 0
+        ? undefined
+        : [...row.matchAll(wordsAtLineEnd(this.trailingColumns))].at(-1);
     const words = textOfBytes(found?.[0].trim() ?? '').split('\t');
     const stop = start + row.slice(0, found?.index).trimEnd().length;
     this.output.message(bytes.decode(start, stop), placeOf(start, stop), {
       stream: streamAmong(words),
       cluster: words.map(clusterIn).find((name) => name !== undefined),
     });
-    if (found !== undefined) this.giveOther(seen, start + found.index + found[0].length, end);
-    else if (isLast && this.behind > 0) {
+    if (found !== undefined) this.emitOther(seen, start + found.index + found[0].length, end);
+    else if (isLast && this.trailingColumns > 0) {
       this.sink.note({ kind: 'damaged', place: placeOf(end, end), damage: 'cut' });
     }
   }
 
   /** Reports text outside any record. */
-  private giveOther({ bytes, text, placeOf }: WindowText, from: number, to: number): void {
-    const other = text.slice(from, to).replace(aroundRows, (line) => ' '.repeat(line.length));
+  private emitOther({ bytes, text, placeOf }: WindowText, from: number, to: number): void {
+    const other = text.slice(from, to).replace(metadataRows, (line) => ' '.repeat(line.length));
     const end = from + other.trimEnd().length;
     const start = to - other.trimStart().length;
     if (end > start) {
@@ -162,8 +164,8 @@ function wordsAtLineEnd(count: number): RegExp {
 /** Length of the message in a row that has no timestamp column. */
 function lengthOf(row: string, isCut: boolean): number {
   if (isCut) return row.replace(rowEndCut, '').length;
-  const around = row.search(aroundRows);
-  return around < 0 ? row.length : around;
+  const metadataAt = row.search(metadataRows);
+  return metadataAt < 0 ? row.length : metadataAt;
 }
 
 /**
@@ -214,7 +216,7 @@ function recordAt(text: string, start: number): RecordStart | undefined {
 }
 
 /** Counts the columns after the message at `start`; 0 if no message starts there. */
-function wordsBehind(text: string, start: number): number {
+function columnsAfter(text: string, start: number): number {
   if (!beginsMessage(text, start)) return 0;
   const message = text.slice(start, nextMessage(text, start));
   for (const { 0: words, index } of message.matchAll(wordsAtEnd)) {

@@ -14,23 +14,23 @@ const coloured = /\u001b\[[\d;]{1,16}m[^\n]*\u001b\[(?:0{0,2}|[234]9|2[2-9])m/; 
 const foundByGrep = /\u001b\[[\d;]{1,16}m\u001b\[K([^\u001b\n]+)\u001b\[m\u001b\[K/g; // eslint-disable-line no-control-regex -- ESC is intended
 
 /** Lines sampled for detection. */
-const mostLines = 400;
+const maxLines = 400;
 /** A grep pattern matches only a few distinct words in names. */
-const mostWords = 16;
+const maxWords = 16;
 
 /** Limits recursion: removing codes can form new ones. */
-const deepest = 2;
+const maxDepth = 2;
 
-function container(recognises: (text: string) => boolean, tells: boolean): Container {
+function container(recognises: (text: string) => boolean, reportsRemovals: boolean): Container {
   return {
     name: 'coloured',
     isText: false,
     recognises: ({ text }) => coloured.test(text) && recognises(text),
     unwrap: (sink, options) => {
       const { inside, depth = 0 } = options;
-      return inside === undefined || depth === deepest
+      return inside === undefined || depth === maxDepth
         ? new TextRecords(sink, options)
-        : new Colourless(sink, options, inside, tells);
+        : new ColourStripper(sink, options, inside, reportsRemovals);
     },
   };
 }
@@ -50,7 +50,7 @@ function isColouredJson(text: string): boolean {
 }
 
 function hasColouredLines(text: string): boolean {
-  return text.split('\n', mostLines).some(isColouredLine);
+  return text.split('\n', maxLines).some(isColouredLine);
 }
 
 /** Whether a line has colour codes outside free-text values. */
@@ -74,21 +74,21 @@ function areAllColoured(text: string): boolean {
     words.add(word);
     return '\u001b';
   });
-  const isAny = words.size > 0 && words.size <= mostWords;
+  const isAny = words.size > 0 && words.size <= maxWords;
   return isAny && [...words].every((word) => !others.includes(word));
 }
 
 /** In bytes. */
-const longestCode = 19;
+const maxCodeLength = 19;
 
 const oneByte = new TextDecoder('latin1');
 
 /** Strips terminal codes from a stream and maps places back to the original. */
-class Colourless implements Unwrapper {
+class ColourStripper implements Unwrapper {
   private readonly to: Unwrapper;
   private readonly removed = new RemovedBytes();
   /** Offsets in the stripped text: the next byte, and the last removed code. */
-  private given: number;
+  private written: number;
   private last = -1;
   private line = 1;
   /** Buffered bytes that may be the start of a code. */
@@ -99,16 +99,16 @@ class Colourless implements Unwrapper {
     private readonly sink: ContainerSink,
     private readonly options: UnwrapOptions,
     unwrapper: NonNullable<UnwrapOptions['inside']>,
-    private readonly tells: boolean,
+    private readonly reportsRemovals: boolean,
   ) {
-    this.given = options.offset ?? 0;
+    this.written = options.offset ?? 0;
     this.to = unwrapper(this.withPlaces(sink), { ...options, depth: (options.depth ?? 0) + 1 });
   }
 
   push(bytes: Uint8Array): void {
     const all = joined(this.cut, bytes);
     const last = all.lastIndexOf(0x1b);
-    const isCut = last >= 0 && last + longestCode > all.length;
+    const isCut = last >= 0 && last + maxCodeLength > all.length;
     this.pass(isCut ? all.subarray(0, last) : all);
     this.cut = isCut ? all.slice(last) : new Uint8Array(0);
   }
@@ -120,13 +120,13 @@ class Colourless implements Unwrapper {
 
   private pass(bytes: Uint8Array): void {
     const kept = new Uint8Array(bytes.length);
-    const begin = this.given;
+    const begin = this.written;
     let start = 0;
     const keep = (end: number): void => {
       const part = bytes.subarray(start, end);
-      kept.set(part, this.given - begin);
-      this.given += part.length;
-      if (this.tells) for (const byte of part) if (byte === 0x0a) this.line++;
+      kept.set(part, this.written - begin);
+      this.written += part.length;
+      if (this.reportsRemovals) for (const byte of part) if (byte === 0x0a) this.line++;
     };
     for (const { 0: code, index } of oneByte.decode(bytes).matchAll(terminalCodes)) {
       keep(index);
@@ -134,20 +134,20 @@ class Colourless implements Unwrapper {
       start = index + code.length;
     }
     keep(bytes.length);
-    this.to.push(kept.subarray(0, this.given - begin));
+    this.to.push(kept.subarray(0, this.written - begin));
   }
 
   private remove(text: string): void {
     const { length } = text;
     // Report adjacent codes once.
-    if (this.tells && this.last !== this.given) {
-      const offset = this.removed.original(this.given);
+    if (this.reportsRemovals && this.last !== this.written) {
+      const offset = this.removed.original(this.written);
       const place = this.options.places === false ? undefined : { offset, length, line: this.line };
       // These bytes are already counted with the enclosing event.
       this.sink.note({ kind: 'foreign', place, bytes: 0, text });
     }
-    this.last = this.given;
-    this.removed.add(this.given, length);
+    this.last = this.written;
+    this.removed.add(this.written, length);
   }
 
   private withPlaces(sink: ContainerSink): ContainerSink {

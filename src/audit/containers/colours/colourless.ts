@@ -4,7 +4,7 @@ import { joined } from '../records/byteText';
 import { RemovedBytes } from './removedBytes';
 
 /** In bytes. */
-const longestCode = 19;
+const maxCodeLength = 19;
 
 const oneByte = new TextDecoder('latin1');
 
@@ -33,7 +33,7 @@ export class Colourless implements Unwrapper {
   push(bytes: Uint8Array): void {
     const all = joined(this.cut, bytes);
     const last = all.lastIndexOf(0x1b);
-    const isCut = last >= 0 && last + longestCode > all.length;
+    const isCut = last >= 0 && last + maxCodeLength > all.length;
     this.pass(isCut ? all.subarray(0, last) : all);
     this.cut = isCut ? all.slice(last) : new Uint8Array(0);
   }

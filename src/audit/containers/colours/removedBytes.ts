@@ -1,7 +1,7 @@
 import type { NotePlace } from '../container';
 
 /** Older entries can be dropped: an event is emitted long before this many removals follow it. */
-const mostKept = 1 << 17;
+const maxKept = 1 << 17;
 
 /** Maps offsets in stripped text back to the original file. */
 export class RemovedBytes {
@@ -12,10 +12,10 @@ export class RemovedBytes {
 
   /** @param at offset in the stripped text; must not decrease between calls */
   add(at: number, count: number): void {
-    if (this.places.length === mostKept) {
-      this.before = this.counts[mostKept / 2 - 1] ?? 0;
-      this.places = this.places.slice(mostKept / 2);
-      this.counts = this.counts.slice(mostKept / 2);
+    if (this.places.length === maxKept) {
+      this.before = this.counts[maxKept / 2 - 1] ?? 0;
+      this.places = this.places.slice(maxKept / 2);
+      this.counts = this.counts.slice(maxKept / 2);
     }
     this.places.push(at);
     this.counts.push((this.counts.at(-1) ?? this.before) + count);

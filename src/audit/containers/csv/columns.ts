@@ -1,6 +1,6 @@
-import { eventOfFields, type WrittenEvent } from '../eventFields';
-import { maySayOrigin, originOf, type Said, type Origin } from '../recordOrigin';
-import { placeOf } from '../fieldPlaces';
+import { eventOfFields, type RebuiltEvent } from '../eventFields';
+import { mayNameOrigin, originOf, type RecordEntry, type Origin } from '../recordOrigin';
+import { fieldForName } from '../fieldPlaces';
 import { isOwnName } from '../ownNames';
 
 /** Names of the message column in Logs Insights, the console and Splunk. */
@@ -28,20 +28,20 @@ export function hasMoreNames(names: readonly string[], above: readonly string[])
 export function eventOfCells(
   names: readonly string[],
   cells: readonly string[],
-): WrittenEvent | undefined {
-  const said: Said[] = [];
+): RebuiltEvent | undefined {
+  const values: RecordEntry[] = [];
   names.forEach((name, at) => {
     const cell = cells[at]?.trim() ?? '';
     // Keep a user-added column even when empty, or the few events that fill it would look tampered
     // with.
-    if (name !== '' && (cell !== '' || isAdded(name))) said.push([name, withoutGuard(cell)]);
+    if (name !== '' && (cell !== '' || isAdded(name))) values.push([name, withoutGuard(cell)]);
   });
-  return eventOfFields(said);
+  return eventOfFields(values);
 }
 
 /** Whether a column is neither an event field nor known metadata. */
 function isAdded(name: string): boolean {
-  return placeOf(name) === undefined && !isOwnName(name) && !maySayOrigin(name);
+  return fieldForName(name) === undefined && !isOwnName(name) && !mayNameOrigin(name);
 }
 
 /** Removes the apostrophe that stops a spreadsheet from running a cell as a formula. */
@@ -64,14 +64,14 @@ export class OriginColumns {
     message: number,
   ) {
     this.origins = [...names.keys()].filter(
-      (at) => at !== message && maySayOrigin(names[at] ?? ''),
+      (at) => at !== message && mayNameOrigin(names[at] ?? ''),
     );
   }
 
   originOf(cells: readonly string[]): Origin {
     if (this.origins.some((at) => cells[at] !== this.last.cells[at])) {
-      const said = this.origins.map((at) => [this.names[at] ?? '', cells[at]] as const);
-      this.last = { cells, origin: originOf(said) };
+      const values = this.origins.map((at) => [this.names[at] ?? '', cells[at]] as const);
+      this.last = { cells, origin: originOf(values) };
     }
     return this.last.origin;
   }

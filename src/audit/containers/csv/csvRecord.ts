@@ -40,9 +40,9 @@ export function csvRecord(
       const quote = closingQuote(text, at + 1);
       // A final quote may be the first of an escaped pair.
       const isOpen = quote === undefined || quote + 1 === text.length;
-      if (isOpen && !ended && text.length - at < longestCell) return undefined;
+      if (isOpen && !ended && text.length - at < maxCellLength) return undefined;
       const isClosed = quote !== undefined && isCellEnd(text, quote + 1, separator);
-      if (!isClosed || quote - at > longestCell) {
+      if (!isClosed || quote - at > maxCellLength) {
         // Search only this cell, to stay linear.
         const cell = text.slice(at, quote);
         const line = quote === undefined || isClosed ? 0 : cell.lastIndexOf('\n') + 1;
@@ -77,7 +77,7 @@ export function csvRecord(
 }
 
 /** Longer than any HSM event. A longer cell has probably lost its closing quote. */
-const longestCell = 1 << 16;
+const maxCellLength = 1 << 16;
 
 /** A typical first cell: a Logs Insights or console timestamp, a log group, or an HSM's stream. */
 const recordStart =

@@ -1,15 +1,15 @@
 import type { ContainerSink, UnwrapOptions } from '../container';
 import type { Origin } from '../recordOrigin';
-import { AlikeRecords } from '../records/alikeRecords';
+import { RecordTemplates } from '../records/alikeRecords';
 import type { ByteText } from '../records/byteText';
 import { WindowedRecords, type WindowText } from '../records/windowedRecords';
 import { SplitEvents } from '../splitEvents';
 import { eventOfCells, hasMoreNames, isHeader, messageColumn, OriginColumns } from './columns';
 import { csvRecord, type CsvCell, type CsvRecord, type Separator } from './csvRecord';
-import { eventCell, isEvent, isLineOfEvent, isOfEvent } from './eventCell';
+import { eventCell, isEvent, isLineOfEvent, isEventTail } from './eventCell';
 
 /** In bytes. A record holds one event of at most 1 MiB. */
-const longestRecord = 4 << 20;
+const maxRecordLength = 4 << 20;
 
 /** Streams events out of CSV, one record at a time. */
 export class CsvRecords extends WindowedRecords {
@@ -20,39 +20,39 @@ export class CsvRecords extends WindowedRecords {
   /** True if the text starts mid-event, in which case no line is taken for a header. */
   private isCut = false;
   /** The best header candidate so far: the record before the events with the most names. */
-  private above: { readonly names: readonly string[]; readonly tell: () => void } | undefined;
+  private above: { readonly names: readonly string[]; readonly report: () => void } | undefined;
   private readonly events = new SplitEvents(this.output);
-  private alike: AlikeRecords | undefined;
+  private templates: RecordTemplates | undefined;
 
   constructor(
     sink: ContainerSink,
     private readonly options: UnwrapOptions,
     private readonly separator: Separator,
   ) {
-    super(sink, options, longestRecord);
+    super(sink, options, maxRecordLength);
   }
 
   override end(): void {
     super.end();
     this.events.end();
-    this.above?.tell();
+    this.above?.report();
   }
 
   protected override read(ended: boolean): void {
-    const seen = this.window.look();
+    const seen = this.window.peek();
     const { text, placeOf } = seen;
     let at = 0;
     while (at < text.length) {
-      if (this.events.isIdle) at = this.alike?.give(seen, at, this.output) ?? at;
+      if (this.events.isIdle) at = this.templates?.give(seen, at, this.output) ?? at;
       const record = csvRecord(text, at, ended, this.separator);
       if (record === undefined) break;
-      this.give(seen, record);
+      this.emit(seen, record);
       if (record.lost !== undefined) {
         this.sink.note({ kind: 'damaged', place: placeOf(at, record.next), damage: record.lost });
-      } else if (this.events.isIdle) this.alike?.learn(text.slice(at, record.next));
+      } else if (this.events.isIdle) this.templates?.learn(text.slice(at, record.next));
       at = record.next;
     }
-    const isTooLong = !ended && text.length - at >= longestRecord;
+    const isTooLong = !ended && text.length - at >= maxRecordLength;
     if (isTooLong) {
       // A closing quote is missing. Resume on the next line.
       this.sink.note({ kind: 'damaged', place: placeOf(at, text.length), damage: 'long' });
@@ -63,46 +63,46 @@ export class CsvRecords extends WindowedRecords {
     if (isTooLong) this.read(false);
   }
 
-  private give(seen: WindowText, record: CsvRecord): void {
-    const said = record.cells.map((cell) => cellText(seen.bytes, cell));
-    if (said.every((cell) => cell.trim() === '')) return;
+  private emit(seen: WindowText, record: CsvRecord): void {
+    const values = record.cells.map((cell) => cellText(seen.bytes, cell));
+    if (values.every((cell) => cell.trim() === '')) return;
     const isNoEvent = eventCell(seen.text, record) < 0;
-    if (isNoEvent && this.isAbove(seen, record, said)) return;
+    if (isNoEvent && this.isAbove(seen, record, values)) return;
     if (this.columns === undefined) {
-      const isHeader = this.above?.names.length === said.length;
-      if (!isHeader) this.above?.tell();
-      this.begin((isHeader ? this.above?.names : undefined) ?? said.map(() => ''));
+      const isHeader = this.above?.names.length === values.length;
+      if (!isHeader) this.above?.report();
+      this.begin((isHeader ? this.above?.names : undefined) ?? values.map(() => ''));
     }
-    if (this.messages < 0 && isNoEvent) this.giveFields(seen, record, said);
-    else this.giveCells(seen, record, said);
+    if (this.messages < 0 && isNoEvent) this.emitFields(seen, record, values);
+    else this.emitCells(seen, record, values);
   }
 
   /**
    * Consumes a title, a header or the tail of a truncated event. Returns false for any other
    * record.
    */
-  private isAbove(seen: WindowText, record: CsvRecord, said: readonly string[]): boolean {
-    const names = said.map((name) => name.trim());
+  private isAbove(seen: WindowText, record: CsvRecord, values: readonly string[]): boolean {
+    const names = values.map((name) => name.trim());
     const isLine = isLineOfEvent(seen.text, record.cells[0]?.start ?? 0);
     const { names: header } = this.above ?? {};
     // A user name containing a newline looks like the tail of an event.
-    if (!isLine && !this.isCut && header && eventOfCells(header, said)) return false;
-    const isRest = isLine || said.some(isOfEvent);
+    if (!isLine && !this.isCut && header && eventOfCells(header, values)) return false;
+    const isRest = isLine || values.some(isEventTail);
     if (!isRest && isHeader(names)) {
-      this.above?.tell();
+      this.above?.report();
       this.begin(names);
       return true;
     }
     if (this.columns !== undefined) return names.join() === this.columns.join();
     this.isCut ||= isRest;
-    const tell = this.other(seen, record.cells);
+    const report = this.other(seen, record.cells);
     if (!this.isCut && header && !hasMoreNames(names, header)) {
-      tell();
+      report();
       return true;
     }
-    this.above?.tell();
-    this.above = this.isCut || /^sep=$/i.test(names[0] ?? '') ? undefined : { names, tell };
-    if (this.isCut) tell();
+    this.above?.report();
+    this.above = this.isCut || /^sep=$/i.test(names[0] ?? '') ? undefined : { names, report };
+    if (this.isCut) report();
     return true;
   }
 
@@ -112,13 +112,13 @@ export class CsvRecords extends WindowedRecords {
     this.messages = messageColumn(names);
     this.origins = undefined;
     this.above = undefined;
-    this.beginAlike();
+    this.resetTemplates();
   }
 
   /** Resets the templates, which are valid for one column layout only. */
-  private beginAlike(): void {
+  private resetTemplates(): void {
     const { columns, messages, options, separator } = this;
-    this.alike = new AlikeRecords((sink) => {
+    this.templates = new RecordTemplates((sink) => {
       const records = new CsvRecords(sink, { ...options, offset: 0 }, separator);
       records.columns = columns;
       records.messages = messages;
@@ -127,41 +127,41 @@ export class CsvRecords extends WindowedRecords {
   }
 
   /** Emits a record with one column per field. */
-  private giveFields(seen: WindowText, { cells }: CsvRecord, said: readonly string[]): void {
-    const event = eventOfCells(this.columns ?? [], said);
+  private emitFields(seen: WindowText, { cells }: CsvRecord, values: readonly string[]): void {
+    const event = eventOfCells(this.columns ?? [], values);
     const place = seen.placeOf(cells[0]?.start ?? 0, cells.at(-1)?.end ?? 0);
     if (event === undefined) this.other(seen, cells)();
     else this.output.event(event.kind, event.text, place, event.origin);
   }
 
-  private giveCells(seen: WindowText, record: CsvRecord, said: readonly string[]): void {
+  private emitCells(seen: WindowText, record: CsvRecord, values: readonly string[]): void {
     const { text } = seen;
     const { cells } = record;
     if (this.messages < 0) {
       this.messages = eventCell(text, record);
-      this.beginAlike();
+      this.resetTemplates();
     }
     const { columns = [], messages: index } = this;
-    const hasMessage = cells.length === columns.length && said[index]?.trim() !== '';
+    const hasMessage = cells.length === columns.length && values[index]?.trim() !== '';
     if (cells[index] === undefined || !(hasMessage || eventCell(text, record) >= 0)) {
       this.other(seen, cells)();
       return;
     }
     this.origins ??= new OriginColumns(columns, index);
-    const origin = this.origins.originOf(said);
+    const origin = this.origins.originOf(values);
     cells.forEach((cell, at) => {
       // Kibana has the message in `event.original` too.
-      if (at !== index && hasMessage && said[at] === said[index]) return;
+      if (at !== index && hasMessage && values[at] === values[index]) return;
       // After a missing newline or quote, a record includes cells of the next one.
       if (at === index || isEvent(text, cell)) {
-        this.giveMessage(seen, cell, said[at] ?? '', at === index ? origin : {});
-      } else if (cell.end > cell.start && (at >= columns.length || isOfEvent(said[at] ?? ''))) {
+        this.emitMessage(seen, cell, values[at] ?? '', at === index ? origin : {});
+      } else if (cell.end > cell.start && (at >= columns.length || isEventTail(values[at] ?? ''))) {
         this.other(seen, [cell])();
       }
     });
   }
 
-  private giveMessage(
+  private emitMessage(
     { text, placeOf }: WindowText,
     { start, end, quoted }: CsvCell,
     message: string,

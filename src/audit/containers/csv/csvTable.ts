@@ -49,11 +49,11 @@ function isBelow(head: string, start: number, separator: Separator): boolean {
  * Records sampled. Allows for titles, and for a damaged first event whose lines each parse as a
  * record.
  */
-const mostLooked = 32;
+const maxLooked = 32;
 
 function holdsEvent(head: string, start: number, separator: Separator): boolean {
   let at = start;
-  for (let left = mostLooked; left > 0 && at < head.length; left--) {
+  for (let left = maxLooked; left > 0 && at < head.length; left--) {
     const record = csvRecord(head, at, true, separator);
     if (record === undefined) return false;
     const cell = record.cells[eventCell(head, record)];
@@ -73,7 +73,7 @@ function holdsEvent(head: string, start: number, separator: Separator): boolean 
 function holdsFields(head: string, separator: Separator): boolean {
   let names: readonly string[] = [];
   let at = 0;
-  for (let left = mostLooked; left > 0 && at < head.length; left--) {
+  for (let left = maxLooked; left > 0 && at < head.length; left--) {
     const record = csvRecord(head, at, true, separator);
     if (record === undefined || isLineOfEvent(head, at)) return false;
     const cells = record.cells.map(({ start, end }) => head.slice(start, end).trim());

@@ -18,11 +18,11 @@ export function eventCell(text: string, { cells }: CsvRecord): number {
   return cells.findIndex((cell) => isEvent(text, cell));
 }
 
-const shortestLine = 12;
+const minLineLength = 12;
 
 /** Whether a cell holds the tail of an event. */
-export function isOfEvent(cell: string): boolean {
-  if (cell.length < shortestLine) return false;
+export function isEventTail(cell: string): boolean {
+  if (cell.length < minLineLength) return false;
   // Fast path: an event's first labels are capitalised, unlike times and stream names.
   const mayBeLabel = /^[A-Z]/.test(cell);
   if (mayBeLabel && readLine(cell, 0, lineEnd(cell, 0), line) && line.label !== undefined) {

@@ -25,7 +25,7 @@ export const escapedLines: Container = {
   name: 'escaped-lines',
   isText: false,
   recognises: ({ text }) => isFirstEscaped(text),
-  unwrap: (sink, options) => new EscapedLines(sink, options, longestText),
+  unwrap: (sink, options) => new EscapedLines(sink, options, maxTextLength),
 };
 
 function isFirstEscaped(text: string): boolean {
@@ -39,27 +39,27 @@ function isFirstEscaped(text: string): boolean {
 }
 
 /** Flush after this many bytes without an event: a syslog file may be mostly other text. */
-const longestText = 4 << 20;
+const maxTextLength = 4 << 20;
 
 /** Streams the escaped events. Text between them is parsed too, as it may hold plain events. */
 class EscapedLines extends WindowedRecords {
   protected override read(ended: boolean): void {
-    const { bytes, text, placeOf } = this.window.look();
+    const { bytes, text, placeOf } = this.window.peek();
     const isFull = ended || this.window.isTooLong;
     const lines = ended ? 0 : text.lastIndexOf('\n') + 1;
     const whole = lines === 0 && isFull ? text.length : lines;
-    let told = 0;
-    const give = (start: number, end: number): void => {
+    let consumed = 0;
+    const emit = (start: number, end: number): void => {
       if (end > start) this.output.message(bytes.decode(start, end), placeOf(start, end), {});
-      told = end;
+      consumed = end;
     };
     for (const { index, 0: before } of text.slice(0, whole).matchAll(eachLine)) {
-      give(told, index);
+      emit(consumed, index);
       const end = lineEnd(text, index);
-      give(index + before.length, end);
-      told = Math.min(end + 1, whole); // resume on the next line
+      emit(index + before.length, end);
+      consumed = Math.min(end + 1, whole); // resume on the next line
     }
-    if (ended || (isFull && told === 0)) give(told, whole);
-    this.window.drop(told);
+    if (ended || (isFull && consumed === 0)) emit(consumed, whole);
+    this.window.drop(consumed);
   }
 }

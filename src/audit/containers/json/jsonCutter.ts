@@ -20,11 +20,11 @@ const streamedCut = /"(?:events|results)"\s*(?::\s*)?$/y;
 
 /**
  * Where to resume after damage: the start of a log event, record, row or bare message. A match and
- * its lookbehind fit in `longestStart`.
+ * its lookbehind fit in `maxStartLength`.
  */
 const recordStart =
   /\{\s{0,64}"(?:timestamp|message|ingestionTime|eventId|id|logStreamName|messageType|owner|logGroup|awslogs|object_handle|op_code|v|sequence_number|@timestamp|@message|events)"\s{0,64}:|\[\s{0,64}(?:1\d{12}\s{0,64},|"(?:hsm|cluster)-[0-9a-zA-Z]{6,20}"\s{0,64},|\{\s{0,64}"field"|"Time(?:\\t|[ \t]){0,8}:)|(?<=\n[ \t]{0,64})(?:"[^"\\\n]{1,64}"[ \t]{0,8}:[ \t]{0,8})?"(?:Time(?:\\t|[ \t]){0,8}:|\{(?:\\[nrt]|[ \t]){0,16}\\"(?:object_handle|op_code)\\")/g;
-const longestStart = 320;
+const maxStartLength = 320;
 /** The start of an array that is a single row. */
 const rowStart =
   /\[\s{0,64}(?:1\d{12}\s{0,64},|"(?:hsm|cluster)-[0-9a-zA-Z]{6,20}"\s{0,64},|\{\s{0,64}"field")/y;
@@ -39,11 +39,11 @@ const lineOfValue = new RegExp(`(?<=\\n[ \\t]{0,64})(?:${valueStart.source})`, '
 const keyAlone = /"[^"\\\n]{1,64}"[ \t]{0,8}:/y;
 const keyCut = /"[^"\\\n]{0,64}(?:"[ \t]{0,8})?$/y;
 
-const shortestEvent = 48;
+const minEventLength = 48;
 const ofEvent = /Time(?:\\t|[ \t])*:|"object_handle/;
 
 /** Nesting limit: more than any log needs, and low enough to protect the parser's stack. */
-const deepest = 64;
+const maxDepth = 64;
 
 /**
  * Splits streaming JSON into the values that may hold events. They can be concatenated, one per
@@ -51,25 +51,25 @@ const deepest = 64;
  */
 export class JsonCutter {
   /** Stack of open arrays and API responses. */
-  private readonly around: ('list' | 'answer')[] = [];
+  private readonly enclosing: ('list' | 'answer')[] = [];
   /** Whether the last token in a response was a colon. */
-  private behindColon = false;
+  private afterColon = false;
   /** After damage, brackets may be unbalanced. */
   private damaged = false;
   /** Whether members have appeared outside any object. */
   private hasMembers = false;
   /** Whether the last token was a value. An array that lost its brackets still has commas. */
-  private behindValue = false;
+  private afterValue = false;
   /** While skipping invalid input, the pattern at which to resume. */
   private lost: RegExp | undefined;
 
   /** Whether an array or response is still open. Always false after damage. */
   get isOpen(): boolean {
-    return this.around.length > 0 && !this.damaged;
+    return this.enclosing.length > 0 && !this.damaged;
   }
 
   private get isBetweenValues(): boolean {
-    return !this.damaged && !this.hasMembers && this.around.at(-1) !== 'answer';
+    return !this.damaged && !this.hasMembers && this.enclosing.at(-1) !== 'answer';
   }
 
   /**
@@ -83,7 +83,7 @@ export class JsonCutter {
   cut(
     text: string,
     ended: boolean,
-    give: (piece: JsonPiece) => void,
+    emit: (piece: JsonPiece) => void,
     known: (at: number) => number = (at) => at,
   ): number {
     let at = 0;
@@ -93,7 +93,7 @@ export class JsonCutter {
         const found = this.lost.exec(text);
         const next = found?.index ?? (ended ? text.length : mayBeCut(text, at));
         if (next > at) {
-          give({ kind: this.lost === lineOfValue ? 'text' : 'lost', start: at, end: next });
+          emit({ kind: this.lost === lineOfValue ? 'text' : 'lost', start: at, end: next });
         }
         if (found === null) return next;
         this.lost = undefined;
@@ -105,11 +105,11 @@ export class JsonCutter {
         const behind = known(at);
         if (behind > at) {
           at = behind;
-          this.behindValue = true;
+          this.afterValue = true;
           continue;
         }
       }
-      const next = this.step(text, at, ended, give);
+      const next = this.step(text, at, ended, emit);
       if (next === undefined) return at;
       at = next;
     }
@@ -120,24 +120,27 @@ export class JsonCutter {
     text: string,
     at: number,
     ended: boolean,
-    give: (piece: JsonPiece) => void,
+    emit: (piece: JsonPiece) => void,
   ): number | undefined {
-    const around = this.around.at(-1);
+    const enclosing = this.enclosing.at(-1);
     const code = text[at];
-    const isBehindValue = this.behindValue;
-    this.behindValue = false;
-    if (code === ',' && (around !== undefined || this.damaged || this.hasMembers || isBehindValue))
+    const isAfterValue = this.afterValue;
+    this.afterValue = false;
+    if (
+      code === ',' &&
+      (enclosing !== undefined || this.damaged || this.hasMembers || isAfterValue)
+    )
       return at + 1;
     if (code === ']' || code === '}') {
       const opened = code === ']' ? 'list' : 'answer';
-      if (around === opened) {
-        this.around.pop();
+      if (enclosing === opened) {
+        this.enclosing.pop();
         return at + 1;
       }
       if (this.damaged) return at + 1;
     }
-    if (around === 'answer') return this.stepInAnswer(text, at, ended, give);
-    if (around === undefined && !this.damaged) {
+    if (enclosing === 'answer') return this.stepInResponse(text, at, ended, emit);
+    if (enclosing === undefined && !this.damaged) {
       valueStart.lastIndex = at;
       if (!valueStart.test(text)) {
         this.lost = lineOfValue;
@@ -145,7 +148,7 @@ export class JsonCutter {
       }
       if (valueStart.lastIndex === text.length && !ended) return undefined;
     }
-    if ((around === undefined || this.damaged) && code === '"') {
+    if ((enclosing === undefined || this.damaged) && code === '"') {
       keyAlone.lastIndex = keyCut.lastIndex = at;
       if (keyAlone.test(text)) {
         this.hasMembers = true;
@@ -153,34 +156,34 @@ export class JsonCutter {
       }
       if (!ended && keyCut.test(text)) return undefined;
     }
-    if (code === '[' && (around === undefined || this.damaged)) {
+    if (code === '[' && (enclosing === undefined || this.damaged)) {
       rowStart.lastIndex = at;
       const isRow = this.damaged && rowStart.test(text);
-      if (this.damaged && !isRow && !ended && text.length - at < longestStart) return undefined;
+      if (this.damaged && !isRow && !ended && text.length - at < maxStartLength) return undefined;
       if (!isRow) {
-        this.around.push('list');
+        this.enclosing.push('list');
         return at + 1;
       }
     }
-    return this.value(text, at, ended, give, code === '{');
+    return this.value(text, at, ended, emit, code === '{');
   }
 
   /** Steps over a response's members other than its events. */
-  private stepInAnswer(
+  private stepInResponse(
     text: string,
     at: number,
     ended: boolean,
-    give: (piece: JsonPiece) => void,
+    emit: (piece: JsonPiece) => void,
   ): number | undefined {
     if (text[at] === ':') {
-      this.behindColon = true;
+      this.afterColon = true;
       return at + 1;
     }
-    const isValue = this.behindColon;
+    const isValue = this.afterColon;
     if (!isValue && (text[at] === '{' || text[at] === '[')) {
       // The response was never closed, and another starts here.
-      this.around.pop();
-      give({ kind: 'damage', start: at, end: at, damage: 'json' });
+      this.enclosing.pop();
+      emit({ kind: 'damage', start: at, end: at, damage: 'json' });
       return at;
     }
     if (!isValue && text[at] === '"') {
@@ -189,23 +192,23 @@ export class JsonCutter {
     }
     const end = valueEnd(text, at, ended, () => undefined);
     if (end === undefined && !ended) return undefined;
-    this.behindColon = false;
+    this.afterColon = false;
     if (typeof end === 'number') {
       // Only tokens and streams belong here, so an event must have lost its envelope.
-      if (end - at > shortestEvent && ofEvent.test(text.slice(at, end))) {
-        give({ kind: 'value', start: at, end });
+      if (end - at > minEventLength && ofEvent.test(text.slice(at, end))) {
+        emit({ kind: 'value', start: at, end });
       }
       return end;
     }
-    if (end === undefined) return this.fault(at, text.length, 'cut', give);
-    return this.fault(at, end.at, end.damage, give);
+    if (end === undefined) return this.fault(at, text.length, 'cut', emit);
+    return this.fault(at, end.at, end.damage, emit);
   }
 
   private value(
     text: string,
     at: number,
     ended: boolean,
-    give: (piece: JsonPiece) => void,
+    emit: (piece: JsonPiece) => void,
     isObject: boolean,
   ): number | undefined {
     /** Offset of the response's event array, once its key is found. */
@@ -219,25 +222,25 @@ export class JsonCutter {
       const key = typeof end === 'number' ? end : at;
       // Only metadata precedes a response's events. A message there is left from a damaged record.
       if (list.at !== undefined && /"@?message"\s*:/.test(text.slice(at, key))) {
-        give({ kind: 'lost', start: at, end: key });
+        emit({ kind: 'lost', start: at, end: key });
       }
       return list.at;
     }
     if (typeof end === 'number') {
-      give({ kind: 'value', start: at, end });
-      this.behindValue = true;
+      emit({ kind: 'value', start: at, end });
+      this.afterValue = true;
       return end;
     }
-    if (end === undefined) return ended ? this.fault(at, text.length, 'cut', give) : undefined;
-    return this.fault(at, end.at, end.damage, give);
+    if (end === undefined) return ended ? this.fault(at, text.length, 'cut', emit) : undefined;
+    return this.fault(at, end.at, end.damage, emit);
   }
 
   /** Enters the event array whose key is at `at` and returns the offset after its bracket. */
   private streamedAt(text: string, at: number, ended: boolean): number | undefined | 'none' {
     streamed.lastIndex = streamedCut.lastIndex = at;
     if (streamed.test(text)) {
-      if (this.around.at(-1) !== 'answer') this.around.push('answer');
-      this.around.push('list');
+      if (this.enclosing.at(-1) !== 'answer') this.enclosing.push('answer');
+      this.enclosing.push('list');
       return streamed.lastIndex;
     }
     return !ended && streamedCut.test(text) ? undefined : 'none';
@@ -247,9 +250,9 @@ export class JsonCutter {
     start: number,
     end: number,
     damage: Damage,
-    give: (piece: JsonPiece) => void,
+    emit: (piece: JsonPiece) => void,
   ): number {
-    give({ kind: 'damage', start, end, damage });
+    emit({ kind: 'damage', start, end, damage });
     this.damaged = true;
     this.lost = recordStart;
     return Math.max(end, start + 1);
@@ -258,7 +261,7 @@ export class JsonCutter {
 
 /** The earliest offset at which an incomplete record start could begin. */
 function mayBeCut(text: string, at: number): number {
-  return Math.max(at, text.length - longestStart);
+  return Math.max(at, text.length - maxStartLength);
 }
 
 interface Fault {
@@ -304,7 +307,7 @@ function valueEnd(
       const isInObject = open.at(-1) === '}';
       const follows = at === start || behind === ':' || (!isInObject && /[[,]/.test(behind));
       if (!follows) return { at, damage: 'json' };
-      if (open.length === deepest) return { at, damage: 'deep' };
+      if (open.length === maxDepth) return { at, damage: 'deep' };
       open.push(code === '{' ? '}' : ']');
       at++;
     } else if (code === '}' || code === ']') {

@@ -1,25 +1,25 @@
 import { isEventStart, lineEnd } from '../../text/fieldLine';
 import type { ContainerName } from '../container';
-import { eventOfFields, type WrittenEvent } from '../eventFields';
-import { maySayOrigin, originOf, type Origin } from '../recordOrigin';
+import { eventOfFields, type RebuiltEvent } from '../eventFields';
+import { mayNameOrigin, originOf, type Origin } from '../recordOrigin';
 import { isFieldAlone } from '../splitEvents';
 import { clusterIn, streamAmong } from '../streamNames';
 import type { JsonValue } from './jsonValue';
-import { membersOf, saidIn } from './saidIn';
+import { membersOf, flattenMembers } from './saidIn';
 
 /** Receives what a JSON form extracts. */
 export interface JsonOutput {
   /** A log message: events, or a nested container. */
   message(message: JsonValue, origin: Origin): void;
   /** An event rebuilt from the value's members. */
-  written(event: WrittenEvent, value: JsonValue): void;
+  written(event: RebuiltEvent, value: JsonValue): void;
   /** A control record. */
   skipped(what: string, value: JsonValue): void;
   /** A base64-encoded file, compressed or not. */
   packed(base64: JsonValue): void;
 }
 
-export type GiveEvents = (output: JsonOutput) => void;
+export type EmitEvents = (output: JsonOutput) => void;
 
 /** A JSON layout that carries events. */
 export interface JsonForm {
@@ -28,7 +28,7 @@ export interface JsonForm {
    * @param members the value's members; empty for an array
    * @returns undefined if the value does not have this form
    */
-  read(value: JsonValue, members: ReadonlyMap<string, JsonValue>): GiveEvents | undefined;
+  read(value: JsonValue, members: ReadonlyMap<string, JsonValue>): EmitEvents | undefined;
 }
 
 /**
@@ -121,8 +121,11 @@ function originBeside(
   messages: readonly JsonValue[],
   members: ReadonlyMap<string, JsonValue>,
 ): Origin {
-  const said = saidIn(members, (name, value) => maySayOrigin(name) && !messages.includes(value));
-  return originOf(said);
+  const values = flattenMembers(
+    members,
+    (name, value) => mayNameOrigin(name) && !messages.includes(value),
+  );
+  return originOf(values);
 }
 
 /**
@@ -139,7 +142,7 @@ const certificateObject: JsonForm = {
 };
 
 /** Field values are shorter than this, messages longer. */
-const shortestMessage = 100;
+const minMessageLength = 100;
 
 /** An event with one member per field: flat JSON from forwarders, or our own JSON lines. */
 const fieldMembers: JsonForm = {
@@ -147,9 +150,9 @@ const fieldMembers: JsonForm = {
   read: (value, members) => {
     // Prefer the original message to fields extracted from it.
     const hasMessage = [...members.values()].some(
-      (one) => one.length > shortestMessage && holdsEvent(one),
+      (one) => one.length > minMessageLength && holdsEvent(one),
     );
-    const event = hasMessage ? undefined : eventOfFields(saidIn(value.entries));
+    const event = hasMessage ? undefined : eventOfFields(flattenMembers(value.entries));
     return event && ((output) => output.written(event, value));
   },
 };
@@ -183,7 +186,7 @@ function athenaCells(members: ReadonlyMap<string, JsonValue>): readonly JsonValu
   return cells.flatMap((cell) => cell.members.get('VarCharValue') ?? []);
 }
 
-function ofRow(elements: readonly JsonValue[]): GiveEvents {
+function ofRow(elements: readonly JsonValue[]): EmitEvents {
   const messages = elements.filter(holdsEvent);
   const others = elements.filter((element) => !holdsEvent(element));
   const names = others.flatMap(({ string }) => string ?? []);
@@ -243,7 +246,7 @@ export const jsonForms: readonly JsonForm[] = [
 export function readForm(
   value: JsonValue,
   members: ReadonlyMap<string, JsonValue>,
-): { readonly form: ContainerName; readonly give: GiveEvents } | undefined {
+): { readonly form: ContainerName; readonly give: EmitEvents } | undefined {
   for (const form of jsonForms) {
     const give = form.read(value, members);
     if (give !== undefined) return { form: form.name, give };

@@ -1,11 +1,11 @@
 import type { Container, ContainerSink, UnwrapOptions } from '../container';
-import type { WrittenEvent } from '../eventFields';
+import type { RebuiltEvent } from '../eventFields';
 import type { Origin } from '../recordOrigin';
-import { AlikeRecords } from '../records/alikeRecords';
+import { RecordTemplates } from '../records/alikeRecords';
 import { OtherText } from '../records/otherText';
 import { WindowedRecords, type WindowText } from '../records/windowedRecords';
 import { SplitEvents } from '../splitEvents';
-import { formedValues } from './formedValues';
+import { findFormMatches } from './formedValues';
 import { JsonCutter, type JsonPiece } from './jsonCutter';
 import { jsonForms, type JsonOutput, holdsEvent } from './jsonForms';
 import { JsonValue } from './jsonValue';
@@ -27,7 +27,7 @@ export const otherJson: Container = {
 };
 
 /** In bytes. A record holds one page of events (1 MiB), or several in base64. */
-const longestRecord = 64 << 20;
+const maxRecordLength = 64 << 20;
 
 /** Streams events out of JSON in any mix of forms, one record at a time. */
 export class JsonRecords extends WindowedRecords implements JsonOutput {
@@ -36,46 +36,46 @@ export class JsonRecords extends WindowedRecords implements JsonOutput {
   private readonly taken = new Set<number>();
   private takenMiddles = 0;
   /** The current piece's emitted messages by text, in source order. */
-  private readonly given = new Map<string, JsonValue[]>();
+  private readonly emitted = new Map<string, JsonValue[]>();
   private readonly messages = new SplitEvents(this.output);
   /** The origin inherited by the value being emitted. */
-  private around: Origin = {};
+  private inherited: Origin = {};
   private readonly text = new OtherText(/\S/);
   /** Text skipped after damage. Brackets and commas alone are not reported. */
   private readonly lost = new OtherText(/[^\s[\]{},]/);
 
   /** Separate templates for top-level records and array elements, whose separators differ. */
-  private readonly alone: AlikeRecords;
-  private readonly listed: AlikeRecords;
+  private readonly alone: RecordTemplates;
+  private readonly listed: RecordTemplates;
   /** Range of the last object parsed. */
   private last: { readonly start: number; readonly end: number } | undefined;
 
   constructor(sink: ContainerSink, options: UnwrapOptions) {
-    super(sink, options, longestRecord);
+    super(sink, options, maxRecordLength);
     const begin = (own: ContainerSink): JsonRecords =>
       new JsonRecords(own, { ...options, offset: 0 });
-    this.alone = new AlikeRecords(begin, options);
-    this.listed = new AlikeRecords(begin, options);
+    this.alone = new RecordTemplates(begin, options);
+    this.listed = new RecordTemplates(begin, options);
   }
 
   override end(): void {
     super.end();
     this.messages.end();
-    this.tellLost();
+    this.reportLost();
     if (!this.cutter.isOpen) return;
-    const { placeOf } = this.window.look();
+    const { placeOf } = this.window.peek();
     this.sink.note({ kind: 'damaged', place: placeOf(0, 0), damage: 'cut' });
   }
 
   protected override read(ended: boolean): void {
-    const seen = this.window.look();
+    const seen = this.window.peek();
     const { text, placeOf } = seen;
     this.last = undefined;
     const kept = this.cutter.cut(
       text,
       ended,
       (piece) => this.give(seen, piece),
-      (at) => this.giveAlike(seen, at),
+      (at) => this.emitTemplated(seen, at),
     );
     this.window.drop(kept);
     if (ended || !this.window.isTooLong) return;
@@ -84,7 +84,7 @@ export class JsonRecords extends WindowedRecords implements JsonOutput {
   }
 
   /** Emits consecutive records that match a template and returns the offset after them. */
-  private giveAlike(seen: WindowText, at: number): number {
+  private emitTemplated(seen: WindowText, at: number): number {
     if (!this.messages.isIdle) return at;
     const alike = this.cutter.isOpen ? this.listed : this.alone;
     const { last } = this;
@@ -92,7 +92,7 @@ export class JsonRecords extends WindowedRecords implements JsonOutput {
       alike.learn(seen.text.slice(last.start, at));
     }
     this.last = undefined;
-    this.tellLost();
+    this.reportLost();
     return alike.give(seen, at, this.output);
   }
 
@@ -103,11 +103,11 @@ export class JsonRecords extends WindowedRecords implements JsonOutput {
       this[piece.kind].add(bytes, start, end, (at) => placeOf(at, end));
       return;
     }
-    this.tellLost();
+    this.reportLost();
     const { value, isWhole } = JsonValue.read(bytes, start, end, placeOf);
     const before = this.output.count;
     this.taken.clear();
-    this.given.clear();
+    this.emitted.clear();
     this.takenMiddles = 0;
     if (value !== undefined) {
       this.nested(value, piece.kind === 'value');
@@ -115,13 +115,14 @@ export class JsonRecords extends WindowedRecords implements JsonOutput {
       const isLeft =
         countOf(eventString, text, start, end) > this.taken.size ||
         countOf(middle, text, start, end) > this.takenMiddles;
-      if (isLeft && (piece.kind === 'value' || value.type !== 'string')) this.giveLeft(value);
+      if (isLeft && (piece.kind === 'value' || value.type !== 'string')) this.emitUnclaimed(value);
     }
     if (piece.kind !== 'damage' && isWhole) return;
     // Everything after the last event of a damaged record counts as lost.
     const place = placeOf(start, end);
-    const told = this.output.count === before ? 0 : this.output.end - (place?.offset ?? Infinity);
-    const lost = place === undefined && told !== 0 ? 0 : end - start - Math.max(0, told);
+    const reported =
+      this.output.count === before ? 0 : this.output.end - (place?.offset ?? Infinity);
+    const lost = place === undefined && reported !== 0 ? 0 : end - start - Math.max(0, reported);
     if (piece.kind === 'damage') {
       const from = piece.damage === 'cut' ? start : end;
       this.sink.note({ kind: 'damaged', place: placeOf(from, end), damage: piece.damage, lost });
@@ -130,7 +131,7 @@ export class JsonRecords extends WindowedRecords implements JsonOutput {
     }
   }
 
-  private tellLost(): void {
+  private reportLost(): void {
     for (const other of [this.text, this.lost]) {
       const note = other.take();
       if (note !== undefined) this.sink.note(note);
@@ -138,22 +139,22 @@ export class JsonRecords extends WindowedRecords implements JsonOutput {
   }
 
   private nested(value: JsonValue, isWhole: boolean): void {
-    const found = formedValues(value, isWhole);
-    const { around } = this;
+    const found = findFormMatches(value, isWhole);
+    const { inherited } = this;
     for (const one of found) {
-      this.around = withDefault(one.around, around);
+      this.inherited = withDefault(one.inherited, inherited);
       if (one.give === undefined) this.foreign(one.value);
       else one.give(this);
     }
-    this.around = around;
-    if (found.length === 0 && isWhole && !this.giveLeft(value)) this.foreign(value);
+    this.inherited = inherited;
+    if (found.length === 0 && isWhole && !this.emitUnclaimed(value)) this.foreign(value);
   }
 
   /**
    * Emits events from strings that no form claimed.
    * @returns whether there were any
    */
-  private giveLeft(value: JsonValue): boolean {
+  private emitUnclaimed(value: JsonValue): boolean {
     if (this.taken.has(value.start)) return false;
     if (holdsEvent(value)) {
       this.message(value, {});
@@ -164,7 +165,7 @@ export class JsonRecords extends WindowedRecords implements JsonOutput {
       return true;
     }
     const inside = value.type === 'array' ? value.elements : value.entries.map(([, own]) => own);
-    return inside.filter((one) => this.giveLeft(one)).length > 0;
+    return inside.filter((one) => this.emitUnclaimed(one)).length > 0;
   }
 
   private foreign(value: JsonValue): void {
@@ -182,22 +183,22 @@ export class JsonRecords extends WindowedRecords implements JsonOutput {
     }
     this.takenMiddles += countOf(middle, text, 0, text.length);
     if (holdsEvent(message) && this.isCopy(message, text.trim())) return;
-    this.messages.message(text, message.place, withDefault(origin, this.around));
+    this.messages.message(text, message.place, withDefault(origin, this.inherited));
   }
 
   /** Logstash and Elasticsearch keep copies of a message in its record: `event.original`, `fields`. */
   private isCopy(message: JsonValue, text: string): boolean {
-    const same = this.given.get(text) ?? [];
+    const same = this.emitted.get(text) ?? [];
     const at = same.findLastIndex(({ start }) => start < message.start) + 1;
     if ([same[at - 1], same[at]].some((one) => one?.isBeside(message))) return true;
     same.splice(at, 0, message);
-    this.given.set(text, same);
+    this.emitted.set(text, same);
     return false;
   }
 
-  written({ kind, text, origin }: WrittenEvent, value: JsonValue): void {
+  written({ kind, text, origin }: RebuiltEvent, value: JsonValue): void {
     this.taken.add(value.start);
-    this.output.event(kind, text, value.place, withDefault(origin, this.around));
+    this.output.event(kind, text, value.place, withDefault(origin, this.inherited));
   }
 
   skipped(what: string, value: JsonValue): void {
@@ -211,9 +212,9 @@ export class JsonRecords extends WindowedRecords implements JsonOutput {
 }
 
 /** A value's own origin overrides the inherited one. */
-function withDefault(origin: Origin, around: Origin): Origin {
-  if (around.stream === undefined && around.cluster === undefined) return origin;
-  const { stream = around.stream, cluster = around.cluster } = origin;
+function withDefault(origin: Origin, inherited: Origin): Origin {
+  if (inherited.stream === undefined && inherited.cluster === undefined) return origin;
+  const { stream = inherited.stream, cluster = inherited.cluster } = origin;
   return { ...origin, stream, cluster };
 }
 

@@ -1,4 +1,4 @@
-import type { Said } from '../recordOrigin';
+import type { RecordEntry } from '../recordOrigin';
 import type { JsonValue } from './jsonValue';
 
 /**
@@ -6,20 +6,20 @@ import type { JsonValue } from './jsonValue';
  * name-value pairs.
  * @param isWanted filters members by dotted name
  */
-export function saidIn(
+export function flattenMembers(
   members: Iterable<readonly [name: string, value: JsonValue]>,
-  isAsked: (name: string, value: JsonValue) => boolean = () => true,
-): readonly Said[] {
-  const said: Said[] = [];
-  add(members, '', isAsked, said);
-  return said;
+  isWanted: (name: string, value: JsonValue) => boolean = () => true,
+): readonly RecordEntry[] {
+  const found: RecordEntry[] = [];
+  add(members, '', isWanted, found);
+  return found;
 }
 
 function add(
   members: Iterable<readonly [name: string, value: JsonValue]>,
   before: string,
-  isAsked: (name: string, value: JsonValue) => boolean,
-  said: Said[],
+  isWanted: (name: string, value: JsonValue) => boolean,
+  found: RecordEntry[],
 ): void {
   let inner: [name: string, members: ReadonlyMap<string, JsonValue>][] | undefined;
   for (const [name, value] of members) {
@@ -27,9 +27,9 @@ function add(
     // Our exports keep unknown fields in `other`; leave it intact.
     const own = value.isLeaf || name === 'other' ? undefined : membersOf(value);
     if (own !== undefined && own.size > 0) (inner ??= []).push([`${path}.`, own]);
-    else if (isAsked(path, value)) said.push([path, value.words]);
+    else if (isWanted(path, value)) found.push([path, value.words]);
   }
-  if (inner !== undefined) for (const [path, own] of inner) add(own, path, isAsked, said);
+  if (inner !== undefined) for (const [path, own] of inner) add(own, path, isWanted, found);
 }
 
 /** Keys for the name in a name-value pair, as in Logs Insights rows and OpenTelemetry. */
@@ -41,9 +41,9 @@ export function membersOf(value: JsonValue): ReadonlyMap<string, JsonValue> {
   const pairs = new Map<string, JsonValue>();
   for (const { members } of value.elements) {
     const name = pairNames.flatMap((key) => members.get(key)?.string ?? [])[0];
-    const said = members.get('value');
-    if (name === undefined || said === undefined) return new Map();
-    if (!pairs.has(name)) pairs.set(name, said.members.get('stringValue') ?? said);
+    const found = members.get('value');
+    if (name === undefined || found === undefined) return new Map();
+    if (!pairs.has(name)) pairs.set(name, found.members.get('stringValue') ?? found);
   }
   return pairs;
 }

@@ -1,6 +1,6 @@
 import { isEventStart, lineEnd, skipBlanks } from '../../text/fieldLine';
 import { countLineEnds } from '../../text/linePlaces';
-import { isPieceEnd } from '../../text/segments';
+import { isGrepSeparator } from '../../text/segments';
 import type { Container, ContainerSink, UnwrapOptions } from '../container';
 import { WindowedRecords, type WindowText } from '../records/windowedRecords';
 import { isRestOf, lineChangeOf, type LineChange } from './lineChange';
@@ -24,10 +24,10 @@ export const quotedLines: Container = {
 };
 
 /** In bytes. An event is at most 1 MiB. */
-const longestEvent = 4 << 20;
+const maxEventLength = 4 << 20;
 
 /** Detecting the change takes at least two events. */
-export const leastLines = 32;
+export const minLines = 32;
 
 /** A log line without its prefix. */
 interface OwnLine {
@@ -36,7 +36,7 @@ interface OwnLine {
   readonly start: number;
   readonly end: number;
   /** Whether it continues a wrapped line. */
-  readonly goesOn: boolean;
+  readonly isContinuation: boolean;
 }
 
 /** Undoes the change and regroups the lines into events. */
@@ -45,13 +45,13 @@ class ChangedLines extends WindowedRecords {
   private readonly prefix = new RepeatedPrefix();
 
   constructor(sink: ContainerSink, options: UnwrapOptions) {
-    super(sink, options, longestEvent);
+    super(sink, options, maxEventLength);
   }
 
   protected override read(ended: boolean): void {
-    const seen = this.window.look();
+    const seen = this.window.peek();
     const { text } = seen;
-    if (this.change === undefined && !ended && countLineEnds(text, 0, text.length) < leastLines)
+    if (this.change === undefined && !ended && countLineEnds(text, 0, text.length) < minLines)
       return;
     const change = (this.change ??= lineChangeOf(text));
     if (change?.isSorted === true) {
@@ -63,11 +63,11 @@ class ChangedLines extends WindowedRecords {
     const limit = isFull ? text.length : text.lastIndexOf('\n') + 1;
     let lines: OwnLine[] = [];
     let of: LineStart | undefined;
-    let told = 0;
-    const give = (next: number): void => {
-      this.give(seen, lines, of);
+    let consumed = 0;
+    const emit = (next: number): void => {
+      this.emit(seen, lines, of);
       lines = [];
-      told = next;
+      consumed = next;
     };
     for (let at = 0; at < limit; at = lineEnd(text, at) + 1) {
       const end = lineEnd(text, at);
@@ -76,30 +76,30 @@ class ChangedLines extends WindowedRecords {
       const own = change?.hasPrefix === true ? this.prefix.read(line) : undefined;
       const isQuoted = change?.isQuoted === true && line.startsWith('"');
       const start = own?.at ?? (isQuoted ? 1 : 0);
-      if (isPieceEnd(line, skipBlanks(line, start, line.length), line.length)) {
-        give(next);
+      if (isGrepSeparator(line, skipBlanks(line, start, line.length), line.length)) {
+        emit(next);
         continue;
       }
       const isTime = isEventStart(line, start, line.length);
       const isOfOther = of !== undefined && own !== undefined && own.source !== of.source;
       const isPiece =
         change?.pieceLabel !== undefined && labelPlace(line)?.label === change.pieceLabel;
-      if (isOfOther || isPiece || (isTime && change?.isReversed !== true)) give(at);
+      if (isOfOther || isPiece || (isTime && change?.isReversed !== true)) emit(at);
       const last = lines.at(-1);
-      const goesOn =
+      const isContinuation =
         change !== undefined &&
         last !== undefined &&
         isRestOf(text.slice(last.line, last.end), line, change);
       const ownEnd = isQuoted ? at + line.trimEnd().length - 1 : end;
-      lines.push({ line: at, start: at + start, end: ownEnd, goesOn });
+      lines.push({ line: at, start: at + start, end: ownEnd, isContinuation });
       of = own;
-      if (isTime && change?.isReversed === true) give(next);
+      if (isTime && change?.isReversed === true) emit(next);
     }
-    if (isFull) give(limit);
-    this.window.drop(lines[0]?.line ?? told);
+    if (isFull) emit(limit);
+    this.window.drop(lines[0]?.line ?? consumed);
   }
 
-  private give(
+  private emit(
     { bytes, placeOf }: WindowText,
     lines: readonly OwnLine[],
     of: LineStart | undefined,
@@ -110,9 +110,9 @@ class ChangedLines extends WindowedRecords {
     const { suffix = '', isWrapped = false } = this.change ?? {};
     const inOrder = this.change?.isReversed === true ? lines.toReversed() : lines;
     const text = inOrder
-      .map(({ start, end, goesOn }, index) => {
+      .map(({ start, end, isContinuation }, index) => {
         // Keep a space at a hard wrap: it is part of the text.
-        const isBroken = !isWrapped && inOrder[index + 1]?.goesOn === true;
+        const isBroken = !isWrapped && inOrder[index + 1]?.isContinuation === true;
         const printed = bytes.decode(start, end);
         const line = isBroken ? printed.replace(/\r$/, '') : printed.trimEnd();
         // On an empty line inside a frame, the prefix has consumed the padding.
@@ -122,8 +122,8 @@ class ChangedLines extends WindowedRecords {
           : line.endsWith(suffix)
             ? line.slice(0, line.length - suffix.length)
             : line;
-        if (goesOn && isWrapped) return ` ${own.trimStart()}`;
-        return index === 0 || goesOn ? own : `\n${own}`;
+        if (isContinuation && isWrapped) return ` ${own.trimStart()}`;
+        return index === 0 || isContinuation ? own : `\n${own}`;
       })
       .join('');
     if (text.trim() === '') return;

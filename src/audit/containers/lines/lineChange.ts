@@ -24,11 +24,11 @@ export interface LineChange {
 }
 
 /** Lines sampled for detection. */
-const mostLines = 400;
+const maxLines = 400;
 /** Narrower lines would break the labels too. */
-const leastWidth = 20;
+const minWidth = 20;
 /** Lines needed to rule out a shared suffix by chance. */
-const leastAlike = 8;
+const minSuffixLines = 8;
 
 /** Labels that directly follow `Time`. */
 const secondLabels: ReadonlySet<string | undefined> = new Set(['Sequence No', 'Version No']);
@@ -46,8 +46,8 @@ interface LabelledLine {
  * @returns undefined if the lines are unchanged or hold no event
  */
 export function lineChangeOf(head: string): LineChange | undefined {
-  const lines = head.split('\n', mostLines + 1);
-  if (lines.length > leastAlike) lines.pop(); // it may be cut
+  const lines = head.split('\n', maxLines + 1);
+  if (lines.length > minSuffixLines) lines.pop(); // it may be cut
   const labelled = lines.flatMap((text, index): LabelledLine[] => {
     const place = labelPlace(text);
     if (place === undefined) return [];
@@ -83,13 +83,13 @@ export function lineChangeOf(head: string): LineChange | undefined {
 
 function areReversed(labels: readonly string[]): boolean {
   let before = 0;
-  let behind = 0;
+  let after = 0;
   labels.forEach((label, at) => {
     if (label !== 'Time') return;
     if (secondLabels.has(labels[at - 1])) before++;
-    if (secondLabels.has(labels[at + 1])) behind++;
+    if (secondLabels.has(labels[at + 1])) after++;
   });
-  return before > behind;
+  return before > after;
 }
 
 /** The labels after `Time`, in order. */
@@ -129,10 +129,10 @@ function areScrambled(labelled: readonly LabelledLine[]): boolean {
   labelled.forEach(({ label, index }, at) => {
     if (label !== 'Time') return;
     times++;
-    const [before, behind] = [labelled[at - 1], labelled[at + 1]];
+    const [before, after] = [labelled[at - 1], labelled[at + 1]];
     const isHead = (line: LabelledLine | undefined, beside: number): boolean =>
       line?.index === beside && headLabels.includes(line.label);
-    if (isHead(before, index - 1) && !isHead(behind, index + 1) && !secondLabels.has(before?.label))
+    if (isHead(before, index - 1) && !isHead(after, index + 1) && !secondLabels.has(before?.label))
       inside++;
   });
   return times > 1 && inside * 2 > times;
@@ -161,7 +161,7 @@ function areQuoted(labelled: readonly LabelledLine[]): boolean {
  */
 function commonEnd(texts: readonly string[]): string {
   const [first = '', ...others] = texts;
-  if (texts.length < leastAlike) return '';
+  if (texts.length < minSuffixLines) return '';
   let length = 0;
   while (
     length < first.length &&
@@ -189,7 +189,7 @@ function widthOf(
   if (rests.length === 0) return undefined;
   const widths = lines.map(lengthOf);
   const width = Math.max(...widths);
-  if (width < leastWidth) return undefined;
+  if (width < minWidth) return undefined;
   const isCutTime = (line: LabelledLine | undefined): boolean =>
     line?.label === 'Time' && !/usecs:\d{16}/.test(line.text);
   const areBroken =

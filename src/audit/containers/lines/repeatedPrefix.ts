@@ -6,13 +6,13 @@ import { clusterIn } from '../streamNames';
 const labelAnywhere = new RegExp(`(?<![A-Za-z])(?:${labelPattern(labels)})(?=${blankClass}*:)`);
 
 /** No known tool writes a longer prefix. */
-const longestPrefix = 400;
+const maxPrefixLength = 400;
 
 /** Finds the first known label in a line. */
 export function labelPlace(
   line: string,
 ): { readonly at: number; readonly label: string } | undefined {
-  const found = labelAnywhere.exec(line.slice(0, longestPrefix));
+  const found = labelAnywhere.exec(line.slice(0, maxPrefixLength));
   return found === null ? undefined : { at: found.index, label: found[0] };
 }
 

@@ -6,12 +6,12 @@ import { joined } from '../records/byteText';
 import { TextRecords } from '../text/textRecords';
 
 /** Lines sampled for detection. */
-const mostLines = 100;
+const maxLines = 100;
 /** The JSON must start within this many bytes. */
-const mostText = 4096;
+const maxText = 4096;
 
 /** Prefixes can nest, as when `grep` runs on container output. */
-const deepest = 3;
+const maxDepth = 3;
 
 /**
  * JSON of any form with a prefix on every line: a file name (`grep`), a service (`docker compose`),
@@ -23,19 +23,19 @@ export const prefixedJson: Container = {
   recognises: ({ text, isJson }) => !isJson && isPrefixed(text),
   unwrap: (sink, options) => {
     const { inside, depth = 0 } = options;
-    return inside === undefined || depth === deepest
+    return inside === undefined || depth === maxDepth
       ? new TextRecords(sink, options)
-      : new Prefixless(sink, options, inside);
+      : new PrefixStripper(sink, options, inside);
   },
 };
 
 function isPrefixed(text: string): boolean {
-  const lines = text.split('\n', mostLines);
+  const lines = text.split('\n', maxLines);
   const index = text
-    .slice(0, mostText)
+    .slice(0, maxText)
     .split('\n')
     .findIndex((line) => (jsonPlace(line)?.at ?? 0) > 0);
-  if (index < 0 || index >= mostLines) return false;
+  if (index < 0 || index >= maxLines) return false;
   // JSON inside an event's value is just text: user names are attacker-controlled.
   if (lines.slice(0, index + 1).some(hasLabelBefore)) return false;
   const prefix = new RepeatedPrefix(jsonPlace);
@@ -49,7 +49,7 @@ function hasLabelBefore(line: string): boolean {
 }
 
 /** No known tool writes a longer prefix. */
-const longestPrefix = 400;
+const maxPrefixLength = 400;
 const lineFeed = 0x0a;
 
 const oneByte = new TextDecoder('latin1');
@@ -58,19 +58,19 @@ const jsonStart = /\{\s*(?:"(?!")|\}|$)|\[\s*(?:"(?!")|[{[\]]|$)|"(?:Time[ \t]*:
 
 /** Finds where JSON starts on a line; undefined if the line continues an earlier value. */
 function jsonPlace(line: string): { readonly at: number } | undefined {
-  const text = line.slice(0, longestPrefix);
+  const text = line.slice(0, maxPrefixLength);
   const at = text.search(jsonStart);
   // After a key or another value, this is nested JSON.
   return at < 0 || /"\s*[:,]\s*$/.test(text.slice(0, at)) ? undefined : { at };
 }
 
 /** Strips line prefixes from streaming JSON and maps places back to the original. */
-class Prefixless implements Unwrapper {
+class PrefixStripper implements Unwrapper {
   private readonly to: Unwrapper;
   private readonly prefix = new RepeatedPrefix(jsonPlace);
   private readonly removed = new RemovedBytes();
   /** Offset of the next byte in the stripped text. */
-  private given: number;
+  private written: number;
   private line = 1;
   /** The lines at which the prefix's stream or cluster changes. */
   private readonly starts: (Pick<LineStart, 'stream' | 'cluster'> & { readonly line: number })[] =
@@ -84,7 +84,7 @@ class Prefixless implements Unwrapper {
     private readonly options: UnwrapOptions,
     unwrapper: NonNullable<UnwrapOptions['inside']>,
   ) {
-    this.given = options.offset ?? 0;
+    this.written = options.offset ?? 0;
     const { depth = 0 } = options;
     // Origin precedence: the record, then the line prefix, then the file name.
     const own = { stream: undefined, cluster: undefined, places: true };
@@ -102,24 +102,24 @@ class Prefixless implements Unwrapper {
 
   private pass(bytes: Uint8Array, ended: boolean): void {
     const kept = new Uint8Array(bytes.length);
-    const begin = this.given;
+    const begin = this.written;
     let at = 0;
     while (at < bytes.length) {
       const feed = bytes.indexOf(lineFeed, at);
       if (!this.isInLine) {
-        if (feed < 0 && !ended && bytes.length - at < longestPrefix) break;
-        const end = Math.min(feed < 0 ? bytes.length : feed, at + longestPrefix);
+        if (feed < 0 && !ended && bytes.length - at < maxPrefixLength) break;
+        const end = Math.min(feed < 0 ? bytes.length : feed, at + maxPrefixLength);
         at += this.remove(oneByte.decode(bytes.subarray(at, end)));
       }
       this.isInLine = feed < 0;
       const next = feed < 0 ? bytes.length : feed + 1;
-      kept.set(bytes.subarray(at, next), this.given - begin);
-      this.given += next - at;
+      kept.set(bytes.subarray(at, next), this.written - begin);
+      this.written += next - at;
       if (feed >= 0) this.line++;
       at = next;
     }
     this.cut = bytes.slice(at);
-    this.to.push(kept.subarray(0, this.given - begin));
+    this.to.push(kept.subarray(0, this.written - begin));
   }
 
   /** @returns the length of the prefix */
@@ -130,10 +130,10 @@ class Prefixless implements Unwrapper {
       this.starts.push({ line: this.line, stream, cluster });
     // This is the tail of a truncated record, not a prefix.
     if (labelPlace(text.slice(0, at).replace(/\\[nrt]/g, ' ')) !== undefined) {
-      const place = { offset: this.given, length: at, line: this.line };
+      const place = { offset: this.written, length: at, line: this.line };
       this.withPlaces().note({ kind: 'foreign', place, bytes: at, text: text.slice(0, at) });
     }
-    if (at > 0) this.removed.add(this.given, at);
+    if (at > 0) this.removed.add(this.written, at);
     return at;
   }
 

@@ -49,14 +49,14 @@ export function prefixEnd(text: string, first: number, end: number): number {
 }
 
 /** How far to search back for a prefix after a lost newline. */
-const longestPrefix = 400;
+const maxPrefixLength = 400;
 
 /** A time that starts a prefix. Earlier digits belong to the value that lost its newline. */
 const timeAhead = /\d\d(?:\d\d-\d\d-\d\d[T ]|:\d\d:\d\d\t)/y;
 
 /** The start of the prefix that ends at `end`, no earlier than `from`; `end` if there is none. */
 export function prefixStart(text: string, from: number, end: number): number {
-  for (let at = Math.max(from, end - longestPrefix); at < end; at++) {
+  for (let at = Math.max(from, end - maxPrefixLength); at < end; at++) {
     const code = text.charCodeAt(at);
     const isDigit = code >= 0x30 && code <= 0x39;
     timeAhead.lastIndex = at;

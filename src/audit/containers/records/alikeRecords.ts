@@ -6,7 +6,7 @@ import type { RecordOutput } from './recordOutput';
 import type { WindowText } from './windowedRecords';
 
 /** What the events of all records matching one template share. */
-interface AlikeEvents extends Pick<EventRecord, 'kind' | 'stream' | 'cluster'> {
+interface TemplateEvent extends Pick<EventRecord, 'kind' | 'stream' | 'cluster'> {
   /** The event's distance from the start and from the end of its record. */
   readonly place: { readonly from: number; readonly before: number } | undefined;
   /** Newlines in the record from the event's start, or in total if it has no place. */
@@ -22,7 +22,7 @@ const triesAtFirst = -4;
 const costOfTried = 1 / 256;
 
 /** Upper bound for a single-event record, in bytes. */
-const longestRecord = 8192;
+const maxRecordLength = 8192;
 
 const group = 0;
 
@@ -34,9 +34,9 @@ const decoder = new TextDecoder();
  * parser is run on a record with markers in those places, and its output becomes the template, so
  * the two paths agree.
  */
-export class AlikeRecords {
+export class RecordTemplates {
   private memory: PrintMemory | undefined;
-  private readonly events = new Map<number, AlikeEvents>();
+  private readonly events = new Map<number, TemplateEvent>();
   private tried = 0;
   private tries = triesAtFirst;
   /** The range of input currently in WebAssembly memory. */
@@ -72,7 +72,7 @@ export class AlikeRecords {
       if (count === 0 && isAtEnd) return at;
       if (count === 0) {
         // The loaded range may end mid-record.
-        if (this.loaded.to - at > longestRecord) return at;
+        if (this.loaded.to - at > maxRecordLength) return at;
         this.loaded = { bytes, from: at, to: at };
         continue;
       }
@@ -118,15 +118,15 @@ export class AlikeRecords {
    */
   learn(record: string): void {
     this.tries += triesOfRecord;
-    if (this.tries < 1 || record.length > longestRecord || beyondAscii.test(record)) return;
+    if (this.tries < 1 || record.length > maxRecordLength || beyondAscii.test(record)) return;
     this.tries -= 1 + this.tried++ * costOfTried;
     const own = this.readAlone(record);
     if (own === undefined) return;
-    const found: AlikeEvents[] = [];
+    const found: TemplateEvent[] = [];
     const template = textTemplate(recordParts(record), (marked) => {
       const event = this.readAlone(marked);
       if (event === undefined) return undefined;
-      found.push(alikeEvents(event, marked));
+      found.push(templateEvent(event, marked));
       return [{ text: event.message, width: 0 }];
     });
     const [events, others] = found.map((one) => JSON.stringify(one));
@@ -139,7 +139,7 @@ export class AlikeRecords {
     const isRead = memory.exports.rewrite(0, record.length) === record.length;
     const message = decoder.decode(memory.output.subarray(0, memory.sizes[0]));
     const isSame =
-      isRead && message === own.message && JSON.stringify(alikeEvents(own, record)) === events;
+      isRead && message === own.message && JSON.stringify(templateEvent(own, record)) === events;
     if (isSame && found[0] !== undefined) {
       this.events.set(memory.groupTemplates[group] ?? 0, found[0]);
     } else memory.dropTemplate(group);
@@ -157,7 +157,10 @@ export class AlikeRecords {
 
 const beyondAscii = /[^\0-\x7f]/;
 
-function alikeEvents({ kind, stream, cluster, source }: EventRecord, record: string): AlikeEvents {
+function templateEvent(
+  { kind, stream, cluster, source }: EventRecord,
+  record: string,
+): TemplateEvent {
   const place = source && {
     from: source.offset,
     before: record.length - source.offset - source.length,

@@ -2,10 +2,10 @@ import { ByteText, joined } from './byteText';
 import type { ContainerNote, SourcePlace } from '../container';
 
 /** How much foreign text a note keeps, in UTF-16 code units. */
-export const longestNote = 200;
+export const maxNoteLength = 200;
 
 /** UTF-8 needs at most three bytes per UTF-16 code unit. */
-const longestHead = 3 * longestNote;
+const maxHeadLength = 3 * maxNoteLength;
 
 const blank = /[\t-\r ]/;
 
@@ -18,7 +18,7 @@ export class OtherText {
   private shown = 0;
 
   /** @param significant matches a character worth reporting, unlike whitespace or array brackets */
-  constructor(private readonly something: RegExp) {}
+  constructor(private readonly significant: RegExp) {}
 
   /** In bytes, excluding trailing whitespace. */
   get length(): number {
@@ -38,7 +38,7 @@ export class OtherText {
     const piece = text.slice(start, end);
     let from = 0;
     if (this.shown === 0) {
-      from = piece.search(this.something);
+      from = piece.search(this.significant);
       if (from < 0) return;
       this.place = placeOf(start + from);
     }
@@ -46,7 +46,7 @@ export class OtherText {
     while (last > from && blank.test(piece.charAt(last - 1))) last--;
     if (last > from) this.shown = this.total + last - from;
     this.total += piece.length - from;
-    const missing = longestHead - this.head.length;
+    const missing = maxHeadLength - this.head.length;
     if (missing > 0) {
       this.head = joined(
         this.head,
@@ -64,7 +64,7 @@ export class OtherText {
     this.head = new Uint8Array(0);
     this.total = this.shown = 0;
     if (length === 0) return undefined;
-    const text = new ByteText(head.subarray(0, length)).decode().slice(0, longestNote);
+    const text = new ByteText(head.subarray(0, length)).decode().slice(0, maxNoteLength);
     return { kind: 'foreign', place: place && { ...place, length }, bytes: length, text };
   }
 }

@@ -1,7 +1,7 @@
 /**
  * Bytes decoded at a time. A string above 128 kB needs fresh pages from the kernel, which is slow.
  */
-const longestPortion = 1 << 16;
+const maxPortionLength = 1 << 16;
 
 /** A buffer of unread chunks, concatenated lazily. */
 export class PendingBytes {
@@ -16,15 +16,15 @@ export class PendingBytes {
    * Appends in portions, so the buffer never exceeds `limit`.
    * @param onPortion called after each portion; must drop bytes if the buffer is full
    */
-  add(bytes: Uint8Array, most: number, look: () => void): void {
+  add(bytes: Uint8Array, limit: number, onPortion: () => void): void {
     for (let at = 0; at < bytes.length;) {
-      const portion = bytes.subarray(at, at + Math.min(longestPortion, most - this.total));
+      const portion = bytes.subarray(at, at + Math.min(maxPortionLength, limit - this.total));
       // No copy is needed if all pending bytes come from this chunk.
       if (this.total <= at) this.parts = [bytes.subarray(at - this.total, at + portion.length)];
       else this.parts.push(portion);
       this.total += portion.length;
       at += portion.length;
-      look();
+      onPortion();
     }
   }
 

@@ -3,16 +3,16 @@ import { segments } from '../../text/segments';
 import type { ContainerSink, Damage, SourcePlace, UnwrapOptions } from '../container';
 import { readPrefix } from '../prefixes/linePrefix';
 import type { Origin } from '../recordOrigin';
-import { longestNote } from './otherText';
-import { withLineEnds } from './writtenEscapes';
+import { maxNoteLength } from './otherText';
+import { unescapeEvent } from './writtenEscapes';
 
 /** Nesting limit for containers, more than any service produces. */
-const deepest = 4;
+const maxDepth = 4;
 
 /** Turns a record's payload (a message, packed bytes or a rebuilt event) into events and notes. */
 export class RecordOutput {
   private record = 0;
-  private given = 0;
+  private emitted = 0;
   private last = 0;
 
   constructor(
@@ -22,7 +22,7 @@ export class RecordOutput {
 
   /** Number of events and runs of other text emitted. */
   get count(): number {
-    return this.given;
+    return this.emitted;
   }
 
   /** File offset after the last one emitted; 0 if places do not apply. */
@@ -32,7 +32,7 @@ export class RecordOutput {
 
   /** Emits a log message, which is usually exactly one event. */
   message(message: string, place: SourcePlace | undefined, origin: Origin): void {
-    const lines = withLineEnds(message);
+    const lines = unescapeEvent(message);
     // Some collectors turn LF into CR. If both occur, CR is just text.
     const text = lines.includes('\n') ? lines : lines.replaceAll('\r', '\n');
     const parts = Array.from(segments(text));
@@ -59,7 +59,7 @@ export class RecordOutput {
     place: SourcePlace | undefined,
     { stream, cluster }: Origin,
   ): void {
-    this.told(place);
+    this.markEmitted(place);
     this.sink.event({
       kind,
       message,
@@ -72,19 +72,19 @@ export class RecordOutput {
 
   /** @param bytes size in the file; defaults to the text's UTF-8 length */
   foreign(text: string, bytes: number | undefined, place: SourcePlace | undefined): void {
-    this.told(place);
+    this.markEmitted(place);
     // An invalid byte re-encodes as three, so cap the size.
     const most = place?.length ?? Infinity;
     this.sink.note({
       kind: 'foreign',
       place,
       bytes: bytes ?? Math.min(new TextEncoder().encode(text).length, most),
-      text: text.slice(0, longestNote),
+      text: text.slice(0, maxNoteLength),
     });
   }
 
-  private told(place: SourcePlace | undefined): void {
-    this.given++;
+  private markEmitted(place: SourcePlace | undefined): void {
+    this.emitted++;
     if (place !== undefined) this.last = place.offset + place.length;
   }
 
@@ -106,7 +106,7 @@ export class RecordOutput {
   }
 
   private damaged(damage: Damage, lost: number, place: SourcePlace | undefined): void {
-    this.told(place);
+    this.markEmitted(place);
     this.sink.note({ kind: 'damaged', place, damage, lost });
   }
 
@@ -122,19 +122,19 @@ export class RecordOutput {
     notePlace = place,
   ): void {
     const { inside, depth = 0 } = this.options;
-    if (inside === undefined || depth === deepest) {
+    if (inside === undefined || depth === maxDepth) {
       this.damaged('deep', bytes.length, notePlace);
       return;
     }
     const sink: ContainerSink = {
       event: ({ kind, message, stream, cluster }) => {
         this.event(kind, message, place, { stream, cluster });
-        this.told(notePlace);
+        this.markEmitted(notePlace);
       },
       note: (note) => {
         // Mark these bytes as reported, so the outer record does not count them as lost.
         if (note.kind === 'foreign' || (note.kind === 'damaged' && (note.lost ?? 0) > 0))
-          this.told(notePlace);
+          this.markEmitted(notePlace);
         this.sink.note(note.kind === 'blank' ? note : { ...note, place: notePlace });
       },
     };

@@ -72,7 +72,7 @@ class RecordWindow {
     return this.rest.length >= this.longest;
   }
 
-  look(): WindowText {
+  peek(): WindowText {
     const bytes = new ByteText(this.rest.bytes, this.options.asciiText?.(this.rest.bytes));
     const { text } = bytes;
     const { offset } = this;

@@ -14,13 +14,13 @@ export const escapedEvent = `(?:${time}(?=\\\\{1,4}[nr]|#01[25])|\\{[\\\\#][\\\\
 const escapedStart = new RegExp(`^\\s*${escapedEvent}`);
 
 /** Unescapes a one-line event. Other text is returned unchanged. */
-export function withLineEnds(text: string): string {
+export function unescapeEvent(text: string): string {
   if (!escapedStart.test(text)) return text;
   if (/[\\#]/.exec(text)?.[0] === '#') return syslogMessage(text);
   const before = text.replace(/\\(?:["\\/bfnrt]|u[\da-fA-F]{4})/g, (escape) =>
     String(JSON.parse(`"${escape}"`)),
   );
-  return before === text ? text : withLineEnds(before);
+  return before === text ? text : unescapeEvent(before);
 }
 
 /**

@@ -6,7 +6,7 @@ export const lineEndSample = 1 << 16;
 /**
  * More CRs than this before the first LF must be line endings: a first line holds only the time.
  */
-const mostInText = 4;
+const maxInText = 4;
 
 const lineFeed = 0x0a;
 const carriageReturn = 0x0d;
@@ -25,14 +25,14 @@ export function hasBareReturns(head: Uint8Array, isWhole: boolean): boolean | un
     return isWhole || sample.length === lineEndSample ? sample.includes(carriageReturn) : undefined;
   let count = 0;
   for (let at = 0; at < feed - 1; at++) if (sample[at] === carriageReturn) count++;
-  return count > mostInText;
+  return count > maxInText;
 }
 
 /** Converts CR-only line endings to LF in the start of a log. */
 export function withLineFeeds(head: string): string {
   const feed = head.indexOf('\n');
   const first = feed < 0 ? head : head.slice(0, feed - 1);
-  const least = feed < 0 ? 1 : mostInText + 1;
+  const least = feed < 0 ? 1 : maxInText + 1;
   return first.split('\r', least + 1).length > least ? head.replaceAll('\r', '\n') : head;
 }
 

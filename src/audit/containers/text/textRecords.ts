@@ -10,7 +10,7 @@ import { PendingBytes } from '../records/pendingBytes';
 type EventSegment = Segment & { readonly kind: 'audit' | 'certificate' };
 
 /** In bytes. CloudWatch Logs limits an event to 1 MiB. */
-const longestEvent = 4 << 20;
+const maxEventLength = 4 << 20;
 
 /**
  * Streams events out of any text container. The last event is held until the next one starts or the
@@ -50,14 +50,14 @@ export class TextRecords implements Unwrapper {
 
   push(bytes: Uint8Array): void {
     this.length += bytes.length;
-    this.rest.add(bytes, longestEvent, () => {
+    this.rest.add(bytes, maxEventLength, () => {
       if (this.rest.length >= this.enough) this.read(false);
     });
   }
 
   end(): void {
     this.read(true);
-    this.tellOther();
+    this.reportOther();
     const blank = this.length - this.accounted;
     if (blank > 0) this.sink.note({ kind: 'blank', bytes: blank });
   }
@@ -66,15 +66,15 @@ export class TextRecords implements Unwrapper {
     const bytes = new ByteText(this.rest.bytes);
     const { text } = bytes;
     const whole = ended ? text.length : wholeLines(text);
-    const kept = this.give(bytes, text.slice(0, whole), ended);
+    const kept = this.emit(bytes, text.slice(0, whole), ended);
     this.line += countLineEnds(text, 0, kept);
     this.offset += kept;
     this.rest.drop(kept);
-    this.enough = Math.min(2 * this.rest.length, longestEvent);
-    if (ended || this.rest.length < longestEvent) return;
+    this.enough = Math.min(2 * this.rest.length, maxEventLength);
+    if (ended || this.rest.length < maxEventLength) return;
     // Do not report a normal event followed by lots of whitespace.
     const length = text.slice(kept).trimEnd().length;
-    const isLong = length > longestEvent / 4;
+    const isLong = length > maxEventLength / 4;
     if (isLong && this.offset !== this.longEnd) {
       this.sink.note({ kind: 'damaged', place: this.place(0, 0, length), damage: 'long' });
     }
@@ -83,38 +83,38 @@ export class TextRecords implements Unwrapper {
   }
 
   /** Emits the complete segments and returns the offset of the rest. */
-  private give(bytes: ByteText, text: string, ended: boolean): number {
+  private emit(bytes: ByteText, text: string, ended: boolean): number {
     let lines = 0;
     let counted = 0;
-    const giveOne = (segment: Segment): void => {
+    const emitOne = (segment: Segment): void => {
       lines += countLineEnds(text, counted, segment.start);
       counted = segment.start;
       const { kind } = segment;
-      if (kind === 'between') this.giveOther(bytes, text, segment, lines);
-      else this.giveEvent(bytes, text, { ...segment, kind }, lines);
+      if (kind === 'between') this.addOther(bytes, text, segment, lines);
+      else this.emitEvent(bytes, text, { ...segment, kind }, lines);
     };
     /** An event may continue as long as only whitespace follows it. */
     let open: Segment | undefined;
     for (const segment of segments(text)) {
-      if (open !== undefined && goesOn(bytes, open, segment)) continue;
-      if (open !== undefined) giveOne(open);
+      if (open !== undefined && mayContinue(bytes, open, segment)) continue;
+      if (open !== undefined) emitOne(open);
       open = undefined;
-      if (segment.kind === 'between') giveOne(segment);
+      if (segment.kind === 'between') emitOne(segment);
       else open = segment;
     }
     if (open === undefined) return text.length;
     if (!ended) return open.start - indentationBefore(text, open.start).length;
-    giveOne(open);
+    emitOne(open);
     return text.length;
   }
 
-  private giveEvent(bytes: ByteText, text: string, segment: EventSegment, lines: number): void {
+  private emitEvent(bytes: ByteText, text: string, segment: EventSegment, lines: number): void {
     const { kind, end } = segment;
     this.accounted += end - segment.start;
     const first = skipBlanks(text, segment.start, end);
     const own = readPrefix(text, first);
     const prefix = own ?? this.lone?.prefix;
-    this.tellOther(own === undefined ? this.lone : undefined);
+    this.reportOther(own === undefined ? this.lone : undefined);
     const start = contentStart(text, segment.start, end);
     const indentation = indentationBefore(text, first);
     this.sink.event({
@@ -133,7 +133,7 @@ export class TextRecords implements Unwrapper {
     return indentation === '' ? text : text.replaceAll(`\n${indentation}`, '\n');
   }
 
-  private giveOther(bytes: ByteText, text: string, { start, end }: Segment, lines: number): void {
+  private addOther(bytes: ByteText, text: string, { start, end }: Segment, lines: number): void {
     const add = (from: number, to: number): void =>
       this.other.add(bytes, from, to, (at) =>
         this.place(at, lines + countLineEnds(text, start, at), 0),
@@ -152,7 +152,7 @@ export class TextRecords implements Unwrapper {
   }
 
   /** @param lone a trailing prefix to exclude, because it belongs to the next event */
-  private tellOther(lone?: LonePrefix): void {
+  private reportOther(lone?: LonePrefix): void {
     this.lone = undefined;
     this.accounted += this.other.length;
     const note = this.other.take(lone?.before);
@@ -166,7 +166,7 @@ export class TextRecords implements Unwrapper {
 }
 
 /** Whether an event may continue after the segment `next`. */
-function goesOn(bytes: ByteText, { kind }: Segment, next: Segment): boolean {
+function mayContinue(bytes: ByteText, { kind }: Segment, next: Segment): boolean {
   if (next.kind !== 'between') return false;
   if (bytes.isBlank(next.start, next.end)) return true;
   // A truncated object stops at control characters, but may continue after them.

@@ -4,13 +4,13 @@ import { documentedName } from '../../record/commands';
 import type { Gap } from '../../record/hsms';
 import type { KeyLife } from '../../record/keys';
 import { rowOf, type Place } from '../../record/recordLog';
-import { named } from '../names';
+import { formatName } from '../names';
 import type { RecordFacts } from '../recordFacts';
 import type { Value } from '../values';
 import type { FactRow, FactTable } from './factTable';
 
 /** Limits the evidence to the most recent failures. */
-const mostFailures = 20;
+const maxFailures = 20;
 
 const columns = {
   opcode: 'text',
@@ -93,8 +93,8 @@ class ActionRow implements FactRow<Columns> {
     const hadToken = record.hadToken(event);
     if (facts.lacksOtherHsms(time)) {
       // Only the logout shows that this HSM executed the commands, and so would have seen the token.
-      const stay = record.stayOf(event);
-      if (hadToken || stay === undefined || stay.named === stay.from) return undefined;
+      const hsmLogin = record.hsmLoginOf(event);
+      if (hadToken || hsmLogin === undefined || hsmLogin.named === hsmLogin.from) return undefined;
     }
     // A token may be approved on any HSM.
     const hsm = hadToken ? undefined : facts.hsmOf(event);
@@ -149,7 +149,7 @@ class ActionRow implements FactRow<Columns> {
   }
 
   get events(): readonly Place[] {
-    return [...this.failures.events.slice(-mostFailures), ...this.facts.evidenceOf(this.event)];
+    return [...this.failures.events.slice(-maxFailures), ...this.facts.evidenceOf(this.event)];
   }
 
   get gaps(): readonly Gap[] {
@@ -158,18 +158,18 @@ class ActionRow implements FactRow<Columns> {
 
   get sentence(): string {
     const { actor, user, facts, event } = this;
-    const by = actor.name === undefined ? l10n.t('Somebody') : named(actor.name);
-    const whom = user === undefined ? l10n.t('a user') : named(user);
+    const by = actor.name === undefined ? l10n.t('Somebody') : formatName(actor.name);
+    const whom = user === undefined ? l10n.t('a user') : formatName(user);
     const key = facts.keysOf(event).join(', ');
     const failures = this.failures.times.length;
-    const said = this.said(by, whom, key);
+    const summary = this.summary(by, whom, key);
     return failures === 0
-      ? said
-      : `${said} ${l10n.t('That login came after {0} refused passwords.', failures)}`;
+      ? summary
+      : `${summary} ${l10n.t('That login came after {0} refused passwords.', failures)}`;
   }
 
-  private said(by: string, whom: string, key: string): string {
-    const hsm = named(this.facts.hsmOf(this.event));
+  private summary(by: string, whom: string, key: string): string {
+    const hsm = formatName(this.facts.hsmOf(this.event));
     switch (this.opcode) {
       case 'CN_CREATE_USER':
       case 'CN_CREATE_CO':
@@ -192,7 +192,7 @@ class ActionRow implements FactRow<Columns> {
       case 'CN_INIT_TOKEN':
         return l10n.t('{0} was initialised.', hsm);
       default:
-        return l10n.t('{0} ran {1} on {2}.', by, named(this.opcode), hsm);
+        return l10n.t('{0} ran {1} on {2}.', by, formatName(this.opcode), hsm);
     }
   }
 }

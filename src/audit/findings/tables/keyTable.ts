@@ -3,7 +3,7 @@ import type { Gap, Hsm } from '../../record/hsms';
 import type { KeyLife } from '../../record/keys';
 import type { Change } from '../../record/presence';
 import type { Place } from '../../record/recordLog';
-import { named, namesOf } from '../names';
+import { formatName, formatNames } from '../names';
 import { settled, type RecordFacts } from '../recordFacts';
 import type { Value } from '../values';
 import type { FactRow, FactTable } from './factTable';
@@ -62,7 +62,7 @@ function missingOn(facts: RecordFacts, key: KeyLife, made: Change): readonly Hsm
   const { marks } = key;
   const unseen = members.filter(
     (hsm) =>
-      !marks.some((mark) => mark.hsm === hsm) && !hsm.fillings.some(({ at }) => at > made.time),
+      !marks.some((mark) => mark.hsm === hsm) && !hsm.restores.some(({ at }) => at > made.time),
   );
   const missing = unseen.filter(
     (hsm) =>
@@ -110,10 +110,10 @@ class KeyRow implements FactRow<Columns> {
 
   get sentence(): string {
     const { by, key, facts, made } = this;
-    const whose = by === undefined ? l10n.t('Somebody') : named(by);
+    const whose = by === undefined ? l10n.t('Somebody') : formatName(by);
     const missing = missingOn(facts, key, made) ?? [];
-    const said = l10n.t('{0} made key {1}.', whose, String(key.handle));
-    if (missing.length === 0) return said;
-    return `${said} ${l10n.t('It was not seen on {0}.', namesOf(missing.map(({ name }) => name)))}`;
+    const summary = l10n.t('{0} made key {1}.', whose, String(key.handle));
+    if (missing.length === 0) return summary;
+    return `${summary} ${l10n.t('It was not seen on {0}.', formatNames(missing.map(({ name }) => name)))}`;
   }
 }

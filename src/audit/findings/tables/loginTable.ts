@@ -2,14 +2,14 @@ import * as l10n from '@vscode/l10n';
 import { roleOf } from '../../record/clusterState';
 import type { Login } from '../../record/loginColumns';
 import type { Place } from '../../record/recordLog';
-import { timeWords } from '../../time/moments';
-import { named } from '../names';
+import { formatUtc } from '../../time/moments';
+import { formatName } from '../names';
 import type { RecordFacts } from '../recordFacts';
 import type { Value } from '../values';
 import type { FactRow, FactTable } from './factTable';
 
 /** Limits the evidence to the most recent failures. */
-const mostEvents = 20;
+const maxEvents = 20;
 
 const columns = {
   user: 'text',
@@ -62,7 +62,7 @@ class LoginRow implements FactRow<Columns> {
 
   get events(): readonly Place[] {
     const { events } = this.facts.failuresBefore(this.login.user, this.time);
-    return [...events.slice(-mostEvents), this.event];
+    return [...events.slice(-maxEvents), this.event];
   }
 
   get sentence(): string {
@@ -70,13 +70,13 @@ class LoginRow implements FactRow<Columns> {
     const { times } = this.facts.failuresBefore(user, this.time);
     const [first] = times;
     return first === undefined
-      ? l10n.t('{0} logged in to {1}.', named(user), named(hsm))
+      ? l10n.t('{0} logged in to {1}.', formatName(user), formatName(hsm))
       : l10n.t(
           '{0} logged in to {1} after {2} refused passwords since {3}.',
-          named(user),
-          named(hsm),
+          formatName(user),
+          formatName(hsm),
           times.length,
-          timeWords(first),
+          formatUtc(first),
         );
   }
 }

@@ -1,11 +1,11 @@
 import * as l10n from '@vscode/l10n';
 import { roleOf } from '../../record/clusterState';
 import type { Gap, Hsm } from '../../record/hsms';
-import { isOn, lastFilling, lastMark, placesAt, type Change } from '../../record/presence';
+import { isOn, lastRestore, lastMark, hsmsHolding, type Change } from '../../record/presence';
 import type { Place } from '../../record/recordLog';
 import type { UserLife } from '../../record/users';
-import { duration } from '../../time/moments';
-import { named, namesOf } from '../names';
+import { formatDuration } from '../../time/moments';
+import { formatName, formatNames } from '../names';
 import { settled, type RecordFacts } from '../recordFacts';
 import type { Where } from '../rule';
 import type { Value } from '../values';
@@ -27,7 +27,7 @@ export const userTable: FactTable<Columns> = {
   *rows(facts) {
     const { record, end } = facts;
     for (const user of record.users) {
-      const on = placesAt(user, record.hsms, end);
+      const on = hsmsHolding(user, record.hsms, end);
       if (on === undefined || on.length === 0) continue;
       yield new UserRow(facts, user, on);
     }
@@ -68,7 +68,7 @@ class UserRow implements FactRow<Columns> {
   /** Whether no gap could hide a newer backup than the one the HSM seems to be restored from. */
   private isContentKnown(hsm: Hsm): boolean {
     const { facts, time } = this;
-    const { at, backup } = lastFilling(hsm, time) ?? {};
+    const { at, backup } = lastRestore(hsm, time) ?? {};
     if (at === undefined || typeof backup !== 'object') return true;
     return facts.gapsBetween(backup.at, at).length === 0;
   }
@@ -79,19 +79,20 @@ class UserRow implements FactRow<Columns> {
    */
   private isMissingOn(hsm: Hsm, time: number): boolean {
     const { facts, user } = this;
-    const told = Math.max(user.made?.time ?? -Infinity, this.deletion?.time ?? -Infinity);
-    if (isOn(user, hsm, time) || time <= told + settled) return false;
-    const filling = lastFilling(hsm, time);
-    const said = lastMark(user.marks, hsm, time);
-    if (said?.isThere === false && said.time >= (filling?.at ?? -Infinity)) return true;
-    if (told === -Infinity || facts.gapsBetween(told, time, hsm.name).length > 0) return false;
-    if (filling === undefined || filling.at <= told) {
-      return hsm.first <= told && facts.wroteAfter(hsm, told);
+    const changedAt = Math.max(user.made?.time ?? -Infinity, this.deletion?.time ?? -Infinity);
+    if (isOn(user, hsm, time) || time <= changedAt + settled) return false;
+    const restore = lastRestore(hsm, time);
+    const mark = lastMark(user.marks, hsm, time);
+    if (mark?.isThere === false && mark.time >= (restore?.at ?? -Infinity)) return true;
+    if (changedAt === -Infinity || facts.gapsBetween(changedAt, time, hsm.name).length > 0)
+      return false;
+    if (restore === undefined || restore.at <= changedAt) {
+      return hsm.first <= changedAt && facts.wroteAfter(hsm, changedAt);
     }
     if (!this.isContentKnown(hsm)) return false;
-    const { backup } = filling;
+    const { backup } = restore;
     if (typeof backup === 'string') return backup === 'nothing';
-    return backup.at <= told || this.isMissingOn(backup.hsm, backup.at);
+    return backup.at <= changedAt || this.isMissingOn(backup.hsm, backup.at);
   }
 
   /** When the user was last logged in, or else created. */
@@ -142,14 +143,16 @@ class UserRow implements FactRow<Columns> {
 
   get sentence(): string {
     const { user, on, missingOn } = this;
-    const name = named(user.name);
+    const name = formatName(user.name);
     if (missingOn.length > 0) {
-      const [there, missing] = [on, missingOn].map((hsms) => namesOf(hsms.map((hsm) => hsm.name)));
+      const [there, missing] = [on, missingOn].map((hsms) =>
+        formatNames(hsms.map((hsm) => hsm.name)),
+      );
       return this.deletion === undefined
         ? l10n.t('{0} is on {1}, and not on {2}.', name, there ?? '', missing ?? '')
         : l10n.t('{0} was deleted, and is still on {1}.', name, there ?? '');
     }
-    const silence = duration(BigInt(Math.round(this.silence)));
+    const silence = formatDuration(BigInt(Math.round(this.silence)));
     return l10n.t('{0} was not logged in for {1}.', name, silence);
   }
 }

@@ -8,11 +8,11 @@ import {
   type ShownTable,
   reportTitle,
   moreRows,
-  cellWords,
+  formatCell,
   eventTitle,
-  sourceWords,
+  formatEventSource,
 } from '../shownReport';
-import { timeWords } from '../../time/moments';
+import { formatUtc } from '../../time/moments';
 import { stylesheet } from './stylesheet';
 
 /** Writes a self-contained, printable page without scripts. */
@@ -60,7 +60,7 @@ ${stylesheet}</style>
 <body>
 <main>
 <h1>${title}</h1>
-<p>${html(l10n.t('{0} to {1}, UTC', timeWords(from), timeWords(to)))}</p>
+<p>${html(l10n.t('{0} to {1}, UTC', formatUtc(from), formatUtc(to)))}</p>
 <ul class="summary">${summary.map((one) => `<li>${line(one)}</li>`).join('')}</ul>
 <h2>${html(l10n.t('Where to find what'))}</h2>
 `;
@@ -114,7 +114,7 @@ function cellText(
     const isList = typeof value === 'object' && value !== null && value.length > 1;
     return isList
       ? value.map((one) => line(String(one))).join('<br>')
-      : line(cellWords(table, row, key));
+      : line(formatCell(table, row, key));
   }
   return report.sections
     .filter(({ id }) => (value as readonly string[]).includes(id))
@@ -146,12 +146,12 @@ function spansText(spans: readonly HsmSpan[], { from, to }: ShownReport): string
     ['gap', l10n.t('events are missing')],
   ] as const;
   const words = legend.map(([kind, word]) => `<i class="${kind}"></i> ${html(word)}`).join(' ');
-  const ends = `<div class="ends"><span>${timeWords(from)}</span><span>${timeWords(to)}</span></div>`;
+  const ends = `<div class="ends"><span>${formatUtc(from)}</span><span>${formatUtc(to)}</span></div>`;
   return `<div class="spans">\n${rows.join('')}${ends}\n<p class="legend">${words}</p>\n</div>\n`;
 }
 
 function eventText(event: EvidenceEvent): string {
-  const title = `<b>${html(eventTitle(event.event))}</b> ${html(sourceWords(event))}`;
+  const title = `<b>${html(eventTitle(event.event))}</b> ${html(formatEventSource(event))}`;
   const text = html(printableLines(event.text).trimEnd());
   return `<div class="event" id="event-${event.event}"><p>${title}</p>\n<pre>${text}</pre></div>\n`;
 }

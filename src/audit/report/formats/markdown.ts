@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { escaped } from '../../export/markdown';
+import { escapeMarkdown } from '../../export/markdown';
 import { printableLines } from '../../text/printable';
 import type { AuditReport, EvidenceEvent, ReportWriter } from '../report';
 import {
@@ -8,12 +8,12 @@ import {
   type ShownReport,
   type ShownTable,
   reportTitle,
-  cellWords,
+  formatCell,
   moreRows,
   eventTitle,
-  sourceWords,
+  formatEventSource,
 } from '../shownReport';
-import { timeWords } from '../../time/moments';
+import { formatUtc } from '../../time/moments';
 
 export function markdownWriter(report: AuditReport): ReportWriter {
   const shown = shownReport(report);
@@ -22,8 +22,8 @@ export function markdownWriter(report: AuditReport): ReportWriter {
 
 function* head(report: ShownReport): Generator<string, void, undefined> {
   const { from, to, summary, controls, sections } = report;
-  yield `# ${reportTitle()}\n\n${l10n.t('{0} to {1}, UTC', timeWords(from), timeWords(to))}\n\n`;
-  yield `${summary.map((one) => `- ${prose(one)}\n`).join('')}\n## ${escaped(l10n.t('Where to find what'))}\n\n`;
+  yield `# ${reportTitle()}\n\n${l10n.t('{0} to {1}, UTC', formatUtc(from), formatUtc(to))}\n\n`;
+  yield `${summary.map((one) => `- ${prose(one)}\n`).join('')}\n## ${escapeMarkdown(l10n.t('Where to find what'))}\n\n`;
   yield* tableText(controls, report);
   for (const section of sections) {
     yield `## ${prose(numberedTitle(section))}\n\n`;
@@ -43,13 +43,13 @@ function* tableText(table: ShownTable, report: ShownReport): Generator<string, v
     return;
   }
   yield `| ${Object.values(columns)
-    .map(({ title }) => escaped(title))
+    .map(({ title }) => escapeMarkdown(title))
     .join(' | ')} |\n| ${keys.map(() => '---').join(' | ')} |\n`;
   for (const row of rows) {
     const cells = keys.map((key) => {
       const { [key]: value } = row;
       if (key === 'evidence') return (value as readonly number[]).map(eventLink).join(', ');
-      if (key !== 'sections') return prose(cellWords(table, row, key));
+      if (key !== 'sections') return prose(formatCell(table, row, key));
       return report.sections
         .filter(({ id }) => (value as readonly string[]).includes(id))
         .map((section) => `[${prose(numberedTitle(section))}](#${anchor(numberedTitle(section))})`)
@@ -62,7 +62,7 @@ function* tableText(table: ShownTable, report: ShownReport): Generator<string, v
 
 /** Escapes prose, except for dots and colons before a space, which start no link or list. */
 function prose(text: string): string {
-  return escaped(text).replace(/(?<!^\d*)\\([.:])(?=\s|$)/g, '$1');
+  return escapeMarkdown(text).replace(/(?<!^\d*)\\([.:])(?=\s|$)/g, '$1');
 }
 
 /** The anchor that Markdown renderers generate for a heading. */
@@ -81,6 +81,6 @@ function eventText(event: EvidenceEvent): string {
   const text = printableLines(event.text).trimEnd();
   const longest = Math.max(2, ...[...text.matchAll(/`+/g)].map(([run]) => run.length));
   const fence = '`'.repeat(longest + 1);
-  const title = escaped(eventTitle(event.event));
-  return `#### ${title}\n\n${prose(sourceWords(event))}\n\n${fence}text\n${text}\n${fence}\n\n`;
+  const title = escapeMarkdown(eventTitle(event.event));
+  return `#### ${title}\n\n${prose(formatEventSource(event))}\n\n${fence}text\n${text}\n${fence}\n\n`;
 }

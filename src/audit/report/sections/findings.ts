@@ -1,5 +1,10 @@
 import * as l10n from '@vscode/l10n';
-import { type Finding, findingsByRule, type RuleFindings, levelWord } from '../../findings/finding';
+import {
+  type Finding,
+  findingsByRule,
+  type RuleFindings,
+  formatLevel,
+} from '../../findings/finding';
 import type { Gap } from '../../record/hsms';
 import type { RecordRow } from '../recordTable';
 import type { ReportPart, ReportSection, ReportTable } from '../report';
@@ -37,7 +42,7 @@ export function findingsSection(section: SectionFacts): ReportSection {
 function rulePart(section: SectionFacts, { rule, level, found }: RuleFindings): ReportPart {
   const { falsepositives, references } = rule;
   return {
-    title: `${l10n.t(rule.title)} (${levelWord(level)}) [${rule.id}]`,
+    title: `${l10n.t(rule.title)} (${formatLevel(level)}) [${rule.id}]`,
     texts: [
       l10n.t(rule.description),
       ...(falsepositives.length === 0
@@ -55,7 +60,7 @@ function rulePart(section: SectionFacts, { rule, level, found }: RuleFindings): 
 }
 
 /** Per finding. Further gaps are only counted. */
-const mostGaps = 5;
+const maxGaps = 5;
 
 function findingTable({ citations }: SectionFacts, found: readonly Finding[]): ReportTable {
   return {
@@ -75,7 +80,7 @@ function findingTable({ citations }: SectionFacts, found: readonly Finding[]): R
     forPrograms: ['rule', 'title', ...(found[0]?.exception === undefined ? ['exception'] : [])],
     rows: found.map((finding): RecordRow => {
       const { time, rule, level, sentence, sure, gaps, exception, events } = finding;
-      const some = gaps.slice(0, mostGaps).map(gapWords);
+      const some = gaps.slice(0, maxGaps).map(formatGap);
       const more = gaps.length - some.length;
       return citations.cite(
         {
@@ -94,7 +99,7 @@ function findingTable({ citations }: SectionFacts, found: readonly Finding[]): R
   };
 }
 
-function gapWords({ hsm, first, last }: Gap): string {
+function formatGap({ hsm, first, last }: Gap): string {
   const [from, to] = [first, last].map((number) => `0x${number.toString(16)}`);
   return from === to ? `${hsm} ${from}` : `${hsm} ${from}–${to}`;
 }

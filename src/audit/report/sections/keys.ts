@@ -5,8 +5,14 @@ import { rowOf } from '../../record/recordLog';
 import type { StateChanges } from '../../record/stateChanges';
 import type { ReportPart, ReportSection, ReportTable } from '../report';
 import { keyColumns } from '../stateTables';
-import { timeWords } from '../../time/moments';
-import { type SectionFacts, periodOf, eventColumn, made, changePart } from './sectionFacts';
+import { formatUtc } from '../../time/moments';
+import {
+  type SectionFacts,
+  periodOf,
+  eventColumn,
+  creationEvidence,
+  changePart,
+} from './sectionFacts';
 
 /** Commands that export, import or share a key. */
 export const keyMoves: Readonly<Record<string, () => string>> = {
@@ -28,7 +34,7 @@ export function keysSection(section: SectionFacts, changes: StateChanges): Repor
       columns: { ...keyColumns(), ...eventColumn() },
       rows: stateAt(facts.record, time)
         .keys.filter(({ kind }) => kind !== 'session')
-        .map((key) => citations.cite(key, made(facts, key.event))),
+        .map((key) => citations.cite(key, creationEvidence(facts, key.event))),
     },
   });
   const isOfSession = ({ kind }: { readonly kind: string | null }): boolean => kind === 'session';
@@ -49,10 +55,10 @@ export function keysSection(section: SectionFacts, changes: StateChanges): Repor
       },
       at(
         'keysBefore',
-        l10n.t('At the beginning, {0}', timeWords(Math.max(facts.from, begin))),
+        l10n.t('At the beginning, {0}', formatUtc(Math.max(facts.from, begin))),
         begin,
       ),
-      at('keysAfter', l10n.t('At the end, {0}', timeWords(end)), end),
+      at('keysAfter', l10n.t('At the end, {0}', formatUtc(end)), end),
       changePart(section, lasting, 'keys', 'keyChanges', changed),
       {
         ...changePart(section, { ...changes, keys: ofSessions }, 'keys', 'sessionKeys', changed),

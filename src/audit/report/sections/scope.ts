@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import type { ReportSection } from '../report';
-import { timeWords } from '../../time/moments';
+import { formatUtc } from '../../time/moments';
 import type { SectionFacts } from './sectionFacts';
 
 /** Lists the input files and explains the background and terms. */
@@ -28,8 +28,8 @@ export function scopeSection(section: SectionFacts): ReportSection {
           ),
           l10n.t(
             'The logs go from {0} to {1}. All events were read, also those before the time of this report. Times are in UTC.',
-            timeWords(record.first),
-            timeWords(record.last),
+            formatUtc(record.first),
+            formatUtc(record.last),
           ),
           l10n.t(
             '{0} The same files, rules and version give the same report, byte for byte.',

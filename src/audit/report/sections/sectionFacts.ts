@@ -58,7 +58,10 @@ export class Citations {
 }
 
 /** The evidence for the creation of a user or key. */
-export function made(facts: SectionFacts['facts'], event: Place | undefined): readonly Place[] {
+export function creationEvidence(
+  facts: SectionFacts['facts'],
+  event: Place | undefined,
+): readonly Place[] {
   return event === undefined ? [] : facts.evidenceOf(event);
 }
 

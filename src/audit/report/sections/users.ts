@@ -4,8 +4,14 @@ import type { StateChanges } from '../../record/stateChanges';
 import type { RecordRow } from '../recordTable';
 import type { ReportPart, ReportSection, ReportTable } from '../report';
 import { userColumns } from '../stateTables';
-import { timeWords } from '../../time/moments';
-import { type SectionFacts, periodOf, eventColumn, made, changePart } from './sectionFacts';
+import { formatUtc } from '../../time/moments';
+import {
+  type SectionFacts,
+  periodOf,
+  eventColumn,
+  creationEvidence,
+  changePart,
+} from './sectionFacts';
 
 /** Lists the users, their changes and their logins. */
 export function usersSection(section: SectionFacts, changes: StateChanges): ReportSection {
@@ -18,7 +24,7 @@ export function usersSection(section: SectionFacts, changes: StateChanges): Repo
       title,
       columns: { ...userColumns(), ...eventColumn() },
       rows: stateAt(facts.record, time).users.map((user) =>
-        citations.cite(user, made(facts, user.event)),
+        citations.cite(user, creationEvidence(facts, user.event)),
       ),
     },
   });
@@ -28,10 +34,10 @@ export function usersSection(section: SectionFacts, changes: StateChanges): Repo
     parts: [
       at(
         'usersBefore',
-        l10n.t('At the beginning, {0}', timeWords(Math.max(facts.from, begin))),
+        l10n.t('At the beginning, {0}', formatUtc(Math.max(facts.from, begin))),
         begin,
       ),
-      at('usersAfter', l10n.t('At the end, {0}', timeWords(end)), end),
+      at('usersAfter', l10n.t('At the end, {0}', formatUtc(end)), end),
       changePart(section, changes, 'users', 'userChanges', l10n.t('Changes in this period')),
       changePart(section, changes, 'quorum', 'quorum', l10n.t('Quorum settings')),
       { title: l10n.t('Logins'), table: accessTable(section) },

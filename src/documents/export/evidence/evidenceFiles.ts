@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import type * as vscode from 'vscode';
-import type { GivenRules } from '../../../audit/findings/rule';
+import type { LoadedRules } from '../../../audit/findings/rule';
 import { baseName } from '../../files/tabName';
 import { exportPieces, type EventList } from '../exportedEvents';
 import { inSlices, type Slicing } from '../../../audit/slices';
@@ -37,7 +37,7 @@ export interface EvidenceRequest {
   readonly now: number;
   readonly version: string;
   /** The rules for the report. Defaults to the bundled rules. */
-  readonly rules?: GivenRules;
+  readonly rules?: LoadedRules;
 }
 
 export interface EvidenceRun {

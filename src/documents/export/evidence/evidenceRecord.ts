@@ -1,6 +1,6 @@
 import type { NamedLog } from '../../../audit/decoded/decodedView';
 import { clusterLog } from '../../../audit/decoded/viewRecords';
-import type { GivenRules } from '../../../audit/findings/rule';
+import type { LoadedRules } from '../../../audit/findings/rule';
 import { ClusterRecord } from '../../../audit/record/clusterRecord';
 import type { Gap } from '../../../audit/record/hsms';
 import { logOf } from '../../../audit/record/recordLog';
@@ -11,7 +11,7 @@ import type { EvidenceGap, EvidenceSource } from './manifest';
 type SourceFacts = Pick<EvidenceSource, 'complete' | 'excerpt' | 'range'>;
 
 /** Whether the source was filtered, so that omitted events would look like gaps. */
-function isChosen({ excerpt }: SourceFacts): boolean {
+function isFiltered({ excerpt }: SourceFacts): boolean {
   return excerpt !== undefined && excerpt !== 'time range';
 }
 
@@ -21,7 +21,7 @@ export function* recordOf(
   sources: readonly SourceFacts[],
 ): Generator<undefined, ClusterRecord | undefined, undefined> {
   const clusters = new Set(logs.flatMap(({ cluster }) => cluster ?? []));
-  if (clusters.size > 1 || sources.some(isChosen)) return undefined;
+  if (clusters.size > 1 || sources.some(isFiltered)) return undefined;
   return yield* ClusterRecord.inSteps(logs.map(clusterLog));
 }
 
@@ -68,7 +68,7 @@ export function reportOn(
   logs: readonly NamedLog[],
   sources: readonly EvidenceSource[],
   version: string,
-  rules: GivenRules | undefined,
+  rules: LoadedRules | undefined,
 ): Generator<undefined, string, undefined> {
   return logReport({
     record,

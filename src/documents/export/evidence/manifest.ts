@@ -1,5 +1,5 @@
 import type { NamedLog, ShownEvent } from '../../../audit/decoded/decodedView';
-import { Ended } from '../../../audit/event/ended';
+import { OutcomeCode } from '../../../audit/event/ended';
 import { isoMicroseconds } from '../../../audit/time/moments';
 
 export interface EventCounts {
@@ -91,7 +91,7 @@ export function eventCounts(logs: readonly NamedLog[], events: Iterable<ShownEve
     const table = logs[log]?.log.table;
     if (table === undefined) continue;
     count++;
-    if (table.ended(row) === Ended.failure) failures++;
+    if (table.ended(row) === OutcomeCode.failure) failures++;
     const time = table.time(row);
     if (time < first) first = time;
     if (time > last) last = time;

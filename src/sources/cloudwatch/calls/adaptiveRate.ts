@@ -4,11 +4,11 @@ import type { Clock } from '../../clock';
  * Initial requests per second if the quota is unknown. Nearly every region and account allows this
  * for most calls.
  */
-const usualStart = 10;
+const defaultStartRate = 10;
 /** Initial share of a known quota. The rest is left to other callers until it proves to be free. */
 const startShare = 0.8;
 /** The floor, however busy other callers are. */
-const leastRate = 1;
+const minRate = 1;
 /**
  * Idle time that a burst may make up for, in ms, before and after a limit is known. Kept small
  * because a throttled burst reveals nothing about the sustained rate.
@@ -18,7 +18,7 @@ const laterBurst = 120;
 /** Rate increase per response while no limit is known. */
 const quickStep = 3;
 /** Caps the rate at this multiple of the measured response rate. */
-const mostLead = 1.5;
+const maxLead = 1.5;
 /** Growth per second up to `safeShare`, as a share of the known limit. */
 const recoveryShare = 1;
 /** The rest of the known limit is left to other callers. */
@@ -28,13 +28,13 @@ const probeShare = 0.05;
 /**
  * The estimated limit is at least this share of the throttled rate, as throttling may be momentary.
  */
-const leastLimitShare = 0.7;
+const minLimitShare = 0.7;
 /** Throttling within this many responses sets no limit: the initial burst may have caused it. */
 const fewAnswers = 8;
 /** How long `isThrottled` stays true, in ms. */
-const heldDown = 3000;
+const throttledMs = 3000;
 /** Window for measuring the response rate, in ms. */
-const measured = 2000;
+const windowMs = 2000;
 
 interface Waiter {
   readonly resolve: () => void;
@@ -64,7 +64,7 @@ export class AdaptiveRate {
     quota?: number,
   ) {
     this.limit = quota;
-    this.rate = quota === undefined ? usualStart : startShare * quota;
+    this.rate = quota === undefined ? defaultStartRate : startShare * quota;
     this.calmSince = clock.now();
     this.grownAt = this.calmSince;
   }
@@ -76,7 +76,7 @@ export class AdaptiveRate {
 
   /** Whether the service throttled recently. */
   get isThrottled(): boolean {
-    return this.clock.now() - this.halvedAt < heldDown;
+    return this.clock.now() - this.halvedAt < throttledMs;
   }
 
   /** Whether requests are queued. */
@@ -85,7 +85,7 @@ export class AdaptiveRate {
   }
 
   /** Resolves when the next request may be sent, in FIFO order. Rejects on abort. */
-  async turn(signal?: AbortSignal): Promise<void> {
+  async acquire(signal?: AbortSignal): Promise<void> {
     signal?.throwIfAborted();
     if (this.waiters.length === 0 && this.take()) return;
     await new Promise<void>((resolve, reject) => {
@@ -109,11 +109,11 @@ export class AdaptiveRate {
     const now = this.clock.now();
     this.answered++;
     this.answers.push(now);
-    while ((this.answers[0] ?? now) < now - measured) this.answers.shift();
+    while ((this.answers[0] ?? now) < now - windowMs) this.answers.shift();
     const seconds = Math.max(0, now - this.grownAt) / 1000;
     this.grownAt = now;
     // An unused rate proves nothing, however long it goes unthrottled.
-    const most = Math.max(this.limit ?? usualStart, mostLead * this.answersASecond(now));
+    const most = Math.max(this.limit ?? defaultStartRate, maxLead * this.responsesPerSecond(now));
     if (this.limit === undefined) {
       this.rate = Math.min(this.rate + quickStep, most);
       return;
@@ -133,19 +133,19 @@ export class AdaptiveRate {
     if (sentAt <= this.halvedAt) return;
     const now = this.clock.now();
     // Throttling right after a halving comes from the backlog, not from a lower limit.
-    const isBacklog = now - this.halvedAt < measured;
+    const isBacklog = now - this.halvedAt < windowMs;
     const met = isBacklog ? (this.limit ?? this.rate) : this.rate;
-    const taken = Math.max(this.answersASecond(now), this.rate * leastLimitShare);
-    if (this.answered > fewAnswers) this.limit = Math.max(leastRate, Math.min(met, taken));
+    const taken = Math.max(this.responsesPerSecond(now), this.rate * minLimitShare);
+    if (this.answered > fewAnswers) this.limit = Math.max(minRate, Math.min(met, taken));
     this.halvedAt = now;
     this.calmSince = now;
     this.grownAt = now;
-    this.rate = Math.max(leastRate, this.rate / 2);
+    this.rate = Math.max(minRate, this.rate / 2);
     this.nextAt = Math.max(this.nextAt, now + 1000 / this.rate);
   }
 
-  private answersASecond(now: number): number {
-    const since = Math.max(this.answers[0] ?? now, now - measured);
+  private responsesPerSecond(now: number): number {
+    const since = Math.max(this.answers[0] ?? now, now - windowMs);
     const recent = this.answers.filter((at) => at >= since).length;
     return (recent * 1000) / Math.max(250, now - since);
   }

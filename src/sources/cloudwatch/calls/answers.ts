@@ -5,7 +5,7 @@ type Token = 'nextToken' | 'NextToken';
 
 type Place<Name extends Token> = Partial<Readonly<Record<Name, string>>>;
 
-interface PagedAnswer<Answer> {
+interface PagedResponse<Answer> {
   readonly answer: Answer;
   readonly hasMore: boolean;
 }
@@ -14,7 +14,7 @@ interface PagedAnswer<Answer> {
  * Returns the next pagination token, or undefined on the last page. AWS emulators end a list with
  * an empty token or by repeating the one they were sent.
  */
-export function nextPlace(
+export function nextPageToken(
   given: string | undefined,
   asked: string | undefined,
 ): string | undefined {
@@ -25,18 +25,18 @@ export function nextPlace(
  * Yields each response of a paginated call.
  * @param ask requests the page for a token, or the first page
  */
-export async function* answers<
+export async function* paginate<
   Name extends Token,
   Answer extends Partial<Readonly<Record<Name, string | undefined>>>,
 >(
   name: Name,
   ask: (place: Place<Name>) => Promise<Answer>,
-): AsyncGenerator<PagedAnswer<Answer>, void, undefined> {
+): AsyncGenerator<PagedResponse<Answer>, void, undefined> {
   let token: string | undefined;
   for (;;) {
     const place = token === undefined ? {} : { [name]: token };
     const answer = await ask(place as Place<Name>);
-    token = nextPlace(answer[name], token);
+    token = nextPageToken(answer[name], token);
     yield { answer, hasMore: token !== undefined };
     if (token === undefined) return;
   }
@@ -52,14 +52,14 @@ export async function* pages<
   ask: (place: Place<Name>) => Promise<Answer>,
   itemsOf: (answer: Answer) => readonly Item[],
 ): AsyncGenerator<ListPage<Item>, void, undefined> {
-  for await (const { answer, hasMore } of answers(name, ask)) {
+  for await (const { answer, hasMore } of paginate(name, ask)) {
     const items = itemsOf(answer);
     if (items.length > 0 || !hasMore) yield { items, hasMore };
   }
 }
 
 /** Collects the items of all pages. */
-export async function everything<Item>(
+export async function collectItems<Item>(
   pages: AsyncIterable<ListPage<Item>>,
 ): Promise<readonly Item[]> {
   const all: Item[] = [];

@@ -12,7 +12,7 @@ import {
   callOptions,
   type ClientOptions,
   clientSettings,
-  refuseEmptyAnswers,
+  rejectEmptyResponses,
 } from './clientSettings';
 import { serviceConnection, type ServiceConnection } from './serviceConnection';
 
@@ -80,7 +80,7 @@ export async function borrowedClient(
       },
     ],
   });
-  refuseEmptyAnswers(client.middlewareStack);
+  rejectEmptyResponses(client.middlewareStack);
   const { endpointProvider } = client.config;
   client.config.endpointProvider = (parameters, context) => {
     const resolved = endpointProvider(parameters, context);

@@ -42,7 +42,7 @@ export async function clientSettings(
   const requestHandler = { ...timeouts, ...(await proxyAgents(proxy?.())) };
   const credentials =
     (await mfa?.credentials(connection, requestHandler)) ??
-    (requestHandler.httpsAgent && (await credentialsByWayOf(requestHandler, profile)));
+    (requestHandler.httpsAgent && (await proxiedCredentials(requestHandler, profile)));
   return {
     region,
     maxAttempts: 4,
@@ -68,7 +68,7 @@ async function proxyAgents(choice: ProxyChoice | undefined) {
 }
 
 /** The SDK's default credential chain, which would otherwise bypass the proxy for SSO. */
-async function credentialsByWayOf(requestHandler: object, profile: string | undefined) {
+async function proxiedCredentials(requestHandler: object, profile: string | undefined) {
   const { defaultProvider } = await import(
     /* webpackChunkName: "aws-logs" */ '@aws-sdk/credential-provider-node'
   );
@@ -82,7 +82,7 @@ async function credentialsByWayOf(requestHandler: object, profile: string | unde
  * Rejects responses with no members. AWS includes its lists even when they are empty, and a blank
  * response from a proxy or captive portal would look like an account without logs.
  */
-export function refuseEmptyAnswers<Input extends object, Output extends MetadataBearer>(
+export function rejectEmptyResponses<Input extends object, Output extends MetadataBearer>(
   stack: MiddlewareStack<Input, Output>,
 ): void {
   stack.add(

@@ -1,4 +1,4 @@
-import { set, type Environment } from '../login/profiles';
+import { nonEmpty, type Environment } from '../login/profiles';
 
 /** Returns the proxy URL for a request, or undefined to connect directly. */
 export type ProxyChoice = (url: URL) => string | undefined;
@@ -15,7 +15,7 @@ export interface ProxySettings {
 /** Reads the same variables as the AWS CLI. Lowercase names take precedence. */
 export function environmentProxy(environment: Environment = process.env): ProxySettings {
   const of = (name: string): string | undefined =>
-    set(environment[name.toLowerCase()]) ?? set(environment[name]);
+    nonEmpty(environment[name.toLowerCase()]) ?? nonEmpty(environment[name]);
   return {
     https: of('HTTPS_PROXY'),
     http: of('HTTP_PROXY'),
@@ -31,7 +31,7 @@ export function proxyChoice(settings: () => ProxySettings): ProxyChoice {
   return (url) => {
     const { https, http, except } = settings();
     const proxy = url.protocol === 'https:' ? https : http;
-    if (proxy === undefined || isThisComputer(url.hostname)) return undefined;
+    if (proxy === undefined || isLoopback(url.hostname)) return undefined;
     if (except.some((entry) => matches(entry.toLowerCase(), url))) return undefined;
     return proxy.includes('://') ? proxy : `http://${proxy}`;
   };
@@ -41,7 +41,7 @@ export function hasProxy({ https, http }: ProxySettings): boolean {
   return https !== undefined || http !== undefined;
 }
 
-function isThisComputer(host: string): boolean {
+function isLoopback(host: string): boolean {
   return host === 'localhost' || host === '[::1]' || /^127(?:\.\d+){3}$/.test(host);
 }
 

@@ -6,7 +6,7 @@ import { AdaptiveRate } from './adaptiveRate';
 export interface ApiRates {
   of(operation: string): AdaptiveRate;
   /** Spaces requests at a fixed interval, for an operation with a small quota. */
-  apart(operation: string, milliseconds: number): Spacing;
+  spacing(operation: string, milliseconds: number): Spacing;
   /** Switches to the limiters shared by all connections to this account and region. */
   learnAccount(id: string): void;
 }
@@ -38,15 +38,15 @@ export class RequestRates {
           use(operation),
           () => new AdaptiveRate(this.clock, documentedQuota(operation, region)),
         ),
-      apart: (operation, milliseconds) =>
+      spacing: (operation, milliseconds) =>
         shared(this.spacings, use(operation), () => new Spacing(milliseconds, this.clock)),
       learnAccount: (id) => {
         if (id === account) return;
         const before = [...used].map((operation) => [operation, keyOf(operation)] as const);
         account = id;
         for (const [operation, key] of before) {
-          begin(this.rates, keyOf(operation), key);
-          begin(this.spacings, keyOf(operation), key);
+          handOver(this.rates, keyOf(operation), key);
+          handOver(this.spacings, keyOf(operation), key);
         }
       },
     };
@@ -60,7 +60,7 @@ function shared<Value>(values: Map<string, Value>, key: string, make: () => Valu
 }
 
 /** Hands this connection's limiter over to the account, unless the account already has one. */
-function begin<Value>(values: Map<string, Value>, account: string, before: string): void {
+function handOver<Value>(values: Map<string, Value>, account: string, before: string): void {
   const found = values.get(before);
   if (found !== undefined && !values.has(account)) values.set(account, found);
 }

@@ -5,7 +5,7 @@ import type { ClientOptions } from './clientSettings';
 import { profileInUse, type ProfileInUse } from '../login/profiles';
 import type { ServiceApi, ServiceConnection } from './serviceConnection';
 
-export type AskedCall = Omit<AwsCall, 'connection'>;
+export type CallTarget = Omit<AwsCall, 'connection'>;
 
 export interface ServiceClientOptions extends ClientOptions {
   /** Looks up the active profile, to explain credential errors. */
@@ -29,7 +29,7 @@ export class ServiceClient<Api extends ServiceApi> {
 
   /** @param onThrottled called before a throttling error is thrown */
   async call<Answer>(
-    what: AskedCall,
+    what: CallTarget,
     signal: AbortSignal | undefined,
     send: (api: Api) => Promise<Answer>,
     onThrottled?: () => void,
@@ -56,7 +56,7 @@ export class ServiceClient<Api extends ServiceApi> {
   }
 
   /** Converts an error that occurred after the call returned. */
-  async failure(error: unknown, what: AskedCall): Promise<unknown> {
+  async failure(error: unknown, what: CallTarget): Promise<unknown> {
     return humanAwsError(
       error,
       { ...what, connection: await this.connection() },
@@ -71,7 +71,7 @@ export class ServiceClient<Api extends ServiceApi> {
 
   private opened(): Promise<Api> {
     if (this.api === undefined) {
-      this.session = this.options.mfa?.number(this.given) ?? 0;
+      this.session = this.options.mfa?.generation(this.given) ?? 0;
       this.api = this.open();
     }
     return this.api;

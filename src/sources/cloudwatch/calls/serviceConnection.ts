@@ -1,8 +1,8 @@
 import * as l10n from '@vscode/l10n';
-import type { AwsConnection, SetEndpoint } from '../../connections/connection';
+import type { AwsConnection, EndpointOverride } from '../../connections/connection';
 import { isEndpoint } from '../../connections/connectionCheck';
 import { HumanError } from '../../humanError';
-import { type Environment, profileSettings, set } from '../login/profiles';
+import { type Environment, profileSettings, nonEmpty } from '../login/profiles';
 import { type AwsServicePrefix, serviceIds, serviceTitles } from './awsServices';
 
 /**
@@ -35,15 +35,15 @@ export async function serviceConnection(
   // user has just signed in.
   const settings = await profileSettings(given.profile, environment);
   const { endpoint, ...connection } = given;
-  if (endpoint !== undefined && (service === 'logs' || !isOfLogs(endpoint))) return given;
+  if (endpoint !== undefined && (service === 'logs' || !isLogsEndpoint(endpoint))) return given;
   const ignored =
-    set(environment.AWS_IGNORE_CONFIGURED_ENDPOINT_URLS) ??
+    nonEmpty(environment.AWS_IGNORE_CONFIGURED_ENDPOINT_URLS) ??
     settings.own.ignore_configured_endpoint_urls;
   if (ignored?.toLowerCase() === 'true') return connection;
 
   const id = serviceIds[service].replaceAll(' ', '_');
   for (const name of [`AWS_ENDPOINT_URL_${id.toUpperCase()}`, 'AWS_ENDPOINT_URL']) {
-    const url = set(environment[name]);
+    const url = nonEmpty(environment[name]);
     if (url !== undefined) return withEndpoint(connection, url, name);
   }
   const { services, endpoint_url: ofProfile } = settings.own;
@@ -73,7 +73,7 @@ export async function serviceConnection(
  * `vpce-1.logs.eu-central-1.vpce.amazonaws.com`. Any other endpoint, such as a local emulator, is
  * used for all services.
  */
-export function isOfLogs(endpoint: string): boolean {
+export function isLogsEndpoint(endpoint: string): boolean {
   return URL.canParse(endpoint) && /(^|\.)logs(-fips)?\./.test(new URL(endpoint).hostname);
 }
 
@@ -93,11 +93,11 @@ function withEndpoint(
 }
 
 /** Lists the endpoints set by the environment or the profile, each with its services. */
-export async function setEndpoints(
+export async function endpointOverrides(
   connection: AwsConnection,
   environment: Environment = process.env,
-): Promise<readonly SetEndpoint[]> {
-  const found = new Map<string, SetEndpoint & { readonly services: string[] }>();
+): Promise<readonly EndpointOverride[]> {
+  const found = new Map<string, EndpointOverride & { readonly services: string[] }>();
   for (const [service, title] of serviceTitles) {
     try {
       const { endpoint, endpointSetBy } = await serviceConnection(connection, service, environment);

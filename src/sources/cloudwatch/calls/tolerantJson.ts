@@ -19,10 +19,10 @@ class TolerantDeserializer extends JsonShapeDeserializer2 {
       return Number.isNaN(time.getTime()) ? undefined : time;
     }
     if (shape.isListSchema() && Array.isArray(value)) {
-      const items = value.filter((item) => isOf(shape.getValueSchema(), item));
+      const items = value.filter((item) => matchesShape(shape.getValueSchema(), item));
       return super._read(shape, items);
     }
-    return isOf(shape, value) ? super._read(shape, value) : undefined;
+    return matchesShape(shape, value) ? super._read(shape, value) : undefined;
   }
 }
 
@@ -32,7 +32,7 @@ class TolerantCodec extends JsonCodec2 {
   }
 }
 
-function isOf(shape: NormalizedSchema, value: unknown): boolean {
+function matchesShape(shape: NormalizedSchema, value: unknown): boolean {
   if (value === null || value === undefined) return false;
   if (shape.isListSchema()) return Array.isArray(value);
   if (shape.isStructSchema() || shape.isMapSchema()) {

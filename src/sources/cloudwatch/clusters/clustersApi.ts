@@ -3,7 +3,15 @@ import type { AwsConnection } from '../../connections/connection';
 import { borrowedClient } from '../calls/borrowedClient';
 import type { ClientOptions } from '../calls/clientSettings';
 import type { ServiceApi } from '../calls/serviceConnection';
-import { list, moment, operation, structure, text, texts, whole } from '../calls/structureSchema';
+import {
+  list,
+  timestamp,
+  operation,
+  structure,
+  text,
+  texts,
+  integer,
+} from '../calls/structureSchema';
 
 /** The HSM fields that we read from `DescribeClusters`. */
 export interface HsmAnswer {
@@ -71,10 +79,10 @@ const cluster = structure(namespace, 'Cluster', {
   State: text,
   StateMessage: text,
   HsmType: text,
-  HsmTypeRollbackExpiration: moment,
+  HsmTypeRollbackExpiration: timestamp,
   NetworkType: text,
   Mode: text,
-  CreateTimestamp: moment,
+  CreateTimestamp: timestamp,
   VpcId: text,
   BackupRetentionPolicy: () => retention,
   Hsms: () => hsms,
@@ -86,7 +94,7 @@ const describeClusters = operation(
   structure(namespace, 'DescribeClustersRequest', {
     Filters: () => textsByName,
     NextToken: text,
-    MaxResults: whole,
+    MaxResults: integer,
   }),
   structure(namespace, 'DescribeClustersResponse', { Clusters: () => clusters, NextToken: text }),
 );

@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { settingWords } from '../../connections/connection';
+import { formatSetting } from '../../connections/connection';
 import type { Remedy } from '../../humanError';
 import { servicePrefix, serviceTitle, type AwsOperation } from '../calls/awsServices';
 import type { ServiceConnection } from '../calls/serviceConnection';
@@ -24,7 +24,7 @@ export function refused(error: AwsError, connection: ServiceConnection, service:
     message: l10n.t(
       'Nothing answers at {0}. Start the server, or correct {1}.',
       address,
-      endpointWords(connection),
+      endpointSettingName(connection),
     ),
     remedy: endpointRemedy(connection),
   };
@@ -52,15 +52,15 @@ export function noService({ operation, connection }: AwsCall): Advice {
       '{0} has no address in region {1}: the service may not be available there. Check {2}, then the network.',
       serviceTitle(operation),
       connection.region,
-      settingWords(connection, 'region'),
+      formatSetting(connection, 'region'),
     ),
     remedy: 'editConnection',
   };
 }
 
 /** Names the setting that the endpoint came from. */
-export function endpointWords(connection: ServiceConnection): string {
-  return connection.endpointSetBy ?? settingWords(connection, 'endpoint');
+export function endpointSettingName(connection: ServiceConnection): string {
+  return connection.endpointSetBy ?? formatSetting(connection, 'endpoint');
 }
 
 /** Offers to edit the connection, unless the endpoint is set elsewhere. */
@@ -94,7 +94,7 @@ export function unknownCall(call: AwsCall): Advice {
       serviceName(call),
       call.operation,
       dataOf(call.operation),
-      endpointWords(call.connection),
+      endpointSettingName(call.connection),
     ),
     remedy: endpointRemedy(call.connection),
   };

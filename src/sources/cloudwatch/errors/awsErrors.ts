@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../../audit/text/printable';
-import { settingWords } from '../../connections/connection';
+import { formatSetting } from '../../connections/connection';
 import { type ErrorNature, HumanError } from '../../humanError';
 import {
   type AwsError,
@@ -20,7 +20,7 @@ import {
 } from './credentialsAdvice';
 import {
   endpointRemedy,
-  endpointWords,
+  endpointSettingName,
   isMissingAddress,
   noService,
   refused,
@@ -33,7 +33,7 @@ import { awsAction, servicePrefix, serviceTitle } from '../calls/awsServices';
 import type { ProfileInUse } from '../login/profiles';
 
 /** In characters. No message with ordinary names is this long. */
-const longestSentence = 1000;
+const maxSentenceLength = 1000;
 
 export function isAbort(thrown: unknown): boolean {
   return awsErrorOf(thrown).name === 'AbortError';
@@ -55,7 +55,7 @@ export function humanAwsError(thrown: unknown, call: AwsCall, profile?: ProfileI
   const kind = awsErrorKind(error, call.connection);
   const { message, remedy, terminal } = advice(kind, error, call, profile);
   // Names come from files and settings and may contain anything.
-  return new HumanError(printable(message, longestSentence), remedy, {
+  return new HumanError(printable(message, maxSentenceLength), remedy, {
     cause: thrown,
     terminal,
     nature: errorNature(kind),
@@ -137,7 +137,7 @@ function advice(
         message: l10n.t(
           'There is no AWS region "{0}". Correct {1}.',
           connection.region,
-          settingWords(connection, 'region'),
+          formatSetting(connection, 'region'),
         ),
         remedy: 'editConnection',
       };
@@ -146,7 +146,7 @@ function advice(
         message: l10n.t(
           'The host of endpoint {0} was not found. Correct {1}, or check the network.',
           service,
-          endpointWords(connection),
+          endpointSettingName(connection),
         ),
         remedy: endpointRemedy(connection),
       };
@@ -183,7 +183,7 @@ function advice(
         message: l10n.t(
           '{0} does not speak TLS. If it is a local endpoint, use http:// in {1}.',
           service,
-          endpointWords(connection),
+          endpointSettingName(connection),
         ),
         remedy: endpointRemedy(connection),
       };
@@ -248,7 +248,7 @@ function advice(
           service,
           title,
           error.status ?? '',
-          endpointWords(connection),
+          endpointSettingName(connection),
         ),
         remedy: endpointRemedy(connection),
       };
@@ -294,13 +294,13 @@ function accessDenied(error: AwsError, { operation, connection, logGroup }: AwsC
           'A policy denies {0} on {1}. Ask the account administrator, or change {2}.',
           action,
           place,
-          settingWords(connection, 'profile'),
+          formatSetting(connection, 'profile'),
         )
       : l10n.t(
           'The credentials in use do not allow {0} on {1}. Ask for that permission, or change {2}.',
           action,
           place,
-          settingWords(connection, 'profile'),
+          formatSetting(connection, 'profile'),
         ),
     remedy: 'editConnection',
   };

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { unprintable } from '../../../audit/text/printable';
-import { type AwsConnection, settingWords } from '../../connections/connection';
+import { type AwsConnection, formatSetting } from '../../connections/connection';
 import type { Remedy } from '../../humanError';
 import type { AwsError } from './awsErrorKind';
 import type { ProfileInUse } from '../login/profiles';
@@ -21,7 +21,7 @@ export function noSuchProfile(
     message: l10n.t(
       'The AWS configuration files have no profile "{0}". Correct {1}, or add it with: aws configure --profile {2}',
       name,
-      settingWords(connection, 'profile'),
+      formatSetting(connection, 'profile'),
       argument(name),
     ),
     remedy: 'editConnection',
@@ -185,7 +185,7 @@ export function mfaNeeded(connection: AwsConnection, profile: ProfileInUse | und
     message: l10n.t(
       'Profile "{0}" asks for an MFA code, which cannot be entered here. Get temporary credentials with the AWS CLI and set {1} to their profile.',
       profileName(connection, profile),
-      settingWords(connection, 'profile'),
+      formatSetting(connection, 'profile'),
     ),
     remedy: 'editConnection',
   };
@@ -206,7 +206,7 @@ export function roleRefused(connection: AwsConnection, profile: ProfileInUse | u
     message: l10n.t(
       'You are signed in, but you have no access to the role of profile "{0}". Ask for the role, or change {1}.',
       profileName(connection, profile),
-      settingWords(connection, 'profile'),
+      formatSetting(connection, 'profile'),
     ),
     remedy: 'editConnection',
   };

@@ -1,14 +1,14 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../../audit/text/printable';
 import { HumanError } from '../../humanError';
-import { OutsideLogs, QueryMistake } from '../../insights/insightsSource';
+import { OutsideRetentionError, QuerySyntaxError } from '../../insights/insightsSource';
 import { awsErrorOf } from './awsErrorKind';
 
 /** In characters. The service quotes the query, which can be long. */
-const longestReason = 500;
+const maxReasonLength = 500;
 
 /** A position in the service's error message. */
-const placeWords = / at line (\d+) and position (\d+)\b/;
+const positionPattern = / at line (\d+) and position (\d+)\b/;
 
 /**
  * Explains why a query did not start. `MalformedQueryException` covers both syntax errors and
@@ -21,18 +21,18 @@ export function queryError(error: unknown, text: string): unknown {
   if (name === 'LimitExceededException') return tooManyQueries(error);
   if (name !== 'MalformedQueryException') return error;
   if (/creation time|retention settings/.test(message)) {
-    return new OutsideLogs(
+    return new OutsideRetentionError(
       l10n.t('The log groups retain no events from this time. Choose a later range.'),
       undefined,
       { cause: error.cause },
     );
   }
   // The query as sent differs from the user's document, so its position would mislead.
-  const words = message.replace(placeWords, '');
-  const reason = printable(words || l10n.t('no reason given'), longestReason);
-  return new QueryMistake(
+  const words = message.replace(positionPattern, '');
+  const reason = printable(words || l10n.t('no reason given'), maxReasonLength);
+  return new QuerySyntaxError(
     l10n.t('CloudWatch Logs does not understand the query: {0}', reason),
-    placeOf(error.cause) ?? placeInWords(message, text),
+    placeOf(error.cause) ?? placeInMessage(message, text),
     { cause: error.cause },
   );
 }
@@ -41,7 +41,7 @@ export function queryError(error: unknown, text: string): unknown {
  * Whether the error could be due to a log class that supports only Logs Insights. The API reference
  * does not say which error that is.
  */
-export function mayBeOfClass(error: unknown): error is HumanError {
+export function mayBeLogClassError(error: unknown): error is HumanError {
   if (!(error instanceof HumanError) || error.nature !== undefined) return false;
   const { name, status } = awsErrorOf(error.cause);
   return status === 400 && name !== 'ResourceNotFoundException';
@@ -51,7 +51,11 @@ export function mayBeOfClass(error: unknown): error is HumanError {
  * The error for a log class that supports only Logs Insights. Source: CloudWatch Logs User Guide,
  * Log classes.
  */
-export function onlyQueried(logGroup: string, className: string, cause?: unknown): HumanError {
+export function insightsOnlyError(
+  logGroup: string,
+  className: string,
+  cause?: unknown,
+): HumanError {
   return new HumanError(
     l10n.t(
       'Log group {0} has the class {1}, which only Logs Insights can read. Query it instead.',
@@ -88,7 +92,7 @@ function tooManyQueries({ cause }: HumanError): HumanError {
   );
 }
 
-function placeOf(thrown: unknown): QueryMistake['place'] {
+function placeOf(thrown: unknown): QuerySyntaxError['place'] {
   const { queryCompileError } = Object(thrown) as { readonly queryCompileError?: unknown };
   const { location } = Object(queryCompileError) as { readonly location?: unknown };
   const { startCharOffset: from, endCharOffset: to } = Object(location) as {
@@ -99,8 +103,8 @@ function placeOf(thrown: unknown): QueryMistake['place'] {
   return { from, to: typeof to === 'number' && to > from ? to : from + 1 };
 }
 
-function placeInWords(message: string, text: string): QueryMistake['place'] {
-  const [, line, position] = placeWords.exec(message)?.map(Number) ?? [];
+function placeInMessage(message: string, text: string): QuerySyntaxError['place'] {
+  const [, line, position] = positionPattern.exec(message)?.map(Number) ?? [];
   if (line === undefined || position === undefined) return undefined;
   const before = text.split('\n').slice(0, line - 1);
   const from = before.reduce((length, one) => length + one.length + 1, 0) + position;

@@ -55,19 +55,19 @@ export class MfaSessions {
   }
 
   /** Identifies the connection's current session. Increments when the session ends. */
-  number({ profile }: AwsConnection): number {
+  generation({ profile }: AwsConnection): number {
     return this.ended.get(profile) ?? 0;
   }
 
   /**
    * Ends a rejected session, so that the next call prompts for a code.
-   * @param number the rejected session's generation; does nothing if it was already replaced
+   * @param generation the rejected session's generation; does nothing if it was already replaced
    */
-  async forget(connection: AwsConnection, number: number): Promise<void> {
+  async forget(connection: AwsConnection, generation: number): Promise<void> {
     const { profile } = connection;
     const { name } = await profileInUse(profile);
-    if (number !== this.number(connection)) return;
-    this.ended.set(profile, number + 1);
+    if (generation !== this.generation(connection)) return;
+    this.ended.set(profile, generation + 1);
     this.sessions.delete(name);
   }
 

@@ -54,9 +54,10 @@ export async function defaultRegion(
   profileName?: string,
   environment: Environment = process.env,
 ): Promise<string | undefined> {
-  const fromEnvironment = set(environment.AWS_REGION) ?? set(environment.AWS_DEFAULT_REGION);
+  const fromEnvironment =
+    nonEmpty(environment.AWS_REGION) ?? nonEmpty(environment.AWS_DEFAULT_REGION);
   if (profileName === undefined && fromEnvironment !== undefined) return fromEnvironment;
-  const name = profileName ?? set(environment.AWS_PROFILE) ?? 'default';
+  const name = profileName ?? nonEmpty(environment.AWS_PROFILE) ?? 'default';
   const profile = (await profiles()).find((one) => one.name === name);
   return profile?.region ?? fromEnvironment;
 }
@@ -77,11 +78,12 @@ export async function profileInUse(
   profileName?: string,
   environment: Environment = process.env,
 ): Promise<ProfileInUse> {
-  const given = profileName ?? set(environment.AWS_PROFILE);
+  const given = profileName ?? nonEmpty(environment.AWS_PROFILE);
   const name = given ?? 'default';
   const found = (await profiles()).find((profile) => profile.name === name);
   const named = given !== undefined;
-  const hasKeys = set(environment.AWS_ACCESS_KEY_ID) && set(environment.AWS_SECRET_ACCESS_KEY);
+  const hasKeys =
+    nonEmpty(environment.AWS_ACCESS_KEY_ID) && nonEmpty(environment.AWS_SECRET_ACCESS_KEY);
   const signIn =
     !named && hasKeys ? 'environment' : (found?.signIn ?? environmentSignIn(environment));
   return { name, named, found, signIn };
@@ -89,10 +91,10 @@ export async function profileInUse(
 
 /** The SDK's fallbacks after profiles. */
 function environmentSignIn(environment: Environment): SignIn | undefined {
-  if (set(environment.AWS_WEB_IDENTITY_TOKEN_FILE)) return 'webIdentity';
+  if (nonEmpty(environment.AWS_WEB_IDENTITY_TOKEN_FILE)) return 'webIdentity';
   const container =
-    set(environment.AWS_CONTAINER_CREDENTIALS_RELATIVE_URI) ??
-    set(environment.AWS_CONTAINER_CREDENTIALS_FULL_URI);
+    nonEmpty(environment.AWS_CONTAINER_CREDENTIALS_RELATIVE_URI) ??
+    nonEmpty(environment.AWS_CONTAINER_CREDENTIALS_FULL_URI);
   return container === undefined ? undefined : 'container';
 }
 
@@ -110,7 +112,7 @@ export async function profileSettings(
   environment: Environment = process.env,
 ): Promise<ProfileSettings> {
   const { configFile, credentialsFile } = await configurationFiles();
-  const name = profileName ?? set(environment.AWS_PROFILE) ?? 'default';
+  const name = profileName ?? nonEmpty(environment.AWS_PROFILE) ?? 'default';
   const own = { ...configFile[name], ...credentialsFile[name] };
   return { name, own, section: (one) => configFile[one] };
 }
@@ -121,7 +123,7 @@ async function configurationFiles() {
 }
 
 /** Treats an empty variable as unset, as the SDK does. */
-export function set(variable: string | undefined): string | undefined {
+export function nonEmpty(variable: string | undefined): string | undefined {
   return variable === '' ? undefined : variable;
 }
 

@@ -119,19 +119,19 @@ export function alarmChange({
   HistoryItemType,
 }: AlarmHistoryItem): readonly AlarmChange[] {
   if (HistoryItemType !== 'StateUpdate' || Timestamp === undefined) return [];
-  const { oldState, newState } = told(HistoryData);
+  const { oldState, newState } = parseStateUpdate(HistoryData);
   const [from, to] = [oldState?.stateValue, newState?.stateValue];
   return from === undefined || to === undefined ? [] : [{ time: Timestamp.getTime(), from, to }];
 }
 
-interface Told {
+interface StateUpdate {
   readonly oldState?: { readonly stateValue?: string };
   readonly newState?: { readonly stateValue?: string };
 }
 
-function told(text: string): Told {
+function parseStateUpdate(text: string): StateUpdate {
   try {
-    return Object(JSON.parse(text)) as Told;
+    return Object(JSON.parse(text)) as StateUpdate;
   } catch {
     return {};
   }

@@ -1,10 +1,14 @@
 import type { AlarmType } from '@aws-sdk/client-cloudwatch';
-import { toldAlarmTimes, type AlarmChange, type AlarmTime } from '../../clusterHealth/alarmTimes';
+import {
+  alarmTimesFromHistory,
+  type AlarmChange,
+  type AlarmTime,
+} from '../../clusterHealth/alarmTimes';
 import { clusterId, type ClusterAlarm } from '../../clusterHealth/healthSource';
 import { HumanError } from '../../humanError';
 import type { Cluster } from '../../logSource';
 import type { TimeRange } from '../../timeRange';
-import { everything, pages } from '../calls/answers';
+import { collectItems, pages } from '../calls/answers';
 import type { ServiceClient } from '../calls/serviceClient';
 import { awsErrorOf } from '../errors/awsErrorKind';
 import { alarmOf, logAlarmOf, compositeAlarmsOf, alarmChange } from './alarmAnswer';
@@ -13,7 +17,7 @@ import type { MetricsApi } from './metricsApi';
 /** Concurrent history requests, well below the quota of 20 per second. */
 const historiesAtOnce = 6;
 /** CloudWatch's maximum page size for alarms and history items. */
-const mostRecords = 100;
+const maxRecords = 100;
 
 /** Reads a cluster's alarms and their history. */
 export class ClusterAlarms {
@@ -44,9 +48,9 @@ export class ClusterAlarms {
     const read = async (): Promise<void> => {
       for (const [index, alarm] of left) {
         // No history is needed if the last change precedes the range.
-        const isAsked = alarm.changed === undefined || alarm.changed >= range.from;
-        const changes = isAsked ? await this.changes(alarm, range, signal) : [];
-        times[index] = toldAlarmTimes(alarm, changes, range);
+        const needsHistory = alarm.changed === undefined || alarm.changed >= range.from;
+        const changes = needsHistory ? await this.changes(alarm, range, signal) : [];
+        times[index] = alarmTimesFromHistory(alarm, changes, range);
       }
     };
     await Promise.all(Array.from({ length: historiesAtOnce }, read));
@@ -58,8 +62,8 @@ export class ClusterAlarms {
     types: readonly AlarmType[],
     signal: AbortSignal | undefined,
   ): Promise<readonly ClusterAlarm[]> {
-    const request = { AlarmTypes: [...types], MaxRecords: mostRecords };
-    const told = await everything(
+    const request = { AlarmTypes: [...types], MaxRecords: maxRecords };
+    const responses = await collectItems(
       pages(
         'NextToken',
         (place) =>
@@ -70,11 +74,11 @@ export class ClusterAlarms {
       ),
     );
     const id = clusterId(cluster);
-    const alarms = told.flatMap(({ MetricAlarms = [], LogAlarms = [] }) => [
+    const alarms = responses.flatMap(({ MetricAlarms = [], LogAlarms = [] }) => [
       ...MetricAlarms.flatMap((alarm) => alarmOf(alarm, id)),
       ...LogAlarms.flatMap((alarm) => logAlarmOf(alarm, cluster.logGroup)),
     ]);
-    const composite = told.flatMap(({ CompositeAlarms = [] }) => CompositeAlarms);
+    const composite = responses.flatMap(({ CompositeAlarms = [] }) => CompositeAlarms);
     return [...alarms, ...compositeAlarmsOf(composite, alarms)];
   }
 
@@ -89,9 +93,9 @@ export class ClusterAlarms {
       HistoryItemType: 'StateUpdate' as const,
       StartDate: new Date(from),
       EndDate: new Date(to),
-      MaxRecords: mostRecords,
+      MaxRecords: maxRecords,
     };
-    return everything(
+    return collectItems(
       pages(
         'NextToken',
         (place) =>

@@ -96,7 +96,7 @@ function texts(messages: GetMetricDataOutput['Messages'] = []): readonly string[
 }
 
 /** Further metrics are only counted. */
-const mostNamed = 3;
+const maxNamed = 3;
 
 /**
  * Explains which metrics CloudWatch did not return.
@@ -132,7 +132,7 @@ function unreadNotes(
 
 /** `Temperature (hsm-a), Connections (hsm-b) and 7 more`. */
 function named(ids: readonly MetricId[]): string {
-  const names = ids.slice(0, mostNamed).map(({ metric, hsm }) => {
+  const names = ids.slice(0, maxNamed).map(({ metric, hsm }) => {
     const title = l10n.t(metrics[metric].title);
     return hsm === undefined ? title : `${title} (${printable(hsm)})`;
   });

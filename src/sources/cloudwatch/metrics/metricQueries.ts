@@ -11,8 +11,8 @@ import type { TimeRange } from '../../timeRange';
  * Limit per request. Source: CloudWatch API Reference, GetMetricData. A full cluster of 28 HSMs has
  * 280 metrics.
  */
-export const mostQueries = 500;
-const mostPoints = 100_800;
+export const maxQueries = 500;
+const maxPoints = 100_800;
 
 const minute = 60_000;
 const day = 24 * 60 * minute;
@@ -26,7 +26,7 @@ const periods: readonly { readonly ms: number; readonly keptMs: number }[] = [
 ];
 
 /** A chart is too narrow to show more. */
-const mostPointsOfSeries = 400;
+const maxPointsOfSeries = 400;
 
 export interface MetricId {
   readonly metric: MetricName;
@@ -85,8 +85,8 @@ export function periodFor({ from, to }: TimeRange, count: number, now: number): 
   const fits = periods.find(
     ({ ms, keptMs }) =>
       now - from <= keptMs &&
-      length / ms <= mostPointsOfSeries &&
-      Math.ceil(length / ms) * Math.max(1, count) <= mostPoints,
+      length / ms <= maxPointsOfSeries &&
+      Math.ceil(length / ms) * Math.max(1, count) <= maxPoints,
   );
   return fits?.ms ?? day;
 }

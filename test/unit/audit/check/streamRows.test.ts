@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { StartRows } from '../../../../src/audit/check/streamRows';
+import { BootRows } from '../../../../src/audit/check/streamRows';
 import { AuditLog } from '../../../../src/audit/table/auditLog';
 
 describe('the events of a start of an HSM', () => {
@@ -8,7 +8,7 @@ describe('the events of a start of an HSM', () => {
     const taken = (): number => process.memoryUsage().arrayBuffers;
     const before = taken();
     const starts = Array.from({ length: 20_000 }, (_, index) => {
-      const start = new StartRows(BigInt(index), table);
+      const start = new BootRows(BigInt(index), table);
       start.add(index, 1, index);
       return start;
     });
@@ -17,7 +17,7 @@ describe('the events of a start of an HSM', () => {
   });
 
   it('are all there where a start has very many', () => {
-    const start = new StartRows(1n, AuditLog.of('').table);
+    const start = new BootRows(1n, AuditLog.of('').table);
     for (let row = 0; row < 5000; row++) start.add(row, row + 7, row);
     assert.deepEqual(
       [start.length, start.isAscending, start.row(4999), start.number(4999)],

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import {
-  longestPattern,
+  maxPatternLength,
   matching,
   queryPattern,
-  queryWords,
+  formatSearchQuery,
   type SearchQuery,
 } from '../../../../src/audit/cloudwatchSearch/searchQuery';
 import { classicForm, eventText, newerForm } from '../../../fixtures/sample/eventText';
@@ -37,7 +37,7 @@ describe('the pattern of a search', () => {
     [{ filter: { opcodes: ['CN_LOGIN'] }, pattern: '{ $.a = 1 }' }, '{ $.a = 1 }'],
   ];
   for (const [query, pattern] of rows) {
-    it(`of ${queryWords(query)} is ${pattern || 'none'}`, () => {
+    it(`of ${formatSearchQuery(query)} is ${pattern || 'none'}`, () => {
       assert.equal(queryPattern(query), pattern);
     });
   }
@@ -45,7 +45,9 @@ describe('the pattern of a search', () => {
   it('is never longer than the service takes', () => {
     const opcodes = Array.from({ length: 200 }, (_, index) => `CN_OPCODE_NUMBER_${index}`);
     assert.equal(queryPattern({ filter: { opcodes } }), '');
-    assert.ok(queryPattern({ filter: { opcodes: opcodes.slice(0, 40) } }).length <= longestPattern);
+    assert.ok(
+      queryPattern({ filter: { opcodes: opcodes.slice(0, 40) } }).length <= maxPatternLength,
+    );
   });
 
   it('lets every event through that the search finds, in both generations', () => {
@@ -121,7 +123,7 @@ describe('a search', () => {
 
   it('is said in words that are printable', () => {
     assert.equal(
-      queryWords({ filter: { outcomes: ['failure'], users: ['b\u202eob'] }, text: 'x\ny' }),
+      formatSearchQuery({ filter: { outcomes: ['failure'], users: ['b\u202eob'] }, text: 'x\ny' }),
       'failed, user "b\\u202eob", text "x\\ny"',
     );
   });

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { recognised } from '../../../../src/audit/containers/containers';
+import { detectContainer } from '../../../../src/audit/containers/containers';
 import { readBytes } from '../../../fixtures/containers/readBytes';
 import { piped } from '../../../fixtures/containers/readLog';
 import {
@@ -172,8 +172,8 @@ describe('lines that a tool has changed', () => {
     const own = lines(sampleEvents().filter(isAudit));
     const text = `${own.slice(4).join('\n')}\n`;
     const next = text.indexOf('\n', text.indexOf('Time')) + 1;
-    assert.equal(recognised(text.slice(0, next), true), undefined);
-    assert.equal(recognised(text, true)?.name, 'raw');
+    assert.equal(detectContainer(text.slice(0, next), true), undefined);
+    assert.equal(detectContainer(text, true)?.name, 'raw');
   });
 
   it('are not said where nothing but the times of events is gone', async () => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { decodeEvent } from '../../../../src/audit/event/decodeEvent';
-import { Ended } from '../../../../src/audit/event/ended';
+import { OutcomeCode } from '../../../../src/audit/event/ended';
 import { csvHeader, csvLine } from '../../../../src/audit/export/csv';
 import { ndjsonLine } from '../../../../src/audit/export/ndjson';
 import { AuditLog } from '../../../../src/audit/table/auditLog';
@@ -249,7 +249,7 @@ describe('our own exports', () => {
     const log = AuditLog.of(records.map(({ message }) => `${message}\n`).join(''));
     assert.deepEqual(
       records.map((_, row) => log.table.ended(row)),
-      [Ended.failure, Ended.success],
+      [OutcomeCode.failure, OutcomeCode.success],
     );
   });
 

@@ -22,7 +22,7 @@ function view(
     logs,
     search: searchedBy(filter),
     columns: defaultColumns,
-    mostCharacters: Infinity,
+    maxCharacters: Infinity,
     ...more,
   };
   const steps = decodedSteps(request, previous);
@@ -200,11 +200,11 @@ describe('a decoded view', () => {
 
   it('that would be too long ends with how many events are left', () => {
     fc.assert(
-      fc.property(auditLogs, fc.nat({ max: 2000 }), ({ text, events }, mostCharacters) => {
-        const now = view([text], { mostCharacters });
-        assert.equal(now.left + now.eventCount, events.length);
+      fc.property(auditLogs, fc.nat({ max: 2000 }), ({ text, events }, maxCharacters) => {
+        const now = view([text], { maxCharacters });
+        assert.equal(now.omittedCount + now.eventCount, events.length);
         const says = /\n! (\d+) more events do not fit/.exec(now.text)?.[1];
-        assert.equal(Number(says ?? 0), now.left);
+        assert.equal(Number(says ?? 0), now.omittedCount);
         assertPlaces(now);
       }),
     );

@@ -34,7 +34,7 @@ function view(logs: readonly AuditLog[], filter: EventFilter = {}): ShownEvents 
         logs: logs.map((one, index) => ({ log: one, name: `hsm-${index}` })),
         search: searchedBy(filter),
         columns: defaultColumns,
-        mostCharacters: 1e6,
+        maxCharacters: 1e6,
       }),
     ),
   );

@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 import { fieldOf, type FieldId } from '../../../../src/audit/event/auditEvent';
 import { AuditLog } from '../../../../src/audit/table/auditLog';
 import { describeField } from '../../../../src/audit/describe/describeField';
-import { Reader } from '../../../../src/audit/time/moments';
+import { Locale } from '../../../../src/audit/time/moments';
 import type { Description } from '../../../../src/audit/describe/description';
 
-const reader = new Reader(() => Date.UTC(2026, 2, 12, 4, 12, 7), 'en', 'Europe/Berlin');
+const reader = new Locale(() => Date.UTC(2026, 2, 12, 4, 12, 7), 'en', 'Europe/Berlin');
 
 function describeFirst(text: string, id: FieldId, row = 0): Description {
   const log = AuditLog.of(text);

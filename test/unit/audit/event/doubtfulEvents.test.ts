@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { doubtfulEvents } from '../../../../src/audit/event/eventDoubt';
+import { irregularEvents } from '../../../../src/audit/event/eventDoubt';
 import { AuditLog } from '../../../../src/audit/table/auditLog';
 import { smallCluster } from '../../../fixtures/cluster/clusterStory';
 
@@ -10,7 +10,7 @@ describe('doubts in a large log', () => {
         .events.flat()
         .find((one) => one.text.includes(': admin')) ?? {};
     const doubts = (last: string) => [
-      ...doubtfulEvents(AuditLog.of(`${text}\n\n`.repeat(20_000) + last).table),
+      ...irregularEvents(AuditLog.of(`${text}\n\n`.repeat(20_000) + last).table),
     ];
     assert.deepEqual(doubts(text), []);
     assert.deepEqual(doubts(text.replace(/Opcode.*\n/, '')), [

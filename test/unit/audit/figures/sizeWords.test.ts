@@ -1,5 +1,5 @@
 import * as assert from 'node:assert/strict';
-import { sizeWords } from '../../../../src/audit/figures/sizeWords';
+import { formatBytes } from '../../../../src/audit/figures/sizeWords';
 
 describe('the size of a log group in words', () => {
   for (const [bytes, words] of [
@@ -11,6 +11,6 @@ describe('the size of a log group in words', () => {
     [999_700_000, '1 GB'],
     [5e18, '5,000 PB'],
   ] as const) {
-    it(`is ${words} for ${bytes} bytes`, () => assert.equal(sizeWords(bytes), words));
+    it(`is ${words} for ${bytes} bytes`, () => assert.equal(formatBytes(bytes), words));
   }
 });

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { AuditLog } from '../../../../src/audit/table/auditLog';
 import {
   filterQuery,
-  filterWords,
+  formatFilter,
   isEmptyFilter,
   parseFilter,
   type EventFilter,
@@ -116,7 +116,7 @@ describe('a filter of events', () => {
 
   it('says what it shows in words without anything invisible', () => {
     assert.equal(
-      filterWords({
+      formatFilter({
         outcomes: ['failure'],
         users: ['a\u202eb'],
         keys: [1n, 2n, 3n, 4n, 5n],
@@ -127,7 +127,7 @@ describe('a filter of events', () => {
     );
     fc.assert(
       fc.property(filters, (filter) => {
-        assert.doesNotMatch(filterWords(filter), /[\p{Cc}\p{Cf}]/u);
+        assert.doesNotMatch(formatFilter(filter), /[\p{Cc}\p{Cf}]/u);
       }),
     );
   });

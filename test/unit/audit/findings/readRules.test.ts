@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { levels, bundledRules } from '../../../../src/audit/findings/rule';
 import { readRules, withException } from '../../../../src/audit/findings/readRules';
-import { RulesFault } from '../../../../src/audit/findings/ruleReader';
+import { RulesError } from '../../../../src/audit/findings/ruleReader';
 import { factTables } from '../../../../src/audit/findings/tables/factTables';
 import { literal, testOf } from '../../../../src/audit/findings/values';
 import { projectRoot } from '../../../host/projectPaths';
@@ -80,7 +80,7 @@ describe('a rules file', () => {
       assert.throws(
         () => readRules(text),
         (error) => {
-          assert.ok(error instanceof RulesFault);
+          assert.ok(error instanceof RulesError);
           assert.match(error.message, sentence);
           assert.match(`${error.line}:${error.column}`, new RegExp(place));
           return true;
@@ -138,6 +138,6 @@ describe('an exception that is added to a rules file', () => {
   });
 
   it('is refused where the file has a mistake', () => {
-    assert.throws(() => withException('{ "exceptions": 1 }', exception), RulesFault);
+    assert.throws(() => withException('{ "exceptions": 1 }', exception), RulesError);
   });
 });

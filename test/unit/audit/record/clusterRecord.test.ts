@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { ClusterRecord } from '../../../../src/audit/record/clusterRecord';
 import { ClusterRecords } from '../../../../src/audit/record/clusterRecords';
 import { stateAt } from '../../../../src/audit/record/clusterState';
-import { placesAt, type Life } from '../../../../src/audit/record/presence';
+import { hsmsHolding, type Life } from '../../../../src/audit/record/presence';
 import { atOnce } from '../../../../src/audit/slices';
 import { AuditLog } from '../../../../src/audit/table/auditLog';
 import { auditLogText } from '../../../bench/fixtures/auditLog';
@@ -149,7 +149,7 @@ describe('the record of a cluster', () => {
       const held = (lives: readonly (Life & { readonly id: unknown })[], time: number): unknown =>
         lives
           .flatMap((life) => {
-            const on = placesAt(life, record.hsms, time);
+            const on = hsmsHolding(life, record.hsms, time);
             return on === undefined
               ? []
               : [

@@ -40,7 +40,7 @@ const confidences: readonly Confidence[] = [
   'vendor',
   'inferred',
 ];
-const longestSentence = 220;
+const maxSentenceLength = 220;
 
 /** The members of a row that hold sentences. */
 const prose = ['meaning', 'note', 'keys', 'usualCause', 'whatToDo'];
@@ -82,7 +82,7 @@ for (const [name, rows] of Object.entries(tables)) {
     it('should be written in whole sentences that are short enough to read at a glance', () => {
       for (const sentence of rows.flatMap(sentencesOf)) {
         assert.match(sentence, /^[A-Z].*\.$/);
-        assert.ok(sentence.length <= longestSentence, `${sentence.length}: ${sentence}`);
+        assert.ok(sentence.length <= maxSentenceLength, `${sentence.length}: ${sentence}`);
       }
     });
 

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { parseSearch } from '../../../../src/audit/search/parseSearch';
-import type { Wanted } from '../../../../src/audit/search/search';
+import type { TermCondition } from '../../../../src/audit/search/search';
 import { clockOfNow } from '../../../../src/audit/search/searchTimes';
 import { userNames } from '../../../fixtures/auditLogs';
 
 const now = Date.UTC(2026, 2, 12, 12) * 1000;
 const parsed = (text: string) => parseSearch(text, clockOfNow(now));
-const wanted = (text: string): readonly (Wanted | { readonly not: Wanted })[] =>
+const wanted = (text: string): readonly (TermCondition | { readonly not: TermCondition })[] =>
   parsed(text).terms.map((term) => (term.isNot ? { not: term.wanted } : term.wanted));
 const faults = (text: string): readonly string[] =>
   parsed(text).faults.map(({ from, to, sentence }) => `${text.slice(from, to)} | ${sentence}`);

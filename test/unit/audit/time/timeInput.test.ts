@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { timeDoubt } from '../../../../src/audit/time/timeDoubt';
+import { ambiguousTimeMessage } from '../../../../src/audit/time/timeDoubt';
 import {
   parsePastedTime,
   parseTimeInput,
@@ -305,7 +305,7 @@ describe('what a time can mean besides', () => {
     ['03:12 PDT.', 'PDT is not supported:'],
   ] as const) {
     it(`is said of "${typed}"`, () => {
-      assert.equal(timeDoubt(typed)?.slice(0, said.length), said);
+      assert.equal(ambiguousTimeMessage(typed)?.slice(0, said.length), said);
     });
   }
 
@@ -323,7 +323,7 @@ describe('what a time can mean besides', () => {
       'EST',
       'soon',
     ]) {
-      assert.equal(timeDoubt(typed), undefined, typed);
+      assert.equal(ambiguousTimeMessage(typed), undefined, typed);
     }
   });
 });

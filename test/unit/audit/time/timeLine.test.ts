@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { isTimeLine } from '../../../../src/audit/time/timeLine';
+import { isTimestampLine } from '../../../../src/audit/time/timeLine';
 
 describe('a line with a time alone', () => {
   const times = [
@@ -10,8 +10,8 @@ describe('a line with a time alone', () => {
     '1773285127140',
     '03:12',
   ];
-  for (const time of times) it(`is ${time}`, () => assert.ok(isTimeLine(time)));
+  for (const time of times) it(`is ${time}`, () => assert.ok(isTimestampLine(time)));
 
   const others = ['hello', '12', 'Opcode at 03:12', '03:12:07 mallory', `03:12 ${'1 '.repeat(50)}`];
-  for (const other of others) it(`is not ${other}`, () => assert.ok(!isTimeLine(other)));
+  for (const other of others) it(`is not ${other}`, () => assert.ok(!isTimestampLine(other)));
 });

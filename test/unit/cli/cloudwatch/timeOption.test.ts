@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import {
   parseTimeOption,
-  timeMistake,
+  validateTimeRange,
   timeRangeOf,
 } from '../../../../src/cli/cloudwatch/timeOption';
 
@@ -78,7 +78,7 @@ describe('a time on the command line', () => {
   });
 
   it('that is none, or an end before its start, is a mistake', () => {
-    const mistake = (values: Record<string, string>) => timeMistake({ values, words: [] });
+    const mistake = (values: Record<string, string>) => validateTimeRange({ values, words: [] });
 
     assert.match(mistake({ since: 'soon' }) ?? '', /--since "soon" is not a time\. Use 2h/);
     assert.match(mistake({ since: '1h', until: '2h' }) ?? '', /--since has to be before --until/);

@@ -82,7 +82,7 @@ describe('a time range of a stream', function () {
         log: AuditLog.of(shown),
         name: `hsm-${index}`,
       }));
-      const request = { logs, filter: {}, columns: defaultColumns, mostCharacters: Infinity };
+      const request = { logs, filter: {}, columns: defaultColumns, maxCharacters: Infinity };
       return atOnce(decodedSteps(request)).text;
     };
     const before = await merged(scratch.spool);

@@ -8,7 +8,10 @@ import { CloudWatchSource } from '../../../../src/sources/cloudwatch/cloudWatchS
 import type { LogsApi, OpenLogsApi } from '../../../../src/sources/cloudwatch/logsApi';
 import { HumanError } from '../../../../src/sources/humanError';
 import { type InsightsProgress, runInsights } from '../../../../src/sources/insights/insightsRun';
-import { QueryMistake, type InsightsQuery } from '../../../../src/sources/insights/insightsSource';
+import {
+  QuerySyntaxError,
+  type InsightsQuery,
+} from '../../../../src/sources/insights/insightsSource';
 import type { InsightsTable } from '../../../../src/sources/insights/insightsTable';
 import { eventBytes } from '../../../endpoint/pageRoom';
 import { type Endpoint, type EndpointOptions, startEndpoint } from '../../../endpoint/server';
@@ -232,7 +235,7 @@ describe('Logs Insights of a CloudWatch source', function () {
     await begin();
     for (const text of ['fields @message | fitler x', 'fields @message\n| filter @message = = 1']) {
       await assert.rejects(run({ text }), (error) => {
-        assert.ok(error instanceof QueryMistake);
+        assert.ok(error instanceof QuerySyntaxError);
         const { from, to } = error.place ?? assert.fail('no place');
         assert.equal(text.slice(from, to), text.includes('fitler') ? 'fitler' : '=');
         assert.equal(from, text.includes('fitler') ? 18 : text.lastIndexOf('='));
@@ -255,7 +258,7 @@ describe('Logs Insights of a CloudWatch source', function () {
       },
     );
     await assert.rejects(run({ text }), (error) => {
-      assert.ok(error instanceof QueryMistake);
+      assert.ok(error instanceof QuerySyntaxError);
       assert.equal(error.place?.from, text.indexOf('fitler'));
       return true;
     });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import {
   computedAlarmTimes,
-  toldAlarmTimes,
+  alarmTimesFromHistory,
 } from '../../../../src/sources/clusterHealth/alarmTimes';
 import type { ClusterAlarm } from '../../../../src/sources/clusterHealth/healthSource';
 
@@ -28,7 +28,7 @@ describe('the times of an alarm', () => {
       { time: 160, from: 'ALARM', to: 'INSUFFICIENT_DATA' },
       { time: 180, from: 'INSUFFICIENT_DATA', to: 'ALARM' },
     ];
-    assert.deepEqual(toldAlarmTimes(alarm, changes, range), [
+    assert.deepEqual(alarmTimesFromHistory(alarm, changes, range), [
       { alarm: 'a', from: 100, to: 120 },
       { alarm: 'a', from: 150, to: 160 },
       { alarm: 'a', from: 180, to: 200 },
@@ -36,8 +36,8 @@ describe('the times of an alarm', () => {
   });
 
   it('are the whole range or nothing for an alarm that has not changed in it', () => {
-    assert.deepEqual(toldAlarmTimes(alarm, [], range), []);
-    assert.deepEqual(toldAlarmTimes({ ...alarm, state: 'ALARM' }, [], range), [
+    assert.deepEqual(alarmTimesFromHistory(alarm, [], range), []);
+    assert.deepEqual(alarmTimesFromHistory({ ...alarm, state: 'ALARM' }, [], range), [
       { alarm: 'a', ...range },
     ]);
   });

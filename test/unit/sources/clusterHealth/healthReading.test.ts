@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { valueWords } from '../../../../src/audit/figures/sizeWords';
+import { formatMetricValue } from '../../../../src/audit/figures/sizeWords';
 import { metricNames, metrics, newerHsmType, rates } from '../../../../src/audit/reference/metrics';
 import { metricReadings, readHealth } from '../../../../src/sources/clusterHealth/healthReading';
 import type {
@@ -286,7 +286,7 @@ describe('the readings of a cluster', () => {
   });
 
   it('have words for every unit', () => {
-    const words = metricNames.map((name) => valueWords(metrics[name], 1234.56));
+    const words = metricNames.map((name) => formatMetricValue(metrics[name], 1234.56));
     assert.deepEqual(
       [...new Set(words)],
       [
@@ -299,7 +299,7 @@ describe('the readings of a cluster', () => {
         '1.2 kB/s',
       ],
     );
-    assert.equal(valueWords(metrics.HsmUnhealthy, 0), 'no');
+    assert.equal(formatMetricValue(metrics.HsmUnhealthy, 0), 'no');
   });
 });
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { cutGap, type Gap, gapOf, pagesLeft } from '../../../../src/sources/fetch/gap';
+import { splitGap, type Gap, gapOf, pagesLeft } from '../../../../src/sources/fetch/gap';
 
 const pageBytes = 1000;
 
@@ -23,7 +23,7 @@ describe('a gap', () => {
       const gap = dense(low, high);
       assert.equal(pagesLeft(gap, pageBytes), total);
 
-      const newer = cutGap(gap, pageBytes);
+      const newer = splitGap(gap, pageBytes);
 
       assert.deepEqual([newer?.from, newer?.to], [gap.to, 6000]);
       const growth = (high - low) / 1000;
@@ -38,8 +38,8 @@ describe('a gap', () => {
   it('of which nothing is known, or no more than a moment, is not cut', () => {
     const moment = { ...dense(4000, 4000), to: 5001 };
 
-    assert.equal(cutGap(gapOf({ from: 5000, to: 6000 }), pageBytes), undefined);
-    assert.equal(cutGap(moment, pageBytes), undefined);
+    assert.equal(splitGap(gapOf({ from: 5000, to: 6000 }), pageBytes), undefined);
+    assert.equal(splitGap(moment, pageBytes), undefined);
     assert.equal(moment.to, 5001);
   });
 });

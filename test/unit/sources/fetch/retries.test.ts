@@ -27,7 +27,7 @@ describe('a reader whose requests fail', () => {
     assert.deepEqual(told, []);
     await fail(4);
     assert.deepEqual(told, ['Busy.']);
-    retries.worked();
+    retries.succeeded();
     await fail(3);
     assert.deepEqual(told, ['Busy.', 'Busy.']);
   });
@@ -35,7 +35,7 @@ describe('a reader whose requests fail', () => {
   it('gives up what does not pass in a minute or two, and at once what never does', async () => {
     await fail(8);
     await assert.rejects(fail(1), busy);
-    retries.worked();
+    retries.succeeded();
     const denied = new HumanError('Denied.');
     await assert.rejects(fail(1, denied), denied);
     await assert.rejects(fail(1, new TypeError('ours')), TypeError);

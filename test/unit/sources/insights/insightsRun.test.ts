@@ -3,11 +3,11 @@ import { HumanError } from '../../../../src/sources/humanError';
 import {
   type InsightsProgress,
   runInsights,
-  type RunSurroundings,
+  type RunContext,
 } from '../../../../src/sources/insights/insightsRun';
 import {
-  OutsideLogs,
-  QueryMistake,
+  OutsideRetentionError,
+  QuerySyntaxError,
   type InsightsQuery,
 } from '../../../../src/sources/insights/insightsSource';
 import type { InsightsTable } from '../../../../src/sources/insights/insightsTable';
@@ -40,7 +40,7 @@ async function ran(
   loginPatience = 60_000,
 ): Promise<Ran> {
   const clock = new EagerClock(start + 10_000);
-  const surroundings: RunSurroundings = { clock, random: () => 0, signal, loginPatience };
+  const surroundings: RunContext = { clock, random: () => 0, signal, loginTimeout: loginPatience };
   const run = runInsights(source, { ...plain, ...query }, surroundings);
   const progress: InsightsProgress[] = [];
   for (;;) {
@@ -94,14 +94,14 @@ describe('a run of Logs Insights', () => {
   });
 
   it('says that there may be more where the rows are as many as the service gives', async () => {
-    for (const [mostOfService, count] of [
+    for (const [maxOfService, count] of [
       [100_000, '100,000'],
       [10_000, '10,000'],
     ] as const) {
       const source = new MemoryInsights(many(110_000));
-      source.mostRows = mostOfService;
+      source.maxRows = maxOfService;
       const { table } = await ran(source);
-      assert.equal(table.rows.length, mostOfService);
+      assert.equal(table.rows.length, maxOfService);
       assert.deepEqual(table.unread, [
         {
           range: plain.range,
@@ -114,7 +114,7 @@ describe('a run of Logs Insights', () => {
   it('gives as many rows as the text itself asks for, or the limit, and misses none', async () => {
     for (const asked of [{ text: 'fields @message | limit 10000' }, { limit: 10_000 }]) {
       const source = new MemoryInsights(many(20_000));
-      source.mostRows = 10_000;
+      source.maxRows = 10_000;
       const { table } = await ran(source, asked);
       assert.deepEqual([table.rows.length, table.unread], [10_000, []]);
     }
@@ -247,9 +247,9 @@ describe('a run of Logs Insights', () => {
       'filter toMillis(@timestamp) >= 1773273600000 and toMillis(@timestamp) < 1773273601000 | ';
     const at = text.indexOf('==');
     const place = { from: at + sent.length, to: at + sent.length + 2 };
-    source.failures.start.push(new QueryMistake('unexpected', place));
+    source.failures.start.push(new QuerySyntaxError('unexpected', place));
     await assert.rejects(ran(source, { text }), (error) => {
-      assert.ok(error instanceof QueryMistake);
+      assert.ok(error instanceof QuerySyntaxError);
       assert.deepEqual(error.place, { from: at, to: at + 2 });
       return true;
     });
@@ -257,7 +257,7 @@ describe('a run of Logs Insights', () => {
 
   it('finds nothing where the log groups keep nothing', async () => {
     const source = new MemoryInsights([]);
-    source.failures.start.push(new OutsideLogs('too old'));
+    source.failures.start.push(new OutsideRetentionError('too old'));
     const { table } = await ran(source);
     assert.deepEqual([table.rows, table.unread], [[], []]);
   });

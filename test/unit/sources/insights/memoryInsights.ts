@@ -6,7 +6,7 @@ import {
   type ResultPage,
   type StoredLogs,
   type InsightsQuery,
-  rowsOfPage,
+  rowsPerPage,
 } from '../../../../src/sources/insights/insightsSource';
 
 /** An event's time and result row. */
@@ -20,7 +20,7 @@ export class MemoryInsights implements InsightsSource {
   readonly started: InsightsQuery[] = [];
   readonly stopped: string[] = [];
   /** Row limit per query. */
-  mostRows = 100_000;
+  maxRows = 100_000;
   hasStatistics = true;
   /** Polls that report `running` before the query ends. */
   looks = 1;
@@ -45,12 +45,12 @@ export class MemoryInsights implements InsightsSource {
     if (failure !== undefined) return Promise.reject(failure);
     const query = this.started[Number(id)];
     if (query === undefined) throw new Error(`no query ${id}`);
-    const { range, limit = this.mostRows } = query;
+    const { range, limit = this.maxRows } = query;
     const found = this.events
       .filter(({ timestamp }) => timestamp >= range.from && timestamp < range.to)
       .sort((one, other) => other.timestamp - one.timestamp)
       .slice(0, limit);
-    const end = Number(from) + rowsOfPage;
+    const end = Number(from) + rowsPerPage;
     const left = this.left.get(id) ?? 0;
     this.left.set(id, left - 1);
     const state = left > 0 ? 'running' : this.end;

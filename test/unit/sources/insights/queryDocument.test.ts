@@ -4,7 +4,7 @@ import {
   readQueryDocument,
   runnableQuery,
   writeQueryDocument,
-  type DocumentMistake,
+  type HeaderError,
   type RunnableQuery,
 } from '../../../../src/sources/insights/queryDocument';
 import { queryLibrary } from '../../../../src/sources/insights/queryLibrary';
@@ -12,7 +12,7 @@ import { queryLibrary } from '../../../../src/sources/insights/queryLibrary';
 const now = Date.UTC(2026, 2, 12, 3, 30);
 const moments = { now, newest: undefined, offsetMinutes: () => 60 };
 
-const read = (document: string): RunnableQuery | readonly DocumentMistake[] =>
+const read = (document: string): RunnableQuery | readonly HeaderError[] =>
   runnableQuery(readQueryDocument(document), moments);
 
 function query(document: string): RunnableQuery {

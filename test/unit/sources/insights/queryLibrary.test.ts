@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { categoryOf } from '../../../../src/audit/event/category';
 import { fieldOf } from '../../../../src/audit/event/auditEvent';
-import { Ended } from '../../../../src/audit/event/ended';
+import { OutcomeCode } from '../../../../src/audit/event/ended';
 import type { AuditLog } from '../../../../src/audit/table/auditLog';
 import { Kind } from '../../../../src/audit/table/eventTable';
 import { CloudWatchSource } from '../../../../src/sources/cloudwatch/cloudWatchSource';
@@ -79,7 +79,8 @@ describe('the library of queries', function () {
     }
     return groups;
   };
-  const failed = ({ log, row }: IndexedEvent): boolean => log.table.ended(row) === Ended.failure;
+  const failed = ({ log, row }: IndexedEvent): boolean =>
+    log.table.ended(row) === OutcomeCode.failure;
   const opcode = ({ log, row }: IndexedEvent): string | undefined => log.table.opcode(row);
   const shown = (timestamp: number): string =>
     new Date(timestamp).toISOString().replace('T', ' ').replace('Z', '');

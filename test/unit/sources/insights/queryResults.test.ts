@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { parse } from 'csv-parse/sync';
 import { unprintable } from '../../../../src/audit/text/printable';
 import type { InsightsTable } from '../../../../src/sources/insights/insightsTable';
-import { KeptTables, type QueryResult } from '../../../../src/sources/insights/keptTables';
-import { costWords, estimateWords } from '../../../../src/sources/insights/queryCost';
+import { QueryResultStore, type QueryResult } from '../../../../src/sources/insights/keptTables';
+import { formatCost, formatEstimate } from '../../../../src/sources/insights/queryCost';
 import { resultText } from '../../../../src/sources/insights/resultText';
 import { resultCsv, resultNdjson } from '../../../../src/sources/insights/tableLines';
 import { EagerClock } from '../../../fixtures/eagerClock';
@@ -125,8 +125,8 @@ describe('the result of a query on the disk', () => {
   it('is whole again in the next window, and unknown once it had to make room', async () => {
     const scratch = await scratchSpool(new EagerClock(now));
     try {
-      await new KeptTables(scratch.spool).keep('a', result);
-      const next = new KeptTables(scratch.other());
+      await new QueryResultStore(scratch.spool).keep('a', result);
+      const next = new QueryResultStore(scratch.other());
       assert.deepEqual(await next.result('a'), result);
       assert.equal(await next.result('b'), undefined);
     } finally {
@@ -138,7 +138,7 @@ describe('the result of a query on the disk', () => {
     const scratch = await scratchSpool(new EagerClock(now));
     try {
       const empty = { ...result, table: { ...table, columns: [], rows: [], pointers: [] } };
-      const kept = new KeptTables(scratch.spool);
+      const kept = new QueryResultStore(scratch.spool);
       await kept.keep('a', empty);
       assert.deepEqual(await kept.result('a'), empty);
     } finally {
@@ -149,9 +149,9 @@ describe('the result of a query on the disk', () => {
 
 describe('what a query scans, in words', () => {
   it('is a size and a price, or that it is not known', () => {
-    assert.equal(costWords(1000), 'less than $0.01');
-    assert.equal(costWords(100 * 2 ** 30), 'about $0.50');
-    assert.match(estimateWords(100 * 2 ** 30), /at most about 107 GB, about \$0\.50/);
-    assert.match(estimateWords(undefined), /unknown/);
+    assert.equal(formatCost(1000), 'less than $0.01');
+    assert.equal(formatCost(100 * 2 ** 30), 'about $0.50');
+    assert.match(formatEstimate(100 * 2 ** 30), /at most about 107 GB, about \$0\.50/);
+    assert.match(formatEstimate(undefined), /unknown/);
   });
 });

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { gunzipSync } from 'node:zlib';
-import { AlikeRecords } from '../../../../../src/audit/containers/records/alikeRecords';
+import { RecordTemplates } from '../../../../../src/audit/containers/records/alikeRecords';
 import { decodeEvent } from '../../../../../src/audit/event/decodeEvent';
 import { csvHeader, csvLine } from '../../../../../src/audit/export/csv';
 import type { EventOrigin } from '../../../../../src/audit/export/exportedEvent';
@@ -78,9 +78,9 @@ function read(
   content: Uint8Array,
   hasTemplates: boolean,
 ): { readonly found: ReadBytes; readonly known: number } {
-  const { prototype } = AlikeRecords;
+  const { prototype } = RecordTemplates;
   const own = Object.getOwnPropertyDescriptor(prototype, 'give')!;
-  const give = own.value as AlikeRecords['give'];
+  const give = own.value as RecordTemplates['give'];
   let known = 0;
   prototype.give = function (seen, from, output) {
     if (!hasTemplates) return from;

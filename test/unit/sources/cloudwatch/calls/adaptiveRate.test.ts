@@ -21,7 +21,7 @@ async function load(
   const end = clock.now() + seconds * 1000;
   let [taken, refused] = [0, 0];
   for (;;) {
-    await rate.turn();
+    await rate.acquire();
     if (clock.now() >= end) return { taken, refused };
     const sentAt = clock.now();
     try {
@@ -92,7 +92,7 @@ describe('the rate of requests', () => {
     const known = new AdaptiveRate(clock, 25);
     for (let minute = 0; minute < 60; minute++) {
       clock.time += 60_000;
-      await known.turn();
+      await known.acquire();
       known.succeeded();
     }
 
@@ -100,7 +100,7 @@ describe('the rate of requests', () => {
   });
 
   it('tells whether requests wait for their turn', async () => {
-    const waiting = Array.from({ length: 12 }, () => rate.turn());
+    const waiting = Array.from({ length: 12 }, () => rate.acquire());
     assert.ok(rate.isAwaited);
 
     await Promise.all(waiting);
@@ -155,7 +155,7 @@ describe('the rate of requests', () => {
     const order: string[] = [];
     const stopping = new AbortController();
     const ask = (name: string, signal?: AbortSignal) =>
-      rate.turn(signal).then(() => order.push(name));
+      rate.acquire(signal).then(() => order.push(name));
     const first = Array.from({ length: 3 }, (_, index) => ask(String(index)));
     const dropped = ask('dropped', stopping.signal);
     const last = ask('last');

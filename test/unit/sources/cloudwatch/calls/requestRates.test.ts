@@ -46,11 +46,11 @@ describe('request rates', () => {
     const all = rates();
     const one = all.for({ region, profile: 'auditor' });
     const other = all.for({ region, profile: 'admin' });
-    const spacing = one.apart('LookupEvents', 500);
-    assert.notEqual(other.apart('LookupEvents', 500), spacing);
+    const spacing = one.spacing('LookupEvents', 500);
+    assert.notEqual(other.spacing('LookupEvents', 500), spacing);
     for (const each of [one, other]) each.learnAccount(account);
-    assert.equal(one.apart('LookupEvents', 500), spacing);
-    assert.equal(other.apart('LookupEvents', 500), spacing);
+    assert.equal(one.spacing('LookupEvents', 500), spacing);
+    assert.equal(other.spacing('LookupEvents', 500), spacing);
   });
 
   it('are apart for profiles of other accounts', () => {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { setEndpoints } from '../../../../../src/sources/cloudwatch/calls/serviceConnection';
+import { endpointOverrides } from '../../../../../src/sources/cloudwatch/calls/serviceConnection';
 import { type AwsFiles, makeAwsFiles } from '../awsFiles';
 
 const connection = { name: 'prod', region: 'eu-central-1', profile: 'auditor' };
@@ -11,16 +11,16 @@ describe('the endpoints that nobody wrote into a connection', () => {
   afterEach(() => files.remove());
 
   it('are none where nothing sets one, or the connection itself does', async () => {
-    assert.deepEqual(await setEndpoints(connection, {}), []);
+    assert.deepEqual(await endpointOverrides(connection, {}), []);
     assert.deepEqual(
-      await setEndpoints({ ...connection, endpoint: url }, { AWS_ENDPOINT_URL: url }),
+      await endpointOverrides({ ...connection, endpoint: url }, { AWS_ENDPOINT_URL: url }),
       [],
     );
   });
 
   it('are told with what sets them and for which services', async () => {
     const variables = { AWS_ENDPOINT_URL: url, AWS_ENDPOINT_URL_CLOUDTRAIL: 'http://127.0.0.1:1' };
-    assert.deepEqual(await setEndpoints(connection, variables), [
+    assert.deepEqual(await endpointOverrides(connection, variables), [
       {
         url,
         setBy: 'AWS_ENDPOINT_URL',
@@ -36,11 +36,11 @@ describe('the endpoints that nobody wrote into a connection', () => {
 
   it('are those of the profile too', async () => {
     await files.writeConfig(`[profile auditor]\nendpoint_url = ${url}\n`);
-    const [found] = await setEndpoints(connection, {});
+    const [found] = await endpointOverrides(connection, {});
     assert.equal(found?.setBy, 'endpoint_url of profile "auditor"');
   });
 
   it('are not what is no address: each call says that', async () => {
-    assert.deepEqual(await setEndpoints(connection, { AWS_ENDPOINT_URL: 'localhost' }), []);
+    assert.deepEqual(await endpointOverrides(connection, { AWS_ENDPOINT_URL: 'localhost' }), []);
   });
 });
