@@ -5,7 +5,7 @@ import { isInUtf16, isOtherEncoding, otherEncodingMessage } from '../audit/text/
 import { countLineEnds } from '../audit/text/linePlaces';
 import { printable } from '../audit/text/printable';
 import { withoutSecrets } from '../audit/text/secrets';
-import { exitCodes } from './exitCodes';
+import { exitCodes } from './command';
 import type { FileBatch } from './input/eventBatch';
 import { DamagedFile } from './input/openedBatches';
 import type { Io } from './io';

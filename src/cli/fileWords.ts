@@ -1,7 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { sampleLogFolder } from '../sources/sample/sampleFiles';
-import type { CommandArgs, Option } from './command';
-import { exitCodes } from './exitCodes';
+import { type CommandArgs, type Option, exitCodes } from './command';
 
 export const fileStreamOption: Option = {
   value: 'NAME',

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../audit/text/printable';
-import { exitCodes } from './exitCodes';
+import { exitCodes } from './command';
 import { Interrupts } from './interrupts';
 import { onReaderGone } from './pipeReader';
 

@@ -1,7 +1,6 @@
 import { withColours } from './colours';
 import { parseCommandLine } from './commandLine';
-import type { Command } from './command';
-import { exitCodes } from './exitCodes';
+import { type Command, exitCodes } from './command';
 import type { Io } from './io';
 import { OutOfMemory } from './memory';
 import { version } from './version';

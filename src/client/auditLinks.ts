@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { OutcomeCode } from '../audit/event/ended';
+import { OutcomeCode } from '../audit/event/outcome';
 import type { ClusterRecord } from '../audit/record/clusterRecord';
 import type { KeyLife } from '../audit/record/keys';
 import { hsmsHolding, type Change } from '../audit/record/presence';

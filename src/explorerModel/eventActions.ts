@@ -1,3 +1,4 @@
+import { OutcomeCode } from '../audit/event/outcome';
 import { connectionOf } from '../audit/event/sessionHandle';
 import type { ClusterRecord } from '../audit/record/clusterRecord';
 import type { Command } from '../audit/record/commands';
@@ -5,7 +6,6 @@ import { logOf, placeOf, rowOf, type RecordLog } from '../audit/record/recordLog
 import { hsmOf } from '../audit/record/startEvents';
 import type { EventColumns } from './eventColumns';
 import { inBatches } from '../audit/inParts';
-import { OutcomeCode } from '../audit/event/ended';
 import type { EventKind } from './eventKinds';
 
 /** About a millisecond of work. */

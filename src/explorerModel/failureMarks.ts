@@ -1,4 +1,4 @@
-import { OutcomeCode } from '../audit/event/ended';
+import { OutcomeCode } from '../audit/event/outcome';
 import { lastNotAbove } from '../audit/record/numberList';
 import { countClientRows } from './client/clientSelection';
 import type { Explored } from './explored';

@@ -1,4 +1,4 @@
-import { OutcomeCode } from '../audit/event/ended';
+import { OutcomeCode } from '../audit/event/outcome';
 import type { Command } from '../audit/record/commands';
 import type { EventColumns } from './eventColumns';
 import type { EventKind } from './eventKinds';

@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { OutcomeCode } from '../audit/event/outcome';
 import type { ClusterRecord } from '../audit/record/clusterRecord';
 import { printable } from '../audit/text/printable';
 import type { Clock } from './clock';
@@ -6,7 +7,6 @@ import { shortHsm, textOf } from './lineWords';
 import type { MissingEvents } from './missingEvents';
 import type { SearchedTime } from '../audit/search/searchTimes';
 import type { Chart } from './shown';
-import { OutcomeCode } from '../audit/event/ended';
 import type { Command } from '../audit/record/commands';
 import type { Hsm } from '../audit/record/hsms';
 import { isOn, type Life } from '../audit/record/presence';

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { tableCell } from '../audit/decoded/decodedCell';
 import type { EventColumn } from '../audit/decoded/decodedColumns';
-import { OutcomeCode } from '../audit/event/ended';
+import { OutcomeCode } from '../audit/event/outcome';
 import { printable } from '../audit/text/printable';
 import type { Clock } from './clock';
 import type { EventFolds } from './eventFolds';

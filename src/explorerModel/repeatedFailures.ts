@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { OutcomeCode } from '../audit/event/ended';
+import { OutcomeCode } from '../audit/event/outcome';
 import type { ClusterRecord } from '../audit/record/clusterRecord';
 import { timeTerms } from '../audit/search/filterSearch';
 import { printable } from '../audit/text/printable';

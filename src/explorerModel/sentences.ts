@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { OutcomeCode } from '../audit/event/ended';
+import { OutcomeCode } from '../audit/event/outcome';
 import type { Command } from '../audit/record/commands';
 import type { ShapeFacts } from '../audit/scan/shape';
 import type { ExactNumber } from '../audit/text/exactNumber';

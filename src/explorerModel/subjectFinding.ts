@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { categoryOf } from '../audit/event/category';
-import { OutcomeCode } from '../audit/event/ended';
+import { OutcomeCode } from '../audit/event/outcome';
 import type { ClusterRecord } from '../audit/record/clusterRecord';
 import { livesOf, type SubjectLife } from '../audit/record/subjectLife';
 import { exactOf, type ExactNumber } from '../audit/text/exactNumber';

@@ -1,5 +1,5 @@
 import { categoryOf } from '../audit/event/category';
-import { OutcomeCode } from '../audit/event/ended';
+import { OutcomeCode } from '../audit/event/outcome';
 import type { EventColumns } from './eventColumns';
 import type { EventKind } from './eventKinds';
 import { keepMarked, markedAmong, markedPlaces } from './eventMarks';

@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { OutcomeCode } from '../audit/event/ended';
+import { OutcomeCode } from '../audit/event/outcome';
 import { timeTerms } from '../audit/search/filterSearch';
 import { clientFindings } from './client/clientFindings';
 import type { Explored } from './explored';

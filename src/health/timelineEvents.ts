@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { OutcomeCode } from '../audit/event/ended';
+import { OutcomeCode } from '../audit/event/outcome';
 import type { AuditLog } from '../audit/table/auditLog';
 import { categoryOf } from '../audit/event/category';
 import { printable } from '../audit/text/printable';

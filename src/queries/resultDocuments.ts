@@ -8,10 +8,10 @@ import {
 } from '../documents/files/readonlyFiles';
 import { tabName } from '../documents/files/tabName';
 import { LruCache } from '../documents/recentlyUsed';
+import { resultScheme } from '../documents/schemes';
 import { HumanError } from '../sources/humanError';
 import type { QueryResultStore, QueryResult } from '../sources/insights/keptTables';
 import { resultText, type ResultText } from '../sources/insights/resultText';
-import { resultScheme } from './resultScheme';
 
 /** Older results are read from disk. */
 const maxInMemory = 6;

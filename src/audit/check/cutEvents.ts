@@ -1,5 +1,5 @@
 import type { AuditEvent, AuditField } from '../event/auditEvent';
-import { OutcomeCode } from '../event/ended';
+import { OutcomeCode } from '../event/outcome';
 import type { AuditLog } from '../table/auditLog';
 import { labels } from '../text/labels';
 import { CutNames } from './cutNames';

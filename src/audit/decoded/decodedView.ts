@@ -1,5 +1,5 @@
 import type { EventPlace } from '../containers/unwrappedLog';
-import { OutcomeCode } from '../event/ended';
+import { OutcomeCode } from '../event/outcome';
 import type { ClusterRecords } from '../record/clusterRecords';
 import type { AuditLog } from '../table/auditLog';
 import type { DecodedColumn } from './decodedColumns';

@@ -1,4 +1,4 @@
-import { OutcomeCode } from '../event/ended';
+import { OutcomeCode } from '../event/outcome';
 import { rowsOf, originOf, originKinds } from '../subjects/subjectRows';
 import { type Subject, subjectOfKind } from '../subjects/subject';
 import type { AuditLog } from '../table/auditLog';

@@ -43,3 +43,6 @@ export function outcomeOf(event: LogEvent): Outcome {
   const response = fieldOf(event, 'response');
   return response === undefined ? 'unknown' : responseOutcome(response.code, response.verdict);
 }
+
+/** A command's outcome, as stored in a table column. */
+export const OutcomeCode = { unknown: 0, success: 1, failure: 2 } as const;

@@ -1,9 +1,8 @@
 import * as l10n from '@vscode/l10n';
 import { categoryOf } from '../event/category';
-import { OutcomeCode } from '../event/ended';
 import type { EventTable } from '../table/eventTable';
 import { isoMicroseconds } from '../time/moments';
-import type { Outcome } from '../event/outcome';
+import { type Outcome, OutcomeCode } from '../event/outcome';
 import { quoted } from '../text/printable';
 import { sessionBits } from '../event/sessionHandle';
 

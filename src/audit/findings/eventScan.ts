@@ -1,4 +1,4 @@
-import { OutcomeCode } from '../event/ended';
+import { OutcomeCode } from '../event/outcome';
 import { inBatches } from '../inParts';
 import type { ClusterRecord } from '../record/clusterRecord';
 import { documentedName } from '../record/commands';

@@ -1,4 +1,4 @@
-import { OutcomeCode } from '../event/ended';
+import { OutcomeCode } from '../event/outcome';
 import { connectionOf } from '../event/sessionHandle';
 import type { EventTable } from '../table/eventTable';
 import { namesSender } from './commands';

@@ -1,4 +1,4 @@
-import { OutcomeCode } from '../event/ended';
+import { OutcomeCode } from '../event/outcome';
 import type { ExactNumber } from '../text/exactNumber';
 import { KeyIs } from './keyColumns';
 import type { Change } from './presence';

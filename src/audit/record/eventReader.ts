@@ -1,4 +1,4 @@
-import { OutcomeCode } from '../event/ended';
+import { OutcomeCode } from '../event/outcome';
 import { Has, Shape } from '../scan/shape';
 import { TablePiece } from '../scan/tablePiece';
 import { Vocabulary } from '../scan/vocabulary';

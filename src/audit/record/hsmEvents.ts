@@ -1,4 +1,4 @@
-import { OutcomeCode } from '../event/ended';
+import { OutcomeCode } from '../event/outcome';
 import type { HsmLife, Backup } from './hsms';
 import type { ReplayEvent, RecordTables, ReplayStart } from './tables';
 

@@ -1,4 +1,4 @@
-import { OutcomeCode } from '../event/ended';
+import { OutcomeCode } from '../event/outcome';
 import type { ExactNumber } from '../text/exactNumber';
 import type { Actor, Certainty } from './actors';
 import type { ClusterRecord } from './clusterRecord';

@@ -1,6 +1,5 @@
 import { readPrefix } from '../containers/prefixes/linePrefix';
 import { decodeCertificate } from '../event/decodeCertificate';
-import { OutcomeCode } from '../event/ended';
 import { skipBlanks, valueOf, visitLines, type FieldLine } from '../text/fieldLine';
 import { LinePlaces } from '../text/linePlaces';
 import {
@@ -8,6 +7,7 @@ import {
   responseFault,
   responseOutcome,
   type ResponseFault,
+  OutcomeCode,
 } from '../event/outcome';
 import { timeFault, type TimeFault } from '../event/timeFault';
 import type { Segment } from '../text/segments';

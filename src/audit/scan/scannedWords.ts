@@ -1,5 +1,4 @@
-import { OutcomeCode } from '../event/ended';
-import { certificateOutcome, responseFault, responseOutcome } from '../event/outcome';
+import { certificateOutcome, responseFault, responseOutcome, OutcomeCode } from '../event/outcome';
 import { parseHex, parseNamed, parseResponse } from '../text/values';
 import { ValueClass } from './scanLabels';
 import { State, type ScanMemory } from './scanMemory';

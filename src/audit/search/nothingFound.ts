@@ -1,6 +1,6 @@
+import { OutcomeCode } from '../event/outcome';
 import { tallyOf } from '../table/pieceTally';
 import { categoryOf } from '../event/category';
-import { OutcomeCode } from '../event/ended';
 import type { Search, Term } from './search';
 import { matchingRows } from './matchingRows';
 import { allTimes } from './searchTimes';

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { categoryOf } from '../event/category';
-import { OutcomeCode } from '../event/ended';
+import { OutcomeCode } from '../event/outcome';
 import { certificateOperationByName } from '../reference/certificateEvents';
 import { opcodeByName } from '../reference/opcodes';
 import { responseByCode, responseByText, type HsmResponse } from '../reference/responses';

@@ -1,4 +1,4 @@
-import { OutcomeCode } from '../event/ended';
+import { OutcomeCode } from '../event/outcome';
 import { sessionBits } from '../event/sessionHandle';
 import { printedActor } from '../record/actors';
 import { Has, type Shape, type ShapeFacts } from '../scan/shape';

@@ -1,4 +1,4 @@
-import { OutcomeCode } from '../event/ended';
+import { OutcomeCode } from '../event/outcome';
 import { connectionOf, partitionOf } from '../event/sessionHandle';
 import { EventReader } from '../record/eventReader';
 import { atOnce } from '../slices';

@@ -1,4 +1,4 @@
-import { OutcomeCode } from '../event/ended';
+import { OutcomeCode } from '../event/outcome';
 import type { AuditLog } from '../table/auditLog';
 import { opcodeByName } from '../reference/opcodes';
 import { loginOfSession, sessionOf } from './relations';

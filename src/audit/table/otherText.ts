@@ -3,7 +3,6 @@ import { isBlank } from '../text/blanks';
 import { lineEnd } from '../text/fieldLine';
 import { LinePlaces } from '../text/linePlaces';
 import type { LogText } from '../text/logText';
-import { isTimestampLine } from '../time/timeLine';
 import type { AuditLog } from './auditLog';
 
 /** A summary of the text that belongs to no event. */
@@ -99,4 +98,20 @@ function isFiller(code: number): boolean {
   return code <= 0x20
     ? code === 0x20 || (code >= 0x09 && code <= 0x0d)
     : code === 0x2c || code === 0x2d || code === 0x5b || code === 0x5d;
+}
+
+/** No known timestamp format is longer. */
+const longest = 48;
+
+const month =
+  'jan(?:uary)?|feb(?:ruary)?|mar(?:ch)?|apr(?:il)?|may|june?|july?|aug(?:ust)?|sept?(?:ember)?|oct(?:ober)?|nov(?:ember)?|dec(?:ember)?';
+const word = new RegExp(
+  `^(?:[\\d:.,/+-]*(?:T[\\d:.,+-]+)?(?:Z|[ap]m)?|(?:${month})[.,]?|(?:mon|tue|wed|thu|fri|sat|sun),?|(?:UTC|GMT)[\\d:+-]*)$`,
+  'i',
+);
+
+/** Whether a line is only a timestamp. Consoles and tools put a redundant one above each event. */
+export function isTimestampLine(line: string): boolean {
+  if (line.length > longest || !/\d:\d\d|\d{10}/.test(line)) return false;
+  return line.split(/[\s[\]()]+/).every((one) => word.test(one));
 }

@@ -1,4 +1,4 @@
-import { OutcomeCode } from '../event/ended';
+import { OutcomeCode } from '../event/outcome';
 import type { Shape } from '../scan/shape';
 import type { TablePiece } from '../scan/tablePiece';
 

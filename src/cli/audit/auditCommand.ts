@@ -5,9 +5,8 @@ import { levels, type Level, type LoadedRules, defaultRules } from '../../audit/
 import { reportFormats, type ReportFormat } from '../../audit/report/reportWriter';
 import { allTime } from '../../sources/timeRange';
 import { sinceOption, validateTimeRange, timeRangeOf, untilOption } from '../cloudwatch/timeOption';
-import { stringValue, type Command, type CommandArgs } from '../command';
+import { stringValue, type Command, type CommandArgs, exitCodes } from '../command';
 import { InputProblems, shownName } from '../complaints';
-import { exitCodes } from '../exitCodes';
 import { writeAll, type Io } from '../io';
 import { validateFiles } from '../fileWords';
 import { validateLocal, localOption } from '../localClock';

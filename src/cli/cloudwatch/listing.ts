@@ -1,7 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import type { LogSource } from '../../sources/logSource';
-import { type CommandArgs, type Option, stringValue } from '../command';
-import { exitCodes } from '../exitCodes';
+import { type CommandArgs, type Option, stringValue, exitCodes } from '../command';
 import type { Io } from '../io';
 import { complain, sourceOf } from './connectionOptions';
 

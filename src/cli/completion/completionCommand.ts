@@ -1,7 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { quoted } from '../../audit/text/printable';
-import type { Command } from '../command';
-import { exitCodes } from '../exitCodes';
+import { type Command, exitCodes } from '../command';
 import { scripts } from './scripts';
 import { wordLists } from './wordLists';
 

@@ -1,9 +1,8 @@
 import * as l10n from '@vscode/l10n';
 import { systemClock } from '../../sources/clock';
 import { ClientClocks } from '../client/clientClocks';
-import { stringValue, type Command } from '../command';
+import { stringValue, type Command, exitCodes } from '../command';
 import { InputProblems } from '../complaints';
-import { exitCodes } from '../exitCodes';
 import {
   fileStreamOption,
   validateFiles,

@@ -1,9 +1,8 @@
 import * as l10n from '@vscode/l10n';
 import { ClusterRecord } from '../../audit/record/clusterRecord';
 import type { RecordLog } from '../../audit/record/recordLog';
-import { type CommandArgs, type Option, stringValue } from '../command';
+import { type CommandArgs, type Option, stringValue, exitCodes } from '../command';
 import type { InputProblems } from '../complaints';
-import { exitCodes } from '../exitCodes';
 import type { FileBatch } from '../input/eventBatch';
 import { type LogFile, namedLogs } from '../input/logFile';
 import type { Io } from '../io';

@@ -1,7 +1,6 @@
 import * as l10n from '@vscode/l10n';
-import { stringValue, type Command } from '../command';
+import { stringValue, type Command, exitCodes } from '../command';
 import { InputProblems } from '../complaints';
-import { exitCodes } from '../exitCodes';
 import {
   fileStreamOption,
   validateFiles,

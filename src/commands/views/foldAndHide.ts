@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { OutcomeCode } from '../../audit/event/ended';
+import { OutcomeCode } from '../../audit/event/outcome';
 import { auditLanguage } from '../../editor/languages';
 import { findingSource, problemCode, problemSource } from '../../editor/problems/problemSource';
 import { HumanError } from '../../sources/humanError';

@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import type { DecodedView } from '../../audit/decoded/decodedView';
-import { OutcomeCode } from '../../audit/event/ended';
+import { OutcomeCode } from '../../audit/event/outcome';
 import { inSlices, backgroundSlicing } from '../../audit/slices';
 import { EventNames, dayName } from '../symbols/eventName';
 import { runs } from '../symbols/outlineGroups';

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { OutcomeCode } from '../../audit/event/ended';
+import { OutcomeCode } from '../../audit/event/outcome';
 import { formatDuration } from '../../audit/time/moments';
 import type { AuditDocuments } from '../reading/auditDocuments';
 import type { DecodedLookup } from '../decoded/decodedHover';

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { OutcomeCode } from '../../audit/event/ended';
+import { OutcomeCode } from '../../audit/event/outcome';
 import type { AuditLog } from '../../audit/table/auditLog';
 import type { ShapeFacts } from '../../audit/scan/shape';
 import type { OpcodeCategory } from '../../audit/reference/opcode';

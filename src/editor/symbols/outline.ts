@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { OutcomeCode } from '../../audit/event/ended';
+import { OutcomeCode } from '../../audit/event/outcome';
 import { backgroundSlicing, inSlices } from '../../audit/slices';
 import type { AuditLog } from '../../audit/table/auditLog';
 import type { AuditDocuments } from '../reading/auditDocuments';

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { OutcomeCode } from '../../audit/event/ended';
+import { OutcomeCode } from '../../audit/event/outcome';
 import type { AuditLog } from '../../audit/table/auditLog';
 import { loginOfSession } from '../../audit/subjects/relations';
 import { dayName, timeOfDay, type EventNames } from './eventName';

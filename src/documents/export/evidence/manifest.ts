@@ -1,5 +1,5 @@
 import type { NamedLog, ShownEvent } from '../../../audit/decoded/decodedView';
-import { OutcomeCode } from '../../../audit/event/ended';
+import { OutcomeCode } from '../../../audit/event/outcome';
 import { isoMicroseconds } from '../../../audit/time/moments';
 
 export interface EventCounts {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { decodeEvent } from '../../../../src/audit/event/decodeEvent';
-import { OutcomeCode } from '../../../../src/audit/event/ended';
+import { OutcomeCode } from '../../../../src/audit/event/outcome';
 import { csvHeader, csvLine } from '../../../../src/audit/export/csv';
 import { ndjsonLine } from '../../../../src/audit/export/ndjson';
 import { AuditLog } from '../../../../src/audit/table/auditLog';

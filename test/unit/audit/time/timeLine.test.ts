@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { isTimestampLine } from '../../../../src/audit/time/timeLine';
+import { isTimestampLine } from '../../../../src/audit/table/otherText';
 
 describe('a line with a time alone', () => {
   const times = [

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { readToStart } from '../../../../src/documents/streams/streamBegin';
+import { readToStart } from '../../../../src/commands/cluster/cloudTrail';
 
 describe('the begin of a stream', () => {
   const streamOf = (pages: number, failure?: Error) => ({

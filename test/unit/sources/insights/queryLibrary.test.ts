@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { categoryOf } from '../../../../src/audit/event/category';
 import { fieldOf } from '../../../../src/audit/event/auditEvent';
-import { OutcomeCode } from '../../../../src/audit/event/ended';
+import { OutcomeCode } from '../../../../src/audit/event/outcome';
 import type { AuditLog } from '../../../../src/audit/table/auditLog';
 import { Kind } from '../../../../src/audit/table/eventTable';
 import { CloudWatchSource } from '../../../../src/sources/cloudwatch/cloudWatchSource';
