@@ -117,7 +117,7 @@ const page = (rest) => ({
   ...rest,
   name: 'page',
   target: ['web', 'es2022'],
-  entry: { health: './src/webview/page.ts', explorer: './src/webview/explorer/page.ts' },
+  entry: { health: './src/webview/health/page.ts', explorer: './src/webview/explorer/page.ts' },
   plugins: [licensePlugin()],
   // It writes the notices of the other bundles too.
   dependencies: ['node'],

@@ -1,12 +1,12 @@
 /**
  * Finds the pattern of a client log line, and prints a line by a template. It knows nothing of messages or formats:
- * `src/client/linePattern.ts` learns patterns from the decoder, `src/client/lineTemplate.ts` templates from a formatter.
+ * `src/client/indexing/linePattern.ts` learns patterns from the decoder, `src/client/indexing/lineTemplate.ts` templates from a formatter.
  *
- * AssemblyScript, compiled by scripts/assembly.mjs. Nothing is allocated; `src/client/clientMemory.ts` has the views.
+ * AssemblyScript, compiled by scripts/assembly.mjs. Nothing is allocated; `src/client/indexing/clientMemory.ts` has the views.
  */
 import { eightDigits, putNumber } from './text';
 
-/** What `match` found: the members of `Found` in src/client/lineMatcher.ts, f64 each. */
+/** What `match` found: the members of `Found` in src/client/indexing/lineMatcher.ts, f64 each. */
 export const found: usize = 1024;
 /** `2026-03-12T03:12` of the last line with a time. */
 const minute: usize = 2048;
@@ -157,7 +157,7 @@ function put(to: usize, from: usize, length: usize): usize {
   return to + length;
 }
 
-// Instructions that replace a part's line offset. Must match src/client/lineTemplate.ts.
+// Instructions that replace a part's line offset. Must match src/client/indexing/lineTemplate.ts.
 const putEnd: i32 = -1;
 const putLine: i32 = -2;
 

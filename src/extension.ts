@@ -25,7 +25,7 @@ import {
   resultLanguage,
   trailLanguage,
 } from './editor/languages';
-import { LargeTabs } from './editor/largeLogs/largeTabs';
+import { LargeTabs } from './editor/largeTabs';
 import type { ExplorerDocument } from './explorer/explorerEditors';
 import { lazy, nextTurn } from './lazy';
 import { LazyTree } from './sidebar/lazyTree';

@@ -8,7 +8,7 @@ import { DecodedHover } from './editor/decoded/decodedHover';
 import { DecodedNavigation } from './editor/decoded/decodedNavigation';
 import { DecodedOutline } from './editor/decoded/decodedOutline';
 import { Definitions } from './editor/references/definitions';
-import { EndLenses, type FetchedLookup } from './editor/fetched/endLenses';
+import { EndLenses, type FetchedLookup } from './editor/endLenses';
 import { FailureMarks } from './editor/decoded/failureMarks';
 import { Folding } from './editor/symbols/folding';
 import { Highlights } from './editor/references/highlights';
@@ -25,13 +25,13 @@ import { FindingProblems } from './editor/problems/findingProblems';
 import { ProblemFixes } from './editor/problems/problemFixes';
 import { Problems, type Excerpts } from './editor/problems/problems';
 import { References } from './editor/references/references';
-import { SelectionStatus } from './editor/selection/selectionStatus';
+import { SelectionStatus } from './editor/statusBar/selectionStatus';
 import { colourLegend, ViewportColours } from './editor/viewportColours';
-import { TrailHover, type TrailLookup } from './editor/trail/trailHover';
-import { TrailLens } from './editor/trail/trailLens';
+import { TrailHover, type TrailLookup } from './editor/decoded/trailHover';
+import { TrailLens } from './editor/decoded/trailLens';
 import { WorkspaceSymbols } from './editor/symbols/workspaceSymbols';
-import { QueryCompletion, QueryLenses } from './queries/queryCompletion';
-import { ResultColours, ResultDefinitions } from './queries/resultColours';
+import { QueryCompletion, QueryLenses } from './queries/queryProviders';
+import { ResultColours, ResultDefinitions } from './queries/resultProviders';
 import type { Workbench } from './workbench';
 
 /** Registers the language features. Loaded when the first log or query opens. */

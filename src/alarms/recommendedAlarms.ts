@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { maxMetrics, type AlarmPlace, type AlarmPlan } from './alarmPlan';
 import { hsmsOf, metricAlarms, type PublishedMetric } from './metricAlarms';
-import { auditAlarms } from './watchedActs';
+import { auditAlarms } from './auditAlarms';
 
 export interface WatchedCluster {
   readonly id: string;

@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { categoryOf } from '../audit/event/category';
 import { filterOfSearch } from '../audit/search/filterOfSearch';
 import type { Term } from '../audit/search/search';
-import { filterQuery } from '../audit/filter/eventFilter';
+import { filterQuery } from '../audit/search/eventFilter';
 import { certificateOperations } from '../audit/reference/certificateEvents';
 import { auditMetricNamespace } from '../audit/reference/metrics';
 import { opcodes } from '../audit/reference/opcodes';

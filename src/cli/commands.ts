@@ -9,7 +9,7 @@ import { tail } from './cloudwatch/tailCommand';
 import type { Command } from './command';
 import { decode } from './decode/decodeCommand';
 import { completion } from './completion/completionCommand';
-import { explain } from './explain/explainCommand';
+import { explain } from './explainCommand';
 import { life } from './record/lifeCommand';
 import { state } from './record/stateCommand';
 import { summary } from './summary/summaryCommand';

@@ -7,7 +7,7 @@ import { byteChunks } from '../sources/files/byteChunks';
 import { openRawFile } from '../sources/files/indexedFile';
 import { logFiles } from '../sources/files/logFiles';
 import { openLog } from '../sources/files/openLog';
-import { beginsClientLog } from '../client/looksLikeClientLog';
+import { beginsClientLog } from '../client/lines/looksLikeClientLog';
 import type { Interrupts } from './interrupts';
 import type { FileIdentity, Io } from './io';
 

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { formatDuration } from '../audit/time/moments';
-import { formatBytes } from '../audit/figures/sizeWords';
+import { formatBytes } from '../audit/text/quantities';
 import { type Clock, systemClock } from '../sources/clock';
 import type { Io } from './io';
 

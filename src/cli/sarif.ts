@@ -3,7 +3,7 @@ import { pathToFileURL } from 'node:url';
 import type { EventOrigin } from '../audit/export/exportedEvent';
 import { printable } from '../audit/text/printable';
 import { withoutLinks } from '../audit/text/withoutLinks';
-import { strayTextMessage, type FileResult } from './complaints';
+import { strayTextMessage, type FileResult } from './inputProblems';
 import { version } from './version';
 
 export type SarifLevel = 'error' | 'warning' | 'note';

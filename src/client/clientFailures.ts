@@ -1,9 +1,9 @@
 import * as l10n from '@vscode/l10n';
 import type { Outcome } from '../audit/event/outcome';
-import { perSample, processOf, threadKey, type ClientLine } from './clientLine';
-import type { ClientPiece } from './clientPiece';
-import { decodeClientLines } from './decodeClientLine';
-import { explanationOf, isFailed, isFailedRecord } from './describeClientLine';
+import { perSample, processOf, threadKey, type ClientLine } from './lines/clientLine';
+import type { ClientPiece } from './indexing/clientPiece';
+import { decodeClientLines } from './lines/decodeClientLine';
+import { explanationOf, isFailed, isFailedRecord } from './lines/describeClientLine';
 
 /** A line and its zero-based number. */
 export interface PlacedLine {

@@ -1,7 +1,7 @@
 import type { ClientFailure } from './clientFailures';
-import type { ClientLine } from './clientLine';
-import type { ClientMentions } from './clientMentions';
-import type { LinePattern } from './linePattern';
+import type { ClientLine } from './lines/clientLine';
+import type { ClientMentions } from './links/clientMentions';
+import type { LinePattern } from './indexing/linePattern';
 
 /** Indexed lines: one row for each record or application line, in file order. Text is read on demand. */
 export interface ClientRows {

@@ -1,12 +1,12 @@
-import { inBatches } from '../audit/inParts';
-import { isHsm } from '../audit/search/saidValues';
+import { inBatches } from '../audit/batches';
+import { isHsm } from '../audit/search/valueMatching';
 import type { Search, TermCondition } from '../audit/search/search';
 import type { TypedValue } from '../audit/search/searchTokens';
 import { clientOutcome } from './clientFailures';
-import type { ClientLine } from './clientLine';
+import type { ClientLine } from './lines/clientLine';
 import type { ClientRows } from './clientLog';
-import { explanationOf } from './describeClientLine';
-import { anyDigit, type LinePattern } from './linePattern';
+import { explanationOf } from './lines/describeClientLine';
+import { anyDigit, type LinePattern } from './indexing/linePattern';
 
 type HsmAt = (address: string) => string | undefined;
 

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { findNodeAtLocation, parseTree, type Node } from 'jsonc-parser';
 import { printable } from '../audit/text/printable';
-import { hsmAt, type ListedHsm } from './hsmAddress';
+import { hsmAt, type ListedHsm } from './links/hsmAddress';
 
 /** A string in a configuration file, and where it is. */
 export interface Setting {

@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import type { Description } from '../audit/describe/description';
 import { printable } from '../audit/text/printable';
 import type { ClientFailure, PlacedLine } from './clientFailures';
-import { codeFacts, describeClientLine, explanationOf } from './describeClientLine';
+import { codeFacts, describeClientLine, explanationOf } from './lines/describeClientLine';
 
 /** What failed, in a few words: `10.0.1.10: connecting since 08:35, 412 attempts`. */
 export function failureTitle(failure: ClientFailure): string {

@@ -4,9 +4,9 @@ import { ShownEvents } from '../audit/decoded/shownEvents';
 import { decodedAddress } from '../documents/asText/decodedAddress';
 import { eventStart } from '../editor/eventRange';
 import { auditLanguage, isAudit } from '../editor/languages';
-import { maxSyncedBytes } from '../editor/largeLogs/largeTabs';
+import { maxSyncedBytes } from '../editor/largeTabs';
 import type { ExplorerTab } from '../explorer/explorerTab';
-import { idOfRow } from '../explorerModel/eventIds';
+import { idOfRow } from '../explorerModel/columns/eventIds';
 import { HumanError } from '../sources/humanError';
 import type { Context } from './context';
 

@@ -25,7 +25,7 @@ import { addException } from './record/addException';
 import { compareTwoTimes, showClusterAt } from './record/showClusterAt';
 import { checkLogs } from './cluster/checkLogs';
 import { copyEventAsJson, copyEventAsLine, copyEventAsMarkdown } from './export/copyEvent';
-import { showLog } from './reporting';
+import { showLog } from './errorReporting';
 import { fetchGap, openNewerEvents, openOlderEvents, openStream, reloadStream } from './streams';
 import {
   addFavourite,

@@ -3,16 +3,16 @@ import { withoutLinks } from '../audit/text/withoutLinks';
 import { clusterUri } from '../documents/explorerAddress';
 import { plainLabel } from '../editor/plainLabel';
 import type { ConnectionNode, MessageNode } from '../sidebar/nodes';
-import { type AwsProfile, defaultRegion } from '../sources/cloudwatch/login/profiles';
+import { type AwsProfile, defaultRegion } from '../sources/cloudwatch/profiles';
 import { regions } from '../sources/cloudwatch/regions';
 import { type AwsConnection, sampleConnectionName } from '../sources/connections/connection';
 import { checkConnections } from '../sources/connections/connectionCheck';
 import { HumanError } from '../sources/humanError';
-import { typeInTerminal } from './connections/askForMfaCode';
+import { typeInTerminal } from './credentialPrompts';
 import type { Command, CommandFactory, Context } from './context';
-import { pickOrType } from './pickOrType';
+import { pickOrType } from './pickers/pickOrType';
 import { withCancellableProgress } from './progress';
-import { pickConnectionRow } from './tree/rowPick';
+import { pickConnectionRow } from './pickers/rowPick';
 
 const steps = 3;
 

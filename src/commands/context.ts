@@ -1,14 +1,14 @@
 import type * as vscode from 'vscode';
 import type { DecodedDocuments } from '../documents/asText/decodedDocuments';
-import type { LegacyDocuments } from '../documents/asText/releasedDocuments';
+import type { LegacyDocuments } from '../documents/asText/legacyDocuments';
 import type { SourceLogs } from '../documents/asText/sourceLogs';
-import type { NoLogsDocuments } from '../documents/noLogs/noLogsDocuments';
+import type { NoLogsDocuments } from '../documents/cluster/noLogsDocuments';
 import type { StreamAddress } from '../documents/streams/streamAddress';
 import type { FindSource, StreamDocuments } from '../documents/streams/streamDocuments';
-import type { TrailDocuments } from '../documents/trail/trailDocuments';
+import type { TrailDocuments } from '../documents/cluster/trailDocuments';
 import type { AuditDocuments } from '../editor/reading/auditDocuments';
 import type { HiddenProblems } from '../editor/problems/hiddenProblems';
-import type { LargeLogStatus } from '../editor/largeLogs/largeLogStatus';
+import type { LargeLogStatus } from '../editor/statusBar/largeLogStatus';
 import type { ExplorerEditors } from '../explorer/explorerEditors';
 import type { ExplorerTab } from '../explorer/explorerTab';
 import type { HealthViews } from '../health/healthViews';
@@ -18,7 +18,7 @@ import type { RowEvents } from '../queries/rowEvents';
 import type { ResultDocuments } from '../queries/resultDocuments';
 import type { ClusterTree } from '../sidebar/clusterTree';
 import type { AwsConnection } from '../sources/connections/connection';
-import type { AwsProfile } from '../sources/cloudwatch/login/profiles';
+import type { AwsProfile } from '../sources/cloudwatch/profiles';
 import type { TeamRules } from './record/teamRules';
 
 export interface EditableConnections {

@@ -1,9 +1,9 @@
 import * as vscode from 'vscode';
-import { formatBytes } from '../audit/figures/sizeWords';
+import { formatBytes } from '../audit/text/quantities';
 import { printable } from '../audit/text/printable';
 import { withoutLinks } from '../audit/text/withoutLinks';
 import { isoTime } from '../audit/time/moments';
-import { ambiguousTimeMessage } from '../audit/time/timeDoubt';
+import { ambiguousTimeMessage } from '../audit/time/ambiguousTimes';
 import { baseName } from '../documents/files/tabName';
 import { insightsLanguage } from '../editor/languages';
 import { plainLabel } from '../editor/plainLabel';
@@ -28,11 +28,11 @@ import {
 import { type LibraryQuery, queryLibrary } from '../sources/insights/queryLibrary';
 import { rangePresets, typedRange } from '../sources/rangeChoice';
 import { allTime, endOfTime, type TimeRange } from '../sources/timeRange';
-import { typeInTerminal } from './connections/askForMfaCode';
+import { typeInTerminal } from './credentialPrompts';
 import type { CommandFactory, Context } from './context';
-import { pickOrType } from './pickOrType';
+import { pickOrType } from './pickers/pickOrType';
 import { type ShowProgress, withCancellableProgress } from './progress';
-import { pickCluster } from './tree/clusterPick';
+import { pickCluster } from './pickers/clusterPick';
 
 /** The range of a new query, as text and in ms. */
 const firstRange = { typed: '7d', length: 7 * 86_400_000 };

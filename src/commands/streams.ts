@@ -3,7 +3,7 @@ import { decodedAddress } from '../documents/asText/decodedAddress';
 import { keepingCursors, keepingPlaces } from '../documents/readingPlaces';
 import { type StreamAddress, streamUri } from '../documents/streams/streamAddress';
 import type { StreamDocuments } from '../documents/streams/streamDocuments';
-import { trailAddress } from '../documents/trail/trailAddress';
+import { trailAddress } from '../documents/cluster/trailAddress';
 import { plainLabel } from '../editor/plainLabel';
 import type { AuditDocuments } from '../editor/reading/auditDocuments';
 import { connectionOf, type StreamNode } from '../sidebar/nodes';
@@ -12,7 +12,7 @@ import type { TimeRange } from '../sources/timeRange';
 import { activeTabUri } from './activeLog';
 import type { Command, CommandFactory, Context } from './context';
 import { withCancellableProgress } from './progress';
-import { pickStreamRow } from './tree/rowPick';
+import { pickStreamRow } from './pickers/rowPick';
 
 /** Opens a stream at its newest events, as the text that the HSM wrote. */
 export const openStream: CommandFactory =

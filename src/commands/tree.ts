@@ -10,7 +10,7 @@ import type {
 import { consoleLink } from '../sources/cloudwatch/arn';
 import { HumanError } from '../sources/humanError';
 import type { Command, CommandFactory } from './context';
-import { pickAmong, pickListRow, pickLogRow } from './tree/rowPick';
+import { pickAmong, pickListRow, pickLogRow } from './pickers/rowPick';
 
 /** Reloads a node's list, or the whole tree. */
 export const refresh: CommandFactory =

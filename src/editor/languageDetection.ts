@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { looksLikeClientLog } from '../client/looksLikeClientLog';
+import { looksLikeClientLog } from '../client/lines/looksLikeClientLog';
 import { nextTurn } from '../lazy';
 import { auditLanguage, clientLanguage } from './languages';
 

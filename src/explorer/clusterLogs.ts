@@ -2,10 +2,14 @@ import * as l10n from '@vscode/l10n';
 import { gapsOfAction } from '../explorerModel/missingEvents';
 import { type Search, withoutTime, asksFor } from '../audit/search/search';
 import { allTimes } from '../audit/search/searchTimes';
-import { mayFindIn } from '../audit/search/termTests';
+import { mayFindIn } from '../audit/search/termPredicates';
 import type { Note } from '../explorerModel/shown';
 import { queryPattern } from '../audit/cloudwatchSearch/searchQuery';
-import { unreadMessages, type ReadSoFar, formatFetchProgress } from '../sources/fetch/unreadWords';
+import {
+  unreadMessages,
+  type ReadSoFar,
+  formatFetchProgress,
+} from '../sources/fetch/fetchMessages';
 import type { Clock } from '../sources/clock';
 import type { RangeReadOptions, RangeRead } from '../sources/fetch/rangeReader';
 import { HumanError } from '../sources/humanError';
@@ -18,7 +22,7 @@ import {
   mayHaveEventsSince,
 } from '../sources/logSource';
 import { searchableRange, type SearchProgress, searchLogs } from '../sources/search/logSearch';
-import { LivePolicy } from '../sources/tail/attention';
+import { LivePolicy } from '../sources/tail/livePolicy';
 import { tail } from '../sources/tail/tail';
 import {
   joined,

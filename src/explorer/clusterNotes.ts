@@ -3,7 +3,7 @@ import type { Note } from '../explorerModel/shown';
 import { printable } from '../audit/text/printable';
 import { formatUtc } from '../audit/time/moments';
 import { maxFound } from '../sources/search/logSearch';
-import { liveCost } from '../sources/tail/attention';
+import { liveCost } from '../sources/tail/livePolicy';
 import type { TailState } from '../sources/tail/tail';
 import { type TimeRange, endOfTime } from '../sources/timeRange';
 import { type Audience, warning, ReadAction, remark } from './readableLogs';

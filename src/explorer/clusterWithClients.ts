@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import type { Search } from '../audit/search/search';
 import { printable } from '../audit/text/printable';
-import type { ListedHsm } from '../client/hsmAddress';
+import type { ListedHsm } from '../client/links/hsmAddress';
 import type { Note } from '../explorerModel/shown';
 import { asHumanError } from '../sources/humanError';
 import {

@@ -9,7 +9,7 @@ import { explorerScheme } from '../documents/schemes';
 import { HumanError } from '../sources/humanError';
 import { tabIcon } from '../tabIcon';
 import { pageHtml } from '../webview/pageHtml';
-import { openExplorerSource, type ExplorerSource, type ExplorerSourceHost } from './exploredAt';
+import { openExplorerSource, type ExplorerSource, type ExplorerSourceHost } from './explorerSource';
 import { ExplorerTab, type TabHost, type TabRequest } from './explorerTab';
 import type { Audience } from './readableLogs';
 

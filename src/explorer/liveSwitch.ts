@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import * as l10n from '@vscode/l10n';
 import type { Overview, Note } from '../explorerModel/shown';
 import { tabName, baseName } from '../documents/files/tabName';
-import { liveCost } from '../sources/tail/attention';
+import { liveCost } from '../sources/tail/livePolicy';
 import type { LogReading } from './logReading';
 import { type ReadLogs, type Audience, warning, ReadAction } from './readableLogs';
 

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { inSlices, hostSlicing } from '../audit/slices';
 import { AuditLog } from '../audit/table/auditLog';
-import { clientLogOf } from '../client/clientIndex';
+import { clientLogOf } from '../client/indexing/clientIndex';
 import type { ClientLog } from '../client/clientLog';
 import { eventTexts } from '../documents/streams/fetchedLog';
 import type { NamedClientLog } from '../explorerModel/client/clientTimeline';

@@ -1,15 +1,15 @@
 import type { EventColumn } from '../audit/decoded/decodedColumns';
 import type { ClusterRecord } from '../audit/record/clusterRecord';
-import { lastNotAbove } from '../audit/record/numberList';
+import { lastNotAbove } from '../audit/record/tables/columns';
 import type { ExploredClients } from './client/clientSelection';
 import type { Clock } from './clock';
-import type { LoadProgress } from './coverage';
-import type { EventColumns } from './eventColumns';
+import type { LoadProgress } from './overview/coverage';
+import type { EventColumns } from './columns/eventColumns';
 import type { ExploredLog } from './exploredLog';
 import type { MissingEvents } from './missingEvents';
-import type { SeriousFinding } from './seriousFindings';
+import type { SeriousFinding } from './overview/seriousFindings';
 import type { Overview } from './shown';
-import type { KindCounts } from './valueCounts';
+import type { KindCounts } from './columns/valueCounts';
 
 /** State that the tab supplies. */
 export interface ExplorerState extends LoadProgress {

@@ -1,31 +1,36 @@
 import { findingsInSteps } from '../audit/findings/findings';
 import { type RuleSet, bundledRules } from '../audit/findings/rule';
-import { inBatches } from '../audit/inParts';
+import { inBatches } from '../audit/batches';
 import { ClusterRecord } from '../audit/record/clusterRecord';
-import { timeTerms } from '../audit/search/filterSearch';
+import { timeTerms } from '../audit/search/searchText';
 import { atOnce } from '../audit/slices';
-import { AuditLinks } from '../client/auditLinks';
+import { AuditLinks } from '../client/links/auditLinks';
 import type { ClientInput } from './client/clientSelection';
 import { ClientTimeline, type ClientRow } from './client/clientTimeline';
 import { Clock, type ClockOptions } from './clock';
-import { EventActions } from './eventActions';
-import { EventColumns } from './eventColumns';
+import { EventActions } from './columns/eventActions';
+import { EventColumns } from './columns/eventColumns';
 import { type Explored, type ExplorerState, timeEnds } from './explored';
 import { type ExploredLog, spanSeveralClusters } from './exploredLog';
-import { ExplorerTable } from './explorerTable';
-import { fingerprintOf } from './foundEvents';
-import { lineText } from './lineWords';
+import { ExplorerTable } from './table/explorerTable';
+import { fingerprintOf } from './columns/foundEvents';
+import { lineText } from './table/eventLines';
 import { missingIn } from './missingEvents';
-import { overviewOf, loadingOverview, type OverviewContent, knownValues } from './overviewOf';
+import {
+  overviewOf,
+  loadingOverview,
+  type OverviewContent,
+  knownValues,
+} from './overview/overview';
 import { parseSearch } from '../audit/search/parseSearch';
 import { type Search, allOf, withoutTime } from '../audit/search/search';
 import { stateOf, withTerm } from '../audit/search/searchTerms';
 import type { SearchClock } from '../audit/search/searchTimes';
 import { suggestions, type KnownValue, type Suggestions } from '../audit/search/suggestions';
 import { inOrder, noSelection, selectionOf, type Selection } from './selection';
-import { seriousFindings } from './seriousFindings';
+import { seriousFindings } from './overview/seriousFindings';
 import type { Details, Line, Overview } from './shown';
-import { countKinds } from './valueCounts';
+import { countKinds } from './columns/valueCounts';
 
 /** The size of the selection cache. Each entry takes up to 9 bytes per event. */
 const selectionCacheSize = 3;

@@ -1,11 +1,11 @@
 import * as l10n from '@vscode/l10n';
 import type { ClusterRecord } from '../audit/record/clusterRecord';
-import type { Gap } from '../audit/record/hsms';
+import type { Gap } from '../audit/record/tables/hsms';
 import type { Clock } from './clock';
-import { shortHsm } from './lineWords';
+import { shortHsm } from './table/eventLines';
 import type { Search } from '../audit/search/search';
 import type { SearchedTime } from '../audit/search/searchTimes';
-import { mayFindIn } from '../audit/search/termTests';
+import { mayFindIn } from '../audit/search/termPredicates';
 import type { Action, GapLine } from './shown';
 
 /** A gap in an HSM's sequence numbers. */

@@ -1,14 +1,14 @@
 import { atOnce } from '../audit/slices';
 import { ClientFolds } from './client/clientFolds';
 import { type FoundClientRows, findClientRows, clientValues } from './client/clientSelection';
-import { EventFolds, shownEvents } from './eventFolds';
+import { EventFolds, shownEvents } from './table/eventFolds';
 import type { Explored } from './explored';
-import { facetFields, facetOf, withValues } from './facets';
-import { fingerprintOf, foundEvents } from './foundEvents';
+import { facetFields, facetOf, withValues } from './overview/facets';
+import { fingerprintOf, foundEvents } from './columns/foundEvents';
 import { isEmptySearch, type Search } from '../audit/search/search';
 import { allTimes } from '../audit/search/searchTimes';
 import type { Facet } from './shown';
-import { type KindCounts, countsOf, countFound } from './valueCounts';
+import { type KindCounts, countsOf, countFound } from './columns/valueCounts';
 
 /** The result of a search, with its counts. */
 export interface Selection {

@@ -1,10 +1,10 @@
 import * as l10n from '@vscode/l10n';
-import { formatDecimal, formatAxisValue } from '../audit/figures/sizeWords';
+import { formatDecimal, formatAxisValue } from '../audit/text/quantities';
 import { thresholdOf, limitOf, type Metric } from '../audit/reference/metrics';
 import { printable } from '../audit/text/printable';
-import { shownThreshold, comparisonSign } from '../sources/clusterHealth/alarmTimes';
+import { shownThreshold, comparisonSign } from '../sources/clusterHealth/alarms';
 import type { ClusterAlarm } from '../sources/clusterHealth/healthSource';
-import type { Chart, Mark } from '../webview/messages';
+import type { Chart, Mark } from '../webview/health/messages';
 
 /**
  * The thresholds in a metric's chart: its warning level, its limit and its alarms.

@@ -1,4 +1,4 @@
-import type { HealthPage } from '../webview/messages';
+import type { HealthPage } from '../webview/health/messages';
 
 /** The charts' data points as CSV, one per line. */
 export function healthCsv({ charts }: HealthPage): string {

@@ -1,14 +1,14 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../audit/text/printable';
 import { metricNames, metrics, newerHsmType, type Metric, rates } from '../audit/reference/metrics';
-import { computedAlarmTimes, type AlarmTime } from '../sources/clusterHealth/alarmTimes';
+import { computedAlarmTimes, type AlarmTime } from '../sources/clusterHealth/alarms';
 import type {
   ClusterMetrics,
   ClusterAlarm,
   MetricSeries,
 } from '../sources/clusterHealth/healthSource';
 import type { TimeRange } from '../sources/timeRange';
-import type { Chart, ChartSeries, HealthPage, Shade, Span } from '../webview/messages';
+import type { Chart, ChartSeries, HealthPage, Shade, Span } from '../webview/health/messages';
 import { chartMarks } from './chartMarks';
 
 const hour = 60 * 60 * 1000;

@@ -9,7 +9,13 @@ import type { LogSource } from '../sources/logSource';
 import type { TimeRange } from '../sources/timeRange';
 import { tabIcon } from '../tabIcon';
 import { pageHtml } from '../webview/pageHtml';
-import { spans, type FromPage, type HealthPage, type Span, type ToPage } from '../webview/messages';
+import {
+  spans,
+  type FromPage,
+  type HealthPage,
+  type Span,
+  type ToPage,
+} from '../webview/health/messages';
 import { healthCsv, pngBytes } from './healthExport';
 import { healthPage, spanLength } from './healthPage';
 import type { HealthExport, ViewActions, ViewedCluster } from './healthViews';

@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import type { AlarmTime } from '../sources/clusterHealth/alarmTimes';
+import type { AlarmTime } from '../sources/clusterHealth/alarms';
 import {
   isInService,
   type ClusterFacts,

@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import type { Words } from '../webview/messages';
+import type { Words } from '../webview/health/messages';
 
 /** The page's localised strings. A webview cannot call `l10n`. */
 export function pageWords(): Words {

@@ -6,7 +6,7 @@ import { printable } from '../audit/text/printable';
 import type { OpcodeCategory } from '../audit/reference/opcode';
 import type { TrailEvent } from '../audit/trail/trailEvent';
 import type { TimeRange } from '../sources/timeRange';
-import type { Timeline } from '../webview/messages';
+import type { Timeline } from '../webview/health/messages';
 
 /** The lanes of the timeline, from top to bottom. */
 const lanes = ['failures', 'users', 'keys', 'backups', 'initialisation', 'trail'] as const;

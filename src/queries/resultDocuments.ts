@@ -7,10 +7,10 @@ import {
   ReadonlyFiles,
 } from '../documents/files/readonlyFiles';
 import { tabName } from '../documents/files/tabName';
-import { LruCache } from '../documents/recentlyUsed';
+import { LruCache } from '../documents/lruCache';
 import { resultScheme } from '../documents/schemes';
 import { HumanError } from '../sources/humanError';
-import type { QueryResultStore, QueryResult } from '../sources/insights/keptTables';
+import type { QueryResultStore, QueryResult } from '../sources/insights/queryResultStore';
 import { resultText, type ResultText } from '../sources/insights/resultText';
 
 /** Older results are read from disk. */

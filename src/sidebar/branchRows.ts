@@ -1,12 +1,7 @@
 import { nextTurn } from '../lazy';
 import type { ClusterAlarm } from '../sources/clusterHealth/healthSource';
 import { asHumanError } from '../sources/humanError';
-import {
-  clusterState,
-  unloggedClusters,
-  noLogsReasons,
-  hsmsWithoutStreams,
-} from './clusterStanding';
+import { clusterState, unloggedClusters, noLogsReasons, hsmsWithoutStreams } from './resourceState';
 import type { Favourites } from './favourites';
 import type { NodeList } from './nodeList';
 import {

@@ -2,10 +2,10 @@ import * as vscode from 'vscode';
 import { printable } from '../audit/text/printable';
 import { accountOf } from '../sources/cloudwatch/arn';
 import type { ClusterFacts, HsmFacts } from '../sources/clusterHealth/healthSource';
-import { clusterState } from './clusterStanding';
+import { clusterState } from './resourceState';
 import type { ClusterNode, HsmNode, NoLogsNode } from './nodes';
-import { formatBytes } from '../audit/figures/sizeWords';
-import { setAccessibleLabel } from './streamTime';
+import { formatBytes } from '../audit/text/quantities';
+import { setAccessibleLabel } from './itemText';
 
 /** Audit logs must often be kept for a year or more, so shorter retention gets a warning. */
 const shortRetentionDays = 365;

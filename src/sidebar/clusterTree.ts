@@ -14,7 +14,7 @@ import {
   healthParent,
   listParent,
 } from './nodes';
-import type { TreeTimeFormat } from './streamTime';
+import type { TreeTimeFormat } from './itemText';
 import { nodeId, treeItem, type LogOpener } from './treeItems';
 import { TreeMessage } from './treeMessage';
 import { TreeNodes } from './treeNodes';

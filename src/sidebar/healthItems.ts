@@ -1,8 +1,8 @@
 import * as vscode from 'vscode';
-import { formatMetricValue, formatDecimal, formatAxisValue } from '../audit/figures/sizeWords';
+import { formatMetricValue, formatDecimal, formatAxisValue } from '../audit/text/quantities';
 import { printable } from '../audit/text/printable';
 import { newerHsmType, type Metric } from '../audit/reference/metrics';
-import { comparisonSign } from '../sources/clusterHealth/alarmTimes';
+import { comparisonSign } from '../sources/clusterHealth/alarms';
 import type {
   ClusterHealth,
   HealthState,
@@ -11,7 +11,7 @@ import type {
 } from '../sources/clusterHealth/healthReading';
 import type { ClusterAlarm } from '../sources/clusterHealth/healthSource';
 import type { AlarmNode, HealthNode, MetricNode, ReadingNode } from './nodes';
-import { type TreeTimeFormat, setAccessibleLabel } from './streamTime';
+import { type TreeTimeFormat, setAccessibleLabel } from './itemText';
 
 export function healthItem({ list }: HealthNode, time: TreeTimeFormat): vscode.TreeItem {
   const item = new vscode.TreeItem(

@@ -7,7 +7,7 @@ import type {
   MetricReading,
 } from '../sources/clusterHealth/healthReading';
 import type { HsmFacts, ClusterAlarm } from '../sources/clusterHealth/healthSource';
-import type { ClusterFactsList, EndpointList } from './clusterFactsList';
+import type { ClusterFactsList, EndpointList } from './connectionDetails';
 import type { HealthList } from './healthList';
 import type { NodeList } from './nodeList';
 

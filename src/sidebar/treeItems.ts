@@ -3,7 +3,7 @@ import { printable } from '../audit/text/printable';
 import { defaultLogGroupPrefix } from '../sources/connections/connection';
 import { alarmItem, healthItem, metricItem, readingItem } from './healthItems';
 import { clusterItem, hsmItem, hsmTooltipLines, noLogsItem } from './clusterItem';
-import { streamState } from './clusterStanding';
+import { streamState } from './resourceState';
 import type {
   ClusterNode,
   ConnectionNode,
@@ -14,7 +14,7 @@ import type {
   Node,
   StreamNode,
 } from './nodes';
-import { type TreeTimeFormat, setAccessibleLabel } from './streamTime';
+import { type TreeTimeFormat, setAccessibleLabel } from './itemText';
 
 /** Returns the click command for a cluster or stream. */
 export type LogOpener = (node: ClusterNode | StreamNode) => vscode.Command;

@@ -1,8 +1,8 @@
 import type { AwsConnection } from '../sources/connections/connection';
 import type { ClusterFacts } from '../sources/clusterHealth/healthSource';
 import type { Cluster, ListPage, LogSource, LogStream } from '../sources/logSource';
-import { ClusterFactsList, EndpointList } from './clusterFactsList';
-import { unloggedCluster } from './clusterStanding';
+import { ClusterFactsList, EndpointList } from './connectionDetails';
+import { unloggedCluster } from './resourceState';
 import type { Favourites } from './favourites';
 import { HealthList } from './healthList';
 import { NodeList } from './nodeList';

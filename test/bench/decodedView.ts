@@ -6,7 +6,7 @@ import { AuditLog } from '../../src/audit/table/auditLog';
 import { defaultColumns } from '../../src/audit/decoded/decodedColumns';
 import { decodedSteps } from '../../src/audit/decoded/decodedSteps';
 import type { DecodedView, NamedLog } from '../../src/audit/decoded/decodedView';
-import type { EventFilter } from '../../src/audit/filter/eventFilter';
+import type { EventFilter } from '../../src/audit/search/eventFilter';
 import { searchedBy } from '../fixtures/filters';
 import { auditLogText } from './fixtures/auditLog';
 import { scanLines, scannedText } from './lineScan';

@@ -10,7 +10,7 @@ import { healthPage } from '../../src/health/healthPage';
 import { pageWords } from '../../src/health/pageWords';
 import type { MetricSeries } from '../../src/sources/clusterHealth/healthSource';
 import { seededRandom } from '../fixtures/sample/random';
-import type { FromPage, Timeline, ToPage } from '../../src/webview/messages';
+import type { FromPage, Timeline, ToPage } from '../../src/webview/health/messages';
 import { launchBrowser } from '../host/browser';
 import { openBarePage, type BarePage } from '../host/barePage';
 import { projectRoot } from '../host/projectPaths';

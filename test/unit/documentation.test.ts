@@ -70,10 +70,12 @@ describe('the documentation', () => {
       }
     }
     const files = ['src', 'test', 'assembly', 'scripts'].flatMap((folder) =>
-      readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((file) => path.basename(file)),
+      readdirSync(folder, { recursive: true, encoding: 'utf8' }).map(
+        (file) => `/${folder}/${file.replaceAll(path.sep, '/')}`,
+      ),
     );
-    for (const [, name = ''] of map.matchAll(/`(?:\w+\/)*(\w+\.(?:ts|mjs))`/g)) {
-      assert.ok(files.includes(name) || existsSync(name), name);
+    for (const [, name = ''] of map.matchAll(/([\w./]+\.(?:ts|mjs))\b/g)) {
+      assert.ok(files.some((file) => file.endsWith(`/${name}`)) || existsSync(name), name);
     }
   });
 

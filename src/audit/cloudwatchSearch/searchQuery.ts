@@ -8,7 +8,7 @@ import {
   formatFilter,
   isEmptyFilter,
   type EventFilter,
-} from '../filter/eventFilter';
+} from '../search/eventFilter';
 import { printable, quoted } from '../text/printable';
 
 /** Search criteria. All must match. */

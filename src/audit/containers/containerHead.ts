@@ -3,9 +3,9 @@ import { segments } from '../text/segments';
 import { ByteText } from './records/byteText';
 import type { ContainerName } from './container';
 import { JsonCutter } from './json/jsonCutter';
-import { findFormMatches } from './json/formedValues';
+import { findFormMatches } from './json/formMatches';
 import { JsonValue } from './json/jsonValue';
-import { readPrefix, type LinePrefix } from './prefixes/linePrefix';
+import { readPrefix, type LinePrefix } from './text/linePrefix';
 
 /** The start of a file, for detectors. Caches what several of them need. */
 export class ContainerHead {

@@ -1,13 +1,13 @@
-import { awsCliText, mayGetColumns } from './awsCli/awsCliText';
+import { awsCliText, mayGetColumns } from './text/awsCliText';
 import type { Container, ContainerSink, UnwrapOptions, Unwrapper } from './container';
-import { colouredTexts } from './colours/colouredText';
+import { colouredTexts } from './lines/colouredText';
 import { ContainerHead } from './containerHead';
 import { csvTable } from './csv/csvTable';
-import { escapedLines } from './escaped/escapedLines';
+import { escapedLines } from './lines/escapedLines';
 import { jsonContainers, otherJson } from './json/jsonRecords';
 import { changedLines, minLines, quotedLines } from './lines/changedLines';
-import { packedText } from './packed/packedText';
-import { prefixedJson } from './prefixedJson/prefixedJson';
+import { packedText } from './text/packedText';
+import { prefixedJson } from './lines/prefixedJson';
 import { ByteText, joined } from './records/byteText';
 import { refusedFiles, awsCliOutput } from './refusedFiles';
 import { LineFeeds, withLineFeeds } from './text/bareReturns';

@@ -1,9 +1,9 @@
 import type { AuditLog } from '../table/auditLog';
-import { JoinedTexts } from '../table/joinedTexts';
+import { JoinedTexts } from '../table/joinedLog';
 import { withSpaces } from '../text/blanks';
 import type { EventRecord, SourcePlace, UnwrapOptions } from './container';
 import { headLength, detectContainer, unwrapperOf } from './containers';
-import { ReadResult } from './account/reading';
+import { ReadResult } from './notes/readResult';
 
 /** Where a row's event came from in its container. */
 export interface EventPlace {

@@ -8,7 +8,7 @@ import {
   type TextField,
 } from '../event/auditEvent';
 import { categoryOf } from '../event/category';
-import { otherTime } from '../event/eventDoubt';
+import { otherTime } from '../event/irregularity';
 import type { Who } from '../record/who';
 import type { EventColumn } from './decodedColumns';
 import { isoMicroseconds } from '../time/moments';

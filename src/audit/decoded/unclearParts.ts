@@ -1,4 +1,4 @@
-import { irregularEvents, irregularityMessage } from '../event/eventDoubt';
+import { irregularEvents, irregularityMessage } from '../event/irregularity';
 import { isOtherEncoding, otherEncodingMessage } from '../text/otherEncoding';
 import type { NamedLog } from './decodedView';
 

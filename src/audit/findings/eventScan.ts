@@ -1,10 +1,10 @@
 import { OutcomeCode } from '../event/outcome';
-import { inBatches } from '../inParts';
+import { inBatches } from '../batches';
 import type { ClusterRecord } from '../record/clusterRecord';
 import { documentedName } from '../record/commands';
-import { NumberList } from '../record/numberList';
+import { NumberList } from '../record/tables/columns';
 import { logOf, placeOf, rowOf, type Place } from '../record/recordLog';
-import { hsmOf } from '../record/startEvents';
+import { hsmOf } from '../record/replay/startEvents';
 import type { ShapeFacts } from '../scan/shape';
 
 const rowsPerStep = 8192;

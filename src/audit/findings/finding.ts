@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import type { Gap } from '../record/hsms';
+import type { Gap } from '../record/tables/hsms';
 import type { Place } from '../record/recordLog';
 import { type Exception, type Level, type Rule, type Where, levels } from './rule';
 

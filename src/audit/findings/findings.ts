@@ -1,5 +1,5 @@
 import type { ClusterRecord } from '../record/clusterRecord';
-import type { Gap } from '../record/hsms';
+import type { Gap } from '../record/tables/hsms';
 import { placeOf, type Place } from '../record/recordLog';
 import { atOnce } from '../slices';
 import type { Finding } from './finding';

@@ -1,11 +1,11 @@
 import type { ClusterRecord } from '../record/clusterRecord';
 import { keysOf } from '../record/commands';
-import type { Gap, Hsm } from '../record/hsms';
-import type { KeyLife } from '../record/keys';
-import type { Login } from '../record/loginColumns';
+import type { Gap, Hsm } from '../record/tables/hsms';
+import type { KeyLife } from '../record/tables/keys';
+import type { Login } from '../record/tables/loginColumns';
 import { logOf, rowOf, type Place } from '../record/recordLog';
-import { hsmOf } from '../record/startEvents';
-import type { UserLife } from '../record/users';
+import { hsmOf } from '../record/replay/startEvents';
+import type { UserLife } from '../record/tables/users';
 import type { ExactNumber } from '../text/exactNumber';
 import { scanEvents, type EventScan } from './eventScan';
 import { WrongPasswords, type Failures } from './wrongPasswords';

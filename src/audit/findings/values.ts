@@ -1,4 +1,4 @@
-import { parseDuration } from '../time/timeLength';
+import { parseDuration } from '../time/duration';
 import type { Condition } from './rule';
 
 /**

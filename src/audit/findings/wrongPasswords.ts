@@ -1,5 +1,5 @@
 import type { ClusterRecord } from '../record/clusterRecord';
-import { lastNotAbove, type NumberList } from '../record/numberList';
+import { lastNotAbove, type NumberList } from '../record/tables/columns';
 import { logOf, rowOf, type Place } from '../record/recordLog';
 
 /** A user's refused login attempts. */

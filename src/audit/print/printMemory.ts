@@ -1,4 +1,4 @@
-import { compileWasm, instantiateWasm } from '../assembled';
+import { compileWasm, instantiateWasm } from '../wasm';
 import type { TemplatePart, TextTemplate } from './textTemplate';
 import { printModule } from './printModule';
 

@@ -2,9 +2,9 @@ import { OutcomeCode } from '../event/outcome';
 import { connectionOf } from '../event/sessionHandle';
 import type { EventTable } from '../table/eventTable';
 import { namesSender } from './commands';
-import type { LoginStart } from './connections';
-import type { EventReader } from './eventReader';
-import { none, unlessNaN, Timeline } from './numberList';
+import type { LoginStart } from './tables/connections';
+import type { EventReader } from './replay/eventReader';
+import { none, unlessNaN, Timeline } from './tables/columns';
 import type { Place } from './recordLog';
 
 /** Whether a fact is printed in an event, inferred from several, or not in the log. */

@@ -1,22 +1,22 @@
 import { actorOf, hsmLoginOf, type Actor } from './actors';
-import type { Gap, Hsm } from './hsms';
-import type { ConnectionSession, LoginStart } from './connections';
-import { KeyLives } from './keyLives';
-import type { HsmLogin } from './loginColumns';
-import { LoginList } from './loginList';
-import { none } from './numberList';
-import type { Change } from './presence';
+import type { Gap, Hsm } from './tables/hsms';
+import type { ConnectionSession, LoginStart } from './tables/connections';
+import { KeyLives } from './tables/keyLives';
+import type { HsmLogin } from './tables/loginColumns';
+import { LoginList } from './tables/loginList';
+import { none } from './tables/columns';
+import type { Change } from './tables/presence';
 import { logOf, placeOf, rowOf, type Place, type RecordLog } from './recordLog';
-import { Replay, type ReplayScope } from './replay';
-import { StartReader } from './startReader';
-import type { RecordTables } from './tables';
-import type { UserLife } from './users';
+import { Replay, type ReplayScope } from './replay/replay';
+import { StartReader } from './replay/startReader';
+import type { RecordTables } from './tables/recordTables';
+import type { UserLife } from './tables/users';
 import { connectionOf } from '../event/sessionHandle';
 import { atOnce } from '../slices';
 import type { EventTable } from '../table/eventTable';
-import type { Token } from './approvals';
+import type { Token } from './tables/approvals';
 import { tallyOf } from '../table/pieceTally';
-import { hsmOf } from './startEvents';
+import { hsmOf } from './replay/startEvents';
 
 /** The start is undefined if the log mixes several HSMs. */
 type LogReader = StartReader<LoginStart | undefined>;

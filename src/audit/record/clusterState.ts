@@ -1,11 +1,11 @@
 import { userTypeByName } from '../reference/userTypes';
 import type { Certainty } from './actors';
 import type { ClusterRecord } from './clusterRecord';
-import type { Gap, Hsm } from './hsms';
-import type { KeyLife } from './keys';
-import { hsmsHolding, type Change } from './presence';
+import type { Gap, Hsm } from './tables/hsms';
+import type { KeyLife } from './tables/keys';
+import { hsmsHolding, type Change } from './tables/presence';
 import { logOf, rowOf, type Place } from './recordLog';
-import type { UserLife } from './users';
+import type { UserLife } from './tables/users';
 
 /*
  * The state of a cluster at one moment. Unknown values are null, times are Unix µs, names are

@@ -1,7 +1,7 @@
 import type { Certainty } from './actors';
 import type { ClusterRecord } from './clusterRecord';
 import { gapState, roleOf, type GapState } from './clusterState';
-import type { Change } from './presence';
+import type { Change } from './tables/presence';
 import type { Place } from './recordLog';
 
 /*

@@ -3,10 +3,10 @@ import type { ExactNumber } from '../text/exactNumber';
 import type { Actor, Certainty } from './actors';
 import type { ClusterRecord } from './clusterRecord';
 import { placeOf, rowOf, type Place, type RecordLog } from './recordLog';
-import { hsmOf } from './startEvents';
+import { hsmOf } from './replay/startEvents';
 import { creationOf, roleOf } from './clusterState';
-import type { KeyLife, KeyOrigin } from './keys';
-import { hsmsHolding, type Life } from './presence';
+import type { KeyLife, KeyOrigin } from './tables/keys';
+import { hsmsHolding, type Life } from './tables/presence';
 
 /** An event in the history of a key or user, counted once across all HSMs. */
 export interface LifeEvent {

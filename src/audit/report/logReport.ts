@@ -1,7 +1,7 @@
 import { type LoadedRules, defaultRules } from '../findings/rule';
 import type { ClusterRecord } from '../record/clusterRecord';
 import { logOf, rowOf } from '../record/recordLog';
-import { hsmOf } from '../record/startEvents';
+import { hsmOf } from '../record/replay/startEvents';
 import type { AuditLog } from '../table/auditLog';
 import { reportInSteps, type ReportRequest } from './auditReport';
 import type { EvidenceEvent } from './report';

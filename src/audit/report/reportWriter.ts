@@ -1,6 +1,6 @@
 import type { AuditReport, ReportWriter } from './report';
 import { htmlWriter } from './formats/html';
-import { jsonWriter, csvWriter } from './formats/json';
+import { jsonWriter, csvWriter } from './formats/jsonAndCsv';
 import { markdownWriter } from './formats/markdown';
 
 export const reportFormats = ['html', 'md', 'json', 'csv'] as const;

@@ -1,4 +1,4 @@
-import { readPrefix } from '../containers/prefixes/linePrefix';
+import { readPrefix } from '../containers/text/linePrefix';
 import { decodeCertificate } from '../event/decodeCertificate';
 import { skipBlanks, valueOf, visitLines, type FieldLine } from '../text/fieldLine';
 import { LinePlaces } from '../text/linePlaces';

@@ -1,4 +1,4 @@
-import { readPrefix } from '../containers/prefixes/linePrefix';
+import { readPrefix } from '../containers/text/linePrefix';
 import { skipBlanks } from '../text/fieldLine';
 
 const oneByte = new TextDecoder('latin1');

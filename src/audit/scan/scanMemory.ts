@@ -1,4 +1,4 @@
-import { compileWasm, instantiateWasm } from '../assembled';
+import { compileWasm, instantiateWasm } from '../wasm';
 import { scanModule } from './scanModule';
 
 /** Compiles the scanner's WebAssembly module. */

@@ -1,4 +1,4 @@
-import { ScannedValues } from './scannedWords';
+import { ScannedValues } from './scannedValues';
 import { writeLabels } from './scanLabels';
 import { extrasCapacity, ScanMemory, State, type ScanColumns } from './scanMemory';
 import type { Vocabulary } from './vocabulary';

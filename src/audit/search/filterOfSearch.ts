@@ -1,7 +1,7 @@
 import { categoryOf } from '../event/category';
 import { sessionBits } from '../event/sessionHandle';
-import type { EventFilter } from '../filter/eventFilter';
-import { opcodeName, opcodeNames } from '../cloudwatchSearch/opcodeWord';
+import type { EventFilter } from './eventFilter';
+import { opcodeName, opcodeNames } from '../cloudwatchSearch/opcodeInput';
 import type { Search, Term, TermCondition } from './search';
 import { isWholeHsm } from './searchTerms';
 

@@ -1,9 +1,15 @@
 import type { TablePiece } from '../scan/tablePiece';
 import type { Vocabulary } from '../scan/vocabulary';
 import { atOnce } from '../slices';
-import { inBatches } from '../inParts';
+import { inBatches } from '../batches';
 import type { Search, TermCondition, Term } from './search';
-import { termTest, type RowTest, type SearchedLog, type TermTest, startTest } from './termTests';
+import {
+  termTest,
+  type RowTest,
+  type SearchedLog,
+  type TermTest,
+  startTest,
+} from './termPredicates';
 
 /** Which events of a shape match. `some` needs a test per row. */
 const Plan = { unknown: 0, none: 1, all: 2, some: 3 } as const;

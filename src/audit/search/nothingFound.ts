@@ -5,7 +5,7 @@ import type { Search, Term } from './search';
 import { matchingRows } from './matchingRows';
 import { allTimes } from './searchTimes';
 import { correctionOf, type Correction, type KnownValue } from './suggestions';
-import type { SearchedLog } from './termTests';
+import type { SearchedLog } from './termPredicates';
 
 /** Works out why a search found nothing, one log at a time. */
 export class NothingFound {

@@ -1,4 +1,4 @@
-import { opcodeNames } from '../cloudwatchSearch/opcodeWord';
+import { opcodeNames } from '../cloudwatchSearch/opcodeInput';
 import { unprintable } from '../text/printable';
 import { searchFieldOf, type SearchField } from './searchFields';
 import { quotedValueOf, searchTokens, type Token } from './searchTokens';

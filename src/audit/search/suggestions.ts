@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { editDistance } from '../text/lettersBetween';
+import { editDistance } from '../text/editDistance';
 import { printable } from '../text/printable';
 import type { Search, TermCondition } from './search';
 import { searchFieldNames, searchFieldOf, searchFields, type SearchField } from './searchFields';

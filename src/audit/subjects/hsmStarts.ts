@@ -1,6 +1,6 @@
 import { OutcomeCode } from '../event/outcome';
 import { connectionOf, partitionOf } from '../event/sessionHandle';
-import { EventReader } from '../record/eventReader';
+import { EventReader } from '../record/replay/eventReader';
 import { atOnce } from '../slices';
 import type { EventTable } from '../table/eventTable';
 import type { StartOrder } from '../table/startOrder';

@@ -2,8 +2,6 @@ import { exactNumber, type ExactNumber } from '../text/exactNumber';
 import { Has, type Shape, type ShapeFacts } from '../scan/shape';
 import type { TablePiece } from '../scan/tablePiece';
 
-export { OutcomeCode as Ended } from '../event/ended';
-
 export const Kind = { audit: 0, certificate: 1 } as const;
 
 /**

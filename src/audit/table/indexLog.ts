@@ -1,5 +1,5 @@
 import { EventTable } from './eventTable';
-import { Indexer } from '../scan/indexing';
+import { Indexer } from '../scan/indexer';
 import type { LogBytes } from '../scan/logBytes';
 import { Scanner } from '../scan/scanner';
 import { compiledScan } from '../scan/scanMemory';

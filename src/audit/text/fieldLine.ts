@@ -1,4 +1,4 @@
-import { prefixEnd, prefixStart } from '../containers/prefixes/linePrefix';
+import { prefixEnd, prefixStart } from '../containers/text/linePrefix';
 import { blankClass, isBlank, withAscii } from './blanks';
 import { labelOf, labelPattern, labels, maxLabelLength, type Label } from './labels';
 

@@ -1,4 +1,4 @@
-import { readPrefix } from '../containers/prefixes/linePrefix';
+import { readPrefix } from '../containers/text/linePrefix';
 import type { FieldId } from '../event/auditEvent';
 import {
   collapsedEventAfter,

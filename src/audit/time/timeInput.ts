@@ -1,5 +1,5 @@
-import { zoneAbbreviation } from './timeDoubt';
-import { addDuration, parseDuration } from './timeLength';
+import { zoneAbbreviation } from './ambiguousTimes';
+import { addDuration, parseDuration } from './duration';
 import { isRealDay, normaliseTimeText, type TypedDate, typedDate } from './typedDate';
 
 /** The reference points for parsing a typed or pasted time. */

@@ -1,4 +1,4 @@
-import { isWeekday, monthOf } from './calendarWords';
+import { isWeekday, monthOf } from './calendarNames';
 
 /** The parts of a date and time. Those missing from the text are undefined. */
 export interface TypedDate {

@@ -6,9 +6,9 @@ import { reportFormats, type ReportFormat } from '../../audit/report/reportWrite
 import { allTime } from '../../sources/timeRange';
 import { sinceOption, validateTimeRange, timeRangeOf, untilOption } from '../cloudwatch/timeOption';
 import { stringValue, type Command, type CommandArgs, exitCodes } from '../command';
-import { InputProblems, shownName } from '../complaints';
+import { InputProblems, shownName } from '../inputProblems';
 import { writeAll, type Io } from '../io';
-import { validateFiles } from '../fileWords';
+import { validateFiles } from '../inputOptions';
 import { validateLocal, localOption } from '../localClock';
 import { readRecord, clusterOperands, clusterOptions } from '../record/readRecord';
 import { FoundInRecord, validateRecordSearch } from '../where/foundInRecord';
@@ -20,7 +20,7 @@ import { reportFiles, writeReport } from './reportOutput';
 import { createHash } from 'node:crypto';
 import { readRules } from '../../audit/findings/readRules';
 import { RulesError } from '../../audit/findings/ruleReader';
-import { readErrorMessage } from '../../sources/files/unreadable';
+import { readErrorMessage } from '../../sources/files/readErrors';
 
 export const audit: Command = {
   name: 'audit',

@@ -11,7 +11,7 @@ import type { ClusterRecord } from '../../audit/record/clusterRecord';
 import { rowOf, type Place } from '../../audit/record/recordLog';
 import { formatUtc } from '../../audit/time/moments';
 import { styled } from '../colours';
-import type { FileResult } from '../complaints';
+import type { FileResult } from '../inputProblems';
 import type { Io } from '../io';
 import { localClock } from '../localClock';
 import { sarifParts, type SarifLevel } from '../sarif';

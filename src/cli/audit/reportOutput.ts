@@ -5,7 +5,7 @@ import { printedFacts } from '../../audit/report/logReport';
 import { reportWriter, type ReportFormat } from '../../audit/report/reportWriter';
 import type { ReportFile } from '../../audit/report/sections/sectionFacts';
 import { atOnce } from '../../audit/slices';
-import type { FileResult } from '../complaints';
+import type { FileResult } from '../inputProblems';
 import type { Io } from '../io';
 import type { ReadEvents } from './readEvents';
 

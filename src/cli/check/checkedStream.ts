@@ -6,7 +6,7 @@ import type { EventOrigin } from '../../audit/export/exportedEvent';
 import { lastAtOrBefore } from '../../audit/text/logText';
 import type { FileBatch } from '../input/eventBatch';
 import { assertMemory } from '../memory';
-import { JoinedTexts, joinedLog } from '../../audit/table/joinedTexts';
+import { JoinedTexts, joinedLog } from '../../audit/table/joinedLog';
 import type { LogSeries } from '../../audit/table/indexLog';
 import { TextSpill } from '../../sources/files/textSpill';
 

@@ -2,7 +2,7 @@ import type { EventOrigin, EventSource } from '../../audit/export/exportedEvent'
 import { AuditLog } from '../../audit/table/auditLog';
 import type { Search } from '../../audit/search/search';
 import { atOnce } from '../../audit/slices';
-import type { ClientPiece } from '../../client/clientPiece';
+import type { ClientPiece } from '../../client/indexing/clientPiece';
 import { matchingClientRows } from '../../client/clientSearch';
 import { clientPieces } from '../../sources/files/clientFile';
 import type { OpenedLog } from '../../sources/files/openLog';

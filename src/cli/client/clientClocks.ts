@@ -1,8 +1,8 @@
 import * as l10n from '@vscode/l10n';
-import { clockSentence, refusedRows } from '../../client/auditLinks';
-import { ClientMentions } from '../../client/clientMentions';
-import { clockOffset } from '../../client/clockOffset';
-import type { InputProblems } from '../complaints';
+import { clockSentence, refusedRows } from '../../client/links/auditLinks';
+import { ClientMentions } from '../../client/links/clientMentions';
+import { clockOffset } from '../../client/links/clockOffset';
+import type { InputProblems } from '../inputProblems';
 import type { FileBatch } from '../input/eventBatch';
 import { ClientBatch } from './clientBatch';
 

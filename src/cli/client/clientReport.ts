@@ -2,19 +2,19 @@ import * as l10n from '@vscode/l10n';
 import type { ClusterRecord } from '../../audit/record/clusterRecord';
 import { cellText, type RecordRow, type RecordTable } from '../../audit/report/recordTable';
 import { printable } from '../../audit/text/printable';
-import { AuditLinks } from '../../client/auditLinks';
-import { ClientMentions } from '../../client/clientMentions';
-import type { ListedHsm } from '../../client/hsmAddress';
+import { AuditLinks } from '../../client/links/auditLinks';
+import { ClientMentions } from '../../client/links/clientMentions';
+import type { ListedHsm } from '../../client/links/hsmAddress';
 import { ClientFailures } from '../../client/clientFailures';
-import { explanationOf } from '../../client/describeClientLine';
+import { explanationOf } from '../../client/lines/describeClientLine';
 import { failureTitle } from '../../client/describeClientFailure';
 import { HumanError } from '../../sources/humanError';
 import { styled } from '../colours';
-import type { InputProblems } from '../complaints';
+import type { InputProblems } from '../inputProblems';
 import type { FileBatch } from '../input/eventBatch';
 import type { LogFile } from '../input/logFile';
 import type { Io } from '../io';
-import { formatMoment } from '../record/momentOption';
+import { formatMoment } from '../record/moments';
 import { ClientBatch } from './clientBatch';
 
 class ClientLog {

@@ -2,9 +2,9 @@ import * as l10n from '@vscode/l10n';
 import { cell, none } from '../../audit/decoded/decodedCell';
 import type { EventColumn } from '../../audit/decoded/decodedColumns';
 import { csvCell, csvColumns } from '../../audit/export/csv';
-import { headerMembers, messageMembers, utcTime } from '../../client/clientJson';
-import { perSample, type ClientLine } from '../../client/clientLine';
-import { explanationOf } from '../../client/describeClientLine';
+import { headerMembers, messageMembers, utcTime } from '../../client/lines/clientJson';
+import { perSample, type ClientLine } from '../../client/lines/clientLine';
+import { explanationOf } from '../../client/lines/describeClientLine';
 import type { PlacedClientLine } from '../input/eventBatch';
 
 /** A client line's value for a column of the event table. */

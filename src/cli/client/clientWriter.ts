@@ -1,7 +1,7 @@
 import type { EventWriter } from '../../audit/print/eventWriter';
-import { ClientMemory } from '../../client/clientMemory';
-import { maxPatternLength, type LinePattern } from '../../client/linePattern';
-import { lineTemplate, maxPrintedLength } from '../../client/lineTemplate';
+import { ClientMemory } from '../../client/indexing/clientMemory';
+import { maxPatternLength, type LinePattern } from '../../client/indexing/linePattern';
+import { lineTemplate, maxPrintedLength } from '../../client/indexing/lineTemplate';
 import type { Format } from '../decode/format';
 import type { ClientBatch } from './clientBatch';
 

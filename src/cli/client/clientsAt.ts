@@ -3,7 +3,7 @@ import type { Search } from '../../audit/search/search';
 import { clockOfNow } from '../../audit/search/searchTimes';
 import { type LogTimes, parseMoment } from '../../audit/time/timeInput';
 import { stringValue, type CommandArgs } from '../command';
-import type { InputProblems } from '../complaints';
+import type { InputProblems } from '../inputProblems';
 import type { FileBatch } from '../input/eventBatch';
 import type { LogFile } from '../input/logFile';
 import { ClientBatch } from './clientBatch';

@@ -2,8 +2,8 @@ import * as l10n from '@vscode/l10n';
 import { printable, quoted } from '../../audit/text/printable';
 import { CloudWatchSource } from '../../sources/cloudwatch/cloudWatchSource';
 import { noSuchProfile } from '../../sources/cloudwatch/errors/credentialsAdvice';
-import { mfaCode, MfaSessions } from '../../sources/cloudwatch/login/mfaSessions';
-import { defaultRegion, profileInUse } from '../../sources/cloudwatch/login/profiles';
+import { mfaCode, MfaSessions } from '../../sources/cloudwatch/mfaSessions';
+import { defaultRegion, profileInUse } from '../../sources/cloudwatch/profiles';
 import {
   environmentProxy,
   hasProxy,

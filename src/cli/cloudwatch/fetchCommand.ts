@@ -1,10 +1,10 @@
 import * as l10n from '@vscode/l10n';
 import { matching, queryPattern } from '../../audit/cloudwatchSearch/searchQuery';
 import { systemClock } from '../../sources/clock';
-import { unreadMessages } from '../../sources/fetch/unreadWords';
+import { unreadMessages } from '../../sources/fetch/fetchMessages';
 import type { Command, CommandArgs } from '../command';
 import { validatePrintOptions } from '../decode/printOptions';
-import { exitCodeOption } from '../fileWords';
+import { exitCodeOption } from '../inputOptions';
 import type { Io } from '../io';
 import { formatEventProgress, Progress } from '../progress';
 import {
@@ -12,11 +12,11 @@ import {
   resolveEventRequest,
   streamsOption,
   untilInterrupted,
-} from './askedEvents';
+} from './eventRequest';
 import { connectionOptions, validateGroups } from './connectionOptions';
 import { fetchedOptions } from './eventPrinter';
 import { printFound } from './searchCommand';
-import { searchWarnings, searchQuery } from './searchWords';
+import { searchWarnings, searchQuery } from './searchOptions';
 import { whereOption } from '../where/whereOption';
 import { FetchedRange } from './fetchedRange';
 import { clockNotes, printRange, sinceOption, validateTimeRange, untilOption } from './timeOption';

@@ -2,7 +2,7 @@ import type { EventOrigin } from '../../audit/export/exportedEvent';
 import type { Who } from '../../audit/record/who';
 import type { StreamEvent } from '../../sources/fetch/eventMerge';
 import { type StrayText, LogBatch } from '../input/eventBatch';
-import { JoinedTexts } from '../../audit/table/joinedTexts';
+import { JoinedTexts } from '../../audit/table/joinedLog';
 
 export interface PrintedEvent extends StreamEvent {
   /** The event arrived late, so newer ones may have been printed already. */

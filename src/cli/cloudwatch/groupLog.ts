@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import type { StreamEvent } from '../../sources/fetch/eventMerge';
-import { unreadMessages } from '../../sources/fetch/unreadWords';
+import { unreadMessages } from '../../sources/fetch/fetchMessages';
 import { HumanError } from '../../sources/humanError';
 import type { LogSource } from '../../sources/logSource';
 import { allTime } from '../../sources/timeRange';

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { printable, quoted } from '../../audit/text/printable';
 import { systemClock } from '../../sources/clock';
-import { formatUtcRange } from '../../sources/fetch/unreadWords';
+import { formatUtcRange } from '../../sources/fetch/fetchMessages';
 import { HumanError } from '../../sources/humanError';
 import { runInsights } from '../../sources/insights/insightsRun';
 import {
@@ -19,10 +19,10 @@ import {
   scannedMessage,
 } from '../../sources/insights/queryCost';
 import { type Command, type CommandArgs, stringValue, type Option } from '../command';
-import { exitCodeOption } from '../fileWords';
+import { exitCodeOption } from '../inputOptions';
 import type { Io } from '../io';
 import { validateLocal, localOption, localClock } from '../localClock';
-import { type CommandResult, untilInterrupted } from './askedEvents';
+import { type CommandResult, untilInterrupted } from './eventRequest';
 import {
   clusterOf,
   connectionOptions,
@@ -38,11 +38,11 @@ import {
   timeRangeOf,
   untilOption,
 } from './timeOption';
-import { tableLines, resultNdjson, resultCsv } from '../../sources/insights/tableLines';
+import { tableLines, resultNdjson, resultCsv } from '../../sources/insights/tableText';
 import { text } from 'node:stream/consumers';
 import { type LibraryQuery, queryLibrary } from '../../sources/insights/queryLibrary';
 import { ByteQueue } from '../../sources/files/byteQueue';
-import { Utf8 } from '../../sources/files/utf8';
+import { Utf8 } from '../../sources/files/textEncoding';
 
 const queryOption: Option = {
   choices: () => Object.fromEntries(queryLibrary().map(({ id, title }) => [id, title])),

@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { printable } from '../../audit/text/printable';
 import { systemClock } from '../../sources/clock';
 import type { StreamEvent } from '../../sources/fetch/eventMerge';
-import { formatUtcRange } from '../../sources/fetch/unreadWords';
+import { formatUtcRange } from '../../sources/fetch/fetchMessages';
 import {
   maxFound,
   searchableRange,
@@ -12,10 +12,10 @@ import {
 import { allTime } from '../../sources/timeRange';
 import type { Command, CommandArgs } from '../command';
 import { validatePrintOptions } from '../decode/printOptions';
-import { exitCodeOption } from '../fileWords';
+import { exitCodeOption } from '../inputOptions';
 import type { Io } from '../io';
 import { formatEventProgress, Progress } from '../progress';
-import { type CommandResult, streamsOption, untilInterrupted } from './askedEvents';
+import { type CommandResult, streamsOption, untilInterrupted } from './eventRequest';
 import {
   clusterOf,
   connectionOptions,
@@ -25,7 +25,7 @@ import {
   retryReporter,
 } from './connectionOptions';
 import { EventPrinter, fetchedOptions } from './eventPrinter';
-import { searchWarnings, validateSearch, searchOptions, searchQuery } from './searchWords';
+import { searchWarnings, validateSearch, searchOptions, searchQuery } from './searchOptions';
 import {
   clockNotes,
   printRange,

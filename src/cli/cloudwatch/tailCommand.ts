@@ -1,15 +1,15 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../audit/text/printable';
 import { systemClock } from '../../sources/clock';
-import { liveCost, liveForOneSession } from '../../sources/tail/attention';
+import { liveCost, liveForOneSession } from '../../sources/tail/livePolicy';
 import { tail as tailEvents, type TailState } from '../../sources/tail/tail';
 import type { Command } from '../command';
 import { validatePrintOptions } from '../decode/printOptions';
 import type { Io } from '../io';
-import { resolveEventRequest, streamsOption, untilInterrupted } from './askedEvents';
+import { resolveEventRequest, streamsOption, untilInterrupted } from './eventRequest';
 import { connectionOptions, validateGroups } from './connectionOptions';
 import { fetchedOptions } from './eventPrinter';
-import { searchWarnings, searchQuery, validateFilters, filterOptions } from './searchWords';
+import { searchWarnings, searchQuery, validateFilters, filterOptions } from './searchOptions';
 import { printRange, sinceOption, validateTimeRange, timeRangeOf } from './timeOption';
 
 /** The default lookback, in ms. */

@@ -1,11 +1,11 @@
 import * as l10n from '@vscode/l10n';
 import { quoted } from '../../audit/text/printable';
-import { ambiguousTimeMessage } from '../../audit/time/timeDoubt';
+import { ambiguousTimeMessage } from '../../audit/time/ambiguousTimes';
 import { allTimes, clockOfNow, readEnd, readTime } from '../../audit/search/searchTimes';
 import { parseWhere } from '../where/whereOption';
 import { type CommandArgs, type Option, stringValue } from '../command';
 import type { Io } from '../io';
-import { formatUtcRange } from '../../sources/fetch/unreadWords';
+import { formatUtcRange } from '../../sources/fetch/fetchMessages';
 import type { LogSource } from '../../sources/logSource';
 import { allTime, type TimeRange } from '../../sources/timeRange';
 

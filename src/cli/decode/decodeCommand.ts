@@ -2,14 +2,14 @@ import * as l10n from '@vscode/l10n';
 import { systemClock } from '../../sources/clock';
 import { ClientClocks } from '../client/clientClocks';
 import { stringValue, type Command, exitCodes } from '../command';
-import { InputProblems } from '../complaints';
+import { InputProblems } from '../inputProblems';
 import {
   fileStreamOption,
   validateFiles,
   sampleOption,
   exitCodeOption,
   matchExitCode,
-} from '../fileWords';
+} from '../inputOptions';
 import type { EventRun } from '../input/cursor';
 import { namedLogs, type LogFile } from '../input/logFile';
 import { mergedEvents } from '../input/mergedEvents';

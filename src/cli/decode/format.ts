@@ -1,9 +1,9 @@
-import type { Irregularity } from '../../audit/event/eventDoubt';
+import type { Irregularity } from '../../audit/event/irregularity';
 import type { PrintedCell, PrintWho } from '../../audit/print/textTemplate';
 import type { EventBatch, PlacedClientLine } from '../input/eventBatch';
 import { csvHeader, csvLine, whoCells, whoColumns } from '../../audit/export/csv';
 import { ndjsonLine, whoMembers } from '../../audit/export/ndjson';
-import { clientJson } from '../../client/clientJson';
+import { clientJson } from '../../client/lines/clientJson';
 import { clientCsv } from '../client/clientRow';
 
 /** An output format for events. A batch's rows are requested in ascending runs. */

@@ -7,7 +7,7 @@ import {
   type EventColumn,
 } from '../../audit/decoded/decodedColumns';
 import type { LogEvent } from '../../audit/event/auditEvent';
-import type { Irregularity } from '../../audit/event/eventDoubt';
+import type { Irregularity } from '../../audit/event/irregularity';
 import { outcomeOf } from '../../audit/event/outcome';
 import { printedText } from '../../audit/print/eventWriter';
 import type { PrintedCell, PrintWho } from '../../audit/print/textTemplate';

@@ -2,7 +2,7 @@ import type { LogEvent } from '../../audit/event/auditEvent';
 import type { WritableEvents } from '../../audit/print/eventWriter';
 import type { AuditLog } from '../../audit/table/auditLog';
 import type { EventOrigin, EventSource } from '../../audit/export/exportedEvent';
-import type { ClientLine } from '../../client/clientLine';
+import type { ClientLine } from '../../client/lines/clientLine';
 
 /** A client log line and its location. */
 export interface PlacedClientLine {

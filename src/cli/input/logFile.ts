@@ -1,12 +1,12 @@
-import { namesInPath } from '../../sources/files/namesIn';
-import type { ListedHsm } from '../../client/hsmAddress';
+import { namesInPath } from '../../sources/files/pathNames';
+import type { ListedHsm } from '../../client/links/hsmAddress';
 import { isClientLog } from '../../sources/files/clientFile';
 import { clientBatches } from '../client/clientBatch';
-import type { InputProblems } from '../complaints';
+import type { InputProblems } from '../inputProblems';
 import type { Io } from '../io';
 import { assertMemory } from '../memory';
-import { changedEncoding, utf16Start } from '../../sources/files/utf8';
-import { irregularEvents } from '../../audit/event/eventDoubt';
+import { changedEncoding, utf16Start } from '../../sources/files/textEncoding';
+import { irregularEvents } from '../../audit/event/irregularity';
 import type { FileBatch } from './eventBatch';
 import { IndexedBatch } from './indexedBatch';
 import { openedBatches } from './openedBatches';

@@ -1,9 +1,9 @@
 import type { EventRecord } from '../../audit/containers/container';
-import type { ReadResult } from '../../audit/containers/account/reading';
-import { damageNotes } from '../../audit/containers/account/readingNotes';
+import type { ReadResult } from '../../audit/containers/notes/readResult';
+import { damageNotes } from '../../audit/containers/notes/readingNotes';
 import type { EventOrigin } from '../../audit/export/exportedEvent';
 import { LogSeries } from '../../audit/table/indexLog';
-import { JoinedTexts } from '../../audit/table/joinedTexts';
+import { JoinedTexts } from '../../audit/table/joinedLog';
 import type { OpenedLog } from '../../sources/files/openLog';
 import type { FileBatch } from './eventBatch';
 import { IndexedBatch } from './indexedBatch';

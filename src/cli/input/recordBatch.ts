@@ -1,9 +1,9 @@
 import type { WritableEvents } from '../../audit/print/eventWriter';
 import { TextBytes } from '../../audit/scan/logBytes';
-import type { ForeignText } from '../../audit/containers/account/reading';
+import type { ForeignText } from '../../audit/containers/notes/readResult';
 import type { EventOrigin } from '../../audit/export/exportedEvent';
 import { type StrayText, type FileBatch, LogBatch } from './eventBatch';
-import type { JoinedTexts } from '../../audit/table/joinedTexts';
+import type { JoinedTexts } from '../../audit/table/joinedLog';
 import type { RecordColumns } from './recordColumns';
 
 /** Everything in a batch that is not an event. */

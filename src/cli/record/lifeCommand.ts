@@ -6,11 +6,11 @@ import { logSpanMessage } from '../../audit/report/stateText';
 import { exactOf } from '../../audit/text/exactNumber';
 import { quoted } from '../../audit/text/printable';
 import { stringValue, type Command, type CommandArgs, exitCodes } from '../command';
-import { InputProblems } from '../complaints';
-import { validateFiles } from '../fileWords';
+import { InputProblems } from '../inputProblems';
+import { validateFiles } from '../inputOptions';
 import { validateLocal } from '../localClock';
 import { lifeTables } from './lifeTables';
-import { formatMoment, tableText } from './momentOption';
+import { formatMoment, tableText } from './moments';
 import { readRecord, recordOptions, clusterOperands } from './readRecord';
 
 /** Decimal as in the log, or hexadecimal like the key references of newer tools. */

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import type { ClusterRecord } from '../../audit/record/clusterRecord';
 import { gapState } from '../../audit/record/clusterState';
-import type { Gap } from '../../audit/record/hsms';
+import type { Gap } from '../../audit/record/tables/hsms';
 import { rowOf } from '../../audit/record/recordLog';
 import { lifeOf, type LifeEvent, type LifeSubject, livesOf } from '../../audit/record/subjectLife';
 import type { RecordTable } from '../../audit/report/recordTable';

@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { ClusterRecord } from '../../audit/record/clusterRecord';
 import type { RecordLog } from '../../audit/record/recordLog';
 import { type CommandArgs, type Option, stringValue, exitCodes } from '../command';
-import type { InputProblems } from '../complaints';
+import type { InputProblems } from '../inputProblems';
 import type { FileBatch } from '../input/eventBatch';
 import { type LogFile, namedLogs } from '../input/logFile';
 import type { Io } from '../io';
@@ -10,7 +10,7 @@ import { localOption } from '../localClock';
 import { readingProgress } from '../progress';
 import { connectionOptions } from '../cloudwatch/connectionOptions';
 import { groupLog, isGroup } from '../cloudwatch/groupLog';
-import { sampleOption } from '../fileWords';
+import { sampleOption } from '../inputOptions';
 
 export const clusterOperands = 'FILE…|GROUP';
 

@@ -1,6 +1,7 @@
-import { Ended, Kind } from '../../audit/table/eventTable';
+import { OutcomeCode } from '../../audit/event/outcome';
+import { Kind } from '../../audit/table/eventTable';
 import { fieldOf } from '../../audit/event/auditEvent';
-import { irregularityOf } from '../../audit/event/eventDoubt';
+import { irregularityOf } from '../../audit/event/irregularity';
 import type { TablePiece } from '../../audit/scan/tablePiece';
 import { tallyOf } from '../../audit/table/pieceTally';
 import { ClientReport } from '../client/clientReport';
@@ -82,7 +83,7 @@ export class LogSummary {
       return;
     }
     for (let at = 0; at < batch.length; at++) {
-      const failed = batch.log.table.ended(at) === Ended.failure;
+      const failed = batch.log.table.ended(at) === OutcomeCode.failure;
       this.addStream(file, batch.stream(at), 1, failed ? 1 : 0);
     }
   }
@@ -119,14 +120,14 @@ export class LogSummary {
     if (!(last <= this.last)) this.last = Number.isNaN(last) ? this.last : last;
     for (const { shape, at, events } of kinds) {
       const { facts } = shape;
-      const failures = facts.ended === Ended.failure ? events : 0;
+      const failures = facts.ended === OutcomeCode.failure ? events : 0;
       this.events += events;
       this.failures += failures;
       add(this.opcodes, facts.opcode, events, failures);
       if (irregularityOf(facts) === 'no-command') file.unclear += events;
       if (facts.isCertificate) this.certificates += events;
       else {
-        if (facts.ended === Ended.unknown) this.withoutResult += events;
+        if (facts.ended === OutcomeCode.unknown) this.withoutResult += events;
         this.addResponse(batch, firstRow + at, events, failures);
       }
     }
@@ -143,7 +144,7 @@ export class LogSummary {
     const { table } = batch.log;
     for (let row = from; row < to; row++) {
       if (table.kind(row) !== Kind.certificate) continue;
-      this.addResponse(batch, row, 1, table.ended(row) === Ended.failure ? 1 : 0);
+      this.addResponse(batch, row, 1, table.ended(row) === OutcomeCode.failure ? 1 : 0);
     }
   }
 

@@ -1,13 +1,13 @@
 import * as l10n from '@vscode/l10n';
 import { stringValue, type Command, exitCodes } from '../command';
-import { InputProblems } from '../complaints';
+import { InputProblems } from '../inputProblems';
 import {
   fileStreamOption,
   validateFiles,
   sampleOption,
   exitCodeOption,
   matchExitCode,
-} from '../fileWords';
+} from '../inputOptions';
 import { namedLogs } from '../input/logFile';
 import { writeAll } from '../io';
 import { validateLocal, localOption } from '../localClock';

@@ -1,11 +1,11 @@
 import * as l10n from '@vscode/l10n';
 import { formatDuration, isoMicroseconds } from '../../audit/time/moments';
-import { formatInteger as number } from '../../audit/figures/sizeWords';
+import { formatInteger as number } from '../../audit/text/quantities';
 import { printable, quoted } from '../../audit/text/printable';
 import { jsonString } from '../../audit/export/jsonText';
 import { opcodeByName } from '../../audit/reference/opcodes';
 import { styled } from '../colours';
-import { shownName } from '../complaints';
+import { shownName } from '../inputProblems';
 import type { Io } from '../io';
 import { tableJson } from '../../audit/report/recordTable';
 import { localClock } from '../localClock';

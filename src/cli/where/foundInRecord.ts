@@ -5,7 +5,7 @@ import { asksFor, type Search } from '../../audit/search/search';
 import { clockOfNow } from '../../audit/search/searchTimes';
 import type { ClusterRecord } from '../../audit/record/clusterRecord';
 import { logOf, rowOf, type Place } from '../../audit/record/recordLog';
-import { hsmOf } from '../../audit/record/startEvents';
+import { hsmOf } from '../../audit/record/replay/startEvents';
 import type { RecordTable } from '../../audit/report/recordTable';
 import { type CommandArgs, stringValue } from '../command';
 import type { Io } from '../io';

@@ -4,11 +4,11 @@ import { NothingFound } from '../../audit/search/nothingFound';
 import { parseSearch } from '../../audit/search/parseSearch';
 import type { Search } from '../../audit/search/search';
 import { clockOfNow, type SearchClock } from '../../audit/search/searchTimes';
-import type { SearchedLog } from '../../audit/search/termTests';
+import type { SearchedLog } from '../../audit/search/termPredicates';
 import { tallyOf } from '../../audit/table/pieceTally';
 import { printable } from '../../audit/text/printable';
 import { isoTime } from '../../audit/time/moments';
-import { formatUtcRange } from '../../sources/fetch/unreadWords';
+import { formatUtcRange } from '../../sources/fetch/fetchMessages';
 import { allTime } from '../../sources/timeRange';
 import { ClientBatch } from '../client/clientBatch';
 import { type CommandArgs, stringValue } from '../command';
@@ -16,7 +16,7 @@ import type { FileBatch } from '../input/eventBatch';
 import type { LogFile } from '../input/logFile';
 import type { Io } from '../io';
 import { WhoBatch, whoFiles } from '../record/whoBatch';
-import { asksForNames, SearchedNames } from './namesAsked';
+import { asksForNames, SearchedNames } from './searchedNames';
 import { SelectedBatch } from './selectedBatch';
 
 /** The events and client lines that `--where` selects. */

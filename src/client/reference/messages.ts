@@ -4,7 +4,7 @@ import type { ClientMessage } from './clientMessage';
 import { connectionMessages } from './connectionMessages';
 import { keyMessages } from './keyMessages';
 import { loginMessages } from './loginMessages';
-import { infoMessages } from './newsMessages';
+import { infoMessages } from './infoMessages';
 
 /** All client messages that a public source explains. */
 export const clientMessages: readonly ClientMessage[] = table([

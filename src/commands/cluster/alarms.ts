@@ -1,11 +1,11 @@
 import * as vscode from 'vscode';
-import { alarmFormats } from '../../alarms/alarmForms';
+import { alarmFormats } from '../../alarms/alarmFormats';
 import type { AlarmPlace, AlarmPlan } from '../../alarms/alarmPlan';
 import { recommendedAlarms, type WatchedCluster } from '../../alarms/recommendedAlarms';
 import { searchAlarm, type WatchedSearch } from '../../alarms/searchAlarm';
 import { parseSearch } from '../../audit/search/parseSearch';
 import { clockOfNow } from '../../audit/search/searchTimes';
-import { searchAddress } from '../../documents/asText/releasedAddresses';
+import { searchAddress } from '../../documents/asText/legacyAddresses';
 import { explorerAddress } from '../../documents/explorerAddress';
 import { type ClusterNode, connectionOf, type HealthNode } from '../../sidebar/nodes';
 import { accountOf } from '../../sources/cloudwatch/arn';
@@ -15,7 +15,7 @@ import { HumanError } from '../../sources/humanError';
 import type { Cluster } from '../../sources/logSource';
 import type { Command, CommandFactory, Context } from '../context';
 import { withCancellableProgress } from '../progress';
-import { pickClusterRow } from '../tree/rowPick';
+import { pickClusterRow } from '../pickers/rowPick';
 import { activeText, addressOf, explorerTarget } from '../views/explorerTarget';
 
 /** Opens a document with the alarms that AWS advises for a cluster. */

@@ -1,12 +1,12 @@
 import * as vscode from 'vscode';
-import { noLogsUri, type NoLogsAddress } from '../../documents/noLogs/noLogsAddress';
+import { noLogsUri, type NoLogsAddress } from '../../documents/cluster/noLogsAddress';
 import type { ClusterNode, ConnectionNode } from '../../sidebar/nodes';
 import { defaultLogGroupPrefix } from '../../sources/connections/connection';
 import { HumanError } from '../../sources/humanError';
 import type { CommandFactory, Context } from '../context';
-import { pickOrType } from '../pickOrType';
+import { pickOrType } from '../pickers/pickOrType';
 import { withCancellableProgress } from '../progress';
-import { pickConnectionRow } from '../tree/rowPick';
+import { pickConnectionRow } from '../pickers/rowPick';
 import { plainLabel } from '../../editor/plainLabel';
 
 /** Checks why a cluster has no logs, step by step, and shows the report. */

@@ -3,15 +3,15 @@ import { withoutLinks } from '../../audit/text/withoutLinks';
 import { looksLikeTrail } from '../../audit/trail/trailRecords';
 import type { FetchedLog } from '../../documents/streams/fetchedLog';
 import { streamUri } from '../../documents/streams/streamAddress';
-import { trailAddress, trailUri } from '../../documents/trail/trailAddress';
-import { openTrailStreamCommand, type TrailStreamLink } from '../../editor/trail/trailLens';
+import { trailAddress, trailUri } from '../../documents/cluster/trailAddress';
+import { openTrailStreamCommand, type TrailStreamLink } from '../../editor/decoded/trailLens';
 import { type ClusterNode, type ConnectionNode, connectionOf } from '../../sidebar/nodes';
 import { defaultLogGroupPrefix } from '../../sources/connections/connection';
 import { HumanError } from '../../sources/humanError';
 import type { Command, CommandFactory } from '../context';
 import { showAt } from '../goTo/showAt';
 import { withCancellableProgress } from '../progress';
-import { pickConnectionRow, pickListRow } from '../tree/rowPick';
+import { pickConnectionRow, pickListRow } from '../pickers/rowPick';
 
 /** Opens the CloudTrail events of a cluster or a whole connection, one line per event. */
 export const openTrail: CommandFactory =

@@ -1,13 +1,13 @@
 import * as vscode from 'vscode';
-import { searchOfTime } from '../../audit/search/filterSearch';
+import { searchOfTime } from '../../audit/search/searchText';
 import { clusterUri } from '../../documents/explorerAddress';
 import { AuditLog } from '../../audit/table/auditLog';
 import { trailPlace, type TrailText } from '../../audit/trail/trailText';
 import { baseName } from '../../documents/files/tabName';
 import { eventGone } from '../../documents/streams/fetchedLog';
 import { streamUri } from '../../documents/streams/streamAddress';
-import { trailUri } from '../../documents/trail/trailAddress';
-import { writeFileAtomically } from '../../documents/files/wholeFiles';
+import { trailUri } from '../../documents/cluster/trailAddress';
+import { writeFileAtomically } from '../../documents/files/atomicFiles';
 import type { HealthExport, ViewActions, ViewedCluster } from '../../health/healthViews';
 import type { EventPlace, EventSources } from '../../health/timelineEvents';
 import { clusterId } from '../../sources/clusterHealth/healthSource';
@@ -17,9 +17,9 @@ import { connectionOf, type ClusterNode, type HealthNode } from '../../sidebar/n
 import type { Command, CommandFactory, Context } from '../context';
 import { askForTarget, folderOf, offerToOpen } from '../export/exportTarget';
 import { withCancellableProgress } from '../progress';
-import { withErrorReporting } from '../reporting';
+import { withErrorReporting } from '../errorReporting';
 import { showInText } from '../goTo/showAt';
-import { pickClusterRow } from '../tree/rowPick';
+import { pickClusterRow } from '../pickers/rowPick';
 
 const hourMs = 60 * 60_000;
 

@@ -14,7 +14,7 @@ import type { SourceLog } from '../../documents/asText/sourceLogs';
 import { explorerUri } from '../../documents/explorerAddress';
 import type { EventList } from '../../documents/export/exportedEvents';
 import { auditLanguage } from '../../editor/languages';
-import { selectedLines, selectedRows } from '../../editor/selection/selectedEvents';
+import { selectedLines, selectedRows } from '../../editor/selectedEvents';
 import { HumanError } from '../../sources/humanError';
 import { noLogError } from '../activeLog';
 import type { Context } from '../context';

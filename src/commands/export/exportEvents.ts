@@ -7,7 +7,7 @@ import {
 } from '../../documents/export/exportedEvents';
 import { hostSlicing, inSlices } from '../../audit/slices';
 import { baseName, bareName } from '../../documents/files/tabName';
-import { joinedBytes, writeFileAtomically } from '../../documents/files/wholeFiles';
+import { joinedBytes, writeFileAtomically } from '../../documents/files/atomicFiles';
 import type { CommandFactory } from '../context';
 import { allChosenEvents, auditOnlyMessage, exportChoice } from './chosenEvents';
 import { askForTarget, folderOf, offerToOpen } from './exportTarget';

@@ -1,8 +1,8 @@
 import * as vscode from 'vscode';
-import { evidenceFiles } from '../../documents/export/evidence/evidenceFiles';
+import { evidenceFiles } from '../../documents/export/evidenceFiles';
 import { hostSlicing } from '../../audit/slices';
 import { baseName } from '../../documents/files/tabName';
-import { writeFolderAtomically } from '../../documents/files/wholeFiles';
+import { writeFolderAtomically } from '../../documents/files/atomicFiles';
 import { HumanError } from '../../sources/humanError';
 import type { CommandFactory } from '../context';
 import { contiguousEvents, exportChoice } from './chosenEvents';

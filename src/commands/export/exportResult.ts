@@ -1,10 +1,10 @@
 import * as vscode from 'vscode';
 import { bareName, baseName } from '../../documents/files/tabName';
-import { writeFileAtomically } from '../../documents/files/wholeFiles';
+import { writeFileAtomically } from '../../documents/files/atomicFiles';
 import { csvByteOrderMark } from '../../audit/export/csv';
 import { HumanError } from '../../sources/humanError';
 import type { InsightsTable } from '../../sources/insights/insightsTable';
-import { resultCsv, resultNdjson } from '../../sources/insights/tableLines';
+import { resultCsv, resultNdjson } from '../../sources/insights/tableText';
 import type { CommandFactory } from '../context';
 import { askForTarget, folderOf, offerToOpen } from './exportTarget';
 

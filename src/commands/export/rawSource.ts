@@ -6,10 +6,10 @@ import {
   searchAddress,
   rangeAddress,
   type FoundAddress,
-} from '../../documents/asText/releasedAddresses';
+} from '../../documents/asText/legacyAddresses';
 import type { SourceLog } from '../../documents/asText/sourceLogs';
-import type { RawSource } from '../../documents/export/evidence/evidenceFiles';
-import type { SourceRange } from '../../documents/export/evidence/manifest';
+import type { RawSource } from '../../documents/export/evidenceFiles';
+import type { SourceRange } from '../../documents/export/manifest';
 import { streamAddress, type StreamAddress } from '../../documents/streams/streamAddress';
 import { HumanError } from '../../sources/humanError';
 import { endOfTime, type TimeRange } from '../../sources/timeRange';

@@ -1,11 +1,11 @@
 import * as vscode from 'vscode';
 import { type AskedSequence, hasFailed, type ShownEvents } from '../../audit/decoded/shownEvents';
-import { searchOfTime } from '../../audit/search/filterSearch';
+import { searchOfTime } from '../../audit/search/searchText';
 import { allOf, withoutTime } from '../../audit/search/search';
 import { type Subject, subjectAt } from '../../audit/subjects/subject';
 import type { AuditLog } from '../../audit/table/auditLog';
 import { isoMicroseconds } from '../../audit/time/moments';
-import { ambiguousTimeMessage } from '../../audit/time/timeDoubt';
+import { ambiguousTimeMessage } from '../../audit/time/ambiguousTimes';
 import { parsePastedTime, type TimeContext } from '../../audit/time/timeInput';
 import { HumanError } from '../../sources/humanError';
 import { activeLog } from '../activeLog';

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import type { AuditLog } from '../../audit/table/auditLog';
 import { printable } from '../../audit/text/printable';
-import { searchAddress } from '../../documents/asText/releasedAddresses';
+import { searchAddress } from '../../documents/asText/legacyAddresses';
 import { eventGone } from '../../documents/streams/fetchedLog';
 import {
   streamAddress,

@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import { stateAt, type ClusterState } from '../../audit/record/clusterState';
 import { stateDocument } from '../../audit/report/stateText';
 import { formatUtc } from '../../audit/time/moments';
-import { ambiguousTimeMessage } from '../../audit/time/timeDoubt';
+import { ambiguousTimeMessage } from '../../audit/time/ambiguousTimes';
 import { type LogTimes, parseMoment } from '../../audit/time/timeInput';
 import { parseTimeRange } from '../../audit/time/timeRange';
 import { scratchText } from '../../documents/files/scratchTexts';

@@ -5,7 +5,7 @@ import type { NamedLog } from '../../audit/decoded/decodedView';
 import { clusterLog } from '../../audit/decoded/viewRecords';
 import { ClusterRecord } from '../../audit/record/clusterRecord';
 import { hostSlicing, inSlices } from '../../audit/slices';
-import { searchAddress } from '../../documents/asText/releasedAddresses';
+import { searchAddress } from '../../documents/asText/legacyAddresses';
 import { HumanError } from '../../sources/humanError';
 import type { Context } from '../context';
 import { contiguousEvents } from '../export/chosenEvents';

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { type LoadedRules, type RuleSet, defaultRules } from '../../audit/findings/rule';
 import { RulesError } from '../../audit/findings/ruleReader';
-import { sha256 } from '../../documents/files/wholeFiles';
+import { sha256 } from '../../documents/files/atomicFiles';
 import { findingSource } from '../../editor/problems/problemSource';
 import { HumanError } from '../../sources/humanError';
 

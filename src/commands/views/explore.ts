@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { searchOfTime } from '../../audit/search/filterSearch';
+import { searchOfTime } from '../../audit/search/searchText';
 import { parseSearch } from '../../audit/search/parseSearch';
 import { withoutTime } from '../../audit/search/search';
 import { withTerm } from '../../audit/search/searchTerms';
@@ -12,12 +12,12 @@ import { clientLanguage, isAudit } from '../../editor/languages';
 import type { TabRequest } from '../../explorer/explorerTab';
 import { ReadAction } from '../../explorer/readableLogs';
 import { clientLineId } from '../../explorerModel/client/clientTimeline';
-import { idOfRow } from '../../explorerModel/eventIds';
+import { idOfRow } from '../../explorerModel/columns/eventIds';
 import type { Node } from '../../sidebar/nodes';
 import { fileHead } from '../../sources/files/byteChunks';
 import { cursorEvent } from '../activeLog';
 import type { CommandFactory, Context } from '../context';
-import { pickClusterRow } from '../tree/rowPick';
+import { pickClusterRow } from '../pickers/rowPick';
 import { activeText, addressOf, askForLogs, type Chosen, explorerTarget } from './explorerTarget';
 import { openText } from './openAsText';
 

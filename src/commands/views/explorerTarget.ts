@@ -1,10 +1,10 @@
 import * as vscode from 'vscode';
 import { isWrappedLog } from '../../audit/containers/unwrappedLog';
-import { searchOfFilter, searchOfTime } from '../../audit/search/filterSearch';
+import { searchOfFilter, searchOfTime } from '../../audit/search/searchText';
 import { allOf } from '../../audit/search/search';
 import { termOf } from '../../audit/search/searchTerms';
 import { type DecodedAddress, decodedAddress } from '../../documents/asText/decodedAddress';
-import { rangeAddress, searchAddress } from '../../documents/asText/releasedAddresses';
+import { rangeAddress, searchAddress } from '../../documents/asText/legacyAddresses';
 import {
   clusterUri,
   logsUri,
@@ -19,7 +19,7 @@ import { HumanError } from '../../sources/humanError';
 import { inUsecs, allTime } from '../../sources/timeRange';
 import { activeFile } from '../activeLog';
 import type { Context } from '../context';
-import { pickClusterRow } from '../tree/rowPick';
+import { pickClusterRow } from '../pickers/rowPick';
 
 /** The argument that a menu passes to a command. */
 export type Chosen = vscode.Uri | ClusterNode | StreamNode;

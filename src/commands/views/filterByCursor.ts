@@ -1,9 +1,9 @@
 import * as vscode from 'vscode';
 import { streamOfRow } from '../../audit/decoded/viewRecords';
-import { idOfRow } from '../../explorerModel/eventIds';
-import { searchOfFilter } from '../../audit/search/filterSearch';
+import { idOfRow } from '../../explorerModel/columns/eventIds';
+import { searchOfFilter } from '../../audit/search/searchText';
 import { allOf } from '../../audit/search/search';
-import type { EventFilter } from '../../audit/filter/eventFilter';
+import type { EventFilter } from '../../audit/search/eventFilter';
 import { unknownSessionMessage } from '../../audit/describe/describeHandle';
 import { sessionOf } from '../../audit/subjects/relations';
 import { hostSlicing, inSlices } from '../../audit/slices';

@@ -6,7 +6,7 @@ import { clockOfNow } from '../../audit/search/searchTimes';
 import { parsedUris } from '../explorerAddress';
 import { tabName, logPath, mergedName, maxNameLength } from '../files/tabName';
 import { decodedScheme, tailScheme, explorerScheme } from '../schemes';
-import { tailAddress, legacySearch } from './releasedAddresses';
+import { tailAddress, legacySearch } from './legacyAddresses';
 
 const extension = '.hsmdecoded';
 

@@ -10,7 +10,7 @@ import { MergedPlaces } from './mergedPlaces';
 import { waitForLineCount } from '../readingPlaces';
 import { ReadonlyFiles, type FileContent, type FileContents } from '../files/readonlyFiles';
 import { hostSlicing, inSlices } from '../../audit/slices';
-import { reloadDelay, minReloadDelayMs, type BuildTime } from './restBeforeReading';
+import { reloadDelay, minReloadDelayMs, type BuildTime } from './reloadDelay';
 import type { SourceLogs, SourceLog } from './sourceLogs';
 import { SourceWatch } from './sourceWatch';
 import { streamAddress } from '../streams/streamAddress';

@@ -1,17 +1,17 @@
 import * as vscode from 'vscode';
 import { AuditLog } from '../../audit/table/auditLog';
-import { readingNotes } from '../../audit/containers/account/readingNotes';
+import { readingNotes } from '../../audit/containers/notes/readingNotes';
 import { clusterInPath } from '../../audit/containers/streamNames';
 import { unwrappedLog, type UnwrappedLog } from '../../audit/containers/unwrappedLog';
 import type { NamedLog } from '../../audit/decoded/decodedView';
 import { hsmIdIn } from '../../audit/event/hsmId';
 import { hostSlicing, inSlices } from '../../audit/slices';
-import { namesInPath } from '../../sources/files/namesIn';
+import { namesInPath } from '../../sources/files/pathNames';
 import { recordGunzip } from '../../sources/files/gunzip';
 import { baseName } from '../files/tabName';
 import { streamAddress } from '../streams/streamAddress';
 import type { StreamDocuments } from '../streams/streamDocuments';
-import { rangeAddress } from './releasedAddresses';
+import { rangeAddress } from './legacyAddresses';
 
 export interface SourceLog extends NamedLog {
   readonly source: vscode.Uri;

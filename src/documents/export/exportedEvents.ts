@@ -6,7 +6,7 @@ import type { NamedLog, ShownEvent } from '../../audit/decoded/decodedView';
 import { whoActed, streamOfRow } from '../../audit/decoded/viewRecords';
 import type { SenderLookup } from '../../audit/record/who';
 import type { AuditLog } from '../../audit/table/auditLog';
-import { searchAddress } from '../asText/releasedAddresses';
+import { searchAddress } from '../asText/legacyAddresses';
 import { streamAddress } from '../streams/streamAddress';
 import type * as vscode from 'vscode';
 

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import type { FetchProgress } from '../../sources/fetch/rangeFetch';
-import { unreadMessages } from '../../sources/fetch/unreadWords';
+import { unreadMessages } from '../../sources/fetch/fetchMessages';
 import type { RangeRead } from '../../sources/fetch/rangeReader';
 import { HumanError } from '../../sources/humanError';
 import type { LogSource } from '../../sources/logSource';

@@ -3,7 +3,7 @@ import * as l10n from '@vscode/l10n';
 import { type Gap, gapOf, isClosed, takePage, type GapSide } from '../../sources/fetch/gap';
 import type { FetchProgress } from '../../sources/fetch/rangeFetch';
 import type { RangeRead, RangeReadOptions } from '../../sources/fetch/rangeReader';
-import { unreadMessages } from '../../sources/fetch/unreadWords';
+import { unreadMessages } from '../../sources/fetch/fetchMessages';
 import { HumanError } from '../../sources/humanError';
 import type {
   EventPage,

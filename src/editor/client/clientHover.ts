@@ -1,9 +1,9 @@
 import * as vscode from 'vscode';
 import { causeOf } from '../../client/clientFailures';
-import { decodeClientLine } from '../../client/decodeClientLine';
-import { describeClientLine } from '../../client/describeClientLine';
-import { withoutColours } from '../../client/looksLikeClientLog';
-import { recordsIn, type WrappedRecord } from '../../client/wrappedRecords';
+import { decodeClientLine } from '../../client/lines/decodeClientLine';
+import { describeClientLine } from '../../client/lines/describeClientLine';
+import { withoutColours } from '../../client/lines/looksLikeClientLog';
+import { recordsIn, type WrappedRecord } from '../../client/lines/wrappedRecords';
 import { descriptionMarkdown } from '../descriptionMarkdown';
 
 /** How many lines above a failed call to search for its cause. */

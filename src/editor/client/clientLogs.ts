@@ -1,8 +1,8 @@
 import type * as vscode from 'vscode';
 import { hostSlicing, inSlices } from '../../audit/slices';
 import { ClientFailures, type ClientFailure } from '../../client/clientFailures';
-import { ClientReader } from '../../client/clientReader';
-import { withoutColours } from '../../client/looksLikeClientLog';
+import { ClientReader } from '../../client/indexing/clientReader';
+import { withoutColours } from '../../client/lines/looksLikeClientLog';
 import { withoutSecrets } from '../../audit/text/secrets';
 
 /** The result of analysing a client log. */

@@ -4,7 +4,7 @@ import { ShownEvents } from '../../audit/decoded/shownEvents';
 import { logOf, rowOf } from '../../audit/record/recordLog';
 import type { Subject } from '../../audit/subjects/subject';
 import { eventRange } from '../eventRange';
-import { notice } from '../notice';
+import { notice } from '../statusBar/notice';
 import type { DecodedLookup } from './decodedHover';
 import { cellsOf } from './decodedViews';
 

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import type { FetchedLookup, FetchedDocument } from '../fetched/endLenses';
+import type { FetchedLookup, FetchedDocument } from '../endLenses';
 import type { AuditDocuments } from '../reading/auditDocuments';
 import { FindingDiagnostic } from './findingDiagnostic';
 import { partlyLoaded } from './problems';

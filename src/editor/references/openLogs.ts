@@ -4,7 +4,7 @@ import { looksLikeAuditLog } from '../../audit/text/looksLikeAuditLog';
 import type { ViewedLog, ViewedLogs } from '../decoded/decodedViews';
 import type { AuditDocuments } from '../reading/auditDocuments';
 import { isAudit } from '../languages';
-import { notice } from '../notice';
+import { notice } from '../statusBar/notice';
 
 /** A log that is open raw, decoded or both. */
 export interface OpenLog extends ViewedLog {

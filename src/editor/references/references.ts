@@ -7,7 +7,7 @@ import { rowsOf } from '../../audit/subjects/subjectRows';
 import type { ViewedLogs } from '../decoded/decodedViews';
 import type { AuditDocuments } from '../reading/auditDocuments';
 import { rangeOf } from '../eventRange';
-import { notice } from '../notice';
+import { notice } from '../statusBar/notice';
 import { noOthers, othersOfCluster, openLog, reportSkippedLogs } from './openLogs';
 
 /**

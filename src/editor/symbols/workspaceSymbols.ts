@@ -6,7 +6,7 @@ import type { ViewedLogs } from '../decoded/decodedViews';
 import type { AuditDocuments } from '../reading/auditDocuments';
 import { rangeOf } from '../eventRange';
 import { openLogs, skippedTabMessages, type OpenLog } from '../references/openLogs';
-import { notice } from '../notice';
+import { notice } from '../statusBar/notice';
 import { plainLabel } from '../plainLabel';
 
 const maxSymbols = 500;

@@ -1,11 +1,11 @@
 import * as l10n from '@vscode/l10n';
-import { timeTerms } from '../../audit/search/filterSearch';
+import { timeTerms } from '../../audit/search/searchText';
 import { termOf, withTerm } from '../../audit/search/searchTerms';
 import { printable } from '../../audit/text/printable';
-import { clockSentence } from '../../client/auditLinks';
+import { clockSentence } from '../../client/links/auditLinks';
 import { type ClientFailure, clientOutcome } from '../../client/clientFailures';
-import type { ClientLine } from '../../client/clientLine';
-import { explanationOf } from '../../client/describeClientLine';
+import type { ClientLine } from '../../client/lines/clientLine';
+import { explanationOf } from '../../client/lines/describeClientLine';
 import type { Clock } from '../clock';
 import type { Finding, Note } from '../shown';
 import type { Explored } from '../explored';

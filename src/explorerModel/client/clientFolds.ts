@@ -1,8 +1,8 @@
-import { inBatches } from '../../audit/inParts';
-import { lastNotAbove } from '../../audit/record/numberList';
+import { inBatches } from '../../audit/batches';
+import { lastNotAbove } from '../../audit/record/tables/columns';
 import { clientOutcome } from '../../client/clientFailures';
-import type { ClientLine } from '../../client/clientLine';
-import { explanationOf } from '../../client/describeClientLine';
+import type { ClientLine } from '../../client/lines/clientLine';
+import { explanationOf } from '../../client/lines/describeClientLine';
 import type { Clock } from '../clock';
 import type { Overview } from '../shown';
 import type { ClientTimeline } from './clientTimeline';

@@ -1,15 +1,15 @@
 import * as l10n from '@vscode/l10n';
-import { timeTerms } from '../../audit/search/filterSearch';
+import { timeTerms } from '../../audit/search/searchText';
 import { termOf } from '../../audit/search/searchTerms';
 import { printable, printableLines } from '../../audit/text/printable';
-import type { ClientLine } from '../../client/clientLine';
+import type { ClientLine } from '../../client/lines/clientLine';
 import type { ClientLog } from '../../client/clientLog';
-import { ClientMentions } from '../../client/clientMentions';
-import { describeClientLine } from '../../client/describeClientLine';
-import { hsmAt } from '../../client/hsmAddress';
+import { ClientMentions } from '../../client/links/clientMentions';
+import { describeClientLine } from '../../client/lines/describeClientLine';
+import { hsmAt } from '../../client/links/hsmAddress';
 import type { Details, EventLine, Part, Words } from '../shown';
 import type { Explored } from '../explored';
-import { shortHsm, textOf } from '../lineWords';
+import { shortHsm, textOf } from '../table/eventLines';
 import { causeOf, clientOutcome } from '../../client/clientFailures';
 import type { ExploredClients } from './clientSelection';
 

@@ -1,10 +1,10 @@
-import { inBatches } from '../../audit/inParts';
+import { inBatches } from '../../audit/batches';
 import type { Search } from '../../audit/search/search';
-import type { AuditLinks } from '../../client/auditLinks';
+import type { AuditLinks } from '../../client/links/auditLinks';
 import { clientOutcome } from '../../client/clientFailures';
-import type { ClientLine } from '../../client/clientLine';
-import { type ListedHsm, hsmAt } from '../../client/hsmAddress';
-import type { FacetField } from '../facets';
+import type { ClientLine } from '../../client/lines/clientLine';
+import { type ListedHsm, hsmAt } from '../../client/links/hsmAddress';
+import type { FacetField } from '../overview/facets';
 import type { NamedClientLog, ClientTimeline } from './clientTimeline';
 
 export interface ClientInput {

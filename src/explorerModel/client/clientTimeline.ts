@@ -1,11 +1,11 @@
-import { inBatches } from '../../audit/inParts';
-import { lastNotAbove } from '../../audit/record/numberList';
+import { inBatches } from '../../audit/batches';
+import { lastNotAbove } from '../../audit/record/tables/columns';
 import type { Term } from '../../audit/search/search';
 import { clientOutcome } from '../../client/clientFailures';
-import type { ClientLine } from '../../client/clientLine';
+import type { ClientLine } from '../../client/lines/clientLine';
 import type { ClientLog } from '../../client/clientLog';
 import { matchingClientRows } from '../../client/clientSearch';
-import { addUp } from '../valueCounts';
+import { addUp } from '../columns/valueCounts';
 
 export interface NamedClientLog {
   readonly log: ClientLog;

@@ -17,20 +17,20 @@ import {
   type TrailPage,
 } from '../clusterHealth/healthSource';
 import type { Cluster, ListPage } from '../logSource';
-import type { AlarmTime } from '../clusterHealth/alarmTimes';
+import type { AlarmTime } from '../clusterHealth/alarms';
 import { accountOf } from './arn';
 import { awsErrorOf } from './errors/awsErrorKind';
 import type { ClientOptions } from './calls/clientSettings';
-import { type ClustersApi, openClustersApi, clusterFacts } from './clusters/clustersApi';
-import { MetricPoints } from './metrics/metricPoints';
-import { ClusterAlarms } from './metrics/clusterAlarms';
-import { metricIds, maxQueries, periodFor } from './metrics/metricQueries';
-import { type MetricsApi, openMetricsApi } from './metrics/metricsApi';
-import { openRolesApi, type RolesApi } from './clusters/rolesApi';
-import { paginate, collectItems, pages } from './calls/answers';
+import { type ClustersApi, openClustersApi, clusterFacts } from './health/clustersApi';
+import { MetricPoints } from './health/metricPoints';
+import { ClusterAlarms } from './health/clusterAlarms';
+import { metricIds, maxQueries, periodFor } from './health/metricQueries';
+import { type MetricsApi, openMetricsApi } from './health/metricsApi';
+import { openRolesApi, type RolesApi } from './health/rolesApi';
+import { paginate, collectItems, pages } from './calls/pagination';
 import { type ApiRates, RequestRates } from './calls/requestRates';
 import { ServiceClient, type ServiceClientOptions } from './calls/serviceClient';
-import { openTrailApi, type TrailApi } from './trailApi';
+import { openTrailApi, type TrailApi } from './health/trailApi';
 import type { TimeRange } from '../timeRange';
 
 /** CloudTrail allows two requests per second, per account and region. */

@@ -12,7 +12,7 @@ import {
 import type { InsightsRow } from '../insights/insightsTable';
 import type { LogLists } from './logLists';
 import type { CallLogs, LogsApi } from './logsApi';
-import { nextPageToken } from './calls/answers';
+import { nextPageToken } from './calls/pagination';
 import type { CallTarget } from './calls/serviceClient';
 import { goneError, isQueryOver, queryError } from './errors/queryErrors';
 

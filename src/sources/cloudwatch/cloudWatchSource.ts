@@ -28,7 +28,7 @@ import { CloudWatchInsights } from './cloudWatchInsights';
 import { awsErrorKind, awsErrorOf } from './errors/awsErrorKind';
 import { mayBeLogClassError, insightsOnlyError } from './errors/queryErrors';
 import { liveUpdates, refusedLiveTail, unavailableLiveTail } from './liveTail';
-import { nextPageToken } from './calls/answers';
+import { nextPageToken } from './calls/pagination';
 import { type ApiRates, RequestRates } from './calls/requestRates';
 import { type CallTarget, ServiceClient, type ServiceClientOptions } from './calls/serviceClient';
 

@@ -2,7 +2,7 @@ import type { LogGroup } from '@aws-sdk/client-cloudwatch-logs';
 import { type AwsConnection, defaultLogGroupPrefix } from '../connections/connection';
 import type { Cluster, ListPage, LogStream } from '../logSource';
 import { logStreamArn, withoutWildcard } from './arn';
-import { pages } from './calls/answers';
+import { pages } from './calls/pagination';
 import type { CallLogs } from './logsApi';
 
 /** The service's maximum. */

@@ -1,5 +1,5 @@
 import type { MetricName } from '../../audit/reference/metrics';
-import type { AlarmTime } from './alarmTimes';
+import type { AlarmTime } from './alarms';
 import type { Cluster, ListPage } from '../logSource';
 import type { TimeRange } from '../timeRange';
 

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { systemClock } from '../clock';
-import { QueryResultStore } from '../insights/keptTables';
-import { SearchResultStore } from '../search/keptSearches';
+import { QueryResultStore } from '../insights/queryResultStore';
+import { SearchResultStore } from '../search/searchResultStore';
 import { Spool } from '../spool/spool';
 import { nodeSpoolFiles } from '../spool/spoolFiles';
 import { RangeReader } from './rangeReader';

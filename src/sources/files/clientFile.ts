@@ -1,13 +1,17 @@
 import * as l10n from '@vscode/l10n';
 import { openSync, statSync } from 'node:fs';
-import { damageNotes } from '../../audit/containers/account/readingNotes';
+import { damageNotes } from '../../audit/containers/notes/readingNotes';
 import { hostSlicing, inSlices } from '../../audit/slices';
-import { ClientIndex } from '../../client/clientIndex';
+import { ClientIndex } from '../../client/indexing/clientIndex';
 import type { ClientLog } from '../../client/clientLog';
-import type { ClientPiece } from '../../client/clientPiece';
-import { ClientReader } from '../../client/clientReader';
-import { beginsClientLog, hasEvents, looksLikeClientLog } from '../../client/looksLikeClientLog';
-import { textOf } from '../../client/rowTexts';
+import type { ClientPiece } from '../../client/indexing/clientPiece';
+import { ClientReader } from '../../client/indexing/clientReader';
+import {
+  beginsClientLog,
+  hasEvents,
+  looksLikeClientLog,
+} from '../../client/lines/looksLikeClientLog';
+import { textOf } from '../../client/indexing/rowTexts';
 import { HumanError } from '../humanError';
 import { ReopenedBytes } from './fileBytes';
 import { FileText } from './fileText';

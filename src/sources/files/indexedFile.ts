@@ -8,11 +8,11 @@ import { AuditLog } from '../../audit/table/auditLog';
 import { EventTable } from '../../audit/table/eventTable';
 import { indexBytes, type LogSeries } from '../../audit/table/indexLog';
 import { BytesFrom, ReopenedBytes } from './fileBytes';
-import { FileIndexer, type IndexingOptions } from './fileIndexing';
+import { FileIndexer, type IndexingOptions } from './fileIndexer';
 import { FileText } from './fileText';
 import { isGzip } from './gunzip';
 import { isRawLog } from './rawLog';
-import { textEncoding, type TextEncoding } from './utf8';
+import { textEncoding, type TextEncoding } from './textEncoding';
 
 /**
  * An indexed log file whose text is read on demand. Offsets are bytes, except in UTF-16 files:

@@ -14,7 +14,7 @@ import {
   fallbackContainer,
   unwrapperOf,
 } from '../../audit/containers/containers';
-import { ReadResult } from '../../audit/containers/account/reading';
+import { ReadResult } from '../../audit/containers/notes/readResult';
 import { byteChunks } from './byteChunks';
 import { ByteQueue } from './byteQueue';
 import {
@@ -27,8 +27,8 @@ import {
   recordGunzip,
 } from './gunzip';
 import { indexedChunks, type ChunkPart } from './indexedChunks';
-import { namesInPath, type PathNames } from './namesIn';
-import { asciiText, Utf8 } from './utf8';
+import { namesInPath, type PathNames } from './pathNames';
+import { asciiText, Utf8 } from './textEncoding';
 
 /** A file or standard input whose format has been detected but whose events are unread. */
 export interface OpenedLog extends PathNames {

@@ -1,4 +1,4 @@
-import { Indexer } from '../../audit/scan/indexing';
+import { Indexer } from '../../audit/scan/indexer';
 import type { LogBytes } from '../../audit/scan/logBytes';
 import type { Scanner } from '../../audit/scan/scanner';
 import type { PieceParts, TablePiece } from '../../audit/scan/tablePiece';

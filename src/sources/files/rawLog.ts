@@ -7,8 +7,8 @@ import { Has, type ShapeFacts } from '../../audit/scan/shape';
 import type { EventTable } from '../../audit/table/eventTable';
 import { indexBytes } from '../../audit/table/indexLog';
 import { tallyOf } from '../../audit/table/pieceTally';
-import { beginsClientLog } from '../../client/looksLikeClientLog';
-import { textEncoding } from './utf8';
+import { beginsClientLog } from '../../client/lines/looksLikeClientLog';
+import { textEncoding } from './textEncoding';
 
 /**
  * Whether a file is in the HSM's own format, and so can be indexed in place and in parallel.

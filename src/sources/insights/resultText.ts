@@ -1,10 +1,10 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../audit/text/printable';
-import { formatUtcRange } from '../fetch/unreadWords';
+import { formatUtcRange } from '../fetch/fetchMessages';
 import type { TimeRange } from '../timeRange';
-import type { QueryResult } from './keptTables';
+import type { QueryResult } from './queryResultStore';
 import { scannedMessage } from './queryCost';
-import { tableLines } from './tableLines';
+import { tableLines } from './tableText';
 
 /** VS Code does not expose documents over 50 MB to extensions. */
 const maxCharacters = 48_000_000;

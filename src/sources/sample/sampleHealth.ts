@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { metricNames, type MetricName } from '../../audit/reference/metrics';
-import { computedAlarmTimes, type AlarmTime } from '../clusterHealth/alarmTimes';
+import { computedAlarmTimes, type AlarmTime } from '../clusterHealth/alarms';
 import {
   clusterId,
   serviceRoleName,

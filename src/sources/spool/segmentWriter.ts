@@ -1,7 +1,7 @@
 import * as path from 'node:path';
 import type { StoredEvent } from '../logSource';
 import type { TimeRange } from '../timeRange';
-import { indexFileName, textFileName, type SegmentName, encodeIndex } from './segmentName';
+import { indexFileName, textFileName, type SegmentName, encodeIndex } from './segment';
 import type { SpoolFiles } from './spoolFiles';
 
 /** The rows of one page. */

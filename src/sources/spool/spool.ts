@@ -3,7 +3,7 @@ import * as path from 'node:path';
 import * as l10n from '@vscode/l10n';
 import type { Clock } from '../clock';
 import { HumanError } from '../humanError';
-import { parseIndexFileName, type SegmentName, indexBytesPerEvent } from './segmentName';
+import { parseIndexFileName, type SegmentName, indexBytesPerEvent } from './segment';
 import type { SpoolFiles } from './spoolFiles';
 import { allTime, type TimeRange } from '../timeRange';
 import { StreamSpool, usedFile } from './streamSpool';

@@ -8,7 +8,7 @@ import {
   type SegmentName,
   indexBytesPerEvent,
   segmentEvents,
-} from './segmentName';
+} from './segment';
 import { SegmentWriter } from './segmentWriter';
 import type { SpoolFiles } from './spoolFiles';
 

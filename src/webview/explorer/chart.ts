@@ -1,5 +1,5 @@
 import type { Chart } from '../../explorerModel/shown';
-import { element } from '../element';
+import { element } from '../rendering';
 import { hatching, laneParts, lanesHeight, textsInRow } from './chartLanes';
 import { svgElement } from './icon';
 import type { PageWords } from './messages';

@@ -1,5 +1,5 @@
 import type { Details, RawLook } from '../../explorerModel/shown';
-import { element } from '../element';
+import { element } from '../rendering';
 import type { PageWords } from './messages';
 import { actionButton, renderWords, type LinkHost } from './wording';
 

@@ -1,5 +1,5 @@
 import type { Facet } from '../../explorerModel/shown';
-import { element, fillPlaceholders, countText } from '../element';
+import { element, fillPlaceholders, countText } from '../rendering';
 import type { PageWords } from './messages';
 
 export interface FacetHost {

@@ -1,5 +1,5 @@
 import type { EventLine, Line, Overview } from '../../explorerModel/shown';
-import { element } from '../element';
+import { element } from '../rendering';
 import { icon } from './icon';
 import { actionButton, plain, renderWords, type LinkHost } from './wording';
 

@@ -1,5 +1,5 @@
 import type { Overview } from '../../explorerModel/shown';
-import { button, element, fillPlaceholders } from '../element';
+import { button, element, fillPlaceholders } from '../rendering';
 import { ChartView } from './chart';
 import { DetailsView } from './details';
 import style from './explorer.css';

@@ -1,6 +1,6 @@
 import type { Suggestion } from '../../audit/search/suggestions';
 import type { Overview } from '../../explorerModel/shown';
-import { button, element } from '../element';
+import { button, element } from '../rendering';
 import { icon } from './icon';
 import type { PageWords } from './messages';
 

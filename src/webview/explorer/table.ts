@@ -1,5 +1,5 @@
 import type { Line, Overview } from '../../explorerModel/shown';
-import { element } from '../element';
+import { element } from '../rendering';
 import { DrawnRows, type ScreenLine } from './drawnRows';
 import type { FromPage, PageWords } from './messages';
 import { LineStore } from './lineStore';

@@ -1,5 +1,5 @@
 import type { Overview } from '../../explorerModel/shown';
-import { button, element } from '../element';
+import { button, element } from '../rendering';
 import { icon } from './icon';
 import type { PageWords } from './messages';
 

@@ -1,5 +1,5 @@
 import type { Action, Words } from '../../explorerModel/shown';
-import { button, element } from '../element';
+import { button, element } from '../rendering';
 
 /** Handles clicks on links in a sentence. */
 export interface LinkHost {

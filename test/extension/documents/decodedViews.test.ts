@@ -1,7 +1,7 @@
 import * as assert from 'node:assert/strict';
 import { gzipSync } from 'node:zlib';
 import * as vscode from 'vscode';
-import { searchOfFilter } from '../../../src/audit/search/filterSearch';
+import { searchOfFilter } from '../../../src/audit/search/searchText';
 import { decodedAddress, viewUri } from '../../../src/documents/asText/decodedAddress';
 import { auditLog, auditText, hostileNames, loginOf, someTime } from '../auditTexts';
 import {

@@ -4,7 +4,7 @@ import * as vscode from 'vscode';
 import { rawSource } from '../../../src/commands/export/rawSource';
 import { viewUri } from '../../../src/documents/asText/decodedAddress';
 import { clusterUri } from '../../../src/documents/explorerAddress';
-import type { Manifest } from '../../../src/documents/export/evidence/manifest';
+import type { Manifest } from '../../../src/documents/export/manifest';
 import { streamUri } from '../../../src/documents/streams/streamAddress';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
 import { answer, stopAnswering } from '../answers';

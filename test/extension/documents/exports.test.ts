@@ -6,20 +6,17 @@ import * as path from 'node:path';
 import * as vscode from 'vscode';
 import { AuditLog } from '../../../src/audit/table/auditLog';
 import type { ShownEvent } from '../../../src/audit/decoded/decodedView';
-import {
-  evidenceFiles,
-  type RawSource,
-} from '../../../src/documents/export/evidence/evidenceFiles';
+import { evidenceFiles, type RawSource } from '../../../src/documents/export/evidenceFiles';
 import {
   exportPieces,
   type EventList,
   type ExportFormat,
 } from '../../../src/documents/export/exportedEvents';
-import type { EvidenceSource, Manifest } from '../../../src/documents/export/evidence/manifest';
+import type { EvidenceSource, Manifest } from '../../../src/documents/export/manifest';
 import {
   writeFileAtomically,
   writeFolderAtomically,
-} from '../../../src/documents/files/wholeFiles';
+} from '../../../src/documents/files/atomicFiles';
 import { streamArn } from '../../../src/documents/streams/streamAddress';
 import { auditLog, loginOf, someTime } from '../auditTexts';
 import { FakeSource } from '../fakeSource';

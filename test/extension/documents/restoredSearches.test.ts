@@ -1,6 +1,6 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import type { FoundAddress } from '../../../src/documents/asText/releasedAddresses';
+import type { FoundAddress } from '../../../src/documents/asText/legacyAddresses';
 import { clusterUri } from '../../../src/documents/explorerAddress';
 import { streamAddress } from '../../../src/documents/streams/streamAddress';
 import { systemClock } from '../../../src/sources/clock';

@@ -1,7 +1,7 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import { AuditDocuments } from '../../../src/editor/reading/auditDocuments';
-import { EndLenses, type FetchedDocument } from '../../../src/editor/fetched/endLenses';
+import { EndLenses, type FetchedDocument } from '../../../src/editor/endLenses';
 import { ProblemFixes } from '../../../src/editor/problems/problemFixes';
 import { partlyLoaded } from '../../../src/editor/problems/problems';
 import { problemSource } from '../../../src/editor/problems/problemSource';

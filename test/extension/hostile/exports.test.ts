@@ -4,7 +4,7 @@ import { termOf } from '../../../src/audit/search/searchTerms';
 import { markdownText, oneLine } from '../../../src/audit/export/markdown';
 import { AuditLog } from '../../../src/audit/table/auditLog';
 import { safeFileName } from '../../../src/audit/text/printable';
-import { evidenceFiles } from '../../../src/documents/export/evidence/evidenceFiles';
+import { evidenceFiles } from '../../../src/documents/export/evidenceFiles';
 import {
   exportPieces,
   type EventList,

@@ -3,7 +3,7 @@ import type * as vscode from 'vscode';
 import { ClusterTree } from '../../../src/sidebar/clusterTree';
 import { Favourites } from '../../../src/sidebar/favourites';
 import type { Node } from '../../../src/sidebar/nodes';
-import { TreeTimeFormat } from '../../../src/sidebar/streamTime';
+import { TreeTimeFormat } from '../../../src/sidebar/itemText';
 import { CloudWatchSource } from '../../../src/sources/cloudwatch/cloudWatchSource';
 import type { LogSource } from '../../../src/sources/logSource';
 import { SampleSource } from '../../../src/sources/sample/sampleSource';

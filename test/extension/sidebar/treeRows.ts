@@ -3,7 +3,7 @@ import * as vscode from 'vscode';
 import { ClusterTree } from '../../../src/sidebar/clusterTree';
 import { Favourites } from '../../../src/sidebar/favourites';
 import type { Node } from '../../../src/sidebar/nodes';
-import { TreeTimeFormat } from '../../../src/sidebar/streamTime';
+import { TreeTimeFormat } from '../../../src/sidebar/itemText';
 import { checkConnections } from '../../../src/sources/connections/connectionCheck';
 import { HumanError } from '../../../src/sources/humanError';
 import type { LogSource } from '../../../src/sources/logSource';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import * as fc from 'fast-check';
-import { alarmFormats } from '../../../src/alarms/alarmForms';
+import { alarmFormats } from '../../../src/alarms/alarmFormats';
 import { alarmName, isLogAlarm } from '../../../src/alarms/alarmPlan';
 import { awsCli } from '../../../src/alarms/awsCli';
 import { searchAlarm } from '../../../src/alarms/searchAlarm';

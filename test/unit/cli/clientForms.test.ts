@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { gzipSync } from 'node:zlib';
 import { clientBatches } from '../../../src/cli/client/clientBatch';
-import { looksLikeClientLog } from '../../../src/client/looksLikeClientLog';
+import { looksLikeClientLog } from '../../../src/client/lines/looksLikeClientLog';
 import { openLog } from '../../../src/sources/files/openLog';
 import { auditLogText } from '../../bench/fixtures/auditLog';
 import { clientRecord, connected } from '../../fixtures/clientLines';

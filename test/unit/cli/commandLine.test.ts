@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { Command } from '../../../src/cli/command';
 import { parseCommandLine } from '../../../src/cli/commandLine';
 import { commands } from '../../../src/cli/commands';
-import { validateFiles } from '../../../src/cli/fileWords';
+import { validateFiles } from '../../../src/cli/inputOptions';
 import { commandHelp, usage } from '../../../src/cli/help';
 
 const print: Command = {

@@ -7,12 +7,12 @@ import { FormattedOutput } from '../../../src/cli/decode/formattedOutput';
 import { csvFormat, ndjsonFormat } from '../../../src/cli/decode/format';
 import { TableFormat } from '../../../src/cli/decode/tableFormat';
 import { ClientFailures, clientOutcome } from '../../../src/client/clientFailures';
-import { clientLogOf } from '../../../src/client/clientIndex';
-import type { ClientLine } from '../../../src/client/clientLine';
-import { ClientReader } from '../../../src/client/clientReader';
+import { clientLogOf } from '../../../src/client/indexing/clientIndex';
+import type { ClientLine } from '../../../src/client/lines/clientLine';
+import { ClientReader } from '../../../src/client/indexing/clientReader';
 import { matchingClientRows } from '../../../src/client/clientSearch';
-import { decodeClientLines } from '../../../src/client/decodeClientLine';
-import { explanationOf } from '../../../src/client/describeClientLine';
+import { decodeClientLines } from '../../../src/client/lines/decodeClientLine';
+import { explanationOf } from '../../../src/client/lines/describeClientLine';
 import {
   clientLogLines,
   clientRecord,

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { decodeClientLine } from '../../../src/client/decodeClientLine';
-import { describeClientLine } from '../../../src/client/describeClientLine';
+import { decodeClientLine } from '../../../src/client/lines/decodeClientLine';
+import { describeClientLine } from '../../../src/client/lines/describeClientLine';
 import { clientMessages } from '../../../src/client/reference/messages';
 import { clientRecord, connected } from '../../fixtures/clientLines';
 

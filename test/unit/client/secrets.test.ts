@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { clientJson } from '../../../src/client/clientJson';
-import { decodeClientLine } from '../../../src/client/decodeClientLine';
+import { clientJson } from '../../../src/client/lines/clientJson';
+import { decodeClientLine } from '../../../src/client/lines/decodeClientLine';
 import { withoutSecrets } from '../../../src/audit/text/secrets';
 import { clientRecord } from '../../fixtures/clientLines';
 

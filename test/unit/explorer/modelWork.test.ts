@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { setImmediate } from 'node:timers/promises';
 import { bundledRules } from '../../../src/audit/findings/rule';
 import { atOnce } from '../../../src/audit/slices';
-import { clientLogOf } from '../../../src/client/clientIndex';
+import { clientLogOf } from '../../../src/client/indexing/clientIndex';
 import { ModelWork } from '../../../src/explorer/modelWork';
 import type { NamedClientLog } from '../../../src/explorerModel/client/clientTimeline';
 import { clientRecord } from '../../fixtures/clientLines';

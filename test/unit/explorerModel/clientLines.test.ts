@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { atOnce } from '../../../src/audit/slices';
-import { clientLogOf } from '../../../src/client/clientIndex';
+import { clientLogOf } from '../../../src/client/indexing/clientIndex';
 import type { ExplorerModel } from '../../../src/explorerModel/explorerModel';
 import { seededRandom } from '../../fixtures/sample/random';
 import { connected, connecting, clientRecord } from '../../fixtures/clientLines';

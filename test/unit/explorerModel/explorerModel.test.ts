@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { foundOrder } from '../../../src/audit/decoded/foundOrder';
 import { ShownEvents, hasFailed } from '../../../src/audit/decoded/shownEvents';
 import { viewRecords } from '../../../src/audit/decoded/viewRecords';
-import { idOfRow } from '../../../src/explorerModel/eventIds';
+import { idOfRow } from '../../../src/explorerModel/columns/eventIds';
 import { exploredLog } from '../../../src/explorerModel/exploredLog';
 import { parseSearch } from '../../../src/audit/search/parseSearch';
 import { clockOfNow } from '../../../src/audit/search/searchTimes';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { healthCsv } from '../../../src/health/healthExport';
 import { pageHtml } from '../../../src/webview/pageHtml';
-import type { HealthPage } from '../../../src/webview/messages';
+import type { HealthPage } from '../../../src/webview/health/messages';
 import { minute, pageOf, sessionAlarm, sessionsOf } from '../../fixtures/healthPages';
 
 function chart(made: HealthPage, metric: string) {

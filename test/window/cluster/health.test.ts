@@ -4,7 +4,7 @@ import * as path from 'node:path';
 import type { FrameLocator, Locator } from 'playwright-core';
 import { spanLength } from '../../../src/health/healthPage';
 import { sampleNow } from '../../../src/sources/sample/sampleHealth';
-import { laneHeight, TimelineScale } from '../../../src/webview/timelineScale';
+import { laneHeight, TimelineScale } from '../../../src/webview/health/timelineScale';
 import type { PaintedCanvas } from '../paintedCanvas';
 import { picture } from '../pictures';
 import { rowAction, rowMenu } from '../treeActions';

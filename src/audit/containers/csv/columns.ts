@@ -1,7 +1,7 @@
-import { eventOfFields, type RebuiltEvent } from '../eventFields';
-import { mayNameOrigin, originOf, type RecordEntry, type Origin } from '../recordOrigin';
-import { fieldForName } from '../fieldPlaces';
-import { isOwnName } from '../ownNames';
+import { eventOfFields, type RebuiltEvent } from '../fields/eventFields';
+import { mayNameOrigin, originOf, type RecordEntry, type Origin } from '../fields/recordOrigin';
+import { fieldForName } from '../fields/fieldNames';
+import { isOwnName } from '../fields/ownNames';
 
 /** Names of the message column in Logs Insights, the console and Splunk. */
 const messageColumns: readonly string[] = ['@message', 'message', '_raw'];

@@ -1,9 +1,9 @@
 import type { ContainerSink, UnwrapOptions } from '../container';
-import type { Origin } from '../recordOrigin';
-import { RecordTemplates } from '../records/alikeRecords';
+import type { Origin } from '../fields/recordOrigin';
+import { RecordTemplates } from '../records/recordTemplates';
 import type { ByteText } from '../records/byteText';
 import { WindowedRecords, type WindowText } from '../records/windowedRecords';
-import { SplitEvents } from '../splitEvents';
+import { SplitEvents } from '../records/splitEvents';
 import { eventOfCells, hasMoreNames, isHeader, messageColumn, OriginColumns } from './columns';
 import { csvRecord, type CsvCell, type CsvRecord, type Separator } from './csvRecord';
 import { eventCell, isEvent, isLineOfEvent, isEventTail } from './eventCell';

@@ -1,11 +1,11 @@
 import { isEventStart, lineEnd } from '../../text/fieldLine';
 import type { ContainerName } from '../container';
-import { eventOfFields, type RebuiltEvent } from '../eventFields';
-import { mayNameOrigin, originOf, type Origin } from '../recordOrigin';
-import { isFieldAlone } from '../splitEvents';
+import { eventOfFields, type RebuiltEvent } from '../fields/eventFields';
+import { mayNameOrigin, originOf, type Origin } from '../fields/recordOrigin';
+import { isFieldAlone } from '../records/splitEvents';
 import { clusterIn, streamAmong } from '../streamNames';
 import type { JsonValue } from './jsonValue';
-import { membersOf, flattenMembers } from './saidIn';
+import { membersOf, flattenMembers } from './flattenMembers';
 
 /** Receives what a JSON form extracts. */
 export interface JsonOutput {

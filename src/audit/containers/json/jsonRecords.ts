@@ -1,11 +1,11 @@
 import type { Container, ContainerSink, UnwrapOptions } from '../container';
-import type { RebuiltEvent } from '../eventFields';
-import type { Origin } from '../recordOrigin';
-import { RecordTemplates } from '../records/alikeRecords';
-import { OtherText } from '../records/otherText';
+import type { RebuiltEvent } from '../fields/eventFields';
+import type { Origin } from '../fields/recordOrigin';
+import { RecordTemplates } from '../records/recordTemplates';
+import { OtherText } from '../notes/otherText';
 import { WindowedRecords, type WindowText } from '../records/windowedRecords';
-import { SplitEvents } from '../splitEvents';
-import { findFormMatches } from './formedValues';
+import { SplitEvents } from '../records/splitEvents';
+import { findFormMatches } from './formMatches';
 import { JsonCutter, type JsonPiece } from './jsonCutter';
 import { jsonForms, type JsonOutput, holdsEvent } from './jsonForms';
 import { JsonValue } from './jsonValue';

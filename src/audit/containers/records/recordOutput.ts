@@ -1,10 +1,10 @@
 import { contentStart, skipBlanks } from '../../text/fieldLine';
 import { segments } from '../../text/segments';
 import type { ContainerSink, Damage, SourcePlace, UnwrapOptions } from '../container';
-import { readPrefix } from '../prefixes/linePrefix';
-import type { Origin } from '../recordOrigin';
-import { maxNoteLength } from './otherText';
-import { unescapeEvent } from './writtenEscapes';
+import { readPrefix } from '../text/linePrefix';
+import type { Origin } from '../fields/recordOrigin';
+import { maxNoteLength } from '../notes/otherText';
+import { unescapeEvent } from './escapedEvents';
 
 /** Nesting limit for containers, more than any service produces. */
 const maxDepth = 4;

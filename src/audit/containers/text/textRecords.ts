@@ -3,8 +3,8 @@ import { countLineEnds } from '../../text/linePlaces';
 import { segments, type Segment } from '../../text/segments';
 import { ByteText, textOfBytes } from '../records/byteText';
 import type { ContainerSink, SourcePlace, UnwrapOptions, Unwrapper } from '../container';
-import { readPrefix, type LinePrefix } from '../prefixes/linePrefix';
-import { OtherText } from '../records/otherText';
+import { readPrefix, type LinePrefix } from './linePrefix';
+import { OtherText } from '../notes/otherText';
 import { PendingBytes } from '../records/pendingBytes';
 
 type EventSegment = Segment & { readonly kind: 'audit' | 'certificate' };

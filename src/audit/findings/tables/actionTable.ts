@@ -1,8 +1,8 @@
 import * as l10n from '@vscode/l10n';
 import type { Actor } from '../../record/actors';
 import { documentedName } from '../../record/commands';
-import type { Gap } from '../../record/hsms';
-import type { KeyLife } from '../../record/keys';
+import type { Gap } from '../../record/tables/hsms';
+import type { KeyLife } from '../../record/tables/keys';
 import { rowOf, type Place } from '../../record/recordLog';
 import { formatName } from '../names';
 import type { RecordFacts } from '../recordFacts';

@@ -1,4 +1,4 @@
-import type { Gap } from '../../record/hsms';
+import type { Gap } from '../../record/tables/hsms';
 import type { Place } from '../../record/recordLog';
 import type { RecordFacts } from '../recordFacts';
 import type { Where } from '../rule';

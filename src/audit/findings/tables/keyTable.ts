@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
-import type { Gap, Hsm } from '../../record/hsms';
-import type { KeyLife } from '../../record/keys';
-import type { Change } from '../../record/presence';
+import type { Gap, Hsm } from '../../record/tables/hsms';
+import type { KeyLife } from '../../record/tables/keys';
+import type { Change } from '../../record/tables/presence';
 import type { Place } from '../../record/recordLog';
 import { formatName, formatNames } from '../names';
 import { settled, type RecordFacts } from '../recordFacts';

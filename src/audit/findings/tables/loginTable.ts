@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { roleOf } from '../../record/clusterState';
-import type { Login } from '../../record/loginColumns';
+import type { Login } from '../../record/tables/loginColumns';
 import type { Place } from '../../record/recordLog';
 import { formatUtc } from '../../time/moments';
 import { formatName } from '../names';

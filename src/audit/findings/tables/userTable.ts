@@ -1,9 +1,15 @@
 import * as l10n from '@vscode/l10n';
 import { roleOf } from '../../record/clusterState';
-import type { Gap, Hsm } from '../../record/hsms';
-import { isOn, lastRestore, lastMark, hsmsHolding, type Change } from '../../record/presence';
+import type { Gap, Hsm } from '../../record/tables/hsms';
+import {
+  isOn,
+  lastRestore,
+  lastMark,
+  hsmsHolding,
+  type Change,
+} from '../../record/tables/presence';
 import type { Place } from '../../record/recordLog';
-import type { UserLife } from '../../record/users';
+import type { UserLife } from '../../record/tables/users';
 import { formatDuration } from '../../time/moments';
 import { formatName, formatNames } from '../names';
 import { settled, type RecordFacts } from '../recordFacts';

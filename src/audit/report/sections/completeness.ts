@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { gapState, stateAt } from '../../record/clusterState';
-import type { Hsm } from '../../record/hsms';
+import type { Hsm } from '../../record/tables/hsms';
 import type { ReportSection } from '../report';
 import { gapColumns, hsmColumns } from '../stateTables';
 import type { SectionFacts } from './sectionFacts';

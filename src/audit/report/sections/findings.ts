@@ -5,7 +5,7 @@ import {
   type RuleFindings,
   formatLevel,
 } from '../../findings/finding';
-import type { Gap } from '../../record/hsms';
+import type { Gap } from '../../record/tables/hsms';
 import type { RecordRow } from '../recordTable';
 import type { ReportPart, ReportSection, ReportTable } from '../report';
 import { type SectionFacts, eventColumn } from './sectionFacts';

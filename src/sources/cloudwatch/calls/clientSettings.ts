@@ -1,5 +1,5 @@
 import type { Logger, MetadataBearer, MiddlewareStack } from '@smithy/types';
-import type { MfaSessions } from '../login/mfaSessions';
+import type { MfaSessions } from '../mfaSessions';
 import type { ProxyChoice } from './proxyChoice';
 import type { ServiceConnection } from './serviceConnection';
 

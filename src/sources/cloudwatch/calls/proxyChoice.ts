@@ -1,4 +1,4 @@
-import { nonEmpty, type Environment } from '../login/profiles';
+import { nonEmpty, type Environment } from '../profiles';
 
 /** Returns the proxy URL for a request, or undefined to connect directly. */
 export type ProxyChoice = (url: URL) => string | undefined;

@@ -2,7 +2,7 @@ import type { AwsConnection } from '../../connections/connection';
 import { awsErrorOf, isThrottling, type AwsCall } from '../errors/awsErrorKind';
 import { asksForSignIn, humanAwsError, isAbort } from '../errors/awsErrors';
 import type { ClientOptions } from './clientSettings';
-import { profileInUse, type ProfileInUse } from '../login/profiles';
+import { profileInUse, type ProfileInUse } from '../profiles';
 import type { ServiceApi, ServiceConnection } from './serviceConnection';
 
 export type CallTarget = Omit<AwsCall, 'connection'>;

@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import type { AwsConnection, EndpointOverride } from '../../connections/connection';
 import { isEndpoint } from '../../connections/connectionCheck';
 import { HumanError } from '../../humanError';
-import { type Environment, profileSettings, nonEmpty } from '../login/profiles';
+import { type Environment, profileSettings, nonEmpty } from '../profiles';
 import { type AwsServicePrefix, serviceIds, serviceTitles } from './awsServices';
 
 /**

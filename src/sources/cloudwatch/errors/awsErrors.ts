@@ -28,9 +28,9 @@ import {
   serviceFailure,
   unknownCall,
   gatewayFailure,
-} from './addressAdvice';
+} from './serviceAdvice';
 import { awsAction, servicePrefix, serviceTitle } from '../calls/awsServices';
-import type { ProfileInUse } from '../login/profiles';
+import type { ProfileInUse } from '../profiles';
 
 /** In characters. No message with ordinary names is this long. */
 const maxSentenceLength = 1000;

@@ -3,7 +3,7 @@ import { unprintable } from '../../../audit/text/printable';
 import { type AwsConnection, formatSetting } from '../../connections/connection';
 import type { Remedy } from '../../humanError';
 import type { AwsError } from './awsErrorKind';
-import type { ProfileInUse } from '../login/profiles';
+import type { ProfileInUse } from '../profiles';
 
 /** An error message and the button to offer with it. */
 export interface Advice {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { sessionBits } from '../../../../src/audit/event/sessionHandle';
-import { filterPredicate, type EventFilter } from '../../../../src/audit/filter/eventFilter';
+import { filterPredicate, type EventFilter } from '../../../../src/audit/search/eventFilter';
 import { searchCommands } from '../../../../src/audit/cloudwatchSearch/searchCommands';
 import type { SearchQuery } from '../../../../src/audit/cloudwatchSearch/searchQuery';
 import { Kind } from '../../../../src/audit/table/eventTable';

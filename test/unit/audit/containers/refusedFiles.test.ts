@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { readingNotes } from '../../../../src/audit/containers/account/readingNotes';
+import { readingNotes } from '../../../../src/audit/containers/notes/readingNotes';
 import { readBytes } from '../../../fixtures/containers/readBytes';
 import { sampleEvents } from '../../../fixtures/containers/storedEvents';
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { gunzipSync } from 'node:zlib';
-import { readingNotes } from '../../../../src/audit/containers/account/readingNotes';
+import { readingNotes } from '../../../../src/audit/containers/notes/readingNotes';
 import { unwrappedLog } from '../../../../src/audit/containers/unwrappedLog';
 import { recordForms } from '../../../fixtures/containers/recordForms';
 import { sampleEvents } from '../../../fixtures/containers/storedEvents';

@@ -8,7 +8,7 @@ import {
 } from '../../../../src/audit/decoded/decodedColumns';
 import { decodedSteps, type ViewRequest } from '../../../../src/audit/decoded/decodedSteps';
 import type { DecodedView } from '../../../../src/audit/decoded/decodedView';
-import type { EventFilter } from '../../../../src/audit/filter/eventFilter';
+import type { EventFilter } from '../../../../src/audit/search/eventFilter';
 import { auditLogs } from '../../../fixtures/auditLogs';
 import { searchedBy } from '../../../fixtures/filters';
 

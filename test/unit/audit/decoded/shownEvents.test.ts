@@ -2,7 +2,7 @@ import * as assert from 'node:assert/strict';
 import { defaultColumns } from '../../../../src/audit/decoded/decodedColumns';
 import { decodedSteps } from '../../../../src/audit/decoded/decodedSteps';
 import { hasFailed, ShownEvents } from '../../../../src/audit/decoded/shownEvents';
-import type { EventFilter } from '../../../../src/audit/filter/eventFilter';
+import type { EventFilter } from '../../../../src/audit/search/eventFilter';
 import { atOnce } from '../../../../src/audit/slices';
 import { AuditLog } from '../../../../src/audit/table/auditLog';
 import { searchedBy } from '../../../fixtures/filters';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { irregularEvents } from '../../../../src/audit/event/eventDoubt';
+import { irregularEvents } from '../../../../src/audit/event/irregularity';
 import { AuditLog } from '../../../../src/audit/table/auditLog';
 import { smallCluster } from '../../../fixtures/cluster/clusterStory';
 

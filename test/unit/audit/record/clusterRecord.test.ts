@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { ClusterRecord } from '../../../../src/audit/record/clusterRecord';
 import { ClusterRecords } from '../../../../src/audit/record/clusterRecords';
 import { stateAt } from '../../../../src/audit/record/clusterState';
-import { hsmsHolding, type Life } from '../../../../src/audit/record/presence';
+import { hsmsHolding, type Life } from '../../../../src/audit/record/tables/presence';
 import { atOnce } from '../../../../src/audit/slices';
 import { AuditLog } from '../../../../src/audit/table/auditLog';
 import { auditLogText } from '../../../bench/fixtures/auditLog';

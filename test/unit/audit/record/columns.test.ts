@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { HandleNumbers } from '../../../../src/audit/record/handleNumbers';
-import { none, Timeline } from '../../../../src/audit/record/numberList';
+import { HandleNumbers } from '../../../../src/audit/record/tables/handleNumbers';
+import { none, Timeline } from '../../../../src/audit/record/tables/columns';
 import { exactOf } from '../../../../src/audit/text/exactNumber';
 
 describe('the numbers of key handles', () => {

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { searchOfFilter } from '../../../../src/audit/search/filterSearch';
+import { searchOfFilter } from '../../../../src/audit/search/searchText';
 import { matchingRows } from '../../../../src/audit/search/matchingRows';
 import { parseSearch } from '../../../../src/audit/search/parseSearch';
 import { clockOfNow } from '../../../../src/audit/search/searchTimes';
 import { termOf } from '../../../../src/audit/search/searchTerms';
-import type { EventFilter } from '../../../../src/audit/filter/eventFilter';
+import type { EventFilter } from '../../../../src/audit/search/eventFilter';
 import { AuditLog } from '../../../../src/audit/table/auditLog';
 import { auditLogs, userNames } from '../../../fixtures/auditLogs';
 import { filteredRows } from '../../../fixtures/filters';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { AuditLog } from '../../../../src/audit/table/auditLog';
-import { joinedLog } from '../../../../src/audit/table/joinedTexts';
+import { joinedLog } from '../../../../src/audit/table/joinedLog';
 import { sampleEvents } from '../../../fixtures/containers/storedEvents';
 
 describe('logs that are joined', () => {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { ambiguousTimeMessage } from '../../../../src/audit/time/timeDoubt';
+import { ambiguousTimeMessage } from '../../../../src/audit/time/ambiguousTimes';
 import {
   parsePastedTime,
   parseTimeInput,

@@ -7,7 +7,7 @@ import {
   type CredentialServices,
 } from '../../sources/cloudwatch/credentialServices';
 import { runCommand, type Outcome } from '../fakeIo';
-import { mfaDevice, mfaProfile } from '../../sources/cloudwatch/login/mfaProfile';
+import { mfaDevice, mfaProfile } from '../../sources/cloudwatch/mfaProfile';
 
 describe('a profile with MFA on the command line', function () {
   this.timeout(20_000);

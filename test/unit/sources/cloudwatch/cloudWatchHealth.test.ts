@@ -320,8 +320,7 @@ describe('the health of a cluster by way of CloudWatch', function () {
   });
 
   it('asks IAM at the one address of the partition', async () => {
-    const { openRolesApi } =
-      await import('../../../../src/sources/cloudwatch/clusters/rolesApi.js');
+    const { openRolesApi } = await import('../../../../src/sources/cloudwatch/health/rolesApi.js');
     for (const [region, host] of [
       ['eu-central-1', 'iam.amazonaws.com'],
       ['cn-northwest-1', 'iam.cn-north-1.amazonaws.com.cn'],
@@ -338,7 +337,7 @@ describe('the health of a cluster by way of CloudWatch', function () {
 
   it('signs for CloudHSM, at the address of CloudHSM in every partition', async () => {
     const { openClustersApi } =
-      await import('../../../../src/sources/cloudwatch/clusters/clustersApi.js');
+      await import('../../../../src/sources/cloudwatch/health/clustersApi.js');
     for (const [region, host] of [
       ['eu-central-1', 'cloudhsmv2.eu-central-1.amazonaws.com'],
       ['cn-north-1', 'cloudhsmv2.cn-north-1.amazonaws.com.cn'],

@@ -149,8 +149,7 @@ describe('the partitions of AWS', function () {
   }
 
   it('have IAM at another address where AWS is to be reached by IPv6 too', async () => {
-    const { openRolesApi } =
-      await import('../../../../src/sources/cloudwatch/clusters/rolesApi.js');
+    const { openRolesApi } = await import('../../../../src/sources/cloudwatch/health/rolesApi.js');
     const hostIn = async (region: string): Promise<string> => {
       proxy.asked.length = 0;
       const choice = proxyChoice(() => environmentProxy({ HTTPS_PROXY: proxy.url }));

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { formatMetricValue } from '../../../../src/audit/figures/sizeWords';
+import { formatMetricValue } from '../../../../src/audit/text/quantities';
 import { metricNames, metrics, newerHsmType, rates } from '../../../../src/audit/reference/metrics';
 import { metricReadings, readHealth } from '../../../../src/sources/clusterHealth/healthReading';
 import type {

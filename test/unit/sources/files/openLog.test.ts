@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import fc from 'fast-check';
-import { describeDamage } from '../../../../src/audit/containers/account/describeDamage';
+import { describeDamage } from '../../../../src/audit/containers/notes/describeDamage';
 import { jsonContainers } from '../../../../src/audit/containers/json/jsonRecords';
 import { logFiles } from '../../../../src/sources/files/logFiles';
 import { openLog } from '../../../../src/sources/files/openLog';

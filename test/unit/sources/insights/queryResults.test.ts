@@ -2,10 +2,13 @@ import assert from 'node:assert/strict';
 import { parse } from 'csv-parse/sync';
 import { unprintable } from '../../../../src/audit/text/printable';
 import type { InsightsTable } from '../../../../src/sources/insights/insightsTable';
-import { QueryResultStore, type QueryResult } from '../../../../src/sources/insights/keptTables';
+import {
+  QueryResultStore,
+  type QueryResult,
+} from '../../../../src/sources/insights/queryResultStore';
 import { formatCost, formatEstimate } from '../../../../src/sources/insights/queryCost';
 import { resultText } from '../../../../src/sources/insights/resultText';
-import { resultCsv, resultNdjson } from '../../../../src/sources/insights/tableLines';
+import { resultCsv, resultNdjson } from '../../../../src/sources/insights/tableText';
 import { EagerClock } from '../../../fixtures/eagerClock';
 import { scratchSpool } from '../fetch/scratchSpool';
 

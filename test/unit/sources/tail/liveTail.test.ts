@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { liveForOneSession } from '../../../../src/sources/tail/attention';
+import { liveForOneSession } from '../../../../src/sources/tail/livePolicy';
 import { tail, type TailState } from '../../../../src/sources/tail/tail';
 import type { StoredEvent } from '../../../../src/sources/logSource';
 import { HumanError } from '../../../../src/sources/humanError';

@@ -6,7 +6,7 @@ import {
   type AwsCall,
 } from '../../../../../src/sources/cloudwatch/errors/awsErrorKind';
 import { humanAwsError } from '../../../../../src/sources/cloudwatch/errors/awsErrors';
-import type { ProfileInUse, SignIn } from '../../../../../src/sources/cloudwatch/login/profiles';
+import type { ProfileInUse, SignIn } from '../../../../../src/sources/cloudwatch/profiles';
 import type { AwsConnection } from '../../../../../src/sources/connections/connection';
 import { HumanError, type Remedy } from '../../../../../src/sources/humanError';
 

@@ -1,0 +1,54 @@
+import { labels, type Label } from '../../text/labels';
+
+/** The part of a field's value that a column or member holds. */
+export type Part = 'value' | 'code' | 'text' | 'usecs' | 'success';
+
+/** A field's value, whole or in parts. */
+export type Value = Partial<Record<Part, string | undefined>>;
+
+export interface Place {
+  readonly label: Label;
+  readonly part: Part;
+}
+
+/** Aliases for labels, in `plainName` form. */
+const otherNames: Readonly<Partial<Record<Label['id'], readonly string[]>>> = {
+  time: ['timestamp', 'eventtime', 'datetime'],
+  versionNo: ['version'],
+  sequence: ['sequencenumber', 'sequence'],
+  commandType: ['commandtype', 'command'],
+  userName: ['user'],
+  privateKey: ['privatekeyhandle', 'privatekey', 'keysprivate'],
+  publicKey: ['publickey', 'keyspublic'],
+  key: ['key', 'keyskey'],
+};
+
+/** Name suffixes that select a part of the value. */
+const partNames: Readonly<Partial<Record<Label['form'], Readonly<Record<string, Part>>>>> = {
+  time: { usecs: 'usecs' },
+  named: { name: 'value', code: 'code' },
+  response: { code: 'code', text: 'text', success: 'success' },
+};
+
+const places: ReadonlyMap<string, Place> = new Map(
+  labels.flatMap((label) => [
+    ...[plainName(label.text), ...(otherNames[label.id] ?? [])].flatMap((name) => [
+      [name, { label, part: 'value' }] as const,
+      ...Object.entries(partNames[label.form] ?? {}).map(
+        ([end, part]) => [`${name}${end}`, { label, part }] as const,
+      ),
+    ]),
+    ...(label.form === 'response' ? [['success', { label, part: 'success' }] as const] : []),
+  ]),
+);
+
+/** Drops case and punctuation, which vary between forwarders. */
+export function plainName(name: string): string {
+  return name.toLowerCase().replace(/[^a-z0-9]/g, '');
+}
+
+/** Maps a column or member name to an event field, if it is one. */
+export function fieldForName(name: string): Place | undefined {
+  // `@version` is Logstash's own.
+  return name === '@version' ? undefined : places.get(plainName(name));
+}

@@ -1,0 +1,51 @@
+import { plainName } from './fieldNames';
+import type { RecordEntry } from './recordOrigin';
+
+/** Column names unique to our CSV, in `plainName` form. */
+const ofTables: ReadonlySet<string> = new Set(['opcodecode', 'responsecode', 'responsetext']);
+
+/** Names unique to our JSON lines, however another tool flattened them. */
+const ofLines: ReadonlySet<string> = new Set([
+  'timeusecs',
+  'opcodename',
+  'opcodeknown',
+  'responsesuccess',
+  'commandtypename',
+  'logtypename',
+]);
+/** Names that identify our export only when joined with dots. */
+const members: ReadonlySet<string> = new Set([
+  'user.name',
+  'user.type.name',
+  'user.id',
+  'targetUser.name',
+  'keys.private',
+  'keys.key',
+]);
+
+/** Metadata that our exports add to an event: its place and who acted. */
+const remark =
+  /^(?:v|kind|file|line|offset|length|record|source(?:file|line|offset|length|record)|opcodeknown|by(?:name|sure|login\w*)?|sure|login(?:stream|rebootcounter|sequence)|copyof\w*)$/;
+
+/** Whether a record comes from one of our exports, even with fields removed. */
+export function isOwnExport(values: readonly RecordEntry[]): boolean {
+  return values.some(([name]) => {
+    const plain = plainName(name);
+    return ofTables.has(plain) || ofLines.has(plain) || members.has(name);
+  });
+}
+
+/** Whether a record comes from our CSV, which omits parts of some values. */
+export function isOwnTable(values: readonly RecordEntry[]): boolean {
+  return values.some(([name]) => !name.includes('.') && ofTables.has(plainName(name)));
+}
+
+/** Whether a name in our export is metadata rather than an event field. */
+export function isOwnMetadata(name: string): boolean {
+  return remark.test(plainName(name));
+}
+
+/** Whether a name is one of our CSV columns that maps to no single field. */
+export function isOwnName(name: string): boolean {
+  return isOwnMetadata(name) || /^(?:attributes|other|unparsed|warnings)$/i.test(name);
+}

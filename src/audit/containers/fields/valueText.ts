@@ -1,0 +1,120 @@
+import { timePrecision } from '../../event/timeFault';
+import { commandTypeByName } from '../../reference/commandTypes';
+import { logTypeByName } from '../../reference/logTypes';
+import { opcodeByName } from '../../reference/opcodes';
+import { responseByText } from '../../reference/responses';
+import { userTypeByName } from '../../reference/userTypes';
+import type { Label } from '../../text/labels';
+import { parseTime } from '../../text/values';
+import { timeText } from './eventLines';
+import type { Value } from './fieldNames';
+import { parseBoolean, typedTime, wholeNumber } from './spreadsheetValues';
+
+/**
+ * Renders a field's value as an HSM prints it.
+ * @param isOwn whether it comes from our own export, whose times are in UTC
+ */
+export function valueText({ form }: Label, given: Value, isOwn: boolean): string {
+  const { value, code } = given;
+  switch (form) {
+    case 'time':
+      return eventTime(given, isOwn);
+    case 'response':
+      return value ?? response(given);
+    case 'decimal':
+      return wholeNumber(value ?? '') ?? value ?? '';
+    default:
+      return code === undefined ? (value ?? '') : `${value ?? ''} (${code})`;
+  }
+}
+
+/** If the date and `usecs` disagree, keeps both, as the original line would. */
+function eventTime({ value, usecs }: Value, isUtc: boolean): string {
+  const words = value === undefined ? undefined : momentText(value, isUtc);
+  if (usecs === undefined) return words ?? value ?? '';
+  const exact = timeText(BigInt(usecs)) ?? usecs;
+  const { textUsecs, textEnd } = parseTime(words ?? '');
+  if (words === undefined || textUsecs === undefined) return exact;
+  const inWords = words.slice(0, textEnd);
+  const apart = Math.abs(Number(BigInt(usecs) - textUsecs));
+  return apart < timePrecision(inWords) ? exact : `${inWords}, usecs:${usecs}`;
+}
+
+/** Converts Unix s, ms or µs, ISO 8601 or a hand-typed time to the HSM's format. */
+function momentText(text: string, isUtc: boolean): string | undefined {
+  const [, seconds, fraction = ''] = /^(\d{10})\.?(\d{1,6})?$/.exec(text) ?? [];
+  if (seconds !== undefined) {
+    return timeText(BigInt(seconds + fraction.padEnd(6, '0')), fraction.length);
+  }
+  const iso = isoMicroseconds(isUtc ? utcTime(text) : text);
+  const digits = /\.(\d+)/.exec(text)?.[1]?.length ?? 0;
+  return (
+    (iso === undefined ? undefined : timeText(iso, Math.min(digits, 6))) ?? typedTime(text, isUtc)
+  );
+}
+
+/** The only response text that means success. */
+const success = 'SUCCESS';
+
+/** Given only the success flag, renders just the verdict. */
+function response({ code, text, success: given }: Value): string {
+  const isSuccess = given === undefined ? undefined : parseBoolean(given);
+  if (code === undefined && text === undefined && isSuccess !== undefined)
+    return isSuccess ? `HSM Return: ${success}` : 'HSM Error:';
+  return [code, text].filter((part) => part !== undefined).join(':');
+}
+
+/** Restores what our CSV omits: the code for a name, and a response's verdict. */
+export function restoreOmitted({ id }: Label, value: Value): Value {
+  const { value: name = '', code } = value;
+  switch (id) {
+    case 'opcode':
+      return { ...value, code: code ?? hex(opcodeByName(name)?.code) };
+    case 'commandType':
+      return { ...value, code: code ?? hex(commandTypeByName(name)?.code) };
+    case 'logType':
+      return { ...value, code: code ?? logTypeByName(name)?.code?.toString() };
+    case 'userType':
+    case 'targetUserType':
+      return { ...value, code: code ?? userTypeByName(name)?.code.toString() };
+    case 'response':
+      return { ...value, text: withVerdict(value) };
+    default:
+      return value;
+  }
+}
+
+function withVerdict({ code, text, success: given }: Value): string | undefined {
+  if (text === undefined || text.startsWith('HSM ')) return text;
+  const isNamedSo = text.toUpperCase() === success;
+  const flag = given === undefined ? undefined : parseBoolean(given);
+  const isZero = code === '0' && responseByText(text) === undefined;
+  // With a non-zero code, the success flag is ignored.
+  const isSuccess =
+    code === undefined || code === '0' ? (flag ?? (isNamedSo || isZero)) : isNamedSo;
+  return `HSM ${isSuccess ? 'Return' : 'Error'}: ${text}`;
+}
+
+function hex(code: bigint | undefined): string | undefined {
+  return code === undefined ? undefined : `0x${code.toString(16)}`;
+}
+
+const iso = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d(?:\.\d{1,9})?)(Z|[+-]\d\d:?\d\d)$/;
+
+/** Appends `Z` to an ISO time without a zone, as Logs Insights writes it. */
+function utcTime(text: string): string {
+  return /^[-\d]{10}[T ][\d:.]+$/.test(text) ? `${text}Z` : text;
+}
+
+/** Parses `2021-05-06T07:08:10.123456Z` to Unix µs; undefined if invalid or without a zone. */
+export function isoMicroseconds(text: string): bigint | undefined {
+  const parts = iso.exec(text);
+  if (parts === null) return undefined;
+  const [, date = '', time = '', zone = ''] = parts;
+  const ms = Date.parse(
+    `${date}T${time.slice(0, 12)}${zone.replace(/^([+-]\d\d)(\d\d)$/, '$1:$2')}`,
+  );
+  if (Number.isNaN(ms)) return undefined;
+  const fraction = time.slice(9);
+  return BigInt(Math.floor(ms / 1000)) * 1_000_000n + BigInt(fraction.padEnd(6, '0').slice(0, 6));
+}

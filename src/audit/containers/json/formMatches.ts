@@ -1,0 +1,78 @@
+import { originOf, type RecordEntry, type Origin } from '../fields/recordOrigin';
+import type { ContainerName } from '../container';
+import { readForm, type EmitEvents } from './jsonForms';
+import type { JsonValue } from './jsonValue';
+import { membersOf, flattenMembers } from './flattenMembers';
+
+/** A JSON value and the form it matched. */
+export interface FormMatch {
+  readonly value: JsonValue;
+  /** Undefined, like `give`, for an unrecognised array element among recognised ones. */
+  readonly form?: ContainerName;
+  readonly give?: EmitEvents;
+  /** The origin given by enclosing objects. */
+  inherited: Origin;
+}
+
+/**
+ * Finds every value with a known form, at any depth.
+ * @param isWhole whether the value is undamaged
+ */
+export function findFormMatches(value: JsonValue, isWhole: boolean): readonly FormMatch[] {
+  const found: FormMatch[] = [];
+  find(value, isWhole, found);
+  return found;
+}
+
+/** @returns the value's members as context for its parent, or none if it contains a match */
+function find(value: JsonValue, isWhole: boolean, found: FormMatch[]): readonly RecordEntry[] {
+  // A bare string in a damaged value may be truncated.
+  if (!isWhole && value.type === 'string') return [];
+  const { members } = value;
+  const formed = readForm(value, members);
+  if (formed !== undefined) {
+    found.push({ value, ...formed, inherited: {} });
+    return [];
+  }
+  return value.type === 'array'
+    ? findInList(value, isWhole, found)
+    : findInObject(members, isWhole, found);
+}
+
+function findInList(list: JsonValue, isWhole: boolean, found: FormMatch[]): readonly RecordEntry[] {
+  const first = found.length;
+  let isFound = false;
+  for (const value of list.elements) {
+    const before = found.length;
+    find(value, isWhole, found);
+    if (found.length > before) isFound = true;
+    else if (isWhole) found.push({ value, inherited: {} });
+  }
+  if (isFound) return [];
+  found.length = first;
+  return flattenMembers(membersOf(list));
+}
+
+function findInObject(
+  members: ReadonlyMap<string, JsonValue>,
+  isWhole: boolean,
+  found: FormMatch[],
+): readonly RecordEntry[] {
+  const first = found.length;
+  const outer: RecordEntry[] = [];
+  const inner: RecordEntry[] = [];
+  for (const [name, value] of members) {
+    if (value.type !== 'array' && value.type !== 'object') outer.push([name, value.string]);
+    else {
+      for (const [more, text] of find(value, isWhole, found)) inner.push([`${name}.${more}`, text]);
+    }
+  }
+  const values = inner.length === 0 ? outer : [...outer, ...inner];
+  if (found.length === first) return values;
+  const { stream, cluster } = originOf(values);
+  for (const one of found.slice(first)) {
+    const { inherited } = one;
+    one.inherited = { stream: inherited.stream ?? stream, cluster: inherited.cluster ?? cluster };
+  }
+  return [];
+}

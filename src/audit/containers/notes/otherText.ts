@@ -1,0 +1,70 @@
+import { ByteText, joined } from '../records/byteText';
+import type { ContainerNote, SourcePlace } from '../container';
+
+/** How much foreign text a note keeps, in UTF-16 code units. */
+export const maxNoteLength = 200;
+
+/** UTF-8 needs at most three bytes per UTF-16 code unit. */
+const maxHeadLength = 3 * maxNoteLength;
+
+const blank = /[\t-\r ]/;
+
+/** Accumulates foreign text into one trimmed note, regardless of chunk boundaries. */
+export class OtherText {
+  private place: SourcePlace | undefined;
+  private head: Uint8Array = new Uint8Array(0);
+  /** Length including trailing whitespace. */
+  private total = 0;
+  private shown = 0;
+
+  /** @param significant matches a character worth reporting, unlike whitespace or array brackets */
+  constructor(private readonly significant: RegExp) {}
+
+  /** In bytes, excluding trailing whitespace. */
+  get length(): number {
+    return this.shown;
+  }
+
+  /**
+   * Appends [start, end).
+   * @param placeOf locates the start of the text; its length is ignored
+   */
+  add(
+    { bytes, text }: ByteText,
+    start: number,
+    end: number,
+    placeOf: (at: number) => SourcePlace | undefined,
+  ): void {
+    const piece = text.slice(start, end);
+    let from = 0;
+    if (this.shown === 0) {
+      from = piece.search(this.significant);
+      if (from < 0) return;
+      this.place = placeOf(start + from);
+    }
+    let last = piece.length;
+    while (last > from && blank.test(piece.charAt(last - 1))) last--;
+    if (last > from) this.shown = this.total + last - from;
+    this.total += piece.length - from;
+    const missing = maxHeadLength - this.head.length;
+    if (missing > 0) {
+      this.head = joined(
+        this.head,
+        bytes.subarray(start + from, Math.min(end, start + from + missing)),
+      );
+    }
+  }
+
+  /**
+   * Returns the note, if there was any text, and resets.
+   * @param length how many bytes to report
+   */
+  take(length = this.shown): ContainerNote | undefined {
+    const { place, head } = this;
+    this.head = new Uint8Array(0);
+    this.total = this.shown = 0;
+    if (length === 0) return undefined;
+    const text = new ByteText(head.subarray(0, length)).decode().slice(0, maxNoteLength);
+    return { kind: 'foreign', place: place && { ...place, length }, bytes: length, text };
+  }
+}

@@ -1,0 +1,145 @@
+import { CommandEvents } from './commandEvents';
+import { visitInOrder, type EventVisitor } from './eventMerge';
+import { HsmEvents } from './hsmEvents';
+import { HsmLife } from '../tables/hsms';
+import { reserveRows } from '../tables/columns';
+import type { RecordLog } from '../recordLog';
+import { SenderEvents } from './senderEvents';
+import { hsmOf, startEvents, startId, type StartEvents } from './startEvents';
+import { RecordTables, ReplayStart, type ReplayEvent } from '../tables/recordTables';
+import { UnnamedHsms } from './unnamedHsms';
+
+/** How far new events may lag behind those already replayed, in µs. */
+const maxLate = 60_000_000;
+
+/** Detects whether a row still holds the same event. */
+function rowFingerprint({ table }: RecordLog, row: number): string {
+  const words = [table.start(row), table.startKey(row), table.exactSequence(row), table.time(row)];
+  return [...words, table.opcode(row), table.ended(row)].join(' ');
+}
+
+/** `senders` skips users, keys and the quorum, which take most of the time. */
+export type ReplayScope = 'all' | 'senders';
+
+/** Replays events in time order into the record's tables, and continues when the logs grow. */
+export class Replay implements EventVisitor {
+  readonly tables = new RecordTables();
+  /** Replaced whenever new events change the sender of earlier commands. */
+  answers = {};
+  /** With generated names for unnamed HSMs that can be distinguished. */
+  logs: readonly RecordLog[] = [];
+  /** For each log, the number of rows read and the last row's fingerprint. */
+  private read: readonly { readonly rows: number; readonly last: string }[] = [];
+  private isReading = false;
+  /** By log number. */
+  private readonly unnamed: UnnamedHsms[] = [];
+  private readonly starts = new Map<string, ReplayStart>();
+  private readonly lives = new Map<string, HsmLife>();
+  private readonly hsmEvents = new HsmEvents(this.tables);
+  private readonly senderEvents = new SenderEvents(this.tables);
+  private readonly commandEvents: CommandEvents | undefined;
+  /** The time of the last event, Unix µs. */
+  private time = -Infinity;
+
+  constructor(scope: ReplayScope) {
+    this.commandEvents = scope === 'all' ? new CommandEvents(this.tables) : undefined;
+  }
+
+  /**
+   * Replays the new events, in steps of about a millisecond.
+   * @returns false if they do not continue the earlier ones; the caller must then start a new
+   * replay
+   */
+  *readNew(given: readonly RecordLog[]): Generator<undefined, boolean, undefined> {
+    if (this.isReading || !this.isGrown(given)) return false;
+    this.isReading = true; // stays set if the generator is abandoned halfway
+    const logs: RecordLog[] = [];
+    for (const [number, log] of given.entries()) {
+      logs.push(yield* (this.unnamed[number] ??= new UnnamedHsms()).named(log));
+    }
+    // A log may turn out to have several HSMs only after it has grown.
+    const areNamed = (one: RecordLog | undefined): boolean => one?.streamOf !== undefined;
+    if (this.logs.some((log, index) => areNamed(log) !== areNamed(logs[index]))) return false;
+    this.logs = logs;
+    const from = logs.map((_, log) => this.read[log]?.rows ?? 0);
+    const events = yield* startEvents(logs, from);
+    if (this.read.length > 0 && !events.every((one) => this.follows(one))) return false;
+    const { userIds, logins, witnesses } = this.tables;
+    const late = userIds.learned + logins.foundLate + witnesses.size;
+    const starts = events.map((one) => ({ start: this.startFor(one), rows: one.rows }));
+    if (this.read.length === 0)
+      this.reserve(events.reduce((sum, { rows }) => sum + rows.length, 0));
+    this.time = Math.max(this.time, yield* visitInOrder(starts, logs, this.time, this));
+    if (userIds.learned + logins.foundLate + witnesses.size > late) this.answers = {};
+    this.read = logs.map((log) => {
+      const rows = log.table.length;
+      return { rows, last: rows === 0 ? '' : rowFingerprint(log, rows - 1) };
+    });
+    this.isReading = false;
+    return true;
+  }
+
+  /** Preallocates the columns for a busy log, to avoid copying them as they grow. */
+  private reserve(events: number): void {
+    const { logins, keys, copies } = this.tables;
+    const rows = Math.ceil(events / 4);
+    reserveRows(logins.hsmLogins, rows);
+    reserveRows(logins.all, Math.ceil(rows / Math.max(1, this.lives.size)));
+    if (this.lives.size > 1) reserveRows(copies, 2 * rows);
+    if (this.commandEvents === undefined) return;
+    for (const table of [keys, keys.all]) reserveRows(table, rows);
+  }
+
+  private isGrown(logs: readonly RecordLog[]): boolean {
+    return this.read.every(({ rows, last }, index) => {
+      const log = logs[index];
+      if (log === undefined || log.name !== this.logs[index]?.name) return false;
+      return log.table.length >= rows && (rows === 0 || rowFingerprint(log, rows - 1) === last);
+    });
+  }
+
+  /** Whether a start's new events come after those already replayed. */
+  private follows(events: StartEvents): boolean {
+    const { hsm, rebootCounter, rows, isNamed, isOneHsm } = events;
+    const start = this.starts.get(startId(hsm, rebootCounter));
+    const table = this.logs[rows.logs.at(0)]?.table;
+    const time = table?.time(rows.firsts.at(0)) ?? NaN;
+    if (time < this.time - maxLate) return false;
+    // Copies are not tracked for a single HSM, so a second one needs a new replay.
+    if (start === undefined) return this.lives.size !== 1 || this.lives.has(hsm);
+    // Nothing is inferred from a mixed start, so new events cannot invalidate it.
+    if (!start.isOneHsm) return true;
+    const next = Number(table?.exactSequence(rows.firsts.at(0)));
+    return isOneHsm && (isNamed ? next > start.sequence : next === start.sequence + 1);
+  }
+
+  visit(event: ReplayEvent): void {
+    this.hsmEvents.next(event);
+    this.senderEvents.read(event);
+    const isCopy = this.lives.size > 1 && this.senderEvents.fold(event);
+    this.commandEvents?.read(event, isCopy);
+    this.hsmEvents.read(event);
+  }
+
+  private startFor({ hsm, rebootCounter, isOneHsm }: StartEvents): ReplayStart {
+    const id = startId(hsm, rebootCounter);
+    let start = this.starts.get(id);
+    if (start === undefined) {
+      const life = this.lives.get(hsm) ?? new HsmLife(hsm);
+      this.lives.set(hsm, life);
+      start = new ReplayStart(life, rebootCounter, isOneHsm, this.tables.logins.hsmLogins);
+      this.starts.set(id, start);
+    }
+    return start;
+  }
+
+  get isMixed(): boolean {
+    return [...this.starts.values()].some(({ isOneHsm }) => !isOneHsm);
+  }
+
+  /** The HSM start that an event belongs to; undefined if the log mixes several HSMs. */
+  startOf(log: RecordLog, row: number): ReplayStart | undefined {
+    const start = this.starts.get(startId(hsmOf(log, row), log.table.rebootCounter(row)));
+    return start?.isOneHsm === true ? start : undefined;
+  }
+}

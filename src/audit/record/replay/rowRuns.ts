@@ -1,0 +1,54 @@
+import { IntegerList } from '../tables/columns';
+import { logOf, placeOf, rowOf, type Place } from '../recordLog';
+
+/** A list of events, stored as runs of consecutive rows: the log of one HSM is a single run. */
+export class RowRuns {
+  /** For each run: its log, first row and exclusive end. */
+  readonly logs = new IntegerList();
+  readonly firsts = new IntegerList();
+  readonly ends = new IntegerList();
+  /** The number of events. */
+  length = 0;
+
+  static of(places: Iterable<Place>): RowRuns {
+    const runs = new RowRuns();
+    for (const place of places) runs.add(logOf(place), rowOf(place), rowOf(place) + 1);
+    return runs;
+  }
+
+  /** Adds the rows [first, end) of a log. */
+  add(log: number, first: number, end: number): void {
+    const last = this.logs.length - 1;
+    this.length += end - first;
+    if (last >= 0 && this.logs.at(last) === log && this.ends.at(last) === first) {
+      this.ends.set(last, end);
+      return;
+    }
+    this.logs.add(log);
+    this.firsts.add(first);
+    this.ends.add(end);
+  }
+
+  places(): Float64Array {
+    const places = new Float64Array(this.length);
+    for (let run = 0, at = 0; run < this.logs.length; run++) {
+      const [log, end] = [this.logs.at(run), this.ends.at(run)];
+      for (let row = this.firsts.at(run); row < end; row++) places[at++] = placeOf(log, row);
+    }
+    return places;
+  }
+
+  /** The rows, split wherever the log changes. */
+  byLog(): readonly { readonly log: number; readonly rows: Uint32Array }[] {
+    const rows = new Uint32Array(this.length);
+    const parts = [];
+    for (let run = 0, at = 0, from = 0; run < this.logs.length; run++) {
+      const [log, end] = [this.logs.at(run), this.ends.at(run)];
+      for (let row = this.firsts.at(run); row < end; row++) rows[at++] = row;
+      if (this.logs.at(run + 1) === log) continue;
+      parts.push({ log, rows: rows.subarray(from, at) });
+      from = at;
+    }
+    return parts;
+  }
+}

@@ -1,0 +1,44 @@
+import { EventReader } from './eventReader';
+import type { RecordLog } from '../recordLog';
+
+/** Reads events together with their HSM start, caching the lookup of each start. */
+export class StartReader<Start> {
+  readonly fields = new EventReader();
+  /** By the container's stream, then by `startKey`. */
+  private readonly known = new Map<string | undefined, Map<string, Start>>();
+  private last: Start | undefined;
+  private lastKey: string | undefined;
+  private lastStream: string | undefined;
+
+  /** @param find called once per start, with the first row requested */
+  constructor(
+    private readonly log: RecordLog,
+    private readonly find: (row: number) => Start,
+  ) {}
+
+  moveTo(row: number): this {
+    this.fields.moveTo(this.log.table, row);
+    return this;
+  }
+
+  get start(): Start | undefined {
+    const { startKey, row } = this.fields;
+    const stream = this.log.streamOf?.(row);
+    if (startKey !== this.lastKey || stream !== this.lastStream) {
+      this.last = this.lookUp(stream, startKey);
+    }
+    // Assigned even if equal: identical string objects compare faster.
+    this.lastKey = startKey;
+    this.lastStream = stream;
+    return this.last;
+  }
+
+  private lookUp(stream: string | undefined, key: string): Start | undefined {
+    let starts = this.known.get(stream);
+    if (starts === undefined) this.known.set(stream, (starts = new Map<string, Start>()));
+    if (starts.has(key)) return starts.get(key);
+    const start = this.find(this.fields.row);
+    starts.set(key, start);
+    return start;
+  }
+}

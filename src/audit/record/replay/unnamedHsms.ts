@@ -1,0 +1,128 @@
+import { partitionOf } from '../../event/sessionHandle';
+import { areOfOneHsm } from '../../subjects/hsmStarts';
+import { Kind, type EventTable } from '../../table/eventTable';
+import { EventReader } from './eventReader';
+import type { RecordLog } from '../recordLog';
+
+const rowsPerStep = 65_536;
+
+/** The events of one start whose session handles share their first byte. */
+interface Part {
+  readonly partition: number;
+  readonly rows: number[];
+  /** The last sequence number. */
+  last: number;
+}
+
+/**
+ * Separates HSMs in a log that mixes them without stream names, such as text fetched from a whole
+ * cluster. In the known samples, all session handles of an HSM share their first byte (the
+ * partition). Partitions count as HSMs if each one's sequence numbers fit a single HSM and their
+ * union does not.
+ */
+export class UnnamedHsms {
+  /** By row. */
+  private partitions = new Uint8Array(0);
+  private rows = 0;
+  private known = 0;
+  private switches = 0;
+  private readonly seen = new Set<number>();
+  /** The row count, partition count and result of the last check. */
+  private looked = { rows: 0, bytes: 0, areHsms: false };
+
+  /**
+   * Scans the new rows, in steps.
+   * @returns the log with generated HSM names, or unchanged if it needs none or cannot be separated
+   */
+  *named(log: RecordLog): Generator<undefined, RecordLog, undefined> {
+    const { table, name, streamOf } = log;
+    if (streamOf !== undefined || table.length === 0 || table.stream(0) !== undefined) return log;
+    let hasUnknown = false;
+    while (this.rows < table.length) {
+      if (this.read(table)) hasUnknown = true;
+      yield;
+    }
+    // A single HSM may change its partition at a restart, but does not switch back.
+    if (this.seen.size < 2 || this.switches < this.seen.size) return log;
+    const { rows, bytes } = this.looked;
+    if (hasUnknown || bytes !== this.seen.size || this.rows >= 2 * rows) {
+      const areAll = areHsms(table, this.partitions);
+      this.looked = { rows: this.rows, bytes: this.seen.size, areHsms: areAll };
+    }
+    if (!this.looked.areHsms) return log;
+    const names = Array.from({ length: 256 }, (_, byte) => `${name} 0x${byte.toString(16)}`);
+    return { table, name, streamOf: (row) => names[this.partitions[row] ?? 0] };
+  }
+
+  /**
+   * Scans one step of rows.
+   * @returns whether any had no partition
+   */
+  private read(table: EventTable): boolean {
+    if (table.length > this.partitions.length) {
+      const wider = new Uint8Array(Math.max(table.length, 2 * this.partitions.length));
+      wider.set(this.partitions);
+      this.partitions = wider;
+    }
+    let hasUnknown = false;
+    const event = new EventReader();
+    for (const to = Math.min(table.length, this.rows + rowsPerStep); this.rows < to; this.rows++) {
+      event.moveTo(table, this.rows);
+      const own = partitionOf(event.session ?? 0);
+      this.partitions[this.rows] = own;
+      if (own === 0) hasUnknown = true;
+      if (own === 0 || own === this.known) continue;
+      if (this.known !== 0) this.switches++;
+      this.seen.add((this.known = own));
+    }
+    return hasUnknown;
+  }
+}
+
+/**
+ * Whether each partition is a separate HSM.
+ * @param partitions by row; a missing one is filled in from the HSM whose sequence the row
+ * continues
+ */
+function areHsms(table: EventTable, partitions: Uint8Array): boolean {
+  const starts = new Map<string, Part[]>();
+  for (let row = 0; row < table.length; row++) {
+    if (table.kind(row) === Kind.certificate) continue;
+    const key = table.startKey(row);
+    let parts = starts.get(key);
+    if (parts === undefined) starts.set(key, (parts = []));
+    const sequence = Number(table.exactSequence(row));
+    const own = partitions[row] ?? 0;
+    let part = parts.find(
+      ({ partition, last }) => partition === own || (own === 0 && sequence === last + 1),
+    );
+    if (part === undefined) {
+      if (own === 0) return false;
+      parts.push((part = { partition: own, rows: [], last: -1 }));
+    }
+    partitions[row] = part.partition;
+    part.rows.push(row);
+    part.last = sequence;
+  }
+  for (const parts of starts.values()) {
+    if (
+      parts.length > 1 &&
+      areOfOneHsm(
+        table,
+        inOrder(
+          table,
+          parts.flatMap(({ rows }) => rows),
+        ),
+      )
+    ) {
+      return false;
+    }
+    if (!parts.every(({ rows }) => areOfOneHsm(table, inOrder(table, rows)))) return false;
+  }
+  return true;
+}
+
+function inOrder(table: EventTable, rows: readonly number[]): Uint32Array {
+  const number = (row: number): number => Number(table.exactSequence(row));
+  return Uint32Array.from(rows).sort((one, other) => number(one) - number(other) || one - other);
+}

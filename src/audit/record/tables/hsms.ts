@@ -1,0 +1,76 @@
+import type { Place } from '../recordLog';
+
+/** An HSM, as seen in its own log. */
+export interface Hsm {
+  /** Its log stream, or else the name of its log. */
+  readonly name: string;
+  /** The times of its first and last events, Unix µs; NaN if no event has a time. */
+  readonly first: number;
+  readonly last: number;
+  /** When it restarted, Unix µs. */
+  readonly restarts: readonly number[];
+  /** The time of its end marker, Unix µs. */
+  readonly ended: number | undefined;
+  /** The HSM that ended before this one joined. */
+  readonly replaces: string | undefined;
+  readonly restores: readonly Restore[];
+}
+
+/** A restore or an erasure, which replaces all contents of an HSM. */
+export interface Restore {
+  /** Unix µs. */
+  readonly at: number;
+  /**
+   * `cluster` if the backup is not in the log, which assumes all of the cluster's contents;
+   * `nothing` for an erasure.
+   */
+  readonly backup: Backup | 'cluster' | 'nothing';
+}
+
+/** A completed backup. */
+export interface Backup {
+  readonly hsm: Hsm;
+  /** When it began, Unix µs. */
+  readonly at: number;
+}
+
+/** The mutable state of an HSM during the replay. */
+export class HsmLife implements Hsm {
+  /** Its index among the cluster's HSMs, set at its first event. */
+  index = -1;
+  first = NaN;
+  last = NaN;
+  readonly restarts: number[] = [];
+  ended: number | undefined;
+  replaces: string | undefined;
+  readonly restores: Restore[] = [];
+  /** The end of its last gap, Unix µs. */
+  gapEnd = -Infinity;
+  /** The start time of the backup in progress. */
+  backupBegan: number | undefined;
+  /** How many user changes `Users.check` has processed for it. */
+  changesChecked = 0;
+
+  constructor(readonly name: string) {}
+
+  saw(time: number): void {
+    if (Number.isNaN(time)) return;
+    if (!(time >= this.first)) this.first = time;
+    if (!(time <= this.last)) this.last = time;
+  }
+}
+
+/** A range of sequence numbers missing from one start of an HSM. */
+export interface Gap {
+  readonly hsm: string;
+  readonly rebootCounter: bigint | undefined;
+  /** The first and the last missing number. */
+  readonly first: bigint;
+  readonly last: bigint;
+  /** The events on either side. `after` is undefined at the beginning of a start. */
+  readonly after: Place | undefined;
+  readonly before: Place;
+  /** The times of those events, Unix µs. */
+  readonly from: number;
+  readonly to: number;
+}

@@ -1,0 +1,141 @@
+import { IntegerList, none, NumberList, unlessNaN } from './columns';
+import type { Place } from '../recordLog';
+
+/** A client's login, counted once across all HSMs. */
+export interface Login {
+  readonly user: string;
+  /** As printed: `CN_CRYPTO_OFFICER`. */
+  readonly userType: string | undefined;
+  /** The HSM that recorded it first, which executes the commands. */
+  readonly hsm: string;
+  /** Unix µs. Undefined if the log has only the logout. */
+  readonly since: number | undefined;
+  /** The earliest time it is known to be open: `since`, or else the end of the gap. */
+  readonly known: number;
+  /** The event that recorded it first. */
+  readonly event: Place | undefined;
+  /** Unix µs; undefined while it is open. */
+  readonly until: number | undefined;
+}
+
+/** A login as one HSM sees it: a range of events on one connection. */
+export interface HsmLogin {
+  readonly login: Login;
+  /** The CN_LOGIN on this HSM. */
+  readonly event: Place | undefined;
+  /** The sequence number of its first event. */
+  readonly from: number;
+  /** The sequence number of the last event on the connection that names the user. */
+  readonly named: number;
+  /** The logout that names the user, if the CN_LOGIN is missing. */
+  readonly logout: Place | undefined;
+}
+
+/** The members of `Login` as columns, with NaN for undefined. A login is its index. */
+export class LoginColumns {
+  /** Indexes of `accounts`. */
+  readonly account = new IntegerList();
+  readonly accounts: Pick<Login, 'user' | 'userType'>[] = [];
+  /** Indexes of `hsms`. */
+  readonly hsm = new IntegerList();
+  readonly hsms: string[] = [];
+  readonly known = new NumberList();
+  readonly event = new NumberList();
+  /** Infinity while it is open. */
+  readonly until = new NumberList();
+  /** The head of its list of HSM logins: the one recorded first. */
+  readonly firstHsmLogin = new IntegerList();
+
+  get length(): number {
+    return this.known.length;
+  }
+
+  add(account: number, hsm: number, known: number, event: Place): number {
+    this.account.add(account);
+    this.hsm.add(hsm);
+    this.known.add(known);
+    this.event.add(event);
+    this.until.add(Infinity);
+    return this.length - 1;
+  }
+
+  hsmNumber(name: string): number {
+    const known = this.hsms.indexOf(name);
+    return known === none ? this.hsms.push(name) - 1 : known;
+  }
+
+  user(login: number): string {
+    return this.accounts[this.account.at(login)]?.user ?? '';
+  }
+
+  isOpen(login: number): boolean {
+    return this.until.at(login) === Infinity;
+  }
+
+  view(login: number): Login {
+    const known = this.known.at(login);
+    const event = unlessNaN(this.event.at(login));
+    return {
+      user: this.user(login),
+      userType: this.accounts[this.account.at(login)]?.userType,
+      hsm: this.hsms[this.hsm.at(login)] ?? '',
+      since: event === undefined ? undefined : known,
+      known,
+      event,
+      until: this.isOpen(login) ? undefined : this.until.at(login),
+    };
+  }
+}
+
+/** The members of `HsmLogin` as columns, with NaN for undefined. An HSM login is its index. */
+export class HsmLoginColumns {
+  readonly login = new IntegerList();
+  /** `Connection.index`. */
+  readonly connection = new IntegerList();
+  readonly event = new NumberList();
+  readonly from = new NumberList();
+  /** The last sequence number; Infinity if it is still open or ended on another HSM. */
+  readonly to = new NumberList();
+  readonly named = new NumberList();
+  /** The same login on the next HSM. */
+  readonly next = new IntegerList();
+  /** Sparse. */
+  readonly logout = new Map<number, Place>();
+
+  constructor(readonly logins: LoginColumns) {}
+
+  add(login: number, connection: number, event: Place, from: number): number {
+    const hsmLogin = this.login.length;
+    this.login.add(login);
+    this.connection.add(connection);
+    this.event.add(event);
+    this.from.add(from);
+    this.to.add(Infinity);
+    this.named.add(from);
+    const first = this.logins.firstHsmLogin.at(login);
+    if (first === none) this.logins.firstHsmLogin.set(login, hsmLogin);
+    else {
+      this.next.set(hsmLogin, this.next.at(first));
+      this.next.set(first, hsmLogin);
+    }
+    return hsmLogin;
+  }
+
+  user(hsmLogin: number): string {
+    return this.logins.user(this.login.at(hsmLogin));
+  }
+
+  isOpen(hsmLogin: number): boolean {
+    return this.to.at(hsmLogin) === Infinity && this.logins.isOpen(this.login.at(hsmLogin));
+  }
+
+  view(hsmLogin: number): HsmLogin {
+    return {
+      login: this.logins.view(this.login.at(hsmLogin)),
+      event: unlessNaN(this.event.at(hsmLogin)),
+      from: this.from.at(hsmLogin),
+      named: this.named.at(hsmLogin),
+      logout: this.logout.get(hsmLogin),
+    };
+  }
+}

@@ -1,0 +1,109 @@
+import type { Restore, Hsm } from './hsms';
+import type { Place } from '../recordLog';
+
+/** An observation that a user or key is, or is not, on an HSM. */
+export interface Mark {
+  readonly hsm: Hsm;
+  /** Unix µs. */
+  readonly time: number;
+  readonly isThere: boolean;
+}
+
+/** Something that happened to a user or a key. */
+export interface Change {
+  /** Unix µs. */
+  readonly time: number;
+  readonly event: Place;
+  /** The event itself is in a gap: `event` is its copy on another HSM. */
+  readonly isCopy?: true;
+}
+
+/** The lifecycle shared by users and keys. */
+export interface Life {
+  /** Undefined if the creation is not in the log. */
+  readonly made: Change | undefined;
+  /** Its first event, if the creation is missing and it cannot predate the log. */
+  readonly appeared: Change | undefined;
+  readonly ended: Change | undefined;
+  /** In time order. */
+  readonly marks: readonly Mark[];
+  /** The HSMs known to have missed the deletion. */
+  readonly keptOn: readonly Hsm[];
+  /** Whether backups include it. */
+  readonly isBackedUp: boolean;
+}
+
+/** Whether an HSM holds a user or a key at a time, as far as the log shows. */
+export function isOn(life: Life, hsm: Hsm, time: number): boolean {
+  if (hsm.ended !== undefined && hsm.ended <= time) return false;
+  const { ended } = life;
+  const mark = lastMark(life.marks, hsm, time);
+  const restore = lastRestore(hsm, time);
+  const since = Math.max(mark?.time ?? -Infinity, restore?.at ?? -Infinity);
+  // A deletion applies here too, unless the HSM was later restored from an older backup.
+  if (
+    ended !== undefined &&
+    ended.time <= time &&
+    ended.time >= since &&
+    !life.keptOn.includes(hsm)
+  ) {
+    return false;
+  }
+  if (mark !== undefined && (restore === undefined || mark.time >= restore.at)) return mark.isThere;
+  if (restore === undefined || restore.backup === 'nothing' || !life.isBackedUp) return false;
+  if (restore.backup === 'cluster') return isAlive(life, restore.at);
+  return isOn(life, restore.backup.hsm, restore.backup.at) || isOld(life, restore.backup.at);
+}
+
+/** An HSM's last mark at or before a time. A plain loop, because this runs for every login. */
+export function lastMark(marks: readonly Mark[], hsm: Hsm, time: number): Mark | undefined {
+  for (let index = marks.length - 1; index >= 0; index--) {
+    const mark = marks[index];
+    if (mark?.hsm === hsm && mark.time <= time) return mark;
+  }
+  return undefined;
+}
+
+/** An HSM's last restore at or before a time. */
+export function lastRestore({ restores: fillings }: Hsm, time: number): Restore | undefined {
+  for (let index = fillings.length - 1; index >= 0; index--) {
+    const restore = fillings[index];
+    if (restore !== undefined && restore.at <= time) return restore;
+  }
+  return undefined;
+}
+
+/** Whether it predates the log and had not yet been seen on any HSM. */
+function isOld(life: Life, time: number): boolean {
+  const [first] = life.marks;
+  return beginOf(life) === -Infinity && (first === undefined || time < first.time);
+}
+
+/** The earliest time it is known to exist, Unix µs. */
+function beginOf({ made, appeared }: Life): number {
+  return (made ?? appeared)?.time ?? -Infinity;
+}
+
+function isAlive(life: Life, time: number): boolean {
+  if (beginOf(life) > time) return false;
+  return life.ended === undefined || life.ended.time > time;
+}
+
+/** The HSMs known to hold a user or key at a time; undefined if it does not exist then. */
+export function hsmsHolding(
+  life: Life,
+  hsms: readonly Hsm[],
+  time: number,
+): readonly Hsm[] | undefined {
+  if (beginOf(life) > time) return undefined;
+  const { ended, keptOn } = life;
+  // Fast path: most keys are deleted, and only a restore can bring one back.
+  if (ended !== undefined && ended.time <= time && keptOn.length === 0) {
+    const isFilled = hsms.some(({ restores: fillings }) =>
+      fillings.some(({ at }) => at > ended.time),
+    );
+    if (!isFilled) return undefined;
+  }
+  const on = hsms.filter((hsm) => isOn(life, hsm, time));
+  return on.length > 0 || isAlive(life, time) ? on : undefined;
+}

@@ -1,0 +1,196 @@
+import type { Hsm, HsmLife } from './hsms';
+import { isOn, lastMark, type Change, type Life, type Mark } from './presence';
+import type { Place } from '../recordLog';
+
+/** A user from creation to deletion. */
+export interface UserLife extends Life {
+  readonly name: string;
+  /**
+   * As last printed: `CN_CRYPTO_USER`. Undefined if the user only appears as a target, in newer
+   * firmware.
+   */
+  readonly type: string | undefined;
+  /** Whether initialisation created it. If so, `made` is that event. */
+  readonly isFirst: boolean;
+  /** When its first password made it a crypto officer. */
+  readonly activated: Change | undefined;
+  readonly passwords: readonly Change[];
+}
+
+class User implements UserLife {
+  type: string | undefined;
+  appeared: Change | undefined;
+  activated: Change | undefined;
+  readonly passwords: Change[] = [];
+  ended: Change | undefined;
+  readonly marks: Mark[] = [];
+  readonly keptOn: Hsm[] = [];
+  readonly isBackedUp = true;
+
+  constructor(
+    readonly name: string,
+    type: string | undefined,
+    readonly made: Change | undefined,
+    readonly isFirst: boolean,
+  ) {
+    this.type = type;
+  }
+
+  isOn(hsm: HsmLife, time: number): void {
+    if (!isOn(this, hsm, time)) this.marks.push({ hsm, time, isThere: true });
+  }
+
+  isNotOn(hsm: HsmLife, time: number): void {
+    const last = lastMark(this.marks, hsm, Infinity);
+    const filled = hsm.restores.at(-1)?.at ?? -Infinity;
+    if (last?.isThere === false && last.time >= filled) return;
+    this.marks.push({ hsm, time, isThere: false });
+  }
+}
+
+const preOfficer = 'CN_CRYPTO_PRE_OFFICER';
+const officer = 'CN_CRYPTO_OFFICER';
+
+function isSameType(one: string | undefined, other: string | undefined): boolean {
+  if (one === other || one === undefined || other === undefined) return true;
+  return (one === preOfficer && other === officer) || (one === officer && other === preOfficer);
+}
+
+/** The time for a command to reach all HSMs, in µs. */
+const settled = 1_000_000;
+
+interface UserCommand extends Change {
+  readonly user: User;
+  readonly hsm: Hsm;
+  readonly isDeletion: boolean;
+}
+
+/** Tracks a cluster's users during the replay. */
+export class Users {
+  readonly all: UserLife[] = [];
+  /** By name, the latest user of each type, newest first. */
+  private readonly latest = new Map<string, User[]>();
+  /** Creations and deletions, for `check`. */
+  private readonly told: UserCommand[] = [];
+  /** The cluster's initialisation, if it is in the log. */
+  private initialised: Change | undefined;
+  /** Whether the log starts at the cluster's initialisation, so that no user predates it. */
+  isFromStart = false;
+
+  private find(name: string, type: string | undefined): User | undefined {
+    return this.latest.get(name)?.find((user) => isSameType(user.type, type));
+  }
+
+  private add(
+    name: string,
+    type: string | undefined,
+    made: Change | undefined,
+    isFirst = false,
+  ): User {
+    const user = new User(name, type, made, isFirst);
+    this.all.push(user);
+    const others = this.latest.get(name)?.filter((one) => !isSameType(one.type, type));
+    this.latest.set(name, others === undefined ? [user] : [user, ...others]);
+    return user;
+  }
+
+  initialise(time: number, event: Place): void {
+    this.initialised ??= { time, event };
+  }
+
+  /** @param isCopy whether another HSM already recorded this command */
+  create(
+    name: string,
+    type: string | undefined,
+    hsm: HsmLife,
+    { time, event }: Change,
+    isCopy: boolean,
+  ): void {
+    const known = this.find(name, type);
+    // An HSM cannot create a user twice. If only other HSMs have it, this is the same user being
+    // synchronised.
+    const isSame = known !== undefined && known.ended === undefined && !isOn(known, hsm, time);
+    if (known !== undefined && (isCopy || isSame)) {
+      known.isOn(hsm, time);
+      return;
+    }
+    const user = this.add(name, type, { time, event });
+    user.isOn(hsm, time);
+    this.told.push({ user, hsm, time, event, isDeletion: false });
+  }
+
+  delete(name: string, type: string | undefined, hsm: HsmLife, { time, event }: Change): void {
+    let user = this.find(name, type);
+    if (user === undefined) {
+      user = this.add(name, type, undefined);
+      if (this.isFromStart) user.appeared = { time, event };
+    }
+    if (user.ended === undefined) {
+      user.ended = { time, event };
+      this.told.push({ user, hsm, time, event, isDeletion: true });
+    }
+    user.isNotOn(hsm, time);
+  }
+
+  /** @param type as printed; the precrypto officer's password change activates the cluster */
+  changePassword(
+    name: string,
+    type: string | undefined,
+    hsm: HsmLife,
+    change: Change,
+    isCopy: boolean,
+  ): void {
+    const user = this.seen(name, type, hsm, change);
+    if (isCopy) return;
+    user.passwords.push(change);
+    if (type !== preOfficer) return;
+    user.activated = change;
+    user.type = officer;
+  }
+
+  /** Records that an HSM has a user. */
+  seen(name: string, type: string | undefined, hsm: HsmLife, { time, event }: Change): User {
+    let user = this.find(name, type);
+    if (user?.ended !== undefined && !isOn(user, hsm, time)) {
+      // Either this HSM missed the deletion, or the user was recreated without an event.
+      if (isOn(user, hsm, user.ended.time - 1)) user.keptOn.push(hsm);
+      else user = undefined;
+    }
+    if (user === undefined) {
+      const isFirst = type === preOfficer && this.initialised !== undefined;
+      user = this.add(name, type, isFirst ? this.initialised : undefined, isFirst);
+      if (user.made !== undefined) user.isOn(hsm, user.made.time);
+      else if (this.isFromStart) user.appeared = { time, event };
+    }
+    if (type !== undefined && type !== preOfficer) user.type = type;
+    user.isOn(hsm, time);
+    return user;
+  }
+
+  /** Records that an HSM lacks a user. */
+  missing(name: string, type: string | undefined, hsm: HsmLife, time: number): void {
+    const user = this.find(name, type);
+    if (user !== undefined && isOn(user, hsm, time)) user.isNotOn(hsm, time);
+  }
+
+  /**
+   * Checks whether an HSM applied the creations and deletions that others recorded. If its log has
+   * a gap there, assumes that it did.
+   */
+  check(hsm: HsmLife, { time }: Pick<Change, 'time'>): void {
+    while (hsm.changesChecked < this.told.length) {
+      const told = this.told[hsm.changesChecked];
+      if (told === undefined || told.time + settled > time) return;
+      hsm.changesChecked++;
+      const { user, isDeletion } = told;
+      if (told.hsm === hsm || !(hsm.first <= told.time)) continue;
+      const hasGap = hsm.gapEnd >= told.time;
+      if (!isDeletion) {
+        if (hasGap && user.ended === undefined) user.isOn(hsm, told.time);
+      } else if (!hasGap && isOn(user, hsm, told.time - 1)) {
+        const did = (lastMark(user.marks, hsm, Infinity)?.time ?? -Infinity) >= told.time;
+        if (!did) user.keptOn.push(hsm);
+      }
+    }
+  }
+}

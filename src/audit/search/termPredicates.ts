@@ -1,0 +1,298 @@
+import { OutcomeCode } from '../event/outcome';
+import { sessionBits } from '../event/sessionHandle';
+import { printedActor } from '../record/actors';
+import { Has, type Shape, type ShapeFacts } from '../scan/shape';
+import type { TablePiece } from '../scan/tablePiece';
+import type { Vocabulary } from '../scan/vocabulary';
+import type { EventTable } from '../table/eventTable';
+import { exactOf, type ExactNumber } from '../text/exactNumber';
+import { isAbout, isHsm, isOpcode, numberIn, matchesResponse } from './valueMatching';
+import type { Term, TermCondition, Search } from './search';
+import { shapeWords } from './shapeWords';
+
+export interface SearchedLog {
+  readonly table: EventTable;
+  /** The HSM for events that name none. */
+  readonly name?: string | undefined;
+  /** The log stream from an event's container, if the table does not have it. */
+  readonly streamOf?: ((row: number) => string | undefined) | undefined;
+  /** Only called for quoted-text terms. */
+  readonly textOf?: ((row: number) => string) | undefined;
+  /** Who sent a command, if known. Defaults to what the event prints. */
+  readonly by?: ((row: number) => string | undefined) | undefined;
+  /** Do not compare a bare number with `numberFields` and user ids; the caller does that itself. */
+  readonly skipsNumberFields?: boolean;
+}
+
+/** The fields that a bare number is compared with, besides user ids and the shape's values. */
+export const numberFields = ['key', 'session', 'seq', 'start'] as const;
+
+/** `at` is the row in the piece, `row` the row in the table. */
+export type RowTest = (piece: TablePiece, at: number, row: number) => boolean;
+
+/** Returns whether all events of a shape match or none, or else a test for each row. */
+export type TermTest = (shape: Shape) => boolean | RowTest;
+
+/** @param vocabulary the vocabulary of the pieces to be tested */
+export function termTest(
+  { isNot, wanted }: Term,
+  log: SearchedLog,
+  vocabulary: Vocabulary,
+): TermTest {
+  const test = wantedTest(wanted, log, vocabulary);
+  if (!isNot) return test;
+  return (shape) => {
+    const result = test(shape);
+    return typeof result === 'boolean' ? !result : (piece, at, row) => !result(piece, at, row);
+  };
+}
+
+function wantedTest(wanted: TermCondition, log: SearchedLog, vocabulary: Vocabulary): TermTest {
+  const { table, textOf, by } = log;
+  switch (wanted.kind) {
+    case 'word':
+      return wordTest(wanted.word, log, vocabulary);
+    case 'text': {
+      const { text } = wanted;
+      return () => textOf !== undefined && ((_piece, _at, row) => textOf(row).includes(text));
+    }
+    case 'user': {
+      const isOne = (name: string): boolean => wanted.names.includes(name);
+      const names = nameTest(vocabulary, isOne);
+      const actor = byTest(by, isOne);
+      return (shape) => either([names(shape), actor]);
+    }
+    case 'by': {
+      const actor = byTest(by ?? ((row) => printedActor(table, row)), (name) =>
+        wanted.names.includes(name),
+      );
+      return () => actor;
+    }
+    case 'hsm': {
+      const test = streamTest(log, vocabulary, (name) =>
+        wanted.values.some((value) => isHsm(name, value)),
+      );
+      return () => test;
+    }
+    case 'start': {
+      const test = startTest(vocabulary, wanted.numbers);
+      return () => test;
+    }
+    case 'key': {
+      const keys = wanted.numbers.map(exactOf);
+      return (shape) => numberTest(table, shape, keys, { keys: true });
+    }
+    case 'session': {
+      const sessions = wanted.numbers.map(exactOf);
+      return (shape) => numberTest(table, shape, sessions, { session: true });
+    }
+    case 'connection': {
+      const connections = wanted.numbers.map((session) => session >> sessionBits);
+      return ({ facts }) =>
+        (facts.has & Has.session) !== 0 &&
+        ((_piece, _at, row) =>
+          connections.includes((table.sessionHandle(row) ?? 0n) >> sessionBits));
+    }
+    case 'seq': {
+      const sequences = wanted.numbers.map(exactOf);
+      return (shape) => numberTest(table, shape, sequences, { sequence: true });
+    }
+    case 'is': {
+      const ends: readonly number[] = wanted.outcomes.map((outcome) => OutcomeCode[outcome]);
+      return ({ facts }) => ends.includes(facts.ended);
+    }
+    case 'what':
+      return ({ facts }) => wanted.values.some((value) => isAbout(facts, value));
+    case 'opcode':
+      return ({ facts }) => isOpcode(facts, wanted);
+    case 'response':
+      return ({ facts }) =>
+        isResponse(facts, wanted.numbers) ||
+        wanted.values.some(({ text }) => matchesResponse(facts, text));
+  }
+}
+
+function isResponse({ responseCode }: ShapeFacts, numbers: readonly bigint[]): boolean {
+  return responseCode !== undefined && numbers.includes(BigInt(responseCode));
+}
+
+/** Combines tests with OR. */
+function either(tests: readonly (boolean | RowTest)[]): boolean | RowTest {
+  if (tests.includes(true)) return true;
+  const [one, other, ...more] = tests.filter((test) => typeof test === 'function');
+  if (one === undefined) return false;
+  if (other === undefined) return one;
+  const both: RowTest = (piece, at, row) => one(piece, at, row) || other(piece, at, row);
+  return either([both, ...more]);
+}
+
+/** Tests a word once per shape and per name. A number matches whole values, in hex or decimal. */
+function wordTest(word: string, log: SearchedLog, vocabulary: Vocabulary): TermTest {
+  const { table } = log;
+  const typed = word.toLowerCase();
+  const containsWord = (name: string): boolean => name.toLowerCase().includes(typed);
+  const names = nameTest(vocabulary, containsWord);
+  const places = [streamTest(log, vocabulary, containsWord), byTest(log.by, containsWord)];
+  const number = numberIn(typed);
+  if (number === undefined) {
+    return (shape) => shapeWords(shape.facts).includes(typed) || either([names(shape), ...places]);
+  }
+  const exact = [exactOf(number)];
+  const start = startTest(vocabulary, [number]);
+  const ids = nameTest(vocabulary, (id) => id === typed, ['userId']);
+  return (shape) => {
+    const { facts } = shape;
+    if (facts.opcodeCode === number || isResponse(facts, [number])) return true;
+    return (
+      shapeWords(facts).includes(typed) ||
+      either([
+        names(shape),
+        ...places,
+        ...(log.skipsNumberFields === true
+          ? []
+          : [start, numberTest(table, shape, exact, allColumns), ids(shape)]),
+      ])
+    );
+  };
+}
+
+/** Tests `User Name` and `Target User Name` by default, once per distinct name. */
+function nameTest(
+  vocabulary: Vocabulary,
+  isOne: (name: string) => boolean,
+  asked: readonly ('user' | 'target' | 'userId')[] = ['user', 'target'],
+): TermTest {
+  const answers = answersOf(vocabulary, vocabulary.nameNumbers, (number) =>
+    isOne(vocabulary.name(number) ?? ''),
+  );
+  if (answers === undefined) return () => false;
+  return (shape) => {
+    const places = asked.map((name) => shape[name]).filter((place) => place >= 0);
+    return either(
+      places.map(
+        (place): RowTest =>
+          ({ extras, extrasAt }, at) =>
+            answers[extras[(extrasAt[at] ?? 0) + place] ?? 0] === 1,
+      ),
+    );
+  };
+}
+
+/** Marks the matching numbers of a vocabulary; undefined if there are none. */
+function answersOf(
+  { numberLimit: room }: Vocabulary,
+  numbers: Iterable<number>,
+  isOne: (number: number) => boolean,
+): Uint8Array | undefined {
+  let answers: Uint8Array | undefined;
+  for (const number of numbers) {
+    if (isOne(number)) (answers ??= new Uint8Array(room))[number] = 1;
+  }
+  return answers;
+}
+
+function byTest(by: SearchedLog['by'], isOne: (name: string) => boolean): false | RowTest {
+  if (by === undefined) return false;
+  const asked = memoized(isOne);
+  return (_piece, _at, row) => asked(by(row));
+}
+
+/** Memoizes a predicate over a small set of strings. */
+function memoized(ask: (text: string) => boolean): (text: string | undefined) => boolean {
+  const answers = new Map<string, boolean>();
+  return (text) => {
+    if (text === undefined) return false;
+    let answer = answers.get(text);
+    if (answer === undefined) answers.set(text, (answer = ask(text)));
+    return answer;
+  };
+}
+
+function streamTest(
+  { name, streamOf }: SearchedLog,
+  vocabulary: Vocabulary,
+  isOne: (name: string) => boolean,
+): boolean | RowTest {
+  const isOther = name !== undefined && isOne(name);
+  const answers = answersOf(vocabulary, vocabulary.startNumbers, (number) => {
+    const stream = vocabulary.start(number)?.stream;
+    return stream !== undefined && isOne(stream);
+  });
+  if (streamOf === undefined && answers === undefined && !isOther) return false;
+  const asked = memoized(isOne);
+  return ({ reboots }, at, row) => {
+    const number = reboots[at] ?? 0;
+    if (vocabulary.start(number)?.stream !== undefined) return answers?.[number] === 1;
+    const stream = streamOf?.(row);
+    return stream === undefined ? isOther : asked(stream);
+  };
+}
+
+/** False if the vocabulary has none of these reboot counters. */
+export function startTest(vocabulary: Vocabulary, counters: readonly bigint[]): false | RowTest {
+  const answers = answersOf(vocabulary, vocabulary.startNumbers, (number) => {
+    const counter = vocabulary.start(number)?.counter;
+    return counter !== undefined && counters.includes(counter);
+  });
+  return answers !== undefined && (({ reboots }, at) => answers[reboots[at] ?? 0] === 1);
+}
+
+/** The numeric columns to compare. */
+interface Columns {
+  readonly sequence?: true;
+  readonly session?: true;
+  /** Under any of the key labels. */
+  readonly keys?: true;
+}
+
+const allColumns: Columns = { sequence: true, session: true, keys: true };
+
+function numberTest(
+  table: EventTable,
+  shape: Shape,
+  wanted: readonly ExactNumber[],
+  asked: Columns,
+): boolean | RowTest {
+  const { facts, sequenceHigh, sessionHigh, wideKeys } = shape;
+  const hasSequence = asked.sequence === true && (facts.has & Has.sequence) !== 0;
+  const hasSession = asked.session === true && (facts.has & Has.session) !== 0;
+  const keys =
+    asked.keys === true
+      ? [shape.privateKey, shape.publicKey, shape.key].filter((place) => place >= 0)
+      : [];
+  if (!hasSequence && !hasSession && keys.length === 0) return false;
+  if (sequenceHigh >= 0 || sessionHigh >= 0 || wideKeys) {
+    // Slow path for the rare numbers wider than 32 bits.
+    return (_piece, _at, row) => {
+      let isThere =
+        (hasSequence && wanted.includes(table.exactSequence(row) ?? NaN)) ||
+        (hasSession && wanted.includes(table.exactSession(row) ?? NaN));
+      if (keys.length > 0) {
+        table.visitKeys(row, (handle) => {
+          isThere ||= wanted.includes(handle);
+        });
+      }
+      return isThere;
+    };
+  }
+  const [first, ...others] = wanted;
+  const more = new Set(others);
+  const isOne = (number: number | undefined): boolean =>
+    number === first || (more.size > 0 && more.has(number ?? NaN));
+  const [one = -1, two = one, three = two] = keys;
+  return ({ sequences, sessions, extras, extrasAt }, at) => {
+    if (hasSequence && isOne(sequences[at])) return true;
+    if (hasSession && isOne(sessions[at])) return true;
+    if (one < 0) return false;
+    const place = extrasAt[at] ?? 0;
+    return isOne(extras[place + one]) || isOne(extras[place + two]) || isOne(extras[place + three]);
+  };
+}
+
+/** Whether a stream passes a search's `hsm:` terms. */
+export function mayFindIn({ terms }: Search, stream: string): boolean {
+  return terms.every(
+    ({ isNot, wanted }) =>
+      wanted.kind !== 'hsm' || wanted.values.some((value) => isHsm(stream, value)) !== isNot,
+  );
+}

@@ -1,0 +1,95 @@
+import * as l10n from '@vscode/l10n';
+import { HumanError } from '../../sources/humanError';
+import type { Cluster, LogSource, StreamName } from '../../sources/logSource';
+import type { TimeRange } from '../../sources/timeRange';
+import { type CommandArgs, type Option, exitCodes } from '../command';
+import { matchExitCode } from '../inputOptions';
+import type { Io } from '../io';
+import { clusterOf, complain, sourceOf, namedStreams, requestedStreams } from './connectionOptions';
+import { EventPrinter } from './eventPrinter';
+import { timeRangeOf } from './timeOption';
+
+export const streamsOption: Option = {
+  value: 'NAME',
+  about: () => l10n.t('only this stream; can be repeated (default: all)'),
+  multiple: true,
+};
+
+/** The resolved options of `fetch` and `tail`. */
+export interface EventRequest {
+  readonly source: LogSource;
+  readonly cluster: Cluster;
+  readonly range: TimeRange;
+  readonly printer: EventPrinter;
+  /** The `--stream` values; empty means all streams. */
+  readonly named: readonly string[];
+  /** The named streams, or else all current ones. */
+  streams(signal: AbortSignal): Promise<readonly StreamName[]>;
+}
+
+/**
+ * @param now Unix ms
+ * @param since the default start in Unix ms; if omitted, the start of the log
+ * @throws HumanError if the connection options are unusable
+ */
+export async function resolveEventRequest(
+  words: CommandArgs,
+  io: Io,
+  now: number,
+  signal: AbortSignal,
+  since?: number,
+): Promise<EventRequest> {
+  const source = await sourceOf(words, io, signal);
+  const cluster = clusterOf(words.words[0] ?? '');
+  const range = timeRangeOf(words, now, since);
+  return {
+    source,
+    cluster,
+    range,
+    printer: new EventPrinter(io, words),
+    named: namedStreams(words),
+    streams: (signal) => requestedStreams(words, source, cluster, range.from, signal),
+  };
+}
+
+export interface CommandResult {
+  /** Whether everything requested could be read. */
+  readonly isWhole: boolean;
+  readonly hasMatch: boolean;
+}
+
+function exitCodeOf(words: CommandArgs, { isWhole, hasMatch }: CommandResult): number {
+  if (words.values['exit-code'] !== true) return isWhole ? exitCodes.done : exitCodes.found;
+  return matchExitCode(hasMatch, isWhole);
+}
+
+/**
+ * Runs a command until it ends or is interrupted, prints any error and returns the exit code.
+ * @param run receives the controller that an interrupt aborts
+ */
+export async function untilInterrupted(
+  words: CommandArgs,
+  io: Io,
+  run: (stopping: AbortController) => Promise<CommandResult>,
+): Promise<number> {
+  const stopping = new AbortController();
+  const stop = (): void => stopping.abort();
+  const ends = io.onInterrupt(stop);
+  try {
+    return exitCodeOf(words, await run(stopping));
+  } catch (error) {
+    const isInterrupted = stopping.signal.aborted && !(error instanceof HumanError);
+    complain(
+      io,
+      isInterrupted
+        ? new HumanError(l10n.t('Interrupted before anything was read.'), undefined, {
+            cause: error,
+          })
+        : error,
+    );
+    return exitCodeOf(words, { isWhole: false, hasMatch: false });
+  } finally {
+    ends();
+    stop();
+  }
+}

@@ -1,0 +1,177 @@
+import * as l10n from '@vscode/l10n';
+import type { Description } from '../audit/describe/description';
+import { printable, quoted } from '../audit/text/printable';
+import { ClientFailures } from '../client/clientFailures';
+import { decodeClientLines } from '../client/lines/decodeClientLine';
+import { describeClientFailure } from '../client/describeClientFailure';
+import { describeClientLine, describeClientCode } from '../client/lines/describeClientLine';
+import { type Command, exitCodes } from './command';
+import type { Io } from './io';
+import { readErrorMessage } from '../sources/files/readErrors';
+import { describeOpcode } from '../audit/describe/describeName';
+import { opcodeByName } from '../audit/reference/opcodes';
+import { responseByCode, responseByText } from '../audit/reference/responses';
+import { pkcs11ByCode, pkcs11ByName } from '../client/reference/pkcs11Codes';
+import { opcodeName } from '../audit/cloudwatchSearch/opcodeInput';
+
+export const explain: Command = {
+  name: 'explain',
+  operands: 'CODE|TEXT…',
+  options: {},
+  summary: () => l10n.t('explain a code or log line, and what to do about it'),
+  about: () =>
+    l10n.t(
+      'Explains what codes, messages and opcodes mean, what usually causes them and what to do. TEXT is one or more lines of a client SDK log or an audit log, in quotes; - reads it from standard input. Given several lines, it explains each distinct failure once.',
+    ),
+  exits: () => [
+    l10n.t('an explanation was printed'),
+    l10n.t('a code, or all of the text, is unknown'),
+    l10n.t('the text could not be read, or the arguments are invalid'),
+  ],
+  validate: ({ words }) =>
+    words.length === 0
+      ? l10n.t('specify a code or some text; - reads the text from standard input')
+      : undefined,
+  async run({ words }, io) {
+    if (words.every(isCode)) return explainCodes(words, io);
+    const text = words.join(' ');
+    const explained = new ExplainedText();
+    try {
+      await explained.read(text === '-' ? linesOf(io.read(text)) : text.split(/\r?\n/));
+    } catch (error) {
+      complain(io, readErrorMessage(error, text));
+      return exitCodes.failed;
+    }
+    const { descriptions } = explained;
+    await io.write(descriptions.map(descriptionText).join('\n'));
+    if (descriptions.length > 0) return exitCodes.done;
+    complain(
+      io,
+      l10n.t('nothing in this text was recognised. Pass the whole log line, or just the code.'),
+    );
+    return exitCodes.found;
+  },
+};
+
+async function explainCodes(words: readonly string[], io: Io): Promise<number> {
+  const known = words.map(describeCode);
+  const paragraphs = known.flat().map(descriptionText);
+  if (known.some((descriptions) => descriptions.length > 1)) {
+    paragraphs.push(
+      l10n.t(
+        'The meaning depends on where the number appears. A PKCS #11 code follows “returning” or a CKR_ name; an HSM code follows “Response”, “Internal error code” or “Cfm… returned”; an opcode follows its name.\n',
+      ),
+    );
+  }
+  await io.write(paragraphs.join('\n'));
+  const unknown = words.filter((_, index) => known[index]?.length === 0);
+  for (const word of unknown) {
+    complain(io, l10n.t('{0} is not a known code. Try the whole log line.', quoted(word)));
+  }
+  return unknown.length === 0 ? exitCodes.done : exitCodes.found;
+}
+
+function complain(io: Io, sentence: string): void {
+  io.complain(`cloudhsm-logs: explain: ${sentence}\n`);
+}
+
+async function* linesOf(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<string> {
+  const decoder = new TextDecoder();
+  let line = '';
+  for await (const chunk of chunks) {
+    const [first = '', ...others] = decoder.decode(chunk, { stream: true }).split('\n');
+    line += first;
+    for (const next of others) {
+      yield line;
+      line = next;
+    }
+  }
+  yield line;
+}
+
+/** Explains the failures in a text or, if there are none, everything it recognises. */
+class ExplainedText {
+  private readonly failures = new ClientFailures();
+  private readonly others = new Map<string, Description>();
+
+  get descriptions(): readonly Description[] {
+    const failed = this.failures.all.map(describeClientFailure);
+    return failed.length > 0 ? failed : [...this.others.values()];
+  }
+
+  async read(lines: AsyncIterable<string> | Iterable<string>): Promise<void> {
+    let before: string | undefined;
+    let at = 0;
+    let next = 0;
+    const add = (line: string, following: string): void => {
+      if (at === next) next += this.failures.add(line, following, at);
+      at++;
+      for (const one of describeLine(line)) this.others.set(one.title, one);
+    };
+    for await (const line of lines) {
+      if (before !== undefined) add(before, line);
+      before = line;
+    }
+    if (before !== undefined) add(before, '');
+  }
+}
+
+/** Describes the opcodes and client messages in a line. */
+function describeLine(line: string): readonly Description[] {
+  const opcodes = line.match(/\bCN_\w+/g) ?? [];
+  const descriptions = decodeClientLines(line).flatMap((one) => describeClientLine(one) ?? []);
+  return [...opcodes.flatMap(describeCode), ...descriptions];
+}
+
+function descriptionText({ title, sentences, facts, link }: Description): string {
+  const lines = [
+    ...sentences,
+    ...facts.map(([name, value]) => `${name}: ${value}`),
+    ...(link === undefined ? [] : [link]),
+  ];
+  return [title, ...lines.map((line) => `  ${line}`)]
+    .map((line) => `${printable(line, 1024)}\n`)
+    .join('');
+}
+
+const printedNumber = /^(?:0x[\da-f]{1,16}|\d{1,20})$/i;
+const printedName = /^(?:CKR|RET|ERR|CN)_\w+$/i;
+
+/** Whether a word looks like a code or is a known one. */
+function isCode(word: string): boolean {
+  return printedNumber.test(word) || printedName.test(word) || describeCode(word).length > 0;
+}
+
+/** Every meaning of a code: as a PKCS #11 return value, an HSM response and an opcode. */
+function describeCode(word: string): readonly Description[] {
+  const number = printedNumber.test(word) ? BigInt(word) : undefined;
+  const name = word.toUpperCase();
+  const returned = number === undefined ? pkcs11ByName(name) : pkcs11ByCode(number);
+  const response = number === undefined ? responseByText(name) : responseByCode(number);
+  const opcode = opcodeByName(opcodeName(word));
+  return [
+    ...(returned === undefined
+      ? []
+      : [describeClientCode({ set: 'pkcs11', ...numbered(returned) })]),
+    ...(response === undefined ? [] : [describeClientCode({ set: 'hsm', ...numbered(response) })]),
+    ...(opcode === undefined ? [] : [describeNamedOpcode(opcode)]),
+  ];
+}
+
+function numbered({ name, code: value }: { readonly name: string; readonly code?: bigint }): {
+  readonly name: string;
+  readonly code: number | undefined;
+} {
+  return { name, code: value === undefined ? undefined : Number(value) };
+}
+
+function describeNamedOpcode({
+  name,
+  code: value,
+}: {
+  readonly name: string;
+  readonly code?: bigint;
+}): Description {
+  const printed = value === undefined ? name : `${name} (0x${value.toString(16)})`;
+  return { title: l10n.t('Opcode {0}', printed), ...describeOpcode({ name, code: value }) };
+}

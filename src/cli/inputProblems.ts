@@ -1,0 +1,315 @@
+import * as l10n from '@vscode/l10n';
+import { skippedRecordsMessage } from '../audit/containers/notes/readingNotes';
+import {
+  irregularEvents,
+  irregularityMessage,
+  type Irregularity,
+} from '../audit/event/irregularity';
+import { isInUtf16, isOtherEncoding, otherEncodingMessage } from '../audit/text/otherEncoding';
+import { countLineEnds } from '../audit/text/linePlaces';
+import { printable } from '../audit/text/printable';
+import { withoutSecrets } from '../audit/text/secrets';
+import { exitCodes } from './command';
+import type { FileBatch } from './input/eventBatch';
+import { DamagedFile } from './input/openedBatches';
+import type { Io } from './io';
+import { OutOfMemory } from './memory';
+import { ChangedFile } from '../sources/files/fileBytes';
+import { readErrorMessage } from '../sources/files/readErrors';
+
+/** The start of a raw event, or of a JSON record that holds one. */
+const ofOtherForm = /Time\s*:\s*\d\d\/\d\d\/\d\d|^\s*\{.*"(?:opcode|message|@message)"\s*:/;
+
+/** A JSON record directly below an event, which was parsed as one of the event's lines. */
+const recordBelow = /\n.*usecs:\d{16}\\[nr]|\n\{.*"(?:opcode|message|@message)"\s*:/;
+
+/** A file name for messages. */
+export function shownName(file: string): string {
+  if (file === '') return '""';
+  return file === '-' ? l10n.t('standard input') : printable(file);
+}
+
+interface FileState {
+  events: number;
+  /** The number of places with stray text, and how many of them the batches list. */
+  places: number;
+  named: number;
+  skipped: number;
+  firstLine: number | undefined;
+  firstText: string;
+  failed: boolean;
+  /** Irregular events by kind: their count and the line of the first. */
+  readonly doubts: Map<Irregularity, { count: number; readonly line: number | undefined }>;
+  /** Why parts of the file could not be read. */
+  readonly unread: string[];
+}
+
+/** The result of reading a file, for reports. */
+export interface FileResult {
+  readonly file: string;
+  readonly events: number;
+  /**
+   * The number of places with stray text. `firstLine` is the 1-based line of the first, if known.
+   */
+  readonly places: number;
+  readonly firstLine: number | undefined;
+  /** The start of the first stray text. Untrusted. */
+  readonly firstText: string;
+  /** Records that declare that they hold no events. */
+  readonly skipped: number;
+  /** Why parts of the file could not be read; empty if all of it was. */
+  readonly unread: readonly string[];
+}
+
+/** Collects problems with input files, prints them and derives the exit code. */
+export class InputProblems {
+  private readonly files = new Map<string, FileState>();
+  /** Maps a file to the folder operand in which it was found. */
+  private readonly folders = new Map<string, string>();
+  private highest: number = exitCodes.done;
+
+  constructor(private readonly io: Io) {}
+
+  begin(file: string): void {
+    this.state(file);
+  }
+
+  read(file: string, given: FileBatch): void {
+    const { whole: batch = given } = given;
+    const state = this.state(file);
+    state.events += batch.length;
+    const [first] = batch.strayTexts;
+    if (first !== undefined && state.named === 0) {
+      state.firstLine = first.line;
+      state.firstText = first.text;
+    }
+    state.places += batch.strayPlaces;
+    state.named += batch.strayTexts.length;
+    state.skipped += batch.skipped;
+    const other = batch.strayTexts.find(({ text }) => isOtherEncoding(text));
+    if (other !== undefined) this.otherEncoding(file, other.line);
+    const events = batch.strayTexts.find(({ text }) => ofOtherForm.test(text));
+    if (events !== undefined) this.otherForm(file, events.line);
+    const isBeginning = state.events === batch.length;
+    for (const { row, doubt: own } of irregularEvents(batch.log.table)) {
+      // Output of `tail` starts in the middle of an event.
+      const isCut = isBeginning && row === 0 && Number.isNaN(batch.time(row));
+      const doubt = own === 'no-command' && isCut && state.events > 1 ? 'cut-beginning' : own;
+      const known = state.doubts.get(doubt);
+      const { line } = batch.origin(row).source ?? {};
+      if (known !== undefined) known.count++;
+      else state.doubts.set(doubt, { count: 1, line });
+      if (own !== 'other-text') continue;
+      const text = batch.eventText(row);
+      const below = text.search(recordBelow);
+      if (below >= 0) this.otherForm(file, line && line + countLineEnds(text, 0, below + 1));
+      // UTF-16 embedded in other text is reported by the file reader.
+      if (isInUtf16(text)) this.otherEncoding(file, line);
+    }
+  }
+
+  /** Reports a file that changes format partway through. */
+  private otherForm(file: string, line: number | undefined): void {
+    if (this.state(file).failed) return;
+    const sentence =
+      line === undefined
+        ? l10n.t(
+            'events in it are in another form than its beginning, and are not read. Save each form as a file of its own.',
+          )
+        : l10n.t(
+            'from line {0} on there are events in another form than before, which are not read. Save each form as a file of its own.',
+            line,
+          );
+    this.failed(file, new DamagedFile([sentence]));
+  }
+
+  /** Reports a file that changes encoding partway through. */
+  private otherEncoding(file: string, line: number | undefined): void {
+    this.failed(file, new DamagedFile([otherEncodingMessage(line)]));
+  }
+
+  /**
+   * Reports a file that could not be read completely.
+   * @throws OutOfMemory, which is not the file's fault
+   */
+  failed(file: string, error: unknown): void {
+    if (error instanceof OutOfMemory) throw error;
+    const state = this.state(file);
+    state.failed = true;
+    this.raise(exitCodes.failed);
+    const reasons = error instanceof DamagedFile ? error.notes : [readUpTo(state, error, file)];
+    for (const reason of reasons) {
+      state.unread.push(reason);
+      this.say(file, reason);
+    }
+  }
+
+  /**
+   * Reports a file that changed after it was indexed.
+   * @throws any error other than a `ChangedFile`
+   */
+  changed(error: unknown): void {
+    if (!(error instanceof ChangedFile)) throw error;
+    this.failed(error.path, new DamagedFile([error.message]));
+  }
+
+  /**
+   * Reports irregular events. One that could not be parsed counts as a read failure.
+   * @param shown the kinds that the output already shows
+   */
+  reportIrregularities(shown: readonly Irregularity[] = []): void {
+    for (const [file, { doubts, events }] of this.files) {
+      for (const [doubt, { count, line }] of doubts) {
+        // Newer firmware and log collectors add their own labels.
+        if (shown.includes(doubt) || (doubt === 'other-label' && count * 4 > events)) continue;
+        if (doubt === 'no-command') this.raise(exitCodes.failed);
+        this.say(file, irregularityMessage(doubt, count, line));
+      }
+    }
+  }
+
+  get events(): number {
+    let sum = 0;
+    for (const { events } of this.files.values()) sum += events;
+    return sum;
+  }
+
+  get fileResults(): readonly FileResult[] {
+    return Array.from(this.files, ([file, state]) => ({ file, ...state }));
+  }
+
+  foundIn(folder: string, file: string): void {
+    this.folders.set(file, folder);
+  }
+
+  /** Reports a file that was given twice. */
+  again(file: string): void {
+    this.say(file, l10n.t('this file is named twice; it is read once.'));
+  }
+
+  /** Reports the skipped files of a folder, since they might be logs. */
+  leftOut(folder: string, files: readonly string[]): void {
+    const [first = ''] = files;
+    this.say(
+      folder,
+      files.length === 1
+        ? l10n.t(
+            '{0} in it is skipped: it is hidden, or the permission test of an S3 export.',
+            shownName(first),
+          )
+        : l10n.t(
+            '{0} files in it are skipped: they are hidden, or the permission test of an S3 export. The first is {1}.',
+            files.length,
+            shownName(first),
+          ),
+    );
+  }
+
+  say(file: string, sentence: string): void {
+    this.io.complain(`cloudhsm-logs: ${shownName(file)}: ${printable(sentence, 2048)}\n`);
+  }
+
+  raise(code: number): void {
+    this.highest = Math.max(this.highest, code);
+  }
+
+  /**
+   * Reports files with no events or with stray text.
+   * @param saysBetween whether the output already shows stray text
+   * @returns the exit code
+   */
+  end(saysBetween: boolean): number {
+    const eventless = new Map<string, string[]>();
+    for (const [file, state] of this.files) {
+      const skipped = skippedRecordsMessage(state.skipped);
+      if (skipped !== undefined) this.say(file, skipped);
+      if (state.events > 0) {
+        if (!saysBetween && state.places > 0) this.say(file, strayTextMessage(state));
+        if (saysBetween && state.places > state.named) this.say(file, unlistedTextMessage(state));
+      } else if (!state.failed) {
+        this.raise(exitCodes.found);
+        const name = this.folders.get(file) ?? file;
+        const others = eventless.get(name);
+        if (others === undefined) eventless.set(name, [file]);
+        else others.push(file);
+      }
+    }
+    for (const [name, files] of eventless) this.sayEventless(name, files);
+    return this.highest;
+  }
+
+  /** One message per folder, since it may hold many files that are not logs. */
+  private sayEventless(name: string, files: readonly string[]): void {
+    const [first = ''] = files;
+    if (files.length === 1) {
+      this.say(
+        first,
+        l10n.t('there is no audit event in it. Check that it is a CloudHSM audit log.'),
+      );
+      return;
+    }
+    this.say(
+      name,
+      l10n.t(
+        'there is no audit event in {0} of its files. The first is {1}. Check that none of them is a CloudHSM audit log; “summary” names them all.',
+        files.length,
+        shownName(first),
+      ),
+    );
+  }
+
+  private state(file: string): FileState {
+    let state = this.files.get(file);
+    if (state === undefined) {
+      state = {
+        events: 0,
+        places: 0,
+        named: 0,
+        skipped: 0,
+        firstLine: undefined,
+        firstText: '',
+        failed: false,
+        doubts: new Map(),
+        unread: [],
+      };
+      this.files.set(file, state);
+    }
+    return state;
+  }
+}
+
+function readUpTo({ events }: FileState, error: unknown, file: string): string {
+  const reason = readErrorMessage(error, file);
+  return events === 0
+    ? reason
+    : l10n.t('it could be read only up to its event {0}: {1}', events, reason);
+}
+
+export function strayTextMessage({
+  places,
+  firstLine,
+  firstText,
+}: Omit<FileResult, 'file'>): string {
+  const shown = printable(withoutSecrets(firstText), 60);
+  if (places === 1) {
+    return firstLine === undefined
+      ? l10n.t('text in it is no audit event and is left out: “{0}”.', shown)
+      : l10n.t('text on line {0} is no audit event and is left out: “{1}”.', firstLine, shown);
+  }
+  return firstLine === undefined
+    ? l10n.t('text in {0} places is no audit event and is left out, first “{1}”.', places, shown)
+    : l10n.t(
+        'text in {0} places is no audit event and is left out, first on line {1}: “{2}”.',
+        places,
+        firstLine,
+        shown,
+      );
+}
+
+function unlistedTextMessage({ places, named }: FileState): string {
+  return l10n.t(
+    'text in {0} places is not an audit event; only the first {1} are shown. “summary” counts all of it.',
+    places,
+    named,
+  );
+}

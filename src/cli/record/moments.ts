@@ -1,0 +1,49 @@
+import * as l10n from '@vscode/l10n';
+import { isoMicroseconds } from '../../audit/time/moments';
+import { quoted } from '../../audit/text/printable';
+import { ambiguousTimeMessage } from '../../audit/time/ambiguousTimes';
+import { parseMoment } from '../../audit/time/timeInput';
+import { type CommandArgs, type Option, stringValue } from '../command';
+import { localClock } from '../localClock';
+import { alignedTable } from '../../audit/report/alignedTable';
+import type { RecordTable } from '../../audit/report/recordTable';
+import { styled } from '../colours';
+import type { Io } from '../io';
+
+export function momentOption(about: () => string): Option {
+  return { value: 'TIME', about };
+}
+
+/** Validates options that take a time. */
+export function validateMoments(words: CommandArgs, names: readonly string[]): string | undefined {
+  for (const name of names) {
+    const text = stringValue(words, name);
+    if (text === undefined || parseMoment(text, Date.now()) !== undefined) continue;
+    const doubt = ambiguousTimeMessage(text);
+    return doubt === undefined
+      ? l10n.t(
+          '--{0} {1} is not a time. Use 2026-03-12, 2026-03-12T03:12:07Z, 3d or seconds since 1970.',
+          name,
+          quoted(text),
+        )
+      : `--${name}: ${doubt}`;
+  }
+  return undefined;
+}
+
+/** Formats Unix µs as UTC or local time. */
+export function formatMoment(usecs: number, isLocal = false): string {
+  const local = isLocal ? localClock(usecs) : undefined;
+  return local ?? isoMicroseconds(BigInt(Math.trunc(usecs))) ?? String(usecs);
+}
+
+export function tableText(
+  table: RecordTable,
+  io: Pick<Io, 'hasColours'>,
+  isLocal: boolean,
+): string {
+  return alignedTable(table, {
+    time: (usecs) => formatMoment(usecs, isLocal),
+    heading: (title) => styled(io, 'bold', title),
+  });
+}

@@ -1,0 +1,69 @@
+import { clientOutcome } from '../clientFailures';
+import { perSample, type ClientLine } from '../lines/clientLine';
+import type { ClientPiece } from './clientPiece';
+import { explanationOf } from '../lines/describeClientLine';
+
+/**
+ * Limits on kinds, in total and per group (level, outcome and explanation). Further lines share a
+ * mixed kind.
+ */
+const maxKinds = 8192;
+const maxOfGroup = 512;
+
+interface Group {
+  readonly kinds: Map<string, number>;
+  mixed?: number;
+}
+
+/** Assigns kind numbers across a whole log. */
+export class ClientKinds {
+  readonly samples: ClientLine[] = [];
+  readonly mixed = new Set<number>();
+  private readonly groups = new Map<string, Group>();
+
+  /** The kind of each row of a piece. */
+  of(piece: ClientPiece): Uint32Array {
+    const kinds = new Uint32Array(piece.length);
+    const known = new Int32Array(piece.samples.length).fill(-1);
+    for (let row = 0; row < piece.length; row++) {
+      const own = piece.kinds[row] ?? 0;
+      let kind = known[own] ?? -1;
+      if (kind < 0) {
+        kind = this.ofRow(piece, row);
+        if (!piece.isMixed(own)) known[own] = kind;
+      }
+      kinds[row] = kind;
+    }
+    return kinds;
+  }
+
+  private ofRow(piece: ClientPiece, row: number): number {
+    const keys = keysOf(piece.sample(row));
+    let group = this.groups.get(keys.group);
+    if (group === undefined) this.groups.set(keys.group, (group = { kinds: new Map() }));
+    const key = `${piece.key(row)}${keys.kind}`;
+    const known = group.kinds.get(key);
+    if (known !== undefined) return known;
+    if (group.kinds.size < maxOfGroup && this.samples.length < maxKinds) {
+      group.kinds.set(key, this.samples.length);
+      return this.add(piece.line(row));
+    }
+    group.mixed ??= this.add({ ...piece.line(row), hsm: undefined, key: undefined });
+    this.mixed.add(group.mixed);
+    return group.mixed;
+  }
+
+  private add(line: ClientLine): number {
+    // Cloned, because its strings may be slices that keep a very long line in memory.
+    return this.samples.push(structuredClone({ ...line, isSample: true })) - 1;
+  }
+}
+
+const keysOf = perSample((line) => {
+  const name = explanationOf(line)?.fact.name;
+  const words = name === undefined ? '' : line.message.replace(/\b\d+\b/g, '#');
+  return {
+    group: `${line.kind} ${line.level} ${clientOutcome(line)} ${name}`,
+    kind: JSON.stringify([line.hsm, line.codes, words]),
+  };
+});

@@ -1,0 +1,100 @@
+import type { ClientLine } from '../lines/clientLine';
+import { decodeClientLine } from '../lines/decodeClientLine';
+import type { LinePattern } from './linePattern';
+import { textOf } from './rowTexts';
+
+/** Special values of `Hole.from`, shared with assembly/client.ts. */
+const Put = { end: -1, line: -2, offset: -3 } as const;
+
+/** Sentinels that locate the line number and the offset in the output. */
+const marks = { line: 918_273_645_546_301, offset: 918_273_645_546_302 } as const;
+
+/** The maximum output of a template, in bytes. */
+export const maxPrintedLength = 1 << 15;
+
+/** Bytes of the output that differ from line to line, and where they come from. */
+interface Hole {
+  readonly at: number;
+  readonly from: number;
+  length: number;
+}
+
+const encoder = new TextEncoder();
+
+/**
+ * Learns from a formatter how the lines of a pattern are printed. The varying bytes are numbered from 1, and trial n
+ * changes those whose number has bit n set. The trials in which a byte of the output changes then spell the number of
+ * the byte that it is a copy of.
+ *
+ * @param zoneMs how far the printed times are ahead of UTC: the template expects a line's time in that zone
+ * @returns the template for assembly/client.ts; undefined if the output is no copy
+ */
+export function lineTemplate(
+  pattern: LinePattern,
+  zoneMs: number,
+  print: (line: ClientLine, lineNumber: number, offset: number) => string,
+): readonly (Uint8Array | Int32Array)[] | undefined {
+  const printed = (bytes: Uint8Array): Uint8Array => {
+    const line = decodeClientLine(textOf(bytes));
+    const time = line.time === undefined ? undefined : line.time + pattern.zoneMs - zoneMs;
+    return encoder.encode(print({ ...line, time }, marks.line, marks.offset));
+  };
+  const input = trial(pattern, 0);
+  const output = printed(input);
+  if (output.length > maxPrintedLength) return undefined;
+  const numbers = new Uint16Array(output.length);
+  for (let bit = 1; bit <= pattern.varying.length; bit *= 2) {
+    const other = printed(trial(pattern, bit));
+    if (other.length !== output.length) return undefined;
+    for (let at = 0; at < output.length; at++) {
+      if (other[at] !== output[at]) numbers[at] = (numbers[at] ?? 0) | bit;
+    }
+  }
+  const holes: Hole[] = [];
+  for (let at = 0; at < output.length; at++) {
+    if (numbers[at] === 0) continue;
+    const from = pattern.varying[(numbers[at] ?? 0) - 1]?.at;
+    if (from === undefined || input[from] !== output[at]) return undefined;
+    const last = holes.at(-1);
+    // Merge digits and their separators, as in a time, into one copy.
+    const isNext =
+      last !== undefined && at - last.at === from - last.from && at <= last.at + last.length + 1;
+    if (isNext && input[from - 1] === output[at - 1]) last.length = at + 1 - last.at;
+    else holes.push({ at, from, length: 1 });
+  }
+  return encoded(
+    output,
+    [...holes, ...markHoles(output)].sort((one, other) => one.at - other.at),
+  );
+}
+
+function trial({ bytes, varying }: LinePattern, bit: number): Uint8Array {
+  const line = bytes.slice();
+  varying.forEach(({ at, is }, index) => {
+    line[at] = (is === 'tens' ? 0x30 : 0x31) + Math.sign((index + 1) & bit);
+  });
+  return line;
+}
+
+/**
+ * Takes the last match: the source is printed after the message, which could contain a sentinel.
+ */
+function markHoles(output: Uint8Array): readonly Hole[] {
+  const text = new TextDecoder('latin1').decode(output);
+  return (['line', 'offset'] as const).flatMap((name) => {
+    const mark = String(marks[name]);
+    const at = text.lastIndexOf(mark);
+    return at < 0 ? [] : { at, from: Put[name], length: mark.length };
+  });
+}
+
+function encoded(output: Uint8Array, holes: readonly Hole[]): readonly (Uint8Array | Int32Array)[] {
+  let done = 0;
+  return [...holes, { at: output.length, from: Put.end, length: 0 }].flatMap(
+    ({ at, from, length }) => {
+      const text = output.subarray(done, at);
+      done = at + length;
+      return [Int32Array.of(text.length, from, length), text];
+    },
+  );
+}

@@ -1,0 +1,77 @@
+import { perSample, type ClientLine } from '../lines/clientLine';
+import type { ClientPiece } from '../indexing/clientPiece';
+import { isFailedRecord } from '../lines/describeClientLine';
+
+/** Where and when a client log mentions something. */
+export interface Mention {
+  /** From 0. */
+  readonly line: number;
+  /** Unix ms on the client's clock. */
+  readonly time: number | undefined;
+}
+
+/** The limit on addresses, and on keys. */
+const most = 200;
+/** The lines of one failure are written within this many ms. */
+const sameFailureMs = 20;
+
+/**
+ * Collects the addresses, keys and failed logins that can be linked to the audit log. No public
+ * source maps PKCS #11 sessions, object handles or node numbers to it.
+ */
+export class ClientMentions {
+  /** The first mention of each. */
+  readonly addresses = new Map<string, Mention>();
+  /** The last failure with each key handle. */
+  readonly keys = new Map<string, Mention>();
+  private readonly logins: (Mention & { readonly time: number })[] = [];
+
+  /** @param wanted by row; 0 skips the row */
+  addPiece(piece: ClientPiece, wanted?: Uint8Array): void {
+    const matters = piece.samples.map(
+      (sample) =>
+        (sample.hsm !== undefined && !this.addresses.has(sample.hsm)) ||
+        (isFailedRecord(sample) && (sample.key !== undefined || isFailedLogin(sample))),
+    );
+    for (let row = 0; row < piece.length; row++) {
+      if (matters[piece.kinds[row] ?? 0] !== true || wanted?.[row] === 0) continue;
+      this.add(piece.sample(row), piece.lineNumber(row) - 1, piece.time(row), piece.key(row));
+    }
+  }
+
+  /** @param decoded the line, or a sample that differs only in time and key */
+  add(decoded: ClientLine, line: number, time = decoded.time, key = decoded.key): void {
+    const { hsm } = decoded;
+    if (hsm !== undefined && !this.addresses.has(hsm) && this.addresses.size < most) {
+      this.addresses.set(hsm, { line, time });
+    }
+    if (!isFailedRecord(decoded)) return;
+    if (key !== undefined && (this.keys.size < most || this.keys.has(key)))
+      this.keys.set(key, { line, time });
+    if (time === undefined || !isFailedLogin(decoded)) return;
+    if (Math.abs(time - (this.logins.at(-1)?.time ?? Infinity)) > sameFailureMs)
+      this.logins.push({ line, time });
+  }
+
+  /** Oldest first. */
+  get failedLogins(): readonly (Mention & { readonly time: number })[] {
+    return this.logins.toSorted((one, other) => one.time - other.time);
+  }
+}
+
+/** Unknown user, wrong password, wrong role. */
+const refusals: readonly (number | undefined)[] = [157, 163, 206];
+
+/**
+ * Whether an HSM refused a login. One that fails in the library, such as a repeated login, leaves
+ * no audit event.
+ */
+const isFailedLogin = perSample(
+  ({ message, codes }) =>
+    /Incorrect authentication credentials|AccountLockedException/.test(message) ||
+    codes.some(({ set, code, name }) =>
+      set === 'hsm'
+        ? refusals.includes(code)
+        : name === 'CKR_PIN_INCORRECT' || name === 'CKR_PIN_LOCKED',
+    ),
+);

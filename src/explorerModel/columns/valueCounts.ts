@@ -1,0 +1,157 @@
+import { categoryOf } from '../../audit/event/category';
+import { OutcomeCode } from '../../audit/event/outcome';
+import type { EventColumns } from './eventColumns';
+import type { EventKind } from './eventKinds';
+import { keepMarked, markedAmong, markedPlaces } from './eventMarks';
+import { inBatches } from '../../audit/batches';
+
+export type CountedField = 'is' | 'by' | 'user' | 'what' | 'hsm' | 'opcode' | 'key';
+
+/** Only the most frequent keys are listed. */
+const maxKeys = 1000;
+
+/** Event counts by kind and by key. */
+export interface KindCounts {
+  readonly kinds: Uint32Array;
+  readonly keys: Uint32Array;
+  /** The places of the failed events, ascending. */
+  readonly failures: Uint32Array;
+}
+
+export function* countKinds(events: EventColumns): Generator<undefined, KindCounts, undefined> {
+  const counts = yield* countBy(events, events.length, addUp);
+  const hasFailed = Uint8Array.from(events.kinds.all, ({ facts }) =>
+    Number(facts.ended === OutcomeCode.failure),
+  );
+  const { columns, length } = events;
+  const failed = new Uint8Array(length).fill(1);
+  yield* inBatches(0, length, (from, to) => keepMarked(failed, columns.kinds, hasFailed, from, to));
+  return { ...counts, failures: yield* markedPlaces(failed) };
+}
+
+/**
+ * Counts the matching events.
+ * @param all the counts of all events
+ * @param known the places of the matches in any order, if already computed
+ */
+export function* countFound(
+  events: EventColumns,
+  all: KindCounts,
+  found: Uint8Array,
+  known?: Uint32Array,
+): Generator<undefined, KindCounts, undefined> {
+  const places = known ?? (yield* markedPlaces(found));
+  const counts = yield* countBy(events, places.length, (sums, column, from, to) =>
+    addUpAt(sums, column, places.subarray(from, to)),
+  );
+  return { ...counts, failures: markedAmong(found, all.failures) };
+}
+
+function* countBy(
+  events: EventColumns,
+  length: number,
+  add: typeof addUp,
+): Generator<undefined, Omit<KindCounts, 'failures'>, undefined> {
+  const kinds = new Uint32Array(events.kinds.all.length);
+  const keys = new Uint32Array(events.named.length);
+  yield* inBatches(0, length, (from, to) => {
+    add(kinds, events.columns.kinds, from, to);
+    add(keys, events.columns.keys, from, to);
+  });
+  events.named.spread(keys);
+  return { kinds, keys };
+}
+
+export function addUp(sums: Uint32Array, column: Uint32Array, from: number, to: number): void {
+  for (let place = from; place < to; place++) {
+    const number = column[place] ?? 0;
+    sums[number] = (sums[number] ?? 0) + 1;
+  }
+}
+
+function addUpAt(sums: Uint32Array, column: Uint32Array, places: Uint32Array): void {
+  const { length } = places;
+  for (let at = 0; at < length; at++) {
+    const number = column[places[at] ?? 0] ?? 0;
+    sums[number] = (sums[number] ?? 0) + 1;
+  }
+}
+
+const outcomes: Readonly<Record<number, string>> = {
+  [OutcomeCode.success]: 'ok',
+  [OutcomeCode.failure]: 'failed',
+  [OutcomeCode.unknown]: 'unknown',
+};
+
+function valuesIn(
+  { facts, who, user, target, hsm }: EventKind,
+  field: Exclude<CountedField, 'key'>,
+): Iterable<string | undefined> {
+  switch (field) {
+    case 'is':
+      return [outcomes[facts.ended]];
+    case 'by':
+      return [who];
+    case 'user':
+      return new Set([who, user, target]);
+    case 'what':
+      return [facts.opcode === undefined ? undefined : categoryOf(facts.opcode)];
+    case 'hsm':
+      return [hsm];
+    case 'opcode':
+      return [facts.opcode];
+  }
+}
+
+/** A field's values, most frequent first. `all` also counts those not listed. */
+export interface CountedValues {
+  readonly values: readonly (readonly [value: string, count: number])[];
+  readonly all: number;
+}
+
+export function countsOf(
+  { kinds, named }: EventColumns,
+  counts: KindCounts,
+  field: CountedField,
+): CountedValues {
+  if (field === 'key') {
+    const { numbers, all } = mostFrequent(counts.keys);
+    const values = numbers.map((number) => {
+      const [handle = 0] = named.handles(number);
+      return [String(handle), counts.keys[number] ?? 0] as const;
+    });
+    return { values, all };
+  }
+  const found = new Map<string, number>();
+  counts.kinds.forEach((count, number) => {
+    const kind = kinds.all[number];
+    if (count === 0 || kind === undefined) return;
+    for (const value of valuesIn(kind, field)) {
+      if (value !== undefined) found.set(value, (found.get(value) ?? 0) + count);
+    }
+  });
+  const values = [...found].sort(([, one], [, other]) => other - one);
+  return { values, all: values.length };
+}
+
+/** The most frequent key numbers, and how many occur at all. Skips 0, which means no key. */
+function mostFrequent(counts: Uint32Array): { readonly numbers: number[]; readonly all: number } {
+  let all = 0;
+  let least = 1;
+  let numbers: number[] = [];
+  const sort = (): void => {
+    numbers.sort((one, other) => (counts[other] ?? 0) - (counts[one] ?? 0) || one - other);
+    numbers = numbers.slice(0, maxKeys);
+  };
+  for (let number = 1; number < counts.length; number++) {
+    const count = counts[number] ?? 0;
+    if (count > 0) all++;
+    if (count < least) continue;
+    numbers.push(number);
+    if (numbers.length < maxKeys * 4) continue;
+    sort();
+    least = (counts[numbers.at(-1) ?? 0] ?? 0) + 1;
+  }
+  sort();
+  return { numbers, all };
+}

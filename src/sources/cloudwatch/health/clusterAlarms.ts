@@ -1,0 +1,109 @@
+import type { AlarmType } from '@aws-sdk/client-cloudwatch';
+import {
+  alarmTimesFromHistory,
+  type AlarmChange,
+  type AlarmTime,
+} from '../../clusterHealth/alarms';
+import { clusterId, type ClusterAlarm } from '../../clusterHealth/healthSource';
+import { HumanError } from '../../humanError';
+import type { Cluster } from '../../logSource';
+import type { TimeRange } from '../../timeRange';
+import { collectItems, pages } from '../calls/pagination';
+import type { ServiceClient } from '../calls/serviceClient';
+import { awsErrorOf } from '../errors/awsErrorKind';
+import { alarmOf, logAlarmOf, compositeAlarmsOf, alarmChange } from './alarmResponses';
+import type { MetricsApi } from './metricsApi';
+
+/** Concurrent history requests, well below the quota of 20 per second. */
+const historiesAtOnce = 6;
+/** CloudWatch's maximum page size for alarms and history items. */
+const maxRecords = 100;
+
+/** Reads a cluster's alarms and their history. */
+export class ClusterAlarms {
+  constructor(private readonly cloudWatch: ServiceClient<MetricsApi>) {}
+
+  async of(cluster: Cluster, signal?: AbortSignal): Promise<readonly ClusterAlarm[]> {
+    const types = ['MetricAlarm', 'CompositeAlarm'] as const;
+    try {
+      return await this.ofTypes(cluster, [...types, 'LogAlarm'], signal);
+    } catch (error) {
+      // The region may not support log alarms yet.
+      const isUnknownType =
+        error instanceof HumanError && awsErrorOf(error.cause).name.startsWith('Validation');
+      if (!isUnknownType) throw error;
+      return this.ofTypes(cluster, types, signal);
+    }
+  }
+
+  async times(
+    alarms: readonly ClusterAlarm[],
+    range: TimeRange,
+    signal?: AbortSignal,
+  ): Promise<readonly AlarmTime[]> {
+    // An alarm on several metrics is listed once per metric.
+    const distinct = [...new Map(alarms.map((one) => [one.name, one])).values()];
+    const times: (readonly AlarmTime[])[] = [];
+    const left = distinct.entries();
+    const read = async (): Promise<void> => {
+      for (const [index, alarm] of left) {
+        // No history is needed if the last change precedes the range.
+        const needsHistory = alarm.changed === undefined || alarm.changed >= range.from;
+        const changes = needsHistory ? await this.changes(alarm, range, signal) : [];
+        times[index] = alarmTimesFromHistory(alarm, changes, range);
+      }
+    };
+    await Promise.all(Array.from({ length: historiesAtOnce }, read));
+    return times.flat();
+  }
+
+  private async ofTypes(
+    cluster: Cluster,
+    types: readonly AlarmType[],
+    signal: AbortSignal | undefined,
+  ): Promise<readonly ClusterAlarm[]> {
+    const request = { AlarmTypes: [...types], MaxRecords: maxRecords };
+    const responses = await collectItems(
+      pages(
+        'NextToken',
+        (place) =>
+          this.cloudWatch.call({ operation: 'DescribeAlarms' }, signal, (api) =>
+            api.describeAlarms({ ...request, ...place }, signal),
+          ),
+        (answer) => [answer],
+      ),
+    );
+    const id = clusterId(cluster);
+    const alarms = responses.flatMap(({ MetricAlarms = [], LogAlarms = [] }) => [
+      ...MetricAlarms.flatMap((alarm) => alarmOf(alarm, id)),
+      ...LogAlarms.flatMap((alarm) => logAlarmOf(alarm, cluster.logGroup)),
+    ]);
+    const composite = responses.flatMap(({ CompositeAlarms = [] }) => CompositeAlarms);
+    return [...alarms, ...compositeAlarmsOf(composite, alarms)];
+  }
+
+  private async changes(
+    { name, type }: ClusterAlarm,
+    { from, to }: TimeRange,
+    signal: AbortSignal | undefined,
+  ): Promise<readonly AlarmChange[]> {
+    const request = {
+      AlarmName: name,
+      AlarmTypes: [type ?? ('MetricAlarm' as const)],
+      HistoryItemType: 'StateUpdate' as const,
+      StartDate: new Date(from),
+      EndDate: new Date(to),
+      MaxRecords: maxRecords,
+    };
+    return collectItems(
+      pages(
+        'NextToken',
+        (place) =>
+          this.cloudWatch.call({ operation: 'DescribeAlarmHistory' }, signal, (api) =>
+            api.describeAlarmHistory({ ...request, ...place }, signal),
+          ),
+        ({ AlarmHistoryItems = [] }) => AlarmHistoryItems.flatMap(alarmChange),
+      ),
+    );
+  }
+}

@@ -1,0 +1,82 @@
+import assert from 'node:assert/strict';
+import { readBytes } from '../../../../fixtures/containers/readBytes';
+import { recordForms } from '../../../../fixtures/containers/recordForms';
+import { sampleEvents } from '../../../../fixtures/containers/storedEvents';
+
+const events = sampleEvents(1, 4).filter(({ message }) => message.startsWith('Time'));
+const stored = events.map(({ message }) => message);
+const log = stored.map((message) => `${message}\n`).join('');
+
+const found = (text: string): string => `\u001b[01;31m\u001b[K${text}\u001b[m\u001b[K`;
+const sign = (text: string): string => `\u001b[36m\u001b[K${text}\u001b[m\u001b[K`;
+
+/** As `jq -C` colours JSON. */
+const coloured = (json: string): string =>
+  json.replace(
+    /"(?:[^"\\]|\\.)*"|[[\]{},:]/g,
+    (token) => `\u001b[${token.startsWith('"') ? '0;32' : '1;39'}m${token}\u001b[0m`,
+  );
+
+describe('a log that a tool has coloured', () => {
+  for (const [what, text] of Object.entries({
+    'words that grep has found': log.replaceAll('CN_LOGIN', found('CN_LOGIN')),
+    'parts of words': log.replaceAll(/(?<=Opcode\s*: CN_)\w/g, found('$&')),
+    'labels, in the codes of other tools': log.replace(
+      /^Response/gm,
+      '\u001b[1mResponse\u001b[22m',
+    ),
+    'the name of a file and the line before each line': log.replace(
+      /^(?=.)/gm,
+      `\u001b[35m\u001b[Ka.log\u001b[m\u001b[K${sign(':')}`,
+    ),
+  })) {
+    it(`gives the events as they are stored: ${what}`, () => {
+      const whole = readBytes(text);
+      assert.deepEqual(
+        whole.records.map(({ message }) => message),
+        stored,
+      );
+      assert.equal(whole.reading.foreignCount, 0);
+      assert.deepEqual(readBytes(text, [60, 1]).records, whole.records);
+    });
+  }
+
+  it('is read in any form of JSON, and says where each event stands', () => {
+    for (const { title, write } of recordForms.filter(
+      ({ container }) => container === 'log-events',
+    )) {
+      const text = coloured(write(events) as string);
+      const { records } = readBytes(text);
+      assert.deepEqual(
+        records.map(({ message }) => message),
+        stored,
+        title,
+      );
+      for (const { source, message } of records) {
+        const place = text.slice(source!.offset, source!.offset + source!.length);
+        assert.equal(JSON.parse(place), message);
+        assert.equal(text.slice(0, source!.offset).split('\n').length, source!.line);
+      }
+    }
+  });
+
+  it('says what it takes out of names, which somebody may have typed', () => {
+    const name = /^User Name\s*: (\w+)/m.exec(log)?.[1] ?? '';
+    const { records, reading } = readBytes(log.replaceAll(name, found(name)));
+    assert.deepEqual(
+      records.map(({ message }) => message),
+      stored,
+    );
+    assert.equal(reading.foreignCount, 2 * (log.split(name).length - 1));
+    assert.match(reading.foreign[0]?.text ?? '', /^\u001b\[01;31m/); // eslint-disable-line no-control-regex -- such
+  });
+
+  it('is none where a user has such a name', () => {
+    const name = /^User Name\s*: (\w+)/m.exec(log)?.[1] ?? '';
+    for (const typed of [found(name), `\u001b[31m${name}x\u001b[0m`]) {
+      const { container, records } = readBytes(log.replace(name, typed) + log);
+      assert.equal(container, 'raw');
+      assert.ok(records.some(({ message }) => message.includes(typed)));
+    }
+  });
+});

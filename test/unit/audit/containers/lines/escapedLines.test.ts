@@ -1,0 +1,101 @@
+import assert from 'node:assert/strict';
+import { readBytes } from '../../../../fixtures/containers/readBytes';
+
+/** A login with an attacker-controlled user name. */
+const login = (name: string): string =>
+  [
+    'Time: 03/12/26 03:12:07.140812, usecs:1773285127140812',
+    'Sequence No : 0x1',
+    'Opcode : CN_LOGIN (0xd)',
+    'Response : 0:HSM Return: SUCCESS',
+    `User Name : ${name}`,
+    'User Type : CN_CRYPTO_USER (1)',
+  ].join('\n');
+
+const names = [
+  'CORP\\nancy',
+  'CORP\\\\nancy',
+  'CORP\\ted',
+  'CORP\\r\\n',
+  'a#b',
+  'x\\nSequence No : 0x2',
+  '{\\"op_code\\": 1',
+];
+
+const once = (text: string): string => JSON.stringify(text).slice(1, -1);
+const header = 'Mar 12 03:12:07 collector cloudhsm[12]: ';
+const syslog = (text: string): string => header + text.replaceAll('\n', '#012');
+
+const messages = (content: string): readonly string[] =>
+  readBytes(content).records.map(({ message }) => message);
+
+describe('events on a line each', () => {
+  it('count a byte beside them that is no character as one', () => {
+    const other = Buffer.from('caf\xe9\xe9\xe9\n', 'latin1');
+    const { records, reading } = readBytes(Buffer.concat([other, Buffer.from(syslog(login('a')))]));
+    assert.deepEqual([records.length, reading.foreignBytes], [1, other.length]);
+  });
+
+  for (const name of names) {
+    it(`keep the user ${name}, and a log with its line ends stays one`, () => {
+      const event = login(name);
+      const log = `${event}\n${event}\n`;
+      assert.equal(readBytes(log).container, 'raw');
+      assert.deepEqual(messages(log), [event, event]);
+      for (const write of [once, (text: string) => once(once(text)), syslog]) {
+        const lines = `${write(event)}\n${write(event)}\n`;
+        assert.equal(readBytes(lines).container, 'escaped-lines');
+        assert.deepEqual(messages(lines), [event, event]);
+      }
+    });
+  }
+
+  it('have any line ends and blanks', () => {
+    const event = login('alice');
+    for (const write of [once, (text: string) => once(once(text)), syslog]) {
+      const line = write(event);
+      assert.deepEqual(messages(`${line}\r${line}\r`), [event, event]);
+      const wide = messages(`${line}\n${line}\n`.replaceAll(' ', '\u00a0'));
+      assert.deepEqual(
+        wide.map((message) => message.replaceAll('\u00a0', ' ')),
+        [event, event],
+      );
+    }
+  });
+
+  it('let no user name begin another event in a string of JSON', () => {
+    const event = login(`x\\n${once(login('y'))}`);
+    for (const line of [once(event), once(once(event))]) assert.deepEqual(messages(line), [event]);
+  });
+
+  it('are read in the messages of other containers too', () => {
+    const event = login('CORP\\nancy');
+    assert.deepEqual(messages(JSON.stringify({ log: `${once(event)}\n` })), [event]);
+  });
+
+  it('let no user name begin another event in syslog', () => {
+    const time = 'Time: 03/12/26 03:12:08.140812, usecs:1773285128140812#012Sequence No : 0x2';
+    for (const before of ['', '#012', ' ', '#011', 'hsm-abcdefghijk ', '2026-03-12T03:12:07Z ']) {
+      const lines = syslog(login(`x#012${before}${time}`));
+      assert.equal(messages(lines).length, 1, before);
+    }
+  });
+
+  it('are no form of a log whose first event has its line ends', () => {
+    const event = login('a');
+    const content = `${event}\n\n${once(event)}\n`;
+    assert.equal(readBytes(content).container, 'raw');
+  });
+
+  it('stand between other lines of syslog, which are told', () => {
+    const event = login('a');
+    const other = 'Mar 12 03:12:07 collector sshd[7]: closed';
+    const { records, notes } = readBytes(`${other}\n${syslog(event)}\r\n${other}\n`);
+    assert.deepEqual(
+      records.map(({ message, source }) => [message, source?.line]),
+      [[event, 2]],
+    );
+    const places = notes.map((note) => 'place' in note && note.place?.line);
+    assert.deepEqual(places, [1, 3]);
+  });
+});

@@ -1,0 +1,66 @@
+import assert from 'node:assert/strict';
+import { readBytes } from '../../../../fixtures/containers/readBytes';
+import { recordForms } from '../../../../fixtures/containers/recordForms';
+import { sampleEvents } from '../../../../fixtures/containers/storedEvents';
+
+const events = sampleEvents(1, 4);
+const stored = events.map(({ message }) => message);
+
+/** Each tool's prefix for a given line number. */
+const prefixes: Readonly<Record<string, (line: number) => string>> = {
+  'a file’s name by grep': () => 'logs/a.jsonl:',
+  'a number by grep': (line) => `${line}:`,
+  'a service by docker compose': () => 'collector-1  | ',
+  'a header by syslog': (line) =>
+    `Mar 12 03:12:${String(line % 60).padStart(2, '0')} host app[7]: `,
+  'a header with data by syslog': () => '<134>1 2026-03-12T03:12:07Z host app 7 - [x@1 a="b"] ',
+  'a time and a tag by Fluentd': () => '2026-03-12 03:12:07 +0000\thsm.audit\t',
+  'a sign by a mail': () => '> ',
+};
+
+describe('JSON with something before each line', () => {
+  for (const [what, prefix] of Object.entries(prefixes)) {
+    it(`is read in any form, and says where each event stands: ${what}`, () => {
+      for (const { title, write, reread } of recordForms) {
+        const inside = write(events).toString();
+        if (!/^[{[]/.test(inside) || reread === undefined) continue;
+        let line = 0;
+        const text = inside.replace(/^(?=.)/gm, () => prefix(++line));
+        const { records, reading } = readBytes(text);
+        assert.deepEqual(
+          records.map(({ message }) => message),
+          stored,
+          title,
+        );
+        assert.deepEqual([reading.foreignCount, reading.damagedCount], [0, 0], title);
+        assert.deepEqual(readBytes(text, [900, 1]).records, records, title);
+        const bytes = Buffer.from(text);
+        for (const { source, message } of records) {
+          const { offset, length, line: its } = source!;
+          assert.equal(reread(bytes.subarray(offset, offset + length).toString()), message);
+          assert.equal(bytes.subarray(0, offset).toString('latin1').split('\n').length, its);
+        }
+      }
+    });
+  }
+
+  it('is of the HSM that its record names, else of the one before its line', () => {
+    const [message] = stored;
+    const text = [
+      `hsm-aaaaaaaaaaa.jsonl:${JSON.stringify({ timestamp: 1, message })}`,
+      `hsm-bbbbbbbbbbb.jsonl:${JSON.stringify({ timestamp: 1, message })}`,
+      `hsm-bbbbbbbbbbb.jsonl:${JSON.stringify({ message, logStreamName: 'hsm-ccccccccccc' })}`,
+    ].join('\n');
+    assert.deepEqual(
+      readBytes(text, undefined, { stream: 'hsm-ddddddddddd' }).records.map(({ stream }) => stream),
+      ['hsm-aaaaaaaaaaa', 'hsm-bbbbbbbbbbb', 'hsm-ccccccccccc'],
+    );
+  });
+
+  it('is none where a user has such a name', () => {
+    const name = JSON.stringify({ timestamp: 1, message: stored[0] });
+    const text = stored.filter((message) => message.includes('User Name')).join('\n\n');
+    const { container } = readBytes(text.replace(/(?<=User Name\s*: ).+/, name));
+    assert.equal(container, 'raw');
+  });
+});

@@ -1,0 +1,132 @@
+import assert from 'node:assert/strict';
+import { gunzipSync } from 'node:zlib';
+import { RecordTemplates } from '../../../../../src/audit/containers/records/recordTemplates';
+import { decodeEvent } from '../../../../../src/audit/event/decodeEvent';
+import { csvHeader, csvLine } from '../../../../../src/audit/export/csv';
+import type { EventOrigin } from '../../../../../src/audit/export/exportedEvent';
+import { ndjsonLine } from '../../../../../src/audit/export/ndjson';
+import { seededRandom } from '../../../../fixtures/sample/random';
+import { changedLog } from '../../../../fixtures/changedLog';
+import { readBytes, type ReadBytes } from '../../../../fixtures/containers/readBytes';
+import { flatObject, recordForms } from '../../../../fixtures/containers/recordForms';
+import type { StoredEvent } from '../../../../fixtures/containers/storedEvents';
+import { mutated } from '../../../../fuzz/mutatedLog';
+
+interface Form {
+  readonly title: string;
+  readonly write: (events: readonly StoredEvent[]) => string | Uint8Array;
+}
+
+function exported(
+  title: string,
+  head: string,
+  line: (event: ReturnType<typeof decodeEvent>, text: string, origin: EventOrigin) => string,
+): Form {
+  return {
+    title,
+    write: (events) =>
+      head +
+      events
+        .map(({ message, stream }, index) => {
+          const event = decodeEvent(message, { kind: 'audit', start: 0, end: message.length });
+          const source = { file: 'a.log', line: 9 * index, offset: 300 * index, length: 299 };
+          return line(event, message, { stream, source });
+        })
+        .join(''),
+  };
+}
+
+const forms: readonly Form[] = [
+  ...recordForms.filter(({ container }) => ['log-events', 'csv', 'messages'].includes(container)),
+  exported('our JSON lines', '', (...event) => `${ndjsonLine(...event)}\n`),
+  exported('our CSV', csvHeader(), csvLine),
+  exported('our JSON lines with other times in some, in any order', '', (event, text, origin) => {
+    const line = ndjsonLine(event, text, origin);
+    const number = origin.source?.line ?? 0;
+    const changed = number % 7 === 0 ? line.replace(/(?<="time":"20..-..-..T)../, '23') : line;
+    const members = Object.entries(JSON.parse(changed) as object);
+    return `${JSON.stringify(Object.fromEntries(number % 5 === 0 ? members.reverse() : members))}\n`;
+  }),
+  exported('our JSON lines with their success alone', '', (event, text, origin) => {
+    const { time, opcode, user, response } = JSON.parse(ndjsonLine(event, text, origin)) as {
+      readonly [member: string]: unknown;
+      readonly response?: { readonly success?: boolean };
+    };
+    return `${JSON.stringify({ time, opcode, user, success: response?.success })}\n`;
+  }),
+  exported('our CSV with a word for nothing, which may be a name', csvHeader(), (...event) => {
+    const line = csvLine(...event).replace(/,(?=[,\r])/g, ',NULL');
+    return (event[2].source?.line ?? 0) % 7 === 0
+      ? line.replace(/[^,]+(?=,CN_CRYPTO_USER)/, 'NULL')
+      : line;
+  }),
+  {
+    title: 'JSON lines with a short number before the message',
+    write: (events) =>
+      events
+        .map(({ message }, index) => `${JSON.stringify({ timestamp: 9900 + index, message })}\n`)
+        .join(''),
+  },
+  {
+    title: 'flat JSON of a forwarder',
+    write: (events) => events.map((event) => `${JSON.stringify(flatObject(event))}\n`).join(''),
+  },
+];
+
+/** Reads with or without templates, and counts the bytes that templates handled. */
+function read(
+  content: Uint8Array,
+  hasTemplates: boolean,
+): { readonly found: ReadBytes; readonly known: number } {
+  const { prototype } = RecordTemplates;
+  const own = Object.getOwnPropertyDescriptor(prototype, 'give')!;
+  const give = own.value as RecordTemplates['give'];
+  let known = 0;
+  prototype.give = function (seen, from, output) {
+    if (!hasTemplates) return from;
+    const to = give.call(this, seen, from, output);
+    known += to - from;
+    return to;
+  };
+  try {
+    const found = readBytes(content, [1 << 16], { gunzip: (bytes) => gunzipSync(bytes) });
+    return { found, known };
+  } finally {
+    Object.defineProperty(prototype, 'give', own);
+  }
+}
+
+/** Events from two streams, some of them malformed. */
+function storedEvents(seed: number): readonly StoredEvent[] {
+  return changedLog(1000, seed)
+    .split('\n\n')
+    .filter((message) => message.startsWith('Time: '))
+    .map((message, index) => ({
+      message: index % 2 === 0 ? message : `${message}\n`,
+      stream: index % 5 === 0 ? 'hsm-zyxwvut7654' : 'hsm-abcdefghij2',
+      timestamp: 1_773_273_600_000 + 37 * index,
+    }));
+}
+
+/** Templates do not cover arrays of strings or arrays, or unknown member names. */
+const isUnknown = /query|rows|back to back|jq|forwarder|alone/;
+
+describe('records that are alike', () => {
+  for (const { title, write } of forms) {
+    it(`${title}: gives the same events and notes as each record alone, damaged anywhere`, () => {
+      const random = seededRandom(7);
+      const content = Buffer.from(write(storedEvents(21)) as string);
+      const { found, known } = read(content, true);
+      assert.deepEqual(found, read(content, false).found);
+      if (!isUnknown.test(title)) {
+        assert.ok(known > 0.2 * content.length, `${known} of ${content.length} bytes are alike`);
+      }
+      for (let round = 0; round < 3; round++) {
+        let text = content.toString('latin1');
+        for (let left = random.integer(1, 30); left > 0; left--) text = mutated(random, text);
+        const damaged = Buffer.from(text, 'latin1');
+        assert.deepEqual(read(damaged, true).found, read(damaged, false).found);
+      }
+    });
+  }
+});
