@@ -162,7 +162,7 @@ function reportedRows(
   const text = stringValue(words, 'where');
   if (text === undefined) return undefined;
   const now = Date.now() * 1000;
-  const last = Math.max(...streams.map((stream) => stream.last));
+  const last = streams.reduce((latest, stream) => Math.max(latest, stream.last), -Infinity);
   const clock = Number.isFinite(last) ? { ...clockOfNow(now), near: last, last } : clockOfNow(now);
   const search = parseSearch(text, clock);
   for (const { sentence } of search.faults) io.complain(`cloudhsm-logs: ${sentence}\n`);
