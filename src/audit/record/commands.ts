@@ -97,7 +97,7 @@ export interface CommandFacts {
   readonly isCertificate: boolean;
   readonly command: Command;
   readonly opcode: string;
-  /** A value of `Ended`. */
+  /** A value of `OutcomeCode`. */
   readonly ended: number;
   readonly responseCode: number | undefined;
   readonly userType: string | undefined;

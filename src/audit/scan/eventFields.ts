@@ -44,7 +44,7 @@ export interface EventFields {
   odd: number;
   /** Bits of `Bare`. */
   bare: number;
-  /** A value of `Ended`. */
+  /** A value of `OutcomeCode`. */
   ended: number;
 }
 

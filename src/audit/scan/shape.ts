@@ -15,7 +15,7 @@ export interface ShapeFacts {
   /** The response text after code and verdict; the whole response for a certificate event. */
   readonly responseText?: string | undefined;
   readonly timeFault?: TimeFault | undefined;
-  /** A value of `Ended`. */
+  /** A value of `OutcomeCode`. */
   readonly ended: number;
   /** Bits of `Has`. */
   readonly has: number;

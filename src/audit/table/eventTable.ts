@@ -87,7 +87,7 @@ export class EventTable {
     return this.shape(row)?.facts.isCertificate === true ? Kind.certificate : Kind.audit;
   }
 
-  /** A value of `Ended`. */
+  /** A value of `OutcomeCode`. */
   ended(row: number): number {
     return this.shape(row)?.facts.ended ?? 0;
   }
