@@ -45,7 +45,7 @@ function* checkStream(
   }
   const newestFirst = isNewestFirst(stream.starts);
   if (newestFirst) {
-    const row = Math.min(...stream.starts.map((start) => start.row(0)));
+    const row = stream.starts.reduce((first, start) => Math.min(first, start.row(0)), Infinity);
     findings.add('newest-first', row, sentences.newestFirst());
   }
   for (const one of numberings) {
