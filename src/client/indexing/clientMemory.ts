@@ -1,5 +1,5 @@
 import { compileWasm, instantiateWasm } from '../../audit/wasm';
-import { clientModule } from '../clientModule.d';
+import { clientModule } from '../clientModule';
 
 type Area = 'learned' | 'source' | 'output';
 
