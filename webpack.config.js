@@ -12,20 +12,20 @@ const { ThirdPartyNotices } = require('./scripts/thirdPartyNotices.cjs');
 /** A package under another licence ends the build. */
 const acceptedLicences = ['0BSD', 'Apache-2.0', 'BSD-2-Clause', 'BSD-3-Clause', 'ISC', 'MIT'];
 
-/** What is written in AssemblyScript, as the modules that scripts/assembly.mjs makes of it. */
+/** The modules that scripts/assembly.mjs compiles from AssemblyScript. */
 const assembled = ['audit/scan', 'audit/print', 'client'].map((folder) => ({
   request: new RegExp(`/${path.basename(folder)}Module$`),
   file: path.join(__dirname, `out/src/${folder}/${path.basename(folder)}Module.js`),
 }));
 execFileSync(process.execPath, ['scripts/assembly.mjs'], { cwd: __dirname, stdio: 'inherit' });
 
-/** What all bundles hold together; the last one writes it whole. */
+/** Collects the licences of all bundles; the last one writes the file. */
 const notices = new ThirdPartyNotices();
 const licensePlugin = () =>
   new LicensePlugin({
     additionalFiles: {
       'THIRD-PARTY-NOTICES.txt': (packages) => notices.with(packages),
-      // Node reads the nearest one at each start, to learn which modules these are: ours has 57 kB.
+      // Node parses the nearest package.json at start-up, and the real one is large.
       'package.json': () => JSON.stringify({ type: 'commonjs' }),
     },
     unacceptableLicenseTest: (licence) => !acceptedLicences.includes(licence),
@@ -37,7 +37,7 @@ const common = (mode) => ({
   // What loads on first use is a chunk, named by the `webpackChunkName` comment of its import().
   output: { path: path.join(__dirname, 'dist'), filename: '[name].js' },
   resolve: {
-    // Texts are given to it, never files, for which its build for Node loads a module at every start.
+    // Its Node build loads a module at start-up to read translation files, which we never pass.
     alias: { '@vscode/l10n$': require.resolve('@vscode/l10n/dist/browser.js') },
     extensions: ['.ts', '.js'],
     // The compiler wants the `.js` in an import().
@@ -62,7 +62,12 @@ const common = (mode) => ({
   optimization: {
     minimizer: [new MinimizerPlugin({ minify: MinimizerPlugin.swcMinify, extractComments: false })],
   },
-  performance: { hints: false },
+  // Any text file activates the extension, so one careless import in its entry would slow every window.
+  performance: {
+    hints: mode === 'production' && 'error',
+    assetFilter: (name) => name === 'extension.js',
+    maxAssetSize: 20_000,
+  },
   stats: 'errors-warnings',
 });
 
@@ -74,7 +79,7 @@ const node = ({ output, optimization, ...rest }, bench) => ({
   entry: {
     extension: './src/extension.ts',
     cli: './src/cli/main.ts',
-    // The program of the threads that index a file.
+    // The entry of the indexing threads.
     indexWorker: './src/sources/files/indexWorker.ts',
     // What `npm run bench` times as a whole process starts as quickly as the command line does.
     ...(bench && {
@@ -87,7 +92,7 @@ const node = ({ output, optimization, ...rest }, bench) => ({
     ...optimization,
     splitChunks: {
       chunks: 'async',
-      // What two chunks need stands in neither of them.
+      // Code that two chunks need is bundled once.
       cacheGroups: {
         default: false,
         defaultVendors: false,
@@ -104,7 +109,7 @@ const node = ({ output, optimization, ...rest }, bench) => ({
       'process.env.CLOUDHSM_LOGS_VERSION': JSON.stringify(version),
       'process.env.CLOUDHSM_SAMPLE_FOLDER': JSON.stringify('../sample'),
     }),
-    // Installed as `cloudhsm-logs`, the file itself has to say what runs it.
+    // Lets the installed `cloudhsm-logs` run directly.
     new webpack.BannerPlugin({ banner: '#!/usr/bin/env node', raw: true, test: /^cli\.js$/ }),
     licensePlugin(),
   ],

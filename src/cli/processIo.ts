@@ -3,11 +3,11 @@ import { statSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { createInterface } from 'node:readline/promises';
 import { LogSeries } from '../audit/table/indexLog';
+import { beginsClientLog } from '../client/indexing/clientIndex';
 import { byteChunks } from '../sources/files/byteChunks';
 import { openRawFile } from '../sources/files/indexedFile';
 import { logFiles } from '../sources/files/logFiles';
 import { openLog } from '../sources/files/openLog';
-import { beginsClientLog } from '../client/lines/looksLikeClientLog';
 import type { Interrupts } from './interrupts';
 import type { FileIdentity, Io } from './io';
 

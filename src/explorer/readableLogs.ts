@@ -2,7 +2,7 @@ import type { NamedLog } from '../audit/decoded/decodedView';
 import type { Search } from '../audit/search/search';
 import type { SearchedTime } from '../audit/search/searchTimes';
 import type { AuditLog } from '../audit/table/auditLog';
-import { beginsClientLog } from '../client/lines/looksLikeClientLog';
+import { beginsClientLog } from '../client/indexing/clientIndex';
 import type { ClientInput } from '../explorerModel/client/clientSelection';
 import type { Note, Action } from '../explorerModel/shown';
 

@@ -1,6 +1,8 @@
 import { lastNotAbove } from '../../audit/record/tables/columns';
 import type { LogText } from '../../audit/text/logText';
+import { looksLikeAuditLog } from '../../audit/text/looksLikeAuditLog';
 import { ClientFailures } from '../clientFailures';
+import { looksLikeClientLog } from '../lines/looksLikeClientLog';
 import { ClientKinds } from './clientKinds';
 import type { ClientLog } from '../clientLog';
 import { ClientMentions } from '../links/clientMentions';
@@ -133,4 +135,24 @@ class PartCursor {
 
 function hasRow({ firstRow, lineNumbers }: Part, row: number): boolean {
   return row >= firstRow && row < firstRow + lineNumbers.length;
+}
+
+/**
+ * Whether a text has audit events in any format. A user name in one could imitate a client line.
+ */
+export function hasEvents(text: string): boolean {
+  // A client's own message may name an opcode too.
+  return (
+    namesOpcode(text) && namesOpcode(text.replace(/^\d\S+ [A-Z]+ +\[\d+\] ThreadId\(.*/gm, ''))
+  );
+}
+
+function namesOpcode(text: string): boolean {
+  return text.includes('op_code') || (text.includes('CN_') && /opcode/i.test(text));
+}
+
+/** Whether a text begins as a client log, and not as an audit log. */
+export function beginsClientLog(head: string): boolean {
+  if (!looksLikeClientLog(head) || hasEvents(head)) return false;
+  return !/op.?code/i.test(head) || !looksLikeAuditLog(head);
 }

@@ -2,15 +2,11 @@ import * as l10n from '@vscode/l10n';
 import { openSync, statSync } from 'node:fs';
 import { damageNotes } from '../../audit/containers/notes/readingNotes';
 import { hostSlicing, inSlices } from '../../audit/slices';
-import { ClientIndex } from '../../client/indexing/clientIndex';
+import { ClientIndex, beginsClientLog, hasEvents } from '../../client/indexing/clientIndex';
 import type { ClientLog } from '../../client/clientLog';
 import type { ClientPiece } from '../../client/indexing/clientPiece';
 import { ClientReader } from '../../client/indexing/clientReader';
-import {
-  beginsClientLog,
-  hasEvents,
-  looksLikeClientLog,
-} from '../../client/lines/looksLikeClientLog';
+import { looksLikeClientLog } from '../../client/lines/looksLikeClientLog';
 import { textOf } from '../../client/indexing/rowTexts';
 import { HumanError } from '../humanError';
 import { ReopenedBytes } from './fileBytes';

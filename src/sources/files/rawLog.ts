@@ -7,7 +7,7 @@ import { Has, type ShapeFacts } from '../../audit/scan/shape';
 import type { EventTable } from '../../audit/table/eventTable';
 import { indexBytes } from '../../audit/table/indexLog';
 import { tallyOf } from '../../audit/table/pieceTally';
-import { beginsClientLog } from '../../client/lines/looksLikeClientLog';
+import { beginsClientLog } from '../../client/indexing/clientIndex';
 import { textEncoding } from './textEncoding';
 
 /**
