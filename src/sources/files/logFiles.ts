@@ -1,6 +1,7 @@
 import type { Dirent } from 'node:fs';
 import { readdir, readFile, stat } from 'node:fs/promises';
 import * as path from 'node:path';
+import { parseTree, type ParseError } from 'jsonc-parser';
 
 /** The file that an S3 export task writes to test its permissions. */
 const writeTest = 'aws-logs-write-test';
@@ -10,10 +11,15 @@ const alwaysBeside = ['events.ndjson', 'manifest.json', 'README.txt', 'SHA256SUM
 /** Includes the optional files. */
 const besidesEvidence = [...alwaysBeside, 'events.csv', 'report.html'];
 
+/** The top-level members of schemas/rules-1.schema.json. */
+const rulesMembers: ReadonlySet<unknown> = new Set(['$schema', 'rules', 'levels', 'exceptions']);
+/** Larger files are assumed to be logs, so that they are not read twice. */
+const maxRulesBytes = 1 << 18;
+
 /**
  * Expands a path to its files, recursively and sorted by name. From an evidence export, only the
- * logs are taken. An empty or unreadable folder is yielded itself, so that reading it reports the
- * error.
+ * logs are taken. Rules files in a folder are left out. An empty or unreadable folder is yielded
+ * itself, so that reading it reports the error.
  * @param onSkipped called for hidden files and S3 write tests
  * @param beside all paths given, since a shell expands `FOLDER/*` to every file of an evidence
  * export
@@ -49,7 +55,26 @@ async function* filesOf(
     if (entry.name === writeTest || entry.name.startsWith('.')) onSkipped?.(file);
     else if (entry.isDirectory()) yield* filesOf(file, onSkipped);
     // Links to folders could form a cycle.
-    else if (entry.isFile() || (entry.isSymbolicLink() && !(await isFolder(file)))) yield file;
+    else if (entry.isFile() || (entry.isSymbolicLink() && !(await isFolder(file)))) {
+      if (!(await isRulesFile(file))) yield file;
+    }
+  }
+}
+
+/** Whether a file holds audit rules and nothing else. */
+async function isRulesFile(file: string): Promise<boolean> {
+  if (!/\.jsonc?$/i.test(file)) return false;
+  try {
+    const stats = await stat(file);
+    if (!stats.isFile() || stats.size > maxRulesBytes) return false;
+    const text = await readFile(file, 'utf8');
+    if (!/"(?:rules|levels|exceptions)"/.test(text)) return false;
+    const errors: ParseError[] = [];
+    const root = parseTree(text.trimStart(), errors, { allowTrailingComma: true });
+    if (errors.length > 0 || root?.type !== 'object') return false;
+    return (root.children ?? []).every(({ children }) => rulesMembers.has(children?.[0]?.value));
+  } catch {
+    return false; // reading it as a log reports the error
   }
 }
 

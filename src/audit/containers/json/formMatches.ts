@@ -29,6 +29,7 @@ function find(value: JsonValue, isWhole: boolean, found: FormMatch[]): readonly 
   // A bare string in a damaged value may be truncated.
   if (!isWhole && value.type === 'string') return [];
   const { members } = value;
+  if (isRule(members)) return [];
   const formed = readForm(value, members);
   if (formed !== undefined) {
     found.push({ value, ...formed, inherited: {} });
@@ -37,6 +38,11 @@ function find(value: JsonValue, isWhole: boolean, found: FormMatch[]): readonly 
   return value.type === 'array'
     ? findInList(value, isWhole, found)
     : findInObject(members, isWhole, found);
+}
+
+/** A rule or exception from a rules file. Its conditions look like an event's fields. */
+function isRule(members: ReadonlyMap<string, JsonValue>): boolean {
+  return members.get('where')?.type === 'object' && (members.has('table') || members.has('rule'));
 }
 
 function findInList(list: JsonValue, isWhole: boolean, found: FormMatch[]): readonly RecordEntry[] {
