@@ -47,6 +47,7 @@ export function mayContinue(line: string): boolean {
 
 /** Decodes one of the records that `recordsIn` finds. */
 export function decodeRecord(text: string, next: string): ClientLine {
+  // Passwords go first, so that nothing built from a `ClientLine` can show one.
   const plain = withoutSecrets(text);
   const mark = plain.indexOf(threadMark);
   if (mark >= 0) {

@@ -30,7 +30,7 @@ export class LiveSession {
 
   /**
    * Waits for the next update.
-   * @returns undefined when the service has ended the session
+   * @returns undefined when the service has ended the session, as it does after three hours
    * @throws if the session broke
    */
   async next(): Promise<LiveUpdate | undefined> {
