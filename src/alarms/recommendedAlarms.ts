@@ -58,7 +58,7 @@ function notes({ hsmType, published }: WatchedCluster): readonly string[] {
       ? []
       : [
           l10n.t(
-            'Some alarms name the HSMs of today ({0}). Write them anew when an HSM is added, removed or replaced.',
+            'Some alarms name the current HSMs ({0}). Regenerate them when an HSM is added, removed or replaced.',
             hsms.join(', '),
           ),
         ]),

@@ -244,14 +244,14 @@ export class InputProblems {
     if (files.length === 1) {
       this.say(
         first,
-        l10n.t('there is no audit event in it. Check that it is a CloudHSM audit log.'),
+        l10n.t('there are no audit events in it. Check that it is a CloudHSM audit log.'),
       );
       return;
     }
     this.say(
       name,
       l10n.t(
-        'there is no audit event in {0} of its files. The first is {1}. Check that none of them is a CloudHSM audit log; “summary” names them all.',
+        'there are no audit events in {0} of its files. The first is {1}. Check that none of them is a CloudHSM audit log; “summary” names them all.',
         files.length,
         shownName(first),
       ),
@@ -293,13 +293,17 @@ export function strayTextMessage({
   const shown = printable(withoutSecrets(firstText), 60);
   if (places === 1) {
     return firstLine === undefined
-      ? l10n.t('text in it is no audit event and is left out: “{0}”.', shown)
-      : l10n.t('text on line {0} is no audit event and is left out: “{1}”.', firstLine, shown);
+      ? l10n.t('text in it is not an audit event and is left out: “{0}”.', shown)
+      : l10n.t('text on line {0} is not an audit event and is left out: “{1}”.', firstLine, shown);
   }
   return firstLine === undefined
-    ? l10n.t('text in {0} places is no audit event and is left out, first “{1}”.', places, shown)
+    ? l10n.t(
+        'text in {0} places is not an audit event and is left out, first “{1}”.',
+        places,
+        shown,
+      )
     : l10n.t(
-        'text in {0} places is no audit event and is left out, first on line {1}: “{2}”.',
+        'text in {0} places is not an audit event and is left out, first on line {1}: “{2}”.',
         places,
         firstLine,
         shown,

@@ -231,10 +231,10 @@ async function otherText(
     first ??= log.content.slice(offset, offset + length);
   }
   if (first === undefined) return [];
-  const sentence = l10n.t('this is no audit event: {0}', printable(first, 80));
+  const sentence = l10n.t('this is not an audit event: {0}', printable(first, 80));
   return places === 1
     ? [sentence]
-    : [sentence, l10n.t('More text is no audit event, in {0} places.', places - 1)];
+    : [sentence, l10n.t('More text is not an audit event, in {0} places.', places - 1)];
 }
 
 /** Builds a log from events extracted from a container. */

@@ -56,11 +56,11 @@ function checkTimes(kinds: EventKinds, findings: Findings): readonly number[] {
     kinds.rowsOf(faults.different),
     () =>
       l10n.t(
-        'The time in words and usecs are not the same moment. usecs is the one that counts; as far as is known an HSM prints both from one clock, so that most likely one of them was changed.',
+        'The date text and usecs disagree. usecs is the one that counts; as far as is known an HSM prints both from one clock, so most likely one of them was changed.',
       ),
     (count) =>
       l10n.t(
-        'The time in words and usecs are not the same moment in {0} events. So many are no change of single events: something rewrote the log, into another time zone for example.',
+        'The date text and usecs disagree in {0} events. That is too many for individual edits: something rewrote the log, into another time zone for example.',
         count,
       ),
     { field: 'time' },
@@ -72,11 +72,11 @@ function checkTimes(kinds: EventKinds, findings: Findings): readonly number[] {
     halves,
     () =>
       l10n.t(
-        'Only one of the two times of this event can be read, so that they cannot be compared. An HSM prints both; the other one was damaged or taken away.',
+        'Only one of the two times of this event can be read, so they cannot be compared. An HSM prints both; the other one was damaged or removed.',
       ),
     (count) =>
       l10n.t(
-        'Only one of the two times of {0} events can be read, so that they cannot be compared. An HSM prints both; so many were more likely changed by a tool than by hand.',
+        'Only one of the two times of {0} events can be read, so they cannot be compared. An HSM prints both; this many were more likely changed by a tool than by hand.',
         count,
       ),
     { field: 'time' },
@@ -115,7 +115,7 @@ function mismatch({ name, code }: Opcode, count: number): string {
   const words = [printable(name, 60), hex(code), count] as const;
   if (name === '') {
     return l10n.t(
-      'An opcode has no name; its number {0} is published as that of {1} (events that print it so: {2}). The name was lost or removed.',
+      'An opcode has no name; its number {0} is published as that of {1} (events affected: {2}). The name was lost or removed.',
       hex(code),
       opcodeByCode(code)?.name ?? '',
       count,
@@ -123,12 +123,12 @@ function mismatch({ name, code }: Opcode, count: number): string {
   }
   return expected === undefined
     ? l10n.t(
-        'The number {1} of {0} is published as that of {3} (events that print it: {2}). Firmware may have changed, or name or number was.',
+        'The number {1} of {0} is published as that of {3} (events affected: {2}). Firmware may have changed, or the name or number was edited.',
         ...words,
         opcodeByCode(code)?.name ?? '',
       )
     : l10n.t(
-        '{0} is printed with {1}, but is published with {3} (events that print it so: {2}). Firmware may have changed, or name or number was.',
+        '{0} is printed with {1}, but is published with {3} (events affected: {2}). Firmware may have changed, or the name or number was edited.',
         ...words,
         hex(expected),
       );
@@ -146,11 +146,11 @@ function checkResponses(kinds: EventKinds, findings: Findings): void {
     kinds.rowsOf(other),
     () =>
       l10n.t(
-        'The words of this response are published with another number. Firmware may have changed, or one of them was.',
+        'The text of this response is published with a different number. Firmware may have changed, or one of the two was edited.',
       ),
     (count) =>
       l10n.t(
-        'The words of the response are published with another number than that of {0} events. So many are no change of single events: firmware may have changed.',
+        'In {0} events the response text is published with a different number. That is too many for individual edits: firmware may have changed.',
         count,
       ),
     { field: 'response' },
@@ -160,11 +160,11 @@ function checkResponses(kinds: EventKinds, findings: Findings): void {
     kinds.rowsOf(wrong),
     () =>
       l10n.t(
-        'One of number and words of this response says that the command succeeded, the other one that it failed. As far as is known an HSM prints both of one result, so that most likely one of them was changed.',
+        'The number and text of this response disagree on whether the command succeeded. As far as is known an HSM prints both from one result, so most likely one of them was changed.',
       ),
     (count) =>
       l10n.t(
-        'Number and words of the response say the opposite of each other in {0} events. So many are no change of single events: a tool or a firmware writes them so.',
+        'The response number and text contradict each other in {0} events. That is too many for individual edits: a tool or firmware version writes them this way.',
         count,
       ),
     { field: 'response' },
@@ -181,11 +181,11 @@ function checkRoles(kinds: EventKinds, findings: Findings): void {
     kinds.rowsOf(wrong),
     () =>
       l10n.t(
-        'Name and number of this user type are published as those of different roles. One of them was changed, or the firmware is newer.',
+        'The name and number of this user type are published for different roles. One of them was changed, or the firmware is newer.',
       ),
     (count) =>
       l10n.t(
-        'Name and number of the user type are published as those of different roles in {0} events. So many are no change of single events: firmware may have changed.',
+        'The name and number of the user type are published for different roles in {0} events. That is too many for individual edits: firmware may have changed.',
         count,
       ),
     { field: 'userType' },
@@ -211,11 +211,11 @@ function checkCuts(
     kinds.rowsOf(repeating),
     () =>
       l10n.t(
-        'A label is here twice in one event. Either the first lines of the next event were lost, so that both seem one, or a line was added.',
+        'A label occurs twice in one event. Either the first lines of the next event were lost, merging the two, or a line was added.',
       ),
     (count) =>
       l10n.t(
-        'A label is twice in each of {0} events. So many are more likely written so by a tool than changed by hand.',
+        'A label occurs twice in each of {0} events. This many were more likely written that way by a tool than changed by hand.',
         count,
       ),
   );
@@ -225,7 +225,7 @@ function checkCuts(
       'cut-event',
       0,
       l10n.t(
-        'No event here has these lines, which an HSM prints in each: {0}. A tool has left them out, so that nothing that rests on them can be checked.',
+        'No event here has these lines, which an HSM prints in each: {0}. A tool has left them out, so nothing that depends on them can be checked.',
         missing.join(', '),
       ),
     );
@@ -240,18 +240,18 @@ function checkCuts(
     (row) =>
       atStart(row)
         ? l10n.t(
-            'The first event here lacks its beginning. A part of a file or of a page does that; in a complete export the text was cut or edited here.',
+            'The first event here lacks its beginning. That is normal for part of a file or page; in a complete export the text was cut or edited here.',
           )
         : atEnd(row)
           ? l10n.t(
-              'The last event here is not whole. A copy or a download that ended early does that, or a log that is still being written.',
+              'The last event here is incomplete. A copy or download may have ended early, or the log is still being written.',
             )
           : l10n.t(
-              'This event is not whole: a line that the others have is missing, or the end of one. The text was cut or edited here.',
+              'This event is incomplete: a line that the others have is missing or truncated. The text was cut or edited here.',
             ),
     (count) =>
       l10n.t(
-        '{0} events are not whole: lines that the others have are missing, or their ends. So many are more likely left out by a tool than cut by hand.',
+        '{0} events are incomplete: lines that the others have are missing or truncated. This many were more likely left out by a tool than cut by hand.',
         count,
       ),
   );
@@ -269,7 +269,7 @@ function checkAdditions(added: readonly AddedLine[], findings: Findings): void {
       ),
     (count) =>
       l10n.t(
-        '{0} events have lines that no event of their command has. So many are more likely written by a tool than added by hand.',
+        '{0} events have lines that no event of their command has. This many were more likely written by a tool than added by hand.',
         count,
       ),
   );
@@ -292,12 +292,12 @@ function checkEnds(
     const last = lastOf.get(others.length === 0 ? first?.stream : table.stream(row));
     if (last === undefined || !isLater(table, last, row)) {
       const sentence = l10n.t(
-        'The log of this HSM ends here. It is normal for an HSM that was deleted; whether it was deleted or failed, CloudTrail tells (DeleteHsm).',
+        'The log of this HSM ends here. It is normal for an HSM that was deleted; CloudTrail (DeleteHsm) shows whether it was deleted or failed.',
       );
       findings.add('end-marker', row, sentence, { field: 'opcode' });
     } else {
       const sentence = l10n.t(
-        'Events with a higher number follow this end marker. Nothing public says when an HSM goes on after it; several logs in one text look so too.',
+        'Events with a higher number follow this end marker. No public source says when an HSM continues after it; concatenated logs also look like this.',
       );
       findings.add('events-after-end', row, sentence, { field: 'opcode', related: last });
     }

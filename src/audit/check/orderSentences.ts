@@ -24,7 +24,7 @@ export function gap(missing: bigint, before: bigint, after: bigint): string {
 
 export function lateStart(sequence: bigint, missing: bigint): string {
   return l10n.t(
-    'The first event here is {0}: {1} earlier ones of this start of the HSM are not here. That is normal for a part of a stream; in a complete export the beginning was lost or removed.',
+    'The first event here is {0}: {1} earlier ones since the HSM started are not here. That is normal for a part of a stream; in a complete export the beginning was lost or removed.',
     hex(sequence),
     missing.toString(),
   );
@@ -39,7 +39,7 @@ export function knownPart(sequence: bigint): string {
 
 export function looksFiltered(missing: bigint, gaps: number): string {
   return l10n.t(
-    '{0} events are missing in {1} places. So many gaps are what a filter, a query or a time range leaves; completeness can be checked in an unfiltered export only.',
+    '{0} events are missing in {1} places. This many gaps are typical of a filter, a query or a time range; completeness can be checked in an unfiltered export only.',
     missing.toString(),
     gaps,
   );
@@ -56,10 +56,10 @@ export function knownFiltered(missing: bigint, gaps: number): string {
 export function repeated(count: number): string {
   return count === 1
     ? l10n.t(
-        'The same event is there already. Exports that overlap do that; an HSM never gives a number twice.',
+        'This event is a duplicate. Overlapping exports cause this; an HSM never reuses a number.',
       )
     : l10n.t(
-        'This event and the {0} after it are there already. Exports that overlap do that; an HSM never gives a number twice.',
+        'This event and the {0} after it are duplicates. Overlapping exports cause this; an HSM never reuses a number.',
         count - 1,
       );
 }
@@ -72,11 +72,11 @@ export function conflict(sequence: bigint, other: string | undefined, isSure: bo
   ] as const;
   return isSure
     ? l10n.t(
-        'Another event ({0}) has this number, {1}, and says something else. An HSM never gives a number twice: one of them was changed.',
+        'Another event ({0}) has this number, {1}, but different content. An HSM never reuses a number: one of them was changed.',
         ...words,
       )
     : l10n.t(
-        'Another event ({0}) has this number, {1}, and says something else. Nothing here says which HSM wrote them: most likely they are of two. Check the log of each HSM by itself.',
+        'Another event ({0}) has this number, {1}, but different content. Nothing here says which HSM wrote them: most likely they come from two HSMs. Check the log of each HSM by itself.',
         ...words,
       );
 }
@@ -90,13 +90,13 @@ export function mixed(count: number): string {
 
 export function newestFirst(): string {
   return l10n.t(
-    'The newest event comes first here. It is an order that consoles and tools choose; everything is checked all the same.',
+    'The newest event comes first here. Some consoles and tools use this order; everything is still checked.',
   );
 }
 
 export function decrease(sequence: bigint, before: bigint): string {
   return l10n.t(
-    'Event {0} stands behind {1}. Exports do not promise an order and merged pages lose it; by itself it is no sign of a change.',
+    'Event {0} comes after {1}. Exports do not promise an order and merged pages lose it; on its own this does not indicate an edit.',
     hex(sequence),
     hex(before),
   );
@@ -104,7 +104,7 @@ export function decrease(sequence: bigint, before: bigint): string {
 
 export function unordered(count: number): string {
   return l10n.t(
-    'The events are not in the order of their numbers ({0} places). Exports do not promise an order; everything is checked by number all the same.',
+    'The events are not in the order of their numbers ({0} places). Exports do not promise an order; everything is still checked by number.',
     count,
   );
 }
@@ -118,14 +118,14 @@ export function backwards(usecs: number, isOneHsm: boolean): string {
         earlier,
       )
     : l10n.t(
-        'This event is {0} earlier than the one numbered before it. They are of two HSMs, or the clock of the HSM was set back; only a log that names its HSM can show more.',
+        'This event is {0} earlier than the one numbered before it. They come from two HSMs, or the clock of the HSM was set back; only a log that names its HSM can show more.',
         earlier,
       );
 }
 
 export function oftenBackwards(count: number): string {
   return l10n.t(
-    '{0} events are earlier than the one numbered before them. So many are no change of single events: the log was merged or renumbered, or the clock was set often.',
+    '{0} events are earlier than the one numbered before them. That is too many for individual edits: the log was merged or renumbered, or the clock was set often.',
     count,
   );
 }
@@ -133,12 +133,12 @@ export function oftenBackwards(count: number): string {
 export function rebootChange(from: bigint, to: bigint): string {
   return to - from === 1n
     ? l10n.t(
-        'The HSM restarted: its reboot counter goes from {0} to {1}, and its numbers begin again at 0x0. Whether events were lost at the end of the earlier start cannot be seen.',
+        'The HSM restarted: its reboot counter goes from {0} to {1}, and its numbers begin again at 0x0. The log cannot show whether events were lost just before the restart.',
         hex(from),
         hex(to),
       )
     : l10n.t(
-        'The HSM restarted: its reboot counter goes from {0} to {1}, and its numbers begin again at 0x0. Of the counters between there is no event here: the HSM may have restarted without writing any, or whole starts are missing, as in a part of a stream.',
+        'The HSM restarted: its reboot counter goes from {0} to {1}, and its numbers begin again at 0x0. There are no events for the counters in between: the HSM may have restarted without writing any, or all their events are missing, as in part of a stream.',
         hex(from),
         hex(to),
       );
@@ -153,7 +153,7 @@ export function rebootDecrease(from: bigint, to: bigint, isOneHsm: boolean): str
         hex(to),
       )
     : l10n.t(
-        'Events of reboot counter {1} are earlier than events of {0}, but the counter of an HSM never goes down. Most likely they are of several HSMs: check the log of each by itself.',
+        'Events of reboot counter {1} are earlier than events of {0}, but the counter of an HSM never goes down. Most likely they come from several HSMs: check the log of each by itself.',
         hex(from),
         hex(to),
       );

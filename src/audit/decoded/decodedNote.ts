@@ -28,6 +28,6 @@ export function noteBefore(log: AuditLog, row: number): string | undefined {
   const line = firstOtherLine(log, row, first, end).line + 1;
   const text = content.slice(first, end).trimEnd();
   return noteLine(
-    l10n.t('line {0} is no audit event: {1}', line, printable(withoutSecrets(text), 80)),
+    l10n.t('line {0} is not an audit event: {1}', line, printable(withoutSecrets(text), 80)),
   );
 }

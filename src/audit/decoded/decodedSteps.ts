@@ -166,7 +166,7 @@ export function* decodedSteps(
 function noEvents(logs: readonly NamedLog[]): string {
   return logs.every(({ log }) => log.content.length === 0)
     ? l10n.t('This log is empty.')
-    : l10n.t('There is no audit event in it. Check that it is a CloudHSM audit log.');
+    : l10n.t('There are no audit events in it. Check that it is a CloudHSM audit log.');
 }
 
 function row(

@@ -139,7 +139,7 @@ export function irregularityMessage(
       );
     case 'unread-time':
       return l10n.t(
-        'the time of {0} could not be read. A date like 12/03/2026 may be two days: write it as 2026-03-12.',
+        'the time of {0} could not be read. A date like 12/03/2026 is ambiguous: write it as 2026-03-12.',
         where,
       );
     case 'short-time':
@@ -150,7 +150,7 @@ export function irregularityMessage(
       return l10n.t('the two times differ in {0}. usecs is shown there.', where);
     case 'lost-letters':
       return l10n.t(
-        'letters of a user name are lost in {0}: they are not UTF-8, and “�” is shown there. Save the file as UTF-8 from where it was written.',
+        'characters in a user name are lost in {0}: they are not UTF-8, and “�” is shown there. Save the file as UTF-8 from where it was written.',
         where,
       );
     case 'other-text':

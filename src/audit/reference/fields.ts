@@ -40,7 +40,7 @@ export const fieldFacts: Readonly<Record<FieldId, FieldFact>> = tableById<FieldI
     name: 'Version No',
     title: 'Log format version',
     meaning: 'The version of the log format.',
-    note: `${loaderOnly} What it means is from Azure's table for the same firmware family.`,
+    note: `${loaderOnly} Its meaning comes from Azure's table for the same firmware family.`,
     source: 'azure-tables',
     confidence: 'vendor',
   },
@@ -83,7 +83,7 @@ export const fieldFacts: Readonly<Record<FieldId, FieldFact>> = tableById<FieldI
     name: 'Session Handle',
     title: 'Session handle',
     meaning: 'The session in which the command ran.',
-    note: "In AWS's samples the handle of a login often differs from that of the same user's next commands. A handle is used again after its session has closed.",
+    note: "In AWS's samples the handle of a login often differs from that of the same user's next commands. A handle is reused after its session has closed.",
     ...documented,
   },
   response: {
@@ -149,7 +149,7 @@ export const fieldFacts: Readonly<Record<FieldId, FieldFact>> = tableById<FieldI
     title: 'User name',
     meaning:
       'At a login or logout the user who acts; when a user is created, deleted or gets a new password, that user, not who did it.',
-    note: 'Where Target User Name is printed, that is who it was done to and this is the user who acts. A failed login shows the name as it was typed in.',
+    note: 'If Target User Name is printed, that is the affected user and this is the user who acts. A failed login shows the name as it was typed in.',
     ...documented,
   },
   userType: {
@@ -232,7 +232,7 @@ export const certificateFieldFacts: Readonly<Record<CertificateField['id'], Fiel
     name: 'object_handle',
     title: 'Certificate handle',
     meaning: 'The handle of the certificate.',
-    note: "It is null in AWS's sample of a CreateObject that failed. It is no key handle, and too large for many JSON readers, which round it.",
+    note: "It is null in AWS's sample of a CreateObject that failed. It is not a key handle, and is too large for many JSON readers, which round it.",
     ...certificate,
   },
   opCode: {

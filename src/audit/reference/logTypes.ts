@@ -67,7 +67,7 @@ export const logTypes: readonly LogType[] = table<LogType>([
   },
   {
     name: 'USER_AUTH_LOG',
-    meaning: 'By its name, an event of the authentication of a user.',
+    meaning: 'By its name, a user authentication event.',
     note: dashboardOnly,
     source: 'aws-siem-sample',
     confidence: 'inferred',

@@ -88,7 +88,7 @@ export const metrics: Readonly<Record<MetricName, Metric>> = tableById<MetricNam
     ...documented,
     name: 'HsmUnhealthy',
     title: 'Unhealthy',
-    meaning: 'The HSM is not performing as it should, and AWS replaces it by itself.',
+    meaning: 'The HSM is not performing as it should, and AWS replaces it automatically.',
     unit: 'yes or no',
     concern: guidance(1),
   },

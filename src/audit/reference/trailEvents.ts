@@ -93,7 +93,7 @@ export const trailCalls: readonly TrailEventFact[] = table([
     'ModifyCluster',
     'Change a cluster',
     'The type of the HSMs or how long backups are kept was changed.',
-    'Backups that are kept for a shorter time are lost earlier.',
+    'A shorter retention period means backups are lost sooner.',
   ),
   call(
     'PutResourcePolicy',
@@ -115,7 +115,7 @@ export const trailServiceEvents: readonly TrailEventFact[] = table([
     'DeleteBackup',
     'Backup expired',
     'CloudHSM marked a backup as deleted because it is older than the cluster keeps backups.',
-    'A call of the API has the same name; the type of the event tells them apart.',
+    'An API call has the same name; the event type tells them apart.',
   ),
   service(
     'BackupDeletedPermanently',

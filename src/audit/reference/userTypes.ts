@@ -78,7 +78,7 @@ export const userTypes: readonly UserType[] = table<UserType>([
     code: 3n,
     short: 'PCO',
     role: 'partition crypto officer',
-    meaning: 'The crypto officer of a partition of the HSM.',
+    meaning: 'The crypto officer of an HSM partition.',
     note: "The name in an audit log is not known; this one is from the vendor's tool. An AWS page shows PCO as the type of the user admin in listUsers.",
     link: userGuide('quorum-authentication-crypto-officers'),
     source: 'cavium-source',

@@ -140,7 +140,7 @@ export class ClientBatch implements FileBatch {
   }
 
   event(): never {
-    throw new TypeError('a line of a client is no event');
+    throw new TypeError('a client log line is not an event');
   }
 
   eventText(): string {

@@ -109,7 +109,7 @@ function noMatchMessage({ events, correction, atOtherTimes, last }: NothingFound
   if (correction !== undefined) {
     const { typed, known } = correction;
     return l10n.t(
-      'No event says {0}. Did you mean {1} ({2})?',
+      'No event matches {0}. Did you mean {1} ({2})?',
       printable(typed, 64),
       printable(known.value, 64),
       known.count.toLocaleString('en-US'),

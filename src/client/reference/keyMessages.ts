@@ -61,7 +61,7 @@ export const keyMessages: readonly ClientMessage[] = [
     name: 'Could not find the given key label',
     tells: 'failure',
     meaning: 'No key that this session can see has the label.',
-    usualCause: 'The key was a session key, which is gone with its session.',
+    usualCause: 'The key was a session key, which was deleted when its session closed.',
     whatToDo: 'Create the key as a token key.',
     ...reported('aws-samples/aws-cloudhsm-jce-examples#75'),
   },

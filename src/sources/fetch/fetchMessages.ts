@@ -21,7 +21,7 @@ export function unreadMessages(unread: readonly Unread[]): readonly string[] {
     const rest = parts.length - maxNamed;
     const all = rest > 0 ? [...times, l10n.t('{0} more parts', rest)] : times;
     return printable(
-      l10n.t('{0} was not read whole. {1} Missing: {2}.', name, reason, all.join('; ')),
+      l10n.t('{0} was not fully read. {1} Missing: {2}.', name, reason, all.join('; ')),
       2048,
     );
   });

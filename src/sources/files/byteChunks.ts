@@ -43,7 +43,7 @@ export async function* byteChunks(
 export function truncatedFileError(read: number): HumanError {
   return new HumanError(
     l10n.t(
-      'the file became shorter while it was read, and ends at byte {0}. Read it again once it is written; a log that is rotated has its older part in another file.',
+      'the file became shorter while it was read, and ends at byte {0}. Read it again once it is written; a rotated log has its older part in another file.',
       read,
     ),
   );

@@ -40,7 +40,7 @@ export class FileBytes implements LogBytes {
 export function replacedFileError(path: string): ChangedFile {
   return new ChangedFile(
     l10n.t(
-      'the file was deleted or replaced while it was read. Read it again; a log that is rotated has its older part in another file.',
+      'the file was deleted or replaced while it was read. Read it again; a rotated log has its older part in another file.',
     ),
     path,
   );

@@ -11,12 +11,12 @@ export function readErrorMessage(error: unknown, file: string): string {
     case 'ENOTDIR':
       return missing(file);
     case 'ELOOP':
-      return l10n.t('this link leads back to itself. Name the file that is meant.');
+      return l10n.t('this link leads back to itself. Specify the target file instead.');
     case 'EISDIR':
-      return l10n.t('this folder has no files in it that are read. Name one that has, or a file.');
+      return l10n.t('this folder contains no supported files. Specify another folder or a file.');
     case 'EACCES':
     case 'EPERM':
-      return l10n.t('you may not read it. Allow it, or name a copy that you may read.');
+      return l10n.t('permission denied. Grant read access, or use a readable copy.');
     case 'ERR_FS_FILE_TOO_LARGE':
     case 'ERR_STRING_TOO_LONG':
     case 'ERR_ENCODING_INVALID_ENCODED_DATA': // TextDecoder's code for an overlong string
@@ -35,16 +35,16 @@ const cluster = /^(?:\/aws\/cloudhsm\/)?cluster-[a-z0-9]+$/;
 /** A missing file may really be a URL, a cluster or a broken link. */
 function missing(file: string): string {
   if (address.test(file)) {
-    return l10n.t('this is an address, not a file. Download what is there and name the copy.');
+    return l10n.t('this is a URL, not a file. Download it and use the local copy.');
   }
   if (cluster.test(file)) {
     return l10n.t(
-      'there is no such file. The logs of a cluster come from CloudWatch by “cloudhsm-logs fetch {0}”.',
+      'there is no such file. To get a cluster’s logs from CloudWatch, run “cloudhsm-logs fetch {0}”.',
       file,
     );
   }
   if (lstatSync(file, { throwIfNoEntry: false })?.isSymbolicLink() === true) {
-    return l10n.t('this link leads to a file that is not there. Name the file that is meant.');
+    return l10n.t('this link leads to a file that is not there. Specify the target file instead.');
   }
   return l10n.t('there is no such file. Check its path.');
 }

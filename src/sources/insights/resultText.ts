@@ -76,8 +76,8 @@ function* notesOf({ title, query, table }: QueryResult, locale: string): Generat
     yield l10n.t('Nothing matches. Widen the time range or the filter and run the query again.');
   }
   for (const { range, reason } of unread.slice(0, maxNamed)) {
-    yield l10n.t('Not read whole: {0}. {1}', formatUtcRange(range), reason);
+    yield l10n.t('Not fully read: {0}. {1}', formatUtcRange(range), reason);
   }
   const more = unread.length - maxNamed;
-  if (more > 0) yield l10n.t('{0} more parts were not read whole.', count(more));
+  if (more > 0) yield l10n.t('{0} more parts were not fully read.', count(more));
 }

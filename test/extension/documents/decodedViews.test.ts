@@ -321,8 +321,8 @@ describe('a decoded view, for someone who prefers text', () => {
       [
         'hello\n',
         [
-          '! There is no audit event in it. Check that it is a CloudHSM audit log.',
-          '! line 1 is no audit event: hello',
+          '! There are no audit events in it. Check that it is a CloudHSM audit log.',
+          '! line 1 is not an audit event: hello',
         ],
       ],
     ] as const) {

@@ -120,7 +120,7 @@ describe('exporting', () => {
     const { decoded, filter, sources } = await evidence();
     off();
     assert.deepEqual([sources[0]?.whole, sources[0]?.events], [false, 50]);
-    assert.match(sources[0]?.missing ?? '', /could not be read|was not read|not here/);
+    assert.match(sources[0]?.missing ?? '', /could not be read|was not (fully )?read|not here/);
     assert.equal(filter, 'user:bob');
     assert.deepEqual([decoded.events, decoded.failures], [25, 0]);
   });

@@ -25,22 +25,22 @@ const inputs: Readonly<Record<string, BadInput>> = {
   'an empty file': { content: '', decoded: /^Time \(UTC\).*\n! This log is empty\.\n$/ },
   'blank lines': {
     content: '\n \n\t\r\n',
-    decoded: /^Time \(UTC\).*\n! There is no audit event in it\..*\n$/,
+    decoded: /^Time \(UTC\).*\n! There are no audit events in it\..*\n$/,
   },
   'a binary file': {
     content: Uint8Array.from({ length: 4096 }, (_, i) => (i * 73 + 11) % 256),
-    decoded: /! line 1 is no audit event: /,
+    decoded: /! line 1 is not an audit event: /,
     binary: true,
   },
   'a binary file with an event in it': {
     content: bytes([0, 1, 2, 255, 10], auditText(), '\n\n', [0, 0, 200]),
-    decoded: /! line 1 is no audit event.*\n.*CN_LOGIN.*SUCCESS/,
+    decoded: /! line 1 is not an audit event.*\n.*CN_LOGIN.*SUCCESS/,
     binary: true,
   },
   'half an event': { content: auditText().slice(0, 150), decoded: /2026-03-12T03:12:07\.140812Z/ },
   'the end of an event': {
     content: auditText().slice(150),
-    decoded: /! line 1 is no audit event: .*\n.* user "payments_app" \(crypto user\) +SUCCESS/,
+    decoded: /! line 1 is not an audit event: .*\n.* user "payments_app" \(crypto user\) +SUCCESS/,
   },
   'an event cut in a label': { content: `${auditText()}\nUser Na`, decoded: /CN_LOGIN .*SUCCESS/ },
   'a line of a megabyte in an event': {
@@ -49,9 +49,12 @@ const inputs: Readonly<Record<string, BadInput>> = {
   },
   'a line of a megabyte that is no event': {
     content: `${'lorem '.repeat(megabyte / 6)}\n\n${auditText()}\n`,
-    decoded: /! line 1 is no audit event: lorem lorem .*…\n.*CN_LOGIN/,
+    decoded: /! line 1 is not an audit event: lorem lorem .*…\n.*CN_LOGIN/,
   },
-  'a megabyte of colons': { content: ':'.repeat(megabyte), decoded: /! line 1 is no audit event/ },
+  'a megabyte of colons': {
+    content: ':'.repeat(megabyte),
+    decoded: /! line 1 is not an audit event/,
+  },
   'a megabyte of brackets': {
     content: `{"object_handle":${'['.repeat(megabyte)}`,
     decoded: /^Time \(UTC\)/,

@@ -89,7 +89,7 @@ describe('the recommended alarms', () => {
         'HsmKeysTokenOccupiedDiffer',
       ],
     );
-    assert.match(notes.join(' '), /name the HSMs of today \(hsm-a4tzqk7wnme, hsm-c2pmvg5lsoa\)/);
+    assert.match(notes.join(' '), /name the current HSMs \(hsm-a4tzqk7wnme, hsm-c2pmvg5lsoa\)/);
     assert.doesNotMatch(notes.join(' '), /assumed/);
   });
 

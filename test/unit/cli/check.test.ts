@@ -111,12 +111,12 @@ describe('the findings of a check as SARIF', () => {
       [
         [
           'warning',
-          'text on line 10 is no audit event and is left out: “Timx: \\u001b[2J”.',
+          'text on line 10 is not an audit event and is left out: “Timx: \\u001b[2J”.',
           { artifactLocation: { uri: 'a.log' }, region: { startLine: 10 } },
         ],
         [
           'error',
-          'you may not read it. Allow it, or name a copy that you may read.',
+          'permission denied. Grant read access, or use a readable copy.',
           { artifactLocation: { uri: 'b.log' } },
         ],
       ],

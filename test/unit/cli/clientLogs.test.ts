@@ -184,7 +184,7 @@ describe('logs of the client', () => {
 
   it('hold no event that could be checked', async () => {
     const { complaints, code } = await runCommand(['check', 'client.log'], files);
-    assert.match(complaints, /there is no audit event in it/);
+    assert.match(complaints, /there are no audit events in it/);
     assert.equal(code, 1);
   });
 

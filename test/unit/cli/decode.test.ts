@@ -157,11 +157,11 @@ describe('decoding files on the command line', () => {
     assert.equal(code, 0);
     assert.match(
       complaints,
-      /a\.log: letters of a user name are lost in 1 event \(from line 4 on\)/,
+      /a\.log: characters in a user name are lost in 1 event \(from line 4 on\)/,
     );
     assert.match(
       complaints,
-      /a\.csv: letters of a user name are lost in 1 event \(from line 6 on\)/,
+      /a\.csv: characters in a user name are lost in 1 event \(from line 6 on\)/,
     );
     assert.doesNotMatch(complaints, /b\.log/);
   });
@@ -284,7 +284,7 @@ describe('decoding files on the command line', () => {
         code: 1,
         output: '',
         complaints:
-          'cloudhsm-logs: access.log: there is no audit event in it. Check that it is a CloudHSM audit log.\n',
+          'cloudhsm-logs: access.log: there are no audit events in it. Check that it is a CloudHSM audit log.\n',
       });
     }
   });
@@ -298,14 +298,14 @@ describe('decoding files on the command line', () => {
     assert.equal(code, 2);
     assert.match(output, / 0x1d\n/);
     assert.match(complaints, /gone\.log: there is no such file\./);
-    assert.match(complaints, /empty\.log: there is no audit event/);
+    assert.match(complaints, /empty\.log: there are no audit events/);
   });
 
   for (const [errorCode, sentence] of [
     ['ENOENT', 'there is no such file. Check its path.'],
-    ['EISDIR', 'this folder has no files in it that are read. Name one that has, or a file.'],
-    ['EACCES', 'you may not read it. Allow it, or name a copy that you may read.'],
-    ['ELOOP', 'this link leads back to itself. Name the file that is meant.'],
+    ['EISDIR', 'this folder contains no supported files. Specify another folder or a file.'],
+    ['EACCES', 'permission denied. Grant read access, or use a readable copy.'],
+    ['ELOOP', 'this link leads back to itself. Specify the target file instead.'],
     ['EIO', 'it could not be read (EIO). Copy it to a local disk and decode the copy.'],
   ] as const) {
     it(`says what to do about ${errorCode} in words of its own`, async () => {
@@ -316,13 +316,10 @@ describe('decoding files on the command line', () => {
 
   it('says of what is no file what it may be', async () => {
     for (const [name, sentence] of [
-      [
-        's3://bucket/a.log',
-        'this is an address, not a file. Download what is there and name the copy.',
-      ],
+      ['s3://bucket/a.log', 'this is a URL, not a file. Download it and use the local copy.'],
       [
         'cluster-abc',
-        'there is no such file. The logs of a cluster come from CloudWatch by “cloudhsm-logs fetch cluster-abc”.',
+        'there is no such file. To get a cluster’s logs from CloudWatch, run “cloudhsm-logs fetch cluster-abc”.',
       ],
     ] as const) {
       const { complaints } = await decoded({ [name]: systemError('ENOENT') });
@@ -357,8 +354,8 @@ describe('decoding files on the command line', () => {
     });
     assert.equal(code, 1);
     assert.deepEqual(complaints.trimEnd().split('\n'), [
-      'cloudhsm-logs: logs: there is no audit event in 3 of its files. The first is logs/notes.txt. Check that none of them is a CloudHSM audit log; “summary” names them all.',
-      'cloudhsm-logs: b.txt: there is no audit event in it. Check that it is a CloudHSM audit log.',
+      'cloudhsm-logs: logs: there are no audit events in 3 of its files. The first is logs/notes.txt. Check that none of them is a CloudHSM audit log; “summary” names them all.',
+      'cloudhsm-logs: b.txt: there are no audit events in it. Check that it is a CloudHSM audit log.',
     ]);
   });
 

@@ -114,7 +114,7 @@ describe('the command as a process', function () {
     const { output, complaints, code } = await run('', 'decode', closed, open);
     await chmod(closed, 0o700);
     assert.equal(code, 2);
-    assert.match(complaints, /closed: you may not read it\. Allow it/);
+    assert.match(complaints, /closed: permission denied\. Grant read access/);
     assert.match(output, /CN_LOGIN/);
   });
 
@@ -154,14 +154,14 @@ describe('the command as a process', function () {
     const { output, complaints, code } = await run('', 'decode', missing, empty);
     assert.deepEqual([code, output], [2, '']);
     assert.match(complaints, /missing\\u001b\[2J\.log: there is no such file\./);
-    assert.match(complaints, /: this folder has no files in it that are read\. [^\n]+\n$/);
+    assert.match(complaints, /: this folder contains no supported files\. [^\n]+\n$/);
     assert.doesNotMatch(complaints, /ENOENT|EISDIR|\bat /);
   });
 
-  it('ends with 1 when there is no audit event in what it reads, with 0 for its version and with 2 for a wrong word', async () => {
+  it('ends with 1 when there are no audit events in what it reads, with 0 for its version and with 2 for a wrong word', async () => {
     const nothing = await run('hello\n', 'summary', '-');
     assert.equal(nothing.code, 1);
-    assert.match(nothing.complaints, /^cloudhsm-logs: standard input: there is no audit event/);
+    assert.match(nothing.complaints, /^cloudhsm-logs: standard input: there are no audit events/);
     const { output, code } = await run('', '--version');
     assert.match(`${code} ${output}`, /^0 cloudhsm-logs \d+\.\d+\.\d+\n$/);
     const wrong = await run('', 'encode');

@@ -370,7 +370,7 @@ describe('the summary of what is in a container', () => {
     const text = `${answer([login(1, 'x')])}\n{"events": [nonsense}\n${answer([login(2, 'x')])}`;
     const { summary, complaints, code } = await summaryOnDisk('d.json', text);
     assert.deepEqual([summary.events, summary.files[0]?.complete, code], [2, false, 2]);
-    assert.match(complaints, /d\.json: line 2, byte \d+: this is no valid JSON\. .* Compare /);
+    assert.match(complaints, /d\.json: line 2, byte \d+: this is not valid JSON\. .* Compare /);
     assert.doesNotMatch(complaints, /The same/);
     const bad = await summaryOnDisk(
       'e.json',
@@ -379,7 +379,7 @@ describe('the summary of what is in a container', () => {
     const [one, ...more] = bad.complaints.trimEnd().split('\n');
     assert.match(
       one ?? '',
-      /e\.json: line 2, byte \d+: this is no .*\. The same: line 3, byte \d+; line 4, byte \d+; and in \d+ more places\.$/,
+      /e\.json: line 2, byte \d+: this is no .*\. Also: line 3, byte \d+; line 4, byte \d+; and in \d+ more places\.$/,
     );
     assert.deepEqual(more, []);
   });
@@ -393,7 +393,7 @@ describe('the summary of what is in a container', () => {
     const [bomb, ...more] = complaints.trimEnd().split('\n');
     assert.match(
       bomb ?? '',
-      /b\.gz: byte \d+: what is compressed here unpacks to more .* unpack it first\.$/,
+      /b\.gz: byte \d+: the compressed data here unpacks to more .* unpack it first\.$/,
     );
     assert.deepEqual(more, []);
   });
@@ -402,13 +402,13 @@ describe('the summary of what is in a container', () => {
     const tailed = (event: string): string => `2026-03-12T03:12:07+00:00 hsm-aaaaaaaaaaa ${event}`;
     const long = (mebibytes: number): string => tailed(`Time: ${'x'.repeat(mebibytes << 20)}\n`);
     const events = tailed(login(1, 'x')) + tailed(login(2, 'x'));
-    const said = 'what begins here is longer than any log event.';
+    const said = 'the text starting here is longer than any log event.';
     for (const [text, expected] of [
       [
         events + long(9),
         /standard input: line \d+, byte \d+: what begins .* CloudHSM audit log\.$/,
       ],
-      [long(9) + events + long(5), /: line 1, byte 0: .* The same: line \d+, byte \d+\.$/],
+      [long(9) + events + long(5), /: line 1, byte 0: .* Also: line \d+, byte \d+\.$/],
     ] as const) {
       const { complaints } = await runCommand(['summary', '-'], { '-': text });
       assert.match(complaints.split('\n')[0] ?? '', expected);

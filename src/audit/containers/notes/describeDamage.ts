@@ -43,7 +43,7 @@ function formatPlace({ place, damage, event }: DamagedPart): string | undefined 
   if (place === undefined) {
     return event === undefined || event === 0
       ? l10n.t('before the first event')
-      : l10n.t('behind event {0}', event);
+      : l10n.t('after event {0}', event);
   }
   return place.line === undefined
     ? l10n.t('byte {0}', place.offset)
@@ -55,11 +55,11 @@ function samePlaces(places: readonly (string | undefined)[], count: number): rea
   if (count <= 0) return [];
   const named = places.join('; ');
   const more = count - places.length;
-  if (more <= 0) return [l10n.t('The same: {0}.', named)];
+  if (more <= 0) return [l10n.t('Also: {0}.', named)];
   return [
     more === 1
-      ? l10n.t('The same: {0}; and in 1 more place.', named)
-      : l10n.t('The same: {0}; and in {1} more places.', named, more),
+      ? l10n.t('Also: {0}; and in 1 more place.', named)
+      : l10n.t('Also: {0}; and in {1} more places.', named, more),
   ];
 }
 
@@ -67,69 +67,69 @@ function damageMessage(damage: Damage): string {
   switch (damage) {
     case 'cut':
       return l10n.t(
-        'the file is cut off here. What stands before was read. Fetch or copy the file again to get the rest.',
+        'the file is cut off here. Everything before it was read. Fetch or copy the file again to get the rest.',
       );
     case 'json':
       return l10n.t(
-        'this is no valid JSON. It was passed over up to the next record. Compare the file with its source.',
+        'this is not valid JSON. It was skipped up to the next record. Compare the file with its source.',
       );
     case 'csv':
       return l10n.t(
-        'a quoted cell does not end. It was read up to the next record. Export the file again, or close the quotes.',
+        'a quoted cell is not closed. It was read up to the next record. Export the file again, or close the quotes.',
       );
     case 'long':
       return l10n.t(
-        'what begins here is longer than any log event. It was read as far as possible. Check that the file is a CloudHSM audit log.',
+        'the text starting here is longer than any log event. It was read as far as possible. Check that the file is a CloudHSM audit log.',
       );
     case 'deep':
       return l10n.t(
-        'lists and objects stand inside each other too deep here. They were passed over. Check that the file is a CloudHSM audit log.',
+        'arrays and objects are nested too deeply here. They were skipped. Check that the file is a CloudHSM audit log.',
       );
     case 'packed':
       return l10n.t(
-        'the data of this record could not be unpacked. It was passed over. Fetch the record again.',
+        'the data of this record could not be unpacked. It was skipped. Fetch the record again.',
       );
     case 'bomb':
       return l10n.t(
-        'what is compressed here unpacks to more than the limit. It was read up to there. If the file can be trusted, unpack it first.',
+        'the compressed data here unpacks to more than the limit. It was read up to there. If the file can be trusted, unpack it first.',
       );
     case 'gzip':
       return l10n.t(
-        'the compressed data is damaged here. It was passed over up to the next part. Fetch or copy the file again.',
+        'the compressed data is damaged here. It was skipped up to the next part. Fetch or copy the file again.',
       );
     case 'checksum':
       return l10n.t(
-        'the compressed data before this place does not match its checksum: it was changed or damaged. Its events are shown, but do not rely on them. Fetch or copy the file again.',
+        'the compressed data before this point does not match its checksum: it was changed or damaged. Its events are shown, but do not rely on them. Fetch or copy the file again.',
       );
     case 'archive':
       return l10n.t(
-        'this file is compressed in a way that is not read here: only gzip is. Unpack it first.',
+        'this file uses an unsupported compression format: only gzip is supported. Unpack it first.',
       );
     case 'tar':
-      return l10n.t('this file is a tar, which holds other files. Unpack it and read those.');
+      return l10n.t('this file is a tar archive. Unpack it and read the files inside.');
     case 'parquet':
       return l10n.t(
-        'this file is a table of Parquet, which is not read here. Save the result of a query on it as CSV.',
+        'this file is a Parquet table, which is not supported. Save the result of a query on it as CSV.',
       );
     case 'azure':
       return l10n.t(
-        'this is a log of Azure Cloud HSM, which has the opcodes of AWS CloudHSM but other fields. It is not read here: query it in Azure Monitor.',
+        'this is an Azure Cloud HSM log, which has the opcodes of AWS CloudHSM but different fields. It is not supported: query it in Azure Monitor.',
       );
     case 'workbook':
       return l10n.t(
-        'this file is a workbook of a spreadsheet, which is not read here. Save its sheet as CSV.',
+        'this file is a spreadsheet workbook, which is not supported. Save its sheet as CSV.',
       );
     case 'letters':
       return l10n.t(
-        'letters of the name of a log stream are lost from here on: they are not UTF-8, and “�” is shown there. Save the file as UTF-8 from where it was written.',
+        'characters in a log stream name are lost from here on: they are not UTF-8, and “�” is shown there. Save the file as UTF-8 from where it was written.',
       );
     case 'lines':
       return l10n.t(
-        'this is a CloudHSM audit log whose lines were sorted, cut off at their beginnings or written with other letters or blanks: which make an event cannot be told. Get the log again as the HSM wrote it.',
+        'this is a CloudHSM audit log whose lines were sorted, cut off at the start or written with different characters or spacing, so they cannot be grouped into events. Get the log again as the HSM wrote it.',
       );
     case 'python':
       return l10n.t(
-        'this is a dictionary as Python prints it, which is not JSON. Write the events with json.dump.',
+        'this is a printed Python dictionary, which is not JSON. Write the events with json.dump.',
       );
     case 'table':
       return l10n.t(
@@ -137,7 +137,7 @@ function damageMessage(damage: Damage): string {
       );
     case 'output':
       return l10n.t(
-        'this is what the AWS CLI prints with --output yaml or table, which is not read here. Fetch the events again with --output json or text.',
+        'this is what the AWS CLI prints with --output yaml or table, which is not supported. Fetch the events again with --output json or text.',
       );
   }
 }

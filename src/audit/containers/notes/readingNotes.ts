@@ -29,9 +29,9 @@ export function readingNotes(reading: ReadResult): readonly string[] {
   const { foreign, foreignCount, skippedCount } = reading;
   const texts = foreign.map(({ place, text }) =>
     place?.line === undefined
-      ? l10n.t('this is no audit event: {0}', printable(withoutSecrets(text.trim()), 80))
+      ? l10n.t('this is not an audit event: {0}', printable(withoutSecrets(text.trim()), 80))
       : l10n.t(
-          'line {0} is no audit event: {1}',
+          'line {0} is not an audit event: {1}',
           place.line,
           printable(withoutSecrets(text.trim()), 80),
         ),

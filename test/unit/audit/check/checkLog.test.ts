@@ -348,8 +348,8 @@ describe('the check of a log', () => {
       const later = event({ reboot, usecs: 1_773_285_500_000_000 });
       return checkLog(joined([...numbered(0, 1), later]))[0]?.sentence ?? '';
     };
-    assert.match(restarted('0x2'), /from 0x1 to 0x2.*cannot be seen/);
-    assert.match(restarted('0x4'), /from 0x1 to 0x4.*whole starts are missing/);
+    assert.match(restarted('0x2'), /from 0x1 to 0x2.*cannot show whether/);
+    assert.match(restarted('0x4'), /from 0x1 to 0x4.*all their events are missing/);
   });
 
   it('says once that a log was rewritten into another time zone', () => {

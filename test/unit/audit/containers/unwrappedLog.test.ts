@@ -65,9 +65,9 @@ describe('a log taken out of its container', () => {
     const unwrapped = unwrappedLog([...parts, control].join('\n'));
     assert.ok(unwrapped);
     const notes = readingNotes(unwrapped.reading);
-    assert.equal(notes[0], 'line 2 is no audit event: GET /\\u001b[2J');
+    assert.equal(notes[0], 'line 2 is not an audit event: GET /\\u001b[2J');
     assert.match(notes[1] ?? '', /^Skipped 1 control record/);
-    assert.match(notes[2] ?? '', /^line 3, byte \d+: this is no valid JSON/);
+    assert.match(notes[2] ?? '', /^line 3, byte \d+: this is not valid JSON/);
     assert.ok(notes.slice(2).every((note) => note.startsWith('line 3, ')));
   });
 

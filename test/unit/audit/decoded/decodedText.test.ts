@@ -95,7 +95,10 @@ describe('the decoded text', () => {
     const text = `first\n${login}\n\nsecond\nthird\n\n${login}\n`;
     assert.deepEqual(
       lines(text).filter((line) => line.startsWith('!')),
-      ['! line 1 is no audit event: first', String.raw`! line 6 is no audit event: second\nthird`],
+      [
+        '! line 1 is not an audit event: first',
+        String.raw`! line 6 is not an audit event: second\nthird`,
+      ],
     );
   });
 
@@ -143,8 +146,8 @@ describe('the decoded text', () => {
   it('says under its header that a log is empty, or that nothing in it is an event', () => {
     assert.deepEqual(lines('').slice(1), ['! This log is empty.']);
     assert.deepEqual(lines('hello\n').slice(1), [
-      '! There is no audit event in it. Check that it is a CloudHSM audit log.',
-      '! line 1 is no audit event: hello',
+      '! There are no audit events in it. Check that it is a CloudHSM audit log.',
+      '! line 1 is not an audit event: hello',
     ]);
   });
 });

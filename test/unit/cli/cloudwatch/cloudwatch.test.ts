@@ -321,7 +321,7 @@ describe('the CloudWatch commands', function () {
     assert.ok(output.split('\n').length > 50);
     assert.match(
       complaints,
-      /^cloudhsm-logs: hsm-a was not read whole\. The credentials in use do not allow logs:GetLogEvents .* Missing: 2020-09-13T\S+Z to 2020-09-13T\S+Z.*\.\n$/,
+      /^cloudhsm-logs: hsm-a was not fully read\. The credentials in use do not allow logs:GetLogEvents .* Missing: 2020-09-13T\S+Z to 2020-09-13T\S+Z.*\.\n$/,
     );
   });
 

@@ -110,7 +110,7 @@ describe('a time range of a stream', function () {
       if (pages >= 2) abort.abort();
     });
     assert.ok(fetched.eventCount < 30);
-    assert.match(fetched.missing ?? '', /was not read whole\. It was cancelled\. Missing: 2020-/);
+    assert.match(fetched.missing ?? '', /was not fully read\. It was cancelled\. Missing: 2020-/);
     await fetched.loadNewer();
     assert.equal(fetched.text, text(events(30, 10)));
     assert.equal(fetched.missing, undefined);

@@ -208,7 +208,7 @@ describe('a stream that is open', function () {
       const after = open(source);
       await after.load();
       assert.equal(after.text, text(events(14, 86).slice(1)));
-      assert.match(after.missing ?? '', /not read whole\. There is no network\. Missing: /);
+      assert.match(after.missing ?? '', /not fully read\. There is no network\. Missing: /);
 
       source.beforePage = () => undefined;
       await after.loadNewer();

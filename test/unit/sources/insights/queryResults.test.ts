@@ -88,7 +88,7 @@ describe('the result of a query as text', () => {
   it('says what is missing of it, and what to do where nothing matches', () => {
     const unread = Array.from({ length: 7 }, () => ({ range, reason: 'It was stopped.' }));
     const missing = shown({ unread }).text;
-    assert.equal(missing.match(/^! Not read whole: .* It was stopped\.$/gm)?.length, 5);
+    assert.equal(missing.match(/^! Not fully read: .* It was stopped\.$/gm)?.length, 5);
     assert.match(missing, /^! 2 more parts/m);
     const empty = shown({ columns: [], rows: [], pointers: [] });
     assert.match(empty.text, /^! Nothing matches\. Widen the time range/m);
