@@ -371,7 +371,7 @@ describe('the summary of what is in a container', () => {
     const { summary, complaints, code } = await summaryOnDisk('d.json', text);
     assert.deepEqual([summary.events, summary.files[0]?.complete, code], [2, false, 2]);
     assert.match(complaints, /d\.json: line 2, byte \d+: this is not valid JSON\. .* Compare /);
-    assert.doesNotMatch(complaints, /The same/);
+    assert.doesNotMatch(complaints, /Also: /);
     const bad = await summaryOnDisk(
       'e.json',
       `${answer([login(1, 'x')])}\n${'{"events": [x]}\n'.repeat(9)}`,
@@ -379,7 +379,7 @@ describe('the summary of what is in a container', () => {
     const [one, ...more] = bad.complaints.trimEnd().split('\n');
     assert.match(
       one ?? '',
-      /e\.json: line 2, byte \d+: this is no .*\. Also: line 3, byte \d+; line 4, byte \d+; and in \d+ more places\.$/,
+      /e\.json: line 2, byte \d+: this is not .*\. Also: line 3, byte \d+; line 4, byte \d+; and in \d+ more places\.$/,
     );
     assert.deepEqual(more, []);
   });
@@ -406,7 +406,7 @@ describe('the summary of what is in a container', () => {
     for (const [text, expected] of [
       [
         events + long(9),
-        /standard input: line \d+, byte \d+: what begins .* CloudHSM audit log\.$/,
+        /standard input: line \d+, byte \d+: the text starting .* CloudHSM audit log\.$/,
       ],
       [long(9) + events + long(5), /: line 1, byte 0: .* Also: line \d+, byte \d+\.$/],
     ] as const) {

@@ -103,7 +103,7 @@ function damageMessage(damage: Damage): string {
       );
     case 'archive':
       return l10n.t(
-        'this file uses an unsupported compression format: only gzip is supported. Unpack it first.',
+        'this file is in an unsupported compression format: only gzip is supported. Unpack it first.',
       );
     case 'tar':
       return l10n.t('this file is a tar archive. Unpack it and read the files inside.');

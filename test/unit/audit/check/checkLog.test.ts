@@ -385,12 +385,12 @@ describe('the check of a log', () => {
     );
     const [finding, ...others] = checkLog(joined(wrong));
     assert.deepEqual([finding?.code, finding?.row, others], ['opcode-mismatch', 0, []]);
-    assert.match(finding?.sentence ?? '', /CN_LOGIN is printed with 0xe.* 0xd .*so: 3/);
+    assert.match(finding?.sentence ?? '', /CN_LOGIN is printed with 0xe.* 0xd .*affected: 3/);
     assert.deepEqual(alarms(joined([event({ opcode: 'CN_NEW_ONE (0xd)' })])), [
       'opcode-mismatch@0',
     ]);
     const [nameless] = checkLog(joined([event({ opcode: '(0xd)' })]));
-    assert.match(nameless?.sentence ?? '', /has no name; its number 0xd .* CN_LOGIN .*so: 1/);
+    assert.match(nameless?.sentence ?? '', /has no name; its number 0xd .* CN_LOGIN .*affected: 1/);
   });
 
   it('finds what was cut off or changed in the middle of a log, however few events it has', () => {
