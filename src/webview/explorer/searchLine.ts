@@ -34,6 +34,8 @@ export class SearchLine {
   /** The text that `faults` refers to. */
   private read = '';
   private sent = '';
+  /** Whether the text was edited and has no answer yet. Otherwise a command may replace it. */
+  private isTyping = false;
 
   constructor(private readonly host: SearchHost) {
     const { words } = host;
@@ -79,10 +81,10 @@ export class SearchLine {
 
   /** Shows the active search, unless the user is typing another. */
   show(search: string, faults: Overview['faults']): void {
-    const isTyping = document.activeElement === this.input && this.input.value !== search;
+    this.isTyping &&= document.activeElement === this.input && this.input.value !== search;
     this.faults = faults;
     this.read = search;
-    if (!isTyping) {
+    if (!this.isTyping) {
       this.input.value = search;
       this.sent = search;
     }
@@ -96,6 +98,7 @@ export class SearchLine {
 
   /** Appends the start of a term for the user to complete. */
   begin(term: string): void {
+    this.isTyping = true;
     const { value } = this.input;
     this.input.value = `${value}${value === '' || value.endsWith(' ') ? '' : ' '}${term}`;
     this.input.focus();
@@ -141,6 +144,7 @@ export class SearchLine {
   private send(): void {
     if (this.input.value === this.sent) return;
     this.sent = this.input.value;
+    this.isTyping = true;
     this.host.search(this.sent);
   }
 
