@@ -153,10 +153,14 @@ describe('the sample cluster in the window', () => {
     // The editor may still be scrolling.
     for (let tries = 0; tries < 50; tries++) {
       const at = await number.boundingBox();
-      for (const line of await window().lines().all()) {
-        const box = await line.boundingBox();
-        if (at && box && Math.abs(at.y - box.y) < 4) return plainText(await line.innerText());
-      }
+      const text = await window()
+        .lines()
+        .evaluateAll(
+          (lines: { innerText: string; getBoundingClientRect(): { y: number } }[], y) =>
+            lines.find((line) => Math.abs(line.getBoundingClientRect().y - y) < 4)?.innerText,
+          at?.y ?? NaN,
+        );
+      if (text !== undefined) return plainText(text);
       await page.waitForTimeout(100);
     }
     throw new Error('The cursor is not on a line of the screen.');
