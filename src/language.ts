@@ -36,7 +36,7 @@ import type { Workbench } from './workbench';
 
 /** Registers the language features. Loaded when the first log or query opens. */
 export function registerLanguage(workbench: Workbench): vscode.Disposable {
-  const { decoded, locale: reader } = workbench;
+  const { decoded, locale } = workbench;
   const viewOf = (uri: vscode.Uri) => decoded.get(uri);
   const navigation = new DecodedNavigation(viewOf, (uri, log) => decoded.logsOf(uri)[log]?.source);
   return vscode.Disposable.from(
@@ -44,7 +44,7 @@ export function registerLanguage(workbench: Workbench): vscode.Disposable {
     registerProblems(workbench),
     registerTrail(workbench),
     registerQueries(workbench),
-    vscode.languages.registerHoverProvider(decodedLanguage, new DecodedHover(viewOf, reader)),
+    vscode.languages.registerHoverProvider(decodedLanguage, new DecodedHover(viewOf, locale)),
     vscode.languages.registerDefinitionProvider(decodedLanguage, navigation),
     vscode.languages.registerReferenceProvider(decodedLanguage, navigation),
     vscode.languages.registerDocumentSymbolProvider(decodedLanguage, new DecodedOutline(viewOf)),
@@ -59,12 +59,7 @@ export function registerLanguage(workbench: Workbench): vscode.Disposable {
 }
 
 /** Reading and navigation features for audit logs. */
-function registerReading({
-  audit,
-  decoded,
-  locale: reader,
-  streams,
-}: Workbench): vscode.Disposable {
+function registerReading({ audit, decoded, locale, streams }: Workbench): vscode.Disposable {
   const { languages } = vscode;
   const hintSetting = new ConfigValue<'on' | 'off'>('inlayHints', 'on');
   const hints = new InlayHints(audit, hintSetting);
@@ -74,7 +69,7 @@ function registerReading({
     hintSetting,
     hints,
     lenses,
-    languages.registerHoverProvider(auditLanguage, new AuditHover(audit, reader)),
+    languages.registerHoverProvider(auditLanguage, new AuditHover(audit, locale)),
     registerOutline(audit),
     languages.registerFoldingRangeProvider(auditLanguage, new Folding(audit)),
     languages.registerDefinitionProvider(auditLanguage, new Definitions(audit, decoded)),

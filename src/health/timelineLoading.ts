@@ -59,7 +59,7 @@ export async function* loadEvents(
   const early = await withTimeout(reading, timeout);
   signal.throwIfAborted();
   if (early === undefined) {
-    const notRead = { events: [], cutAt: range.to, partNames: [], causes: [], isComing: true };
+    const notRead = { events: [], cutAt: range.to, partNames: [], causes: [], isLoading: true };
     yield loadedEvents(streams, { status: 'fulfilled', value: notRead });
   }
   const late = early ?? (await reading);

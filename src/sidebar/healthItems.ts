@@ -99,11 +99,11 @@ export function alarmItem({ alarms }: AlarmNode, time: TreeTimeFormat): vscode.T
 
 /** A value, plus its time if it is stale and the HSM's state unless that is ACTIVE. */
 function formatHsmReading(metric: Metric, reading: HsmReading, time: TreeTimeFormat): string {
-  const { hsmState: standing } = reading;
+  const { hsmState } = reading;
   const words = formatPoint(metric, reading, time);
-  return standing === undefined || standing === 'ACTIVE'
+  return hsmState === undefined || hsmState === 'ACTIVE'
     ? words
-    : `${words}, ${printable(standing)}`;
+    : `${words}, ${printable(hsmState)}`;
 }
 
 function formatPoint(
@@ -158,7 +158,7 @@ function formatSilent({ hsms }: MetricReading, silent: readonly string[]): reado
 }
 
 function formatDegraded({ hsms }: MetricReading): readonly string[] {
-  const count = hsms.filter(({ hsmState: standing }) => standing === 'DEGRADED').length;
+  const count = hsms.filter(({ hsmState }) => hsmState === 'DEGRADED').length;
   if (count === 0) return [];
   return [
     count === 1

@@ -6,7 +6,7 @@ import type { VSCodeWindow } from '../window/vscodeWindow';
 import { controlName } from './benchExtensions';
 
 /** Timeouts for the extension to appear in the list: overall and per page. */
-const patienceMs = 60_000;
+const timeoutMs = 60_000;
 const pageMs = 250;
 
 /**
@@ -16,10 +16,10 @@ const pageMs = 250;
 async function timeShown({ page }: VSCodeWindow, extension: string): Promise<number> {
   const list = page.locator('.runtime-extensions-editor');
   const rows = list.locator('.extension', { hasText: extension });
-  await list.locator('.extension').first().waitFor({ timeout: patienceMs });
+  await list.locator('.extension').first().waitFor({ timeout: timeoutMs });
   // Use the keyboard, since the first row may be covered.
   await list.locator('.monaco-list').first().focus();
-  for (let turn = 0; turn * pageMs < patienceMs && (await rows.count()) === 0; turn++) {
+  for (let turn = 0; turn * pageMs < timeoutMs && (await rows.count()) === 0; turn++) {
     await page.keyboard.press(turn % 16 === 15 ? 'Home' : 'PageDown');
     await page.waitForTimeout(pageMs);
   }

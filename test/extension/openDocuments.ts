@@ -6,7 +6,7 @@ import * as vscode from 'vscode';
 import { viewUri } from '../../src/documents/asText/decodedAddress';
 
 /** How long anything that the editor does by itself may take. */
-const patienceMs = 10_000;
+const timeoutMs = 10_000;
 
 /** Activates the extension and returns it. */
 export async function activated(): Promise<vscode.Extension<unknown>> {
@@ -37,7 +37,7 @@ export async function languageReady(): Promise<void> {
 export async function until(
   what: string,
   holds: () => boolean | Promise<boolean>,
-  withinMs = patienceMs,
+  withinMs = timeoutMs,
 ): Promise<void> {
   const deadline = Date.now() + withinMs;
   while (!(await holds())) {

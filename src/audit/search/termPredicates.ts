@@ -180,13 +180,13 @@ function nameTest(
 
 /** Marks the matching numbers of a vocabulary; undefined if there are none. */
 function answersOf(
-  { numberLimit: room }: Vocabulary,
+  { numberLimit }: Vocabulary,
   numbers: Iterable<number>,
   isOne: (number: number) => boolean,
 ): Uint8Array | undefined {
   let answers: Uint8Array | undefined;
   for (const number of numbers) {
-    if (isOne(number)) (answers ??= new Uint8Array(room))[number] = 1;
+    if (isOne(number)) (answers ??= new Uint8Array(numberLimit))[number] = 1;
   }
   return answers;
 }

@@ -186,15 +186,15 @@ export class EventActions {
    * @param now the place of the last event processed
    */
   private join(one: number, other: number, now: number): void {
-    const { rootDistance: behind } = this.events.columns;
-    const root = one - (behind[one] ?? 0);
-    const otherRoot = other - (behind[other] ?? 0);
+    const { rootDistance } = this.events.columns;
+    const root = one - (rootDistance[one] ?? 0);
+    const otherRoot = other - (rootDistance[other] ?? 0);
     const first = Math.min(root, otherRoot);
     const last = Math.max(root, otherRoot);
     if (first === last || now - first > maxRootDistance) return;
     this.events.hasJoined = true;
     for (let place = last; place <= now; place++) {
-      if (place - (behind[place] ?? 0) === last) behind[place] = place - first;
+      if (place - (rootDistance[place] ?? 0) === last) rootDistance[place] = place - first;
     }
   }
 }

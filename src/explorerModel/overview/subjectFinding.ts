@@ -86,9 +86,11 @@ function exportsOf(
   { made }: SubjectLife,
   events: EventColumns,
 ): readonly number[] {
-  const { times, keys, rootDistance: behind } = events.columns;
+  const { times, keys, rootDistance } = events.columns;
   return [...events.placesOf(isExport, made ?? -Infinity)]
-    .filter((place) => behind[place] === 0 && events.named.handles(keys[place] ?? 0).includes(key))
+    .filter(
+      (place) => rootDistance[place] === 0 && events.named.handles(keys[place] ?? 0).includes(key),
+    )
     .map((place) => times[place] ?? 0);
 }
 

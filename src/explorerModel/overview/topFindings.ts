@@ -107,7 +107,7 @@ const maxEvents = 100_000;
 function gapFinding(missing: MissingEvents, events: EventColumns, clock: Clock): Finding {
   const { hsm, count, from, to } = missing;
   const { columns, kinds } = events;
-  const { rootDistance: behind, kinds: kindOf } = columns;
+  const { rootDistance, kinds: kindOf } = columns;
   /** By action: whether this HSM logged it too. */
   const actions = new Map<number, boolean>();
   const first = events.placeAt(from + 1);
@@ -120,7 +120,7 @@ function gapFinding(missing: MissingEvents, events: EventColumns, clock: Clock):
       kind.facts.ended !== OutcomeCode.success
     )
       continue;
-    const action = index - (behind[index] ?? 0);
+    const action = index - (rootDistance[index] ?? 0);
     actions.set(action, actions.get(action) === true || kind.hsm === hsm);
   }
   const elsewhere = Math.min(count, [...actions.values()].filter((isHere) => !isHere).length);

@@ -126,10 +126,10 @@ export function repetition(
 
 /** The median time between the last actions of a line, in seconds. */
 function medianPause({ events, shown }: EventFolds, from: number, to: number): number {
-  const { rootDistance: behind, times } = events.columns;
+  const { rootDistance, times } = events.columns;
   const last = shown.subarray(Math.max(from, to - 64), to);
   const starts = Array.from(
-    new Set(last.map((place) => place - (behind[place] ?? 0))),
+    new Set(last.map((place) => place - (rootDistance[place] ?? 0))),
     (place) => times[place] ?? 0,
   );
   const pauses = Float64Array.from(

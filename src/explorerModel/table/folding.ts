@@ -130,9 +130,9 @@ export class Folding {
   /** @returns whether it was a single event that joins no earlier line: more of those are likely to follow */
   private addAction(): boolean {
     const { shown, joins, alone, index: start } = this;
-    const { rootDistance: behind, keys, times, kinds } = this.events.columns;
+    const { rootDistance, keys, times, kinds } = this.events.columns;
     const first = shown[start] ?? 0;
-    const root = first - (behind[first] ?? 0);
+    const root = first - (rootDistance[first] ?? 0);
     let face = first;
     let last = first;
     // Only failures are in `alone`, and the set lookup is the slowest operation here.
@@ -140,7 +140,7 @@ export class Folding {
     let index = start + 1;
     for (; index < shown.length; index++) {
       const place = shown[index] ?? 0;
-      const distance = behind[place] ?? 0;
+      const distance = rootDistance[place] ?? 0;
       if (distance === 0 || place - distance !== root) break;
       // A login, not its connection, represents the action.
       if (this.isConnection[kinds[face] ?? 0] === 1) face = place;
@@ -197,13 +197,13 @@ export class Folding {
    */
   private addPlainEvents(end: number): void {
     const { shown, firsts, alike, joins, users, ofSessions } = this;
-    const { rootDistance: behind, keys, times, kinds } = this.events.columns;
+    const { rootDistance, keys, times, kinds } = this.events.columns;
     const latest = Math.min(this.midnight, this.lastTime + maxPause);
     let { index, length, lastAlike, lastKey, runUser, runLine, runActions } = this;
     for (; index < end; index++) {
       const place = shown[index] ?? 0;
       const kind = kinds[place] ?? 0;
-      if (joins[kind] === 1 || behind[shown[index + 1] ?? 0] !== 0) break;
+      if (joins[kind] === 1 || rootDistance[shown[index + 1] ?? 0] !== 0) break;
       if ((times[place] ?? 0) >= latest) break;
       const key = (keys[place] ?? 0) | 0;
       const own = alike[kind] ?? 0;

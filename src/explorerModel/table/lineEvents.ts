@@ -71,7 +71,7 @@ function countActions(
   places: Uint32Array,
   numbers: number[],
 ): number {
-  const { rootDistance: behind, kinds: kindOf } = columns;
+  const { rootDistance, kinds: kindOf } = columns;
   const seen = new Uint8Array(kinds.all.length);
   let actions = 0;
   for (let index = 0, last = -1; index < places.length; index++) {
@@ -81,7 +81,7 @@ function countActions(
       seen[kind] = 1;
       numbers.push(kind);
     }
-    const root = place - (behind[place] ?? 0);
+    const root = place - (rootDistance[place] ?? 0);
     if (root !== last) actions++;
     last = root;
   }
@@ -90,17 +90,17 @@ function countActions(
 
 /** The index of the first (-1) or last (1) event of the action at `index`. */
 function edgeOfAction(
-  { columns: { rootDistance: behind } }: EventColumns,
+  { columns: { rootDistance } }: EventColumns,
   places: Uint32Array,
   index: number,
   step: -1 | 1,
 ): number {
   const own = places[index] ?? 0;
-  const root = own - (behind[own] ?? 0);
+  const root = own - (rootDistance[own] ?? 0);
   let next = index + step;
   for (; next >= 0 && next < places.length; next += step) {
     const place = places[next] ?? 0;
-    if (place - (behind[place] ?? 0) !== root) break;
+    if (place - (rootDistance[place] ?? 0) !== root) break;
   }
   return next - step;
 }

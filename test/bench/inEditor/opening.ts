@@ -8,7 +8,7 @@ import * as vscode from 'vscode';
 import { amount } from '../measure';
 
 const settleMs = amount(3000, 100);
-const patienceMs = 60_000;
+const timeoutMs = 60_000;
 /** The profiler's sampling interval. */
 const samplingUs = 500;
 /** Shorter event loop turns are ignored. */
@@ -54,7 +54,7 @@ export async function opening(uri: vscode.Uri, checking: Checking): Promise<Open
   await session.post('Profiler.start');
   turns.watch();
   await vscode.window.showTextDocument(await vscode.workspace.openTextDocument(uri));
-  const deadline = nowUs() + patienceMs * 1000;
+  const deadline = nowUs() + timeoutMs * 1000;
   while (checking !== 'nobody' && isNaN(problemsAt) && nowUs() < deadline) await sleep(10);
   await sleep(settleMs); // VS Code also requests the outline, folding, lenses and hints
   turns.stop();

@@ -86,7 +86,7 @@ describe('a query with Logs Insights', () => {
       cluster,
       connection: { kind: 'connection', name: 'a' },
     };
-    const context = { clock: Date.now, queries: { remember: () => undefined } };
+    const context = { clock: Date.now, queries: { cacheSize: () => undefined } };
     const command = queryInsights(context as never) as (node: unknown) => Promise<void>;
     const ranges: (string | undefined)[] = [];
     try {

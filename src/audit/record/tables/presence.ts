@@ -65,9 +65,9 @@ export function lastMark(marks: readonly Mark[], hsm: Hsm, time: number): Mark |
 }
 
 /** An HSM's last restore at or before a time. */
-export function lastRestore({ restores: fillings }: Hsm, time: number): Restore | undefined {
-  for (let index = fillings.length - 1; index >= 0; index--) {
-    const restore = fillings[index];
+export function lastRestore({ restores }: Hsm, time: number): Restore | undefined {
+  for (let index = restores.length - 1; index >= 0; index--) {
+    const restore = restores[index];
     if (restore !== undefined && restore.at <= time) return restore;
   }
   return undefined;
@@ -99,9 +99,7 @@ export function hsmsHolding(
   const { ended, keptOn } = life;
   // Fast path: most keys are deleted, and only a restore can bring one back.
   if (ended !== undefined && ended.time <= time && keptOn.length === 0) {
-    const isFilled = hsms.some(({ restores: fillings }) =>
-      fillings.some(({ at }) => at > ended.time),
-    );
+    const isFilled = hsms.some(({ restores }) => restores.some(({ at }) => at > ended.time));
     if (!isFilled) return undefined;
   }
   const on = hsms.filter((hsm) => isOn(life, hsm, time));

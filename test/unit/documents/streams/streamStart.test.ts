@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { readToStart } from '../../../../src/commands/cluster/cloudTrail';
+import { readToStart } from '../../../../src/documents/streams/fetchedLog';
 
 describe('the begin of a stream', () => {
   const streamOf = (pages: number, failure?: Error) => ({

@@ -37,10 +37,10 @@ async function ran(
   query: Partial<InsightsQuery> = {},
   signal: AbortSignal = new AbortController().signal,
   onProgress: (progress: InsightsProgress) => void = () => undefined,
-  loginPatience = 60_000,
+  loginTimeout = 60_000,
 ): Promise<Ran> {
   const clock = new EagerClock(start + 10_000);
-  const surroundings: RunContext = { clock, random: () => 0, signal, loginTimeout: loginPatience };
+  const surroundings: RunContext = { clock, random: () => 0, signal, loginTimeout };
   const run = runInsights(source, { ...plain, ...query }, surroundings);
   const progress: InsightsProgress[] = [];
   for (;;) {
