@@ -142,9 +142,11 @@ export class ExplorerModel {
   }
 
   setState(state: ExplorerState): Overview {
+    // Every keystroke comes through here, and laying out a large table takes milliseconds.
+    const hasChanged = JSON.stringify(state) !== JSON.stringify(this.explored.state);
     this.explored = { ...this.explored, state };
     const { selection, order, open } = this.table;
-    this.table = this.tableOf(selection, order, open);
+    if (hasChanged) this.table = this.tableOf(selection, order, open);
     const reading = loadingOverview(this.explored, selection, () => this.values);
     return (this.current = this.withLayout({ ...this.current, ...reading }));
   }

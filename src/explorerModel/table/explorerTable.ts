@@ -23,6 +23,7 @@ interface Row extends SideFold {
 
 /** The table for a selection, a sort order and a set of open folds. Lines are built on demand. */
 export class ExplorerTable {
+  readonly marks: readonly number[];
   private readonly index: TableLines;
   private readonly context: LineContext;
   private readonly merged: MergedFolds;
@@ -67,14 +68,11 @@ export class ExplorerTable {
       }
     }
     this.index = new TableLines(this.merged, order, clock, edges, sizes);
+    this.marks = failureMarks(explored, selection, this.length, (line) => this.rowAt(line));
   }
 
   get length(): number {
     return this.index.length;
-  }
-
-  get marks(): readonly number[] {
-    return failureMarks(this.explored, this.selection, this.length, (line) => this.rowAt(line));
   }
 
   /** Up to `count` lines, starting at the zero-based `first`. */
