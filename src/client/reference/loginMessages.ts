@@ -20,7 +20,8 @@ export const loginMessages: readonly ClientMessage[] = [
     name: 'Incorrect authentication credentials',
     tells: 'common',
     meaning: 'The login failed because the user name or the password is wrong.',
-    usualCause: 'The application has an old password, or the name of a user who is not a crypto user.',
+    usualCause:
+      'The application has an old password, or the name of a user who is not a crypto user.',
     whatToDo: 'Check both before five wrong passwords lock the user.',
     ...reported('aws-samples/aws-cloudhsm-jce-examples#81'),
   },
