@@ -40,7 +40,8 @@ export async function rowMenu(
 export async function menuItem(window: VSCodeWindow, item: string | RegExp): Promise<void> {
   const entry = window.page.getByRole('menuitem', { name: item });
   await entry.hover();
-  await entry.click();
+  // A menu ignores a mouse button that is released just after it opens.
+  await entry.click({ delay: 300 });
   await entry.waitFor({ state: 'detached' });
   // Otherwise the row under the menu shows a tooltip that looks like an editor hover.
   await window.page.mouse.move(1, 1);
