@@ -203,6 +203,8 @@ describe('what matters in the explorer', () => {
     assert.equal(missing?.isWarning, true);
     const gaps = linesOf(model).flatMap((line) => (line.kind === 'gap' ? textOf(line.words) : []));
     assert.equal(gaps.length, 2);
+    const struck = eventLinesOf(model).map((line) => line.missing?.[0]?.name ?? '-');
+    assert.match(struck.join(''), /^-+(aaaa)+-+$/);
     assert.match(gaps[0] ?? '', new RegExp(`^Gap ends: ${lost} events missing from aaaa`));
     assert.match(gaps[1] ?? '', /^Gap starts: events from aaaa are missing after \d\d:\d\d:\d\d$/);
     const said = findings.map(({ words }) => textOf(words)).join('\n');
