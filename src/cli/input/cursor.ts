@@ -88,14 +88,15 @@ export class CursorHeap {
 
   /** The next cursor after `least`. */
   get second(): Cursor | undefined {
-    const [, left, right] = this.cursors;
+    const left = this.cursors[1];
+    const right = this.cursors[2];
     return left === undefined || right === undefined || left.isBefore(right) ? left : right;
   }
 
   /** Restores the heap after `least` has advanced. */
   settle(): void {
     const { cursors } = this;
-    const [first] = cursors;
+    const first = cursors[0];
     if (first === undefined) return;
     const last = first.ended ? cursors.pop() : first;
     if (last === undefined || cursors.length === 0) return;

@@ -1,3 +1,5 @@
+import { ChangedFile } from '../../sources/files/fileBytes';
+import type { RawFile } from '../../sources/files/indexedFile';
 import { namesInPath } from '../../sources/files/pathNames';
 import type { ListedHsm } from '../../client/links/hsmAddress';
 import { isClientLog } from '../../sources/files/clientFile';
@@ -9,13 +11,16 @@ import { changedEncoding, utf16Start } from '../../sources/files/textEncoding';
 import { irregularEvents } from '../../audit/event/irregularity';
 import type { FileBatch } from './eventBatch';
 import { IndexedBatch } from './indexedBatch';
-import { openedBatches } from './openedBatches';
+import { DamagedFile, openedBatches } from './openedBatches';
 
 /** A log that a command reads. */
 export interface LogFile {
   readonly name: string;
-  /** The events in file order. Each call starts from the beginning, unless `isOnce` is set. */
-  batches(): AsyncIterable<FileBatch>;
+  /**
+   * The events in file order. Each call starts from the beginning, unless `isOnce` is set.
+   * @param maxKept the index of a raw file with at most this many events is kept for the next call
+   */
+  batches(maxKept?: number): AsyncIterable<FileBatch>;
   /** Whether it can be read only once, like standard input or a pipe. */
   readonly isOnce: boolean;
   /** For a log group that was read: asks AWS for the HSMs of its cluster; undefined if there is no such cluster. */
@@ -67,10 +72,15 @@ function logFile(
   hasClients: boolean,
 ): LogFile {
   const { stream = otherwise, cluster } = namesInPath(file);
+  let kept: { readonly raw: RawFile; readonly parts: readonly FileBatch[] } | undefined;
   return {
     name: file,
     isOnce,
-    async *batches() {
+    async *batches(maxKept = 0) {
+      if (kept !== undefined) {
+        yield* reopened(kept.raw, kept.parts);
+        return;
+      }
       const raw = isOnce ? undefined : io.openRaw(file);
       if (raw === undefined) {
         const opened = await io.open(file);
@@ -88,16 +98,34 @@ function logFile(
         }
         return;
       }
+      const parts: FileBatch[] = [];
+      let events = 0;
       let other: number | undefined;
       for await (const part of raw.parts()) {
         const batch = new IndexedBatch(part, { stream, cluster });
         assertMemory();
+        events += batch.length;
+        if (events <= maxKept) parts.push(batch);
         yield batch;
         other ??= otherEncodingIn(batch);
       }
       if (other !== undefined) throw changedEncoding(other);
+      // A small file is one part, which would keep its text in memory too.
+      if (parts.length > 1 && events <= maxKept) kept = { raw, parts };
     },
   };
+}
+
+/** Yields parts that are already indexed. The file is open meanwhile, so that it survives rotation. */
+function* reopened({ bytes }: RawFile, parts: readonly FileBatch[]): Iterable<FileBatch> {
+  try {
+    bytes.reopen();
+    yield* parts;
+  } catch (error) {
+    throw error instanceof ChangedFile ? new DamagedFile([error.message]) : error;
+  } finally {
+    bytes.close();
+  }
 }
 
 /** The offset at which a file switches to UTF-16, as happens when PowerShell appends to it. */

@@ -19,6 +19,8 @@ export interface MergeWatcher {
 
 /** Runs per yield. */
 const maxRuns = 1000;
+/** Up to this many events, 40 MB of columns, the second pass reuses the index of the first. */
+const maxKeptEvents = 1_000_000;
 
 /**
  * Merges files by time, then stream, then sequence number; ties keep the order of the files. An
@@ -35,7 +37,7 @@ export async function* mergedEvents(
   try {
     const cursors: Cursor[] = [];
     for (const file of files) {
-      const { least, open } = await firstPass(file, watcher, spill);
+      const { least, open } = await firstPass(file, watcher, spill, maxKeptEvents / files.length);
       if (least !== undefined) cursors.push(new Cursor(least, cursors.length, open()));
     }
     yield* runsOf(new CursorHeap(cursors));
@@ -72,6 +74,7 @@ async function firstPass(
   file: LogFile,
   watcher: MergeWatcher,
   spill: TextSpill,
+  maxKept: number,
 ): Promise<FirstPass> {
   const kept: EventBatch[] = [];
   const keep = (batch: FileBatch): void => {
@@ -84,7 +87,7 @@ async function firstPass(
   let isBroken = false;
   let length = 0;
   try {
-    for await (const batch of file.batches()) {
+    for await (const batch of file.batches(maxKept)) {
       watcher.onBatch(file, batch);
       length += batch.length;
       if (file.isOnce) keep(batch);

@@ -79,7 +79,8 @@ export function whoFiles(files: readonly LogFile[], needsEvidence: boolean): rea
     ...file,
     async *batches() {
       let from = 0;
-      for await (const batch of file.batches()) {
+      // The replay holds on to the index anyway.
+      for await (const batch of file.batches(Infinity)) {
         if (batch.client !== undefined) {
           yield batch;
           continue;

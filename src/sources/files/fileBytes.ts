@@ -16,7 +16,7 @@ export class ChangedFile extends HumanError {
 
 /** Reads a file's bytes on demand. Threads may share the descriptor. */
 export class FileBytes implements LogBytes {
-  constructor(readonly descriptor: number) {}
+  constructor(public descriptor: number) {}
 
   fill(target: Uint8Array, offset: number): number {
     // Callers stay within the known size, so a short read means truncation.
@@ -113,16 +113,26 @@ export class ReopenedBytes extends FileBytes {
 
   protected override read(target: Uint8Array, offset: number): number {
     if (this.isOpen) return super.read(target, offset);
-    const descriptor = this.reopened();
+    // `fill` reports where a truncated file ends.
+    this.reopen(0);
     try {
-      const { size, ino, mtimeMs } = fstatSync(descriptor);
-      // Rotation changes the inode. Appending is fine, and changes the size.
-      const isOverwritten = size === this.size && mtimeMs !== this.written;
-      if (ino !== this.inode || isOverwritten) throw replacedFileError(this.path);
-      return readAt(descriptor, target, offset);
+      return super.read(target, offset);
     } finally {
-      closeSync(descriptor);
+      this.close();
     }
+  }
+
+  /** @throws ChangedFile if it is no longer the same file */
+  reopen(minSize = this.size): void {
+    if (this.isOpen) return;
+    this.descriptor = this.reopened();
+    this.isOpen = true;
+    const { size, ino, mtimeMs } = fstatSync(this.descriptor);
+    // Rotation changes the inode. Appending is fine, and changes the size.
+    const isOverwritten = size === this.size && mtimeMs !== this.written;
+    if (ino === this.inode && size >= minSize && !isOverwritten) return;
+    this.close();
+    throw replacedFileError(this.path);
   }
 
   private reopened(): number {

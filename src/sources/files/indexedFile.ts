@@ -76,8 +76,9 @@ export async function openIndexedFile(
   return indexedWhole(bytes, options);
 }
 
-/** An open file in the HSM's own format. Call only one of the methods. */
+/** An open file in the HSM's own format. Call either `whole` or `parts`, once. */
 export interface RawFile {
+  readonly bytes: Pick<ReopenedBytes, 'reopen' | 'close'>;
   whole(onProgress?: IndexOptions['onProgress']): Promise<IndexedFile>;
   /**
    * Yields each part as a log with its own offsets and lines, in bounded memory. The file stays
@@ -103,6 +104,7 @@ export function openRawFile(
       const small = bytes.size < headLength ? loaded(bytes, options) : undefined;
       if (isRawLog(bytes.head(headLength), small?.log?.table)) {
         return {
+          bytes,
           whole: (onProgress) =>
             indexedWhole(bytes, { ...options, ...(onProgress && { onProgress }) }, small),
           parts: () => indexedParts(bytes, options, small),

@@ -64,6 +64,7 @@ export async function runCommand(
         const raw = openRawFile(written(file));
         return (
           raw && {
+            ...raw,
             whole: async () => ({ ...(await raw.whole()), path: file }),
             async *parts() {
               for await (const part of raw.parts()) yield { ...part, path: file };
