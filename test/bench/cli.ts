@@ -2,6 +2,7 @@
 import { mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
+import { defaultColumns } from '../../src/audit/decoded/decodedColumns';
 import { writeCliInputs, type CliInputs } from './fixtures/cliInputs';
 import { lnavOptions } from './lnav';
 import { amount, mediansInTurn } from './measure';
@@ -15,6 +16,9 @@ const rounds = 5;
 /** An awk one-liner that prints time, sequence, opcode, response and user. */
 const awkColumns =
   '/^Time/{if(t)print t"\\t"s"\\t"o"\\t"r"\\t"u;t=$2" "$3;s=o=r=u=""}/^Sequence No/{s=$NF}/^Opcode/{o=$3}/^Response/{r=$0}/^User Name/{u=$NF}END{print t"\\t"s"\\t"o"\\t"r"\\t"u}';
+
+/** A table that needs no replay. */
+const withoutSender = defaultColumns.filter((column) => column !== 'by').join();
 
 /** Shell commands to compare. */
 interface Comparison {
@@ -44,6 +48,7 @@ function comparisons(input: CliInputs, folder: string): readonly Comparison[] {
       ours: `decode --format ${format} ${input.large}`,
       rate: csv,
     })),
+    { ours: `decode --columns ${withoutSender} ${input.large}`, rate: csv },
     { ours: `summary ${input.log}`, theirs: awk, most: 1 },
     { ours: `check ${input.log}`, theirs: awk, most: 1 },
     { ours: `decode --format ndjson ${input.log}`, theirs: awk, most: 1 },

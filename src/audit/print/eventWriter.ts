@@ -1,11 +1,11 @@
 import type { EventOrigin } from '../export/exportedEvent';
 import type { Who } from '../record/who';
 import type { LogBytes } from '../scan/logBytes';
-import { Has, type ShapeFacts } from '../scan/shape';
 import { Kind, type EventTable } from '../table/eventTable';
 import { padToWidth } from '../text/textWidth';
 import { eventTemplate, type PrintEvent } from './eventTemplate';
 import { PrintMemory } from './printMemory';
+import { TemplateGroups } from './templateGroups';
 import type { PrintedCell, PrintWho } from './textTemplate';
 
 /** Events from one stream and file. All their origins must have the same set of members. */
@@ -19,11 +19,6 @@ export interface WritableEvents {
   readonly begin?: { readonly offset: number; readonly line: number } | undefined;
   /** Shortcut for `origin(row).who`. */
   readonly who?: ((row: number) => Who) | undefined;
-}
-
-interface KnownGroups {
-  readonly events: WritableEvents;
-  readonly known: Map<ShapeFacts, number>;
 }
 
 /**
@@ -73,9 +68,7 @@ export function printedText(cells: readonly PrintedCell[]): string {
 export class EventWriter {
   private readonly memory = new PrintMemory();
   private readonly tries = new Uint8Array(this.memory.groupTemplates.length);
-  private readonly groupNumbers = new Map<string, number>();
-  private readonly groups = new WeakMap<WritableEvents, KnownGroups['known']>();
-  private last: KnownGroups | undefined;
+  private readonly groups = new TemplateGroups(this.memory.groupTemplates.length);
   private leftTries = firstTries;
   /** Bytes used in the output buffer. */
   private at = 0;
@@ -160,7 +153,7 @@ export class EventWriter {
       // Keeps a trailing name from running into the next event.
       memory.source[place + length] = lineFeed;
     }
-    this.setRow(gathered.length, events, row, this.gatheredBytes);
+    this.setRows(gathered.length, events, row, 1, this.gatheredBytes);
     gathered.push({ events, row });
     this.gatheredBytes += Math.min(length, maxUint16) + 1;
   }
@@ -175,47 +168,84 @@ export class EventWriter {
   }
 
   /**
-   * Loads as many consecutive rows as fit.
+   * Loads as many consecutive rows of one piece as fit.
    * @returns the first row not loaded
    */
   private loadRows(events: WritableEvents, from: number, to: number): number {
     const { source, starts } = this.memory;
     const { table } = events;
     const start = table.start(from);
-    const most = Math.min(to, from + starts.length);
-    let row = from;
-    do this.setRow(row - from, events, row, table.start(row) - start);
-    while (++row < most && table.end(row) - start <= source.length);
-    const length = Math.min(source.length, table.end(row - 1) - start);
+    let end = Math.min(to, from + starts.length, table.partAt(from).end);
+    if (table.end(end - 1) - start > source.length) {
+      end = Math.max(from + 1, Math.min(end - 1, table.rowAtOrBefore(start + source.length)));
+    }
+    this.setRows(0, events, from, end - from, 0);
+    const length = Math.min(source.length, table.end(end - 1) - start);
     events.bytes.fill(source.subarray(0, length), start);
-    return row;
+    return end;
   }
 
-  private setRow(at: number, events: WritableEvents, row: number, place: number): void {
+  /**
+   * Fills the printer's columns, from index `at`, with consecutive rows of one piece.
+   * @param place where the text of row `from` is in the source buffer
+   */
+  private setRows(
+    at: number,
+    events: WritableEvents,
+    from: number,
+    count: number,
+    place: number,
+  ): void {
+    this.setColumns(at, events, from, count, place);
+    if (events.begin === undefined) this.setOrigins(at, events, from, count);
+    if (events.who !== undefined) this.setWhos(at, events.who, from, count);
+  }
+
+  private setColumns(
+    at: number,
+    events: WritableEvents,
+    from: number,
+    count: number,
+    place: number,
+  ): void {
     const { starts, lengths, groups, lines, offsets, sizes } = this.memory;
     const { table, begin } = events;
-    const start = table.start(row);
-    const length = table.end(row) - start;
-    starts[at] = place;
-    lengths[at] = Math.min(maxUint16, length);
-    groups[at] = this.groupOf(events, table.facts(row));
-    if (begin === undefined) {
-      const { source } = events.origin(row);
-      lines[at] = source?.record ?? source?.line ?? 0;
-      offsets[at] = source?.offset ?? 0;
-      sizes[at] = source?.length ?? 0;
-    } else {
-      lines[at] = begin.line + table.line(row) + 1;
-      offsets[at] = begin.offset + start;
-      sizes[at] = length;
+    const { piece, first } = table.partAt(from);
+    if (piece === undefined) throw new RangeError(`no event ${from} of ${table.length}`);
+    const groupOfShape = this.groups.of(events, piece.vocabulary);
+    const shift = place - (piece.starts[from - first] ?? 0);
+    const line = (begin?.line ?? 0) + piece.line + 1;
+    const offset = (begin?.offset ?? 0) + piece.start;
+    for (let to = at, row = from - first; to < at + count; to++, row++) {
+      const start = piece.starts[row] ?? 0;
+      starts[to] = start + shift;
+      sizes[to] = lengths[to] = piece.lengths[row] ?? 0;
+      groups[to] = groupOfShape(piece.shapes[row] ?? 0);
+      lines[to] = line + (piece.lines[row] ?? 0);
+      offsets[to] = offset + start;
     }
-    const { printWho } = this;
-    if (printWho === undefined || events.who === undefined) return;
-    if (at === 0) {
+  }
+
+  private setOrigins(at: number, events: WritableEvents, from: number, count: number): void {
+    const { lines, offsets, sizes } = this.memory;
+    for (let index = 0; index < count; index++) {
+      const { source } = events.origin(from + index);
+      lines[at + index] = source?.record ?? source?.line ?? 0;
+      offsets[at + index] = source?.offset ?? 0;
+      sizes[at + index] = source?.length ?? 0;
+    }
+  }
+
+  private setWhos(at: number, who: (row: number) => Who, from: number, count: number): void {
+    const { printWho, memory } = this;
+    if (printWho === undefined) return;
+    if (at === 0 && this.whosEnd > maxWhoLength) {
       this.whos.clear();
       this.whosEnd = 0;
     }
-    if (!this.setWho(at, events.who(row), printWho)) groups[at] = 0;
+    for (let index = 0; index < count; index++) {
+      if (!this.setWho(at + index, who(from + index), printWho)) memory.groups[at + index] = 0;
+    }
   }
 
   /** @returns false if the text does not fit, so that the formatter must print the event */
@@ -233,40 +263,6 @@ export class EventWriter {
     whoStarts[at] = place.start;
     whoLengths[at] = place.length;
     return true;
-  }
-
-  /** Numbers the groups of events that can share templates. Group 0 never has any. */
-  private groupOf(events: WritableEvents, facts: ShapeFacts | undefined): number {
-    if (facts === undefined) return 0;
-    if (this.last?.events !== events) {
-      let known = this.groups.get(events);
-      if (known === undefined) this.groups.set(events, (known = new Map<ShapeFacts, number>()));
-      this.last = { events, known };
-    }
-    const { known } = this.last;
-    let group = known.get(facts);
-    if (group === undefined) known.set(facts, (group = this.newGroup(events, facts)));
-    return group;
-  }
-
-  private newGroup(events: WritableEvents, facts: ShapeFacts): number {
-    const { isCertificate, timeFault, has, opcode, responseCode, logType, userType } = facts;
-    if (isCertificate || timeFault !== undefined || (has & (Has.column | Has.wideLength)) !== 0) {
-      return 0;
-    }
-    const { groupNumbers, memory } = this;
-    // File and stream names are part of a template's fixed text.
-    const { cluster, stream, source } = events.origin(0);
-    const names = [cluster, stream, source?.file, source?.record === undefined];
-    const key = JSON.stringify([names, has, responseCode, opcode, logType, userType]);
-    let number = groupNumbers.get(key);
-    if (number === undefined) {
-      number = groupNumbers.size + 1;
-      // Reusing a number would print events with the wrong file name.
-      if (number >= memory.groupTemplates.length) return 0;
-      groupNumbers.set(key, number);
-    }
-    return number;
   }
 
   /** Writes the loaded rows. */

@@ -1,5 +1,5 @@
 import { nobody, type Who } from '../record/who';
-import { textWidth } from '../text/textWidth';
+import { padToWidth, textWidth } from '../text/textWidth';
 
 /** Output text, to be padded with spaces to `width`. */
 export interface PrintedCell {
@@ -204,6 +204,11 @@ function outputParts(
     fixed = '';
   };
   for (const cell of written) {
+    const found = marksIn(cell.text, places);
+    if (found.length === 0) {
+      fixed += cell.width > 0 ? padToWidth(cell.text, cell.width) : cell.text;
+      continue;
+    }
     if (cell.width > 0) add(Put.beginCell);
     // The printer pads by bytes, which differ from columns outside ASCII.
     let width = cell.width;
@@ -213,7 +218,7 @@ function outputParts(
       fixed += its;
       if (cell.width > 0) width += utf8Length(its) - textWidth(its);
     };
-    for (const { at, mark, put } of marksIn(cell.text, places)) {
+    for (const { at, mark, put } of found) {
       if (at < from) continue;
       addFixed(at);
       add(put);
