@@ -7,15 +7,21 @@ const MinimizerPlugin = require('minimizer-webpack-plugin');
 const webpack = require('webpack');
 const LicensePlugin = require('webpack-license-plugin');
 const { version } = require('./package.json');
+const { codeCachePlugin } = require('./scripts/codeCache.cjs');
 const { ThirdPartyNotices } = require('./scripts/thirdPartyNotices.cjs');
 
 /** A package under another licence ends the build. */
 const acceptedLicences = ['0BSD', 'Apache-2.0', 'BSD-2-Clause', 'BSD-3-Clause', 'ISC', 'MIT'];
 
 /** The modules that scripts/assembly.mjs compiles from AssemblyScript. */
-const assembled = ['audit/scan', 'audit/print', 'client'].map((folder) => ({
-  request: new RegExp(`/${path.basename(folder)}Module$`),
-  file: path.join(__dirname, `out/src/${folder}/${path.basename(folder)}Module.js`),
+const assembled = [
+  'audit/scan/scan',
+  'audit/table/tally',
+  'audit/print/print',
+  'client/client',
+].map((program) => ({
+  request: new RegExp(`/${path.basename(program)}Module$`),
+  file: path.join(__dirname, `out/src/${program}Module.js`),
 }));
 execFileSync(process.execPath, ['scripts/assembly.mjs'], { cwd: __dirname, stdio: 'inherit' });
 
@@ -60,7 +66,14 @@ const common = (mode) => ({
     ],
   },
   optimization: {
-    minimizer: [new MinimizerPlugin({ minify: MinimizerPlugin.swcMinify, extractComments: false })],
+    minimizer: [
+      new MinimizerPlugin({
+        minify: MinimizerPlugin.swcMinify,
+        extractComments: false,
+        // One other character doubles the memory for the source and slows its loading.
+        minimizerOptions: { format: { asciiOnly: true } },
+      }),
+    ],
   },
   // Any text file activates the extension, so one careless import in its entry would slow every window.
   performance: {
@@ -111,6 +124,7 @@ const node = ({ output, optimization, ...rest }, bench) => ({
     }),
     // Lets the installed `cloudhsm-logs` run directly.
     new webpack.BannerPlugin({ banner: '#!/usr/bin/env node', raw: true, test: /^cli\.js$/ }),
+    codeCachePlugin,
     licensePlugin(),
   ],
   // The extension host gives `vscode`. The proxy agents ask for `kerberos` only where it is installed.

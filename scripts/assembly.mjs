@@ -21,6 +21,7 @@ const sources = path.join(root, 'assembly');
 /** Per program: its folder in src/, and the memory pages that it manages itself. */
 const programs = [
   { name: 'scan', folder: 'audit/scan', pages: 64 },
+  { name: 'tally', folder: 'audit/table', pages: 16 },
   { name: 'print', folder: 'audit/print', pages: 140 },
   { name: 'client', folder: 'client', pages: 91 },
 ];

@@ -1,7 +1,6 @@
 import { once } from 'node:events';
 import { statSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
-import { createInterface } from 'node:readline/promises';
 import { LogSeries } from '../audit/table/indexLog';
 import { beginsClientLog } from '../client/indexing/clientIndex';
 import { byteChunks } from '../sources/files/byteChunks';
@@ -12,9 +11,11 @@ import type { Interrupts } from './interrupts';
 import type { FileIdentity, Io } from './io';
 
 export function processIo(
-  { stdin, stdout, stderr }: Pick<NodeJS.Process, 'stdin' | 'stdout' | 'stderr'>,
+  streams: Pick<NodeJS.Process, 'stdin' | 'stdout' | 'stderr'>,
   interrupts: Pick<Interrupts, 'take'>,
 ): Io {
+  // Node.js creates `stdin` at its first use.
+  const { stdout, stderr } = streams;
   const series = new LogSeries();
   let hasStatus = false;
   const status = (line: string): void => {
@@ -23,7 +24,7 @@ export function processIo(
     stderr.write(`\r\u001b[K${line.slice(0, columnsOf(stderr) - 1)}`);
   };
   return {
-    read: (file) => (file === '-' ? stdin : byteChunks(file)),
+    read: (file) => (file === '-' ? streams.stdin : byteChunks(file)),
     filesOf,
     identify,
     openRaw: (file) => openRawFile(file, { series }),
@@ -47,8 +48,8 @@ export function processIo(
       stderr.write(text);
     },
     ask:
-      stdin.isTTY && stderr.isTTY
-        ? (question, signal) => ask(stdin, stderr, question, signal)
+      stderr.isTTY && streams.stdin.isTTY
+        ? (question, signal) => ask(streams.stdin, stderr, question, signal)
         : undefined,
     onInterrupt: (interrupted) => interrupts.take(interrupted),
   };
@@ -66,6 +67,7 @@ async function ask(
   question: string,
   signal: AbortSignal | undefined,
 ): Promise<string | undefined> {
+  const { createInterface } = process.getBuiltinModule('node:readline/promises');
   // Leave line editing to the terminal, so that Ctrl-C still sends a signal.
   const lines = createInterface({ input, output, terminal: false });
   const gone = new AbortController();

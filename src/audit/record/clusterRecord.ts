@@ -240,7 +240,7 @@ function lastEventTime(logs: readonly RecordLog[], hsm: string, time: number): n
   for (const log of logs) {
     let from = 0;
     for (const { piece, rows } of log.table.parts()) {
-      const { first, last } = tallyOf(piece, rows);
+      const { first, last } = tallyOf(piece, rows).times;
       if (first <= time) pieces.push({ log, from, to: from + rows, latest: last });
       from += rows;
     }

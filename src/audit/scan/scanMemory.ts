@@ -1,9 +1,11 @@
 import { compileWasm, instantiateWasm } from '../wasm';
 import { scanModule } from './scanModule';
 
-/** Compiles the scanner's WebAssembly module. */
+let compiled: object | undefined;
+
+/** The scanner's WebAssembly module. */
 export function compiledScan(): object {
-  return compileWasm(scanModule);
+  return (compiled ??= compileWasm(scanModule));
 }
 
 /** The exports of assembly/scan.ts. */

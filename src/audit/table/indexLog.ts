@@ -8,11 +8,10 @@ import { atOnce } from '../slices';
 
 /** Scanners are pooled because creating one takes longer than indexing a small log. */
 class ScannerPool {
-  private module: object | undefined;
   private readonly idle: Scanner[] = [];
 
   acquire(): Scanner {
-    return this.idle.pop() ?? new Scanner((this.module ??= compiledScan()));
+    return this.idle.pop() ?? new Scanner(compiledScan());
   }
 
   release(scanner: Scanner): void {

@@ -1,203 +1,131 @@
 import { OutcomeCode } from '../event/outcome';
 import type { Shape } from '../scan/shape';
 import type { TablePiece } from '../scan/tablePiece';
+import { compileWasm, instantiateWasm } from '../wasm';
+import { tallyModule } from './tallyModule';
 
-/** Event and failure counts for one vocabulary number. */
-export interface Tally {
+/** The events with one vocabulary number. */
+interface Tally {
   readonly number: number;
+  /** The first such row, relative to the piece. Not set for names. */
+  readonly at: number;
   readonly events: number;
+  /** Only counted for names. */
   readonly failures: number;
 }
 
-/** The events of one shape. */
-export interface ShapeTally {
+interface ShapeTally extends Pick<Tally, 'at' | 'events'> {
   readonly shape: Shape;
-  /** The first such row, relative to the piece. */
-  readonly at: number;
-  readonly events: number;
 }
 
-/**
- * Counts for the rows of a piece, in order of first appearance. Names and times are counted on
- * demand. The loops are separate functions because V8 optimises them better that way.
- */
-export class PieceTally {
-  private range: TimeRange | undefined;
+type Address = 'numbers' | 'times' | 'lengths' | 'extrasAt' | 'extras' | 'kinds' | 'counts';
+
+/** The exports of assembly/tally.ts. */
+interface TallyExports extends Record<Address | 'first' | 'last', { readonly value: number }> {
+  readonly memory: { readonly buffer: ArrayBuffer };
+  countNumbers(rows: number): number;
+  countNames(rows: number): number;
+  sumLengths(rows: number): number;
+  findTimeRange(rows: number): number;
+}
+
+class TallyMemory {
+  readonly exports = instantiateWasm(compileWasm(tallyModule)) as TallyExports;
+  private readonly buffer = this.exports.memory.buffer;
+  readonly numbers = new Uint32Array(this.buffer, this.exports.numbers.value);
+  readonly times = new Float64Array(this.buffer, this.exports.times.value);
+  readonly lengths = new Uint16Array(this.buffer, this.exports.lengths.value);
+  readonly extrasAt = new Uint16Array(this.buffer, this.exports.extrasAt.value);
+  readonly extras = new Uint32Array(this.buffer, this.exports.extras.value);
+  readonly kinds = new Int32Array(this.buffer, this.exports.kinds.value);
+  private readonly counts = new Int32Array(this.buffer, this.exports.counts.value);
+
+  tallies(length: number): readonly Tally[] {
+    const { counts } = this;
+    const all: Tally[] = [];
+    for (let word = 0; word < 4 * length; word += 4) {
+      all.push({
+        number: counts[word] ?? 0,
+        at: counts[word + 1] ?? 0,
+        events: counts[word + 2] ?? 0,
+        failures: counts[word + 3] ?? 0,
+      });
+    }
+    return all;
+  }
+}
+
+let shared: TallyMemory | undefined;
+const knownKinds = new WeakMap<TablePiece, readonly ShapeTally[]>();
+
+/** Counts for the first `rows` rows of a piece, each computed on demand and in order of first appearance. */
+class PieceTally {
+  private readonly memory = (shared ??= new TallyMemory());
 
   constructor(
     private readonly piece: TablePiece,
     private readonly rows: number,
-    readonly kinds: readonly ShapeTally[],
   ) {}
 
+  get kinds(): readonly ShapeTally[] {
+    const { piece } = this;
+    const isWhole = this.rows === piece.rows;
+    const kinds =
+      (isWhole ? knownKinds.get(piece) : undefined) ??
+      this.counted(piece.shapes).map(({ number, at, events }) => {
+        return { shape: piece.vocabulary.shape(number), at, events };
+      });
+    if (isWhole) knownKinds.set(piece, kinds);
+    return kinds;
+  }
+
   /** Counts by `Vocabulary.start` number. */
-  get starts(): readonly Pick<Tally, 'number' | 'events'>[] {
-    const { piece, rows } = this;
-    const { reboots } = piece;
-    counter.reserve(piece.vocabulary.numberLimit);
-    for (let from = 0, to = 0; from < rows; from = to) {
-      const start = reboots[from] ?? 0;
-      while (to < rows && reboots[to] === start) to++;
-      counter.add(start, to - from, 0);
-    }
-    return counter.take();
+  get starts(): readonly Tally[] {
+    return this.counted(this.piece.reboots);
   }
 
   /** Counts by `Vocabulary.name` number, for users and target users. */
   get names(): readonly Tally[] {
-    const { piece, rows } = this;
-    for (const { shape, at } of this.kinds) {
-      const place = 4 * (piece.shapes[at] ?? 0);
-      byShape[place + 1] = shape.facts.ended === OutcomeCode.failure ? 1 : 0;
-      byShape[place + 2] = shape.user;
-      byShape[place + 3] = shape.target;
-    }
-    counter.reserve(piece.vocabulary.numberLimit);
-    countNames(piece, rows, byShape);
-    return counter.take();
+    const { piece, memory } = this;
+    this.kinds.forEach(({ shape }, index) => {
+      memory.kinds[4 * index] = shape.user;
+      memory.kinds[4 * index + 1] = shape.target;
+      memory.kinds[4 * index + 2] = shape.facts.ended === OutcomeCode.failure ? 1 : 0;
+    });
+    memory.numbers.set(piece.shapes);
+    memory.extrasAt.set(piece.extrasAt);
+    memory.extras.set(piece.extras);
+    return memory.tallies(memory.exports.countNames(this.rows));
   }
 
   /** The total text length of the events. */
   get length(): number {
-    return lengthOf(this.piece, this.rows);
+    const { lengths, shapes, extras, extrasAt, vocabulary } = this.piece;
+    const hasLong = this.kinds.some(({ shape }) => shape.length >= 0);
+    this.memory.lengths.set(lengths);
+    let sum = this.memory.exports.sumLengths(this.rows);
+    for (let at = 0; hasLong && at < this.rows; at++) {
+      const place = vocabulary.shape(shapes[at] ?? 0).length;
+      if (place >= 0) sum += (extras[(extrasAt[at] ?? 0) + place] ?? 0) - (lengths[at] ?? 0);
+    }
+    return sum;
   }
 
-  /** Unix µs; NaN if no event has a time. */
-  get first(): number {
-    return this.times.first;
+  /** `first` and `last` are Unix µs, or NaN if no event has a time. */
+  get times(): { readonly first: number; readonly last: number; readonly withoutTime: number } {
+    const { exports, times } = this.memory;
+    times.set(this.piece.times);
+    const withoutTime = exports.findTimeRange(this.rows);
+    return { first: exports.first.value, last: exports.last.value, withoutTime };
   }
 
-  get last(): number {
-    return this.times.last;
-  }
-
-  get withoutTime(): number {
-    return this.times.withoutTime;
-  }
-
-  private get times(): TimeRange {
-    return (this.range ??= timesOf(this.piece.times, this.rows));
-  }
-}
-
-type TimeRange = Pick<PieceTally, 'first' | 'last' | 'withoutTime'>;
-
-/** Counts by small non-negative integers, in arrays that are reused between pieces. */
-class Counter {
-  private events = new Int32Array(0);
-  private failures = new Int32Array(0);
-  /** The numbers seen, in order of first appearance. */
-  private numbers: number[] = [];
-
-  /** Makes room for numbers below `room`. */
-  reserve(room: number): void {
-    if (room <= this.events.length) return;
-    this.events = new Int32Array(2 * room);
-    this.failures = new Int32Array(2 * room);
-  }
-
-  add(number: number, events: number, failed: number): void {
-    const count = (this.events[number] ?? 0) + events;
-    this.events[number] = count;
-    this.failures[number] = (this.failures[number] ?? 0) + failed;
-    if (count === events) this.numbers.push(number);
-  }
-
-  /** Returns the counts and resets them. */
-  take(): readonly Tally[] {
-    const { events, failures, numbers } = this;
-    this.numbers = [];
-    return numbers.map((number) => {
-      const tally = { number, events: events[number] ?? 0, failures: failures[number] ?? 0 };
-      events[number] = failures[number] = 0;
-      return tally;
-    });
+  private counted(column: Uint16Array | Uint32Array): readonly Tally[] {
+    const { memory } = this;
+    memory.numbers.set(column);
+    return memory.tallies(memory.exports.countNumbers(this.rows));
   }
 }
 
-/**
- * Scratch space, four entries per shape: event count, failure flag, and the extras indexes of user
- * and target.
- */
-let byShape = new Int32Array(0);
-const counter = new Counter();
-const known = new WeakMap<TablePiece, readonly ShapeTally[]>();
-
-/** Tallies the first `rows` rows of a piece. */
 export function tallyOf(piece: TablePiece, rows: number): PieceTally {
-  const before = rows === piece.rows ? known.get(piece) : undefined;
-  const kinds = before ?? kindsOf(piece, rows);
-  if (rows === piece.rows) known.set(piece, kinds);
-  return new PieceTally(piece, rows, kinds);
-}
-
-function kindsOf(piece: TablePiece, rows: number): readonly ShapeTally[] {
-  const { shapes, vocabulary } = piece;
-  if (byShape.length < 4 * vocabulary.numberLimit)
-    byShape = new Int32Array(8 * vocabulary.numberLimit);
-  return countShapes(piece, rows, byShape).map((at) => {
-    const number = shapes[at] ?? 0;
-    const events = byShape[4 * number] ?? 0;
-    byShape[4 * number] = 0;
-    return { shape: vocabulary.shape(number), at, events };
-  });
-}
-
-/** @returns the first row of each shape */
-function countShapes({ shapes }: TablePiece, rows: number, ofShapes: Int32Array): number[] {
-  const firsts: number[] = [];
-  for (let at = 0; at < rows; at++) {
-    const place = 4 * (shapes[at] ?? 0);
-    const count = ofShapes[place] ?? 0;
-    if (count === 0) firsts.push(at);
-    ofShapes[place] = count + 1;
-  }
-  return firsts;
-}
-
-function countNames(
-  { shapes, extras, extrasAt }: TablePiece,
-  rows: number,
-  ofShapes: Int32Array,
-): void {
-  for (let at = 0; at < rows; at++) {
-    const place = 4 * (shapes[at] ?? 0);
-    const failed = ofShapes[place + 1] ?? 0;
-    const user = ofShapes[place + 2] ?? -1;
-    const target = ofShapes[place + 3] ?? -1;
-    if (user < 0 && target < 0) continue;
-    const extra = extrasAt[at] ?? 0;
-    const name = user < 0 ? -1 : (extras[extra + user] ?? -1);
-    const other = target < 0 ? -1 : (extras[extra + target] ?? -1);
-    if (name >= 0) counter.add(name, 1, failed);
-    if (other >= 0 && other !== name) counter.add(other, 1, failed);
-  }
-}
-
-function lengthOf(
-  { lengths, shapes, extras, extrasAt, vocabulary }: TablePiece,
-  rows: number,
-): number {
-  let sum = 0;
-  for (let at = 0; at < rows; at++) {
-    const length = lengths[at] ?? 0;
-    if (length < 0xffff) sum += length;
-    else sum += extras[(extrasAt[at] ?? 0) + vocabulary.shape(shapes[at] ?? 0).length] ?? length;
-  }
-  return sum;
-}
-
-function timesOf(times: Float64Array, rows: number): TimeRange {
-  let first = Infinity;
-  let last = -Infinity;
-  let withoutTime = 0;
-  for (let at = 0; at < rows; at++) {
-    const time = times[at] ?? NaN;
-    if (time < first) first = time;
-    if (time > last) last = time;
-    if (Number.isNaN(time)) withoutTime++;
-  }
-  return withoutTime === rows
-    ? { first: NaN, last: NaN, withoutTime }
-    : { first, last, withoutTime };
+  return new PieceTally(piece, rows);
 }

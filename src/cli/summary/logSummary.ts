@@ -114,7 +114,8 @@ export class LogSummary {
     rows: number,
     firstRow: number,
   ): void {
-    const { kinds, names, first, last, withoutTime } = tallyOf(piece, rows);
+    const { kinds, names, times } = tallyOf(piece, rows);
+    const { first, last, withoutTime } = times;
     this.withoutTime += withoutTime;
     if (!(first >= this.first)) this.first = Number.isNaN(first) ? this.first : first;
     if (!(last <= this.last)) this.last = Number.isNaN(last) ? this.last : last;

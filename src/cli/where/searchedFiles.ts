@@ -175,7 +175,7 @@ async function readBefore(
         const { log } = batch;
         names.areIn(log.table);
         for (const { piece, rows } of log.table.parts()) {
-          const { first, last } = tallyOf(piece, rows);
+          const { first, last } = tallyOf(piece, rows).times;
           if (first < earliest) earliest = first;
           if (last > latest) latest = last;
         }

@@ -26,7 +26,7 @@ const partSize = 1 << 23;
 /** The first part is small, so that the first thousand events appear immediately. */
 const firstSize = 400_000;
 /** A smaller file is indexed before a worker could start. */
-const smallestForWorkers = 1 << 24;
+const smallestForWorkers = 100_000_000;
 /** How long to work before yielding to the event loop. */
 const sliceMs = 8;
 

@@ -1,10 +1,8 @@
 import { partitionOf } from '../../event/sessionHandle';
 import { areOfOneHsm } from '../../subjects/hsmStarts';
 import { Kind, type EventTable } from '../../table/eventTable';
-import { EventReader } from './eventReader';
+import { tallyOf } from '../../table/pieceTally';
 import type { RecordLog } from '../recordLog';
-
-const rowsPerStep = 65_536;
 
 /** The events of one start whose session handles share their first byte. */
 interface Part {
@@ -55,7 +53,7 @@ export class UnnamedHsms {
   }
 
   /**
-   * Scans one step of rows.
+   * Scans the new rows of one piece.
    * @returns whether any had no partition
    */
   private read(table: EventTable): boolean {
@@ -65,11 +63,16 @@ export class UnnamedHsms {
       this.partitions = wider;
     }
     let hasUnknown = false;
-    const event = new EventReader();
-    for (const to = Math.min(table.length, this.rows + rowsPerStep); this.rows < to; this.rows++) {
-      event.moveTo(table, this.rows);
-      const own = partitionOf(event.session ?? 0);
-      this.partitions[this.rows] = own;
+    const from = this.rows;
+    const { piece, first, end } = table.partAt(from);
+    if (piece === undefined) throw new RangeError(`no event ${from} of ${table.length}`);
+    this.rows = end;
+    const hasWide = tallyOf(piece, end - first).kinds.some(({ shape }) => shape.sessionHigh >= 0);
+    for (let row = from; row < end; row++) {
+      const own = partitionOf(
+        (hasWide ? table.exactSession(row) : piece.sessions[row - first]) ?? 0,
+      );
+      this.partitions[row] = own;
       if (own === 0) hasUnknown = true;
       if (own === 0 || own === this.known) continue;
       if (this.known !== 0) this.switches++;

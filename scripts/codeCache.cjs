@@ -1,0 +1,70 @@
+// @ts-check
+'use strict';
+
+// Compiling the command line takes longer than scanning 50 MB, so the build saves V8's bytecode beside it. Node.js 20
+// can only use such a cache through `vm.Script`, and cli.js must work alone. So it holds its program as a string.
+
+const { spawnSync } = require('node:child_process');
+const { createHash } = require('node:crypto');
+const { mkdtempSync, readFileSync, rmSync, writeFileSync } = require('node:fs');
+const { tmpdir } = require('node:os');
+const path = require('node:path');
+const { gunzipSync } = require('node:zlib');
+
+const sampleLog = path.join(__dirname, '../sample/cluster-sampledemo2/hsm-a4tzqk7wnme.log.gz');
+/** V8 compiles a function at its first call, so the cache holds what these commands need. */
+const commands = ['summary', 'check', 'decode', 'decode --format ndjson', 'decode --format csv'];
+
+/**
+ * The code of cli.js. It never writes the cache.
+ * @param {string} hash of the program; V8 itself only compares the length
+ * @param {string} program
+ */
+function launch(hash, program) {
+  const cache = `${__dirname}/cli-${hash}-${process.version}-${process.platform}-${process.arch}.cache`;
+  let cachedData;
+  try {
+    cachedData = require('node:fs').readFileSync(cache);
+  } catch {
+    // Copied alone, or built with another Node.js.
+  }
+  const { Script } = require('node:vm');
+  const script = new Script(program, { filename: __filename, cachedData });
+  module.exports = { script, cache };
+  script.runInThisContext()({}, require, __dirname);
+}
+
+/** Runs cli.js in a process of its own, and adds what it compiled to the cache. */
+function record() {
+  const { script, cache } = require(process.argv[1]);
+  process.on('exit', () => require('node:fs').writeFileSync(cache, script.createCachedData()));
+}
+
+/** @param {string} cli the bundle, which is rewritten */
+function addCodeCache(cli) {
+  const [shebang, ...lines] = readFileSync(cli, 'utf8').split('\n');
+  const program = `(function (module, require, __dirname) {${lines.join('\n')}\n})`;
+  const hash = createHash('sha256').update(program).digest('hex').slice(0, 12);
+  writeFileSync(cli, `${shebang}\n(${launch})('${hash}', ${JSON.stringify(program)});\n`);
+  const folder = mkdtempSync(path.join(tmpdir(), 'cloudhsm-build-'));
+  try {
+    const log = path.join(folder, 'sample.log');
+    writeFileSync(log, gunzipSync(readFileSync(sampleLog)));
+    for (const command of commands) {
+      const args = ['--eval', `(${record})()`, cli, ...command.split(' '), log];
+      spawnSync(process.execPath, args, { stdio: 'ignore' });
+    }
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+/** @type {import('webpack').WebpackPluginFunction} */
+function codeCachePlugin({ hooks, options }) {
+  if (options.mode !== 'production') return;
+  hooks.assetEmitted.tap('codeCache', (name, { targetPath }) => {
+    if (name === 'cli.js') addCodeCache(targetPath);
+  });
+}
+
+module.exports = { codeCachePlugin };
