@@ -2,7 +2,7 @@ import * as path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { stat } from 'node:fs/promises';
 import * as l10n from '@vscode/l10n';
-import type { EventRecord } from '../audit/containers/container';
+import { IndexedRecords } from '../audit/containers/indexedRecords';
 import { readingNotes } from '../audit/containers/notes/readingNotes';
 import type { NamedLog } from '../audit/decoded/decodedView';
 import { unclearParts } from '../audit/decoded/unclearParts';
@@ -14,7 +14,6 @@ import type { Note } from '../explorerModel/shown';
 import { formatBytes } from '../audit/text/quantities';
 import { hostSlicing, inSlices } from '../audit/slices';
 import { AuditLog } from '../audit/table/auditLog';
-import { JoinedTexts } from '../audit/table/joinedLog';
 import { otherTextSteps } from '../audit/table/otherText';
 import { printable } from '../audit/text/printable';
 import { readClientLog } from '../sources/files/clientFile';
@@ -33,11 +32,8 @@ import {
   isClientText,
 } from './readableLogs';
 
-/**
- * Events from JSON or CSV are split into logs of this many characters, because a file may not fit
- * in one string.
- */
-const maxCharacters = 32 << 20;
+/** Events from JSON or CSV are split into logs of about this many. */
+const eventsPerLog = 100_000;
 
 /** Further notes appear only in Open as Text. */
 const maxNotes = 3;
@@ -199,19 +195,9 @@ async function readFile(
       add({ log, isOnDisk: true, placeOf: (row) => ({ record: record + row }) }, 0);
     }
   } else {
-    let records: EventRecord[] = [];
-    let characters = 0;
-    for await (const batch of opened.batches()) {
-      for (const record of batch) {
-        records.push(record);
-        characters += record.message.length;
-      }
-      if (characters < maxCharacters) continue;
-      add(recordLog(records), 0);
-      records = [];
-      characters = 0;
+    for await (const events of opened.batches(eventsPerLog)) {
+      if (events.length > 0) add(recordLog(new IndexedRecords(events)), 0);
     }
-    if (records.length > 0) add(recordLog(records), 0);
   }
   return readingNotes(opened.reading);
 }
@@ -238,17 +224,13 @@ async function otherText(
 }
 
 /** Builds a log from events extracted from a container. */
-function recordLog(records: readonly EventRecord[]): LogPart {
-  const texts = new JoinedTexts(records.map(({ message }) => message));
-  const places = records.map(({ stream, cluster, record, source }) => ({
-    stream,
-    cluster,
-    record,
-    line: source?.line,
-  }));
+function recordLog(records: IndexedRecords): LogPart {
   return {
-    log: texts.log,
-    streamOf: (row) => places[texts.textOf(row)]?.stream,
-    placeOf: (row) => places[texts.textOf(row)] ?? {},
+    log: records.texts.log,
+    streamOf: (row) => records.namesOf(row)?.stream,
+    placeOf: (row) => {
+      const { record, source } = records.placeOf(row);
+      return { ...records.namesOf(row), record, line: source?.line };
+    },
   };
 }

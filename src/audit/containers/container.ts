@@ -1,4 +1,5 @@
 import type { ContainerHead } from './containerHead';
+import type { EventRun } from './records/eventRun';
 
 /**
  * A container is whatever wraps a log's events: nothing, a tool's line prefix, a JSON response, a
@@ -109,6 +110,8 @@ export type Damage =
 /** Receives a container's events and notes. */
 export interface ContainerSink {
   event(record: EventRecord): void;
+  /** A sink without this method receives the events of a run one by one. */
+  run?(run: EventRun): void;
   note(note: ContainerNote): void;
 }
 

@@ -4,6 +4,7 @@ import { withSpaces } from '../text/blanks';
 import type { EventRecord, SourcePlace, UnwrapOptions } from './container';
 import { headLength, detectContainer, unwrapperOf } from './containers';
 import { ReadResult } from './notes/readResult';
+import { singleRecords } from './records/eventRun';
 
 /** Where a row's event came from in its container. */
 export interface EventPlace {
@@ -52,7 +53,7 @@ export function unwrappedLog(
   unwrapper.push(bytes);
   unwrapper.end();
 
-  const records = reading.take();
+  const records = singleRecords(reading.take());
   const prefixes = records.map(prefixOf);
   const texts = new JoinedTexts(
     records.map(({ message }, index) => `${prefixes[index] ?? ''}${message.trimEnd()}`),

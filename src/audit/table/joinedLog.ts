@@ -2,7 +2,9 @@ import { TablePiece } from '../scan/tablePiece';
 import { countLineEnds } from '../text/linePlaces';
 import { ChainedText, lastAtOrBefore } from '../text/chainedText';
 import { EventTable } from './eventTable';
-import { TextBytes } from '../scan/logBytes';
+import { AsciiBytes } from '../text/asciiBytes';
+import type { LogText } from '../text/logText';
+import { MemoryBytes, TextBytes, type LogBytes } from '../scan/logBytes';
 import { contentStart, lineEnd } from '../text/fieldLine';
 import { AuditLog } from './auditLog';
 import { indexBytes, type LogSeries } from './indexLog';
@@ -13,32 +15,63 @@ import { indexBytes, type LogSeries } from './indexLog';
  */
 const joinedLength = 1 << 16;
 
+export const blankLine = '\n\n';
+
+/** Texts that each start an event, already joined by `blankLine`. */
+export interface TextRun {
+  readonly text: LogText;
+  readonly starts: ArrayLike<number>;
+}
+
 /** Indexes several texts as one log and maps each event back to its text. */
 export class JoinedTexts {
   readonly log: AuditLog;
+  readonly bytes: LogBytes;
+  /** The number of texts, including those in runs. */
+  readonly count: number;
   private readonly starts: Float64Array;
 
-  constructor(texts: readonly string[], series?: LogSeries) {
-    this.starts = new Float64Array(texts.length);
+  constructor(texts: readonly (string | TextRun)[], series?: LogSeries) {
+    this.count = texts.reduce(
+      (sum, one) => sum + (typeof one === 'string' ? 1 : one.starts.length),
+      0,
+    );
+    const starts = (this.starts = new Float64Array(this.count));
     const joined = new ChainedText();
-    let parts: string[] = [];
+    const strings: string[] = [];
+    const flush = (): void => joined.add(strings.splice(0).join(''));
+    let index = 0;
     let length = 0;
-    texts.forEach((text, index) => {
-      const separator = index === 0 ? '' : separatorBefore(text);
-      length += separator.length;
-      this.starts[index] = length;
-      parts.push(separator, text);
-      length += text.length;
-      if (length - joined.length < joinedLength && index + 1 < texts.length) return;
-      joined.add(parts.join(''));
-      parts = [];
-    });
-    this.log = new AuditLog(joined, indexBytes(new TextBytes(joined), joined.length, { series }));
+    for (const one of texts) {
+      if (index > 0) {
+        // The separator must keep the previous event from absorbing lines of this text.
+        const separator = typeof one !== 'string' || startsEvent(one) ? blankLine : '\n--\n';
+        strings.push(separator);
+        length += separator.length;
+      }
+      if (typeof one === 'string') {
+        starts[index++] = length;
+        strings.push(one);
+        length += one.length;
+        if (length - joined.length >= joinedLength) flush();
+      } else {
+        setShifted(starts, index, one.starts, length);
+        index += one.starts.length;
+        flush();
+        joined.add(one.text);
+        length = joined.length;
+      }
+    }
+    flush();
+    this.bytes = new ChainedBytes(joined);
+    this.log = new AuditLog(joined, indexBytes(this.bytes, length, { series }));
   }
 
   /** The index of the text that contains a row's event. */
   textOf(row: number): number {
-    return lastAtOrBefore(this.starts, this.log.table.start(row));
+    const start = this.log.table.start(row);
+    // Usually each text is one event.
+    return this.starts[row] === start ? row : lastAtOrBefore(this.starts, start);
   }
 
   startOf(text: number): number {
@@ -46,13 +79,33 @@ export class JoinedTexts {
   }
 }
 
+function setShifted(to: Float64Array, at: number, from: ArrayLike<number>, by: number): void {
+  for (let index = 0; index < from.length; index++) to[at + index] = (from[index] ?? 0) + by;
+}
+
+/** Copies the parts that are bytes already, and encodes the others. */
+class ChainedBytes extends TextBytes {
+  constructor(private readonly chain: ChainedText) {
+    super(chain);
+  }
+
+  override fill(target: Uint8Array, offset: number): number {
+    let filled = 0;
+    this.chain.eachPart(offset, offset + target.length, (part, from) => {
+      const bytes = part instanceof AsciiBytes ? new MemoryBytes(part.bytes) : new TextBytes(part);
+      filled += bytes.fill(target.subarray(filled), offset + filled - from);
+    });
+    return filled;
+  }
+}
+
 const eventBeginning = /Time|\{/y;
 
-/** A separator that keeps the previous event from absorbing lines of this text. */
-function separatorBefore(text: string): string {
-  if (text.startsWith('Time')) return '\n\n';
+/** Whether a text starts with the first line of an event. */
+export function startsEvent(text: string): boolean {
+  if (text.startsWith('Time')) return true;
   eventBeginning.lastIndex = contentStart(text, 0, lineEnd(text, 0));
-  return eventBeginning.test(text) ? '\n\n' : '\n--\n';
+  return eventBeginning.test(text);
 }
 
 /**

@@ -27,10 +27,18 @@ export class ChainedText implements LogText {
 
   slice(start = 0, end = this.length): string {
     let text = '';
+    this.eachPart(start, end, (part, from) => {
+      text += part.slice(Math.max(0, start - from), end - from);
+    });
+    return text;
+  }
+
+  /** Visits the texts that overlap [start, end), each with its offset. */
+  eachPart(start: number, end: number, visit: (part: LogText, from: number) => void): void {
     for (let index = lastAtOrBefore(this.starts, start); ; index++) {
       const from = this.starts[index] ?? end;
-      if (from >= end) return text;
-      text += this.texts[index]?.slice(Math.max(0, start - from), end - from) ?? '';
+      if (from >= end) return;
+      visit(this.texts[index] ?? '', from);
     }
   }
 

@@ -1,10 +1,8 @@
 import type { WritableEvents } from '../../audit/print/eventWriter';
-import { TextBytes } from '../../audit/scan/logBytes';
+import type { IndexedRecords } from '../../audit/containers/indexedRecords';
 import type { ForeignText } from '../../audit/containers/notes/readResult';
 import type { EventOrigin } from '../../audit/export/exportedEvent';
 import { type StrayText, type FileBatch, LogBatch } from './eventBatch';
-import type { JoinedTexts } from '../../audit/table/joinedLog';
-import type { RecordColumns } from './recordColumns';
 
 /** Everything in a batch that is not an event. */
 export interface NonEvents {
@@ -31,12 +29,11 @@ export class RecordBatch extends LogBatch implements FileBatch {
 
   constructor(
     private readonly file: string,
-    private readonly texts: JoinedTexts,
-    private readonly records: RecordColumns,
+    private readonly records: IndexedRecords,
     private readonly names: Pick<EventOrigin, 'stream' | 'cluster'>,
     among: NonEvents,
   ) {
-    super(texts.log);
+    super(records.texts.log);
     this.bytes = records.bytes + among.bytes;
     this.bytesBetween = among.bytes;
     this.strayPlaces = among.places;
@@ -46,7 +43,7 @@ export class RecordBatch extends LogBatch implements FileBatch {
     if (records.areAlike) {
       this.own = {
         table: this.log.table,
-        bytes: new TextBytes(this.log.content),
+        bytes: records.texts.bytes,
         eventText: (row) => this.eventText(row),
         origin: (row) => this.origin(row),
       };
@@ -64,23 +61,26 @@ export class RecordBatch extends LogBatch implements FileBatch {
     let high = this.length;
     while (low < high) {
       const middle = (low + high) >>> 1;
-      if (this.records.offsetOf(this.texts.textOf(middle)) > offset) high = middle;
+      if ((this.records.placeOf(middle).source?.offset ?? -1) > offset) high = middle;
       else low = middle + 1;
     }
     return low;
   }
 
   stream(row: number): string | undefined {
-    return this.records.namesOf(this.texts.textOf(row))?.stream ?? this.names.stream;
+    return this.records.namesOf(row)?.stream ?? this.names.stream;
   }
 
   origin(row: number): EventOrigin {
-    const record = this.texts.textOf(row);
-    const names = this.records.namesOf(record);
+    const { file, records } = this;
+    const { source, record } = records.placeOf(row);
+    const names = records.namesOf(row);
     return {
       cluster: names?.cluster ?? this.names.cluster,
       stream: names?.stream ?? this.names.stream,
-      source: this.records.sourceOf(record, this.file),
+      source: source
+        ? { file, offset: source.offset, length: source.length, line: source.line }
+        : { file, record },
     };
   }
 }

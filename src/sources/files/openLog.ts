@@ -2,18 +2,14 @@ import { stat } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { hasBareReturns } from '../../audit/containers/text/bareReturns';
 import { ByteText, joined } from '../../audit/containers/records/byteText';
-import type {
-  Damage,
-  Container,
-  ContainerName,
-  EventRecord,
-} from '../../audit/containers/container';
+import type { Damage, Container, ContainerName } from '../../audit/containers/container';
 import {
   headLength,
   detectContainer,
   fallbackContainer,
   unwrapperOf,
 } from '../../audit/containers/containers';
+import type { ReadEvents } from '../../audit/containers/records/eventRun';
 import { ReadResult } from '../../audit/containers/notes/readResult';
 import { byteChunks } from './byteChunks';
 import { ByteQueue } from './byteQueue';
@@ -48,9 +44,10 @@ export interface OpenedLog extends PathNames {
   readonly reading: ReadResult;
   /**
    * Streams the events in file order, in bounded memory. Can be iterated once.
+   * @param least the minimum number of events in a batch, except the last, which may be empty
    * @throws a file system error
    */
-  batches(): AsyncGenerator<readonly EventRecord[], void, undefined>;
+  batches(least?: number): AsyncGenerator<ReadEvents, void, undefined>;
   /**
    * An alternative to `batches` that yields indexed parts. Only for raw logs.
    * @throws a file system error
@@ -100,9 +97,12 @@ export async function openLog(path: string, options: OpenLogOptions = {}): Promi
   if (other !== undefined) reading.note({ kind: 'damaged', place: undefined, damage: other });
   const hasPlaces = isOriginal && !isCompressed;
   const isRaw = container.name === 'raw' && isOriginal && hasBareReturns(head, true) !== true;
-  async function* all(): AsyncGenerator<Uint8Array, void, undefined> {
+  async function* readable(): AsyncGenerator<Uint8Array, void, undefined> {
     yield head;
     yield* chunks;
+  }
+  async function* all(): AsyncGenerator<Uint8Array, void, undefined> {
+    yield* readable();
     signal?.throwIfAborted();
     if (utf8.fault !== undefined) throw utf8.fault.error;
   }
@@ -126,13 +126,13 @@ export async function openLog(path: string, options: OpenLogOptions = {}): Promi
     hasPlaces,
     reading,
     parts: isRaw ? () => indexedChunks(all(), again === undefined, mark) : undefined,
-    async *batches() {
-      signal?.throwIfAborted();
-      unwrapper.push(head);
-      yield reading.take();
-      for await (const chunk of chunks) {
+    async *batches(least = 1) {
+      let taken = 0;
+      for await (const chunk of readable()) {
         signal?.throwIfAborted();
         unwrapper.push(chunk);
+        if (reading.events - taken < least) continue;
+        taken = reading.events;
         yield reading.take();
       }
       signal?.throwIfAborted();

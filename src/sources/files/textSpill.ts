@@ -2,6 +2,8 @@ import { closeSync, openSync, unlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { MemoryBytes, type LogBytes } from '../../audit/scan/logBytes';
+import { blankLine } from '../../audit/table/joinedLog';
+import { AsciiBytes } from '../../audit/text/asciiBytes';
 import { ChainedText } from '../../audit/text/chainedText';
 import type { LogText } from '../../audit/text/logText';
 import { BytesFrom, FileBytes } from './fileBytes';
@@ -26,7 +28,7 @@ export class TextSpill {
     if (text instanceof FileText && text.bytes instanceof MemoryBytes) {
       if (!this.stays(text)) text.readFrom(this.written(text.bytes.bytes) ?? text.bytes);
     } else if (text instanceof ChainedText && !this.stays(text)) {
-      text.replaceEach((part) => (typeof part === 'string' ? this.writtenString(part) : part));
+      text.replaceEach((part) => this.writtenPart(part));
     }
   }
 
@@ -41,9 +43,13 @@ export class TextSpill {
     return this.room >= 0 || length < shortest;
   }
 
-  private writtenString(text: string): LogText {
-    const encoding = /[^\0-\xff]/.test(text) ? 'utf16le' : 'latin1';
-    const bytes = this.written(Buffer.from(text, encoding));
+  private writtenPart(text: LogText): LogText {
+    const isString = typeof text === 'string';
+    if (isString ? text.length <= blankLine.length : !(text instanceof AsciiBytes)) return text;
+    const encoding = isString && /[^\0-\xff]/.test(text) ? 'utf16le' : 'latin1';
+    const bytes = this.written(
+      text instanceof AsciiBytes ? text.bytes : Buffer.from(text.toString(), encoding),
+    );
     return bytes === undefined ? text : new SpilledString(bytes, text.length, encoding);
   }
 

@@ -39,18 +39,19 @@ export class CsvRecords extends WindowedRecords {
   }
 
   protected override read(ended: boolean): void {
+    if (this.templates && this.events.isIdle) this.window.dropMatching(this.templates);
     const seen = this.window.peek();
     const { text, placeOf } = seen;
     let at = 0;
     while (at < text.length) {
-      if (this.events.isIdle) at = this.templates?.give(seen, at, this.output) ?? at;
       const record = csvRecord(text, at, ended, this.separator);
       if (record === undefined) break;
       this.emit(seen, record);
       if (record.lost !== undefined) {
         this.sink.note({ kind: 'damaged', place: placeOf(at, record.next), damage: record.lost });
-      } else if (this.events.isIdle) this.templates?.learn(text.slice(at, record.next));
+      } else if (this.events.isIdle) this.templates?.learn(seen.bytes.decode(at, record.next));
       at = record.next;
+      if (this.templates && this.events.isIdle) at = this.window.skipMatching(this.templates, at);
     }
     const isTooLong = !ended && text.length - at >= maxRecordLength;
     if (isTooLong) {
@@ -123,7 +124,7 @@ export class CsvRecords extends WindowedRecords {
       records.columns = columns;
       records.messages = messages;
       return records;
-    }, options);
+    }, this.output);
   }
 
   /** Emits a record with one column per field. */

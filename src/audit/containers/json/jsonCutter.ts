@@ -68,8 +68,15 @@ export class JsonCutter {
     return this.enclosing.length > 0 && !this.damaged;
   }
 
-  private get isBetweenValues(): boolean {
-    return !this.damaged && !this.hasMembers && this.enclosing.at(-1) !== 'answer';
+  /** Whether an object that starts here would be a record of undamaged input. */
+  get isBetweenValues(): boolean {
+    const isIntact = !this.damaged && !this.hasMembers && this.lost === undefined;
+    return isIntact && this.enclosing.at(-1) !== 'answer';
+  }
+
+  /** Notes that the caller has consumed whole values. */
+  passValues(): void {
+    this.afterValue = true;
   }
 
   /**
@@ -105,7 +112,7 @@ export class JsonCutter {
         const behind = known(at);
         if (behind > at) {
           at = behind;
-          this.afterValue = true;
+          this.passValues();
           continue;
         }
       }

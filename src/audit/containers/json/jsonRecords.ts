@@ -54,8 +54,8 @@ export class JsonRecords extends WindowedRecords implements JsonOutput {
     super(sink, options, maxRecordLength);
     const begin = (own: ContainerSink): JsonRecords =>
       new JsonRecords(own, { ...options, offset: 0 });
-    this.alone = new RecordTemplates(begin, options);
-    this.listed = new RecordTemplates(begin, options);
+    this.alone = new RecordTemplates(begin, this.output);
+    this.listed = new RecordTemplates(begin, this.output);
   }
 
   override end(): void {
@@ -68,6 +68,9 @@ export class JsonRecords extends WindowedRecords implements JsonOutput {
   }
 
   protected override read(ended: boolean): void {
+    if (this.cutter.isBetweenValues && this.messages.isIdle && this.text.length === 0) {
+      if (this.window.dropMatching(this.templates)) this.cutter.passValues();
+    }
     const seen = this.window.peek();
     const { text, placeOf } = seen;
     this.last = undefined;
@@ -83,17 +86,20 @@ export class JsonRecords extends WindowedRecords implements JsonOutput {
     this.read(true);
   }
 
+  private get templates(): RecordTemplates {
+    return this.cutter.isOpen ? this.listed : this.alone;
+  }
+
   /** Emits consecutive records that match a template and returns the offset after them. */
   private emitTemplated(seen: WindowText, at: number): number {
     if (!this.messages.isIdle) return at;
-    const alike = this.cutter.isOpen ? this.listed : this.alone;
-    const { last } = this;
+    const { last, templates } = this;
     if (last !== undefined && /^[\s,]*$/.test(seen.text.slice(last.end, at))) {
-      alike.learn(seen.text.slice(last.start, at));
+      templates.learn(seen.bytes.decode(last.start, at));
     }
     this.last = undefined;
     this.reportLost();
-    return alike.give(seen, at, this.output);
+    return this.window.skipMatching(templates, at);
   }
 
   private give({ bytes, text, placeOf }: WindowText, piece: JsonPiece): void {

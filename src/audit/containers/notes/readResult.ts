@@ -1,5 +1,6 @@
 import { withSpaces } from '../../text/blanks';
 import type { ContainerNote, ContainerSink, Damage, EventRecord, NotePlace } from '../container';
+import type { EventRun, ReadEvents } from '../records/eventRun';
 
 /** Places kept for each kind of note; the rest are only counted. */
 const maxPlaces = 100;
@@ -23,7 +24,7 @@ export interface DamagedPart {
  * event.
  */
 export class ReadResult implements ContainerSink {
-  private batch: EventRecord[] = [];
+  private batch: (EventRecord | EventRun)[] = [];
   events = 0;
   /** Bytes outside events: text and whitespace between them, other messages, damaged parts. */
   foreignBytes = 0;
@@ -48,6 +49,11 @@ export class ReadResult implements ContainerSink {
     }
     this.events++;
     this.batch.push(record);
+  }
+
+  run(run: EventRun): void {
+    this.events += run.starts.length;
+    this.batch.push(run);
   }
 
   note(note: ContainerNote): void {
@@ -76,7 +82,7 @@ export class ReadResult implements ContainerSink {
   }
 
   /** Returns the events read since the last call. */
-  take(): readonly EventRecord[] {
+  take(): ReadEvents {
     const { batch } = this;
     this.batch = [];
     return batch;

@@ -63,6 +63,11 @@ export function textOfBytes(piece: string): string {
   return utf8.decode(Uint8Array.from(piece, (one) => byteOf.get(one) ?? 0x3f));
 }
 
+/** The size of a text in UTF-8. */
+export function utf8Length(text: string): number {
+  return beyondAscii.test(text) ? new TextEncoder().encode(text).length : text.length;
+}
+
 /** Concatenates two buffers, without copying if the first is empty. */
 export function joined(first: Uint8Array, second: Uint8Array): Uint8Array {
   if (first.length === 0) return second;

@@ -4,6 +4,8 @@ import type { ContainerSink, Damage, SourcePlace, UnwrapOptions } from '../conta
 import { readPrefix } from '../text/linePrefix';
 import type { Origin } from '../fields/recordOrigin';
 import { maxNoteLength } from '../notes/otherText';
+import { utf8Length } from './byteText';
+import { singleRecords, type EventRun } from './eventRun';
 import { unescapeEvent } from './escapedEvents';
 
 /** Nesting limit for containers, more than any service produces. */
@@ -20,7 +22,7 @@ export class RecordOutput {
     private readonly options: UnwrapOptions,
   ) {}
 
-  /** Number of events and runs of other text emitted. */
+  /** Number of single events and other texts emitted. */
   get count(): number {
     return this.emitted;
   }
@@ -70,6 +72,13 @@ export class RecordOutput {
     });
   }
 
+  run(events: Omit<EventRun, 'record'>): void {
+    const run = { record: this.record, ...events };
+    this.record += run.starts.length;
+    if (this.sink.run !== undefined) this.sink.run(run);
+    else for (const record of singleRecords([run])) this.sink.event(record);
+  }
+
   /** @param bytes size in the file; defaults to the text's UTF-8 length */
   foreign(text: string, bytes: number | undefined, place: SourcePlace | undefined): void {
     this.markEmitted(place);
@@ -78,7 +87,7 @@ export class RecordOutput {
     this.sink.note({
       kind: 'foreign',
       place,
-      bytes: bytes ?? Math.min(new TextEncoder().encode(text).length, most),
+      bytes: bytes ?? Math.min(utf8Length(text), most),
       text: text.slice(0, maxNoteLength),
     });
   }

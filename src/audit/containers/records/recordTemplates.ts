@@ -1,16 +1,24 @@
 import { PrintMemory } from '../../print/printMemory';
 import { Hole, numbered, textTemplate, type TemplatePart } from '../../print/textTemplate';
+import { blankLine, startsEvent } from '../../table/joinedLog';
+import { AsciiBytes } from '../../text/asciiBytes';
 import { countLineEnds } from '../../text/linePlaces';
-import type { ContainerSink, EventRecord, UnwrapOptions, Unwrapper } from '../container';
+import type { ContainerSink, EventRecord, Unwrapper } from '../container';
+import { utf8Length } from './byteText';
+import type { RunOrigin } from './eventRun';
 import type { RecordOutput } from './recordOutput';
-import type { WindowText } from './windowedRecords';
 
-/** What the events of all records matching one template share. */
-interface TemplateEvent extends Pick<EventRecord, 'kind' | 'stream' | 'cluster'> {
-  /** The event's distance from the start and from the end of its record. */
-  readonly place: { readonly from: number; readonly before: number } | undefined;
-  /** Newlines in the record from the event's start, or in total if it has no place. */
+/** What all records that match one template share. */
+interface Layout {
+  readonly origin: RunOrigin;
+  /** Bytes of the record before and after the event's place. */
+  readonly before: number;
+  readonly after: number;
+  /** Newlines before that place, and in the whole record. */
+  readonly linesBefore: number;
   readonly lineEnds: number;
+  /** The message's bytes minus its UTF-16 code units. Holes match only ASCII. */
+  readonly extraBytes: number;
 }
 
 /**
@@ -36,80 +44,95 @@ const decoder = new TextDecoder();
  */
 export class RecordTemplates {
   private memory: PrintMemory | undefined;
-  private readonly events = new Map<number, TemplateEvent>();
+  /** By the address of their template. */
+  private readonly layouts = new Map<number, Layout>();
+  /** Interned, to be compared by identity. */
+  private readonly origins = new Map<string, RunOrigin>();
   private tried = 0;
   private tries = triesAtFirst;
-  /** The range of input currently in WebAssembly memory. */
-  private loaded: { readonly bytes: Uint8Array; readonly from: number; readonly to: number } = {
-    bytes: new Uint8Array(0),
-    from: 0,
-    to: 0,
-  };
+  /** The range of the file that is in WebAssembly memory. */
+  private loaded = { from: 0, to: 0 };
 
   /** @param begin creates a parser that treats its input as this file's next record */
   constructor(
     private readonly begin: (sink: ContainerSink) => Unwrapper,
-    private readonly options: UnwrapOptions,
+    private readonly output: RecordOutput,
   ) {}
 
   /**
-   * Emits consecutive records that match a template, starting at `from`.
-   * @returns the offset after the last one
+   * Emits the leading records that match a template.
+   * @param offset the file offset of `bytes`; it must not decrease between calls
+   * @param line the line at that offset
+   * @returns the bytes and newlines consumed
    */
-  give(
-    { bytes: { bytes }, lines, placeOf }: WindowText,
-    from: number,
-    output: RecordOutput,
-  ): number {
+  emit(
+    bytes: Uint8Array,
+    offset: number,
+    line: number,
+  ): { readonly length: number; readonly lineEnds: number } {
     const { memory } = this;
-    if (memory === undefined) return from;
-    let at = from;
-    for (;;) {
-      const isAtEnd = this.load(memory, bytes, at);
-      const begin = this.loaded.from;
-      const end = memory.exports.rewrite(at - begin, this.loaded.to - begin) + begin;
-      const count = memory.exports.row.value;
-      if (count === 0 && isAtEnd) return at;
-      if (count === 0) {
-        // The loaded range may end mid-record.
-        if (this.loaded.to - at > maxRecordLength) return at;
-        this.loaded = { bytes, from: at, to: at };
-        continue;
+    let length = 0;
+    let lineEnds = 0;
+    while (memory !== undefined && length < bytes.length) {
+      const at = offset + length;
+      if (this.loaded.to < Math.min(at + maxRecordLength, offset + bytes.length)) {
+        const part = bytes.subarray(length, length + memory.source.length);
+        memory.source.set(part);
+        this.loaded = { from: at, to: at + part.length };
       }
-      const { starts, sizes, lines: templates } = memory;
-      const rewritten = memory.output.subarray(0, sizes[count - 1]);
-      const text = this.options.asciiText?.(rewritten) ?? decoder.decode(rewritten);
-      let written = 0;
-      for (let number = 0; number < count; number++) {
-        const events = this.events.get(templates[number] ?? 0);
-        const start = (starts[number] ?? 0) + begin;
-        const next = number + 1 < count ? (starts[number + 1] ?? 0) + begin : end;
-        const size = sizes[number] ?? 0;
-        if (events !== undefined) {
-          const { kind, place, lineEnds } = events;
-          const source = place && placeOf(start + place.from, next - place.before);
-          lines.skip(start + (place?.from ?? 0), next, lineEnds);
-          output.event(kind, text.slice(written, size), source, events);
-        }
-        written = size;
-      }
-      this.tries += (count * triesOfRecord) / 16;
-      at = end;
+      const { from, to } = this.loaded;
+      const end = memory.exports.rewrite(at - from, to - from);
+      if (from + end === at) break;
+      lineEnds += this.emitRun(memory, end, line + lineEnds);
+      length = from + end - offset;
     }
+    return { length, lineEnds };
   }
 
   /**
-   * Copies the input at `at` into memory unless it is already there.
-   * @returns whether the loaded range reaches the end of the input
+   * Emits the output of `rewrite`.
+   * @param end its result
+   * @returns the number of newlines in the records
    */
-  private load(memory: PrintMemory, bytes: Uint8Array, at: number): boolean {
-    const { loaded } = this;
-    if (loaded.bytes !== bytes || at < loaded.from || at >= loaded.to) {
-      const part = bytes.subarray(at, at + memory.source.length);
-      memory.source.set(part);
-      this.loaded = { bytes, from: at, to: at + part.length };
+  private emitRun(memory: PrintMemory, end: number, line: number): number {
+    const { starts: records, sizes, lines: templates } = memory;
+    const count = memory.exports.row.value;
+    const columns = new Float64Array(4 * count);
+    const starts = columns.subarray(0, count);
+    const places = columns.subarray(count);
+    const origins: RunOrigin[] = [];
+    const firsts: number[] = [];
+    let origin: RunOrigin | undefined;
+    let written = 0;
+    let extraBytes = 0;
+    let bytes = 0;
+    let lineEnds = 0;
+    for (let at = 0; at < count; at++) {
+      const layout = this.layouts.get(templates[at] ?? 0);
+      if (layout === undefined) throw new RangeError('a template has no layout');
+      if (layout.origin !== origin) {
+        origins.push((origin = layout.origin));
+        firsts.push(at);
+      }
+      const size = sizes[at] ?? 0;
+      if (origin.hasPlace) {
+        const start = (records[at] ?? 0) + layout.before;
+        const length = (at + 1 < count ? (records[at + 1] ?? 0) : end) - layout.after - start;
+        places[3 * at] = this.loaded.from + start;
+        places[3 * at + 1] = length;
+        places[3 * at + 2] = line + lineEnds + layout.linesBefore;
+        bytes += length;
+      } else bytes += size - written - blankLine.length;
+      starts[at] = written - extraBytes;
+      written = size;
+      extraBytes += layout.extraBytes;
+      lineEnds += layout.lineEnds;
     }
-    return this.loaded.to === bytes.length;
+    const output = memory.output.subarray(0, written - blankLine.length);
+    const text = extraBytes === 0 ? new AsciiBytes(new Uint8Array(output)) : decoder.decode(output);
+    this.output.run({ text, starts, places, bytes, origins, firsts });
+    this.tries += (count * triesOfRecord) / 16;
+    return lineEnds;
   }
 
   /**
@@ -118,31 +141,32 @@ export class RecordTemplates {
    */
   learn(record: string): void {
     this.tries += triesOfRecord;
-    if (this.tries < 1 || record.length > maxRecordLength || beyondAscii.test(record)) return;
+    if (this.tries < 1 || record.length > maxRecordLength || record.includes('\ufffd')) return;
     this.tries -= 1 + this.tried++ * costOfTried;
     const own = this.readAlone(record);
-    if (own === undefined) return;
-    const found: TemplateEvent[] = [];
+    // A damaged stream name is reported only for single events.
+    if (own === undefined || !startsEvent(own.message) || own.stream?.includes('\ufffd')) return;
+    const layout = layoutOf(own, record);
+    const expected = JSON.stringify(layout);
     const template = textTemplate(recordParts(record), (marked) => {
       const event = this.readAlone(marked);
-      if (event === undefined) return undefined;
-      found.push(templateEvent(event, marked));
-      return [{ text: event.message, width: 0 }];
+      const isAlike = event !== undefined && JSON.stringify(layoutOf(event, marked)) === expected;
+      return isAlike ? [{ text: event.message + blankLine, width: 0 }] : undefined;
     });
-    const [events, others] = found.map((one) => JSON.stringify(one));
-    if (template === undefined || events !== others) return;
+    if (template === undefined) return;
     const memory = (this.memory ??= new PrintMemory());
     if (!memory.addTemplate(group, template)) return;
+    const address = memory.groupTemplates[group] ?? 0;
     // Verify the template against the original record.
-    memory.source.set(encoder.encode(record));
-    this.loaded = { bytes: new Uint8Array(0), from: 0, to: 0 };
-    const isRead = memory.exports.rewrite(0, record.length) === record.length;
+    const { written } = encoder.encodeInto(record, memory.source);
+    this.loaded = { from: 0, to: 0 };
+    const isRead = memory.exports.rewrite(0, written) === written;
     const message = decoder.decode(memory.output.subarray(0, memory.sizes[0]));
-    const isSame =
-      isRead && message === own.message && JSON.stringify(templateEvent(own, record)) === events;
-    if (isSame && found[0] !== undefined) {
-      this.events.set(memory.groupTemplates[group] ?? 0, found[0]);
-    } else memory.dropTemplate(group);
+    const key = JSON.stringify(layout.origin);
+    const origin = this.origins.get(key) ?? layout.origin;
+    this.origins.set(key, origin);
+    this.layouts.set(address, { ...layout, origin });
+    if (!isRead || message !== own.message + blankLine) memory.dropTemplate(group);
   }
 
   /** Parses a record; undefined unless it yields exactly one event and no notes. */
@@ -155,18 +179,15 @@ export class RecordTemplates {
   }
 }
 
-const beyondAscii = /[^\0-\x7f]/;
-
-function templateEvent(
-  { kind, stream, cluster, source }: EventRecord,
-  record: string,
-): TemplateEvent {
-  const place = source && {
-    from: source.offset,
-    before: record.length - source.offset - source.length,
+function layoutOf({ kind, message, stream, cluster, source }: EventRecord, record: string): Layout {
+  return {
+    origin: { kind, stream, cluster, hasPlace: source !== undefined },
+    before: source?.offset ?? 0,
+    after: source ? utf8Length(record) - source.offset - source.length : 0,
+    linesBefore: source ? source.line - 1 : 0,
+    lineEnds: countLineEnds(record, 0, record.length),
+    extraBytes: utf8Length(message) - message.length,
   };
-  const lineEnds = countLineEnds(record, place?.from ?? 0, record.length);
-  return { kind, stream, cluster, place, lineEnds };
 }
 
 /** The values that can vary between records. */

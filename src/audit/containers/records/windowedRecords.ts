@@ -3,6 +3,7 @@ import { ByteText } from './byteText';
 import { LineCounter } from './lineCounter';
 import { PendingBytes } from './pendingBytes';
 import { RecordOutput } from './recordOutput';
+import type { RecordTemplates } from './recordTemplates';
 
 /** Base class for unwrappers that parse one record at a time. */
 export abstract class WindowedRecords implements Unwrapper {
@@ -87,6 +88,33 @@ class RecordWindow {
           ? { offset: offset + start, length: end - start, line: lines.at(start) }
           : undefined,
     };
+  }
+
+  /**
+   * Emits and discards the leading records that match a template, so that `peek` need not decode them.
+   * @returns whether there were any
+   */
+  dropMatching(templates: RecordTemplates): boolean {
+    const { length, lineEnds } = templates.emit(this.rest.bytes, this.offset, this.line);
+    this.line += lineEnds;
+    this.offset += length;
+    this.rest.drop(length);
+    return length > 0;
+  }
+
+  /**
+   * Emits the records that match a template, from an offset in the text last returned by `peek`.
+   * @returns the offset after them
+   */
+  skipMatching(templates: RecordTemplates, at: number): number {
+    const { rest, lines } = this;
+    const { length, lineEnds } = templates.emit(
+      rest.bytes.subarray(at),
+      this.offset + at,
+      lines.at(at),
+    );
+    lines.skip(at, at + length, lineEnds);
+    return at + length;
   }
 
   /** Discards the start of the text last returned by `peek`. */

@@ -7,6 +7,7 @@ import fc from 'fast-check';
 import { describeDamage } from '../../../../src/audit/containers/notes/describeDamage';
 import { jsonContainers } from '../../../../src/audit/containers/json/jsonRecords';
 import { logFiles } from '../../../../src/sources/files/logFiles';
+import { singleRecords } from '../../../../src/audit/containers/records/eventRun';
 import { openLog } from '../../../../src/sources/files/openLog';
 import { seededRandom } from '../../../fixtures/sample/random';
 import { mutatedContainer } from '../../../fuzz/checkContainer';
@@ -249,7 +250,7 @@ describe('opening a log', () => {
     await assert.rejects(
       async () => {
         for await (const batch of log.batches())
-          records.push(...batch.map(({ message }) => message));
+          records.push(...singleRecords(batch).map(({ message }) => message));
       },
       {
         name: 'HumanError',

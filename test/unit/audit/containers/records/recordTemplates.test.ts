@@ -79,20 +79,19 @@ function read(
   hasTemplates: boolean,
 ): { readonly found: ReadBytes; readonly known: number } {
   const { prototype } = RecordTemplates;
-  const own = Object.getOwnPropertyDescriptor(prototype, 'give')!;
-  const give = own.value as RecordTemplates['give'];
+  const own = Object.getOwnPropertyDescriptor(prototype, 'emit')!;
+  const emit = own.value as RecordTemplates['emit'];
   let known = 0;
-  prototype.give = function (seen, from, output) {
-    if (!hasTemplates) return from;
-    const to = give.call(this, seen, from, output);
-    known += to - from;
-    return to;
+  prototype.emit = function (...input) {
+    const consumed = hasTemplates ? emit.apply(this, input) : { length: 0, lineEnds: 0 };
+    known += consumed.length;
+    return consumed;
   };
   try {
     const found = readBytes(content, [1 << 16], { gunzip: (bytes) => gunzipSync(bytes) });
     return { found, known };
   } finally {
-    Object.defineProperty(prototype, 'give', own);
+    Object.defineProperty(prototype, 'emit', own);
   }
 }
 
