@@ -2,7 +2,7 @@ import { isEventStart, lineEnd, skipBlanks } from '../text/fieldLine';
 import { segments } from '../text/segments';
 import { ByteText } from './records/byteText';
 import type { ContainerName } from './container';
-import { JsonCutter } from './json/jsonCutter';
+import { JsonCutter, type JsonPiece } from './json/jsonCutter';
 import { findFormMatches } from './json/formMatches';
 import { JsonValue } from './json/jsonValue';
 import { readPrefix, type LinePrefix } from './text/linePrefix';
@@ -74,10 +74,12 @@ function findForm(text: string): ContainerName | undefined {
   const ascii = text.trimStart().replace(/[^\0-\x7f]/g, '?');
   const bytes = new ByteText(new TextEncoder().encode(ascii), ascii);
   let form: ContainerName | undefined;
-  new JsonCutter().cut(bytes.text, true, ({ kind, start, end }) => {
+  const look = ({ kind, start, end }: JsonPiece): void => {
     if (kind === 'lost' || kind === 'text' || form !== undefined) return;
     const { value } = JsonValue.read(bytes, start, end, () => undefined);
     form = value && findFormMatches(value, true).find(({ form }) => form !== undefined)?.form;
-  });
+  };
+  // Skip the rest once the form is known.
+  new JsonCutter().cut(ascii, true, look, (at) => (form === undefined ? at : ascii.length));
   return form;
 }

@@ -1,4 +1,4 @@
-import { stat } from 'node:fs/promises';
+import { statSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { hasBareReturns } from '../../audit/containers/text/bareReturns';
 import { ByteText, joined } from '../../audit/containers/records/byteText';
@@ -86,7 +86,7 @@ export async function openLog(path: string, options: OpenLogOptions = {}): Promi
   const cluster = options.cluster ?? names.cluster;
   const reading = new ReadResult();
   // A pipe cannot be reread.
-  const again = (await isFile(path)) ? fromOffset(path, signal) : undefined;
+  const again = path !== '-' && statSync(path).isFile() ? fromOffset(path, signal) : undefined;
   const source = path === '-' ? standardInput : byteChunks(path, signal);
   const { queue, isCompressed } = await unpacked(new ByteQueue(source), reading, options, again);
   await Promise.race([queue.peek(headLength), sleep(headMs, undefined, { ref: false })]);
@@ -147,10 +147,6 @@ export async function openLog(path: string, options: OpenLogOptions = {}): Promi
   };
 }
 
-async function isFile(path: string): Promise<boolean> {
-  return path !== '-' && (await stat(path)).isFile();
-}
-
 function fromOffset(path: string, signal: AbortSignal | undefined): ReadAgain {
   return (offset) => byteChunks(path, signal, offset);
 }
@@ -185,7 +181,10 @@ async function recognise(
   readonly isKnown: boolean;
 }> {
   let head: Uint8Array = new Uint8Array(0);
-  for (let goesOn = true; ;) {
+  for (;;) {
+    const next = await chunks.next();
+    if (next.done !== true) head = joined(head, next.value);
+    const goesOn = next.done !== true && head.length < headLength;
     const { text } = new ByteText(head.subarray(0, headLength));
     const isOther = isOtherLog?.(text) === true;
     // Trying every container takes longer than reading a short file.
@@ -195,9 +194,6 @@ async function recognise(
     if (!goesOn || isOther) {
       return { head, container: fallbackContainer(text), isKnown: false };
     }
-    const next = await chunks.next();
-    if (next.done !== true) head = joined(head, next.value);
-    goesOn = next.done !== true && head.length < headLength;
   }
 }
 

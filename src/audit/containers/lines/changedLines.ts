@@ -17,10 +17,12 @@ export const changedLines: Container = {
   unwrap: (sink, options) => new ChangedLines(sink, options),
 };
 
+const quotedTime = /(?:^|\n)[^\S\n]*"(?=.*Time).*"[^\S\n]*(?:\n|$)/;
+
 /** Changed lines in quotes, which would otherwise be taken for JSON. */
 export const quotedLines: Container = {
   ...changedLines,
-  recognises: ({ text }) => lineChangeOf(text)?.isQuoted === true,
+  recognises: ({ text }) => quotedTime.test(text) && lineChangeOf(text)?.isQuoted === true,
 };
 
 /** In bytes. An event is at most 1 MiB. */

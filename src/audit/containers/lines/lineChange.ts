@@ -48,10 +48,11 @@ interface LabelledLine {
 export function lineChangeOf(head: string): LineChange | undefined {
   const lines = head.split('\n', maxLines + 1);
   if (lines.length > minSuffixLines) lines.pop(); // it may be cut
-  const labelled = lines.flatMap((text, index): LabelledLine[] => {
+  const labelled: LabelledLine[] = [];
+  lines.forEach((text, index) => {
     const place = labelPlace(text);
-    if (place === undefined) return [];
-    return [{ index, text, label: place.label, prefix: text.slice(0, place.at).trim() }];
+    if (place === undefined) return;
+    labelled.push({ index, text, label: place.label, prefix: text.slice(0, place.at).trim() });
   });
   const labels = labelled.map(({ label }) => label);
   const hasSeveral = new Set(labels).size > 2;
@@ -182,6 +183,9 @@ function widthOf(
   labelled: readonly LabelledLine[],
   lengthOf: (line: string) => number,
 ): number | undefined {
+  const isCutTime = (line: LabelledLine | undefined): boolean =>
+    line?.label === 'Time' && !/usecs:\d{16}/.test(line.text);
+  if (!labelled.some(isCutTime)) return undefined;
   const byLine = new Map(labelled.map((line) => [line.index, line]));
   const rests = lines.flatMap((line, index) =>
     index > 0 && !byLine.has(index) && /[^\s-]/.test(line) ? [index] : [],
@@ -190,8 +194,6 @@ function widthOf(
   const widths = lines.map(lengthOf);
   const width = Math.max(...widths);
   if (width < minWidth) return undefined;
-  const isCutTime = (line: LabelledLine | undefined): boolean =>
-    line?.label === 'Time' && !/usecs:\d{16}/.test(line.text);
   const areBroken =
     rests.some((index) => isCutTime(byLine.get(index - 1))) &&
     rests.every((index) => widths[index - 1] === width);

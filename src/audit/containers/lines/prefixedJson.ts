@@ -30,6 +30,7 @@ export const prefixedJson: Container = {
 };
 
 function isPrefixed(text: string): boolean {
+  if (!/[[{"]/.test(text.slice(0, maxText))) return false;
   const lines = text.split('\n', maxLines);
   const index = text
     .slice(0, maxText)

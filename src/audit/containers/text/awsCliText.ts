@@ -17,8 +17,12 @@ export const awsCliText: Container = {
   unwrap: (sink, options) => new CliTextRecords(sink, options),
 };
 
+/** Every row has a time, an id or a stream beside a tab. */
+const anyColumn = /\t(?:(?<=\d{12}\t)|\d{13}|hsm-|cluster-)/;
+
 /** Whether the first event is inside a row of CLI output. */
 function beginsWithRecord(text: string): boolean {
+  if (!anyColumn.test(text)) return false;
   for (let at = 0; at < text.length;) {
     if (recordAt(text, at) !== undefined) return true;
     const end = lineEnd(text, at);
