@@ -7,6 +7,9 @@ const maxPortionLength = 1 << 16;
 export class PendingBytes {
   private parts: Uint8Array[] = [];
   private total = 0;
+  /** The chunk being added, and how much of it has been. */
+  private chunk: Uint8Array = new Uint8Array(0);
+  private added = 0;
 
   get length(): number {
     return this.total;
@@ -17,13 +20,16 @@ export class PendingBytes {
    * @param onPortion called after each portion; must drop bytes if the buffer is full
    */
   add(bytes: Uint8Array, limit: number, onPortion: () => void): void {
-    for (let at = 0; at < bytes.length;) {
-      const portion = bytes.subarray(at, at + Math.min(maxPortionLength, limit - this.total));
+    this.chunk = bytes;
+    for (this.added = 0; this.added < bytes.length;) {
+      const at = this.added;
+      const size = Math.min(maxPortionLength - (at % maxPortionLength), limit - this.total);
+      const portion = bytes.subarray(at, at + size);
       // No copy is needed if all pending bytes come from this chunk.
       if (this.total <= at) this.parts = [bytes.subarray(at - this.total, at + portion.length)];
       else this.parts.push(portion);
       this.total += portion.length;
-      at += portion.length;
+      this.added += portion.length;
       onPortion();
     }
   }
@@ -42,8 +48,14 @@ export class PendingBytes {
     return joined;
   }
 
-  /** Discards the first `count` bytes. */
+  /** Like `bytes`, but includes the coming portions of the chunk if that needs no copy. */
+  get available(): Uint8Array {
+    return this.total <= this.added ? this.chunk.subarray(this.added - this.total) : this.bytes;
+  }
+
+  /** Discards the first `count` available bytes. */
   drop(count: number): void {
+    this.added += Math.max(0, count - this.total);
     const rest = this.bytes.subarray(count);
     this.parts = rest.length === 0 ? [] : [rest];
     this.total = rest.length;

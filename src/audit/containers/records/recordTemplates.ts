@@ -28,6 +28,9 @@ interface Layout {
 const triesOfRecord = 1 / 16;
 const triesAtFirst = -4;
 const costOfTried = 1 / 256;
+/** A file that starts with this many bytes will repay its first templates, so they are built at once. */
+const largeInput = 48 << 10;
+const triesOfLarge = 12;
 
 /** Upper bound for a single-event record, in bytes. */
 const maxRecordLength = 8192;
@@ -71,6 +74,8 @@ export class RecordTemplates {
     line: number,
   ): { readonly length: number; readonly lineEnds: number } {
     const { memory } = this;
+    if (this.tried === 0 && offset < maxRecordLength && bytes.length >= largeInput)
+      this.tries = triesOfLarge;
     let length = 0;
     let lineEnds = 0;
     while (memory !== undefined && length < bytes.length) {

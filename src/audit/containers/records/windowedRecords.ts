@@ -95,7 +95,7 @@ class RecordWindow {
    * @returns whether there were any
    */
   dropMatching(templates: RecordTemplates): boolean {
-    const { length, lineEnds } = templates.emit(this.rest.bytes, this.offset, this.line);
+    const { length, lineEnds } = templates.emit(this.rest.available, this.offset, this.line);
     this.line += lineEnds;
     this.offset += length;
     this.rest.drop(length);
