@@ -1,11 +1,10 @@
 import { contentStart, isEventStart, skipBlanks, trimBlanks } from '../../text/fieldLine';
-import { countLineEnds } from '../../text/linePlaces';
 import { segments, type Segment } from '../../text/segments';
-import { ByteText, textOfBytes } from '../records/byteText';
-import type { ContainerSink, SourcePlace, UnwrapOptions, Unwrapper } from '../container';
+import { type ByteText, textOfBytes } from '../records/byteText';
+import type { ContainerSink, UnwrapOptions } from '../container';
 import { readPrefix, type LinePrefix } from './linePrefix';
 import { OtherText } from '../notes/otherText';
-import { PendingBytes } from '../records/pendingBytes';
+import { WindowedRecords, type WindowText } from '../records/windowedRecords';
 
 type EventSegment = Segment & { readonly kind: 'audit' | 'certificate' };
 
@@ -16,21 +15,12 @@ const maxEventLength = 4 << 20;
  * Streams events out of any text container. The last event is held until the next one starts or the
  * input ends, so chunk boundaries do not matter.
  */
-export class TextRecords implements Unwrapper {
-  private readonly rest = new PendingBytes();
-  /**
-   * Buffer size to reach before parsing again. Retrying an incomplete event on every chunk would be
-   * quadratic.
-   */
-  private enough = 0;
-  private offset: number;
-  private line = 1;
-  private record = 0;
+export class TextRecords extends WindowedRecords {
   /** Total bytes, and those emitted as events or notes. */
   private length = 0;
   private accounted = 0;
-  /** End of the last overlong run, so that its continuation is not reported again. */
-  private longEnd: number | undefined;
+  /** Whether the window starts inside an overlong run that has been reported. */
+  private isInLong = false;
   /**
    * Foreign text since the last event. JSON array punctuation and lines of dashes are not reported.
    */
@@ -41,57 +31,47 @@ export class TextRecords implements Unwrapper {
    */
   private lone: LonePrefix | undefined;
 
-  constructor(
-    private readonly sink: ContainerSink,
-    private readonly options: UnwrapOptions,
-  ) {
-    this.offset = options.offset ?? 0;
+  constructor(sink: ContainerSink, options: UnwrapOptions) {
+    super(sink, options, maxEventLength);
   }
 
-  push(bytes: Uint8Array): void {
+  override push(bytes: Uint8Array): void {
     this.length += bytes.length;
-    this.rest.add(bytes, maxEventLength, () => {
-      if (this.rest.length >= this.enough) this.read(false);
-    });
+    super.push(bytes);
   }
 
-  end(): void {
-    this.read(true);
+  override end(): void {
+    super.end();
     this.reportOther();
     const blank = this.length - this.accounted;
     if (blank > 0) this.sink.note({ kind: 'blank', bytes: blank });
   }
 
-  private read(ended: boolean): void {
-    const bytes = new ByteText(this.rest.bytes);
-    const { text } = bytes;
+  protected override read(ended: boolean): void {
+    const seen = this.window.peek();
+    const { text, placeOf } = seen;
     const whole = ended ? text.length : wholeLines(text);
-    const kept = this.emit(bytes, text.slice(0, whole), ended);
-    this.line += countLineEnds(text, 0, kept);
-    this.offset += kept;
-    this.rest.drop(kept);
-    this.enough = Math.min(2 * this.rest.length, maxEventLength);
-    if (ended || this.rest.length < maxEventLength) return;
+    const kept = this.emit({ ...seen, text: text.slice(0, whole) }, ended);
+    this.window.drop(kept);
+    if (kept > 0) this.isInLong = false;
+    if (ended || !this.window.isTooLong) return;
     // Do not report a normal event followed by lots of whitespace.
     const length = text.slice(kept).trimEnd().length;
     const isLong = length > maxEventLength / 4;
-    if (isLong && this.offset !== this.longEnd) {
-      this.sink.note({ kind: 'damaged', place: this.place(0, 0, length), damage: 'long' });
+    if (isLong && !this.isInLong) {
+      this.sink.note({ kind: 'damaged', place: placeOf(kept, kept + length), damage: 'long' });
     }
     this.read(true);
-    if (isLong) this.longEnd = this.offset;
+    this.isInLong = isLong;
   }
 
   /** Emits the complete segments and returns the offset of the rest. */
-  private emit(bytes: ByteText, text: string, ended: boolean): number {
-    let lines = 0;
-    let counted = 0;
+  private emit(seen: WindowText, ended: boolean): number {
+    const { bytes, text } = seen;
     const emitOne = (segment: Segment): void => {
-      lines += countLineEnds(text, counted, segment.start);
-      counted = segment.start;
       const { kind } = segment;
-      if (kind === 'between') this.addOther(bytes, text, segment, lines);
-      else this.emitEvent(bytes, text, { ...segment, kind }, lines);
+      if (kind === 'between') this.addOther(seen, segment);
+      else this.emitEvent(seen, { ...segment, kind });
     };
     /** An event may continue as long as only whitespace follows it. */
     let open: Segment | undefined;
@@ -108,7 +88,7 @@ export class TextRecords implements Unwrapper {
     return text.length;
   }
 
-  private emitEvent(bytes: ByteText, text: string, segment: EventSegment, lines: number): void {
+  private emitEvent({ bytes, text, placeOf }: WindowText, segment: EventSegment): void {
     const { kind, end } = segment;
     this.accounted += end - segment.start;
     const first = skipBlanks(text, segment.start, end);
@@ -117,13 +97,10 @@ export class TextRecords implements Unwrapper {
     this.reportOther(own === undefined ? this.lone : undefined);
     const start = contentStart(text, segment.start, end);
     const indentation = indentationBefore(text, first);
-    this.sink.event({
-      kind,
-      message: this.message(bytes.decode(start, end), indentation, prefix),
-      stream: prefix?.stream === undefined ? this.options.stream : textOfBytes(prefix.stream),
-      cluster: prefix?.cluster ?? this.options.cluster,
-      source: this.place(start, lines, end - start),
-      record: this.record++,
+    const message = this.message(bytes.decode(start, end), indentation, prefix);
+    this.output.event(kind, message, placeOf(start, end), {
+      stream: prefix?.stream && textOfBytes(prefix.stream),
+      cluster: prefix?.cluster,
     });
   }
 
@@ -133,11 +110,9 @@ export class TextRecords implements Unwrapper {
     return indentation === '' ? text : text.replaceAll(`\n${indentation}`, '\n');
   }
 
-  private addOther(bytes: ByteText, text: string, { start, end }: Segment, lines: number): void {
+  private addOther({ bytes, text, placeOf }: WindowText, { start, end }: Segment): void {
     const add = (from: number, to: number): void =>
-      this.other.add(bytes, from, to, (at) =>
-        this.place(at, lines + countLineEnds(text, start, at), 0),
-      );
+      this.other.add(bytes, from, to, (at) => placeOf(at, at));
     const last = text.slice(start, end).trimEnd();
     if (last === '') {
       add(start, end);
@@ -157,11 +132,6 @@ export class TextRecords implements Unwrapper {
     this.accounted += this.other.length;
     const note = this.other.take(lone?.before);
     if (note !== undefined) this.sink.note(note);
-  }
-
-  private place(start: number, lines: number, length: number): SourcePlace | undefined {
-    if (this.options.places === false) return undefined;
-    return { offset: this.offset + start, length, line: this.line + lines };
   }
 }
 
