@@ -1,10 +1,15 @@
 import assert from 'node:assert/strict';
-import { gunzipSync } from 'node:zlib';
+import { Readable } from 'node:stream';
+import { gunzipSync, gzipSync } from 'node:zlib';
+import { IndexedRecords } from '../../../../../src/audit/containers/indexedRecords';
+import { singleRecords } from '../../../../../src/audit/containers/records/eventRun';
 import { RecordTemplates } from '../../../../../src/audit/containers/records/recordTemplates';
 import { decodeEvent } from '../../../../../src/audit/event/decodeEvent';
 import { csvHeader, csvLine } from '../../../../../src/audit/export/csv';
 import type { EventOrigin } from '../../../../../src/audit/export/exportedEvent';
 import { ndjsonLine } from '../../../../../src/audit/export/ndjson';
+import { openLog } from '../../../../../src/sources/files/openLog';
+import { TextSpill } from '../../../../../src/sources/files/textSpill';
 import { seededRandom } from '../../../../fixtures/sample/random';
 import { changedLog } from '../../../../fixtures/changedLog';
 import { readBytes, type ReadBytes } from '../../../../fixtures/containers/readBytes';
@@ -67,6 +72,14 @@ const forms: readonly Form[] = [
         .map(({ message }, index) => `${JSON.stringify({ timestamp: 9900 + index, message })}\n`)
         .join(''),
   },
+  ...['Jürgen 🔑', String.raw`J\u00fcrgen`].map((name): Form => ({
+    title: `JSON lines with the user ${name}`,
+    write: (events) =>
+      events
+        .map(({ timestamp, message }) => `${JSON.stringify({ timestamp, message })}\n`)
+        .join('')
+        .replace(/(?<=User Name : )\w+/g, name),
+  })),
   {
     title: 'flat JSON of a forwarder',
     write: (events) => events.map((event) => `${JSON.stringify(flatObject(event))}\n`).join(''),
@@ -88,7 +101,9 @@ function read(
     return consumed;
   };
   try {
-    const found = readBytes(content, [1 << 16], { gunzip: (bytes) => gunzipSync(bytes) });
+    const found = readBytes(content, [1 << 16, 150_000, 99], {
+      gunzip: (bytes) => gunzipSync(bytes),
+    });
     return { found, known };
   } finally {
     Object.defineProperty(prototype, 'emit', own);
@@ -111,6 +126,32 @@ function storedEvents(seed: number): readonly StoredEvent[] {
 const isUnknown = /query|rows|back to back|jq|forwarder|alone/;
 
 describe('records that are alike', () => {
+  it('are indexed with the text, stream and place of each record, also once spilled', async () => {
+    const lines = storedEvents(21).map(({ stream, message }) =>
+      JSON.stringify({ logStreamName: stream, message }),
+    );
+    const content = Buffer.from(lines.join('\n'));
+    const rows = (records: IndexedRecords): unknown[] =>
+      Array.from({ length: records.texts.log.length }, (_, row) => [
+        records.texts.log.eventText(row),
+        records.namesOf(row),
+        records.placeOf(row),
+      ]);
+    for (const bytes of [content, gzipSync(content)]) {
+      const opened = await openLog('-', { standardInput: Readable.from([bytes]) });
+      for await (const events of opened.batches(Infinity)) {
+        assert.ok(events.some((one) => 'starts' in one));
+        const inRuns = new IndexedRecords(events);
+        const single = new IndexedRecords(singleRecords(events));
+        assert.deepEqual([inRuns.bytes, rows(inRuns)], [single.bytes, rows(single)]);
+        const spill = new TextSpill(0);
+        spill.add(inRuns.texts.log.content);
+        assert.deepEqual(rows(inRuns), rows(single));
+        spill.close();
+      }
+    }
+  });
+
   for (const { title, write } of forms) {
     it(`${title}: gives the same events and notes as each record alone, damaged anywhere`, () => {
       const random = seededRandom(7);
