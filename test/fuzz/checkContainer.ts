@@ -57,8 +57,8 @@ export function checkContainer({ bytes, events }: FuzzedContainer, random: Rando
   if (foreignBytes < 0 || foreignBytes > bytes.length) {
     throw new Error(`${foreignBytes} of ${bytes.length} bytes belong to no event`);
   }
-  const { foreignCount, damagedCount, skippedCount } = whole.reading;
-  const found = [whole.records.length, foreignCount, damagedCount, skippedCount];
+  const { foreignCount, damaged, skippedCount } = whole.reading;
+  const found = [whole.records.length, foreignCount, damaged.length, skippedCount];
   if (events !== undefined && !isDeepStrictEqual(found, [events, 0, 0, 0])) {
     throw new Error(`${found.join()} events, other texts, faults and other records, not ${events}`);
   }

@@ -116,11 +116,6 @@ export interface ContainerSink {
 }
 
 export interface UnwrapOptions {
-  /**
-   * A faster alternative to `TextDecoder`, if the host has one. Returns undefined unless all bytes
-   * are ASCII.
-   */
-  readonly asciiText?: (bytes: Uint8Array) => string | undefined;
   /** Default stream and cluster, from the file name. */
   readonly stream?: string | undefined;
   readonly cluster?: string | undefined;

@@ -72,7 +72,7 @@ function formAfterText(text: string): ContainerName | undefined {
 function findForm(text: string): ContainerName | undefined {
   // Only ASCII matters for detection.
   const ascii = text.trimStart().replace(/[^\0-\x7f]/g, '?');
-  const bytes = new ByteText(new TextEncoder().encode(ascii), ascii);
+  const bytes = new ByteText(new TextEncoder().encode(ascii));
   let form: ContainerName | undefined;
   const look = ({ kind, start, end }: JsonPiece): void => {
     if (kind === 'lost' || kind === 'text' || form !== undefined) return;

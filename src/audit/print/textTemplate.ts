@@ -1,3 +1,4 @@
+import { utf8Length } from '../containers/records/byteText';
 import { nobody, type Who } from '../record/who';
 import { padToWidth, textWidth } from '../text/textWidth';
 
@@ -247,10 +248,4 @@ function marksIn(
     }
   });
   return found.sort((one, other) => one.at - other.at);
-}
-
-const encoder = new TextEncoder();
-
-function utf8Length(text: string): number {
-  return encoder.encode(text).length;
 }

@@ -24,7 +24,7 @@ import {
 } from './gunzip';
 import { indexedChunks, type ChunkPart } from './indexedChunks';
 import { namesInPath, type PathNames } from './pathNames';
-import { asciiText, Utf8 } from './textEncoding';
+import { Utf8 } from './textEncoding';
 
 /** A file or standard input whose format has been detected but whose events are unread. */
 export interface OpenedLog extends PathNames {
@@ -112,7 +112,6 @@ export async function openLog(path: string, options: OpenLogOptions = {}): Promi
     places: hasPlaces,
     offset: mark,
     gunzip: recordGunzip,
-    asciiText,
   });
   return {
     path,

@@ -1,4 +1,3 @@
-import { isAscii } from 'node:buffer';
 import * as l10n from '@vscode/l10n';
 import { wideLetters } from '../../audit/text/otherEncoding';
 import { HumanError } from '../humanError';
@@ -42,12 +41,6 @@ export class Utf8 {
       this.fault = { error };
     }
   }
-}
-
-/** Decodes pure ASCII; returns undefined for anything else. */
-export function asciiText(bytes: Uint8Array): string | undefined {
-  if (!isAscii(bytes)) return undefined;
-  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString('latin1');
 }
 
 async function* encoded(

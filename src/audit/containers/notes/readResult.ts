@@ -75,12 +75,6 @@ export class ReadResult implements ContainerSink {
     }
   }
 
-  get damagedCount(): number {
-    let sum = 0;
-    for (const count of this.damages.values()) sum += count;
-    return sum;
-  }
-
   /** Returns the events read since the last call. */
   take(): ReadEvents {
     const { batch } = this;

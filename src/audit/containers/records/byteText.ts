@@ -9,13 +9,9 @@ export class ByteText {
   readonly isAscii: boolean;
   readonly text: string;
 
-  /** @param ascii the decoded text, if already known to be ASCII */
-  constructor(
-    readonly bytes: Uint8Array,
-    ascii?: string,
-  ) {
+  constructor(readonly bytes: Uint8Array) {
     // Most logs are ASCII, which the UTF-8 decoder handles many times faster.
-    const text = ascii ?? utf8.decode(bytes);
+    const text = utf8.decode(bytes);
     // Non-ASCII characters have more bytes than code units, and invalid bytes become U+FFFD.
     this.isAscii = text.length === bytes.length && !text.includes('\ufffd');
     this.text = this.isAscii

@@ -74,7 +74,7 @@ class RecordWindow {
   }
 
   peek(): WindowText {
-    const bytes = new ByteText(this.rest.bytes, this.options.asciiText?.(this.rest.bytes));
+    const bytes = new ByteText(this.rest.bytes);
     const { text } = bytes;
     const { offset } = this;
     const lines = (this.lines = new LineCounter(text, this.line));

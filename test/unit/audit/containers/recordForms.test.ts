@@ -73,7 +73,7 @@ describe('record containers', () => {
         // CSV and JSON lines can end between records. Text too short to detect is foreign text.
         if (isLines && found.length > 0) found.pop();
         assert.deepEqual(found, whole.slice(0, found.length), `cut at ${length}`);
-        const isSaid = reading.damagedCount > 0 || reading.foreignCount > 0 || records.length > 0;
+        const isSaid = reading.damaged.length > 0 || reading.foreignCount > 0 || records.length > 0;
         assert.ok(isSaid || length < 40 || title.includes('CSV'), `cut at ${length}`);
       }
     });

@@ -44,7 +44,7 @@ describe('opening a compressed log', () => {
 
   it('passes over padding behind a compressed file, and tells of all else there', async () => {
     const padded = Buffer.concat([gzipSync(raw), Buffer.alloc(40)]);
-    assert.equal((await piped([padded])).log.reading.damagedCount, 0);
+    assert.equal((await piped([padded])).log.reading.damaged.length, 0);
     const { damaged } = (await piped([padded, Buffer.from('rest')])).log.reading;
     assert.deepEqual(
       damaged.map(({ damage, place }) => [damage, place?.offset]),

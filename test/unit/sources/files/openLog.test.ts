@@ -95,7 +95,7 @@ describe('opening a log', () => {
     for (const size of [50, 4000]) {
       const read = await piped(inChunks(lines, size));
       assert.deepEqual(messages(read), stored.slice(1));
-      assert.equal(read.log.reading.damagedCount, 1);
+      assert.equal(read.log.reading.damaged.length, 1);
     }
   });
 
@@ -190,9 +190,9 @@ describe('opening a log', () => {
     for (const content of ['', 'GET / 200\n', '{"a": 1}', '[]', '\0\u0001\u0002', '{']) {
       const read = await piped([Buffer.from(content)]);
       assert.deepEqual(read.records, []);
-      const { foreignBytes, damagedCount } = read.log.reading;
+      const { foreignBytes, damaged } = read.log.reading;
       assert.equal(
-        foreignBytes > 0 || damagedCount > 0,
+        foreignBytes > 0 || damaged.length > 0,
         content !== '' && content !== '[]',
         content,
       );

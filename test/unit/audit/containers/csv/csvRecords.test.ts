@@ -20,7 +20,7 @@ describe('CSV that lost a closing quote', () => {
         const found = records.map(({ message }) => message);
         const lost = whole.filter((message) => !found.includes(message));
         assert.ok(lost.length <= 1, `quote at ${quote}: ${lost.length} lost`);
-        if (lost.length === 1) assert.ok(reading.damagedCount > 0, `quote at ${quote}`);
+        if (lost.length === 1) assert.ok(reading.damaged.length > 0, `quote at ${quote}`);
       }
     });
   }

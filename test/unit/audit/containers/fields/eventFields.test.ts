@@ -60,7 +60,7 @@ describe('flat JSON', () => {
           assert.deepEqual(fields(message), firstFields(events[index]!.message));
           assert.equal(stream, events[index]!.stream);
         });
-        assert.deepEqual([reading.foreignCount, reading.damagedCount], [0, 0]);
+        assert.deepEqual([reading.foreignCount, reading.damaged.length], [0, 0]);
       }),
       { numRuns: 60 },
     );
@@ -108,7 +108,7 @@ describe('flat JSON', () => {
         );
         const lines = message.split('\n').length;
         assert.ok(lines <= said.length && lines >= said.length - origins.length, message);
-        assert.deepEqual([reading.foreignCount, reading.damagedCount], [0, 0]);
+        assert.deepEqual([reading.foreignCount, reading.damaged.length], [0, 0]);
       }),
       { numRuns: 200 },
     );

@@ -171,7 +171,7 @@ describe('where an event is from', () => {
       `EVENTS\t37\t1773285127140\t${name}\t${message}\t1773285127140\n`,
     ]) {
       const whole = readBytes(content);
-      assert.deepEqual([whole.records[0]?.stream, whole.reading.damagedCount], [name, 0]);
+      assert.deepEqual([whole.records[0]?.stream, whole.reading.damaged.length], [name, 0]);
       const { records: found, reading } = readBytes(Buffer.from(content + content, 'latin1'));
       assert.equal(found[0]?.stream, 'hsm-Z\ufffdrich');
       assert.deepEqual(

@@ -8,7 +8,7 @@ describe('JSON that was cut inside of a message', () => {
     const record = JSON.stringify({ timestamp: 1, message: '{"other":1}', ingestionTime: 2 });
     const cut = record.slice(0, -3);
     const { reading } = readBytes(cut);
-    assert.deepEqual([reading.foreignCount, reading.damagedCount], [1, 1]);
+    assert.deepEqual([reading.foreignCount, reading.damaged.length], [1, 1]);
     const behind = cut.length - cut.indexOf(',"ingestionTime');
     assert.equal(reading.foreignBytes, '{"other":1}'.length + behind);
   });
@@ -164,7 +164,7 @@ describe('subscription records', () => {
       records.map(({ message }) => message),
       [one![0]!.message, three![0]!.message],
     );
-    assert.equal(reading.damagedCount, 1);
+    assert.equal(reading.damaged.length, 1);
     assert.equal(reading.damaged[0]?.place?.line, 2);
   });
 });

@@ -32,7 +32,7 @@ describe('JSON with something before each line', () => {
           stored,
           title,
         );
-        assert.deepEqual([reading.foreignCount, reading.damagedCount], [0, 0], title);
+        assert.deepEqual([reading.foreignCount, reading.damaged.length], [0, 0], title);
         assert.deepEqual(readBytes(text, [900, 1]).records, records, title);
         const bytes = Buffer.from(text);
         for (const { source, message } of records) {
