@@ -30,8 +30,6 @@ export class IndexedRecords {
   readonly bytes: number = 0;
   readonly isOneStream: boolean;
   readonly isNamed: boolean;
-  /** Whether all share a stream and cluster, and either all or none have a place. */
-  readonly areAlike: boolean;
   private readonly firstRecord: number;
   /** As in `EventRun`. */
   private readonly places: Float64Array;
@@ -43,10 +41,8 @@ export class IndexedRecords {
     this.texts = new JoinedTexts(texts, series);
     this.firstRecord = events[0]?.record ?? 0;
     const places = (this.places = new Float64Array(3 * this.texts.count));
-    const placed = new Set<boolean>();
     let last: Names | undefined;
-    const addOrigin = (first: number, names: Names, hasPlace: boolean): void => {
-      placed.add(hasPlace);
+    const addOrigin = (first: number, names: Names): void => {
       if (last && last.stream === names.stream && last.cluster === names.cluster) return;
       this.names.push((last = streams.of(names)));
       this.firsts.push(first);
@@ -57,24 +53,23 @@ export class IndexedRecords {
         const { source } = one;
         if (source) places.set([source.offset, source.length, source.line], 3 * index);
         this.bytes += source?.length ?? utf8Length(one.message);
-        addOrigin(index++, one, source !== undefined);
+        addOrigin(index++, one);
       } else {
         places.set(one.places, 3 * index);
         this.bytes += one.bytes;
         one.origins.forEach((origin, at) => {
-          addOrigin(index + (one.firsts[at] ?? 0), origin, origin.hasPlace);
+          addOrigin(index + (one.firsts[at] ?? 0), origin);
         });
         index += one.starts.length;
       }
     }
     this.isOneStream = this.names.every(({ stream }) => stream === last?.stream);
     this.isNamed = this.names.every(({ stream }) => stream !== undefined);
-    this.areAlike = this.names.length < 2 && placed.size < 2;
   }
 
   /** The stream and cluster of a row of the log. */
   namesOf(row: number): Names | undefined {
-    return this.names[this.areAlike ? 0 : lastAtOrBefore(this.firsts, this.texts.textOf(row))];
+    return this.names[this.names.length < 2 ? 0 : lastAtOrBefore(this.firsts, this.texts.textOf(row))];
   }
 
   /** Where a row's event is in the file. */

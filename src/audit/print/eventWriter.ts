@@ -8,16 +8,15 @@ import { PrintMemory } from './printMemory';
 import { TemplateGroups } from './templateGroups';
 import type { PrintedCell, PrintWho } from './textTemplate';
 
-/** Events from one stream and file. All their origins must have the same set of members. */
 export interface WritableEvents {
   readonly table: EventTable;
   /** The bytes that the table's offsets refer to. */
   readonly bytes: Pick<LogBytes, 'fill'>;
   eventText(row: number): string;
   origin(row: number): EventOrigin;
-  /** The file offset and zero-based line of `bytes`, if they come straight from the file. */
+  /** The file offset and zero-based line of `bytes`, if they come straight from the file and are of one stream. */
   readonly begin?: { readonly offset: number; readonly line: number } | undefined;
-  /** Shortcut for `origin(row).who`. */
+  /** The sender, which `origin` leaves out. */
   readonly who?: ((row: number) => Who) | undefined;
 }
 
@@ -197,7 +196,6 @@ export class EventWriter {
     place: number,
   ): void {
     this.setColumns(at, events, from, count, place);
-    if (events.begin === undefined) this.setOrigins(at, events, from, count);
     if (events.who !== undefined) this.setWhos(at, events.who, from, count);
   }
 
@@ -212,7 +210,7 @@ export class EventWriter {
     const { table, begin } = events;
     const { piece, first } = table.partAt(from);
     if (piece === undefined) throw new RangeError(`no event ${from} of ${table.length}`);
-    const groupOfShape = this.groups.of(events, piece.vocabulary);
+    const groupOfShape = begin && this.groups.of(events.origin(from), piece.vocabulary);
     const shift = place - (piece.starts[from - first] ?? 0);
     const line = (begin?.line ?? 0) + piece.line + 1;
     const offset = (begin?.offset ?? 0) + piece.start;
@@ -220,19 +218,19 @@ export class EventWriter {
       const start = piece.starts[row] ?? 0;
       starts[to] = start + shift;
       sizes[to] = lengths[to] = piece.lengths[row] ?? 0;
-      groups[to] = groupOfShape(piece.shapes[row] ?? 0);
-      lines[to] = line + (piece.lines[row] ?? 0);
-      offsets[to] = offset + start;
-    }
-  }
-
-  private setOrigins(at: number, events: WritableEvents, from: number, count: number): void {
-    const { lines, offsets, sizes } = this.memory;
-    for (let index = 0; index < count; index++) {
-      const { source } = events.origin(from + index);
-      lines[at + index] = source?.record ?? source?.line ?? 0;
-      offsets[at + index] = source?.offset ?? 0;
-      sizes[at + index] = source?.length ?? 0;
+      const shape = piece.shapes[row] ?? 0;
+      if (groupOfShape !== undefined) {
+        groups[to] = groupOfShape(shape);
+        lines[to] = line + (piece.lines[row] ?? 0);
+        offsets[to] = offset + start;
+        continue;
+      }
+      const origin = events.origin(first + row);
+      const { source } = origin;
+      groups[to] = this.groups.of(origin, piece.vocabulary)(shape);
+      lines[to] = source?.record ?? source?.line ?? 0;
+      offsets[to] = source?.offset ?? 0;
+      sizes[to] = source?.length ?? 0;
     }
   }
 
@@ -294,7 +292,7 @@ export class EventWriter {
       if (its === undefined) return;
       const { events, row } = its;
       const text = events.eventText(row);
-      const origin = events.origin(row);
+      const origin = { ...events.origin(row), ...(events.who && { who: events.who(row) }) };
       const isCertificate = events.table.kind(row) === Kind.certificate;
       const printed = printedText(
         this.print(text, origin, isCertificate ? 'certificate' : 'audit'),

@@ -2,44 +2,33 @@ import type { EventOrigin } from '../export/exportedEvent';
 import { Has, type ShapeFacts } from '../scan/shape';
 import type { Vocabulary } from '../scan/vocabulary';
 
-/** Events from one stream and file. */
-interface Events {
-  origin(row: number): EventOrigin;
-}
-
 type GroupOfShape = (shape: number) => number;
+
+interface Lookup {
+  readonly origin: EventOrigin;
+  readonly groupOf: GroupOfShape;
+}
 
 /** Numbers the groups of events that can share templates. Group 0 never has any. */
 export class TemplateGroups {
   private readonly numbers = new Map<string, number>();
-  private readonly names = new WeakMap<Events, string>();
-  private readonly lookups = new WeakMap<Vocabulary, Map<string, GroupOfShape>>();
+  /** By stream, or else by file. */
+  private readonly lookups = new WeakMap<Vocabulary, Map<string | undefined, Lookup>>();
 
   constructor(private readonly limit: number) {}
 
-  of(events: Events, vocabulary: Vocabulary): GroupOfShape {
-    const names = this.namesOf(events);
-    let byNames = this.lookups.get(vocabulary);
-    if (byNames === undefined)
-      this.lookups.set(vocabulary, (byNames = new Map<string, GroupOfShape>()));
-    let lookup = byNames.get(names);
-    if (lookup === undefined) {
-      const known: number[] = [];
-      lookup = (shape) => (known[shape] ??= this.numberOf(names, vocabulary.shape(shape).facts));
-      byNames.set(names, lookup);
-    }
-    return lookup;
-  }
-
-  /** File and stream names are part of a template's fixed text. */
-  private namesOf(events: Events): string {
-    let names = this.names.get(events);
-    if (names === undefined) {
-      const { cluster, stream, source } = events.origin(0);
-      names = JSON.stringify([cluster, stream, source?.file, source?.record === undefined]);
-      this.names.set(events, names);
-    }
-    return names;
+  /** File and stream names are part of a template's fixed text, so each has its own groups. */
+  of(origin: EventOrigin, vocabulary: Vocabulary): GroupOfShape {
+    const { cluster, stream, source } = origin;
+    let lookups = this.lookups.get(vocabulary);
+    if (lookups === undefined) this.lookups.set(vocabulary, (lookups = new Map<string, Lookup>()));
+    const last = lookups.get(stream ?? source?.file);
+    if (last !== undefined && areAlike(last.origin, origin)) return last.groupOf;
+    const names = JSON.stringify([cluster, stream, source?.file, source?.record === undefined]);
+    const known: number[] = [];
+    const groupOf: GroupOfShape = (shape) => (known[shape] ??= this.numberOf(names, vocabulary.shape(shape).facts));
+    lookups.set(stream ?? source?.file, { origin, groupOf });
+    return groupOf;
   }
 
   private numberOf(names: string, facts: ShapeFacts): number {
@@ -54,4 +43,9 @@ export class TemplateGroups {
     this.numbers.set(key, number);
     return number;
   }
+}
+
+function areAlike(one: EventOrigin, other: EventOrigin): boolean {
+  return one.stream === other.stream && one.cluster === other.cluster && one.source?.file === other.source?.file &&
+    (one.source?.record === undefined) === (other.source?.record === undefined);
 }

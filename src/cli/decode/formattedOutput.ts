@@ -2,6 +2,7 @@ import { EventWriter, printedText, fewRows } from '../../audit/print/eventWriter
 import { ClientBatch } from '../client/clientBatch';
 import { ClientWriter } from '../client/clientWriter';
 import type { EventBatch } from '../input/eventBatch';
+import { JoinedBatch } from '../input/joinedBatch';
 import type { Io } from '../io';
 import type { Format } from './format';
 import { OneEvent } from './oneEvent';
@@ -106,12 +107,13 @@ function* writtenRows(
     yield* writer.write(batch.own, from, to);
     return;
   }
+  const writeOne = (one: EventBatch, row: number): void => {
+    if (one.own !== undefined) writer.gather(one.own, row);
+    else if (one.client !== undefined) writer.add(format.client(one.client(row)));
+    else writer.add(printedText(format.cells(one, row)));
+  };
   for (let row = from; row < to; row++) {
-    writer.add(
-      batch.client === undefined
-        ? printedText(format.cells(batch, row))
-        : format.client(batch.client(row)),
-    );
+    if (batch instanceof JoinedBatch) batch.at(row, writeOne); else writeOne(batch, row);
     if (writer.isFull) yield row + 1;
   }
 }

@@ -31,10 +31,7 @@ export interface EventBatch {
   eventText(row: number): string;
   stream(row: number): string | undefined;
   origin(row: number): EventOrigin;
-  /**
-   * The fast path for printing. Set if all events share a stream and the table's offsets address
-   * its bytes.
-   */
+  /** The fast path for printing. Set if the table's offsets address its bytes. */
   readonly own?: WritableEvents | undefined;
   /** Whether the row arrived late, so that newer events may precede it. */
   isLate?(row: number): boolean;

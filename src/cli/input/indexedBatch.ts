@@ -38,15 +38,13 @@ export class IndexedBatch extends LogBatch implements FileBatch {
     this.isOneStream = streams.size < 2;
     this.from = from;
     this.own =
-      bytes && this.isOneStream
-        ? {
+      bytes && {
             table: log.table,
             bytes,
-            ...(record === undefined && { begin: { offset: from, line: firstLine } }),
+            ...(record === undefined && this.isOneStream && { begin: { offset: from, line: firstLine } }),
             eventText: (row) => log.eventText(row),
             origin: (row) => this.origin(row),
-          }
-        : undefined;
+          };
     this.isNamed = log.length > 0 && !streams.has(undefined);
     const betweens: StrayText[] = [];
     let places = 0;

@@ -57,7 +57,8 @@ export class JoinedBatch implements EventBatch {
     return this.at(row, (batch, its) => batch.origin(its));
   }
 
-  private at<Value>(row: number, value: (batch: EventBatch, row: number) => Value): Value {
+  /** Calls `value` with the batch that holds a row, and the row's number there. */
+  at<Value>(row: number, value: (batch: EventBatch, row: number) => Value): Value {
     const joined = this.rows?.[row] ?? row;
     const index = lastAtOrBefore(this.firsts, joined);
     const batch = this.batches[index];

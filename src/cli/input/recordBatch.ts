@@ -24,7 +24,7 @@ export class RecordBatch extends LogBatch implements FileBatch {
   readonly skipped: number;
   readonly strayTexts: readonly StrayText[];
   readonly isOneStream: boolean;
-  readonly own: WritableEvents | undefined;
+  readonly own: WritableEvents;
   readonly isNamed: boolean;
 
   constructor(
@@ -40,14 +40,12 @@ export class RecordBatch extends LogBatch implements FileBatch {
     this.skipped = among.skipped;
     this.isOneStream = records.isOneStream;
     this.isNamed = records.isNamed;
-    if (records.areAlike) {
       this.own = {
         table: this.log.table,
         bytes: records.texts.bytes,
         eventText: (row) => this.eventText(row),
         origin: (row) => this.origin(row),
-      };
-    }
+};
     this.strayTexts = among.foreign.map(({ place, text }) => ({
       before: place === undefined ? this.length : this.rowAfter(place.offset),
       line: place?.line,

@@ -44,7 +44,7 @@ export class SelectedBatch extends LogBatch implements FileBatch {
       ...own,
       table: this.log.table,
       eventText: (row) => this.eventText(row),
-      origin: (row) => this.origin(row),
+      origin: (row) => own.origin(rows[row] ?? 0),
       who: who && ((row) => who(rows[row] ?? 0)),
     };
   }

@@ -19,9 +19,13 @@ class Window {
   /** The read size: small for random access, growing for sequential access. */
   sizeAt(start: number): number {
     const size = this.end - this.start;
-    const isNear = start >= this.start && start < this.end + size;
+    const isNear = start >= this.start - firstBytes && start < this.end + size;
     return isNear ? Math.min(windowBytes, 4 * size) : firstBytes;
   }
+
+  beginsJustAfter(offset: number): boolean {
+ return offset < this.start && offset >= this.start - firstBytes;
+}
 
   has(start: number, end: number): boolean {
     return start >= this.start && end <= this.end;
@@ -106,7 +110,9 @@ export class FileText implements LogText {
     const next = this.other ?? new Window();
     if (!next.has(start, end)) {
       const size = Math.max(end - start, next.sizeAt(start), used?.sizeAt(start) ?? 0);
-      next.moveTo(start, Math.min(this.length, start + size), this.source);
+      // A log with its newest event first is read backwards.
+      const from = used?.beginsJustAfter(start) === true ? Math.max(0, end - size) : start;
+      next.moveTo(from, Math.min(this.length, from + size), this.source);
     }
     this.other = used;
     return (this.used = next);
