@@ -357,15 +357,17 @@ let end: usize = 0;
 /**
  * Finds a matching template in a group, or 0. Sets `end`.
  * @param isWhole whether the match must end at `to`
+ * @param isOpen whether the text after the match must begin like it, so that it is not part of a longer record
  */
 // @ts-ignore: decorator
 @inline
-function templateOf(slot: usize, from: usize, to: usize, isWhole: bool): usize {
+function templateOf(slot: usize, from: usize, to: usize, isWhole: bool, isOpen: bool): usize {
   let template = <usize>load<u32>(slot);
   let before: usize = 0;
   while (template != 0) {
     end = endOf(template, from, to, before == 0 ? 0 : sharedParts(before, template));
-    if (end != 0 && (!isWhole || end == to)) break;
+    const isEnd = isWhole ? end == to : !isOpen || load<u16>(end) == load<u16>(from);
+    if (end != 0 && isEnd) break;
     before = template;
     template = <usize>load<u32>(template);
   }
@@ -392,7 +394,7 @@ export function print(last: u32, from: u32): u32 {
     const start = source + <usize>load<u32>(starts + 4 * <usize>next);
     const length = <u32>load<u16>(lengths + 2 * <usize>next);
     const group = <usize>load<u16>(groups + 2 * <usize>next);
-    const template = templateOf(groupTemplates + 4 * group, start, start + length, true);
+    const template = templateOf(groupTemplates + 4 * group, start, start + length, true, false);
     if (template == 0) break;
     const line = load<u32>(lines + 4 * <usize>next);
     const offset = u64(load<f64>(offsets + 8 * <usize>next));
@@ -406,16 +408,17 @@ export function print(last: u32, from: u32): u32 {
  * Rewrites consecutive texts in `source` with the templates of group 0, until none matches or
  * `output` is full. Sets `row` to their count, and stores each one's start in `starts`, output end
  * in `sizes` and template in `lines`.
+ * @param isOpen whether a text ends only where the next begins. The last match is then left out, as it may go on.
  * @returns the source offset reached
  */
-export function rewrite(from: u32, to: u32): u32 {
+export function rewrite(from: u32, to: u32, isOpen: bool): u32 {
   const furthest = output + outputRoom - maxOutputLength;
   const last = source + to;
   let at = source + from;
   let written = output;
   let next: usize = 0;
   for (; next < <usize>rowRoom && written < furthest; next++) {
-    const template = templateOf(groupTemplates, at, last, false);
+    const template = templateOf(groupTemplates, at, last, false, isOpen);
     if (template == 0) break;
     written = put(template, written, 0, 0, 0, 0);
     store<u32>(starts + 4 * next, u32(at - source));
@@ -423,6 +426,7 @@ export function rewrite(from: u32, to: u32): u32 {
     store<u32>(lines + 4 * next, u32(template));
     at = end;
   }
+  if (isOpen && next > 0) at = source + <usize>load<u32>(starts + 4 * --next);
   row = u32(next);
   return u32(at - source);
 }

@@ -7,7 +7,7 @@ interface PrintExports extends Record<Place, { readonly value: number }> {
   readonly memory: { readonly buffer: ArrayBuffer };
   readonly row: { value: number };
   print(last: number, from: number): number;
-  rewrite(from: number, to: number): number;
+  rewrite(from: number, to: number, isOpen: boolean): number;
 }
 
 type Place =

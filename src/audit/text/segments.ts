@@ -41,12 +41,13 @@ function isCertificateStart(text: string, at: number): boolean {
  * fixed number of lines. It ends before the next event, a repeated label, or a blank line that no
  * known label follows. If the line break before the next event was lost, it ends mid-line. An
  * unrecognised prefix before a time belongs to no event.
+ * @param from the start of a line outside any event
  */
-export function* segments(text: string): Generator<Segment, void, undefined> {
-  let between = 0;
+export function* segments(text: string, from = 0): Generator<Segment, void, undefined> {
+  let between = from;
   let end = -1; // end of the current line, cached because a line may hold many events
   let before: Segment['kind'] = 'between';
-  for (let at = 0; at < text.length;) {
+  for (let at = from; at < text.length;) {
     if (at > end) end = lineEnd(text, at);
     const segment = segmentAt(text, at, end, before);
     before = segment?.kind ?? 'between';

@@ -19,7 +19,10 @@ interface Layout {
   readonly lineEnds: number;
   /** The message's bytes minus its UTF-16 code units. Holes match only ASCII. */
   readonly extraBytes: number;
+  readonly blankBytes: number;
 }
+
+type ParsedRecord = EventRecord & Pick<Layout, 'blankBytes'>;
 
 /**
  * The budget for building templates, each of which costs about ten records. Small files never build
@@ -46,6 +49,8 @@ const decoder = new TextDecoder();
  * the two paths agree.
  */
 export class RecordTemplates {
+  /** Bytes of the matched records, without the whitespace that their parser would have reported. */
+  matchedBytes = 0;
   private memory: PrintMemory | undefined;
   /** By the address of their template. */
   private readonly layouts = new Map<number, Layout>();
@@ -56,10 +61,14 @@ export class RecordTemplates {
   /** The range of the file that is in WebAssembly memory. */
   private loaded = { from: 0, to: 0 };
 
-  /** @param begin creates a parser that treats its input as this file's next record */
+  /**
+   * @param begin creates a parser that treats its input as this file's next record
+   * @param isOpen whether a record ends only where the next begins, as in plain text
+   */
   constructor(
     private readonly begin: (sink: ContainerSink) => Unwrapper,
     private readonly output: RecordOutput,
+    private readonly isOpen = false,
   ) {}
 
   /**
@@ -86,11 +95,12 @@ export class RecordTemplates {
         this.loaded = { from: at, to: at + part.length };
       }
       const { from, to } = this.loaded;
-      const end = memory.exports.rewrite(at - from, to - from);
+      const end = memory.exports.rewrite(at - from, to - from, this.isOpen);
       if (from + end === at) break;
       lineEnds += this.emitRun(memory, end, line + lineEnds);
       length = from + end - offset;
     }
+    this.matchedBytes += length;
     return { length, lineEnds };
   }
 
@@ -132,6 +142,7 @@ export class RecordTemplates {
       written = size;
       extraBytes += layout.extraBytes;
       lineEnds += layout.lineEnds;
+      this.matchedBytes -= layout.blankBytes;
     }
     const output = memory.output.subarray(0, written - blankLine.length);
     const text = extraBytes === 0 ? new AsciiBytes(new Uint8Array(output)) : decoder.decode(output);
@@ -165,7 +176,7 @@ export class RecordTemplates {
     // Verify the template against the original record.
     const { written } = encoder.encodeInto(record, memory.source);
     this.loaded = { from: 0, to: 0 };
-    const isRead = memory.exports.rewrite(0, written) === written;
+    const isRead = memory.exports.rewrite(0, written, false) === written;
     const message = decoder.decode(memory.output.subarray(0, memory.sizes[0]));
     const key = JSON.stringify(layout.origin);
     const origin = this.origins.get(key) ?? layout.origin;
@@ -175,16 +186,29 @@ export class RecordTemplates {
   }
 
   /** Parses a record; undefined unless it yields exactly one event and no notes. */
-  private readAlone(record: string): EventRecord | undefined {
+  private readAlone(record: string): ParsedRecord | undefined {
     const events: EventRecord[] = [];
     let notes = 0;
-    const reader = this.begin({ event: (event) => events.push(event), note: () => notes++ });
+    let blankBytes = 0;
+    const reader = this.begin({
+      event: (event) => events.push(event),
+      note: (note) => {
+        if (this.isOpen && note.kind === 'blank') blankBytes += note.bytes;
+        else notes++;
+      },
+    });
     reader.push(encoder.encode(record));
-    return notes === 0 && events.length === 1 ? events[0] : undefined;
+    if (this.isOpen) reader.end();
+    return notes === 0 && events.length === 1
+      ? events[0] && { ...events[0], blankBytes }
+      : undefined;
   }
 }
 
-function layoutOf({ kind, message, stream, cluster, source }: EventRecord, record: string): Layout {
+function layoutOf(
+  { kind, message, stream, cluster, source, blankBytes }: ParsedRecord,
+  record: string,
+): Layout {
   return {
     origin: { kind, stream, cluster, hasPlace: source !== undefined },
     before: source?.offset ?? 0,
@@ -192,6 +216,7 @@ function layoutOf({ kind, message, stream, cluster, source }: EventRecord, recor
     linesBefore: source ? source.line - 1 : 0,
     lineEnds: countLineEnds(record, 0, record.length),
     extraBytes: utf8Length(message) - message.length,
+    blankBytes,
   };
 }
 
@@ -209,12 +234,14 @@ const values: readonly (readonly [hole: keyof typeof Hole, pattern: string])[] =
   ['name', String.raw`(?<= : \d+:HSM )(?:Return|Error)(?=:)`],
   // In our CSV, the user name precedes the user type.
   ['name', String.raw`(?<=,)(?!CN_)[A-Za-z][\w.@-]{0,62}(?=,CN_\w+,)`],
+  // The digits next to the letters of any other ISO time.
+  ['digits', String.raw`(?<=\d-\d\d-)\d\d(?=T\d)|(?<=-\d\dT)\d\d|(?<=\d:\d\d[:.])\d+(?=Z)`],
   ['decimal', String.raw`(?<![\w.-]|\d:)[1-9]\d{0,10}(?![\w.-]|:\d)`],
   ['digits', String.raw`(?<!\w)\d+(?![A-Za-z_])`],
 ];
 const anyValue = new RegExp(values.map(([, pattern]) => `(${pattern})`).join('|'), 'g');
 
-const messageStart = /"Time ?: [\d/ :.]{24}, usecs:\d{16}(?:\\[nr]|[\n\r])/;
+const messageStart = /\bTime ?: [\d/ :.]{24}, usecs:\d{16}(?:\\[nr]|[\n\r])/;
 const beforeNumber = /(?:[^"] : |\\t: |\t: | \()(?:0x)?$/;
 
 /** Splits a record into fixed text and holes. */

@@ -1,9 +1,10 @@
-import { contentStart, isEventStart, skipBlanks, trimBlanks } from '../../text/fieldLine';
+import { contentStart, isEventStart, lineEnd, skipBlanks, trimBlanks } from '../../text/fieldLine';
 import { segments, type Segment } from '../../text/segments';
 import { type ByteText, textOfBytes } from '../records/byteText';
 import type { ContainerSink, UnwrapOptions } from '../container';
 import { readPrefix, type LinePrefix } from './linePrefix';
 import { OtherText } from '../notes/otherText';
+import { RecordTemplates } from '../records/recordTemplates';
 import { WindowedRecords, type WindowText } from '../records/windowedRecords';
 
 type EventSegment = Segment & { readonly kind: 'audit' | 'certificate' };
@@ -30,9 +31,13 @@ export class TextRecords extends WindowedRecords {
    * directly.
    */
   private lone: LonePrefix | undefined;
+  private readonly templates: RecordTemplates;
 
   constructor(sink: ContainerSink, options: UnwrapOptions) {
     super(sink, options, maxEventLength);
+    const begin = (own: ContainerSink): TextRecords =>
+      new TextRecords(own, { ...options, offset: 0 });
+    this.templates = new RecordTemplates(begin, this.output, true);
   }
 
   override push(bytes: Uint8Array): void {
@@ -43,11 +48,12 @@ export class TextRecords extends WindowedRecords {
   override end(): void {
     super.end();
     this.reportOther();
-    const blank = this.length - this.accounted;
+    const blank = this.length - this.accounted - this.templates.matchedBytes;
     if (blank > 0) this.sink.note({ kind: 'blank', bytes: blank });
   }
 
   protected override read(ended: boolean): void {
+    if (this.other.length === 0 && !this.isInLong) this.window.dropMatching(this.templates);
     const seen = this.window.peek();
     const { text, placeOf } = seen;
     const whole = ended ? text.length : wholeLines(text);
@@ -75,17 +81,38 @@ export class TextRecords extends WindowedRecords {
     };
     /** An event may continue as long as only whitespace follows it. */
     let open: Segment | undefined;
-    for (const segment of segments(text)) {
+    let next = 0;
+    let rest = segments(text);
+    for (let segment; (segment = rest.next().value) !== undefined;) {
       if (open !== undefined && mayContinue(bytes, open, segment)) continue;
       if (open !== undefined) emitOne(open);
+      next = open === undefined ? segment.start : this.emitTemplated(seen, open, segment);
       open = undefined;
-      if (segment.kind === 'between') emitOne(segment);
+      if (next > segment.start) rest = segments(text, next);
+      else if (segment.kind === 'between') emitOne(segment);
       else open = segment;
     }
-    if (open === undefined) return text.length;
+    // Templates can read past the lines that are safe to parse.
+    if (open === undefined) return Math.max(next, text.length);
     if (!ended) return open.start - indentationBefore(text, open.start).length;
     emitOne(open);
     return text.length;
+  }
+
+  /**
+   * Learns from the event just emitted, then emits those from `next` on that match a template.
+   * @returns the offset after them, where another event begins
+   */
+  private emitTemplated(
+    { bytes, text }: WindowText,
+    last: Segment,
+    { kind, start }: Segment,
+  ): number {
+    if (kind !== 'audit' || text[start - 1] !== '\n') return start;
+    if (isEventStart(text, last.start, lineEnd(text, last.start))) {
+      this.templates.learn(bytes.decode(last.start, start));
+    }
+    return this.window.skipMatching(this.templates, start);
   }
 
   private emitEvent({ bytes, text, placeOf }: WindowText, segment: EventSegment): void {

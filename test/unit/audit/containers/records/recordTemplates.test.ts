@@ -15,6 +15,7 @@ import { changedLog } from '../../../../fixtures/changedLog';
 import { readBytes, type ReadBytes } from '../../../../fixtures/containers/readBytes';
 import { flatObject, recordForms } from '../../../../fixtures/containers/recordForms';
 import type { StoredEvent } from '../../../../fixtures/containers/storedEvents';
+import { textForms } from '../../../../fixtures/containers/textForms';
 import { mutated } from '../../../../fuzz/mutatedLog';
 
 interface Form {
@@ -43,6 +44,7 @@ function exported(
 
 const forms: readonly Form[] = [
   ...recordForms.filter(({ container }) => ['log-events', 'csv', 'messages'].includes(container)),
+  ...textForms,
   exported('our JSON lines', '', (...event) => `${ndjsonLine(...event)}\n`),
   exported('our CSV', csvHeader(), csvLine),
   exported('our JSON lines with other times in some, in any order', '', (event, text, origin) => {
@@ -122,8 +124,8 @@ function storedEvents(seed: number): readonly StoredEvent[] {
     }));
 }
 
-/** Templates do not cover arrays of strings or arrays, or unknown member names. */
-const isUnknown = /query|rows|back to back|jq|forwarder|alone/;
+/** Templates do not cover arrays of strings or arrays, unknown member names, or coloured or dateless times. */
+const isUnknown = /query|rows|back to back|jq|forwarder|alone|colour|Toolkit's/;
 
 describe('records that are alike', () => {
   it('are indexed with the text, stream and place of each record, also once spilled', async () => {
