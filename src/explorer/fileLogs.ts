@@ -176,7 +176,7 @@ async function readFile(
     addClient(client.log);
     return client.notes;
   }
-  const raw = openRawFile(file, { signal });
+  const raw = openRawFile(file, { signal, allowsExport: true });
   if (raw !== undefined) {
     let isAdded = false;
     const indexed = await raw.whole(({ file: { log }, bytes }) => {

@@ -55,6 +55,8 @@ export interface IndexOptions {
   readonly partSize?: number;
   /** For a caller that reads many small files. */
   readonly series?: LogSeries;
+  /** See `isRawLog`. */
+  readonly allowsExport?: boolean;
 }
 
 /** Files up to this size are kept in memory and closed, since there may be thousands. */
@@ -102,7 +104,7 @@ export function openRawFile(
     if (!isGzip(bytes.head(headLength))) {
       // One index of a small file serves both to detect its format and to read it.
       const small = bytes.size < headLength ? loaded(bytes, options) : undefined;
-      if (isRawLog(bytes.head(headLength), small?.log?.table)) {
+      if (isRawLog(bytes.head(headLength), small?.log?.table, options.allowsExport)) {
         return {
           bytes,
           whole: (onProgress) =>

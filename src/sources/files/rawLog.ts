@@ -14,11 +14,18 @@ import { textEncoding } from './textEncoding';
  * Whether a file is in the HSM's own format, and so can be indexed in place and in parallel.
  * @param head the first `headLength` bytes, or the whole file
  * @param table the index of `head`, if there already is one
+ * @param allowsExport whether an S3 export counts too. The index makes its prefixes part of the events.
  */
-export function isRawLog(head: Uint8Array, table?: EventTable): boolean {
+export function isRawLog(head: Uint8Array, table?: EventTable, allowsExport = false): boolean {
   const { name, mark } = textEncoding(head);
   const text = head.subarray(mark);
-  if (name === 'utf-8' && isFlawless(table ?? wholeEvents(text, head.length < headLength)))
+  const first = text.find((byte) => byte > 0x20) ?? 0;
+  const mayBeRaw = allowsExport || first < 0x30 || first > 0x39;
+  if (
+    name === 'utf-8' &&
+    mayBeRaw &&
+    isFlawless(table ?? wholeEvents(text, head.length < headLength))
+  )
     return true;
   const begin = new ByteText(text).text;
   return (

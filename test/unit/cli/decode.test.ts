@@ -52,6 +52,29 @@ function utf16(text: string, bigEndian: boolean): Uint8Array {
 }
 
 describe('decoding files on the command line', () => {
+  for (const [form, prefix, streams] of [
+    ['an S3 export', () => '2026-03-12T03:12:07.140Z ', [undefined]],
+    [
+      'aws logs tail',
+      (stream?: string) => `2026-03-12T03:12:07.140000+00:00 ${stream} `,
+      ['hsm-a', 'hsm-b', 'hsm-c'],
+    ],
+  ] as const) {
+    it(`gives each event of ${form} its stream, and its place without the prefix`, async () => {
+      const events = auditLogText(900, 3)
+        .trim()
+        .split('\n\n')
+        .map((message, index) => [streams[index % streams.length], message]);
+      const text = events.map(([stream, message]) => `${prefix(stream)}${message}\n`).join('');
+      const { output } = await decoded({ 'a.log': text }, '--format', 'ndjson');
+      const found = printed(output).map(({ stream, source: { offset = 0, length = 0 } }) => [
+        stream,
+        text.slice(offset, offset + length),
+      ]);
+      assert.deepEqual(found, events);
+    });
+  }
+
   it('prints a line an event under a header and ends with 0', async () => {
     const { code, output, complaints } = await decoded({ 'a.log': event });
     assert.equal(code, 0);
