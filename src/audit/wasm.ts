@@ -1,3 +1,5 @@
+import { fromBase64 } from './text/base64';
+
 /** The part of the WebAssembly API used here. Node and browser typings differ. */
 interface Engine {
   readonly Module: new (bytes: Uint8Array) => object;
@@ -13,11 +15,7 @@ function engine(): Engine {
  * @param binary base64
  */
 export function compileWasm(binary: string): object {
-  const characters = atob(binary);
-  const bytes = new Uint8Array(characters.length);
-  // `Uint8Array.from` iterates the string, which is ten times slower than everything else here.
-  for (let at = 0; at < bytes.length; at++) bytes[at] = characters.charCodeAt(at);
-  return new (engine().Module)(bytes);
+  return new (engine().Module)(fromBase64(binary));
 }
 
 /** Instantiates a compiled module and returns its exports. */

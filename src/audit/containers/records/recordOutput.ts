@@ -1,3 +1,4 @@
+import { fromBase64 } from '../../text/base64';
 import { contentStart, skipBlanks } from '../../text/fieldLine';
 import { segments } from '../../text/segments';
 import type { ContainerSink, Damage, SourcePlace, UnwrapOptions } from '../container';
@@ -100,7 +101,7 @@ export class RecordOutput {
   /** Unwraps a base64-encoded file, compressed or not. */
   packed(base64: string, place: SourcePlace | undefined): void {
     try {
-      const bytes = Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
+      const bytes = fromBase64(base64);
       const isGzip = bytes[0] === 0x1f && bytes[1] === 0x8b;
       if (!isGzip) {
         this.inside(bytes, undefined, {}, place);
