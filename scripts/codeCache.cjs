@@ -12,8 +12,6 @@ const path = require('node:path');
 const { gunzipSync } = require('node:zlib');
 
 const sampleLog = path.join(__dirname, '../sample/cluster-sampledemo2/hsm-a4tzqk7wnme.log.gz');
-/** V8 compiles a function at its first call, so the cache holds what these commands need. */
-const commands = ['summary', 'check', 'decode', 'decode --format ndjson', 'decode --format csv'];
 
 /**
  * The code of cli.js. It never writes the cache.
@@ -48,12 +46,18 @@ function addCodeCache(cli) {
   writeFileSync(cli, `${shebang}\n(${launch})('${hash}', ${JSON.stringify(program)});\n`);
   const folder = mkdtempSync(path.join(tmpdir(), 'cloudhsm-build-'));
   try {
-    const log = path.join(folder, 'sample.log');
-    writeFileSync(log, gunzipSync(readFileSync(sampleLog)));
-    for (const command of commands) {
-      const args = ['--eval', `(${record})()`, cli, ...command.split(' '), log];
-      spawnSync(process.execPath, args, { stdio: 'ignore' });
-    }
+    const save = (name, content) => writeFileSync(path.join(folder, name), content);
+    const run = (...words) => {
+      const args = ['--eval', `(${record})()`, cli, ...words];
+      const { stdout, stderr } = spawnSync(process.execPath, args, { cwd: folder });
+      if (!stdout?.length) throw new Error(`cli.js ${words.join(' ')} printed nothing: ${stderr}`);
+      return stdout;
+    };
+    // V8 compiles a function at its first call, so the cache holds what these commands need.
+    save('sample.log', gunzipSync(readFileSync(sampleLog)));
+    for (const format of ['ndjson', 'csv'])
+      save(`sample.${format}`, run('decode', '--format', format, 'sample.log'));
+    for (const command of ['summary', 'check', 'decode']) run(command, '.', sampleLog);
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
@@ -62,8 +66,9 @@ function addCodeCache(cli) {
 /** @type {import('webpack').WebpackPluginFunction} */
 function codeCachePlugin({ hooks, options }) {
   if (options.mode !== 'production') return;
-  hooks.assetEmitted.tap('codeCache', (name, { targetPath }) => {
-    if (name === 'cli.js') addCodeCache(targetPath);
+  // Not earlier: Node.js cannot load cli.js beside a half-written package.json.
+  hooks.afterEmit.tap('codeCache', ({ emittedAssets, outputOptions }) => {
+    if (emittedAssets.has('cli.js')) addCodeCache(path.join(outputOptions.path, 'cli.js'));
   });
 }
 
