@@ -32,7 +32,7 @@ import { seriousFindings } from './overview/seriousFindings';
 import type { Details, Line, Overview } from './shown';
 import { countKinds } from './columns/valueCounts';
 
-/** The size of the selection cache. Each entry takes up to 9 bytes per event. */
+/** The size of the selection cache. Each entry takes up to about 8 bytes per event. */
 const selectionCacheSize = 3;
 
 const nothingFound = { missing: [], ruleFindings: [], isJudged: false } as const;

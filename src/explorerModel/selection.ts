@@ -4,6 +4,7 @@ import { type FoundClientRows, findClientRows, clientValues } from './client/cli
 import { EventFolds, shownEvents } from './table/eventFolds';
 import type { Explored } from './explored';
 import { facetFields, facetOf, withValues } from './overview/facets';
+import { EventMarks } from './columns/eventMarks';
 import { fingerprintOf, foundEvents } from './columns/foundEvents';
 import { isEmptySearch, type Search } from '../audit/search/search';
 import { allTimes } from '../audit/search/searchTimes';
@@ -15,9 +16,9 @@ export interface Selection {
   readonly search: Search;
   readonly fingerprint: string;
   readonly folds: EventFolds;
-  /** By place, 1 for a match. `foundEver` ignores a closed time range. */
-  readonly found: Uint8Array;
-  readonly foundEver: Uint8Array;
+  /** The matches. `foundEver` ignores a closed time range. */
+  readonly found: EventMarks;
+  readonly foundEver: EventMarks;
   readonly counts: KindCounts;
   readonly facets: readonly Facet[];
   readonly clientRows: FoundClientRows;
@@ -109,7 +110,7 @@ export function noSelection(
   search: Search,
   { events, clients, counts, clock }: Explored,
 ): Selection {
-  const found = new Uint8Array(0);
+  const found = new EventMarks(0, 0);
   return {
     search,
     fingerprint: '',
@@ -119,6 +120,6 @@ export function noSelection(
     counts,
     facets: [],
     clientRows: atOnce(findClientRows(clients, search)),
-    clientFolds: atOnce(ClientFolds.of(clients.rows, found, 'newest', clock)),
+    clientFolds: atOnce(ClientFolds.of(clients.rows, new Uint8Array(0), 'newest', clock)),
   };
 }

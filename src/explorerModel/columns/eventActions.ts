@@ -192,9 +192,8 @@ export class EventActions {
     const first = Math.min(root, otherRoot);
     const last = Math.max(root, otherRoot);
     if (first === last || now - first > maxRootDistance) return;
-    this.events.hasJoined = true;
     for (let place = last; place <= now; place++) {
-      if (place - (rootDistance[place] ?? 0) === last) rootDistance[place] = place - first;
+      if (place - (rootDistance[place] ?? 0) === last) this.events.columns.join(place, first);
     }
   }
 }

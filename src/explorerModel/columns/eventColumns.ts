@@ -11,6 +11,9 @@ import { NamedKeys } from './namedKeys';
 /** About a millisecond of work. */
 const eventsPerStep = 8192;
 
+/** Loops that look for joined events skip blocks of 2 ** `blockBits` events. */
+const blockBits = 12;
+
 /** Events as columns, 22 bytes each. */
 class Columns {
   /** Unix µs. An event without a time inherits the previous one's. */
@@ -22,6 +25,8 @@ class Columns {
   readonly keys: Uint32Array;
   /** The distance back to the first event (the root) of its action; 0 for the root itself. */
   readonly rootDistance: Uint16Array;
+  /** By block: 0 if all its events are roots. */
+  private readonly joinedBlocks: Uint8Array;
 
   constructor(readonly capacity: number) {
     this.times = new Float64Array(capacity);
@@ -29,14 +34,28 @@ class Columns {
     this.kinds = new Uint32Array(capacity);
     this.keys = new Uint32Array(capacity);
     this.rootDistance = new Uint16Array(capacity);
+    this.joinedBlocks = new Uint8Array((capacity >> blockBits) + 1);
   }
 
-  copy(from: Columns, at: number, to: number, count: number): void {
-    this.times.set(from.times.subarray(at, at + count), to);
-    this.rows.set(from.rows.subarray(at, at + count), to);
-    this.kinds.set(from.kinds.subarray(at, at + count), to);
-    this.keys.set(from.keys.subarray(at, at + count), to);
-    this.rootDistance.set(from.rootDistance.subarray(at, at + count), to);
+  /** Joins an event to the action of an earlier one. */
+  join(place: number, root: number): void {
+    this.rootDistance[place] = place - root;
+    this.joinedBlocks[place >> blockBits] = 1;
+  }
+
+  /** False only if all events in [first, last] are roots. */
+  mayHaveJoined(first: number, last: number): boolean {
+    return this.joinedBlocks.subarray(first >> blockBits, (last >> blockBits) + 1).includes(1);
+  }
+
+  /** Copies the first events of other columns to the place `to`. Only at 0 may they have joined. */
+  copy(from: Columns, to: number, count: number): void {
+    this.times.set(from.times.subarray(0, count), to);
+    this.rows.set(from.rows.subarray(0, count), to);
+    this.kinds.set(from.kinds.subarray(0, count), to);
+    this.keys.set(from.keys.subarray(0, count), to);
+    this.rootDistance.set(from.rootDistance.subarray(0, count), to);
+    if (to === 0) this.joinedBlocks.set(from.joinedBlocks);
   }
 
   copyOne(from: Columns, at: number, to: number): void {
@@ -52,7 +71,7 @@ class Columns {
  * of one log with equal times keep their order, and one without a time follows its predecessor.
  * Across HSMs the order is only as accurate as their clocks.
  * Only the new rows of a growing log are read; the old columns stay valid meanwhile. Loops over
- * events are plain functions run by `inParts`, because V8 runs loops in generators many times
+ * events are plain functions run by `inBatches`, because V8 runs loops in generators many times
  * slower.
  */
 export class EventColumns {
@@ -64,8 +83,6 @@ export class EventColumns {
   moves = 0;
   /** The number of duplicates dropped, as logs may overlap. */
   repeats = 0;
-  /** Whether any action has several events. False until the replay. */
-  hasJoined = false;
   /** By log: the number of rows read, and the time of the last one. */
   private readonly taken: { readonly rows: number; readonly last: number }[] = [];
 
@@ -228,9 +245,9 @@ export class EventColumns {
     const hasRoom = isBehind && old.capacity >= length + count;
     const capacity = Math.max(old.capacity, Math.ceil((length + count) * 1.25));
     const merged = hasRoom ? old : new Columns(capacity);
-    if (!hasRoom) merged.copy(old, 0, 0, same);
+    if (!hasRoom) merged.copy(old, 0, same);
     if (isBehind) {
-      merged.copy(added, 0, same, count);
+      merged.copy(added, same, count);
     } else {
       this.moves++;
       let [one, other] = [same, 0];
@@ -245,8 +262,8 @@ export class EventColumns {
           const root = one - distance;
           merged.copyOne(old, one, to);
           places[one - same] = to;
-          const moved = to - (root < same ? root : (places[root - same] ?? to));
-          merged.rootDistance[to] = distance === 0 || moved > 0xffff ? 0 : moved;
+          const moved = root < same ? root : (places[root - same] ?? to);
+          if (distance !== 0 && to - moved <= 0xffff) merged.join(to, moved);
           one++;
         } else merged.copyOne(added, other++, to);
       }

@@ -1,95 +1,119 @@
-/** Marks are arrays with a 0 or 1 for each event. These functions process four at a time. */
 import { inBatches } from '../../audit/batches';
 
-/** A view with four marks per word, the first in the lowest byte. Omits up to three at the end. */
-function wordsOf(marks: Uint8Array): Int32Array {
-  return new Int32Array(marks.buffer, marks.byteOffset, marks.length >>> 2);
-}
+/** About a millisecond of work. */
+const wordsPerStep = 16_384;
 
-/** Counts the marks in [from, to). */
-export function countMarked(marks: Uint8Array, from: number, to: number): number {
-  const words = wordsOf(marks);
-  let count = 0;
-  let place = from;
-  for (; place < to && place % 4 !== 0; place++) count += marks[place] ?? 0;
-  // The product's top byte is the sum of the four bytes.
-  for (; place + 4 <= to; place += 4)
-    count += Math.imul(words[place >>> 2] ?? 0, 0x01010101) >>> 24;
-  for (; place < to; place++) count += marks[place] ?? 0;
-  return count;
-}
+/** A set of events, with a bit for each place. */
+export class EventMarks {
+  private readonly words: Int32Array;
 
-/** The places of the marked events, ascending. */
-export function* markedPlaces(marks: Uint8Array): Generator<undefined, Uint32Array, undefined> {
-  const words = wordsOf(marks);
-  const all = countMarked(marks, 0, marks.length);
-  const places = new Uint32Array(all + 1);
-  let count = 0;
-  yield* inBatches(0, words.length, (from, to) => {
-    if (count < all) count = listMarked(words, from, to, places, count);
-  });
-  for (let place = words.length * 4; place < marks.length; place++) {
-    if (marks[place] === 1) places[count++] = place;
+  /** Marks the events in [first, end). */
+  constructor(first: number, end: number) {
+    const words = (this.words = new Int32Array((end + 31) >> 5));
+    for (let word = first >> 5; word < words.length; word++)
+      words[word] = bitsWithin(word, first, end);
   }
-  return places.subarray(0, all);
+
+  has(place: number): boolean {
+    return ((this.words[place >> 5] ?? 0) & (1 << (place & 31))) !== 0;
+  }
+
+  delete(place: number): void {
+    this.words[place >> 5] = (this.words[place >> 5] ?? 0) & ~(1 << (place & 31));
+  }
+
+  /** Counts the marks in [from, to). */
+  count(from = 0, to = this.words.length << 5): number {
+    const { words } = this;
+    const end = Math.min((to + 31) >> 5, words.length);
+    let count = 0;
+    for (let word = from >> 5; word < end; word++)
+      count += bitCount((words[word] ?? 0) & bitsWithin(word, from, to));
+    return count;
+  }
+
+  /** The places of the marked events, ascending. */
+  *places(): Generator<undefined, Uint32Array, undefined> {
+    const places = new Uint32Array(this.count());
+    let count = 0;
+    yield* this.inSteps((from, to) => (count = list(this.words, from, to, places, count)));
+    return places;
+  }
+
+  /** Those of the places that are marked. */
+  among(places: Uint32Array): Uint32Array {
+    const marked = new Uint32Array(places.length);
+    let count = 0;
+    for (let at = 0; at < marked.length; at++) {
+      const place = places[at] ?? 0;
+      if (this.has(place)) marked[count++] = place;
+    }
+    return marked.subarray(0, count);
+  }
+
+  /**
+   * Unmarks the events whose value in a column is not wanted.
+   * @param wanted 0 or 1 for each value
+   */
+  *keep(column: Uint32Array, wanted: Uint8Array): Generator<undefined, void, undefined> {
+    if (!wanted.includes(1)) this.words.fill(0);
+    else if (wanted.includes(0))
+      yield* this.inSteps((from, to) => keepWanted(this.words, from, to, column, wanted));
+  }
+
+  private inSteps(work: (from: number, to: number) => void): Generator<undefined, void, undefined> {
+    return inBatches(0, this.words.length, work, wordsPerStep);
+  }
+}
+
+/** The bits of a word for the places in [from, to). The word must not lie outside that range. */
+function bitsWithin(word: number, from: number, to: number): number {
+  const start = word << 5;
+  return (
+    (from > start ? -1 << (from - start) : -1) & (to < start + 32 ? ~(-1 << (to - start)) : -1)
+  );
+}
+
+function bitCount(bits: number): number {
+  const pairs = (bits - ((bits >>> 1) & 0x55555555)) | 0;
+  const fours = (pairs & 0x33333333) + ((pairs >>> 2) & 0x33333333);
+  return Math.imul((fours + (fours >>> 4)) & 0x0f0f0f0f, 0x01010101) >>> 24;
 }
 
 /**
  * Appends the places marked in the words [from, to) to `places`.
  * @returns its new length
  */
-function listMarked(
+function list(
   words: Int32Array,
   from: number,
   to: number,
   places: Uint32Array,
   length: number,
 ): number {
-  let count = length;
-  // Writes every place but advances only on a mark, to avoid an unpredictable branch.
-  for (let word = from; word < to; word++) {
-    const four = words[word] ?? 0;
-    const place = word << 2;
-    places[count] = place;
-    places[(count += four & 1)] = place + 1;
-    places[(count += (four >> 8) & 1)] = place + 2;
-    places[(count += (four >> 16) & 1)] = place + 3;
-    count += four >> 24;
+  let count = length | 0;
+  for (let word = from | 0; word < to; word++) {
+    const last = (word << 5) | 31;
+    for (let bits = words[word] ?? 0; bits !== 0; bits &= bits - 1)
+      places[count++] = last - Math.clz32(bits & ~(bits - 1));
   }
   return count;
 }
 
-export function markedAmong(marks: Uint8Array, places: Uint32Array): Uint32Array {
-  const marked = new Uint32Array(places.length);
-  let count = 0;
-  for (let at = 0; at < marked.length; at++) {
-    const place = places[at] ?? 0;
-    marked[count] = place;
-    count += marks[place] ?? 0;
-  }
-  return marked.subarray(0, count);
-}
-
-/**
- * Unmarks the events in [from, to) whose value in the column `numbers` is not wanted.
- * @param wanted 0 or 1 for each value
- */
-export function keepMarked(
-  marks: Uint8Array,
-  numbers: Uint32Array,
-  wanted: Uint8Array,
+function keepWanted(
+  words: Int32Array,
   from: number,
   to: number,
+  column: Uint32Array,
+  wanted: Uint8Array,
 ): void {
-  const view = new DataView(marks.buffer, marks.byteOffset, marks.length);
-  let place = from;
-  for (; place + 4 <= to; place += 4) {
-    const four =
-      (wanted[numbers[place] ?? 0] ?? 0) |
-      ((wanted[numbers[place + 1] ?? 0] ?? 0) << 8) |
-      ((wanted[numbers[place + 2] ?? 0] ?? 0) << 16) |
-      ((wanted[numbers[place + 3] ?? 0] ?? 0) << 24);
-    view.setInt32(place, view.getInt32(place, true) & four, true);
+  for (let word = from | 0; word < to; word++) {
+    const marked = words[word] ?? 0;
+    if (marked === 0) continue;
+    const first = word << 5;
+    let bits = 0;
+    for (let place = Math.min(first + 32, column.length) - 1; place >= first; place--)
+      bits = (bits << 1) | (wanted[column[place] ?? 0] ?? 0);
+    words[word] = marked & bits;
   }
-  for (; place < to; place++) if (wanted[numbers[place] ?? 0] === 0) marks[place] = 0;
 }

@@ -1,6 +1,6 @@
 import { exactOf } from '../../audit/text/exactNumber';
 import type { EventColumns } from './eventColumns';
-import { markedPlaces } from './eventMarks';
+import { EventMarks } from './eventMarks';
 import type { ExploredLog } from '../exploredLog';
 import { inBatches } from '../../audit/batches';
 import { matchingRows, textsPerStep } from '../../audit/search/matchingRows';
@@ -10,25 +10,21 @@ import { allTimes } from '../../audit/search/searchTimes';
 import { numberFields } from '../../audit/search/termPredicates';
 import { keepMatching, type TermMarks, rowMarks } from './termMarks';
 
-/** By place, 1 if the event matches. Terms are evaluated per kind whenever possible. */
+/** The events that match. Terms are evaluated per kind whenever possible. */
 export function* foundEvents(
   search: Search,
   logs: readonly ExploredLog[],
   events: EventColumns,
-): Generator<undefined, Uint8Array, undefined> {
-  const { length } = events;
+): Generator<undefined, EventMarks, undefined> {
   const { from, to } = search.time;
-  const found = new Uint8Array(length);
   const first = from === -Infinity ? 0 : events.placeAt(from);
   const answers = foundKinds(search, events);
-  if (!answers.includes(1)) return found;
-  const end = events.placeAt(to);
-  found.fill(1, first, end);
-  const keep = (marks: TermMarks, isNot = false) =>
-    keepMatching(found, events, marks, isNot, first, end);
-  if (answers.includes(0)) yield* keep({ kinds: answers });
+  if (!answers.includes(1)) return new EventMarks(0, 0);
+  const found = new EventMarks(first, events.placeAt(to));
+  yield* found.keep(events.columns.kinds, answers);
   for (const { wanted, isNot } of search.terms.filter((term) => !isOfKind(term))) {
-    if (wanted.kind !== 'text') yield* keep(yield* marksOf(wanted, logs, events), isNot);
+    if (wanted.kind !== 'text')
+      yield* keepMatching(found, events, yield* marksOf(wanted, logs, events), isNot);
   }
   yield* keepTexts(search, logs, events, found);
   return found;
@@ -135,18 +131,18 @@ function* keepTexts(
   { terms }: Search,
   logs: readonly ExploredLog[],
   events: EventColumns,
-  found: Uint8Array,
+  found: EventMarks,
 ): Generator<undefined, void, undefined> {
   const texts = terms.flatMap(({ wanted, isNot }) =>
     wanted.kind === 'text' ? { ...wanted, isNot } : [],
   );
   if (texts.length === 0) return;
-  const places = yield* markedPlaces(found);
+  const places = yield* found.places();
   const read = (from: number, to: number): void => {
     for (const place of places.subarray(from, to)) {
       const { log, row } = events.eventAt(place);
       const own = logs[log]?.log.eventText(row) ?? '';
-      if (texts.some(({ text, isNot }) => own.includes(text) === isNot)) found[place] = 0;
+      if (texts.some(({ text, isNot }) => own.includes(text) === isNot)) found.delete(place);
     }
   };
   yield* inBatches(0, places.length, read, textsPerStep);

@@ -1,6 +1,6 @@
 import { inBatches } from '../../audit/batches';
 import type { EventColumns } from './eventColumns';
-import { keepMarked } from './eventMarks';
+import type { EventMarks } from './eventMarks';
 import type { TablePiece } from '../../audit/scan/tablePiece';
 import type { Vocabulary } from '../../audit/scan/vocabulary';
 import { matchingRowsInSteps } from '../../audit/search/matchingRows';
@@ -16,32 +16,28 @@ export interface TermMarks {
   readonly rows?: readonly (Uint8Array | undefined)[];
 }
 
-/** Unmarks the events in [first, end) that do not match, or with `isNot` those that do. */
+/** Unmarks the events that do not match, or with `isNot` those that do. */
 export function* keepMatching(
-  found: Uint8Array,
-  { columns, kinds: { all }, named }: EventColumns,
+  found: EventMarks,
+  { columns, kinds: { all }, named, length }: EventColumns,
   { kinds = new Uint8Array(all.length), keys = new Uint8Array(named.length), rows = [] }: TermMarks,
   isNot: boolean,
-  first: number,
-  end: number,
 ): Generator<undefined, void, undefined> {
   const flip = Number(isNot);
   const hasKeys = keys.includes(1);
   if (rows.some((marks) => marks !== undefined) || (hasKeys && kinds.includes(1))) {
     const marks = { kinds, keys, rows: all.map(({ log }) => rows[log]) };
-    yield* inBatches(first, end, (from, to) => keepByAll(found, columns, marks, flip, from, to));
+    yield* inBatches(0, length, (from, to) => keepByAll(found, columns, marks, flip, from, to));
     return;
   }
   // Nearly always one column decides.
   const [numbers, marks] = hasKeys ? [columns.keys, keys] : [columns.kinds, kinds];
-  const wanted = isNot ? marks.map((mark) => mark ^ 1) : marks;
-  if (!wanted.includes(1)) found.fill(0);
-  else yield* inBatches(first, end, (from, to) => keepMarked(found, numbers, wanted, from, to));
+  yield* found.keep(numbers, isNot ? marks.map((mark) => mark ^ 1) : marks);
 }
 
 /** @param marks with `rows` by kind */
 function keepByAll(
-  found: Uint8Array,
+  found: EventMarks,
   { kinds: kindOf, keys: keyOf, rows: rowOf }: EventColumns['columns'],
   marks: Required<TermMarks>,
   flip: number,
@@ -53,7 +49,7 @@ function keepByAll(
     const kind = kindOf[place] ?? 0;
     const matches =
       (kinds[kind] ?? 0) | (keys[keyOf[place] ?? 0] ?? 0) | (rows[kind]?.[rowOf[place] ?? 0] ?? 0);
-    found[place] = (found[place] ?? 0) & (matches ^ flip);
+    if (matches === flip) found.delete(place);
   }
 }
 

@@ -2,7 +2,7 @@ import { categoryOf } from '../../audit/event/category';
 import { OutcomeCode } from '../../audit/event/outcome';
 import type { EventColumns } from './eventColumns';
 import type { EventKind } from './eventKinds';
-import { keepMarked, markedAmong, markedPlaces } from './eventMarks';
+import { EventMarks } from './eventMarks';
 import { inBatches } from '../../audit/batches';
 
 export type CountedField = 'is' | 'by' | 'user' | 'what' | 'hsm' | 'opcode' | 'key';
@@ -23,10 +23,9 @@ export function* countKinds(events: EventColumns): Generator<undefined, KindCoun
   const hasFailed = Uint8Array.from(events.kinds.all, ({ facts }) =>
     Number(facts.ended === OutcomeCode.failure),
   );
-  const { columns, length } = events;
-  const failed = new Uint8Array(length).fill(1);
-  yield* inBatches(0, length, (from, to) => keepMarked(failed, columns.kinds, hasFailed, from, to));
-  return { ...counts, failures: yield* markedPlaces(failed) };
+  const failed = new EventMarks(0, events.length);
+  yield* failed.keep(events.columns.kinds, hasFailed);
+  return { ...counts, failures: yield* failed.places() };
 }
 
 /**
@@ -37,14 +36,14 @@ export function* countKinds(events: EventColumns): Generator<undefined, KindCoun
 export function* countFound(
   events: EventColumns,
   all: KindCounts,
-  found: Uint8Array,
+  found: EventMarks,
   known?: Uint32Array,
 ): Generator<undefined, KindCounts, undefined> {
-  const places = known ?? (yield* markedPlaces(found));
+  const places = known ?? (yield* found.places());
   const counts = yield* countBy(events, places.length, (sums, column, from, to) =>
     addUpAt(sums, column, places.subarray(from, to)),
   );
-  return { ...counts, failures: markedAmong(found, all.failures) };
+  return { ...counts, failures: found.among(all.failures) };
 }
 
 function* countBy(

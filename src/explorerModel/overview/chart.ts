@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { lastNotAbove } from '../../audit/record/tables/columns';
 import { countClientRows } from '../client/clientSelection';
 import type { Clock } from '../clock';
-import { countMarked } from '../columns/eventMarks';
+import type { EventMarks } from '../columns/eventMarks';
 import { type Explored, timeEnds } from '../explored';
 import type { SearchedTime } from '../../audit/search/searchTimes';
 import type { Chart } from '../shown';
@@ -38,7 +38,7 @@ export function chartSpan(
 /** Counts the matching events and client rows per bar. */
 export function* barsOf(
   { events: all, clients, counts, clock }: Explored,
-  found: Uint8Array,
+  found: EventMarks,
   foundClientRows: Uint8Array,
   { from, to }: { readonly from: number; readonly to: number },
 ): Generator<
@@ -60,7 +60,7 @@ export function* barsOf(
       timeOf(bar) * 1000,
       timeOf(bar + 1) * 1000,
     );
-    const count = countMarked(found, next, end) + rows;
+    const count = found.count(next, end) + rows;
     const failures = countAmong(found, counts.failures, next, end) + failedRows;
     next = end;
     if (bar % barsPerStep === 0) yield;
@@ -79,10 +79,11 @@ export function* barsOf(
 }
 
 /** Counts the matches among those ascending `places` that lie in [from, to). */
-function countAmong(found: Uint8Array, places: Uint32Array, from: number, to: number): number {
+function countAmong(found: EventMarks, places: Uint32Array, from: number, to: number): number {
   let count = 0;
   let at = lastNotAbove(places.length, (index) => places[index] ?? 0, from - 1) + 1;
-  for (; at < places.length && (places[at] ?? 0) < to; at++) count += found[places[at] ?? 0] ?? 0;
+  for (; at < places.length && (places[at] ?? 0) < to; at++)
+    if (found.has(places[at] ?? 0)) count++;
   return count;
 }
 

@@ -12,7 +12,7 @@ import type { Hsm } from '../../audit/record/tables/hsms';
 import { isOn, type Life } from '../../audit/record/tables/presence';
 import { categoryOf } from '../../audit/event/category';
 import type { Search } from '../../audit/search/search';
-import type { EventFolds } from '../table/eventFolds';
+import type { Selection } from '../selection';
 import type { EventKind } from '../columns/eventKinds';
 import type { Explored } from '../explored';
 import { spanSeveralClusters } from '../exploredLog';
@@ -97,7 +97,7 @@ function labelOf(kind: EventKind): string | undefined {
 export function lifeLanes(
   record: ClusterRecord,
   subject: Subject,
-  { events, shown }: EventFolds,
+  { folds: { events, shown }, counts }: Selection,
   span: { readonly from: number; readonly to: number },
   clock: Clock,
 ): readonly Lane[] {
@@ -115,7 +115,8 @@ export function lifeLanes(
         : onKeys.has(category),
     );
   });
-  for (const place of placesToMark(shown, columns.kinds, isMarked)) {
+  const count = counts.kinds.reduce((sum, own, kind) => sum + own * (isMarked[kind] ?? 0), 0);
+  for (const place of placesToMark(shown, columns.kinds, isMarked, Math.min(count, maxMarks))) {
     const kind = kinds.all[columns.kinds[place] ?? 0];
     if (kind === undefined) continue;
     const time = columns.times[place] ?? NaN;
@@ -184,9 +185,10 @@ function placesToMark(
   shown: Uint32Array,
   kinds: Uint32Array,
   isMarked: Uint8Array,
+  count: number,
 ): readonly number[] {
   const places: number[] = [];
-  for (let at = 0; at < shown.length && places.length < maxMarks; at++) {
+  for (let at = 0; at < shown.length && places.length < count; at++) {
     const place = shown[at] ?? 0;
     if (isMarked[kinds[place] ?? 0] === 1) places.push(place);
   }

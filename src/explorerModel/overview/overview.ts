@@ -87,9 +87,10 @@ export function loadingOverview(
 
 function* chartOf(
   explored: Explored,
-  { search, foundEver, found, folds, clientRows }: Selection,
+  selection: Selection,
 ): Generator<undefined, Chart | undefined, undefined> {
   const { events, record, missing, state, clock } = explored;
+  const { search, foundEver, found, clientRows } = selection;
   const { time } = search;
   const subject = subjectOf(search);
   const whole = chartSpan(explored, allTimes);
@@ -120,7 +121,7 @@ function* chartOf(
         ? []
         : subject === undefined
           ? hsmLanes(record, missing, state.unread ?? [], span, clock)
-          : lifeLanes(record, subject, folds, span, clock),
+          : lifeLanes(record, subject, selection, span, clock),
   };
 }
 

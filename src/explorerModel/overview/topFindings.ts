@@ -15,6 +15,7 @@ import type { Finding } from '../shown';
 import { subjectFinding, subjectOf } from './subjectFinding';
 import type { Clock } from '../clock';
 import type { EventColumns } from '../columns/eventColumns';
+import type { EventMarks } from '../columns/eventMarks';
 import { shortHsm } from '../table/eventLines';
 
 const maxFindings = 3;
@@ -55,13 +56,13 @@ export function* topFindings(
 function byRule(
   findings: readonly SeriousFinding[],
   { terms, time: { from, to } }: Search,
-  found: Uint8Array,
+  found: EventMarks,
 ): readonly (readonly SeriousFinding[])[] {
   const rules = new Map<string, SeriousFinding[]>();
   for (const one of findings) {
     const { time, rule } = one.finding;
     if (time < from || time >= to) continue;
-    if (terms.length > 0 && !one.places.some((place) => found[place] === 1)) continue;
+    if (terms.length > 0 && !one.places.some((place) => found.has(place))) continue;
     const known = rules.get(rule.id);
     if (known === undefined) rules.set(rule.id, [one]);
     else known.push(one);

@@ -3,7 +3,7 @@ import type { EventColumns } from '../columns/eventColumns';
 import { Folding } from './folding';
 import { gatheredLines, type GatheredLines } from './gatheredLines';
 import { lineEvents, type LineEvents } from './lineEvents';
-import { markedPlaces } from '../columns/eventMarks';
+import type { EventMarks } from '../columns/eventMarks';
 import { inBatches } from '../../audit/batches';
 
 /** About a millisecond of work. */
@@ -116,14 +116,15 @@ export class EventFolds {
  * @param found from `foundEvents`
  */
 export function* shownEvents(
-  { columns, hasJoined }: EventColumns,
-  found: Uint8Array,
+  { columns }: EventColumns,
+  found: EventMarks,
 ): Generator<undefined, Uint32Array, undefined> {
-  const shown = yield* markedPlaces(found);
-  if (!hasJoined) return shown;
-  yield* inBatches(0, shown.length, (from, to) =>
-    gatherActions(shown, columns.rootDistance, from, to),
-  );
+  const shown = yield* found.places();
+  const gather = (from: number, to: number): void => {
+    if (columns.mayHaveJoined(shown[from] ?? 0, shown[to - 1] ?? 0))
+      gatherActions(shown, columns.rootDistance, from, to);
+  };
+  yield* inBatches(0, shown.length, gather, eventsPerStep);
   return shown;
 }
 

@@ -20,7 +20,7 @@ function explored(log: AuditLog, name = 'hsm') {
   const rows = [...events.columns.rows.subarray(0, events.length)];
   const find = (text: string): readonly number[] => {
     const found = atOnce(foundEvents(parseSearch(text, clock), logs, events));
-    return rows.filter((_row, place) => found[place] === 1);
+    return rows.filter((_row, place) => found.has(place));
   };
   return { rows, find };
 }

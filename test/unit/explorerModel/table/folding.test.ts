@@ -3,6 +3,7 @@ import { ClusterRecord } from '../../../../src/audit/record/clusterRecord';
 import { atOnce } from '../../../../src/audit/slices';
 import { EventActions } from '../../../../src/explorerModel/columns/eventActions';
 import { EventColumns } from '../../../../src/explorerModel/columns/eventColumns';
+import { EventMarks } from '../../../../src/explorerModel/columns/eventMarks';
 import { Folding } from '../../../../src/explorerModel/table/folding';
 import { shownEvents } from '../../../../src/explorerModel/table/eventFolds';
 import { recordLogs, smallCluster, work } from '../../../fixtures/cluster/clusterStory';
@@ -22,9 +23,8 @@ describe('folding', () => {
       atOnce(events.read(logs));
       atOnce(new EventActions(events).explain(atOnce(ClusterRecord.inSteps(logs))));
       for (const leftOut of [2, 3, 7, Infinity]) {
-        const found = new Uint8Array(events.length).map((_, place) =>
-          Number(place % leftOut !== 0),
-        );
+        const found = new EventMarks(0, events.length);
+        for (let place = 0; place < events.length; place += leftOut) found.delete(place);
         const shown = atOnce(shownEvents(events, found));
         const folded = (step: number) => {
           const folding = new Folding(events, shown, (time) => time + 300e6, new Set());
