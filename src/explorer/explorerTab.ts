@@ -12,7 +12,7 @@ import { textOf } from '../explorerModel/table/eventLines';
 import { withFixedTimes } from '../audit/search/searchText';
 import type { Search } from '../audit/search/search';
 import { termOf } from '../audit/search/searchTerms';
-import type { Details } from '../explorerModel/shown';
+import type { Details, Line } from '../explorerModel/shown';
 import type { RuleSet } from '../audit/findings/rule';
 import type { ColumnSetting } from '../documents/asText/decodedDocuments';
 import type { SourceLog } from '../documents/asText/sourceLogs';
@@ -24,6 +24,7 @@ import type { ExplorerDocument } from './explorerEditors';
 import { type LiveMode, LiveSwitch } from './liveSwitch';
 import type { LogReading } from './logReading';
 import { ModelWork } from './modelWork';
+import { PageOutbox } from './pageOutbox';
 import { pageWords } from './pageWords';
 import { ReadAction } from './readableLogs';
 import { readingOverview } from './readingOverview';
@@ -77,6 +78,7 @@ export class ExplorerTab implements vscode.Disposable {
   private readonly live: LiveSwitch;
   private readonly subscriptions: vscode.Disposable;
   private readonly history: SearchHistory;
+  private readonly outbox = new PageOutbox((all) => void this.panel.webview.postMessage(all));
   private text: string;
   /** Whether to restore the page's saved state. False once a command has set the search. */
   private mayRestore = true;
@@ -122,6 +124,7 @@ export class ExplorerTab implements vscode.Disposable {
     });
     this.subscriptions = vscode.Disposable.from(
       this.work,
+      this.outbox,
       live,
       panel.webview.onDidReceiveMessage((message: FromPage) => {
         try {
@@ -169,7 +172,7 @@ export class ExplorerTab implements vscode.Disposable {
 
   /** The events of the table, and which of them is selected. */
   events(): ReturnType<ExplorerModel['events']> {
-    return this.model.events(this.selectedLine);
+    return this.model.events(this.selectedLine());
   }
 
   get hasClientLogs(): boolean {
@@ -177,7 +180,7 @@ export class ExplorerTab implements vscode.Disposable {
   }
 
   get selectedClientRow(): ClientRow | undefined {
-    return this.model.clientRow(this.selectedLine ?? -1);
+    return this.model.clientRow(this.selectedLine() ?? -1);
   }
 
   /** The table as text, below the warnings about it. */
@@ -229,13 +232,15 @@ export class ExplorerTab implements vscode.Disposable {
     switch (message.type) {
       case 'ready':
         [this.isReady, this.isLoading] = [true, false];
-        this.send({ type: 'words', words: pageWords() });
+        this.outbox.send({ type: 'words', words: pageWords() });
         if (this.mayRestore && message.state !== undefined) this.restore(message.state);
         else this.show();
         this.mayRestore = false;
         break;
       case 'search':
         this.setSearch(message.text);
+        if (message.caret !== undefined)
+          this.outbox.sendWithNext(this.suggestions(message.text, message.caret));
         break;
       case 'term':
         this.setSearch(model.withTerm(message.term, message.not));
@@ -246,24 +251,15 @@ export class ExplorerTab implements vscode.Disposable {
       case 'range':
         this.setSearch(model.withRange(message.from, message.to));
         break;
-      case 'suggest': {
-        const { text, caret } = message;
-        const { from, items } = model.suggest(text, caret);
-        const recent = this.history.suggestions(text);
-        this.send({
-          type: 'suggestions',
-          text,
-          from,
-          items: text === '' ? [...recent, ...items] : [...items, ...recent],
-        });
+      case 'suggest':
+        this.outbox.send(this.suggestions(message.text, message.caret));
         break;
-      }
       case 'remember':
         this.history.add(message.text).catch(this.host.report);
         break;
       case 'lines': {
         const { version, first, count } = message;
-        this.send({ type: 'lines', version, first, lines: model.lines(first, count) });
+        this.outbox.send({ type: 'lines', version, first, lines: model.lines(first, count) });
         break;
       }
       case 'top':
@@ -295,6 +291,13 @@ export class ExplorerTab implements vscode.Disposable {
       case 'action':
         this.act(message.id).catch(this.host.report);
     }
+  }
+
+  private suggestions(text: string, caret: number): ToPage {
+    const { from, items: values } = this.model.suggest(text, caret);
+    const recent = this.history.suggestions(text);
+    const items = text === '' ? [...recent, ...values] : [...values, ...recent];
+    return { type: 'suggestions', text, from, items };
   }
 
   private restore({ search, selected, top, order = 'newest', isLive }: PageState): void {
@@ -371,22 +374,24 @@ export class ExplorerTab implements vscode.Disposable {
   private show(): void {
     this.live.showState();
     if (this.isLoading && this.panel.visible && this.model.overview.lines > 0)
-      this.send({ type: 'words', words: pageWords(), isEarly: true });
+      this.outbox.send({ type: 'words', words: pageWords(), isEarly: true });
     else if (!this.isReady) return;
-    const { document, live, model, reading, selectedLine: selected } = this;
+    const { document, live, model, reading } = this;
     const notes = [...reading.source.notes(this.search), ...live.notes];
     const overview = readingOverview(model.overview, document, notes, this.remedy?.title ?? '');
     if (overview.search !== this.text) return; // a newer search is running
     const top = this.lineOf(this.top) ?? 0;
+    const lines = model.lines(top, firstLines);
+    const selected = this.selectedLine(top === 0 ? lines : undefined);
     const { version } = overview;
-    this.send({ type: 'overview', overview, top, selected });
+    this.outbox.send({ type: 'overview', overview, top, selected });
     // Sending the first screen saves a round trip.
-    this.send({ type: 'lines', version, first: top, lines: model.lines(top, firstLines) });
+    this.outbox.send({ type: 'lines', version, first: top, lines });
     this.showDetails(selected);
     if (!this.isReady) return;
     const line = this.isRevealDue ? this.lineOf(this.selected) : undefined;
-    if (line !== undefined) this.send({ type: 'reveal', version, line });
-    if (this.focus !== undefined) this.send({ type: 'command', command: this.focus });
+    if (line !== undefined) this.outbox.send({ type: 'reveal', version, line });
+    if (this.focus !== undefined) this.outbox.send({ type: 'command', command: this.focus });
     this.focus = undefined;
   }
 
@@ -406,11 +411,12 @@ export class ExplorerTab implements vscode.Disposable {
   /**
    * The line that the user selected. Defaults to the first failure near the top, or else the first
    * event.
+   * @param known the first lines, if they are already built
    */
-  private get selectedLine(): number | undefined {
+  private selectedLine(known?: readonly Line[]): number | undefined {
     const chosen = this.lineOf(this.selected);
     if (chosen !== undefined) return chosen;
-    const lines = this.model.lines(0, firstLines);
+    const lines = known ?? this.model.lines(0, firstLines);
     const failure = lines.findIndex((line) => line.kind === 'event' && line.isFailed);
     const first = failure < 0 ? lines.findIndex(({ kind }) => kind === 'event') : failure;
     return first < 0 ? undefined : first;
@@ -423,7 +429,7 @@ export class ExplorerTab implements vscode.Disposable {
       { id: 'openInLog', label: vscode.l10n.t('Open in the log') },
     ];
     this.details = details && { ...details, actions };
-    this.send({ type: 'details', details: this.details });
+    this.outbox.send({ type: 'details', details: this.details });
   }
 
   private copyLines(first: number, end: number): void {
@@ -440,10 +446,6 @@ export class ExplorerTab implements vscode.Disposable {
   }
 
   private say(sentence: string): void {
-    this.send({ type: 'say', sentence });
-  }
-
-  private send(message: ToPage): void {
-    void this.panel.webview.postMessage(message);
+    this.outbox.send({ type: 'say', sentence });
   }
 }

@@ -20,6 +20,8 @@ export class LiveSwitch {
   private mode: LiveMode = 'off';
   private isAsked = false;
   private frozen: ReadLogs | undefined;
+  /** The state that the context key was set to since the tab became active. */
+  private inContext: Overview['live'] | undefined;
   private readonly audience: Audience;
   /** Reminds the user of a billed tail while its tab is hidden. */
   private readonly status = vscode.window.createStatusBarItem(vscode.StatusBarAlignment.Left, 50);
@@ -74,8 +76,9 @@ export class LiveSwitch {
     if (this.isAsked && state !== 'off' && state !== 'unavailable' && !panel.visible) status.show();
     else status.hide();
     const modes = { on: 'running', paused: 'paused', off: 'stopped', unavailable: undefined };
-    if (panel.active)
+    if (panel.active && state !== this.inContext)
       void vscode.commands.executeCommand('setContext', 'cloudhsm.tailMode', modes[state]);
+    this.inContext = panel.active ? state : undefined;
   }
 
   dispose(): void {

@@ -5,7 +5,7 @@
  */
 import { appendFile, mkdir, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
-import type { ToPage } from '../../src/webview/explorer/messages';
+import type { PostedToPage, ToPage } from '../../src/webview/explorer/messages';
 import { projectRoot } from '../host/projectPaths';
 import { servedInstall } from '../host/servedInstall';
 import { temporaryFolder } from '../host/temporaryFolder';
@@ -130,9 +130,13 @@ async function letterTimes(window: VSCodeWindow, searches: readonly string[]): P
                 setTimeout(() => resolve(scope.performance.now() - pressed)),
               );
             };
-            scope.addEventListener('message', ({ data }) => receive(data as ToPage), {
-              signal: listening.signal,
-            });
+            scope.addEventListener(
+              'message',
+              ({ data }) => [data as PostedToPage].flat().forEach(receive),
+              {
+                signal: listening.signal,
+              },
+            );
           });
           return { ms };
         },

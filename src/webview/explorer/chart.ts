@@ -30,6 +30,8 @@ export class ChartView {
   /** The bar where the selection started. */
   private begin: number | undefined;
   private isDragged = false;
+  /** Measured only on resize, because measuring lays out the page. */
+  private width = left + 1;
 
   constructor(private readonly host: ChartHost) {
     const { slider } = this;
@@ -46,7 +48,12 @@ export class ChartView {
       event.preventDefault();
       event.stopPropagation();
     });
-    new ResizeObserver(() => this.draw()).observe(slider);
+    new ResizeObserver(() => {
+      const width = Math.max(left + 1, slider.clientWidth);
+      if (width === this.width) return;
+      this.width = width;
+      this.draw();
+    }).observe(slider);
   }
 
   show(chart: Chart | undefined): void {
@@ -59,10 +66,6 @@ export class ChartView {
     this.slider.setAttribute('aria-valuemax', String(Math.max(0, last)));
     this.setAriaValue();
     this.draw();
-  }
-
-  private get width(): number {
-    return Math.max(left + 1, this.slider.clientWidth);
   }
 
   private get barWidth(): number {

@@ -40,7 +40,9 @@ export class DrawnRows {
 
 function isSame(one: ScreenLine, other: ScreenLine): boolean {
   return (
-    one.content === other.content &&
+    (one.content === other.content ||
+      JSON.stringify([one.content, one.columns]) ===
+        JSON.stringify([other.content, other.columns])) &&
     one.isActive === other.isActive &&
     one.isSelected === other.isSelected
   );

@@ -14,11 +14,13 @@ export class FacetsView {
   readonly root: HTMLElement;
   /** The term of the value that is the tab stop. */
   private stop: string | undefined;
+  private scrollTop = 0;
 
   constructor(private readonly host: FacetHost) {
     const { words } = host;
     this.root = element('aside', { class: 'facets', id: 'facets' });
     this.root.setAttribute('aria-label', words.filters);
+    this.root.addEventListener('scroll', () => (this.scrollTop = this.root.scrollTop));
     this.root.addEventListener('keydown', (event) => this.key(event));
     this.root.addEventListener('focusin', ({ target }) => {
       this.stop = (target as HTMLElement).dataset.term;
@@ -28,9 +30,9 @@ export class FacetsView {
 
   show(facets: readonly Facet[]): void {
     const hadFocus = this.root.contains(document.activeElement);
-    const place = this.root.scrollTop;
     this.root.replaceChildren(...facets.flatMap((facet) => this.facet(facet)));
-    this.root.scrollTop = place;
+    // Setting it lays out the page, and so would reading it here.
+    if (this.scrollTop > 0) this.root.scrollTop = this.scrollTop;
     this.markStop();
     if (hadFocus) this.buttons.find(({ tabIndex }) => tabIndex === 0)?.focus();
   }

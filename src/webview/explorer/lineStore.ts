@@ -43,8 +43,9 @@ export class LineStore {
     const ahead = end - first;
     const from = Math.max(0, first - ahead);
     const to = Math.min(this.count, end + ahead);
-    for (let block = Math.floor(from / blockLength); block * blockLength < to; block++) {
-      if (this.asked.has(block)) continue;
+    for (let line = from; line < to; line++) {
+      const block = Math.floor(line / blockLength);
+      if (this.lines.has(line) || this.asked.has(block)) continue;
       this.asked.add(block);
       const start = block * blockLength;
       this.ask(this.version, start, Math.min(blockLength, this.count - start));

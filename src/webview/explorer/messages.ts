@@ -69,6 +69,9 @@ export type ToPage =
   /** Announced to screen readers and shown as a toast. */
   | { readonly type: 'say'; readonly sentence: string };
 
+/** Messages that are posted together are drawn in the same frame. */
+export type PostedToPage = ToPage | readonly ToPage[];
+
 /** The state that survives a reload. */
 export interface PageState {
   readonly search: string;
@@ -82,7 +85,8 @@ export interface PageState {
 
 export type FromPage =
   | { readonly type: 'ready'; readonly state: PageState | undefined }
-  | { readonly type: 'search'; readonly text: string }
+  /** With `caret`, it also asks for suggestions. */
+  | { readonly type: 'search'; readonly text: string; readonly caret?: number | undefined }
   /** Adds a search to the history. */
   | { readonly type: 'remember'; readonly text: string }
   | { readonly type: 'suggest'; readonly text: string; readonly caret: number }

@@ -5,7 +5,7 @@ import { DetailsView } from './details';
 import style from './explorer.css';
 import { FacetsView } from './facets';
 import { icon } from './icon';
-import type { FromPage, PageCommand, PageState, PageWords, ToPage } from './messages';
+import type { FromPage, PageCommand, PageState, PageWords, PostedToPage, ToPage } from './messages';
 import { SearchLine } from './searchLine';
 import { Table } from './table';
 import { TimeMenu } from './timeMenu';
@@ -64,7 +64,7 @@ class Page {
     };
     this.search = new SearchLine({
       words,
-      search: (text) => send({ type: 'search', text }),
+      search: (text, caret) => send({ type: 'search', text, caret }),
       suggest: (text, caret) => send({ type: 'suggest', text, caret }),
       remember: (text) => send({ type: 'remember', text }),
       leave: () => this.table.focus(),
@@ -160,14 +160,14 @@ class Page {
     const { search, faults, coverage, chart, facets, live, empty } = overview;
     this.overview = overview;
     this.search.show(search, faults);
-    this.times.show(overview);
-    this.showLive(live);
     // Re-rendering loses focus and any click in progress.
     const isNew = (...parts: readonly (keyof Overview)[]): boolean =>
       parts.some((part) => JSON.stringify(overview[part]) !== JSON.stringify(before?.[part]));
+    if (isNew('times')) this.times.show(overview);
+    if (isNew('live')) this.showLive(live);
     if (isNew('findings', 'faults', 'search')) this.showFindings(overview);
     if (isNew('coverage')) this.showCoverage(coverage);
-    this.chart.show(chart);
+    if (isNew('chart')) this.chart.show(chart);
     if (isNew('facets')) this.facets.show(facets);
     this.table.show({ ...overview, top, selected });
     if (this.fresh.hidden) this.seen = before?.coverage.shown ?? 0;
@@ -330,8 +330,7 @@ sheet.replaceSync(style);
 document.adoptedStyleSheets = [sheet];
 const api = acquireVsCodeApi();
 let page: Page | undefined;
-window.addEventListener('message', ({ data }) => {
-  const message = data as ToPage;
+function receive(message: ToPage): void {
   if (message.type === 'words') {
     if (message.isEarly === true && api.getState() !== undefined) return;
     page ??= new Page(
@@ -341,5 +340,6 @@ window.addEventListener('message', ({ data }) => {
       (state) => api.setState(state),
     );
   } else page?.receive(message);
-});
+}
+window.addEventListener('message', ({ data }) => [data as PostedToPage].flat().forEach(receive));
 api.postMessage({ type: 'ready', state: api.getState() });

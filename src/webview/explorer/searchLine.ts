@@ -6,7 +6,8 @@ import type { PageWords } from './messages';
 
 export interface SearchHost {
   readonly words: PageWords;
-  search(text: string): void;
+  /** @param caret where to suggest, if the text was typed */
+  search(text: string, caret?: number): void;
   suggest(text: string, caret: number): void;
   /** Adds a finished search to the history. */
   remember(text: string): void;
@@ -82,13 +83,14 @@ export class SearchLine {
   /** Shows the active search, unless the user is typing another. */
   show(search: string, faults: Overview['faults']): void {
     this.isTyping &&= document.activeElement === this.input && this.input.value !== search;
+    const isPainted = this.input.value === search && this.faults.length + faults.length === 0;
     this.faults = faults;
     this.read = search;
     if (!this.isTyping) {
       this.input.value = search;
       this.sent = search;
     }
-    this.paint();
+    if (!isPainted) this.paint();
   }
 
   focus(): void {
@@ -130,9 +132,9 @@ export class SearchLine {
   }
 
   private typed(): void {
+    if (this.input.value === this.sent) this.ask();
+    else this.send(this.caret);
     this.paint();
-    this.send();
-    this.ask();
   }
 
   private write(text: string): void {
@@ -141,15 +143,19 @@ export class SearchLine {
     this.send();
   }
 
-  private send(): void {
+  private send(caret?: number): void {
     if (this.input.value === this.sent) return;
     this.sent = this.input.value;
     this.isTyping = true;
-    this.host.search(this.sent);
+    this.host.search(this.sent, caret);
   }
 
   private ask(): void {
-    this.host.suggest(this.input.value, this.input.selectionStart ?? this.input.value.length);
+    this.host.suggest(this.input.value, this.caret);
+  }
+
+  private get caret(): number {
+    return this.input.selectionStart ?? this.input.value.length;
   }
 
   private take(index: number): void {

@@ -181,8 +181,7 @@ describe("the explorer's page in a browser of its own", () => {
     await show();
     await page.keyboard.press('/');
     await page.keyboard.type('failed pay');
-    await sent('suggest', { text: 'failed pay', caret: 10 });
-    await sent('search', { text: 'failed pay' });
+    await sent('search', { text: 'failed pay', caret: 10 });
     await view.send({
       type: 'suggestions',
       text: 'failed pay',
