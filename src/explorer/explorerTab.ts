@@ -23,15 +23,13 @@ import type { FromPage, PageCommand, PageState, ToPage } from '../webview/explor
 import type { ExplorerDocument } from './explorerEditors';
 import { type LiveMode, LiveSwitch } from './liveSwitch';
 import type { LogReading } from './logReading';
-import { ModelWork } from './modelWork';
+import { firstLines, ModelWork } from './modelWork';
 import { PageOutbox } from './pageOutbox';
 import { pageWords } from './pageWords';
 import { ReadAction } from './readableLogs';
 import { readingOverview } from './readingOverview';
 import { SearchHistory } from './searchHistory';
 
-/** The lines sent with an overview, and searched for the default selection. */
-const firstLines = 60;
 /** The debounce delay between typing and a CloudWatch request, in ms. */
 const debounceMs = 500;
 /** More lines than this belong in a file. */
@@ -186,6 +184,7 @@ export class ExplorerTab implements vscode.Disposable {
   /** The table as text, below the warnings about it. */
   async tableText(): Promise<string> {
     const { model, reading, search } = this;
+    await inSlices(model.finishTable(), hostSlicing);
     const { coverage, lines } = model.overview;
     const warnings = [...coverage.notes, ...reading.source.notes(search, true)].flatMap(
       ({ isWarning, words }) => (isWarning ? textOf(words) : []),
@@ -378,11 +377,11 @@ export class ExplorerTab implements vscode.Disposable {
     else if (!this.isReady) return;
     const { document, live, model, reading } = this;
     const notes = [...reading.source.notes(this.search), ...live.notes];
-    const overview = readingOverview(model.overview, document, notes, this.remedy?.title ?? '');
-    if (overview.search !== this.text) return; // a newer search is running
+    if (model.overview.search !== this.text) return; // a newer search is running
     const top = this.lineOf(this.top) ?? 0;
     const lines = model.lines(top, firstLines);
     const selected = this.selectedLine(top === 0 ? lines : undefined);
+    const overview = readingOverview(model.overview, document, notes, this.remedy?.title ?? '');
     const { version } = overview;
     this.outbox.send({ type: 'overview', overview, top, selected });
     // Sending the first screen saves a round trip.

@@ -26,7 +26,15 @@ const readingMs = 2000;
  * A message to the page takes many turns of the event loop to leave, and a slice would run in each. So work in the
  * background pauses after an answer, on logs with at least this many events.
  */
-const hostRest = { events: 100_000, pause: (): Promise<void> => setTimeout(30) };
+const hostRest = {
+  events: 100_000,
+  /** @param signal ends the pause early */
+  pause: (signal: AbortSignal): Promise<void> =>
+    setTimeout(50, undefined, { signal }).catch(() => undefined),
+};
+
+/** The lines sent with an overview, and searched for the default selection. */
+export const firstLines = 60;
 
 /**
  * Keeps a model in sync with its logs and search, one job at a time. A search has priority: it
@@ -113,7 +121,12 @@ export class ModelWork {
     this.wantedSearch = this.failedSearch = undefined;
     try {
       model.setState(input.state());
-      await inSlices(model.search(text), this.slicing.foreground, signal);
+      const top = { lines: firstLines, events: this.rest.events };
+      const answer = await inSlices(model.search(text, top), this.slicing.foreground, signal);
+      input.changed();
+      if (answer.hasMoreLines !== true) return;
+      await this.rest.pause(signal);
+      await inSlices(model.finishTable(), this.slicing.foreground, signal);
       input.changed();
     } catch (error) {
       if (signal.aborted) return;
@@ -131,10 +144,10 @@ export class ModelWork {
       await background.pause();
       while (this.wantedSearch !== undefined) {
         await this.runSearch(this.wantedSearch);
-        if (isLong) await this.rest.pause();
+        if (isLong) await this.rest.pause(this.searching.signal);
       }
     };
-    if (isLong) await this.rest.pause();
+    if (isLong) await this.rest.pause(this.searching.signal);
     await inSlices(steps, { ...background, pause }, this.lifetime.signal);
   }
 

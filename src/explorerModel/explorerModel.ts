@@ -15,6 +15,7 @@ import { type ExploredLog, spanSeveralClusters } from './exploredLog';
 import { ExplorerTable } from './table/explorerTable';
 import { fingerprintOf } from './columns/foundEvents';
 import { lineText } from './table/eventLines';
+import type { TableTop } from './table/topFolds';
 import { missingIn } from './missingEvents';
 import {
   overviewOf,
@@ -27,7 +28,7 @@ import { type Search, allOf, withoutTime } from '../audit/search/search';
 import { stateOf, withTerm } from '../audit/search/searchTerms';
 import type { SearchClock } from '../audit/search/searchTimes';
 import { suggestions, type KnownValue, type Suggestions } from '../audit/search/suggestions';
-import { inOrder, noSelection, selectionOf, type Selection } from './selection';
+import { foldedWhole, noSelection, selectionOf, type Selection } from './selection';
 import { seriousFindings } from './overview/seriousFindings';
 import type { Details, Line, Overview } from './shown';
 import { countKinds } from './columns/valueCounts';
@@ -85,14 +86,15 @@ export class ExplorerModel {
     );
   }
 
-  /** Everything but the table's lines. Each change increments its version. */
+  /** Everything but the table's lines. Its version grows whenever a line may have changed. */
   get overview(): Overview {
     return this.current;
   }
 
   private withLayout(content: OverviewContent, version = this.current.version + 1): Overview {
-    const { length: lines, marks, order } = this.table;
-    return { ...content, version, lines, marks, order };
+    const { length: lines, marks, order, selection } = this.table;
+    const hasMoreLines = selection.topLines !== undefined;
+    return { ...content, version, lines, hasMoreLines, marks, order };
   }
 
   private tableOf(
@@ -200,16 +202,23 @@ export class ExplorerModel {
     return yield* this.search(this.current.search);
   }
 
-  *search(text: string): Generator<undefined, Overview, undefined> {
+  /** @param top lets a large result be shown before `finishTable` has folded all of it */
+  *search(text: string, top?: TableTop): Generator<undefined, Overview, undefined> {
     const { explored } = this;
     const { locked } = this.actions.wrongPasswords;
     const search = this.parse(text);
     const number = ++this.searches;
     const { order } = this.table;
-    const selection = yield* selectionOf(search, explored, order, locked, this.cachedSelections);
+    const selection = yield* selectionOf(
+      search,
+      explored,
+      { order, alone: locked },
+      this.cachedSelections,
+      top,
+    );
     const content = yield* overviewOf(explored, selection, () => this.values);
     if (number !== this.searches) return this.current; // superseded by a later search
-    if (order !== this.table.order) return yield* this.search(text);
+    if (order !== this.table.order) return yield* this.search(text, top);
     const whole = fingerprintOf(this.parse(''), explored.events, explored.counts.kinds);
     const others = this.cachedSelections.filter(
       ({ fingerprint }) => fingerprint !== selection.fingerprint,
@@ -221,6 +230,24 @@ export class ExplorerModel {
     const isSame = text === this.current.search;
     this.table = this.tableOf(selection, order, isSame ? open : new Set());
     return (this.current = this.withLayout(content));
+  }
+
+  /** Adds the lines below the top of the table, if they are missing. */
+  *finishTable(): Generator<undefined, void, undefined> {
+    const { selection, order } = this.table;
+    if (selection.topLines === undefined) return;
+    const { locked } = this.actions.wrongPasswords;
+    const whole = yield* foldedWhole(selection, this.explored, { order, alone: locked });
+    if (selection !== this.table.selection) return;
+    this.cachedSelections = this.cachedSelections.map((one) => (one === selection ? whole : one));
+    this.table = this.tableOf(whole, order, this.table.open);
+    this.current = this.withLayout(this.current, this.current.version);
+  }
+
+  /** The table, finished at once if its top does not reach this line. */
+  private tableWith(line: number): ExplorerTable {
+    if (line >= this.table.length) atOnce(this.finishTable());
+    return this.table;
   }
 
   /** Typed times are relative to now if events can still arrive, otherwise to the last event. */
@@ -235,13 +262,14 @@ export class ExplorerModel {
     const { selection, open } = this.table;
     const { locked } = this.actions.wrongPasswords;
     this.cachedSelections = [];
-    this.table = this.tableOf(inOrder(selection, this.explored, order, locked), order, open);
+    const sorted = atOnce(foldedWhole(selection, this.explored, { order, alone: locked }));
+    this.table = this.tableOf(sorted, order, open);
     return (this.current = this.withLayout(this.current));
   }
 
   /** Expands or collapses a fold. */
   fold(line: number, isOpen: boolean): Overview {
-    const place = this.table.openedBy(line);
+    const place = this.tableWith(line).openedBy(line);
     if (place === undefined) return this.current;
     const open = new Set(this.table.open);
     if (isOpen) open.add(place);
@@ -252,17 +280,17 @@ export class ExplorerModel {
 
   /** Up to `count` lines, starting at the zero-based `first`. */
   lines(first: number, count: number): readonly Line[] {
-    return this.table.lines(first, count);
+    return this.tableWith(first + count - 1).lines(first, count);
   }
 
   /** The given lines as plain text. */
   copy(lines: readonly number[]): string {
-    return lines.flatMap((line) => this.table.lines(line, 1).map(lineText)).join('\n');
+    return lines.flatMap((line) => this.lines(line, 1).map(lineText)).join('\n');
   }
 
   /** The first lines of the table as plain text. */
   *text(most: number): Generator<undefined, string, undefined> {
-    const { table } = this;
+    const table = this.tableWith(Infinity);
     const lines: string[] = [];
     const add = (from: number, to: number): void =>
       void lines.push(...table.lines(from, to - from).map(lineText));
@@ -272,21 +300,22 @@ export class ExplorerModel {
 
   /** Undefined for a heading, a gap or a note. */
   details(line: number): Details | undefined {
-    return this.table.details(line);
+    return this.tableWith(line).details(line);
   }
 
   clientRow(line: number): ClientRow | undefined {
-    return this.table.clientRow(line);
+    return this.tableWith(line).clientRow(line);
   }
 
   /** The line of an event by its `id`; undefined if the search does not show it. */
   lineOf(id: string): number | undefined {
-    return this.table.lineOf(id);
+    if (this.table.excludes(id)) return undefined;
+    return this.tableWith(this.table.lineOf(id) ?? Infinity).lineOf(id);
   }
 
   /** All shown events, and the index of the given line's event among them. */
   events(line: number | undefined): ReturnType<ExplorerTable['events']> {
-    return this.table.events(line);
+    return this.tableWith(Infinity).events(line);
   }
 
   /** Parses a search, resolving relative times against these logs. */

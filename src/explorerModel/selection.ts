@@ -1,7 +1,8 @@
 import { atOnce } from '../audit/slices';
 import { ClientFolds } from './client/clientFolds';
 import { type FoundClientRows, findClientRows, clientValues } from './client/clientSelection';
-import { EventFolds, shownEvents } from './table/eventFolds';
+import { EventFolds, type FoldOptions } from './table/eventFolds';
+import { type TableTop, topFolds } from './table/topFolds';
 import type { Explored } from './explored';
 import { facetFields, facetOf, withValues } from './overview/facets';
 import { EventMarks } from './columns/eventMarks';
@@ -16,6 +17,8 @@ export interface Selection {
   readonly search: Search;
   readonly fingerprint: string;
   readonly folds: EventFolds;
+  /** If `folds` has only the top of the table: how many lines are final. Counts are always whole. */
+  readonly topLines: number | undefined;
   /** The matches. `foundEver` ignores a closed time range. */
   readonly found: EventMarks;
   readonly foundEver: EventMarks;
@@ -27,16 +30,16 @@ export interface Selection {
 
 /**
  * Runs a search. Searches that match the same events share their folds and counts.
- * @param alone the places of events that need their own line
  * @param earlier cached selections for the same events and order; most keystrokes hit one
  */
 export function* selectionOf(
   search: Search,
-  { logs, events, clients, clock, counts: all }: Explored,
-  order: 'newest' | 'oldest',
-  alone: ReadonlySet<number>,
+  explored: Explored,
+  options: FoldOptions,
   earlier: readonly Selection[],
+  top?: TableTop,
 ): Generator<undefined, Selection, undefined> {
+  const { logs, events, clients, clock, counts: all } = explored;
   const fingerprint = fingerprintOf(search, events, all.kinds);
   const same = earlier.find((one) => one.fingerprint === fingerprint);
   const found = same?.found ?? (yield* foundEvents(search, logs, events));
@@ -44,13 +47,12 @@ export function* selectionOf(
   const foundEver = isTimed
     ? (same?.foundEver ?? (yield* foundEvents({ ...search, time: allTimes }, logs, events)))
     : found;
-  const nextDay = (time: number): number => clock.nextDay(time);
-  const folds =
-    same?.folds ??
-    (yield* EventFolds.of(events, yield* shownEvents(events, found), order, nextDay, alone));
-  const counts =
-    same?.counts ??
-    (isEmptySearch(search) ? all : yield* countFound(events, all, found, folds.shown));
+  const { folds, topLines } = (same?.topLines === undefined ? same : undefined) ??
+    (top && (yield* topFolds(explored, found, options, top))) ?? {
+      folds: yield* EventFolds.of(explored, found, options),
+      topLines: undefined,
+    };
+  const counts = same?.counts ?? (isEmptySearch(search) ? all : yield* countFound(explored, found));
   const clientRows = yield* findClientRows(clients, search);
   const facets: (Facet | undefined)[] = [];
   for (const field of facetFields) {
@@ -64,7 +66,7 @@ export function* selectionOf(
       const known = earlier.find((one) => one.fingerprint === wanted)?.counts;
       own = isEmptySearch(others)
         ? all
-        : (known ?? (yield* countFound(events, all, yield* foundEvents(others, logs, events))));
+        : (known ?? (yield* countFound(explored, yield* foundEvents(others, logs, events))));
     }
     const ownRows =
       terms.length < search.terms.length
@@ -77,31 +79,29 @@ export function* selectionOf(
     search,
     fingerprint,
     folds,
+    topLines,
     found,
     foundEver,
     counts,
     facets: facets.filter((facet) => facet !== undefined),
     clientRows,
-    clientFolds: yield* ClientFolds.of(clients.rows, clientRows.found, order, clock),
+    clientFolds: yield* ClientFolds.of(clients.rows, clientRows.found, options.order, clock),
   };
 }
 
-/** Folds a selection again, because the position of a scattered fold depends on the order. */
-export function inOrder(
+/** Folds all of a selection. The position of a scattered fold depends on the order. */
+export function* foldedWhole(
   selection: Selection,
-  { events, clients, clock }: Explored,
-  order: 'newest' | 'oldest',
-  alone: ReadonlySet<number>,
-): Selection {
-  const shown = atOnce(shownEvents(events, selection.found));
-  const nextDay = (time: number): number => clock.nextDay(time);
-  const clientFolds = atOnce(
-    ClientFolds.of(clients.rows, selection.clientRows.found, order, clock),
-  );
+  explored: Explored,
+  options: FoldOptions,
+): Generator<undefined, Selection, undefined> {
+  const { clients, clock } = explored;
+  const { found, clientRows } = selection;
   return {
     ...selection,
-    clientFolds,
-    folds: atOnce(EventFolds.of(events, shown, order, nextDay, alone)),
+    folds: yield* EventFolds.of(explored, found, options),
+    topLines: undefined,
+    clientFolds: yield* ClientFolds.of(clients.rows, clientRows.found, options.order, clock),
   };
 }
 
@@ -115,6 +115,7 @@ export function noSelection(
     search,
     fingerprint: '',
     folds: EventFolds.none(events),
+    topLines: undefined,
     found,
     foundEver: found,
     counts,

@@ -126,6 +126,8 @@ export interface Overview {
   readonly facets: readonly Facet[];
   /** The number of table lines. */
   readonly lines: number;
+  /** Whether `lines` is only the top of the table. The whole follows with the same version. */
+  readonly hasMoreLines?: boolean;
   /** The positions of failures in the table, from 0 to 1. */
   readonly marks: readonly number[];
   /** The first column's header: `UTC` or the user's time zone. */

@@ -150,6 +150,28 @@ async function letterTimes(window: VSCodeWindow, searches: readonly string[]): P
   return times;
 }
 
+/**
+ * Watches the typing without delaying it.
+ * @returns a function that gives the most ms from a key until the page knew the length of the table
+ */
+async function watchTableLengths(window: VSCodeWindow): Promise<() => Promise<number>> {
+  const watched = await new ExplorerPage(() => window).search.evaluateHandle(() => {
+    const scope = globalThis as unknown as BrowserScope;
+    const slowest = { ms: 0 };
+    let pressed = Infinity;
+    scope.addEventListener('keydown', ({ timeStamp }) => (pressed = Math.min(pressed, timeStamp)));
+    scope.addEventListener('message', ({ data }) => {
+      for (const message of [data as PostedToPage].flat()) {
+        if (message.type !== 'overview' || message.overview.hasMoreLines === true) continue;
+        slowest.ms = Math.max(slowest.ms, scope.performance.now() - pressed);
+        pressed = Infinity;
+      }
+    });
+    return slowest;
+  });
+  return () => watched.evaluate(({ ms }) => ms);
+}
+
 /** @param lnavMs undefined if lnav is not installed */
 async function measure(
   window: VSCodeWindow,
@@ -179,6 +201,7 @@ async function measure(
     `key:${key}`,
     String(key),
   ];
+  const slowestLength = await watchTableLengths(window);
   const letters = await letterTimes(window, searches.slice(0, amount(searches.length, 1)));
   const rows = middle((run) => run.rows - run.ready);
   const clicked = middle((run) => run.rows);
@@ -222,6 +245,7 @@ async function measure(
       what: 'Letters that take over 100 ms',
       measured: `${letters.filter((ms) => ms > 100).length} of ${letters.length}`,
     },
+    shown('The scroll bar after a letter, slowest', await slowestLength()),
     {
       what: 'Frames a second, scrolling three rows in each',
       measured: rate.toFixed(1),

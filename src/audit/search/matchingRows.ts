@@ -67,13 +67,14 @@ class FoundRows {
 
   /** Tests a piece's rows [start, end). `first` is the piece's first row in its table. */
   add(plans: ShapePlans, piece: TablePiece, first: number, start: number, end: number): void {
-    this.makeRoom(end - start);
+    const begin = plans.firstCandidate(piece, start, end);
+    this.makeRoom(end - begin);
     const { from, to } = this.time;
     const isTimed = from !== -Infinity || to !== Infinity;
     const { shapes, times, sessions } = piece;
     const { session } = this;
     const { kinds, left } = plans;
-    for (let at = start; at < end; at++) {
+    for (let at = begin; at < end; at++) {
       if (session !== undefined && sessions[at] !== session) continue;
       const shape = shapes[at] ?? 0;
       let kind = kinds[shape] ?? Plan.unknown;
@@ -99,6 +100,14 @@ class ShapePlans {
     private readonly tests: readonly TermTest[],
   ) {
     this.kinds = new Uint8Array(vocabulary.numberLimit);
+  }
+
+  /** Skips the rows at the start of [start, end) whose shapes are known not to match. */
+  firstCandidate({ shapes }: TablePiece, start: number, end: number): number {
+    const { kinds } = this;
+    let at = start;
+    while (at < end && kinds[shapes[at] ?? 0] === Plan.none) at++;
+    return at;
   }
 
   make(number: number): number {

@@ -25,6 +25,8 @@ class Columns {
   readonly keys: Uint32Array;
   /** The distance back to the first event (the root) of its action; 0 for the root itself. */
   readonly rootDistance: Uint16Array;
+  /** No `rootDistance` is larger. */
+  longestAction = 0;
   /** By block: 0 if all its events are roots. */
   private readonly joinedBlocks: Uint8Array;
 
@@ -40,6 +42,7 @@ class Columns {
   /** Joins an event to the action of an earlier one. */
   join(place: number, root: number): void {
     this.rootDistance[place] = place - root;
+    this.longestAction = Math.max(this.longestAction, place - root);
     this.joinedBlocks[place >> blockBits] = 1;
   }
 
@@ -55,6 +58,7 @@ class Columns {
     this.kinds.set(from.kinds.subarray(0, count), to);
     this.keys.set(from.keys.subarray(0, count), to);
     this.rootDistance.set(from.rootDistance.subarray(0, count), to);
+    this.longestAction = Math.max(this.longestAction, from.longestAction);
     if (to === 0) this.joinedBlocks.set(from.joinedBlocks);
   }
 

@@ -1,17 +1,21 @@
 import { inBatches } from '../../audit/batches';
 
-/** About a millisecond of work. */
-const wordsPerStep = 16_384;
+/** Few enough that their places stay in the processor's cache. */
+const wordsPerStep = 1024;
 
 /** A set of events, with a bit for each place. */
 export class EventMarks {
   private readonly words: Int32Array;
 
-  /** Marks the events in [first, end). */
-  constructor(first: number, end: number) {
+  /** Marks the events in [first, end): all, or those that are marked in `source`. */
+  constructor(first: number, end: number, source?: EventMarks) {
     const words = (this.words = new Int32Array((end + 31) >> 5));
-    for (let word = first >> 5; word < words.length; word++)
-      words[word] = bitsWithin(word, first, end);
+    if (first >= end) return;
+    const start = first >> 5;
+    if (source === undefined) words.fill(-1, start);
+    else words.set(source.words.subarray(start, words.length), start);
+    for (const word of [start, words.length - 1])
+      words[word] = (words[word] ?? 0) & bitsWithin(word, first, end);
   }
 
   has(place: number): boolean {
@@ -22,14 +26,42 @@ export class EventMarks {
     this.words[place >> 5] = (this.words[place >> 5] ?? 0) & ~(1 << (place & 31));
   }
 
+  /** The events before `end` that are not marked. */
+  others(end: number): EventMarks {
+    const others = new EventMarks(0, end);
+    const [own, { words }] = [this.words, others];
+    for (let word = 0; word < own.length; word++)
+      words[word] = (words[word] ?? 0) & ~(own[word] ?? 0);
+    return others;
+  }
+
   /** Counts the marks in [from, to). */
   count(from = 0, to = this.words.length << 5): number {
     const { words } = this;
     const end = Math.min((to + 31) >> 5, words.length);
     let count = 0;
-    for (let word = from >> 5; word < end; word++)
-      count += bitCount((words[word] ?? 0) & bitsWithin(word, from, to));
+    for (let word = from >> 5; word < end; word++) {
+      const bits = words[word] ?? 0;
+      if (bits !== 0) count += bitCount(bits & bitsWithin(word, from, to));
+    }
     return count;
+  }
+
+  /** A place with about `count` marks before it. */
+  placeAfter(count: number): number {
+    const { words } = this;
+    let word = 0;
+    for (let left = count | 0; left > 0 && word < words.length; word++)
+      left -= bitCount(words[word] ?? 0);
+    return word << 5;
+  }
+
+  /** Passes the marked places in ascending batches. They share one small buffer. */
+  visit(visitor: (places: Uint32Array) => void): Generator<undefined, void, undefined> {
+    const buffer = new Uint32Array(Math.min(this.words.length, wordsPerStep) << 5);
+    return this.inSteps((from, to) =>
+      visitor(buffer.subarray(0, list(this.words, from, to, buffer, 0))),
+    );
   }
 
   /** The places of the marked events, ascending. */

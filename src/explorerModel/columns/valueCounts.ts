@@ -1,5 +1,6 @@
 import { categoryOf } from '../../audit/event/category';
 import { OutcomeCode } from '../../audit/event/outcome';
+import type { Explored } from '../explored';
 import type { EventColumns } from './eventColumns';
 import type { EventKind } from './eventKinds';
 import { EventMarks } from './eventMarks';
@@ -18,8 +19,15 @@ export interface KindCounts {
   readonly failures: Uint32Array;
 }
 
+type KindsAndKeys = Pick<KindCounts, 'kinds' | 'keys'>;
+
 export function* countKinds(events: EventColumns): Generator<undefined, KindCounts, undefined> {
-  const counts = yield* countBy(events, events.length, addUp);
+  const counts = yield* countBy(events, (sums) =>
+    inBatches(0, events.length, (from, to) => {
+      addUp(sums.kinds, events.columns.kinds, from, to);
+      addUp(sums.keys, events.columns.keys, from, to);
+    }),
+  );
   const hasFailed = Uint8Array.from(events.kinds.all, ({ facts }) =>
     Number(facts.ended === OutcomeCode.failure),
   );
@@ -28,35 +36,29 @@ export function* countKinds(events: EventColumns): Generator<undefined, KindCoun
   return { ...counts, failures: yield* failed.places() };
 }
 
-/**
- * Counts the matching events.
- * @param all the counts of all events
- * @param known the places of the matches in any order, if already computed
- */
+/** Counts the matching events, or subtracts the others if those are fewer. */
 export function* countFound(
-  events: EventColumns,
-  all: KindCounts,
+  { events, counts: all, record }: Explored,
   found: EventMarks,
-  known?: Uint32Array,
 ): Generator<undefined, KindCounts, undefined> {
-  const places = known ?? (yield* found.places());
-  const counts = yield* countBy(events, places.length, (sums, column, from, to) =>
-    addUpAt(sums, column, places.subarray(from, to)),
+  // The replay changes the kinds of events, and `all` is only recounted at its end.
+  const subtracts = record !== undefined && found.count() > events.length / 2;
+  const counted = subtracts ? found.others(events.length) : found;
+  const counts = yield* countBy(events, (sums) =>
+    counted.visit((places) => addUpAt(sums, events.columns, places)),
   );
-  return { ...counts, failures: found.among(all.failures) };
+  const of = (field: keyof KindsAndKeys): Uint32Array =>
+    subtracts ? counts[field].map((count, at) => (all[field][at] ?? 0) - count) : counts[field];
+  return { kinds: of('kinds'), keys: of('keys'), failures: found.among(all.failures) };
 }
 
 function* countBy(
   events: EventColumns,
-  length: number,
-  add: typeof addUp,
-): Generator<undefined, Omit<KindCounts, 'failures'>, undefined> {
+  add: (sums: KindsAndKeys) => Generator<undefined, void, undefined>,
+): Generator<undefined, KindsAndKeys, undefined> {
   const kinds = new Uint32Array(events.kinds.all.length);
   const keys = new Uint32Array(events.named.length);
-  yield* inBatches(0, length, (from, to) => {
-    add(kinds, events.columns.kinds, from, to);
-    add(keys, events.columns.keys, from, to);
-  });
+  yield* add({ kinds, keys });
   events.named.spread(keys);
   return { kinds, keys };
 }
@@ -68,11 +70,15 @@ export function addUp(sums: Uint32Array, column: Uint32Array, from: number, to: 
   }
 }
 
-function addUpAt(sums: Uint32Array, column: Uint32Array, places: Uint32Array): void {
+function addUpAt({ kinds, keys }: KindsAndKeys, columns: KindsAndKeys, places: Uint32Array): void {
+  const { kinds: kindOf, keys: keyOf } = columns;
   const { length } = places;
   for (let at = 0; at < length; at++) {
-    const number = column[places[at] ?? 0] ?? 0;
-    sums[number] = (sums[number] ?? 0) + 1;
+    const place = places[at] ?? 0;
+    const kind = kindOf[place] ?? 0;
+    const key = keyOf[place] ?? 0;
+    kinds[kind] = (kinds[kind] ?? 0) + 1;
+    keys[key] = (keys[key] ?? 0) + 1;
   }
 }
 

@@ -14,6 +14,7 @@ import { categoryOf } from '../../audit/event/category';
 import type { Search } from '../../audit/search/search';
 import type { Selection } from '../selection';
 import type { EventKind } from '../columns/eventKinds';
+import { EventMarks } from '../columns/eventMarks';
 import type { Explored } from '../explored';
 import { spanSeveralClusters } from '../exploredLog';
 import { whatHappened } from '../table/sentences';
@@ -94,20 +95,21 @@ function labelOf(kind: EventKind): string | undefined {
 /**
  * A chart lane for each HSM that held a key or user: for how long, and what was done to it there.
  */
-export function lifeLanes(
+export function* lifeLanes(
   record: ClusterRecord,
   subject: Subject,
-  { folds: { events, shown }, counts }: Selection,
+  { folds: { events }, found, counts }: Selection,
   span: { readonly from: number; readonly to: number },
   clock: Clock,
-): readonly Lane[] {
+): Generator<undefined, readonly Lane[], undefined> {
   const lives: readonly Life[] =
     subject.key === undefined
       ? record.users.filter(({ name }) => name === subject.user)
       : events.named.livesOf(subject.key);
   const { columns, kinds, named } = events;
   const marks = new Map<string, Lane['marks'][number][]>();
-  const isMarked = Uint8Array.from(kinds.all, ({ facts, user, target }) => {
+  const isMarked = Uint8Array.from(kinds.all, ({ facts, user, target }, kind) => {
+    if (counts.kinds[kind] === 0) return 0;
     const category = categoryOf(facts.opcode ?? '');
     return Number(
       subject.key === undefined
@@ -115,8 +117,9 @@ export function lifeLanes(
         : onKeys.has(category),
     );
   });
-  const count = counts.kinds.reduce((sum, own, kind) => sum + own * (isMarked[kind] ?? 0), 0);
-  for (const place of placesToMark(shown, columns.kinds, isMarked, Math.min(count, maxMarks))) {
+  const marked = new EventMarks(0, events.length, found);
+  yield* marked.keep(columns.kinds, isMarked);
+  for (const place of (yield* marked.places()).subarray(0, maxMarks)) {
     const kind = kinds.all[columns.kinds[place] ?? 0];
     if (kind === undefined) continue;
     const time = columns.times[place] ?? NaN;
@@ -179,20 +182,6 @@ export function keyNotes(
         : []),
     ]),
   );
-}
-
-function placesToMark(
-  shown: Uint32Array,
-  kinds: Uint32Array,
-  isMarked: Uint8Array,
-  count: number,
-): readonly number[] {
-  const places: number[] = [];
-  for (let at = 0; at < shown.length && places.length < count; at++) {
-    const place = shown[at] ?? 0;
-    if (isMarked[kinds[place] ?? 0] === 1) places.push(place);
-  }
-  return places;
 }
 
 /** The ranges in which an HSM held the key or user, Unix ms. */

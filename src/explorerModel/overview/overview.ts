@@ -24,7 +24,10 @@ import { stateOf } from '../../audit/search/searchTerms';
 const maxTimesLonger = 50;
 
 /** The part of the overview that does not depend on the table's layout. */
-export type OverviewContent = Omit<Overview, 'version' | 'lines' | 'marks' | 'order'>;
+export type OverviewContent = Omit<
+  Overview,
+  'version' | 'lines' | 'hasMoreLines' | 'marks' | 'order'
+>;
 
 export function* overviewOf(
   explored: Explored,
@@ -48,14 +51,14 @@ export function* overviewOf(
 /** The part of the overview that changes during loading, even without new events. */
 export function loadingOverview(
   explored: Explored,
-  { search, folds, clientRows }: Selection,
+  { search, counts, clientRows }: Selection,
   values: () => readonly KnownValue[],
 ): Pick<Overview, 'coverage' | 'empty' | 'live' | 'columns'> {
   const { events, clients, logs, record, isJudged, missing, state, clock } = explored;
   const shownClientRows = clientRows.counts.reduce((sum, count) => sum + count, 0);
   const { times } = events.columns;
   const all = events.length;
-  const shown = folds.shown.length;
+  const shown = counts.kinds.reduce((sum, count) => sum + count, 0);
   const streams = events.kinds.all.flatMap(({ facts, hsm }) => (facts.isCertificate ? [] : hsm));
   const covered = {
     logs,
@@ -121,7 +124,7 @@ function* chartOf(
         ? []
         : subject === undefined
           ? hsmLanes(record, missing, state.unread ?? [], span, clock)
-          : lifeLanes(record, subject, selection, span, clock),
+          : yield* lifeLanes(record, subject, selection, span, clock),
   };
 }
 

@@ -1,5 +1,6 @@
 import { lastNotAbove } from '../../audit/record/tables/columns';
 import type { EventColumns } from '../columns/eventColumns';
+import type { Explored } from '../explored';
 import { Folding } from './folding';
 import { gatheredLines, type GatheredLines } from './gatheredLines';
 import { lineEvents, type LineEvents } from './lineEvents';
@@ -10,6 +11,13 @@ import { inBatches } from '../../audit/batches';
 const eventsPerStep = 32_768;
 /** Summaries of folds with at least this many events are cached. */
 const manyEvents = 256;
+
+export interface FoldOptions {
+  /** Whether a scattered fold is positioned at its last or its first events. */
+  readonly order: 'newest' | 'oldest';
+  /** The places of failures that need their own line. */
+  readonly alone: ReadonlySet<number>;
+}
 
 /** The matching events, grouped into folds of one table line each. `Folding` has the rules. */
 export class EventFolds {
@@ -29,20 +37,13 @@ export class EventFolds {
   static readonly none = (events: EventColumns): EventFolds =>
     new EventFolds(events, gatheredLines(new Uint32Array(0), new Uint32Array(0), [], 'newest'));
 
-  /**
-   * @param shown from `shownEvents`
-   * @param order whether a scattered fold is positioned at its last or its first events
-   * @param nextDay returns the next midnight
-   * @param alone the places of failures that need their own line
-   */
   static *of(
-    events: EventColumns,
-    shown: Uint32Array,
-    order: 'newest' | 'oldest',
-    nextDay: (usecs: number) => number,
-    alone: ReadonlySet<number>,
+    { events, clock }: Explored,
+    found: EventMarks,
+    { order, alone }: FoldOptions,
   ): Generator<undefined, EventFolds, undefined> {
-    const folding = new Folding(events, shown, nextDay, alone);
+    const shown = yield* shownEvents(events, found);
+    const folding = new Folding(events, shown, (time) => clock.nextDay(time), alone);
     while (folding.next(eventsPerStep)) yield;
     const firsts = folding.firsts.subarray(0, folding.length);
     return new EventFolds(events, gatheredLines(shown, firsts, folding.moved, order), order);

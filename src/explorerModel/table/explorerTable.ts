@@ -68,11 +68,14 @@ export class ExplorerTable {
       }
     }
     this.index = new TableLines(this.merged, order, clock, edges, sizes);
-    this.marks = failureMarks(explored, selection, this.length, (line) => this.rowAt(line));
+    this.marks =
+      selection.topLines !== undefined
+        ? []
+        : failureMarks(explored, selection, this.length, (line) => this.rowAt(line));
   }
 
   get length(): number {
-    return this.index.length;
+    return this.selection.topLines ?? this.index.length;
   }
 
   /** Up to `count` lines, starting at the zero-based `first`. */
@@ -176,6 +179,12 @@ export class ExplorerTable {
     const place = placeWith(id, logs, events);
     const event = place === undefined ? undefined : this.context.folds.indexOf(place);
     return event === undefined ? undefined : this.lineOfEvent(event);
+  }
+
+  /** Whether the search leaves out the audit event with this `id`. */
+  excludes(id: string): boolean {
+    const place = placeWith(id, this.explored.logs, this.explored.events);
+    return place !== undefined && !this.selection.found.has(place);
   }
 
   private lineOfEvent(event: number): number {

@@ -15,11 +15,16 @@ export class LineStore {
   /** @param ask requests lines, some of which may be cached already */
   constructor(private readonly ask: (version: number, first: number, count: number) => void) {}
 
-  begin(version: number, count: number): void {
+  begin(version: number): void {
     this.version = version;
-    this.count = count;
     this.lines = new Map();
     this.asked = new Set();
+  }
+
+  /** Sets the number of lines. The block that was the last may have more now. */
+  resize(count: number): void {
+    this.asked.delete(Math.floor(this.count / blockLength));
+    this.count = count;
   }
 
   get(line: number): Line | undefined {

@@ -26,13 +26,10 @@ export interface TableHost extends LinkHost {
   dropFilter(): void;
 }
 
-export interface TableContent {
-  readonly version: number;
-  readonly lines: number;
-  readonly marks: Overview['marks'];
-  readonly clock: string;
-  readonly columns: Overview['columns'];
-  readonly order: 'newest' | 'oldest';
+export interface TableContent extends Pick<
+  Overview,
+  'version' | 'lines' | 'hasMoreLines' | 'marks' | 'clock' | 'columns' | 'order'
+> {
   readonly top: number;
   readonly selected: number | undefined;
 }
@@ -59,6 +56,8 @@ export class Table {
   private anchor: number | undefined;
   /** The old rows stay until the first lines of a new version arrive. */
   private isStale = false;
+  /** A key that was pressed before the end of the table was known, and needs it. */
+  private waitingKey: KeyboardEvent | undefined;
   private barPlace = 0;
   private frame: number | undefined;
   private debounceTimer: ReturnType<typeof setTimeout> | undefined;
@@ -110,12 +109,17 @@ export class Table {
     return this.active === undefined ? undefined : this.store.get(this.active);
   }
 
+  /** False for a moment after a large search, while only the top of the table is known. */
+  private get hasEnd(): boolean {
+    return this.content?.hasMoreLines !== true;
+  }
+
   show(content: TableContent): void {
     const { version, lines, clock, order, top, selected } = content;
     const { words } = this.host;
     const isOther = version !== this.store.version;
     this.content = content;
-    this.grid.setAttribute('aria-rowcount', String(lines + 1));
+    this.grid.setAttribute('aria-rowcount', String(this.hasEnd ? lines + 1 : -1));
     this.timeHead.replaceChildren(`${clock} ${order === 'newest' ? '↓' : '↑'}`);
     this.timeHead.title = order === 'newest' ? words.newestFirst : words.oldestFirst;
     this.timeHead.parentElement?.setAttribute(
@@ -126,7 +130,6 @@ export class Table {
     this.hsmHead.after(
       ...content.columns.map(({ title, width }) => addedCell('columnheader', title, width)),
     );
-    if (!isOther) return;
     this.marks.replaceChildren(
       ...content.marks.map((place) => {
         const mark = element('i');
@@ -134,14 +137,19 @@ export class Table {
         return mark;
       }),
     );
-    this.store.begin(version, lines);
+    const beside = this.scroller.offset % lineHeight;
+    this.store.resize(lines);
+    this.resize();
+    if (!isOther) {
+      if (this.waitingKey !== undefined) this.key(this.waitingKey);
+      return;
+    }
+    this.waitingKey = undefined;
+    this.store.begin(version);
     this.isStale = lines > 0;
     this.active = selected;
     this.anchor = selected;
-    const beside = this.scroller.offset % lineHeight;
-    this.scroller.resize(lines, this.rows.clientHeight);
     this.scroller.moveTo(top === 0 ? 0 : top * lineHeight + beside);
-    this.draw();
   }
 
   add(version: number, first: number, lines: readonly Line[]): void {
@@ -181,7 +189,7 @@ export class Table {
     const { scroller, store } = this;
     const { first, end } = scroller.shown;
     store.want(first, end);
-    this.paintBar();
+    if (this.hasEnd) this.paintBar();
     this.marks.hidden = (this.content?.lines ?? 0) <= scroller.page;
     if (this.isStale) return;
     const lines: ScreenLine[] = [];
@@ -308,6 +316,9 @@ export class Table {
     const { key, shiftKey, ctrlKey, metaKey, altKey } = event;
     const lines = this.content?.lines ?? 0;
     if ((lines === 0 && key !== 'Escape') || altKey) return false;
+    const needsEnd = key === 'End' || ((ctrlKey || metaKey) && key.toLowerCase() === 'a');
+    this.waitingKey = needsEnd && !this.hasEnd ? event : undefined;
+    if (this.waitingKey !== undefined) return true;
     const { active, scroller } = this;
     const from = active ?? scroller.shown.first - 1;
     const go = (line: number): true => {

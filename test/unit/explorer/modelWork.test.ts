@@ -6,7 +6,7 @@ import { clientLogOf } from '../../../src/client/indexing/clientIndex';
 import { ModelWork } from '../../../src/explorer/modelWork';
 import type { NamedClientLog } from '../../../src/explorerModel/client/clientTimeline';
 import { clientRecord } from '../../fixtures/clientLines';
-import { clusterStory, recordLogs } from '../../fixtures/cluster/clusterStory';
+import { busyDays, clusterStory, recordLogs } from '../../fixtures/cluster/clusterStory';
 import { emptyExplorer, exploredCluster, linesOf } from '../../fixtures/exploredCluster';
 
 describe("the work on an explorer's model", () => {
@@ -65,6 +65,20 @@ describe("the work on an explorer's model", () => {
     const { findings } = atOnce(undisturbed.search(model.overview.search));
     assert.deepEqual(linesOf(model), linesOf(undisturbed));
     assert.deepEqual(model.overview.findings, findings);
+  });
+
+  it('shows the top of a large table, and then finishes it unasked', async () => {
+    const duringRests: unknown[] = [];
+    const { model, work, update } = stepwise(undefined, () => {
+      duringRests.push(model.overview.hasMoreLines);
+      return Promise.resolve();
+    });
+    await update({
+      logs: recordLogs(busyDays().events).map(({ log, name }) => ({ log, name, origin: name })),
+    });
+    work.search('-logout');
+    await setImmediate();
+    assert.deepEqual([duringRests.at(-1), model.overview.hasMoreLines], [true, false]);
   });
 
   it('lets the counts reach the page before it explains', async () => {

@@ -74,6 +74,17 @@ describe("the explorer's page in a browser of its own", () => {
     });
   }
 
+  it('goes to the end of a table only once its length is known', async () => {
+    await open();
+    await show({ hasMoreLines: true });
+    const grid = page.getByRole('grid');
+    assert.equal(await grid.getAttribute('aria-rowcount'), '-1');
+    await grid.press('End');
+    await show({ lines: 5000 });
+    await sent('select', { version: 1, line: 4999 });
+    assert.equal(await grid.getAttribute('aria-rowcount'), '5001');
+  });
+
   it('scrolls three million lines to the pixel, and says how many there are', async () => {
     await open();
     const lines = 3_200_000;

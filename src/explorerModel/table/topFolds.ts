@@ -1,0 +1,48 @@
+import { lastNotAbove } from '../../audit/record/tables/columns';
+import { EventMarks } from '../columns/eventMarks';
+import type { Explored } from '../explored';
+import { EventFolds, type FoldOptions } from './eventFolds';
+
+/** The shares of the matches to try. Folding more would save little. */
+const shares = [1 / 64, 1 / 16, 1 / 4];
+
+/** Asks for only the first `lines` of the table if a search matches at least `events`. */
+export interface TableTop {
+  readonly lines: number;
+  readonly events: number;
+}
+
+/**
+ * Folds just enough matches for the top of the table. No fold spans two days, so the days that lie
+ * wholly among those matches get the same lines as in the whole table.
+ * @returns the folds, and how many lines are final; undefined if all matches have to be folded
+ */
+export function* topFolds(
+  explored: Explored,
+  found: EventMarks,
+  options: FoldOptions,
+  top: TableTop,
+): Generator<undefined, { folds: EventFolds; topLines: number } | undefined, undefined> {
+  const { events, clock } = explored;
+  const { times, longestAction } = events.columns;
+  const count = found.count();
+  if (count < top.events) return undefined;
+  const isNewest = options.order === 'newest';
+  for (const share of shares) {
+    const cut = found.placeAfter(count * (isNewest ? 1 - share : share));
+    // The cut may split actions up to this time.
+    const edge = times.subarray(0, events.length)[
+      cut + (isNewest ? longestAction : -longestAction)
+    ];
+    if (edge === undefined || !Number.isFinite(edge)) continue;
+    const part = isNewest
+      ? new EventMarks(cut, events.length, found)
+      : new EventMarks(0, cut, found);
+    const folds = yield* EventFolds.of(explored, part, options);
+    const midnight = isNewest ? clock.nextDay(edge) : clock.dayStart(edge);
+    const earlier = lastNotAbove(folds.length, (fold) => folds.timeOf(fold), midnight - 0.5) + 1;
+    const topLines = isNewest ? folds.length - earlier : earlier;
+    if (topLines >= top.lines) return { folds, topLines };
+  }
+  return undefined;
+}
