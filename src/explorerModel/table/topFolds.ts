@@ -3,8 +3,9 @@ import { EventMarks } from '../columns/eventMarks';
 import type { Explored } from '../explored';
 import { EventFolds, type FoldOptions } from './eventFolds';
 
-/** The shares of the matches to try. Folding more would save little. */
-const shares = [1 / 64, 1 / 16, 1 / 4];
+/** The share of the matches to fold first, and the largest that is worth folding twice. */
+const firstShare = 1 / 64;
+const maxShare = 1 / 2;
 
 /** Asks for only the first `lines` of the table if a search matches at least `events`. */
 export interface TableTop {
@@ -28,21 +29,27 @@ export function* topFolds(
   const count = found.count();
   if (count < top.events) return undefined;
   const isNewest = options.order === 'newest';
-  for (const share of shares) {
+  for (let share = firstShare; share <= maxShare;) {
     const cut = found.placeAfter(count * (isNewest ? 1 - share : share));
     // The cut may split actions up to this time.
     const edge = times.subarray(0, events.length)[
       cut + (isNewest ? longestAction : -longestAction)
     ];
-    if (edge === undefined || !Number.isFinite(edge)) continue;
+    if (edge === undefined || !Number.isFinite(edge)) return undefined;
     const part = isNewest
       ? new EventMarks(cut, events.length, found)
       : new EventMarks(0, cut, found);
     const folds = yield* EventFolds.of(explored, part, options);
     const midnight = isNewest ? clock.nextDay(edge) : clock.dayStart(edge);
     const earlier = lastNotAbove(folds.length, (fold) => folds.timeOf(fold), midnight - 0.5) + 1;
-    const topLines = isNewest ? folds.length - earlier : earlier;
+    const [from, to] = isNewest ? [earlier, folds.length] : [0, earlier];
+    // Each day adds a heading. They matter only if there are few folds.
+    const days = Array.from({ length: Math.min(to - from, top.lines) }, (_, at) =>
+      clock.dayStart(folds.timeOf(from + at)),
+    );
+    const topLines = to - from + new Set(days).size;
     if (topLines >= top.lines) return { folds, topLines };
+    share *= topLines === 0 ? 4 : (1.25 * top.lines) / topLines;
   }
   return undefined;
 }
