@@ -24,6 +24,11 @@ export interface ClientFailure {
 
 /** Bounds memory by limiting distinct unknown failures and tracked threads. */
 const most = 900;
+/**
+ * An attempt to connect after a longer pause is a new start: a container has the same process id
+ * each time. Linux gives up on a silent address after about two minutes.
+ */
+const maxRetryPauseMs = 600_000;
 
 /** A line that is decoded only if it is kept: most are only counted. */
 class SeenLine {
@@ -50,6 +55,14 @@ interface Counted {
   connected: SeenLine | undefined;
 }
 
+/** Attempts of one process to connect to one HSM. */
+interface Attempts {
+  /** The first, until a retry makes it count. */
+  uncounted: SeenLine | undefined;
+  /** Of the latest, in Unix ms; NaN if it has none. */
+  time: number;
+}
+
 interface FailedLine {
   readonly sample: ClientLine;
   readonly time: number | undefined;
@@ -64,8 +77,8 @@ export class ClientFailures {
   private readonly found = new Map<string, Counted>();
   /** Each thread's last line, if it was a failure. */
   private readonly above = new Map<number, FailedLine>();
-  /** The first pending connection attempt, by process and HSM. */
-  private readonly tries = new Map<string, SeenLine | 'counted'>();
+  /** Pending attempts, by process and HSM. */
+  private readonly tries = new Map<string, Attempts>();
   /** The HSM that each thread is connecting to. */
   private readonly tried = new Map<number, string | undefined>();
 
@@ -97,7 +110,7 @@ export class ClientFailures {
     }
     // A line that is not decoded would keep its piece in memory.
     for (const failure of this.found.values()) decoded(failure);
-    for (const first of this.tries.values()) if (first !== 'counted') first.decode();
+    for (const { uncounted } of this.tries.values()) uncounted?.decode();
   }
 
   /** In the order of their first lines. */
@@ -158,11 +171,15 @@ export class ClientFailures {
   private connecting(seen: SeenLine): void {
     const attempt = `${processOf(seen.thread)} ${seen.sample.hsm}`;
     const before = this.tries.get(attempt);
-    if (before !== 'counted')
-      setRecent(this.tries, attempt, before === undefined ? seen : 'counted');
-    if (before === undefined) return;
+    const { time = NaN } = seen;
+    if (before === undefined || Math.abs(time - before.time) > maxRetryPauseMs) {
+      setRecent(this.tries, attempt, { uncounted: seen, time });
+      return;
+    }
     const key = connectingKey(seen.sample);
-    if (before !== 'counted') this.count(key, before);
+    if (before.uncounted !== undefined) this.count(key, before.uncounted);
+    before.uncounted = undefined;
+    before.time = time;
     this.count(key, seen).connected = undefined;
   }
 

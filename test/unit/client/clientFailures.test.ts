@@ -122,6 +122,16 @@ describe('the failures of a client log', () => {
     assert.deepEqual(failuresIn([...lines, ...lines]), []);
   });
 
+  it('count no attempt as a retry that comes long after the last', () => {
+    const attempts = (...times: string[]) =>
+      failuresIn(times.map((time) => connecting('10.0.1.10', { time: `2026-03-${time}:00.000Z` })));
+    assert.deepEqual(attempts('12T08:00', '12T09:00', '14T08:00', '10T08:00'), []);
+    assert.deepEqual(
+      attempts('10T08:00', '12T08:00', '12T08:08', '12T08:16', '14T08:00').map(failureTitle),
+      ['10.0.1.10: connecting since 08:00, 3 attempts'],
+    );
+  });
+
   it('say the day where they lasted longer', () => {
     const [failure] = failuresIn([
       connecting('10.0.1.10', { time: '2026-03-12T23:59:00.000Z' }),
