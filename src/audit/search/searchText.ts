@@ -7,7 +7,8 @@ import type { SearchField } from './searchFields';
 import { termOf } from './searchTerms';
 import type { SearchedTime } from './searchTimes';
 
-const ended: Readonly<Record<Outcome, string>> = {
+/** The values of `is:`. */
+export const outcomeWords: Readonly<Record<Outcome, string>> = {
   success: 'ok',
   failure: 'failed',
   unknown: 'unknown',
@@ -20,7 +21,7 @@ export function searchOfFilter(filter: EventFilter): string {
   const terms = [
     several(
       'is',
-      filter.outcomes?.map((outcome) => ended[outcome]),
+      filter.outcomes?.map((outcome) => outcomeWords[outcome]),
     ),
     several('what', filter.categories),
     several('opcode', filter.opcodes),

@@ -3,7 +3,7 @@ import { cell, none } from '../../audit/decoded/decodedCell';
 import type { EventColumn } from '../../audit/decoded/decodedColumns';
 import { csvCell, csvColumns } from '../../audit/export/csv';
 import { headerMembers, messageMembers, utcTime } from '../../client/lines/clientJson';
-import { perSample, type ClientLine } from '../../client/lines/clientLine';
+import { contextPrefix, perSample, type ClientLine } from '../../client/lines/clientLine';
 import { explanationOf } from '../../client/lines/describeClientLine';
 import type { PlacedClientLine } from '../input/eventBatch';
 
@@ -18,10 +18,9 @@ const messageCells = perSample((line): Partial<Record<EventColumn, string>> => {
   // Shortens `cloudhsm_pkcs11::session::C_OpenSession` to the function name.
   const part = line.function ?? line.module?.split('::').at(-1);
   const meaning = explanationOf(line)?.fact.meaning;
-  const { context = [], messageCode } = line;
+  const { messageCode } = line;
   const message = messageCode === undefined ? line.message : `${messageCode}: ${line.message}`;
-  const brackets = context.join('') === '' ? '' : `[${context.join('][')}] `;
-  const words = cell(brackets + message.trim());
+  const words = cell(contextPrefix(line) + message.trim());
   return {
     opcode: part === undefined ? l10n.t('client') : cell(l10n.t('client: {0}', part)),
     subject: line.key === undefined ? none : l10n.t('key {0}', line.key),

@@ -72,6 +72,11 @@ export interface ClientLine {
   readonly lines: number;
 }
 
+/** The context brackets and a space; nothing if all are empty. */
+export function contextPrefix({ context = [] }: ClientLine): string {
+  return context.join('') === '' ? '' : `[${context.join('][')}] `;
+}
+
 /** The process id limit on Linux. */
 const processIds = 2 ** 22;
 

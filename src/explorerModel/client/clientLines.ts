@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { timeTerms } from '../../audit/search/searchText';
 import { termOf } from '../../audit/search/searchTerms';
 import { printable, printableLines } from '../../audit/text/printable';
-import type { ClientLine } from '../../client/lines/clientLine';
+import { contextPrefix, type ClientLine } from '../../client/lines/clientLine';
 import type { ClientLog } from '../../client/clientLog';
 import { ClientMentions } from '../../client/links/clientMentions';
 import { describeClientLine } from '../../client/lines/describeClientLine';
@@ -55,12 +55,10 @@ export function clientLine(
 
 /** The message as printed, with its key as a link, and the names of codes that it only gives as numbers. */
 function messageWords(line: ClientLine, message: string): Words {
-  const { context = [], key, codes } = line;
+  const { key, codes } = line;
   const isDaemon = line.kind === 'record' && line.thread === undefined;
   const prefix = isDaemon ? line.function : line.messageCode;
-  const before =
-    (context.join('') === '' ? '' : `[${context.join('][')}] `) +
-    (prefix === undefined ? '' : `${prefix}: `);
+  const before = contextPrefix(line) + (prefix === undefined ? '' : `${prefix}: `);
   const names = codes.flatMap(({ name }) =>
     name === undefined || message.includes(name) ? [] : ` · ${name}`,
   );

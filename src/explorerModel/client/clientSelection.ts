@@ -1,5 +1,6 @@
 import { inBatches } from '../../audit/batches';
 import type { Search } from '../../audit/search/search';
+import { outcomeWords } from '../../audit/search/searchText';
 import type { AuditLinks } from '../../client/links/auditLinks';
 import { clientOutcome } from '../../client/clientFailures';
 import type { ClientLine } from '../../client/lines/clientLine';
@@ -59,8 +60,6 @@ export function* findClientRows(
   return { found: foundEver.slice().fill(0, 0, start).fill(0, end), foundEver, counts, firsts };
 }
 
-const outcomes = { success: 'ok', failure: 'failed', unknown: 'unknown' } as const;
-
 /** How many of the rows have each value of a facet. */
 export function clientValues(
   { rows, hsms = [] }: ExploredClients,
@@ -68,7 +67,7 @@ export function clientValues(
   field: FacetField,
 ): ReadonlyMap<string, number> {
   const valueOf = {
-    is: (line: ClientLine) => outcomes[clientOutcome(line)],
+    is: (line: ClientLine) => outcomeWords[clientOutcome(line)],
     by: () => undefined,
     what: () => 'client',
     hsm: ({ hsm }: ClientLine) => hsm && (hsmAt(hsm, hsms)?.id ?? hsm),

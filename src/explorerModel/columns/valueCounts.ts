@@ -1,5 +1,6 @@
 import { categoryOf } from '../../audit/event/category';
 import { OutcomeCode } from '../../audit/event/outcome';
+import { outcomeWords } from '../../audit/search/searchText';
 import type { Explored } from '../explored';
 import type { EventColumns } from './eventColumns';
 import type { EventKind } from './eventKinds';
@@ -83,9 +84,9 @@ function addUpAt({ kinds, keys }: KindsAndKeys, columns: KindsAndKeys, places: U
 }
 
 const outcomes: Readonly<Record<number, string>> = {
-  [OutcomeCode.success]: 'ok',
-  [OutcomeCode.failure]: 'failed',
-  [OutcomeCode.unknown]: 'unknown',
+  [OutcomeCode.success]: outcomeWords.success,
+  [OutcomeCode.failure]: outcomeWords.failure,
+  [OutcomeCode.unknown]: outcomeWords.unknown,
 };
 
 function valuesIn(
