@@ -31,10 +31,16 @@ export interface ClientRows {
   lineNumber(row: number): number;
 }
 
+/** The rows of mixed kinds that name a key, or an address, and what each names. */
+export type MixedValues = Readonly<
+  Record<'key' | 'hsm', { readonly rows: number[]; readonly values: string[] }>
+>;
+
 /** A whole client log. Failures and mentions count lines from 0. */
 export interface ClientLog extends ClientRows {
   /** Unix µs by row; NaN for a line without a time. */
   readonly times: Float64Array;
+  readonly mixedValues: MixedValues;
   readonly failures: readonly ClientFailure[];
   readonly mentions: ClientMentions;
 }

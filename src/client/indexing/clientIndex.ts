@@ -53,7 +53,7 @@ export class ClientIndex {
     const { kinds, patterns } = piece;
     this.failures.addPiece(piece);
     this.mentions.addPiece(piece);
-    this.columns.push({ times, kinds: this.kinds.of(piece) });
+    this.columns.push({ times, kinds: this.kinds.of(piece, this.length) });
     this.parts.push({
       firstRow: this.length,
       lineNumbers,
@@ -66,7 +66,7 @@ export class ClientIndex {
 
   *finish(): Generator<undefined, ClientLog, undefined> {
     const { length, parts } = this;
-    const { samples, mixed } = this.kinds;
+    const { samples, mixed, mixedValues } = this.kinds;
     const times = new Float64Array(length);
     const kinds = new Uint32Array(length);
     let first = 0;
@@ -82,6 +82,7 @@ export class ClientIndex {
       times,
       kinds,
       samples,
+      mixedValues,
       failures: this.failures.all,
       mentions: this.mentions,
       isMixed: (kind) => mixed.has(kind),

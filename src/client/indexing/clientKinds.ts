@@ -1,4 +1,5 @@
 import { clientOutcome } from '../clientFailures';
+import type { MixedValues } from '../clientLog';
 import { perSample, type ClientLine } from '../lines/clientLine';
 import type { ClientPiece } from './clientPiece';
 import { explanationOf } from '../lines/describeClientLine';
@@ -19,29 +20,43 @@ interface Group {
 export class ClientKinds {
   readonly samples: ClientLine[] = [];
   readonly mixed = new Set<number>();
+  readonly mixedValues: MixedValues = {
+    key: { rows: [], values: [] },
+    hsm: { rows: [], values: [] },
+  };
   private readonly groups = new Map<string, Group>();
 
   /** The kind of each row of a piece. */
-  of(piece: ClientPiece): Uint32Array {
+  of(piece: ClientPiece, firstRow: number): Uint32Array {
     const kinds = new Uint32Array(piece.length);
     const known = new Int32Array(piece.samples.length).fill(-1);
     for (let row = 0; row < piece.length; row++) {
       const own = piece.kinds[row] ?? 0;
       let kind = known[own] ?? -1;
       if (kind < 0) {
-        kind = this.ofRow(piece, row);
-        if (!piece.isMixed(own)) known[own] = kind;
+        const [key, { hsm }] = [piece.key(row), piece.sample(row)];
+        kind = this.ofRow(piece, row, key);
+        if (this.mixed.has(kind) && (key ?? hsm) !== undefined) {
+          this.keep('key', firstRow + row, key);
+          this.keep('hsm', firstRow + row, hsm);
+        } else if (!piece.isMixed(own)) known[own] = kind;
       }
       kinds[row] = kind;
     }
     return kinds;
   }
 
-  private ofRow(piece: ClientPiece, row: number): number {
+  private keep(field: keyof MixedValues, row: number, value: string | undefined): void {
+    if (value === undefined) return;
+    this.mixedValues[field].rows.push(row);
+    this.mixedValues[field].values.push(value);
+  }
+
+  private ofRow(piece: ClientPiece, row: number, handle: string | undefined): number {
     const keys = keysOf(piece.sample(row));
     let group = this.groups.get(keys.group);
     if (group === undefined) this.groups.set(keys.group, (group = { kinds: new Map() }));
-    const key = `${piece.key(row)}${keys.kind}`;
+    const key = `${handle}${keys.kind}`;
     const known = group.kinds.get(key);
     if (known !== undefined) return known;
     if (group.kinds.size < maxOfGroup && this.samples.length < maxKinds) {

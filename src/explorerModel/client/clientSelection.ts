@@ -3,8 +3,8 @@ import type { Search } from '../../audit/search/search';
 import { outcomeWords } from '../../audit/search/searchText';
 import type { AuditLinks } from '../../client/links/auditLinks';
 import { clientOutcome } from '../../client/clientFailures';
-import type { ClientLine } from '../../client/lines/clientLine';
 import { type ListedHsm, hsmAt } from '../../client/links/hsmAddress';
+import type { CountedValues } from '../columns/valueCounts';
 import type { FacetField } from '../overview/facets';
 import type { NamedClientLog, ClientTimeline } from './clientTimeline';
 
@@ -63,23 +63,22 @@ export function* findClientRows(
 /** How many of the rows have each value of a facet. */
 export function clientValues(
   { rows, hsms = [] }: ExploredClients,
-  { counts }: Pick<FoundClientRows, 'counts'>,
+  { counts, found }: { readonly counts: Uint32Array; readonly found?: Uint8Array },
   field: FacetField,
-): ReadonlyMap<string, number> {
-  const valueOf = {
-    is: (line: ClientLine) => outcomeWords[clientOutcome(line)],
-    by: () => undefined,
-    what: () => 'client',
-    hsm: ({ hsm }: ClientLine) => hsm && (hsmAt(hsm, hsms)?.id ?? hsm),
-    key: ({ key }: ClientLine) => key,
-  }[field];
+): CountedValues {
+  if (field === 'by') return { values: [], all: 0 };
+  if (field === 'key') return rows.keys.count(counts, found);
+  if (field === 'hsm') {
+    const { values, all } = rows.addresses.count(counts, found);
+    return { values: values.map(([hsm, count]) => [hsmAt(hsm, hsms)?.id ?? hsm, count]), all };
+  }
   const values = new Map<string, number>();
   for (const [kind, line] of rows.samples.entries()) {
     const count = counts[kind] ?? 0;
-    const value = count === 0 ? undefined : valueOf(line);
-    if (value !== undefined) values.set(value, (values.get(value) ?? 0) + count);
+    const value = field === 'is' ? outcomeWords[clientOutcome(line)] : 'client';
+    if (count > 0) values.set(value, (values.get(value) ?? 0) + count);
   }
-  return values;
+  return { values: [...values].sort(([, one], [, other]) => other - one), all: values.size };
 }
 
 /** Counts the found rows between two times, Unix µs, and the failures among them. */

@@ -6,6 +6,7 @@ import type { ClientLine } from '../../client/lines/clientLine';
 import type { ClientLog } from '../../client/clientLog';
 import { matchingClientRows } from '../../client/clientSearch';
 import { addUp } from '../columns/valueCounts';
+import { ClientValueColumn } from './clientValueColumn';
 
 export interface NamedClientLog {
   readonly log: ClientLog;
@@ -40,6 +41,8 @@ export class ClientTimeline {
   readonly counts: Uint32Array;
   /** Where each log starts in the numbering of `rows`. */
   readonly starts: readonly number[];
+  readonly keys = new ClientValueColumn();
+  readonly addresses = new ClientValueColumn();
   private lastText: { readonly key: string; readonly found: Uint8Array } | undefined;
 
   private constructor(readonly logs: readonly NamedClientLog[]) {
@@ -77,13 +80,17 @@ export class ClientTimeline {
       firstKind += log.samples.length;
     }
     yield* sortByTime(rows, times);
+    const places = new Uint32Array(length);
     yield* inBatches(0, length, (from, to) => {
       for (let place = from; place < to; place++) {
+        places[rows[place] ?? 0] = place;
         merged.times[place] = times[rows[place] ?? 0] ?? 0;
         merged.kinds[place] = kinds[rows[place] ?? 0] ?? 0;
       }
     });
     yield* inBatches(0, length, (from, to) => addUp(merged.counts, kinds, from, to));
+    yield* merged.keys.fill(logs, 'key', places);
+    yield* merged.addresses.fill(logs, 'hsm', places);
     return merged;
   }
 

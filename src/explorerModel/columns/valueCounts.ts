@@ -141,7 +141,10 @@ export function countsOf(
 }
 
 /** The most frequent key numbers, and how many occur at all. Skips 0, which means no key. */
-function mostFrequent(counts: Uint32Array): { readonly numbers: number[]; readonly all: number } {
+export function mostFrequent(counts: Uint32Array): {
+  readonly numbers: number[];
+  readonly all: number;
+} {
   let all = 0;
   let least = 1;
   let numbers: number[] = [];

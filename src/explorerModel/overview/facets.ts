@@ -56,15 +56,12 @@ export function facetOf(
 }
 
 /** Adds further counts to those of a field. */
-export function withValues(
-  counted: CountedValues,
-  more: ReadonlyMap<string, number>,
-): CountedValues {
+export function withValues(counted: CountedValues, more: CountedValues): CountedValues {
   const sums = new Map(counted.values);
-  for (const [value, count] of more) sums.set(value, (sums.get(value) ?? 0) + count);
+  for (const [value, count] of more.values) sums.set(value, (sums.get(value) ?? 0) + count);
   return {
     values: [...sums].sort(([, one], [, other]) => other - one),
-    all: counted.all + sums.size - counted.values.length,
+    all: sums.size + counted.all - counted.values.length + more.all - more.values.length,
   };
 }
 

@@ -159,11 +159,15 @@ export function knownValues({ events, counts, clients }: Explored): readonly Kno
     if (field === 'user' || field === 'opcode') return new Map();
     // An HSM is suggested both by its id and by its address.
     const asPrinted =
-      field === 'hsm' ? clientValues({ ...clients, hsms: [] }, clients.rows, field) : [];
-    return new Map([...clientValues(clients, clients.rows, field), ...asPrinted]);
+      field === 'hsm' ? clientValues({ ...clients, hsms: [] }, clients.rows, field).values : [];
+    return new Map([...clientValues(clients, clients.rows, field).values, ...asPrinted]);
   };
   return suggested.flatMap((field) => {
-    const { values } = withValues(countsOf(events, counts, field), ofClients(field));
+    const more = [...ofClients(field)];
+    const { values } = withValues(countsOf(events, counts, field), {
+      values: more,
+      all: more.length,
+    });
     return values.map(([value, count]) => ({ field, value, count }));
   });
 }

@@ -111,6 +111,27 @@ describe('client lines in the explorer', () => {
     assert.equal(model.overview.coverage.shown, 15);
   });
 
+  it('count every key and address in the facets, however many there are', () => {
+    const cluster = smallCluster();
+    const lines = (at: number, later = 0) => {
+      const time = timeOf(cluster, later);
+      return [
+        clientRecord({ time, message: `Key ${at} does not meet the availability requirements` }),
+        connecting(`10.0.${at >> 8}.${at & 255}`, { time }),
+      ];
+    };
+    const many = Array.from({ length: 1200 }, (_, at) => lines(at)).flat();
+    const model = explored(cluster, lines(1100), [...many, ...lines(1100, -9), ...lines(1100, -5)]);
+    const top = (search: string, name: string) => {
+      atOnce(model.search(`what:client ${search}`));
+      const { values, more } = model.overview.facets.find(({ title }) => title === name)!;
+      return [values[0]?.term, values[0]?.count, more];
+    };
+    assert.deepEqual(top('', 'Key'), ['key:1100', '4', 1195]);
+    assert.deepEqual(top('', 'HSM'), ['hsm:"10.0.4.76"', '4', 1195]);
+    assert.deepEqual(top('"Key 1199 "', 'Key'), ['key:1199', '1', 0]);
+  });
+
   it('count no normal start as a retry, and say when the retries ended', () => {
     const cluster = smallCluster();
     const start = (minute: number, attempts = 1): readonly string[] =>
