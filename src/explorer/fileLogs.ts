@@ -112,8 +112,8 @@ export class FileLogs implements ReadableLogs {
         // On a reload the old rows stay until all new ones are read.
         if (edition === 0) onRead({ logs: [...logs], clients: [...clients], edition, readTo });
       };
-      const addClient = (log: ClientLog): void =>
-        void clients.push({ log, name: fileName, origin: named.origin });
+      const addClient = (log: ClientLog, isCompressed: boolean): void =>
+        void clients.push({ log, name: fileName, origin: named.origin, isCompressed });
       const notes = await readFile(file, add, addClient, signal).catch((error: unknown) => {
         signal.throwIfAborted();
         const reason = readErrorMessage(error, file);
@@ -168,12 +168,12 @@ function sizeOf(file: string): Promise<number> {
 async function readFile(
   file: string,
   add: Add,
-  addClient: (log: ClientLog) => void,
+  addClient: (log: ClientLog, isCompressed: boolean) => void,
   signal: AbortSignal,
 ): Promise<readonly string[]> {
   const client = await readClientLog(file, { signal, progress: (bytes) => add(undefined, bytes) });
   if (client !== undefined) {
-    addClient(client.log);
+    addClient(client.log, client.isCompressed);
     return client.notes;
   }
   const raw = openRawFile(file, { signal, allowsExport: true });

@@ -25,7 +25,8 @@ export const goToRawEvent: CommandFactory = (context) => async () => {
   }
   const client = context.activeExplorer()?.selectedClientRow;
   if (client !== undefined) {
-    const { origin, name, log, row } = client;
+    const { origin, name, log, row, isCompressed } = client;
+    if (isCompressed === true) throw noLineError();
     if (origin === undefined)
       throw new HumanError(
         vscode.l10n.t('Use Open Stream on {0} in the tree to read its text.', printable(name)),
@@ -50,16 +51,18 @@ export const goToRawEvent: CommandFactory = (context) => async () => {
     );
   } else {
     const { line } = placeOf(event.row);
-    if (line === undefined) {
-      throw new HumanError(
-        vscode.l10n.t(
-          'This file is compressed or encoded, so the event has no line in it. The explorer shows its raw text.',
-        ),
-      );
-    }
+    if (line === undefined) throw noLineError();
     await showAt(source, new vscode.Position(line - 1, 0));
   }
 };
+
+function noLineError(): HumanError {
+  return new HumanError(
+    vscode.l10n.t(
+      'This file is compressed or encoded, so the event has no line in it. The explorer shows its raw text.',
+    ),
+  );
+}
 
 /** Shows an event in its stream, with the events around it. */
 async function showInStream(

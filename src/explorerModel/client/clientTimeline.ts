@@ -14,6 +14,8 @@ export interface NamedClientLog {
   readonly name: string;
   /** The address of the file or document that has its lines, if there is one. */
   readonly origin?: string;
+  /** Whether that file is compressed, so that an editor cannot show the lines. */
+  readonly isCompressed?: boolean;
 }
 
 /** A row of one of the client logs. */

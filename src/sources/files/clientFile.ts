@@ -29,7 +29,7 @@ const auditLine = /Opcode\s*: CN_/;
 export async function readClientLog(
   path: string,
   { signal, progress }: { signal: AbortSignal; progress?: (bytes: number) => void },
-): Promise<{ log: ClientLog; notes: readonly string[] } | undefined> {
+): Promise<{ log: ClientLog; isCompressed: boolean; notes: readonly string[] } | undefined> {
   // Peeking would consume a pipe's bytes.
   if (!statSync(path).isFile()) return undefined;
   const open = (): Promise<OpenedLog> => openLog(path, { signal, isOtherLog: beginsClientLog });
@@ -54,7 +54,7 @@ export async function readClientLog(
       notes.push(error.message);
     }
     const log = await inSlices(index.finish(), hostSlicing, signal);
-    return { log, notes };
+    return { log, isCompressed: opened.isCompressed, notes };
   } finally {
     await opened.close();
   }

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { rmSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
+import { gzipSync } from 'node:zlib';
 import { connecting, clientRecord } from '../../fixtures/clientLines';
 import { ExplorerPage } from '../explorerPage';
 import { picture } from '../pictures';
@@ -63,5 +64,14 @@ describe('a client log in the explorer', () => {
     await explorer.page.getByRole('button', { name: 'Try Again' }).waitFor();
     writeFileSync(file, clientLog());
     await explorer.covered('41 of 124 client lines');
+  });
+
+  it('says that a compressed file has no line to open', async () => {
+    writeFileSync(path.join(window().folder!, 'rotated.log'), gzipSync(`${clientLog()}\ndone`));
+    await explorer.covered('41 of 125 client lines');
+    await explorer.row('C_Login failed').locator('.time').click();
+    await explorer.page.getByRole('button', { name: 'Open in the log' }).click();
+    await window().notification('This file is compressed');
+    await picture(window(), 'client-compressed');
   });
 });

@@ -103,6 +103,11 @@ describe('the index of a client log', () => {
       }
     });
 
+    it('tells whether an editor can show its lines', async () => {
+      assert.equal((await read(gzipSync(text)))?.isCompressed, true);
+      assert.equal((await read(Buffer.from(`\ufeff${text}`, 'utf16le')))?.isCompressed, false);
+    });
+
     it('may name an opcode in a message', async () => {
       assert.equal(
         (await read(clientRecord({ message: 'opcode CN_LOGIN failed' })))?.log.length,
