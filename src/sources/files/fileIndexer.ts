@@ -1,32 +1,15 @@
 import { existsSync } from 'node:fs';
 import * as path from 'node:path';
 import { Worker } from 'node:worker_threads';
-import { Scanner } from '../../audit/scan/scanner';
-import { compiledScan } from '../../audit/scan/scanMemory';
-import { Vocabulary } from '../../audit/scan/vocabulary';
 import { HumanError } from '../humanError';
 import { FileBytes } from './fileBytes';
 import { FileParts, type PartPlan } from './fileParts';
-import {
-  Counter,
-  indexPart,
-  takePart,
-  type IndexedPart,
-  type PartMessage,
-  type WorkerTask,
-} from './partIndex';
-
-/**
- * Next to this file, whether bundled or not. It may be missing if the CLI was copied on its own.
- */
-const workerProgram = path.join(__dirname, 'indexWorker.js');
+import { Counter, takePart, type PartJob, type WorkerTask } from './partJob';
 
 /** Bytes per part: enough to be worth a message, few enough for the threads to finish together. */
 const partSize = 1 << 23;
 /** The first part is small, so that the first thousand events appear immediately. */
 const firstSize = 400_000;
-/** A smaller file is indexed before a worker could start. */
-const smallestForWorkers = 100_000_000;
 /** How long to work before yielding to the event loop. */
 const sliceMs = 8;
 
@@ -45,19 +28,19 @@ export interface IndexingOptions {
  * The work is CPU-bound, mostly in the scanner and in the kernel's copying. Larger parts, other
  * buffer sizes and starting workers earlier made no difference.
  */
-export class FileIndexer {
+export class FileIndexer<Part, Message> {
   private readonly plan: PartPlan;
   private readonly parts: FileParts;
   private readonly counters = new Int32Array(new SharedArrayBuffer(16));
   private readonly log: FileBytes;
-  private readonly done: (IndexedPart | undefined)[] = [];
-  private readonly module = compiledScan();
+  private readonly done: (Part | undefined)[] = [];
   private failure: { readonly error: unknown } | undefined;
   /** Wakes `inOrder` when it is waiting for a worker. */
   private wake: () => void = () => undefined;
 
   /** Indexes the bytes [from, to). */
   constructor(
+    private readonly job: PartJob<Part, Message>,
     private readonly descriptor: number,
     from: number,
     to: number,
@@ -66,7 +49,7 @@ export class FileIndexer {
     const { partSize: size = partSize, ahead = 1 << 30 } = options;
     this.log = new FileBytes(descriptor);
     this.plan = { from, to, firstSize: Math.min(firstSize, size), size };
-    this.parts = new FileParts(this.log, this.plan);
+    this.parts = new FileParts(this.log, this.plan, job.partStart);
     this.counters[Counter.ahead] = ahead;
   }
 
@@ -74,7 +57,7 @@ export class FileIndexer {
    * Yields the parts in order as they finish. Returning early stops the workers.
    * @throws the signal's reason, or a read error
    */
-  async *inOrder(): AsyncGenerator<IndexedPart, void, undefined> {
+  async *inOrder(): AsyncGenerator<Part, void, undefined> {
     const { signal, workers } = this.options;
     const index = this.indexer();
     const threads: Promise<void>[] = [];
@@ -124,18 +107,20 @@ export class FileIndexer {
 
   private get isWorthWorkers(): boolean {
     const { from, to, size } = this.plan;
-    const isLong = to - from >= smallestForWorkers || size < partSize;
-    return isLong && existsSync(workerProgram);
+    const isLong = to - from >= this.job.smallestForWorkers || size < partSize;
+    return isLong && existsSync(this.workerProgram);
+  }
+
+  /** Next to this file, whether bundled or not. It may be missing if the CLI was copied on its own. */
+  private get workerProgram(): string {
+    return path.join(__dirname, this.job.worker);
   }
 
   /** Returns a function that indexes a part on this thread, in time slices. */
   private indexer(): (number: number) => Promise<void> {
-    const vocabulary = new Vocabulary();
-    const scanner = new Scanner(this.module);
-    scanner.begin(vocabulary);
     let until = performance.now() + sliceMs;
     return async (number) => {
-      const steps = indexPart(this.log, this.parts.part(number), scanner, vocabulary);
+      const steps = this.job.index(this.log, this.parts.part(number));
       for (let step = steps.next(); ; step = steps.next()) {
         if (step.done === true) {
           this.done[number] = step.value;
@@ -151,14 +136,12 @@ export class FileIndexer {
 
   /** Resolves when the worker exits. */
   private startWorker(): Promise<void> {
-    const { descriptor, plan, counters, module } = this;
-    const task: WorkerTask = { module, descriptor, plan, counters };
-    const worker = new Worker(workerProgram, { workerData: task });
-    const vocabulary = new Vocabulary();
-    worker.on('message', ({ number, part, lines, pieces, news }: PartMessage) => {
-      vocabulary.add(news);
-      const withWords = pieces.map((piece) => ({ ...piece, vocabulary }));
-      this.done[number] = { part, lines, pieces: withWords };
+    const { descriptor, plan, counters, job } = this;
+    const task: WorkerTask = { setup: job.setup, descriptor, plan, counters };
+    const worker = new Worker(this.workerProgram, { workerData: task });
+    const receive = job.receiver();
+    worker.on('message', ([number, message]: [number, Message]) => {
+      this.done[number] = receive(message);
       this.wake();
     });
     return new Promise((resolve) => {

@@ -17,8 +17,11 @@ export interface PartPlan {
   readonly size: number;
 }
 
+/** The first offset in [from, to) at which a part may start, if there is one nearby. */
+export type PartStart = (log: LogBytes, from: number, to: number) => number | undefined;
+
 /**
- * Splits a file at `certainStart` lines, so that the parts give the same rows as a single pass. Any
+ * Splits a file at `partStart` lines, so that the parts give the same rows as a single pass. Any
  * thread can compute a part from its number alone, with no scan up front. If there is no such line
  * near a boundary, the part before it grows and the next is empty.
  */
@@ -29,6 +32,7 @@ export class FileParts {
   constructor(
     private readonly log: LogBytes,
     private readonly plan: PartPlan,
+    private readonly partStart: PartStart = certainStart,
   ) {
     const { from, to, firstSize, size } = plan;
     this.count = 1 + Math.max(0, Math.ceil((to - from - firstSize) / size));
@@ -55,7 +59,7 @@ export class FileParts {
   /** A part's actual start; undefined if it is empty. */
   private start(number: number): number | undefined {
     if (number === 0) return this.plan.from;
-    const start = certainStart(this.log, this.edge(number), this.plan.to);
+    const start = this.partStart(this.log, this.edge(number), this.plan.to);
     return start === undefined || start >= this.edge(number + 1) ? undefined : start;
   }
 }

@@ -11,6 +11,7 @@ import { BytesFrom, ReopenedBytes } from './fileBytes';
 import { FileIndexer, type IndexingOptions } from './fileIndexer';
 import { FileText } from './fileText';
 import { isGzip } from './gunzip';
+import { auditJob } from './partIndex';
 import { isRawLog } from './rawLog';
 import { textEncoding, type TextEncoding } from './textEncoding';
 
@@ -138,7 +139,13 @@ async function indexedWhole(
     const log = new AuditLog(new FileText(bytes, size), table);
     const about = { path: bytes.path, size, mark, from: 0, line: 0 };
     const file = indexedFile(about, log, () => bytes.close());
-    const indexing = new FileIndexer(bytes.descriptor, mark, size, indexingOptions(options));
+    const indexing = new FileIndexer(
+      auditJob(),
+      bytes.descriptor,
+      mark,
+      size,
+      indexingOptions(options),
+    );
     let line = 0;
     for await (const { part, pieces, lines } of indexing.inOrder()) {
       signal?.throwIfAborted();
@@ -165,7 +172,7 @@ async function* indexedParts(
       return;
     }
     const { size, mark } = opened;
-    const indexing = new FileIndexer(bytes.descriptor, mark, size, {
+    const indexing = new FileIndexer(auditJob(), bytes.descriptor, mark, size, {
       ...indexingOptions(options),
       ahead: partsAhead,
     });

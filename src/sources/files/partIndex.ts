@@ -1,34 +1,15 @@
+import { certainStart } from '../../audit/scan/certainStart';
 import { Indexer } from '../../audit/scan/indexer';
 import type { LogBytes } from '../../audit/scan/logBytes';
-import type { Scanner } from '../../audit/scan/scanner';
+import { compiledScan } from '../../audit/scan/scanMemory';
+import { Scanner } from '../../audit/scan/scanner';
 import type { PieceParts, TablePiece } from '../../audit/scan/tablePiece';
-import type { Vocabulary, VocabularyDelta } from '../../audit/scan/vocabulary';
-import type { FilePart, FileParts, PartPlan } from './fileParts';
-
-/** A worker's `workerData`. */
-export interface WorkerTask {
-  /** The compiled scanner. */
-  readonly module: object;
-  readonly descriptor: number;
-  readonly plan: PartPlan;
-  /** Shared by all threads: see `Counter`. */
-  readonly counters: Int32Array;
-}
-
-/** Indexes into `counters`. */
-export const Counter = {
-  /** The next unclaimed part. */
-  nextPart: 0,
-  isStopped: 1,
-  /** The number of parts consumed. */
-  read: 2,
-  /** How far workers may run ahead of `read`. */
-  ahead: 3,
-} as const;
+import { Vocabulary, type VocabularyDelta } from '../../audit/scan/vocabulary';
+import type { FilePart } from './fileParts';
+import type { PartJob } from './partJob';
 
 /** What a worker sends for each part that it has indexed. */
-export interface PartMessage {
-  readonly number: number;
+interface PartMessage {
   readonly part: FilePart;
   readonly lines: number;
   readonly pieces: readonly Omit<PieceParts, 'vocabulary'>[];
@@ -43,25 +24,41 @@ export interface IndexedPart {
   readonly lines: number;
 }
 
-/** Claims the next part; undefined if none is left or indexing has stopped. */
-export function takePart(counters: Int32Array, parts: FileParts): number | undefined {
-  if (Atomics.load(counters, Counter.isStopped) !== 0) return undefined;
-  const part = Atomics.add(counters, Counter.nextPart, 1);
-  return part < parts.count ? part : undefined;
-}
-
-/** Backpressure: blocks a worker so that parts do not pile up for a slow consumer. */
-export function waitForTurn(counters: Int32Array, part: number): void {
-  for (;;) {
-    const read = Atomics.load(counters, Counter.read);
-    const isWanted = part < read + Atomics.load(counters, Counter.ahead);
-    if (isWanted || Atomics.load(counters, Counter.isStopped) !== 0) return;
-    Atomics.wait(counters, Counter.read, read);
-  }
+/**
+ * Indexes the parts of an audit log.
+ * @param module the compiled scanner
+ */
+export function auditJob(module = compiledScan()): PartJob<IndexedPart, PartMessage> {
+  const vocabulary = new Vocabulary();
+  const scanner = new Scanner(module);
+  scanner.begin(vocabulary);
+  return {
+    worker: 'indexWorker.js',
+    setup: module,
+    smallestForWorkers: 1 << 24,
+    partStart: certainStart,
+    index: (log, part) => indexPart(log, part, scanner, vocabulary),
+    send: ({ part, pieces, lines }) => ({
+      message: {
+        part,
+        lines,
+        pieces: pieces.map(({ form, buffer }) => ({ form, buffer })),
+        news: vocabulary.takeDelta(),
+      },
+      buffers: pieces.map(({ buffer }) => buffer),
+    }),
+    receiver() {
+      const theirs = new Vocabulary();
+      return ({ part, lines, pieces, news }) => {
+        theirs.add(news);
+        return { part, lines, pieces: pieces.map((piece) => ({ ...piece, vocabulary: theirs })) };
+      };
+    },
+  };
 }
 
 /** Indexes a part in steps. */
-export function* indexPart(
+function* indexPart(
   log: LogBytes,
   part: FilePart,
   scanner: Scanner,
