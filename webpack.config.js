@@ -94,6 +94,7 @@ const node = ({ output, optimization, ...rest }, bench) => ({
     cli: './src/cli/main.ts',
     // The entry of the indexing threads.
     indexWorker: './src/sources/files/indexWorker.ts',
+    clientWorker: './src/sources/files/clientWorker.ts',
     // What `npm run bench` times as a whole process starts as quickly as the command line does.
     ...(bench && {
       'bench/indexFileOnce': './test/bench/indexFileOnce.ts',

@@ -1,36 +1,28 @@
 /**
- * Finds the pattern of a client log line, and prints a line by a template. It knows nothing of messages or formats:
+ * Finds the patterns of client log lines, and prints a line by a template. It knows nothing of messages or formats:
  * `src/client/indexing/linePattern.ts` learns patterns from the decoder, `src/client/indexing/lineTemplate.ts` templates from a formatter.
  *
- * AssemblyScript, compiled by scripts/assembly.mjs. Nothing is allocated; `src/client/indexing/clientMemory.ts` has the views.
+ * AssemblyScript, compiled by scripts/assembly.mjs. Nothing is allocated.
  */
+import {
+  buckets, bucketsRoom, constants, ids, kinds, kindsOfIds, learned, lengths, lines, maxRows,
+  minute, output, source, starts, threads, times, unmatched,
+} from './clientMemory';
+import { plainId } from './plainLines';
 import { eightDigits, putNumber } from './text';
 
-/** What `match` found: the members of `Found` in src/client/indexing/lineMatcher.ts, f64 each. */
-export const found: usize = 1024;
-/** `2026-03-12T03:12` of the last line with a time. */
-const minute: usize = 2048;
-/**
- * Hash table of lines. Each bucket has two u32: its first pattern, and the low hash bits with a
- * miss count.
- */
-const buckets: usize = 8192;
-const bucketsRoom: usize = 8 << 16;
-/** Patterns or templates. */
-export const learned: usize = buckets + bucketsRoom;
-export const learnedRoom: usize = 1 << 22;
-export const source: usize = learned + learnedRoom + 64;
-export const sourceRoom: usize = 1 << 20;
-export const output: usize = source + sourceRoom + 64;
-export const outputRoom: usize = 1 << 17;
+export * from './clientMemory';
+export { addClue, plainIds } from './plainLines';
 
 /** Learning a pattern costs about as much as decoding this many lines. */
 const missesToLearn: u32 = 16;
+/** A plain line is not decoded, so its pattern pays off later. */
+const plainMissesToLearn: u32 = 255;
 const maxChainLength: u32 = 48;
 
 /**
- * Followed by three vectors per 16 bytes of the line: minimum values, ranges, and a mask that also
- * allows a to f.
+ * Followed by three vectors per 16 bytes of the line, which is padded to a multiple of 32: minimum
+ * values, ranges, and a mask that also allows a to f.
  */
 @unmanaged
 class Pattern {
@@ -43,25 +35,56 @@ class Pattern {
   processLength: usize;
   threadAt: usize;
   threadLength: usize;
+  zoneMs: i32;
+  hasHex: i32;
+  /** Aligns the vectors. */
+  unused: i32;
 }
 
-/** The bucket of the last line passed to `match`. */
-let bucket: usize = 0;
+/** What `match` has found since `begin`. */
+export let rowCount: usize = 0;
+export let kindCount: usize = 0;
+export let unmatchedCount: usize = 0;
+/** The bucket of the last row if its pattern is worth learning, or else 0. */
+export let frequent: usize = 0;
+
+/** `minute` in Unix ms. */
+let minuteMs: f64 = NaN;
+
+/** Marks the bytes in a range that `storeRange` has encoded. */
+// @ts-ignore: decorator
+@inline
+function inRange(bytes: v128, shift: v128, limit: v128): v128 {
+  return i8x16.gt_s(i8x16.add(bytes, shift), limit);
+}
+
+/** Moves the range to the top of the signed bytes, so that one comparison tests both ends. */
+function storeRange(at: usize, lowest: i8, highest: i8): void {
+  v128.store(at, i8x16.splat(127 - highest));
+  v128.store(at, i8x16.splat(126 - highest + lowest), 16);
+}
+
+/** Nonzero for each of 16 bytes that is outside its range in a pattern's block. */
+// @ts-ignore: decorator
+@inline
+function excess(at: usize, block: usize): v128 {
+  return i8x16.sub_sat_u(i8x16.sub(v128.load(at), v128.load(block)), v128.load(block, 16));
+}
 
 // @ts-ignore: decorator
 @inline
-function isHexLetter(bytes: v128): v128 {
-  return i8x16.le_u(i8x16.sub(bytes, i8x16.splat(0x61)), i8x16.splat(5));
-}
-
-// @ts-ignore: decorator
-@inline
-function fits(pattern: Pattern, line: usize): bool {
+function fits(pattern: Pattern, line: usize, hexShift: v128, hexLimit: v128): bool {
   let block = changetype<usize>(pattern) + offsetof<Pattern>();
-  for (let at = line, end = line + pattern.length; at < end; at += 16, block += 48) {
-    const bytes = v128.load(at);
-    const beyond = i8x16.sub_sat_u(i8x16.sub(bytes, v128.load(block)), v128.load(block, 16));
-    if (v128.any_true(v128.andnot(beyond, v128.and(isHexLetter(bytes), v128.load(block, 32))))) return false;
+  const end = line + pattern.length;
+  if (pattern.hasHex) {
+    for (let at = line; at < end; at += 16, block += 48) {
+      const allowed = v128.and(inRange(v128.load(at), hexShift, hexLimit), v128.load(block, 32));
+      if (v128.any_true(v128.andnot(excess(at, block), allowed))) return false;
+    }
+  } else {
+    for (let at = line; at < end; at += 32, block += 96) {
+      if (v128.any_true(v128.or(excess(at, block), excess(at + 16, block + 48)))) return false;
+    }
   }
   return true;
 }
@@ -75,66 +98,161 @@ function decimal(at: usize, length: usize): i32 {
 
 // @ts-ignore: decorator
 @inline
-function readHeader(pattern: Pattern, line: usize): void {
-  store<f64>(found, pattern.processLength == 0 ? 0 : decimal(line + pattern.processAt, pattern.processLength), 8);
-  store<f64>(found, pattern.threadLength == 0 ? -1 : decimal(line + pattern.threadAt, pattern.threadLength), 16);
-  if (pattern.timeLength == 0) return;
+function twoDigits(at: usize): i32 {
+  return 10 * i32(load<u8>(at)) + i32(load<u8>(at, 1)) - 11 * 0x30;
+}
+
+/** Days since 1970 at the start of a month (1 to 13) of a year from 2000 (0) to 2099. */
+function monthStart(year: i32, month: i32): i32 {
+  const february = month < 3 ? 0 : year % 4 == 0 ? 1 : 2;
+  return 10957 + 365 * year + (year + 3) / 4 + (367 * month - 362) / 12 - february;
+}
+
+/** Unix ms; NaN for an invalid date or another century. */
+function readMinute(time: usize): f64 {
+  const year = twoDigits(time + 2);
+  const month = twoDigits(time + 5);
+  const day = twoDigits(time + 8);
+  const hours = twoDigits(time + 11);
+  const minutes = twoDigits(time + 14);
+  if (twoDigits(time) != 20 || month < 1 || month > 12 || hours > 23 || minutes > 59) return NaN;
+  const days = monthStart(year, month) + day - 1;
+  if (day < 1 || days >= monthStart(year, month + 1)) return NaN;
+  return f64((24 * days + hours) * 60 + minutes) * 60_000;
+}
+
+/** @returns false for an unusual time, which is left to the decoder */
+// @ts-ignore: decorator
+@inline
+function readHeader(pattern: Pattern, line: usize, row: usize): bool {
+  const process = pattern.processLength == 0 ? 0 : decimal(line + pattern.processAt, pattern.processLength);
+  const thread = pattern.threadLength == 0 ? -1 : decimal(line + pattern.threadAt, pattern.threadLength);
+  // Must match `threadKey` in src/client/lines/clientLine.ts.
+  store<f64>(8 * row, f64((i64(thread + 1) << 22) + process), threads);
+  if (pattern.timeLength == 0) {
+    store<f64>(8 * row, NaN, times);
+    return true;
+  }
   const time = line + pattern.timeAt;
-  const ms = pattern.timeLength > 19 ? decimal(time + 20, 3) : 0;
-  store<f64>(found, 1000 * decimal(time + 17, 2) + ms, 24);
-  store<f64>(found, i32(v128.any_true(v128.xor(v128.load(time), v128.load(minute)))), 32);
-  v128.store(minute, v128.load(time));
+  if (v128.any_true(v128.xor(v128.load(time), v128.load(minute)))) {
+    v128.store(minute, v128.load(time));
+    minuteMs = readMinute(time);
+  }
+  const fraction = pattern.timeLength > 19 ? 10 * twoDigits(time + 20) + (load<u8>(time, 22) & 15) : 0;
+  const ms = 1000 * twoDigits(time + 17) + fraction;
+  store<f64>(8 * row, minuteMs + f64(ms - pattern.zoneMs), times);
+  return ms < 60_000 && !isNaN(minuteMs);
+}
+
+// @ts-ignore: decorator
+@inline
+function setKind(row: usize, id: usize): void {
+  let kind = load<usize>(4 * id, kindsOfIds);
+  if (kind >= kindCount || load<usize>(4 * kind, ids) != id) {
+    kind = kindCount++;
+    store<usize>(4 * id, kind, kindsOfIds);
+    store<usize>(4 * kind, id, ids);
+  }
+  store<usize>(4 * row, kind, kinds);
 }
 
 /**
- * @param start the offset in `source` of a line terminated by `lineEnd`
- * @returns the pattern's id; -1 if none matches; -2 if none matches and one is worth learning
+ * Completes the row of a line that matches no learned pattern.
+ * @returns whether lines like it are frequent enough to learn one
  */
-export function match(start: usize, lineEnd: i32): i32 {
-  const line = source + start;
-  const ends = i8x16.splat(i8(lineEnd));
-  let sum = i32x4.splat(0);
-  let length: usize = 0;
-  // The hash ignores hex digits, which may vary.
-  while (true) {
-    const bytes = v128.load(line + length);
-    const isDigit = i8x16.le_u(i8x16.sub(bytes, i8x16.splat(0x30)), i8x16.splat(9));
-    const fixed = v128.andnot(bytes, v128.or(isDigit, isHexLetter(bytes)));
-    const end = i8x16.bitmask(i8x16.eq(bytes, ends));
-    sum = i32x4.add(v128.xor(sum, i32x4.shr_u(sum, 17)), i32x4.shl(sum, 5));
-    if (end != 0) {
-      const lanes = i8x16(0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15);
-      sum = i32x4.add(sum, v128.and(fixed, i8x16.lt_s(lanes, i8x16.splat(i8(ctz(end))))));
-      length += ctz(end);
-      break;
-    }
-    sum = i32x4.add(sum, fixed);
-    length += 16;
-  }
-  const odd: u64 = 0x9e3779b97f4a7c15;
-  const half = rotl<u64>((u64(i64x2.extract_lane(sum, 0)) + length) * odd, 29);
-  const hash = u32(((half + u64(i64x2.extract_lane(sum, 1))) * odd) >> 32);
-  bucket = buckets + 8 * (hash >> 16);
-  store<f64>(found, i32(start + length));
-  let tried: u32 = 0;
-  for (let next = load<usize>(bucket); next != 0; tried++) {
-    const pattern = changetype<Pattern>(next);
-    if (pattern.length == length && fits(pattern, line)) {
-      readHeader(pattern, line);
-      return pattern.id;
-    }
-    next = pattern.next;
-  }
-  const before = load<u32>(bucket, 4) - (hash << 8);
-  const misses = before < missesToLearn ? before + 1 : 1;
-  store<u32>(bucket, (hash << 8) + misses, 4);
-  return misses == missesToLearn && tried < maxChainLength ? -2 : -1;
+function miss(line: usize, length: usize, row: usize, hash: u32): bool {
+  const id = plainId(line, length);
+  if (id < 0) store<usize>(4 * unmatchedCount++, row, unmatched);
+  else setKind(row, id);
+  store<f64>(8 * row, NaN, times);
+  store<f64>(8 * row, 0, threads);
+  const enough = id > 0 ? plainMissesToLearn : missesToLearn;
+  const before = load<u32>(8 * (hash >> 16), buckets + 4) - (hash << 8);
+  const misses = before < enough ? before + 1 : 1;
+  store<u32>(8 * (hash >> 16), (hash << 8) + misses, buckets + 4);
+  return misses == enough;
 }
 
-/** Adds the pattern at an offset of `learned` to the last line's bucket. */
+/** Empties the columns. */
+export function begin(lineEnd: i8): void {
+  rowCount = kindCount = unmatchedCount = 0;
+  storeRange(constants, 0x30, 0x39);
+  storeRange(constants + 32, 0x61, 0x66);
+  v128.store(constants + 64, i8x16.splat(lineEnd));
+  v128.store(constants + 80, i16x8.splat(0x4f1b));
+  // Followed by zeros: a mask for the first n of 32 bytes starts at 128 - n.
+  memory.fill(constants + 96, 0xff, 32);
+}
+
+/**
+ * Adds a row for each line in [from, to) of `source`, which must end with a line end. Stops early
+ * if the columns are full, and after a `frequent` line.
+ * @returns the offset reached
+ */
+export function match(from: usize, to: usize): usize {
+  let start = from;
+  let row = rowCount;
+  frequent = 0;
+  for (; start < to && row < maxRows && frequent == 0; row++) {
+    const digitShift = v128.load(constants);
+    const digitLimit = v128.load(constants, 16);
+    const hexShift = v128.load(constants, 32);
+    const hexLimit = v128.load(constants, 48);
+    const ends = v128.load(constants, 64);
+    const factor = v128.load(constants, 80);
+    const line = source + start;
+    let sum = i16x8.splat(0);
+    let at = line;
+    // The hash ignores hex digits, which may vary.
+    while (true) {
+      let low = v128.load(at);
+      let high = v128.load(at, 16);
+      const end = i8x16.bitmask(i8x16.eq(low, ends)) | (i8x16.bitmask(i8x16.eq(high, ends)) << 16);
+      low = v128.andnot(low, v128.or(inRange(low, digitShift, digitLimit), inRange(low, hexShift, hexLimit)));
+      high = v128.andnot(high, v128.or(inRange(high, digitShift, digitLimit), inRange(high, hexShift, hexLimit)));
+      if (end != 0) {
+        const mask = constants + 128 - ctz(end);
+        low = v128.and(low, v128.load(mask));
+        sum = i16x8.add(i16x8.mul(v128.xor(sum, low), factor), v128.and(high, v128.load(mask, 16)));
+        at += ctz(end);
+        break;
+      }
+      sum = i16x8.add(i16x8.mul(v128.xor(sum, low), factor), high);
+      at += 32;
+    }
+    const length = at - line;
+    store<usize>(4 * row, start, starts);
+    store<usize>(4 * row, length, lengths);
+    store<usize>(4 * row, row, lines);
+    start += length + 1;
+
+    const odd: u64 = 0x9e3779b97f4a7c15;
+    const half = rotl<u64>((u64(i64x2.extract_lane(sum, 0)) + length) * odd, 29);
+    const hash = u32(((half + u64(i64x2.extract_lane(sum, 1))) * odd) >> 32);
+    const bucket = buckets + 8 * (hash >> 16);
+    let next = load<usize>(bucket);
+    let tried: u32 = 0;
+    for (; next != 0; tried++) {
+      const pattern = changetype<Pattern>(next);
+      if (pattern.length == length && fits(pattern, line, hexShift, hexLimit)) break;
+      next = pattern.next;
+    }
+    if (next == 0) {
+      if (miss(line, length, row, hash) && tried < maxChainLength) frequent = bucket;
+    } else if (readHeader(changetype<Pattern>(next), line, row)) {
+      setKind(row, changetype<Pattern>(next).id);
+    } else {
+      store<usize>(4 * unmatchedCount++, row, unmatched);
+    }
+  }
+  rowCount = row;
+  return start;
+}
+
+/** Adds the pattern of the `frequent` line, which is at an offset of `learned`. */
 export function addPattern(at: usize): void {
-  changetype<Pattern>(learned + at).next = load<usize>(bucket);
-  store<usize>(bucket, learned + at);
+  changetype<Pattern>(learned + at).next = load<usize>(frequent);
+  store<usize>(frequent, learned + at);
 }
 
 export function forgetPatterns(): void {

@@ -1,3 +1,5 @@
+import type { LineMatchers } from '../client/indexing/lineMatcher';
+import type { ClientSource } from '../sources/files/clientPieces';
 import type { RawFile } from '../sources/files/indexedFile';
 import type { OpenedLog } from '../sources/files/openLog';
 
@@ -29,6 +31,8 @@ export interface Io {
   identify?(file: string): FileIdentity | undefined;
   /** Opens a raw log; undefined for any other format. */
   openRaw(file: string): RawFile | undefined;
+  /** Opens a client log that can be read in place; undefined for any other file. */
+  openClient?(file: string, matchers: LineMatchers): ClientSource | undefined;
   /** Opens a file or standard input, in any container. */
   open(file: string): Promise<OpenedLog>;
   /** Whether output goes to a terminal, which control characters from logs must not reach. */

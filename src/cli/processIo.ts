@@ -4,6 +4,7 @@ import { stat } from 'node:fs/promises';
 import { LogSeries } from '../audit/table/indexLog';
 import { beginsClientLog } from '../client/indexing/clientIndex';
 import { byteChunks } from '../sources/files/byteChunks';
+import { openClientFile } from '../sources/files/clientPieces';
 import { openRawFile } from '../sources/files/indexedFile';
 import { logFiles } from '../sources/files/logFiles';
 import { openLog } from '../sources/files/openLog';
@@ -28,6 +29,7 @@ export function processIo(
     filesOf,
     identify,
     openRaw: (file) => openRawFile(file, { series }),
+    openClient: openClientFile,
     open: (file) => openLog(file, { isOtherLog: beginsClientLog }),
     sizeOf,
     isTerminal: stdout.isTTY,

@@ -4,6 +4,7 @@ import { perSample, processOf, threadKey, type ClientLine } from './lines/client
 import type { ClientPiece } from './indexing/clientPiece';
 import { decodeClientLines } from './lines/decodeClientLine';
 import { explanationOf, isFailed, isFailedRecord } from './lines/describeClientLine';
+import { ThreadValues } from './threadValues';
 
 /** A line and its zero-based number. */
 export interface PlacedLine {
@@ -31,20 +32,12 @@ const most = 900;
 const maxRetryPauseMs = 600_000;
 
 /** A line that is decoded only if it is kept: most are only counted. */
-class SeenLine {
-  /** @param sample a line with the same meaning */
-  constructor(
-    readonly sample: ClientLine,
-    readonly at: number,
-    readonly time: number | undefined,
-    readonly thread: number,
-    private line: ClientLine | (() => ClientLine) = sample,
-  ) {}
-
-  decode(): PlacedLine {
-    if (typeof this.line === 'function') this.line = this.line();
-    return { line: this.line, at: this.at };
-  }
+interface SeenLine {
+  /** While `piece` is set, only a line with the same meaning. */
+  line: ClientLine;
+  piece: ClientPiece | undefined;
+  readonly row: number;
+  readonly at: number;
 }
 
 interface Counted {
@@ -65,7 +58,7 @@ interface Attempts {
 
 interface FailedLine {
   readonly sample: ClientLine;
-  readonly time: number | undefined;
+  readonly time: number;
   readonly failure: Counted;
 }
 
@@ -76,11 +69,13 @@ interface FailedLine {
 export class ClientFailures {
   private readonly found = new Map<string, Counted>();
   /** Each thread's last line, if it was a failure. */
-  private readonly above = new Map<number, FailedLine>();
+  private readonly above = new ThreadValues<FailedLine>(most);
   /** Pending attempts, by process and HSM. */
   private readonly tries = new Map<string, Attempts>();
   /** The HSM that each thread is connecting to. */
   private readonly tried = new Map<number, string | undefined>();
+  /** The last key into `tries`, since building one takes longer than counting an attempt. */
+  private attempt = { process: NaN, hsm: undefined as string | undefined, key: '' };
 
   /**
    * @param next the line after `text`
@@ -92,8 +87,10 @@ export class ClientFailures {
     for (const line of decodeClientLines(text, next)) {
       lines = line.lines;
       this.addSeen(
-        new SeenLine(line, at, line.time, threadKey(line.process, line.thread)),
+        seenLine(line, at),
         roleOf(line),
+        line.time ?? NaN,
+        threadKey(line.process, line.thread),
       );
     }
     return lines;
@@ -101,16 +98,10 @@ export class ClientFailures {
 
   /** @param wanted by row; 0 skips the row */
   addPiece(piece: ClientPiece, wanted?: Uint8Array): void {
-    const { kinds, threads } = piece.columns;
-    const roles = piece.samples.map(roleOf);
-    for (let row = 0; row < piece.length; row++) {
-      const role = roles[kinds[row] ?? 0];
-      if (role !== undefined && wanted?.[row] !== 0) this.addSeen(seenIn(piece, row), role);
-      else if (this.above.size > 0) this.above.delete(threads[row] ?? 0);
-    }
+    this.addRows(piece, piece.samples.map(roleOf), wanted);
     // A line that is not decoded would keep its piece in memory.
     for (const failure of this.found.values()) decoded(failure);
-    for (const { uncounted } of this.tries.values()) uncounted?.decode();
+    for (const { uncounted } of this.tries.values()) if (uncounted) placed(uncounted);
   }
 
   /** In the order of their first lines. */
@@ -120,39 +111,55 @@ export class ClientFailures {
     );
   }
 
-  private addSeen(seen: SeenLine, role: Role): void {
-    const { sample, thread, time } = seen;
-    const above = this.above.get(thread);
-    if (above !== undefined) this.above.delete(thread);
-    if (role === 'connecting') {
-      this.connecting(seen);
-      setRecent(this.tried, thread, sample.hsm);
-    } else if (role === 'connected') {
-      this.connected(sample.hsm ?? this.tried.get(thread), seen);
-    } else if (role === 'failure') {
-      const failure = this.failure(seen, above);
-      if (sample.thread !== undefined) setRecent(this.above, thread, { sample, time, failure });
+  private addRows(
+    piece: ClientPiece,
+    roles: readonly Role[],
+    wanted: Uint8Array | undefined,
+  ): void {
+    const { kinds, threads, times } = piece.columns;
+    const { above } = this;
+    for (let row = 0; row < kinds.length; row++) {
+      const role = roles[kinds[row] ?? 0];
+      const thread = threads[row] ?? 0;
+      if (role !== undefined && wanted?.[row] !== 0) {
+        const seen = seenLine(piece.sample(row), piece.lineNumber(row) - 1, piece, row);
+        this.addSeen(seen, role, times[row] ?? NaN, thread);
+      } else if (above.mayHave(thread)) above.take(thread);
     }
   }
 
-  private failure(seen: SeenLine, above: FailedLine | undefined): Counted {
-    const { sample } = seen;
+  /** @param time Unix ms; NaN for none */
+  private addSeen(seen: SeenLine, role: Role, time: number, thread: number): void {
+    const { line: sample } = seen;
+    const above = this.above.mayHave(thread) ? this.above.take(thread) : undefined;
+    if (role?.is === 'connecting') {
+      this.connecting(seen, role.key, time, thread);
+      setRecent(this.tried, thread, sample.hsm);
+    } else if (role?.is === 'connected') {
+      this.connected(sample.hsm ?? this.tried.get(thread), seen, thread);
+    } else if (role?.is === 'failure') {
+      const failure = this.failure(seen, role.key, time, above);
+      if (sample.thread !== undefined) this.above.put(thread, { sample, time, failure });
+    }
+  }
+
+  private failure(seen: SeenLine, key: string, ms: number, above: FailedLine | undefined): Counted {
+    const { line: sample } = seen;
     if (above !== undefined && isReturn(sample) && !isReturn(above.sample)) {
       above.failure.result ??= seen;
       return above.failure;
     }
-    const key = failureKey(sample);
     const known = this.found.get(key);
     // An error is logged twice when it passes from one module to another.
-    const isRelogged = above?.time === seen.time && above?.sample.module !== sample.module;
+    const isRelogged = above?.sample.module !== sample.module && Object.is(above?.time, ms);
     if (known !== undefined && above?.failure === known && isRelogged) return known;
     if (known !== undefined || this.found.size < most || explanationOf(sample) !== undefined) {
       return this.count(key, seen);
     }
-    const { kind, level, time, printedTime } = seen.decode().line;
+    const { kind, level, time, printedTime } = placed(seen).line;
     const message = l10n.t('Other failures, too many to list');
     const other = { kind, level, time, printedTime, message, codes: [], lines: 1 };
-    return this.count('other', new SeenLine(other, seen.at, time, seen.thread));
+    return this.count('other', seenLine(other, seen.at));
   }
 
   private count(key: string, seen: SeenLine): Counted {
@@ -168,55 +175,64 @@ export class ClientFailures {
   }
 
   /** One attempt is normal at startup, so it counts only once a retry follows. */
-  private connecting(seen: SeenLine): void {
-    const attempt = `${processOf(seen.thread)} ${seen.sample.hsm}`;
+  private connecting(seen: SeenLine, key: string, time: number, thread: number): void {
+    const attempt = this.attemptKey(thread, seen.line.hsm);
     const before = this.tries.get(attempt);
-    const { time = NaN } = seen;
     if (before === undefined || Math.abs(time - before.time) > maxRetryPauseMs) {
       setRecent(this.tries, attempt, { uncounted: seen, time });
       return;
     }
-    const key = connectingKey(seen.sample);
     if (before.uncounted !== undefined) this.count(key, before.uncounted);
     before.uncounted = undefined;
     before.time = time;
     this.count(key, seen).connected = undefined;
   }
 
-  private connected(hsm: string | undefined, seen: SeenLine): void {
-    if (!this.tries.delete(`${processOf(seen.thread)} ${hsm}`)) return;
+  private attemptKey(thread: number, hsm: string | undefined): string {
+    const process = processOf(thread);
+    if (process !== this.attempt.process || hsm !== this.attempt.hsm)
+      this.attempt = { process, hsm, key: `${process} ${hsm}` };
+    return this.attempt.key;
+  }
+
+  private connected(hsm: string | undefined, seen: SeenLine, thread: number): void {
+    if (!this.tries.delete(this.attemptKey(thread, hsm))) return;
     const failure = this.found.get(`connecting ${hsm}`);
     if (failure !== undefined) failure.connected ??= seen;
   }
 }
 
-function seenIn(piece: ClientPiece, row: number): SeenLine {
-  const thread = piece.columns.threads[row] ?? 0;
-  return new SeenLine(piece.sample(row), piece.lineNumber(row) - 1, piece.time(row), thread, () =>
-    piece.line(row),
-  );
+function seenLine(line: ClientLine, at: number, piece?: ClientPiece, row = 0): SeenLine {
+  return { line, piece, row, at };
+}
+
+function placed(seen: SeenLine): PlacedLine {
+  seen.line = seen.piece?.line(seen.row) ?? seen.line;
+  seen.piece = undefined;
+  return { line: seen.line, at: seen.at };
 }
 
 function decoded({ first, last, count, result, connected }: Counted): ClientFailure {
   return {
-    first: first.decode(),
-    last: last.decode(),
+    first: placed(first),
+    last: placed(last),
     count,
-    result: result?.decode(),
-    connected: connected?.decode(),
+    result: result && placed(result),
+    connected: connected && placed(connected),
   };
 }
 
-type Role = 'connecting' | 'connected' | 'failure' | undefined;
+/** What a line reports, and the key under which that is counted. */
+type Role =
+  { readonly is: 'connecting' | 'connected' | 'failure'; readonly key: string } | undefined;
 
 const roleOf = perSample((line): Role => {
   const explanation = explanationOf(line);
   const tells = explanation?.kind === 'message' ? explanation.fact.tells : undefined;
-  if (tells === 'connecting' || tells === 'connected') return tells;
-  return isFailure(line, tells) ? 'failure' : undefined;
+  if (tells === 'connecting' || tells === 'connected')
+    return { is: tells, key: `connecting ${line.hsm}` };
+  return isFailure(line, tells) ? { is: 'failure', key: failureKey(line) } : undefined;
 });
-
-const connectingKey = perSample(({ hsm }) => `connecting ${hsm}`);
 
 /** Sets a value, evicting the oldest entry if the map is full. */
 function setRecent<Key, Value>(map: Map<Key, Value>, key: Key, value: Value): void {
@@ -226,7 +242,7 @@ function setRecent<Key, Value>(map: Map<Key, Value>, key: Key, value: Value): vo
 
 /** `success` needs explicit evidence: a code of 0 or an established connection. */
 export function clientOutcome(line: ClientLine): Outcome {
-  const role = roleOf(line);
+  const role = roleOf(line)?.is;
   if (role === 'failure') return role;
   if (line.codes.some(isFailed)) return line.kind === 'node' ? 'failure' : 'unknown';
   return role === 'connected' || line.codes.length > 0 ? 'success' : 'unknown';
@@ -263,10 +279,10 @@ export function causeOf(line: ClientLine, above: Iterable<string>): ClientLine |
 }
 
 /** Groups failures whose messages differ only in numbers and names. */
-const failureKey = perSample((line): string => {
+function failureKey(line: ClientLine): string {
   const explanation = explanationOf(line);
   if (explanation?.kind === 'message') return `${explanation.fact.name} ${line.hsm}`;
   if (explanation !== undefined) return `${explanation.fact.name} ${line.function}`;
   const varying = /"[^"]*"|0x[\da-f]+|\b[\da-f-]{8,}\b|\d+/gi;
   return `${line.module} ${line.message.slice(0, 300).replace(varying, '#')}`;
-});
+}

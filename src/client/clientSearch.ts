@@ -100,6 +100,7 @@ function textTest(log: ClientRows, wanted: string, fold: (text: string) => strin
   const possible = new RegExp(escaped.replace(/[\da-f]/g, `[$&${anyDigit}]`));
   const answers = new Map<LinePattern, boolean | 'open'>();
   const answerOf = (pattern: LinePattern): boolean | 'open' => {
+    if (pattern.text === undefined) return 'open';
     const text = fold(pattern.text);
     const answer =
       !wanted.includes(anyDigit) && (text.includes(wanted) || (possible.test(text) && 'open'));

@@ -3,8 +3,9 @@ const hidden = '****';
 /** A value that is not yet masked: quoted, quoted inside a JSON string, or up to whitespace. */
 const value = String.raw`(?!\*{4,}(?!\S))(?:\\+"(?:(?!\\").)*(?:\\")?|(?:"(?:[^"\\]|\\.)*"?|'[^']*'?)(?:"(?:[^"\\]|\\.)*"?|'[^']*'?|[^\s,;)}\]])*|\S+)`;
 
-/** A quick test: every pattern below needs one of these. */
-const clue = /pass|pswd|pin|-p[\s"'\\]|loginHSM|createUser/i;
+/** Every pattern below needs one of these in any case, or `-p` before other whitespace, `"` or `\`. */
+export const secretClues = ['pass', 'pswd', 'pin', 'loginHSM', 'createUser', '-p ', "-p'"];
+const clue = new RegExp(String.raw`${secretClues.join('|')}|-p[\s"\\]`, 'i');
 
 /** @param before the pattern that precedes the secret */
 function secretAfter(before: string, flags: string): RegExp {

@@ -4,23 +4,24 @@ import type { Search } from '../../audit/search/search';
 import { atOnce } from '../../audit/slices';
 import type { ClientPiece } from '../../client/indexing/clientPiece';
 import { matchingClientRows } from '../../client/clientSearch';
-import { clientPieces } from '../../sources/files/clientFile';
-import type { OpenedLog } from '../../sources/files/openLog';
+import type { ClientSource } from '../../sources/files/clientPieces';
 import type { FileBatch, PlacedClientLine } from '../input/eventBatch';
 import { DamagedFile } from '../input/openedBatches';
+import { assertMemory } from '../memory';
 
 /** Threads and processes write their lines up to this many ms out of order. */
 const jitterMs = 5000;
 
 /** @throws DamagedFile, or the error of the file system, after all lines that could be read */
 export async function* clientBatches(
-  opened: OpenedLog,
+  source: ClientSource,
 ): AsyncGenerator<ClientBatch, void, undefined> {
   let before = NaN;
   const notes: string[] = [];
-  for await (const piece of clientPieces(opened, notes)) {
-    yield new ClientBatch(piece, opened, before);
-    before = mergeTimes(piece, before);
+  for await (const piece of source.pieces(notes)) {
+    assertMemory();
+    yield new ClientBatch(piece, source, before);
+    before = timeAfter(piece.columns.times, before);
   }
   if (notes.length > 0) throw new DamagedFile(notes);
 }
@@ -31,11 +32,7 @@ export async function* clientBatches(
  * @param before the result for the previous piece
  * @param into receives each row's time in Unix µs; a row without one inherits the previous row's
  */
-function mergeTimes(
-  { columns: { times } }: ClientPiece,
-  before: number,
-  into?: Float64Array,
-): number {
+function mergeTimes(times: Float64Array, before: number, into?: Float64Array): number {
   let latest = before;
   for (let row = 0; row < times.length; row++) {
     const ms = times[row] ?? NaN;
@@ -43,6 +40,13 @@ function mergeTimes(
     if (into !== undefined) into[row] = latest * 1000;
   }
   return latest;
+}
+
+/** The result of `mergeTimes`. A step forward of more than the jitter makes earlier rows irrelevant. */
+function timeAfter(times: Float64Array, before: number): number {
+  const last = times.findLast((ms) => !Number.isNaN(ms)) ?? NaN;
+  const from = times.findLastIndex((ms) => ms < last - jitterMs);
+  return mergeTimes(times.subarray(Math.max(0, from)), before);
 }
 
 const noEvents = AuditLog.of('');
@@ -66,7 +70,7 @@ export class ClientBatch implements FileBatch {
    */
   constructor(
     readonly piece: ClientPiece,
-    private readonly file: Pick<OpenedLog, 'path' | 'hasPlaces'>,
+    readonly file: Pick<ClientSource, 'path' | 'hasPlaces'>,
     private readonly before: number,
     readonly wanted?: Uint8Array,
   ) {
@@ -106,7 +110,7 @@ export class ClientBatch implements FileBatch {
   readonly client = (at: number): PlacedClientLine => {
     const { piece } = this;
     const row = this.rowInPiece(at);
-    const offset = piece.offset + (piece.columns.starts[row] ?? 0);
+    const offset = piece.bytes.offset + (piece.columns.starts[row] ?? 0);
     const source = this.source(piece.lineNumber(row), offset, piece.columns.lengths[row] ?? 0);
     return { line: piece.line(row), source };
   };
@@ -122,7 +126,11 @@ export class ClientBatch implements FileBatch {
 
   private mergeTime(row: number): number {
     if (this.times === undefined) {
-      mergeTimes(this.piece, this.before, (this.times = new Float64Array(this.piece.length)));
+      mergeTimes(
+        this.piece.columns.times,
+        this.before,
+        (this.times = new Float64Array(this.piece.length)),
+      );
     }
     return this.times[row] ?? NaN;
   }

@@ -18,7 +18,7 @@ export class ClientClocks {
       for (const row of refusedRows(table)) this.refused.push(table.time(row) / 1000);
       return;
     }
-    const mentions = this.clients.get(file) ?? new ClientMentions();
+    const mentions = this.clients.get(file) ?? new ClientMentions(false);
     this.clients.set(file, mentions);
     mentions.addPiece(batch.piece);
   }

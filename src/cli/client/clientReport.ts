@@ -30,6 +30,9 @@ export class ClientReport {
   private group: LogFile | undefined;
   private links: RecordTable | undefined;
 
+  /** @param isLinked whether `link` will be called */
+  constructor(private readonly isLinked = false) {}
+
   /** True if none of the files was a client log. */
   get isEmpty(): boolean {
     return this.files.size === 0;
@@ -41,7 +44,7 @@ export class ClientReport {
     this.files.set(file, log);
     const { piece, wanted, length } = batch;
     log.failures.addPiece(piece, wanted);
-    log.mentions.addPiece(piece, wanted);
+    if (this.isLinked) log.mentions.addPiece(piece, wanted);
     this.lines += length;
   }
 

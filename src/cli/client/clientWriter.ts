@@ -5,8 +5,26 @@ import { lineTemplate, maxPrintedLength } from '../../client/indexing/lineTempla
 import type { Format } from '../decode/format';
 import type { ClientBatch } from './clientBatch';
 
+/** In place of a template's address. */
 const none = -1;
+const unknown = -2;
+/** Learning a template costs about as much as formatting this many lines. */
+const usesToLearn = 8;
+/** Bytes of a piece that are loaded at a time. A merge needs some of each file. */
+const windowBytes = { least: 1 << 13, most: 1 << 17 };
 const encoder = new TextEncoder();
+
+/** What the writer's memory holds of a batch. */
+interface Loaded {
+  /** By kind. */
+  readonly templates: Int32Array;
+  /** The lines that start in [from, to) of the piece are in `source`, moved by `shift`. */
+  readonly from: number;
+  readonly to: number;
+  readonly shift: number;
+}
+
+type Templates = WeakMap<LinePattern, { uses: number; address: number }>;
 
 /**
  * Prints client lines. Lines that match a pattern use a template learned from the formatter; the
@@ -14,11 +32,11 @@ const encoder = new TextEncoder();
  */
 export class ClientWriter {
   private readonly memory = new ClientMemory();
-  /**
-   * Template addresses in `memory`. A pattern belongs to one file, whose name is part of the
-   * template.
-   */
-  private templates = new WeakMap<LinePattern, number>();
+  /** By file, whose name is part of each template. */
+  private templates = new WeakMap<ClientBatch['file'], Templates>();
+  private readonly loaded = new Map<ClientBatch, Loaded>();
+  /** Bytes used in the source buffer. */
+  private sourceEnd = 0;
   private minute = { number: NaN, bytes: new Uint8Array(0) };
   /** The UTC offset of the templates, in minutes. */
   private ahead = 0;
@@ -39,33 +57,78 @@ export class ClientWriter {
     }
   }
 
+  /** Writes a few rows. They reach the writer with the next `flush`. */
+  gather(batch: ClientBatch, from: number, to: number): void {
+    for (let row = from; (row = this.writeSome(batch, row, to)) < to;) this.flush();
+  }
+
   /** @returns the first row that did not fit */
   private writeSome(batch: ClientBatch, from: number, to: number): number {
     const { source, output, exports } = this.memory;
     const { isLocal = false } = this.format;
     const { print } = exports;
-    const { bytes, offset, patterns, columns } = batch.piece;
-    const { kinds, starts, lineNumbers, times } = columns;
-    const first = starts[batch.rowInPiece(from)] ?? 0;
-    const last = Math.min(starts[batch.rowInPiece(to - 1)] ?? 0, first + maxPrintedLength);
-    source.set(bytes.subarray(first, last + maxPatternLength));
+    const {
+      bytes: { offset },
+      firstLine,
+      patterns,
+      columns,
+    } = batch.piece;
+    const { kinds, starts, lines, times } = columns;
+    const { templates, to: end, shift } = this.load(batch, from, to);
     for (let next = from; next < to; next++) {
       const row = batch.rowInPiece(next);
       const start = starts[row] ?? 0;
-      if (start > last || this.at + maxPrintedLength > output.length) return next;
-      const pattern = patterns[kinds[row] ?? 0];
+      if (start >= end || this.at + maxPrintedLength > output.length) return next;
+      const kind = kinds[row] ?? 0;
+      const pattern = patterns[kind];
       if (pattern?.time !== undefined && (isLocal || pattern.zoneMs !== 0)) {
-        source.set(this.shownMinute(times[row] ?? 0), start - first + pattern.time.at);
+        source.set(this.shownMinute(times[row] ?? 0), start + shift + pattern.time.at);
       }
-      const template =
-        pattern === undefined ? none : (this.templates.get(pattern) ?? this.learn(pattern, batch));
-      if (template === none) {
-        this.add(this.format.client(batch.client(next)));
-        continue;
-      }
-      this.at = print(template, start - first, lineNumbers[row] ?? 0, offset + start, this.at);
+      if (templates[kind] === unknown && pattern !== undefined)
+        templates[kind] = this.templateOf(pattern, batch);
+      const template = templates[kind] ?? none;
+      if (template < 0) this.add(this.format.client(batch.client(next)));
+      else
+        this.at = print(
+          template,
+          start + shift,
+          firstLine + (lines[row] ?? 0),
+          offset + start,
+          this.at,
+        );
     }
     return to;
+  }
+
+  /** Loads the bytes of row `from`, and as many of the following as are worthwhile. */
+  private load(batch: ClientBatch, from: number, to: number): Loaded {
+    const { bytes, patterns, columns } = batch.piece;
+    const first = columns.starts[batch.rowInPiece(from)] ?? 0;
+    const known = this.loaded.get(batch);
+    if (known !== undefined && first >= known.from && first < known.to) return known;
+    const wanted = (columns.starts[batch.rowInPiece(to - 1)] ?? 0) + 1 - first;
+    const length = Math.min(Math.max(wanted, windowBytes.least), windowBytes.most);
+    const room = length + maxPatternLength;
+    if (this.sourceEnd + room > this.memory.source.length) {
+      this.loaded.clear();
+      this.sourceEnd = 0;
+    }
+    const at = this.sourceEnd;
+    bytes.fill(this.memory.source.subarray(at, at + Math.min(room, bytes.length - first)), first);
+    this.sourceEnd += room;
+    const templates = known?.templates ?? new Int32Array(patterns.length).fill(unknown);
+    const loaded = { templates, from: first, to: first + length, shift: at - first };
+    this.loaded.set(batch, loaded);
+    return loaded;
+  }
+
+  private templateOf(pattern: LinePattern, batch: ClientBatch): number {
+    let templates = this.templates.get(batch.file);
+    if (templates === undefined) this.templates.set(batch.file, (templates = new WeakMap()));
+    let template = templates.get(pattern);
+    if (template === undefined) templates.set(pattern, (template = { uses: 0, address: unknown }));
+    if (++template.uses === usesToLearn) template.address = this.learn(pattern, batch);
+    return template.address;
   }
 
   private learn(pattern: LinePattern, batch: ClientBatch): number {
@@ -75,10 +138,15 @@ export class ClientWriter {
         this.ahead,
       ),
     );
-    const template = parts === undefined ? none : this.memory.store(parts);
-    if (template === 0) this.templates = new WeakMap();
-    this.templates.set(pattern, template);
-    return template;
+    const address = parts === undefined ? none : this.memory.store(parts);
+    if (address === undefined) this.forgetTemplates();
+    return address ?? unknown;
+  }
+
+  private forgetTemplates(): void {
+    this.memory.clear();
+    this.templates = new WeakMap();
+    for (const { templates } of this.loaded.values()) templates.fill(unknown);
   }
 
   /** `2026-03-12T03:12` in the zone of the output. Templates are learned again when summer time begins or ends. */
@@ -86,7 +154,7 @@ export class ClientWriter {
     const number = Math.floor(ms / 60_000);
     if (number !== this.minute.number) {
       const ahead = this.format.isLocal === true ? -new Date(ms).getTimezoneOffset() : 0;
-      if (ahead !== this.ahead) this.templates = new WeakMap();
+      if (ahead !== this.ahead) this.forgetTemplates();
       this.ahead = ahead;
       this.minute = {
         number,
@@ -106,7 +174,8 @@ export class ClientWriter {
     }
   }
 
-  private flush(): void {
+  flush(): void {
+    if (this.at === 0) return;
     this.writer.addBytes(this.memory.output.subarray(0, this.at));
     this.at = 0;
   }

@@ -16,7 +16,7 @@ type Selection = Pick<Search, 'terms' | 'time'>;
  * 03:12 is relative to the logs, so it needs a second pass once their time span is known.
  */
 export class ClientsAt {
-  private readonly report = new ClientReport();
+  private readonly report = new ClientReport(true);
   /** Undefined if it depends on the times of the logs. */
   private readonly known: Selection | undefined;
   /** The files to read again, how many lines they had, and the batches of a pipe. */

@@ -47,6 +47,7 @@ export class FormattedOutput {
     hasBetween: boolean,
     reached?: (row: number) => void,
   ): Promise<void> {
+    this.clientWriter?.flush();
     const between = hasBetween ? this.format.between : undefined;
     const steps =
       batch instanceof ClientBatch
@@ -62,13 +63,21 @@ export class FormattedOutput {
    * Writes a short run synchronously, since a merge has millions of them.
    * @returns false if the caller must use `write`
    */
-  tryWrite({ own }: EventBatch, from: number, to: number): boolean {
-    if (own === undefined || to - from >= fewRows || this.writer.isFull) return false;
+  tryWrite(batch: EventBatch, from: number, to: number): boolean {
+    if (to - from >= fewRows || this.writer.isFull) return false;
+    if (this.clientWriter !== undefined && batch instanceof ClientBatch) {
+      this.clientWriter.gather(batch, from, to);
+      return true;
+    }
+    const { own } = batch;
+    if (own === undefined) return false;
+    this.clientWriter?.flush();
     for (let row = from; row < to; row++) this.writer.gather(own, row);
     return true;
   }
 
   async flush(): Promise<void> {
+    this.clientWriter?.flush();
     for (const part of this.writer.take()) await this.io.write(part);
   }
 }
@@ -113,7 +122,8 @@ function* writtenRows(
     else writer.add(printedText(format.cells(one, row)));
   };
   for (let row = from; row < to; row++) {
-    if (batch instanceof JoinedBatch) batch.at(row, writeOne); else writeOne(batch, row);
+    if (batch instanceof JoinedBatch) batch.at(row, writeOne);
+    else writeOne(batch, row);
     if (writer.isFull) yield row + 1;
   }
 }

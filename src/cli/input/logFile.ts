@@ -2,8 +2,7 @@ import { ChangedFile } from '../../sources/files/fileBytes';
 import type { RawFile } from '../../sources/files/indexedFile';
 import { namesInPath } from '../../sources/files/pathNames';
 import type { ListedHsm } from '../../client/links/hsmAddress';
-import { isClientLog } from '../../sources/files/clientFile';
-import { clientBatches } from '../client/clientBatch';
+import { ClientFiles } from '../client/clientFiles';
 import type { InputProblems } from '../inputProblems';
 import type { Io } from '../io';
 import { assertMemory } from '../memory';
@@ -42,6 +41,7 @@ export async function namedLogs(
   hasClients = false,
 ): Promise<readonly LogFile[]> {
   const logs: LogFile[] = [];
+  const clients = hasClients ? new ClientFiles(io) : undefined;
   const seen = new Set<string>();
   for (const word of words) {
     const skipped: string[] = [];
@@ -57,7 +57,7 @@ export async function namedLogs(
       if (id !== undefined) seen.add(id);
       if (file !== word) complaints.foundIn(word, file);
       const isOnce = file === '-' || isPipe;
-      logs.push(logFile(file, io, otherwise, isOnce, hasClients));
+      logs.push(logFile(file, io, otherwise, isOnce, clients));
     }
     if (skipped.length > 0) complaints.leftOut(word, skipped);
   }
@@ -69,7 +69,7 @@ function logFile(
   io: Io,
   otherwise: string | undefined,
   isOnce: boolean,
-  hasClients: boolean,
+  clients: ClientFiles | undefined,
 ): LogFile {
   const { stream = otherwise, cluster } = namesInPath(file);
   let kept: { readonly raw: RawFile; readonly parts: readonly FileBatch[] } | undefined;
@@ -81,13 +81,14 @@ function logFile(
         yield* reopened(kept.raw, kept.parts);
         return;
       }
+      const client = isOnce ? undefined : clients?.ifLikely(file);
+      if (client !== undefined) return yield* client;
       const raw = isOnce ? undefined : io.openRaw(file);
       if (raw === undefined) {
         const opened = await io.open(file);
         const batches =
-          hasClients && (await isClientLog(opened, isOnce ? undefined : io))
-            ? clientBatches(opened)
-            : openedBatches(opened, { stream, cluster }, isOnce);
+          (await clients?.batches(opened, isOnce)) ??
+          openedBatches(opened, { stream, cluster }, isOnce);
         try {
           for await (const batch of batches) {
             assertMemory();

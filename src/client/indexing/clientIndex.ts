@@ -8,7 +8,8 @@ import type { ClientLog } from '../clientLog';
 import { ClientMentions } from '../links/clientMentions';
 import type { ClientPiece } from './clientPiece';
 import { ClientReader } from './clientReader';
-import { RowTexts, textOf } from './rowTexts';
+import { PieceBytes } from './pieceBytes';
+import { RowTexts } from './rowTexts';
 
 /** Characters per step: a few milliseconds if no line matches a pattern. */
 const stepLength = 1 << 16;
@@ -29,9 +30,9 @@ export function* clientLogOf(text: string): Generator<undefined, ClientLog, unde
 }
 
 /** What is kept of a piece. */
-interface Part extends Pick<ClientPiece, 'kinds' | 'patterns'> {
+interface Part extends Pick<ClientPiece, 'kinds' | 'patterns' | 'firstLine'> {
   readonly firstRow: number;
-  readonly lineNumbers: Uint32Array;
+  readonly lines: Uint32Array;
   readonly texts: () => RowTexts;
 }
 
@@ -49,14 +50,20 @@ export class ClientIndex {
 
   add(piece: ClientPiece): void {
     if (piece.length === 0) return;
-    const { times, lineNumbers } = piece.columns;
-    const { kinds, patterns } = piece;
+    const { patterns, firstLine, columns } = piece;
+    // Copies, because the columns share a buffer and only some are kept.
+    const [times, kinds, lines] = [
+      columns.times.slice(),
+      piece.kinds.slice(),
+      columns.lines.slice(),
+    ];
     this.failures.addPiece(piece);
     this.mentions.addPiece(piece);
     this.columns.push({ times, kinds: this.kinds.of(piece, this.length) });
     this.parts.push({
       firstRow: this.length,
-      lineNumbers,
+      firstLine,
+      lines,
       kinds,
       patterns,
       texts: textsOf(piece, this.file),
@@ -90,7 +97,8 @@ export class ClientIndex {
       line: (row) => cursor.read(row, (at, texts) => texts.line(at)),
       text: (row) =>
         cursor.read(row, (at, texts, part) => texts.text(at, part.patterns[part.kinds[at] ?? 0])),
-      lineNumber: (row) => cursor.read(row, (at, _, part) => part.lineNumbers[at] ?? 0),
+      lineNumber: (row) =>
+        cursor.read(row, (at, _, part) => part.firstLine + (part.lines[at] ?? 0)),
     };
   }
 }
@@ -101,12 +109,13 @@ function setMicroseconds(target: Float64Array, ms: Float64Array): void {
 
 /** The result does not refer to the piece, so that its lines and, with a file, its bytes can be freed. */
 function textsOf(piece: ClientPiece, file: Pick<LogText, 'slice'> | undefined): Part['texts'] {
-  const { offset, form } = piece;
-  const { starts, lengths } = piece.columns;
+  const { form, columns } = piece;
+  const { offset } = piece.bytes;
+  const [starts, lengths] = [columns.starts.slice(), columns.lengths.slice()];
   const source = file ?? piece.bytes;
   const read = (start: number, end: number): string =>
-    source instanceof Uint8Array
-      ? textOf(source, start, end)
+    source instanceof PieceBytes
+      ? source.text(start, end)
       : source.slice(offset + start, offset + end);
   return () => new RowTexts({ starts, lengths }, form, read);
 }
@@ -134,8 +143,8 @@ class PartCursor {
   }
 }
 
-function hasRow({ firstRow, lineNumbers }: Part, row: number): boolean {
-  return row >= firstRow && row < firstRow + lineNumbers.length;
+function hasRow({ firstRow, lines }: Part, row: number): boolean {
+  return row >= firstRow && row < firstRow + lines.length;
 }
 
 /**

@@ -2,13 +2,17 @@ import { compileWasm, instantiateWasm } from '../../audit/wasm';
 import { clientModule } from '../clientModule';
 
 type Area = 'learned' | 'source' | 'output';
+type Column = 'ids' | 'unmatched' | 'kinds' | 'starts' | 'lengths' | 'lines' | 'times' | 'threads';
+type Count = 'maxRows' | 'plainIds' | 'rowCount' | 'kindCount' | 'unmatchedCount' | 'frequent';
 
 /** The exports of assembly/client.ts. */
 type ClientExports = Readonly<
-  Record<Area | `${Area}Room` | 'found', { readonly value: number }>
+  Record<Area | `${Area}Room` | Column | Count, { readonly value: number }>
 > & {
   readonly memory: { readonly buffer: ArrayBuffer };
-  readonly match: (start: number, lineEnd: number) => number;
+  readonly begin: (lineEnd: number) => void;
+  readonly match: (from: number, to: number) => number;
+  readonly addClue: (length: number) => void;
   readonly addPattern: (at: number) => void;
   readonly forgetPatterns: () => void;
   readonly print: (
@@ -25,24 +29,37 @@ let program: object | undefined;
 /** An instance of assembly/client.ts, and views of its memory. */
 export class ClientMemory {
   readonly exports = instantiateWasm((program ??= compileWasm(clientModule))) as ClientExports;
-  readonly found = new Float64Array(this.exports.memory.buffer, this.exports.found.value, 5);
   readonly source = this.area('source');
   readonly output = this.area('output');
   private readonly learned = this.area('learned');
   private used = 0;
 
   /**
-   * Stores a pattern or template, wrapping around when the memory is full.
-   * @returns its offset; 0 invalidates all earlier ones
+   * Stores a pattern or template.
+   * @returns its offset; undefined if the memory is full
    */
-  store(parts: readonly (Uint8Array | Int32Array)[]): number {
+  store(parts: readonly (Uint8Array | Int32Array)[]): number | undefined {
     const length = parts.reduce((sum, { byteLength }) => sum + byteLength, 0);
-    if (this.used + length > this.learned.length) this.used = 0;
+    if (this.used + length > this.learned.length) return undefined;
     for (const { buffer, byteOffset, byteLength } of parts) {
       this.learned.set(new Uint8Array(buffer, byteOffset, byteLength), this.used);
       this.used += byteLength;
     }
     return this.used - length;
+  }
+
+  /** Forgets all patterns and templates. */
+  clear(): void {
+    this.used = 0;
+    this.exports.forgetPatterns();
+  }
+
+  column<View>(
+    name: Column,
+    type: new (buffer: ArrayBuffer, offset: number, length: number) => View,
+  ): View {
+    const { exports } = this;
+    return new type(exports.memory.buffer, exports[name].value, exports.maxRows.value);
   }
 
   private area(name: Area): Uint8Array {

@@ -1,37 +1,9 @@
 import type { ClientLine } from '../lines/clientLine';
 import type { ClientRows } from '../clientLog';
 import type { LinePattern } from './linePattern';
-import { RowTexts, textOf, type FileForm } from './rowTexts';
-
-/** The columns of a piece, by row. */
-export class PieceColumns {
-  length = 0;
-  readonly kinds: Uint32Array;
-  /** Byte ranges within the piece, excluding the line ending. */
-  readonly starts: Uint32Array;
-  readonly lengths: Uint32Array;
-  /** In the file, from 1. */
-  readonly lineNumbers: Uint32Array;
-  /** Unix ms; NaN for none. */
-  readonly times: Float64Array;
-  /** See `threadKey`. */
-  readonly threads: Float64Array;
-
-  /** @param from columns whose rows are copied */
-  constructor(capacity: number, from?: PieceColumns) {
-    this.kinds = new Uint32Array(capacity);
-    this.starts = new Uint32Array(capacity);
-    this.lengths = new Uint32Array(capacity);
-    this.lineNumbers = new Uint32Array(capacity);
-    this.times = new Float64Array(capacity);
-    this.threads = new Float64Array(capacity);
-    if (from === undefined) return;
-    this.length = from.length;
-    for (const name of ['kinds', 'starts', 'lengths', 'lineNumbers', 'times', 'threads'] as const) {
-      this[name].set(from[name].subarray(0, from.length));
-    }
-  }
-}
+import type { PieceBytes } from './pieceBytes';
+import type { PieceColumns } from './pieceColumns';
+import { RowTexts, type FileForm } from './rowTexts';
 
 /**
  * An indexed chunk of complete lines. Kinds are local to the piece: one per pattern and one per
@@ -42,18 +14,18 @@ export class ClientPiece implements ClientRows {
   readonly kinds: Uint32Array;
   private readonly texts: RowTexts;
 
-  /** @param offset the file offset of `bytes` */
+  /** @param firstLine in the file, from 1 */
   constructor(
-    readonly bytes: Uint8Array,
-    readonly offset: number,
+    readonly bytes: PieceBytes,
+    readonly firstLine: number,
     readonly form: FileForm,
     readonly columns: PieceColumns,
     readonly samples: readonly ClientLine[],
     readonly patterns: readonly (LinePattern | undefined)[],
   ) {
-    this.length = columns.length;
+    this.length = columns.kinds.length;
     this.kinds = columns.kinds;
-    this.texts = new RowTexts(columns, form, (start, end) => textOf(bytes, start, end));
+    this.texts = new RowTexts(columns, form, (start, end) => bytes.text(start, end));
   }
 
   isMixed(kind: number): boolean {
@@ -69,7 +41,7 @@ export class ClientPiece implements ClientRows {
     const span = this.pattern(row)?.key;
     if (span === undefined) return this.sample(row).key;
     const start = (this.columns.starts[row] ?? 0) + span.at;
-    return textOf(this.bytes, start, start + span.length);
+    return this.bytes.text(start, start + span.length);
   }
 
   /** The same as `line(row).time`. */
@@ -93,6 +65,6 @@ export class ClientPiece implements ClientRows {
   }
 
   lineNumber(row: number): number {
-    return this.columns.lineNumbers[row] ?? 0;
+    return this.firstLine + (this.columns.lines[row] ?? 0);
   }
 }

@@ -1,91 +1,142 @@
+import { dependsOnNeighbour, exportedLine } from '../lines/wrappedRecords';
 import { ClientMemory } from './clientMemory';
-import { threadKey } from '../lines/clientLine';
-import type { LinePattern } from './linePattern';
-import { textOf } from './rowTexts';
+import { linePattern, type LinePattern } from './linePattern';
+import { pieceColumns, type PieceColumns } from './pieceColumns';
+import { clues, plainPattern } from './plainLines';
+import { textOf, type FileForm } from './rowTexts';
 
-/** The layout of the match result in assembly/client.ts. */
-const Found = { end: 0, process: 1, thread: 2, msOfMinute: 3, isNewMinute: 4 } as const;
-const frequent = -2;
-
-/** A pattern, and its kind in the last piece that had it. */
-export interface KnownPattern {
-  readonly pattern: LinePattern;
-  kind: number;
+/** A row for each line. It depends on no other lines, so any thread can compute it. */
+export interface MatchedLines {
+  readonly columns: PieceColumns;
+  /** By kind. */
+  readonly patterns: readonly LinePattern[];
+  /** The rows without a pattern, ascending, and their texts. They have no kind, time or thread yet. */
+  readonly unmatched: readonly number[];
+  readonly texts: readonly string[];
 }
 
-/**
- * Matches lines against patterns without creating strings. Its properties describe the last line.
- */
+/** Matches lines against patterns without creating strings, and learns those of frequent lines. */
 export class LineMatcher {
-  /** Whether the line is unmatched and frequent enough to learn a pattern from. */
-  isWorthLearning = false;
-  /** Unix ms. */
-  time = NaN;
   private readonly memory = new ClientMemory();
-  private readonly found = this.memory.found;
-  private readonly matchLine = this.memory.exports.match;
-  private known: KnownPattern[] = [];
-  private minute = NaN;
+  /** Bytes that are read into the start of this are matched without a copy. */
+  readonly source = this.memory.source;
+  private readonly ids = this.memory.column<Uint32Array>('ids', Uint32Array);
+  private readonly unmatched = this.memory.column<Uint32Array>('unmatched', Uint32Array);
+  private readonly columns: PieceColumns = {
+    kinds: this.memory.column('kinds', Uint32Array),
+    starts: this.memory.column('starts', Uint32Array),
+    lengths: this.memory.column('lengths', Uint32Array),
+    lines: this.memory.column('lines', Uint32Array),
+    times: this.memory.column('times', Float64Array<ArrayBuffer>),
+    threads: this.memory.column('threads', Float64Array),
+  };
+  /** By id. Those of plain lines come first and are created on demand. */
+  private readonly known = new Array<LinePattern | undefined>(this.memory.exports.plainIds.value);
+  private isFull = false;
 
-  constructor(private readonly lineEnd: number) {}
-
-  /** @returns false if there is no room for these bytes */
-  load(bytes: Uint8Array): boolean {
-    const { source } = this.memory;
-    if (bytes.length >= source.length) return false;
-    source.set(bytes);
-    source[bytes.length] = this.lineEnd;
-    return true;
+  constructor(readonly form: FileForm) {
+    const encoder = new TextEncoder();
+    // Without clues no line is plain. In an export, the brackets would be.
+    for (const clue of form.isExport ? [] : clues)
+      this.memory.exports.addClue(encoder.encodeInto(clue, this.source).written);
   }
 
-  match(start: number): KnownPattern | undefined {
-    const id = this.matchLine(start, this.lineEnd);
-    this.isWorthLearning = id === frequent;
-    const known = id < 0 ? undefined : this.known[id];
-    this.time = NaN;
-    if (known?.pattern.time === undefined) return known;
-    if (this.found[Found.isNewMinute] === 1) this.readMinute(start + known.pattern.time.at);
-    const ms = this.found[Found.msOfMinute] ?? NaN;
-    this.time = this.minute + ms - known.pattern.zoneMs;
-    // Leave unusual times to the decoder.
-    return ms < 60_000 && !Number.isNaN(this.time) ? known : undefined;
-  }
-
-  get end(): number {
-    return (this.found[Found.end] ?? 0) | 0;
-  }
-
-  get thread(): number {
-    return threadKey(this.found[Found.process], this.found[Found.thread]);
-  }
-
-  /** @param pattern learned from the last line passed to `match` */
-  add(pattern: LinePattern): void {
-    const { memory } = this;
-    const at = memory.store(encoded(pattern, this.known.length));
-    if (at === 0 && this.known.length > 0) {
-      memory.exports.forgetPatterns();
-      this.known = [];
-      return;
+  /** @returns undefined if the last line is incomplete, or if there are too many bytes or lines */
+  match(bytes: Uint8Array): MatchedLines | undefined {
+    const { source, known, columns } = this;
+    const { exports } = this.memory;
+    const lineEnd = this.form.lineEnd.charCodeAt(0);
+    if (bytes.length > source.length || bytes.at(-1) !== lineEnd) return undefined;
+    if (bytes.buffer !== source.buffer) source.set(bytes);
+    if (this.isFull) {
+      this.memory.clear();
+      known.length = exports.plainIds.value;
+      this.isFull = false;
     }
-    memory.exports.addPattern(at);
-    this.known.push({ pattern, kind: 0 });
+    exports.begin(lineEnd);
+    for (let at = 0; at < bytes.length;) {
+      at = exports.match(at, bytes.length);
+      if (exports.frequent.value !== 0) this.learn(this.line(exports.rowCount.value - 1));
+      else if (at < bytes.length) return undefined;
+    }
+    const unmatched = [...this.unmatched.subarray(0, exports.unmatchedCount.value)];
+    return {
+      columns: pieceColumns(exports.rowCount.value, columns),
+      patterns: [...this.ids.subarray(0, exports.kindCount.value)].map(
+        (id) => (known[id] ??= plainPattern(id)),
+      ),
+      unmatched,
+      texts: unmatched.map((row) => textOf(this.line(row))),
+    };
   }
 
-  private readMinute(at: number): void {
-    const text = textOf(this.memory.source, at, at + 16);
-    const date = new Date(`${text}Z`);
-    const isUsual = text.startsWith('20') && date.getUTCDate() === Number(text.slice(8, 10));
-    this.minute = isUsual ? date.getTime() : NaN;
+  private line(row: number): Uint8Array {
+    const start = this.columns.starts[row] ?? 0;
+    return this.source.subarray(start, start + (this.columns.lengths[row] ?? 0));
   }
+
+  private learn(line: Uint8Array): void {
+    const { isExport } = this.form;
+    const text = textOf(line);
+    if (this.isFull || (isExport && dependsOnNeighbour(text))) return;
+    const pattern = linePattern(line, (isExport ? exportedLine(text, '') : text).trim() !== '');
+    if (pattern === undefined) return;
+    const at = this.memory.store(encoded(pattern, this.known.length));
+    this.isFull = at === undefined;
+    if (at === undefined) return;
+    this.memory.exports.addPattern(at);
+    this.known.push(pattern);
+  }
+}
+
+/** Up to this many bytes, decoding every line is faster than setting up a matcher. */
+const fewBytes = 1 << 14;
+
+/** One matcher per form of file. Files that share this share their patterns. */
+export class LineMatchers {
+  private readonly matchers = new Map<string, LineMatcher>();
+  private bytes = 0;
+
+  of(form: FileForm): LineMatcher {
+    const key = `${form.lineEnd}${form.isExport}`;
+    let matcher = this.matchers.get(key);
+    if (matcher === undefined) this.matchers.set(key, (matcher = new LineMatcher(form)));
+    return matcher;
+  }
+
+  match(bytes: Uint8Array, form: FileForm): MatchedLines {
+    this.bytes += bytes.length;
+    return (
+      (this.bytes > fewBytes ? this.of(form).match(bytes) : undefined) ?? splitLines(bytes, form)
+    );
+  }
+}
+
+/** Leaves all lines unmatched. */
+function splitLines(bytes: Uint8Array, { lineEnd }: FileForm): MatchedLines {
+  const ends: number[] = [];
+  for (let start = 0, end; start < bytes.length; start = end + 1) {
+    end = bytes.indexOf(lineEnd.charCodeAt(0), start);
+    if (end < 0) end = bytes.length;
+    ends.push(end);
+  }
+  const columns = pieceColumns(ends.length);
+  const texts = ends.map((end, row) => {
+    const start = (ends[row - 1] ?? -1) + 1;
+    columns.starts[row] = start;
+    columns.lengths[row] = end - start;
+    columns.lines[row] = row;
+    return textOf(bytes, start, end);
+  });
+  return { columns, patterns: [], unmatched: [...ends.keys()], texts };
 }
 
 /** Encodes a pattern in the layout of `Pattern` in assembly/client.ts. */
 function encoded(
-  { bytes, varying, time, process, thread }: LinePattern,
+  { bytes, varying, time, process, thread, zoneMs }: LinePattern,
   id: number,
 ): readonly [Int32Array, Uint8Array] {
-  const length = 16 * Math.ceil(bytes.length / 16);
+  const length = 32 * Math.ceil(bytes.length / 32);
   const blocks = new Uint8Array(3 * length);
   const allow = (at: number, lowest: number, highest: number, isHex = false): void => {
     const place = 48 * (at >> 4) + (at & 15);
@@ -96,5 +147,6 @@ function encoded(
   for (let at = 0; at < length; at++) allow(at, bytes[at] ?? 0, bytes[at] ?? 0xff);
   for (const { at, is } of varying) allow(at, is === 'first' ? 0x31 : 0x30, 0x39, is === 'hex');
   const spans = [time, process, thread].flatMap((span) => [span?.at ?? 0, span?.length ?? 0]);
-  return [Int32Array.of(0, id, bytes.length, ...spans), blocks];
+  const hasHex = Number(varying.some(({ is }) => is === 'hex'));
+  return [Int32Array.of(0, id, bytes.length, ...spans, zoneMs, hasHex, 0), blocks];
 }

@@ -20,13 +20,13 @@ export interface Varying {
 
 /** Lines of equal length that differ only in digits that do not affect their meaning. */
 export interface LinePattern {
-  /** The line it was learned from. */
+  /** The line it was learned from; empty if its lines are no copies of one. */
   readonly bytes: Uint8Array;
   /** That line decoded; undefined for skipped lines, such as the brackets of a JSON document. */
   readonly sample: ClientLine | undefined;
   readonly varying: readonly Varying[];
-  /** The text of its rows, with `anyDigit` for what varies. */
-  readonly text: string;
+  /** The text of its rows, with `anyDigit` for what varies; undefined for plain lines. */
+  readonly text: string | undefined;
   /** Whether `text` is the whole line, with no wrapper or colours. */
   readonly isBare: boolean;
   /** Without its zone, which is `zoneMs` ahead of UTC. */

@@ -34,6 +34,7 @@ export function lineTemplate(
   zoneMs: number,
   print: (line: ClientLine, lineNumber: number, offset: number) => string,
 ): readonly (Uint8Array | Int32Array)[] | undefined {
+  if (pattern.bytes.length === 0) return undefined;
   const printed = (bytes: Uint8Array): Uint8Array => {
     const line = decodeClientLine(textOf(bytes));
     const time = line.time === undefined ? undefined : line.time + pattern.zoneMs - zoneMs;

@@ -1,13 +1,24 @@
 import { withoutSecrets } from '../../audit/text/secrets';
 import type { ClientLine } from '../lines/clientLine';
 import { decodeRecord } from '../lines/decodeClientLine';
-import { exportedMessage, recordsIn, type WrappedRecord } from '../lines/wrappedRecords';
+import {
+  exportedMessage,
+  isIndentedExport,
+  recordsIn,
+  type WrappedRecord,
+} from '../lines/wrappedRecords';
 
 /** How the lines of a file are written. */
 export interface FileForm {
   readonly lineEnd: string;
   /** An indented JSON document of CloudWatch Logs. */
   readonly isExport: boolean;
+}
+
+/** @param head the beginning of a log */
+export function formOf(head: string): FileForm {
+  const lineEnd = !head.includes('\n') && /\r./.test(head) ? '\r' : '\n';
+  return { lineEnd, isExport: isIndentedExport(head) };
 }
 
 /** The byte range of each row's line. Records on the same line share a range. */
@@ -19,7 +30,7 @@ export interface RowPlaces {
 const utf8 = new TextDecoder('utf-8', { ignoreBOM: true });
 
 export function textOf(bytes: Uint8Array, start = 0, end = bytes.length): string {
-  return utf8.decode(bytes.subarray(start, end));
+  return utf8.decode(end - start === bytes.length ? bytes : bytes.subarray(start, end));
 }
 
 /** Rereads indexed rows from their bytes. */

@@ -86,7 +86,7 @@ export function threadKey(process = 0, thread = -1): number {
 }
 
 export function processOf(threadKey: number): number {
-  return threadKey % processIds;
+  return threadKey & (processIds - 1);
 }
 
 /** Memoises a function for sample lines and for the most recent line. */

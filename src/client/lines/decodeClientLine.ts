@@ -189,9 +189,27 @@ const toolForms: readonly (readonly [
   [/\b(C_\w+) failed with error CKR_/, ([, name]) => ({ kind: 'pkcs11', function: name })],
 ];
 
+const sdk3Words = [
+  'liquidSecurity',
+  'Command:',
+  'aws-cloudhsm>',
+  'Cfm',
+  'CFM2',
+  'Node id',
+  "o server '",
+  'SDK Version',
+  'CKR_',
+  'Code: ',
+  'code: ',
+  'RET_',
+  'ERR_',
+  'returning 0x',
+];
 /** A fast check for Client SDK 3 output and codes. */
-const sdk3Clue =
-  /liquidSecurity|Command:|aws-cloudhsm>|Cfm|CFM2|Node id|o server '|n server \d|SDK Version|CKR_|[Cc]ode: |RET_|ERR_|returning 0x/;
+const sdk3Clue = new RegExp(String.raw`${sdk3Words.join('|')}|n server \d`);
+
+/** A record without any of these is decoded as `other`, with nothing but its message. */
+export const recordClues = [threadMark, ']: ', 'n server ', ...sdk3Words];
 
 function toolLine(line: string): ClientLine {
   const common = { message: line, codes: codesIn(line), lines: 1 };

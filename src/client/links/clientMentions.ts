@@ -26,13 +26,18 @@ export class ClientMentions {
   readonly keys = new Map<string, Mention>();
   private readonly logins: (Mention & { readonly time: number })[] = [];
 
+  /** @param hasKeys false saves reading the key of each failure in a piece */
+  constructor(private readonly hasKeys = true) {}
+
   /** @param wanted by row; 0 skips the row */
   addPiece(piece: ClientPiece, wanted?: Uint8Array): void {
     const matters = piece.samples.map(
       (sample) =>
         (sample.hsm !== undefined && !this.addresses.has(sample.hsm)) ||
-        (isFailedRecord(sample) && (sample.key !== undefined || isFailedLogin(sample))),
+        (isFailedRecord(sample) &&
+          ((this.hasKeys && sample.key !== undefined) || isFailedLogin(sample))),
     );
+    if (!matters.includes(true)) return;
     for (let row = 0; row < piece.length; row++) {
       if (matters[piece.kinds[row] ?? 0] !== true || wanted?.[row] === 0) continue;
       this.add(piece.sample(row), piece.lineNumber(row) - 1, piece.time(row), piece.key(row));

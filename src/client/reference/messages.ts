@@ -24,12 +24,14 @@ function isCommon({ tells }: ClientMessage): boolean {
   return tells === 'common';
 }
 
-/** A fast check for the longest fixed part of any message. */
+/** The longest fixed part of each message. */
+export const messageClues = parts.map(({ texts }) =>
+  texts.reduce((one, other) => (other.length > one.length ? other : one)),
+);
+
+/** A fast check for any message. */
 const anyMessage = new RegExp(
-  parts
-    .map(({ texts }) => texts.reduce((one, other) => (other.length > one.length ? other : one)))
-    .map((text) => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'))
-    .join('|'),
+  messageClues.map((text) => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')).join('|'),
 );
 
 /** Finds a known message anywhere in a line. */

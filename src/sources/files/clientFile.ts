@@ -1,23 +1,15 @@
-import * as l10n from '@vscode/l10n';
 import { openSync, statSync } from 'node:fs';
-import { damageNotes } from '../../audit/containers/notes/readingNotes';
+import { headLength } from '../../audit/containers/containers';
 import { hostSlicing, inSlices } from '../../audit/slices';
 import { ClientIndex, beginsClientLog, hasEvents } from '../../client/indexing/clientIndex';
 import type { ClientLog } from '../../client/clientLog';
-import type { ClientPiece } from '../../client/indexing/clientPiece';
-import { ClientReader } from '../../client/indexing/clientReader';
 import { looksLikeClientLog } from '../../client/lines/looksLikeClientLog';
 import { textOf } from '../../client/indexing/rowTexts';
 import { HumanError } from '../humanError';
+import { streamedClientLog } from './clientPieces';
 import { ReopenedBytes } from './fileBytes';
 import { FileText } from './fileText';
 import { openLog, type OpenedLog } from './openLog';
-
-/** Bytes read to detect a file's form. */
-const headBytes = 1 << 16;
-/** About 10 ms if no line is like another. */
-const pieceBytes = 1 << 18;
-const auditLine = /Opcode\s*: CN_/;
 
 /**
  * Indexes a client log. The text of a UTF-8 file stays on the disk; that of a compressed or UTF-16 file is kept.
@@ -43,9 +35,9 @@ export async function readClientLog(
     const index = new ClientIndex(opened.hasPlaces ? growingText(file) : undefined);
     const notes: string[] = [];
     try {
-      for await (const piece of clientPieces(opened, notes)) {
+      for await (const piece of streamedClientLog(opened).pieces(notes)) {
         index.add(piece);
-        progress?.(piece.offset + piece.bytes.length);
+        progress?.(piece.bytes.offset + piece.bytes.length);
         await hostSlicing.pause();
         signal.throwIfAborted();
       }
@@ -78,7 +70,7 @@ export async function isClientLog(
   { head, path }: OpenedLog,
   io: { open(path: string): Promise<OpenedLog> } | undefined,
 ): Promise<boolean> {
-  let text = textOf(head, 0, headBytes);
+  let text = textOf(head, 0, headLength);
   if (beginsClientLog(text)) return true;
   if (io === undefined || hasEvents(text)) return false;
   const again = await io.open(path);
@@ -95,46 +87,4 @@ export async function isClientLog(
     await again.close();
   }
   return false;
-}
-
-/**
- * The lines of a client log as they arrive. Memory does not grow with the file.
- *
- * @param notes receives, at the end, a sentence for each thing that could not be read
- * @throws a file system error, after all readable lines
- */
-export async function* clientPieces(
-  opened: OpenedLog,
-  notes: string[],
-): AsyncGenerator<ClientPiece, void, undefined> {
-  const reader = new ClientReader(textOf(opened.head, 0, headBytes), opened.mark);
-  let hasAuditEvents = false;
-  try {
-    for await (const chunk of opened.text()) {
-      for (let at = 0, end; at < chunk.length; at = end) {
-        // The reader copies bytes that begin within a line.
-        const most = chunk.subarray(at, at + pieceBytes);
-        end =
-          at + (most.length < pieceBytes ? most.length : most.lastIndexOf(0x0a) + 1 || most.length);
-        const piece = reader.read(chunk.subarray(at, end));
-        hasAuditEvents ||= piece.samples.some(
-          ({ kind, message }) => kind === 'other' && auditLine.test(message),
-        );
-        yield piece;
-      }
-    }
-  } catch (error) {
-    yield reader.end();
-    throw error;
-  }
-  yield reader.end();
-  // Tools print the responses of the HSM too, which look like the remains of audit events.
-  opened.reading.damages.delete('lines');
-  notes.push(...damageNotes(opened.reading));
-  if (hasAuditEvents)
-    notes.push(
-      l10n.t(
-        'This client log also contains audit events, which were read as plain lines. Move them to a file of their own.',
-      ),
-    );
 }

@@ -219,7 +219,7 @@ const ownLine = /^[ \t]*Opcode[ \t]*:/m;
 const ownTable = /^Time \(.{1,40}\) +Outcome +Opcode /m;
 
 /** Detects an unsupported format that may hold a log, in a file that matched no container. */
-function unsupportedFormat(head: Uint8Array): Damage | undefined {
+export function unsupportedFormat(head: Uint8Array): Damage | undefined {
   if (workbook.test(new TextDecoder('latin1').decode(head.subarray(0, 256)))) return 'workbook';
   const starts = (bytes: readonly number[]): boolean =>
     bytes.every((byte, at) => head[at] === byte);

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { gzipSync } from 'node:zlib';
 import { clientBatches } from '../../../src/cli/client/clientBatch';
 import { looksLikeClientLog } from '../../../src/client/lines/looksLikeClientLog';
+import { streamedClientLog } from '../../../src/sources/files/clientPieces';
 import { openLog } from '../../../src/sources/files/openLog';
 import { auditLogText } from '../../bench/fixtures/auditLog';
 import { clientRecord, connected } from '../../fixtures/clientLines';
@@ -115,7 +116,7 @@ describe('a client log', () => {
       await new Promise(() => undefined);
     }
     const opened = await openLog('-', { standardInput: pipe(), isOtherLog: looksLikeClientLog });
-    const { value } = await clientBatches(opened).next();
+    const { value } = await clientBatches(streamedClientLog(opened)).next();
     assert.equal(value?.length, 1);
   });
 

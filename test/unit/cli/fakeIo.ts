@@ -1,6 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
+import { openClientFile } from '../../../src/sources/files/clientPieces';
 import { openRawFile } from '../../../src/sources/files/indexedFile';
 import { openLog } from '../../../src/sources/files/openLog';
 import type { Io } from '../../../src/cli/io';
@@ -71,6 +72,10 @@ export async function runCommand(
             },
           }
         );
+      },
+      openClient(file, matchers) {
+        const source = openClientFile(written(file), matchers);
+        return source && { ...source, path: file };
       },
       filesOf(word) {
         const inside = Object.keys(files).filter((file) => file.startsWith(`${word}/`));

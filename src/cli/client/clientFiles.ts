@@ -1,0 +1,35 @@
+import { LineMatchers } from '../../client/indexing/lineMatcher';
+import { isClientLog } from '../../sources/files/clientFile';
+import { streamedClientLog } from '../../sources/files/clientPieces';
+import type { OpenedLog } from '../../sources/files/openLog';
+import type { Io } from '../io';
+import { clientBatches, type ClientBatch } from './clientBatch';
+
+/** Reads the client logs of one command, which share their patterns. Other files give undefined. */
+export class ClientFiles {
+  /** False after a file that could not be read in place: the next one is probably like it. */
+  private isLikely = true;
+  private readonly matchers = new LineMatchers();
+
+  constructor(private readonly io: Pick<Io, 'open' | 'openClient'>) {}
+
+  /** A shortcut before the form is detected: ruling out audit events takes longer than reading a small file. */
+  ifLikely(file: string): AsyncIterable<ClientBatch> | undefined {
+    return this.isLikely ? this.inPlace(file) : undefined;
+  }
+
+  private inPlace(file: string): AsyncIterable<ClientBatch> | undefined {
+    const source = this.io.openClient?.(file, this.matchers);
+    this.isLikely = source !== undefined;
+    return source && clientBatches(source);
+  }
+
+  async batches(
+    opened: OpenedLog,
+    isOnce: boolean,
+  ): Promise<AsyncIterable<ClientBatch> | undefined> {
+    if (!(await isClientLog(opened, isOnce ? undefined : this.io))) return undefined;
+    const inPlace = opened.hasPlaces && !isOnce ? this.inPlace(opened.path) : undefined;
+    return inPlace ?? clientBatches(streamedClientLog(opened, this.matchers));
+  }
+}

@@ -1,0 +1,83 @@
+import type { LogBytes } from '../../audit/scan/logBytes';
+import type { LineMatcher, MatchedLines } from '../../client/indexing/lineMatcher';
+import { maxPatternLength, type LinePattern } from '../../client/indexing/linePattern';
+import type { FilePart } from './fileParts';
+import type { PartJob } from './partJob';
+
+/** Bytes of a client log, and their lines if the matcher could take them. */
+interface Block<Lines = MatchedLines> extends FilePart {
+  readonly lines: Lines | undefined;
+}
+
+/** A worker sends each pattern once, and then its number. */
+interface PartMessage {
+  readonly blocks: readonly Block<
+    Omit<MatchedLines, 'patterns'> & { readonly patterns: number[] }
+  >[];
+  readonly news: readonly LinePattern[];
+  /** The number of the first of `news`. */
+  readonly first: number;
+}
+
+/** Numbering starts again after this many patterns, so that memory stays bounded. */
+const maxSent = 1 << 14;
+
+/** Matches the parts of a client log, which are read straight into the matcher's memory. */
+export function clientJob(matcher: LineMatcher): PartJob<readonly Block[], PartMessage> {
+  const lineEnd = matcher.form.lineEnd.charCodeAt(0);
+  const read = (log: LogBytes, from: number, to: number): Uint8Array => {
+    const bytes = matcher.source.subarray(0, to - from);
+    log.fill(bytes, from);
+    return bytes;
+  };
+  const sent = new Map<LinePattern, number>();
+  return {
+    worker: 'clientWorker.js',
+    setup: matcher.form,
+    smallestForWorkers: 1 << 28,
+    // A long line may be cut: `ClientReader` joins it again.
+    partStart: (log, from, to) =>
+      from + read(log, from, Math.min(to, from + maxPatternLength)).indexOf(lineEnd) + 1,
+    *index(log, part) {
+      const blocks: Block[] = [];
+      for (let from = part.from, to; from < part.to; from = to) {
+        const bytes = read(log, from, part.to);
+        to = from + (bytes.lastIndexOf(lineEnd) + 1 || bytes.length);
+        blocks.push({ from, to, lines: matcher.match(bytes.subarray(0, to - from)) });
+        yield;
+      }
+      return blocks;
+    },
+    send(part) {
+      if (sent.size > maxSent) sent.clear();
+      const first = sent.size;
+      const news: LinePattern[] = [];
+      const numberOf = (pattern: LinePattern): number => {
+        let number = sent.get(pattern);
+        if (number === undefined) sent.set(pattern, (number = first + news.push(pattern) - 1));
+        return number;
+      };
+      const blocks = part.map(({ lines, ...block }) => ({
+        ...block,
+        lines: lines && { ...lines, patterns: lines.patterns.map(numberOf) },
+      }));
+      const buffers = part.flatMap(({ lines }) => lines?.columns.times.buffer ?? []);
+      return { message: { blocks, news, first }, buffers };
+    },
+    receiver() {
+      let known: readonly LinePattern[] = [];
+      const patternOf = (number: number): LinePattern => {
+        const pattern = known[number];
+        if (pattern === undefined) throw new RangeError(`no pattern ${number}`);
+        return pattern;
+      };
+      return ({ blocks, news, first }) => {
+        known = known.slice(0, first).concat(news);
+        return blocks.map(({ lines, ...block }) => ({
+          ...block,
+          lines: lines && { ...lines, patterns: lines.patterns.map(patternOf) },
+        }));
+      };
+    },
+  };
+}

@@ -1,0 +1,154 @@
+import * as l10n from '@vscode/l10n';
+import { openSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import { headLength } from '../../audit/containers/containers';
+import { damageNotes } from '../../audit/containers/notes/readingNotes';
+import { beginsClientLog } from '../../client/indexing/clientIndex';
+import type { ClientPiece } from '../../client/indexing/clientPiece';
+import { ClientReader } from '../../client/indexing/clientReader';
+import type { LineMatcher, LineMatchers } from '../../client/indexing/lineMatcher';
+import { PieceBytes } from '../../client/indexing/pieceBytes';
+import { textOf } from '../../client/indexing/rowTexts';
+import { clientJob } from './clientParts';
+import { ReopenedBytes } from './fileBytes';
+import { FileIndexer, type IndexingOptions } from './fileIndexer';
+import { isGzip } from './gunzip';
+import { unsupportedFormat, type OpenedLog } from './openLog';
+import { changedEncoding, textEncoding, utf16Start } from './textEncoding';
+
+/** About 10 ms if no line is like another. */
+const pieceBytes = 1 << 18;
+/** More would only wait for the thread that takes their lines. */
+const maxWorkers = 3;
+const partsAhead = 6;
+const auditLine = /Opcode\s*: CN_/;
+
+/** An open client log. */
+export interface ClientSource extends Pick<OpenedLog, 'path' | 'hasPlaces'> {
+  /**
+   * Its lines in order. Memory does not grow with the file. Can be iterated once.
+   * @param notes receives a sentence for each thing that could not be read
+   * @throws a file system error, after all readable lines
+   */
+  pieces(notes: string[]): AsyncIterable<ClientPiece>;
+}
+
+/** Reads a client log as it arrives, from a pipe or in any encoding. */
+export function streamedClientLog(opened: OpenedLog, matchers?: LineMatchers): ClientSource {
+  const { path, hasPlaces, head, mark, reading } = opened;
+  const reader = new ClientReader(textOf(head, 0, headLength), mark, matchers);
+  async function* pieces(notes: string[]): AsyncGenerator<ClientPiece, void, undefined> {
+    for await (const chunk of opened.text()) yield* piecesOf(chunk, reader);
+    // Tools print the responses of the HSM too, which look like the remains of audit events.
+    reading.damages.delete('lines');
+    notes.push(...damageNotes(reading));
+  }
+  return { path, hasPlaces, pieces: (notes) => completed(pieces(notes), reader, notes) };
+}
+
+/**
+ * Opens a UTF-8 file that begins as a client log. It is read in place, and in threads if it is large.
+ * @returns undefined for any other file
+ * @throws a file system error
+ */
+export function openClientFile(
+  path: string,
+  matchers: LineMatchers,
+  options?: Partial<IndexingOptions>,
+): ClientSource | undefined {
+  const file = new ReopenedBytes(openSync(path, 'r'), path);
+  let source: ClientSource | undefined;
+  try {
+    const head = file.head(headLength);
+    const { name, mark } = textEncoding(head);
+    if (name !== 'utf-8' || isGzip(head) || head.includes(0)) return undefined;
+    const text = textOf(head, mark);
+    if (!beginsClientLog(text) || (unsupportedFormat(head) ?? 'lines') !== 'lines')
+      return undefined;
+    const reader = new ClientReader(text, mark, matchers);
+    async function* pieces(): AsyncGenerator<ClientPiece, void, undefined> {
+      try {
+        // A caller that only looks at the beginning starts no threads.
+        yield reader.read(head.subarray(mark));
+        if (file.size > head.length)
+          yield* afterHead(file, reader, matchers.of(reader.form), options);
+      } finally {
+        file.close();
+      }
+    }
+    source = { path, hasPlaces: true, pieces: (notes) => completed(pieces(), reader, notes) };
+    return source;
+  } finally {
+    if (source === undefined) file.close();
+  }
+}
+
+async function* afterHead(
+  file: ReopenedBytes,
+  reader: ClientReader,
+  matcher: LineMatcher,
+  options: Partial<IndexingOptions> | undefined,
+): AsyncGenerator<ClientPiece, void, undefined> {
+  const indexer = new FileIndexer(clientJob(matcher), file.descriptor, reader.rewind(), file.size, {
+    workers: Math.min(availableParallelism() - 1, maxWorkers),
+    ahead: partsAhead,
+    ...options,
+  });
+  for await (const blocks of indexer.inOrder()) {
+    for (const { from, to, lines } of blocks) {
+      const bytes = new PieceBytes(file, from, to - from);
+      // A line with a zero byte has no pattern, and may be the start of UTF-16.
+      if (lines?.texts.some((text) => text.includes('\0')) === false && !reader.isWaiting) {
+        yield reader.readMatched(bytes, lines);
+        continue;
+      }
+      const chunk = bytes.slice();
+      const wide = chunk.includes(0)
+        ? utf16Start(Buffer.from(chunk).toString('latin1'))
+        : undefined;
+      yield* piecesOf(chunk.subarray(0, wide), reader);
+      if (wide !== undefined) throw changedEncoding(from + wide);
+    }
+  }
+}
+
+function* piecesOf(
+  chunk: Uint8Array,
+  reader: ClientReader,
+): Generator<ClientPiece, void, undefined> {
+  for (let at = 0, end; at < chunk.length; at = end) {
+    // The reader copies bytes that begin within a line, so that line is completed first.
+    const most = chunk.subarray(at, at + pieceBytes);
+    end =
+      at + ((reader.isWaiting ? most.indexOf(0x0a) : most.lastIndexOf(0x0a)) + 1 || most.length);
+    if (!reader.isWaiting && most.length < pieceBytes) end = chunk.length;
+    yield reader.read(chunk.subarray(at, end));
+  }
+}
+
+/** Adds the last line, even after an error, and notes audit events among the lines. */
+async function* completed(
+  pieces: AsyncIterable<ClientPiece>,
+  reader: ClientReader,
+  notes: string[],
+): AsyncGenerator<ClientPiece, void, undefined> {
+  let hasAuditEvents = false;
+  try {
+    for await (const piece of pieces) {
+      hasAuditEvents ||= piece.samples.some(
+        ({ kind, message }) => kind === 'other' && auditLine.test(message),
+      );
+      yield piece;
+    }
+  } catch (error) {
+    yield reader.end();
+    throw error;
+  }
+  if (reader.isWaiting) yield reader.end();
+  if (hasAuditEvents)
+    notes.push(
+      l10n.t(
+        'This client log also contains audit events, which were read as plain lines. Move them to a file of their own.',
+      ),
+    );
+}
