@@ -41,6 +41,11 @@ export class ByteQueue {
     return this.rest.subarray(0, most);
   }
 
+  /** Like `some`, but never waits. */
+  buffered(most: number): Uint8Array {
+    return this.rest.subarray(0, most);
+  }
+
   take(count: number): void {
     this.rest = this.rest.subarray(count);
     this.taken += count;

@@ -117,11 +117,9 @@ function* piecesOf(
   reader: ClientReader,
 ): Generator<ClientPiece, void, undefined> {
   for (let at = 0, end; at < chunk.length; at = end) {
-    // The reader copies bytes that begin within a line, so that line is completed first.
+    // The reader copies bytes that begin within a line.
     const most = chunk.subarray(at, at + pieceBytes);
-    end =
-      at + ((reader.isWaiting ? most.indexOf(0x0a) : most.lastIndexOf(0x0a)) + 1 || most.length);
-    if (!reader.isWaiting && most.length < pieceBytes) end = chunk.length;
+    end = at + (most.length < pieceBytes ? most.length : most.lastIndexOf(0x0a) + 1 || most.length);
     yield reader.read(chunk.subarray(at, end));
   }
 }
