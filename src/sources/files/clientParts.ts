@@ -34,7 +34,6 @@ export function clientJob(matcher: LineMatcher): PartJob<readonly Block[], PartM
   return {
     worker: 'clientWorker.js',
     setup: matcher.form,
-    smallestForWorkers: 1 << 28,
     // A long line may be cut: `ClientReader` joins it again.
     partStart: (log, from, to) =>
       from + read(log, from, Math.min(to, from + maxPatternLength)).indexOf(lineEnd) + 1,

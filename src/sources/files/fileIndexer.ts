@@ -10,6 +10,8 @@ import { Counter, takePart, type PartJob, type WorkerTask } from './partJob';
 const partSize = 1 << 23;
 /** The first part is small, so that the first thousand events appear immediately. */
 const firstSize = 400_000;
+/** A smaller file is indexed before a worker could start. */
+const smallestForWorkers = 100_000_000;
 /** How long to work before yielding to the event loop. */
 const sliceMs = 8;
 
@@ -107,7 +109,7 @@ export class FileIndexer<Part, Message> {
 
   private get isWorthWorkers(): boolean {
     const { from, to, size } = this.plan;
-    const isLong = to - from >= this.job.smallestForWorkers || size < partSize;
+    const isLong = to - from >= smallestForWorkers || size < partSize;
     return isLong && existsSync(this.workerProgram);
   }
 

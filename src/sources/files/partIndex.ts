@@ -35,7 +35,6 @@ export function auditJob(module = compiledScan()): PartJob<IndexedPart, PartMess
   return {
     worker: 'indexWorker.js',
     setup: module,
-    smallestForWorkers: 1 << 24,
     partStart: certainStart,
     index: (log, part) => indexPart(log, part, scanner, vocabulary),
     send: ({ part, pieces, lines }) => ({

@@ -8,8 +8,6 @@ export interface PartJob<Part, Message> {
   /** The file name of the worker's program, and what it needs to create the same job. */
   readonly worker: string;
   readonly setup: object;
-  /** A file of fewer bytes is indexed before a worker could help. */
-  readonly smallestForWorkers: number;
   readonly partStart: PartStart;
   index(log: LogBytes, part: FilePart): Generator<undefined, Part, undefined>;
   /** Packs a part in a worker. */
