@@ -42,7 +42,7 @@ const benches = [
     what: 'decode, summary and check of logs in many forms, beside wc, awk and gzip',
     bundles: true,
   },
-  { name: 'client', what: 'summary and decode of a 1 GB client log beside wc', bundles: true },
+  { name: 'client', what: 'summary and decode of client logs beside wc and awk', bundles: true },
   {
     name: 'editor',
     what: 'the language features in the extension host, on 50 MB',

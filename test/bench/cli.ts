@@ -1,17 +1,17 @@
 /** Times the command line end to end against alternative tools. */
-import { mkdtempSync, rmSync, statSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import { defaultColumns } from '../../src/audit/decoded/decodedColumns';
+import { type Comparison, printComparisons } from './comparisons';
 import { writeCliInputs, type CliInputs } from './fixtures/cliInputs';
 import { lnavOptions } from './lnav';
-import { amount, mediansInTurn } from './measure';
-import { countWords, printReport, runBench, timeWords, type Figure } from './report';
+import { amount } from './measure';
+import { countWords, runBench } from './report';
 import { runProcess } from './wholeProcess';
 
 const size = amount(50_000_000, 100_000);
 const smallFiles = amount(5000, 20);
-const rounds = 5;
 
 /** An awk one-liner that prints time, sequence, opcode, response and user. */
 const awkColumns =
@@ -19,18 +19,6 @@ const awkColumns =
 
 /** A table that needs no replay. */
 const withoutSender = defaultColumns.filter((column) => column !== 'by').join();
-
-/** Shell commands to compare. */
-interface Comparison {
-  readonly ours: string;
-  readonly theirs?: string;
-  /** The goal as a maximum ratio to the alternative. */
-  readonly most?: number;
-  /** The goal as a time. */
-  readonly maxMs?: number;
-  /** The goal as a minimum rate over a file, in MB/s. */
-  readonly rate?: { readonly of: string; readonly least: number };
-}
 
 function comparisons(input: CliInputs, folder: string): readonly Comparison[] {
   const awk = `awk '${awkColumns}' ${input.log}`;
@@ -72,57 +60,15 @@ function comparisons(input: CliInputs, folder: string): readonly Comparison[] {
 }
 
 function cliBench(): void {
-  const program = process.argv[2];
-  const cli =
-    program === undefined
-      ? path.join(__dirname, '../../src/cli/main.js')
-      : path.join(program, 'cli.js');
   const folder = mkdtempSync(path.join(tmpdir(), 'cloudhsm-bench-'));
   try {
     const inputs = writeCliInputs(folder, size, smallFiles);
     const compared = comparisons(inputs, folder);
-    // `check` exits with 1 if it has findings.
-    const run = (script: string): number =>
-      runProcess('sh', [
-        '-c',
-        `{ ${script.replace('cloudhsm-logs', `'${process.execPath}' '${cli}'`)}; } > /dev/null || [ $? = 1 ]`,
-      ])!.ms;
-    const scripts = compared.flatMap(({ ours, theirs = [] }) => [`cloudhsm-logs ${ours}`, theirs]);
-    const ms = mediansInTurn<string>(
-      Object.fromEntries(scripts.flat().map((script) => [script, () => run(script)])),
-      rounds,
-    );
-    const shown = (script: string): string =>
-      `\`${script.replaceAll(`${folder}/`, '').replace(awkColumns, '…')}\``;
-    printReport(
+    printComparisons(
       'Command line',
-      [
-        `audit.log: ${countWords(inputs.bytes)} bytes, ${countWords(inputs.events)} events; large.*: 20 times as much; whole processes, output to /dev/null, medians of ${rounds} runs in turn.`,
-      ],
-      compared.map(({ ours, theirs, most, maxMs, rate }): Figure => {
-        const its = ms[`cloudhsm-logs ${ours}`]!;
-        const beside = theirs === undefined ? undefined : ms[theirs]!;
-        const pace = rate && statSync(rate.of).size / 1000 / its;
-        return {
-          what: shown(ours),
-          measured: timeWords(its) + (pace === undefined ? '' : ` (${countWords(pace)} MB/s)`),
-          ...(theirs !== undefined &&
-            beside !== undefined && {
-              beside: { what: shown(theirs), measured: timeWords(beside), ratio: its / beside },
-            }),
-          ...(most !== undefined &&
-            beside !== undefined && {
-              goal: { words: `at most ${most} times`, met: its <= most * beside },
-            }),
-          ...(maxMs !== undefined && {
-            goal: { words: `at most ${timeWords(maxMs)}`, met: its <= maxMs },
-          }),
-          ...(rate &&
-            pace !== undefined && {
-              goal: { words: `at least ${rate.least} MB/s`, met: pace >= rate.least },
-            }),
-        };
-      }),
+      `audit.log: ${countWords(inputs.bytes)} bytes, ${countWords(inputs.events)} events; large.*: 20 times as much`,
+      compared,
+      folder,
     );
   } finally {
     rmSync(folder, { recursive: true, force: true });

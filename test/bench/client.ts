@@ -1,92 +1,101 @@
-/** Times the command line end to end on a 1 GB client log, against `wc -l`. */
-import {
-  appendFileSync,
-  mkdtempSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
+/** Times the command line end to end on client logs, against the goals for audit logs. */
+import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import { clientLogLines, containerLines } from '../fixtures/clientLines';
-import { amount, mediansInTurn } from './measure';
-import { countWords, printReport, runBench, timeWords, type Figure } from './report';
+import { printComparisons, type Comparison } from './comparisons';
+import { amount } from './measure';
+import { countWords, runBench } from './report';
 import { runProcess } from './wholeProcess';
 
-const size = amount(1_000_000_000, 100_000);
-/** The file repeats one part ten times, too few for a unique line to be learned. */
+const size = amount(50_000_000, 50_000);
+/** A large log repeats twice that size ten times, too few for a unique line to be learned. */
 const copies = 10;
-const rounds = 1;
-const commands = ['summary', 'decode --format ndjson', 'decode --format csv', 'decode'];
+const smallFiles = amount(5000, 10);
+const smallLines = 20;
+const formats = ['ndjson', 'csv', 'table'];
 
-/** @returns the number of lines */
-function writeLog(file: string, log: Iterator<string, never>): number {
-  let lines = 0;
-  for (let bytes = 0; bytes < size / copies; lines += 100) {
-    const text = Array.from({ length: 100 }, () => `${log.next().value}\n`).join('');
-    appendFileSync(file, text);
-    bytes += text.length;
-  }
-  const part = readFileSync(file);
-  for (let copy = 1; copy < copies; copy++) appendFileSync(file, part);
-  return lines * copies;
+type Lines = Iterator<string, never>;
+
+function take(log: Lines): string[] {
+  const lines = [];
+  for (let bytes = 0; bytes < size; bytes += lines.at(-1)!.length)
+    lines.push(`${log.next().value}\n`);
+  return lines;
 }
 
-function clientBench(title: string, generated: Iterator<string, never>): void {
-  const cli = path.join(process.argv[2] ?? 'dist', 'cli.js');
+function largeLog(file: string, log: Lines): Comparison[] {
+  const part = Buffer.from(take(log).join('') + take(log).join(''));
+  for (let copy = 0; copy < copies; copy++) appendFileSync(file, part);
+  const theirs = `wc -l ${file}`;
+  return [
+    { ours: `summary ${file}`, theirs, most: 3 },
+    ...formats.map((format) => ({
+      ours: `decode --format ${format} ${file}`,
+      theirs,
+      rate: { of: file, least: 500 },
+    })),
+  ];
+}
+
+function compressedLog(file: string): Comparison {
+  runProcess('gzip', ['-k', file]);
+  return { ours: `summary ${file}.gz`, theirs: `gzip -dc ${file}.gz | wc -l`, most: 1 };
+}
+
+function smallerLogs(folder: string, lines: readonly string[]): Comparison[] {
+  const write = (name: string, some: readonly string[]): string => {
+    writeFileSync(path.join(folder, name), some.join(''));
+    return path.join(folder, name);
+  };
+  const log = write('debug.log', lines);
+  const halves = [0, 1].map((half) =>
+    write(
+      `half-${half}.log`,
+      lines.filter((_, at) => at % 2 === half),
+    ),
+  );
+  const letters = write(
+    'letters.log',
+    lines.map((line) => line.replace('app:', 'größe:')),
+  );
+  mkdirSync(path.join(folder, 'small'));
+  for (let file = 0; file < smallFiles; file++)
+    write(`small/${file}.log`, lines.slice(file * smallLines, (file + 1) * smallLines));
+  const theirs = `awk '{print $1, $2, $3, $4, $5}' ${log}`;
+  return [
+    { ours: `summary ${log}`, theirs, most: 1 },
+    ...formats.map((format) => ({
+      ours: `decode --format ${format} ${log}`,
+      theirs,
+      most: format === 'ndjson' ? 1 : 1.5,
+    })),
+    { ours: `summary ${letters}`, theirs: `cloudhsm-logs summary ${log}`, most: 1.5 },
+    {
+      ours: `decode --format csv ${halves.join(' ')}`,
+      theirs: `cloudhsm-logs decode --format csv ${log}`,
+      most: 2,
+    },
+    { ours: `summary ${folder}/small`, theirs: `wc -l ${folder}/small/*`, maxMs: 1000 },
+  ];
+}
+
+runBench(() => {
   const folder = mkdtempSync(path.join(tmpdir(), 'cloudhsm-bench-'));
   try {
-    const log = path.join(folder, 'client.log');
-    const lines = writeLog(log, generated);
-    const bytes = statSync(log).size;
-    const peak = path.join(folder, 'peak');
-    writeFileSync(
-      `${peak}.js`,
-      `process.on('exit', () => require('fs').writeFileSync('${peak}', String(process.resourceUsage().maxRSS)));`,
-    );
-    const peakKb = new Map<string, number>();
-    const run = (command: string): number => {
-      const { ms } = runProcess('sh', [
-        '-c',
-        `'${process.execPath}' -r '${peak}.js' '${cli}' ${command} '${log}' > /dev/null`,
-      ])!;
-      peakKb.set(command, Number(readFileSync(peak, 'utf8')));
-      return ms;
-    };
-    const ms = mediansInTurn<string>(
-      {
-        wc: () => runProcess('wc', ['-l', log])!.ms,
-        ...Object.fromEntries(commands.map((command) => [command, () => run(command)])),
-      },
-      rounds,
-    );
-    printReport(
-      title,
+    const large = path.join(folder, 'large-debug.log');
+    printComparisons(
+      'Client logs',
+      `debug.log: ${countWords(size)} bytes; large-*: ${2 * copies} times as much; small: ${countWords(smallFiles)} files of ${smallLines} lines`,
       [
-        `${countWords(bytes)} bytes, ${countWords(lines)} lines; output to /dev/null, one run each.`,
+        ...largeLog(large, clientLogLines(1)),
+        ...largeLog(path.join(folder, 'large-container.log'), containerLines(1)),
+        compressedLog(large),
+        ...smallerLogs(folder, take(clientLogLines(1))),
       ],
-      commands.map((command): Figure => {
-        const own = ms[command]!;
-        const rate = bytes / 1000 / own;
-        const ratio = own / ms.wc!;
-        return {
-          what: `\`${command}\``,
-          measured: `${timeWords(own)} (${countWords(rate)} MB/s), ${countWords(peakKb.get(command)! / 1024)} MB of memory`,
-          beside: { what: '`wc -l`', measured: timeWords(ms.wc!), ratio },
-          goal:
-            command === 'summary'
-              ? { words: 'at most 3 times', met: ratio <= 3 }
-              : { words: 'at least 500 MB/s', met: rate >= 500 },
-        };
-      }),
+      folder,
     );
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
-}
-
-runBench(() => {
-  clientBench('A debug log of the client', clientLogLines(1));
-  clientBench('The output of a container', containerLines(1));
 });

@@ -1,0 +1,74 @@
+import { statSync } from 'node:fs';
+import * as path from 'node:path';
+import { mediansInTurn } from './measure';
+import { countWords, printReport, timeWords, type Figure } from './report';
+import { runProcess } from './wholeProcess';
+
+const rounds = 5;
+
+/** Shell commands to compare. */
+export interface Comparison {
+  readonly ours: string;
+  readonly theirs?: string;
+  /** The goal as a maximum ratio to the alternative. */
+  readonly most?: number;
+  /** The goal as a time. */
+  readonly maxMs?: number;
+  /** The goal as a minimum rate over a file, in MB/s. */
+  readonly rate?: { readonly of: string; readonly least: number };
+}
+
+/** Times whole processes in turn, and prints each beside its alternative and its goal. */
+export function printComparisons(
+  title: string,
+  inputs: string,
+  compared: readonly Comparison[],
+  folder: string,
+): void {
+  const program = process.argv[2];
+  const cli =
+    program === undefined
+      ? path.join(__dirname, '../../src/cli/main.js')
+      : path.join(program, 'cli.js');
+  // `check` exits with 1 if it has findings.
+  const run = (script: string): number =>
+    runProcess('sh', [
+      '-c',
+      `{ ${script.replace('cloudhsm-logs', `'${process.execPath}' '${cli}'`)}; } > /dev/null || [ $? = 1 ]`,
+    ])!.ms;
+  const scripts = compared.flatMap(({ ours, theirs = [] }) => [`cloudhsm-logs ${ours}`, theirs]);
+  const ms = mediansInTurn<string>(
+    Object.fromEntries(scripts.flat().map((script) => [script, () => run(script)])),
+    rounds,
+  );
+  const shown = (script: string): string =>
+    `\`${script.replaceAll(`${folder}/`, '').replace(/(?<=^awk ')[^']+/, '…')}\``;
+  printReport(
+    title,
+    [`${inputs}; whole processes, output to /dev/null, medians of ${rounds} runs in turn.`],
+    compared.map(({ ours, theirs, most, maxMs, rate }): Figure => {
+      const its = ms[`cloudhsm-logs ${ours}`]!;
+      const beside = theirs === undefined ? undefined : ms[theirs]!;
+      const pace = rate && statSync(rate.of).size / 1000 / its;
+      return {
+        what: shown(ours),
+        measured: timeWords(its) + (pace === undefined ? '' : ` (${countWords(pace)} MB/s)`),
+        ...(theirs !== undefined &&
+          beside !== undefined && {
+            beside: { what: shown(theirs), measured: timeWords(beside), ratio: its / beside },
+          }),
+        ...(most !== undefined &&
+          beside !== undefined && {
+            goal: { words: `at most ${most} times`, met: its <= most * beside },
+          }),
+        ...(maxMs !== undefined && {
+          goal: { words: `at most ${timeWords(maxMs)}`, met: its <= maxMs },
+        }),
+        ...(rate &&
+          pace !== undefined && {
+            goal: { words: `at least ${rate.least} MB/s`, met: pace >= rate.least },
+          }),
+      };
+    }),
+  );
+}
