@@ -13,6 +13,7 @@ import { ClientReader } from '../../../src/client/indexing/clientReader';
 import { matchingClientRows } from '../../../src/client/clientSearch';
 import { decodeClientLines } from '../../../src/client/lines/decodeClientLine';
 import { explanationOf } from '../../../src/client/lines/describeClientLine';
+import { clientMessages } from '../../../src/client/reference/messages';
 import {
   clientLogLines,
   clientRecord,
@@ -40,6 +41,39 @@ const delicate = [
   'HSM_PASSWORD=12345678',
 ];
 
+/** Application lines of random words, with or without something that gives them a meaning. */
+function wordyLines(): string[] {
+  const random = seededRandom(2);
+  const word = () =>
+    Array.from({ length: 6 }, () => String.fromCharCode(random.integer(35, 126))).join('');
+  const middles = [
+    ...clientMessages.map(({ name }) => name.replaceAll('…', 'x')),
+    ...[
+      'PassWord=hunter22',
+      '-P hunter22',
+      '-p hunter22',
+      '-p\thunter22',
+      "'-p', 'hunter22'",
+      'PIN a:hunter22',
+    ],
+    ...[
+      'createUser CU a hunter22',
+      'CKR_DEVICE_ERROR',
+      'CK\u001b[0mR_DEVICE_ERROR',
+      'Response Code: 163',
+    ],
+    ...['cloudhsm.jce.jni.exception.Some:', '', '"', '\\', '\t', '\u007f', 'ö'],
+  ];
+  return Array.from({ length: 12 }, () => [
+    ...middles.map((middle) => `${word()} ${middle} ${word()}`),
+    ...middles.map((middle) => `${word()} ${'x'.repeat(middle.length)} ${word()}`),
+    ...[` ${word()}`, `${word()} `, `${word()}\r`, `${word()} `.repeat(50) + word()],
+    `Mar 12 03:12:07 host app[812]: ${word()}`,
+    `EVENTS\t1773285127140\tone\r${word()}`,
+    `${word()} on server 0(10.0.1.10)`,
+  ]).flat();
+}
+
 function someLines(): string[] {
   const random = seededRandom(1);
   const logs = [clientLogLines(1), containerLines(1)];
@@ -60,7 +94,7 @@ function someLines(): string[] {
 }
 
 describe('client lines that are recognised by a pattern', () => {
-  const lines = someLines();
+  const lines = [...someLines(), ...wordyLines()];
   const text = `${lines.join('\n')}\n`;
 
   const zone = process.env.TZ;
@@ -112,6 +146,23 @@ describe('client lines that are recognised by a pattern', () => {
     assert.ok(all.every((line, row) => line.includes(log.samples[log.kinds[row]!]!.level!)));
   });
 
+  it('have the time of the decoder on any date', () => {
+    const two = (number: number) => String(number).padStart(2, '0');
+    const dated = [2000, 2023, 2024, 2099, 2100].flatMap((year) =>
+      Array.from({ length: 14 * 33 }, (_, at) =>
+        clientRecord({
+          time: `${year}-${two(at % 14)}-${two(at % 33)}T${two(at % 25)}:${two(at % 61)}:07.140Z`,
+        }),
+      ),
+    );
+    const log = atOnce(clientLogOf(dated.join('\n')));
+    assert.ok(dated.filter((_, row) => log.pattern(row) !== undefined).length > 1000);
+    assert.deepEqual(
+      [...log.times],
+      dated.map((line) => (decodeClientLines(line)[0]?.time ?? NaN) * 1000),
+    );
+  });
+
   it('keep their own codes when earlier lines repeat one', () => {
     const line = (last: number) =>
       clientRecord({ message: `Response Code: 1, Response Code: 2, Response Code: ${last}` });
@@ -150,6 +201,7 @@ describe('client lines that are recognised by a pattern', () => {
   })) {
     it(`are printed in ${name} as each is alone`, async () => {
       const piece = new ClientReader(text, 9_999_700_000).read(Buffer.from(text));
+      assert.notEqual(piece.pattern(piece.length - 5), undefined);
       const batch = new ClientBatch(piece, { path: 'größe 1.log', hasPlaces: true }, NaN);
       let written = '';
       const write = (part: string | Uint8Array) => {
