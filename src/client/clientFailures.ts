@@ -98,10 +98,22 @@ export class ClientFailures {
 
   /** @param wanted by row; 0 skips the row */
   addPiece(piece: ClientPiece, wanted?: Uint8Array): void {
-    this.addRows(piece, piece.samples.map(roleOf), wanted);
-    // A line that is not decoded would keep its piece in memory.
-    for (const failure of this.found.values()) decoded(failure);
-    for (const { uncounted } of this.tries.values()) if (uncounted) placed(uncounted);
+    try {
+      this.addRows(piece, piece.samples.map(roleOf), wanted);
+      // A line that is not decoded would keep its piece in memory.
+      this.forEachKept(placed);
+    } catch (error) {
+      this.forEachKept(withoutText);
+      throw error;
+    }
+  }
+
+  private forEachKept(visit: (seen: SeenLine) => void): void {
+    for (const { first, last, result, connected } of this.found.values())
+      for (const seen of [first, last, result, connected])
+        if (seen?.piece !== undefined) visit(seen);
+    for (const { uncounted } of this.tries.values())
+      if (uncounted?.piece !== undefined) visit(uncounted);
   }
 
   /** In the order of their first lines. */
@@ -210,6 +222,21 @@ function placed(seen: SeenLine): PlacedLine {
   seen.line = seen.piece?.line(seen.row) ?? seen.line;
   seen.piece = undefined;
   return { line: seen.line, at: seen.at };
+}
+
+/** Keeps what is known of a line whose file was truncated: its time and words, but not its numbers. */
+function withoutText(seen: SeenLine): void {
+  const { line, piece, row } = seen;
+  const time = piece?.time(row);
+  const printedTime = time === undefined ? undefined : new Date(time).toISOString();
+  seen.line = {
+    ...line,
+    time,
+    printedTime,
+    key: undefined,
+    message: line.message.replace(/\b\d\w*/g, '…'),
+  };
+  seen.piece = undefined;
 }
 
 function decoded({ first, last, count, result, connected }: Counted): ClientFailure {

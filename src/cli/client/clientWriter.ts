@@ -2,6 +2,7 @@ import type { EventWriter } from '../../audit/print/eventWriter';
 import { ClientMemory } from '../../client/indexing/clientMemory';
 import { maxPatternLength, type LinePattern } from '../../client/indexing/linePattern';
 import { lineTemplate, maxPrintedLength } from '../../client/indexing/lineTemplate';
+import { replacedFileError } from '../../sources/files/fileBytes';
 import type { Format } from '../decode/format';
 import type { ClientBatch } from './clientBatch';
 
@@ -73,7 +74,8 @@ export class ClientWriter {
       patterns,
       columns,
     } = batch.piece;
-    const { kinds, starts, lines, times } = columns;
+    const { kinds, starts, lengths, lines, times } = columns;
+    const lineEnd = batch.piece.form.lineEnd.charCodeAt(0);
     const { templates, to: end, shift } = this.load(batch, from, to);
     for (let next = from; next < to; next++) {
       const row = batch.rowInPiece(next);
@@ -87,15 +89,21 @@ export class ClientWriter {
       if (templates[kind] === unknown && pattern !== undefined)
         templates[kind] = this.templateOf(pattern, batch);
       const template = templates[kind] ?? none;
-      if (template < 0) this.add(this.format.client(batch.client(next)));
-      else
-        this.at = print(
-          template,
-          start + shift,
-          firstLine + (lines[row] ?? 0),
-          offset + start,
-          this.at,
-        );
+      if (template < 0) {
+        this.add(this.format.client(batch.client(next)));
+        continue;
+      }
+      // A log may be rewritten while a pager waits, and a template copies bytes unseen.
+      if (source[start + shift + (lengths[row] ?? 0)] !== lineEnd)
+        throw replacedFileError(batch.file.path);
+
+      this.at = print(
+        template,
+        start + shift,
+        firstLine + (lines[row] ?? 0),
+        offset + start,
+        this.at,
+      );
     }
     return to;
   }

@@ -65,6 +65,8 @@ export function openClientFile(
     const text = textOf(head, mark);
     if (!beginsClientLog(text) || (unsupportedFormat(head) ?? 'lines') !== 'lines')
       return undefined;
+    // A JSON document on one line has no lines to match.
+    if (!/[\r\n]/.test(text)) return undefined;
     const reader = new ClientReader(text, mark, matchers);
     async function* pieces(): AsyncGenerator<ClientPiece, void, undefined> {
       try {

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
+import { ClientFailures } from '../../../src/client/clientFailures';
 import type { ClientPiece } from '../../../src/client/indexing/clientPiece';
 import { ClientReader } from '../../../src/client/indexing/clientReader';
 import { LineMatchers } from '../../../src/client/indexing/lineMatcher';
@@ -67,12 +68,39 @@ describe('a client log on the disk', () => {
     });
   }
 
-  it('says that it was truncated while it was read', async () => {
-    writeFileSync(file, text);
+  it('keeps the failures so far if it is truncated while it is read', async () => {
+    writeFileSync(file, `${clientRecord()}\n`.repeat(1000));
+    const failures = new ClientFailures();
     await assert.rejects(async () => {
-      for await (const piece of openClientFile(file, new LineMatchers())!.pieces([]))
-        truncateSync(file, piece.bytes.length);
+      for await (const piece of openClientFile(file, new LineMatchers())!.pieces([])) {
+        if (piece.firstLine > 1) truncateSync(file);
+        failures.addPiece(piece);
+      }
     }, /became shorter/);
+    assert.deepEqual(
+      failures.all.map(({ count }) => count),
+      [1000],
+    );
+  });
+
+  it('prints nothing of a log that replaces it while the output waits', async () => {
+    writeFileSync(
+      file,
+      `${clientRecord()}\n${'a line of the application 12345678\n'.repeat(40_000)}`,
+    );
+    let writes = 0;
+    const { output, complaints } = await runCommand(
+      ['decode', '--format', 'csv', 'a'],
+      {},
+      {
+        openClient: (_, matchers) => openClientFile(file, matchers),
+        onWrite() {
+          if (++writes === 2) writeFileSync(file, 'pin=hunter22 '.repeat(200_000));
+        },
+      },
+    );
+    assert.ok(!output.includes('hunt'));
+    assert.match(complaints, /deleted or replaced/);
   });
 
   it('says where it changes to UTF-16', async () => {
