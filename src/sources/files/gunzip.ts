@@ -39,6 +39,8 @@ const outputBytesOnce = 1 << 16;
  */
 const large = { fileBytes: 1 << 19, inputBytes: 1 << 16, outputBytes: 1 << 21 };
 
+const coarseBytes = 256;
+
 /** Reports damage at an offset in the compressed input. */
 export type OnDamage = (damage: Damage, offset: number) => void;
 
@@ -203,7 +205,9 @@ class Member {
           yield chunk;
         }
         if (state === 'damaged') {
-          const fault = yield* this.upToFault(sound);
+          // Each step is a call to another thread, so narrow the fault down first.
+          const near = yield* this.upToFault(sound, coarseBytes);
+          const fault = yield* this.upToFault(Math.max(sound, near - coarseBytes), 1);
           this.input.take(Math.max(0, this.dataStart + fault - this.input.offset));
           this.damage = 'gzip';
           return;
@@ -243,26 +247,32 @@ class Member {
   }
 
   /**
-   * Recovers the output that zlib dropped at an error by inflating the member again, byte by byte
+   * Recovers the output that zlib dropped at an error by inflating the member again, in small steps
    * near the fault.
    * @param sound the number of compressed bytes known to be good
    * @returns the number of compressed bytes reread, up to the fault
    */
-  private async *upToFault(sound: number): AsyncGenerator<Uint8Array, number, undefined> {
+  private async *upToFault(
+    sound: number,
+    stepBytes: number,
+  ): AsyncGenerator<Uint8Array, number, undefined> {
     const data = this.again?.(this.dataStart) ?? inOrder(this.kept);
     const input = new ByteQueue(data);
     const inflater = new Inflater(outputBytes);
     let rest = this.length;
     try {
       for (let state = 'more'; state === 'more';) {
-        const pace = input.offset < sound ? Math.min(inputBytes, sound - input.offset) : 1;
+        const pace = input.offset < sound ? Math.min(inputBytes, sound - input.offset) : stepBytes;
         const some = await input.some(pace);
         if (some.length === 0) break;
         const step = await inflater.push(some);
         input.take(some.length);
         state = step.state;
         for (const chunk of step.output) {
-          if (chunk.length > rest) yield chunk.subarray(rest);
+          if (chunk.length > rest) {
+            this.length += chunk.length - rest;
+            yield chunk.subarray(rest);
+          }
           rest = Math.max(0, rest - chunk.length);
         }
       }
