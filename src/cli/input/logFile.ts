@@ -82,7 +82,10 @@ function logFile(
         return;
       }
       const client = isOnce ? undefined : clients?.ifLikely(file);
-      if (client !== undefined) return yield* client;
+      if (client !== undefined) {
+        yield* client;
+        return;
+      }
       const raw = isOnce ? undefined : io.openRaw(file);
       if (raw === undefined) {
         const opened = await io.open(file);
