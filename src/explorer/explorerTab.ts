@@ -90,6 +90,8 @@ export class ExplorerTab implements vscode.Disposable {
   /** The id of the event that the user selected. */
   private selected: string | undefined;
   private isRevealDue = false;
+  /** What was revealed in a table whose end was still missing. The user may have moved on since. */
+  private revealedEarly: string | undefined;
   private top: string | undefined;
   private details: Details | undefined;
 
@@ -117,6 +119,7 @@ export class ExplorerTab implements vscode.Disposable {
       logs: () => live.logs,
       state,
       rules: () => host.rules.current(),
+      anchors: () => [this.top, this.selected].filter((id) => id !== undefined),
       changed: () => this.show(),
       report: (error) => this.handleError(error),
     });
@@ -389,7 +392,10 @@ export class ExplorerTab implements vscode.Disposable {
     this.showDetails(selected);
     if (!this.isReady) return;
     const line = this.isRevealDue ? this.lineOf(this.selected) : undefined;
-    if (line !== undefined) this.outbox.send({ type: 'reveal', version, line });
+    const revealed = `${version} ${line}`;
+    if (line !== undefined && revealed !== this.revealedEarly)
+      this.outbox.send({ type: 'reveal', version, line });
+    this.revealedEarly = overview.hasMoreLines === true ? revealed : undefined;
     if (this.focus !== undefined) this.outbox.send({ type: 'command', command: this.focus });
     this.focus = undefined;
   }

@@ -10,6 +10,8 @@ export interface ModelInput {
   readonly logs: () => ReadLogs;
   readonly state: () => ExplorerState;
   readonly rules: () => Promise<RuleSet>;
+  /** The ids of the events whose lines `changed` looks up. */
+  readonly anchors?: () => readonly string[];
   /** Called when the model has a new overview. */
   readonly changed: () => void;
   /** Receives every error. */
@@ -123,10 +125,13 @@ export class ModelWork {
       model.setState(input.state());
       const top = { lines: firstLines, events: this.rest.events };
       const answer = await inSlices(model.search(text, top), this.slicing.foreground, signal);
-      input.changed();
-      if (answer.hasMoreLines !== true) return;
-      await this.rest.pause(signal);
-      await inSlices(model.finishTable(), this.slicing.foreground, signal);
+      if (answer.hasMoreLines === true) {
+        if (input.anchors?.().some((id) => model.isBelowTop(id)) !== true) {
+          input.changed();
+          await this.rest.pause(signal);
+        }
+        await inSlices(model.finishTable(), this.slicing.foreground, signal);
+      }
       input.changed();
     } catch (error) {
       if (signal.aborted) return;

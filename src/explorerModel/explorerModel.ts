@@ -313,6 +313,12 @@ export class ExplorerModel {
     return this.tableWith(this.table.lineOf(id) ?? Infinity).lineOf(id);
   }
 
+  /** Whether `lineOf` would have to finish the table first. */
+  isBelowTop(id: string): boolean {
+    const { table } = this;
+    return !table.excludes(id) && (table.lineOf(id) ?? Infinity) >= table.length;
+  }
+
   /** All shown events, and the index of the given line's event among them. */
   events(line: number | undefined): ReturnType<ExplorerTable['events']> {
     return this.tableWith(Infinity).events(line);

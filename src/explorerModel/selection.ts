@@ -72,7 +72,10 @@ export function* selectionOf(
       terms.length < search.terms.length
         ? yield* findClientRows(clients, { ...search, terms })
         : clientRows;
-    const values = withValues(countsOf(events, own, field), clientValues(clients, ownRows, field));
+    const ofEvents = countsOf(events, own, field);
+    const listed = new Map(ofEvents.values);
+    const isWanted = (key: string): boolean => listed.has(key) || search.text.includes(key);
+    const values = withValues(ofEvents, clientValues(clients, ownRows, field, isWanted));
     facets.push(facetOf(field, values, search.text, clock));
   }
   return {

@@ -65,9 +65,10 @@ export function clientValues(
   { rows, hsms = [] }: ExploredClients,
   { counts, found }: { readonly counts: Uint32Array; readonly found?: Uint8Array },
   field: FacetField,
+  isWanted?: (key: string) => boolean,
 ): CountedValues {
   if (field === 'by') return { values: [], all: 0 };
-  if (field === 'key') return rows.keys.count(counts, found);
+  if (field === 'key') return rows.keys.count(counts, found, isWanted);
   if (field === 'hsm') {
     const { values, all } = rows.addresses.count(counts, found);
     return { values: values.map(([hsm, count]) => [hsmAt(hsm, hsms)?.id ?? hsm, count]), all };

@@ -44,8 +44,13 @@ export class ClientValueColumn {
   /**
    * @param counts the found rows by kind
    * @param found 1 or 0 by place; undefined if all are found
+   * @param isWanted selects values to list even if they are not among the most frequent
    */
-  count(counts: Uint32Array, found: Uint8Array | undefined): CountedValues {
+  count(
+    counts: Uint32Array,
+    found: Uint8Array | undefined,
+    isWanted?: (value: string) => boolean,
+  ): CountedValues {
     const sums = new Uint32Array(this.values.length);
     const add = (number: number, count = 1): void => {
       sums[number] = (sums[number] ?? 0) + count;
@@ -53,6 +58,15 @@ export class ClientValueColumn {
     this.ofKinds.forEach((number, kind) => add(number, counts[kind]));
     this.ofPlaces.forEach((number, at) => add(number, found?.[this.places[at] ?? 0]));
     const { numbers, all } = mostFrequent(sums);
-    return { values: numbers.map((number) => [this.values[number] ?? '', sums[number] ?? 0]), all };
+    const listed = new Set(numbers);
+    if (isWanted !== undefined && all > listed.size) {
+      this.values.forEach((value, number) => {
+        if (number > 0 && sums[number] !== 0 && isWanted(value)) listed.add(number);
+      });
+    }
+    return {
+      values: [...listed].map((number) => [this.values[number] ?? '', sums[number] ?? 0]),
+      all,
+    };
   }
 }

@@ -181,8 +181,10 @@ export class ExplorerTable {
     return event === undefined ? undefined : this.lineOfEvent(event);
   }
 
-  /** Whether the search leaves out the audit event with this `id`. */
+  /** Whether the search leaves out the event or client line with this `id`. */
   excludes(id: string): boolean {
+    const clientPlace = this.explored.clients.rows.placeWith(id);
+    if (clientPlace !== undefined) return this.selection.clientRows.found[clientPlace] === 0;
     const place = placeWith(id, this.explored.logs, this.explored.events);
     return place !== undefined && !this.selection.found.has(place);
   }

@@ -31,6 +31,8 @@ export class SearchLine {
   /** The start of the text that a suggestion replaces. */
   private from = 0;
   private chosen: number | undefined;
+  /** Whether it was chosen after the last letter. */
+  private isChosenEarly = false;
   private faults: Overview['faults'] = [];
   /** The text that `faults` refers to. */
   private read = '';
@@ -111,6 +113,8 @@ export class SearchLine {
 
   offer(text: string, from: number, items: readonly Suggestion[]): void {
     if (text !== this.input.value || document.activeElement !== this.input) return;
+    // The user may have chosen from the previous list while this one was on its way.
+    const kept = this.isChosenEarly ? this.items[this.chosen ?? -1]?.label : undefined;
     this.from = from;
     this.items = items;
     this.chosen = undefined;
@@ -129,9 +133,12 @@ export class SearchLine {
     this.list.hidden = items.length === 0;
     this.input.setAttribute('aria-expanded', String(items.length > 0));
     this.input.removeAttribute('aria-activedescendant');
+    const index = items.findIndex(({ label }) => label === kept);
+    if (index >= 0) this.choose(index);
   }
 
   private typed(): void {
+    this.isChosenEarly = false;
     if (this.input.value === this.sent) this.ask();
     else this.send(this.caret);
     this.paint();
@@ -181,6 +188,7 @@ export class SearchLine {
 
   private choose(index: number): void {
     const options = [...this.list.children];
+    this.isChosenEarly = true;
     this.chosen = (index + options.length) % options.length;
     options.forEach((option, at) => {
       option.setAttribute('aria-selected', String(at === this.chosen));

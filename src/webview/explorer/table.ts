@@ -56,8 +56,8 @@ export class Table {
   private anchor: number | undefined;
   /** The old rows stay until the first lines of a new version arrive. */
   private isStale = false;
-  /** A key that was pressed before the end of the table was known, and needs it. */
-  private waitingKey: KeyboardEvent | undefined;
+  /** A key that needs the end of the table before it is known, and the keys pressed after it. */
+  private waitingKeys: KeyboardEvent[] = [];
   private barPlace = 0;
   private frame: number | undefined;
   private debounceTimer: ReturnType<typeof setTimeout> | undefined;
@@ -141,10 +141,10 @@ export class Table {
     this.store.resize(lines);
     this.resize();
     if (!isOther) {
-      if (this.waitingKey !== undefined) this.key(this.waitingKey);
+      for (const event of this.waitingKeys.splice(0)) this.key(event);
       return;
     }
-    this.waitingKey = undefined;
+    this.waitingKeys = [];
     this.store.begin(version);
     this.isStale = lines > 0;
     this.active = selected;
@@ -244,6 +244,7 @@ export class Table {
   }
 
   private wheel(event: WheelEvent): void {
+    this.waitingKeys = [];
     if (event.ctrlKey) return; // zooms
     event.preventDefault();
     const unit = event.deltaMode === WheelEvent.DOM_DELTA_LINE ? lineHeight : 1;
@@ -293,6 +294,7 @@ export class Table {
   }
 
   private click(event: MouseEvent): void {
+    this.waitingKeys = [];
     const target = event.target as Element;
     const row = target.closest<HTMLElement>('.row');
     if (row === null) return;
@@ -317,8 +319,10 @@ export class Table {
     const lines = this.content?.lines ?? 0;
     if ((lines === 0 && key !== 'Escape') || altKey) return false;
     const needsEnd = key === 'End' || ((ctrlKey || metaKey) && key.toLowerCase() === 'a');
-    this.waitingKey = needsEnd && !this.hasEnd ? event : undefined;
-    if (this.waitingKey !== undefined) return true;
+    if (!this.hasEnd && (needsEnd || this.waitingKeys.length > 0)) {
+      this.waitingKeys.push(event);
+      return needsEnd;
+    }
     const { active, scroller } = this;
     const from = active ?? scroller.shown.first - 1;
     const go = (line: number): true => {

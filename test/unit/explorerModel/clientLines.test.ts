@@ -130,6 +130,7 @@ describe('client lines in the explorer', () => {
     assert.deepEqual(top('', 'Key'), ['key:1100', '4', 1195]);
     assert.deepEqual(top('', 'HSM'), ['hsm:"10.0.4.76"', '4', 1195]);
     assert.deepEqual(top('"Key 1199 "', 'Key'), ['key:1199', '1', 0]);
+    assert.deepEqual(top('key:1199', 'Key'), ['key:1199', '1', 1195]);
   });
 
   it('count no normal start as a retry, and say when the retries ended', () => {

@@ -80,8 +80,9 @@ describe("the explorer's page in a browser of its own", () => {
     const grid = page.getByRole('grid');
     assert.equal(await grid.getAttribute('aria-rowcount'), '-1');
     await grid.press('End');
+    await grid.press('ArrowUp');
     await show({ lines: 5000 });
-    await sent('select', { version: 1, line: 4999 });
+    await sent('select', { version: 1, line: 4998 });
     assert.equal(await grid.getAttribute('aria-rowcount'), '5001');
   });
 
