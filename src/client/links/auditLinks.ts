@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { tallyOf } from '../../audit/table/pieceTally';
 import { OutcomeCode } from '../../audit/event/outcome';
 import type { ClusterRecord } from '../../audit/record/clusterRecord';
 import type { KeyLife } from '../../audit/record/tables/keys';
@@ -168,11 +169,18 @@ export class AuditLinks {
 /** The logins that an HSM refused. */
 export function refusedRows(table: EventTable): readonly number[] {
   const rows: number[] = [];
-  for (let row = 0; row < table.length; row++) {
-    if (table.ended(row) !== OutcomeCode.failure || table.opcode(row) !== 'CN_LOGIN') continue;
-    if (!Number.isNaN(table.time(row))) rows.push(row);
+  let first = 0;
+  for (const { piece, rows: count } of table.parts()) {
+    const shapes = piece.shapes.subarray(0, count);
+    for (const { shape, at: from } of tallyOf(piece, count).kinds) {
+      if (shape.facts.ended !== OutcomeCode.failure || shape.facts.opcode !== 'CN_LOGIN') continue;
+      for (let at = from; at >= 0; at = shapes.indexOf(shapes[from] ?? 0, at + 1)) {
+        if (!Number.isNaN(piece.times[at])) rows.push(first + at);
+      }
+    }
+    first += count;
   }
-  return rows;
+  return rows.sort((one, other) => one - other);
 }
 
 export function clockSentence({ ms, logins }: ClockOffset): string {
