@@ -38,12 +38,15 @@ export async function runCommand(
   }: Partial<Io> & { readonly chunkBytes?: number; readonly onWrite?: OnWrite } = {},
 ): Promise<Outcome> {
   const folder = mkdtempSync(path.join(scratch, 'cli-'));
+  const contents = new Map<string, Content>();
   /** Writes a file's content under a neutral name and returns the path. */
   const written = (file: string): string => {
     const content = files[file] ?? systemError('ENOENT');
     if (content instanceof Error) throw content;
     const own = path.join(folder, String(Object.keys(files).indexOf(file)));
-    writeFileSync(own, content);
+    // Writing it again would truncate it under a reader.
+    if (contents.get(own) !== content) writeFileSync(own, content);
+    contents.set(own, content);
     return own;
   };
   async function* read(file: string): AsyncGenerator<Uint8Array, void, undefined> {

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { renameSync, truncateSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import type { Io } from '../../../src/cli/io';
+import { openClientFile as openClient } from '../../../src/sources/files/clientPieces';
 import { openRawFile } from '../../../src/sources/files/indexedFile';
 import { auditLogText } from '../../bench/fixtures/auditLog';
 import { temporaryFolder, type TemporaryFolder } from '../../host/temporaryFolder';
@@ -30,11 +31,11 @@ describe('decode in two passes', () => {
   afterEach(() => folder.remove());
 
   it('indexes a file once, and prints it whole although it is rotated meanwhile', async () => {
-    const expected = await runCommand(['decode', file], {}, { openRaw });
+    const expected = await runCommand(['decode', file], {}, { openClient, openRaw });
     assert.deepEqual(opened, [file]);
     assert.equal(expected.output.trimEnd().split('\n').length, 601);
     assert.deepEqual(
-      await runCommand(['decode', file], {}, { openRaw, onWrite: rotate }),
+      await runCommand(['decode', file], {}, { openClient, openRaw, onWrite: rotate }),
       expected,
     );
   });
@@ -50,6 +51,7 @@ describe('decode in two passes', () => {
         ['decode', '--format', 'ndjson', file, other],
         {},
         {
+          openClient,
           openRaw(name) {
             if (name === other) change();
             return openRaw(name);
