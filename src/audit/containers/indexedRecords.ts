@@ -69,7 +69,9 @@ export class IndexedRecords {
 
   /** The stream and cluster of a row of the log. */
   namesOf(row: number): Names | undefined {
-    return this.names[this.names.length < 2 ? 0 : lastAtOrBefore(this.firsts, this.texts.textOf(row))];
+    return this.names[
+      this.names.length < 2 ? 0 : lastAtOrBefore(this.firsts, this.texts.textOf(row))
+    ];
   }
 
   /** Where a row's event is in the file. */

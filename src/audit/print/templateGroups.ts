@@ -26,7 +26,8 @@ export class TemplateGroups {
     if (last !== undefined && areAlike(last.origin, origin)) return last.groupOf;
     const names = JSON.stringify([cluster, stream, source?.file, source?.record === undefined]);
     const known: number[] = [];
-    const groupOf: GroupOfShape = (shape) => (known[shape] ??= this.numberOf(names, vocabulary.shape(shape).facts));
+    const groupOf: GroupOfShape = (shape) =>
+      (known[shape] ??= this.numberOf(names, vocabulary.shape(shape).facts));
     lookups.set(stream ?? source?.file, { origin, groupOf });
     return groupOf;
   }
@@ -46,6 +47,10 @@ export class TemplateGroups {
 }
 
 function areAlike(one: EventOrigin, other: EventOrigin): boolean {
-  return one.stream === other.stream && one.cluster === other.cluster && one.source?.file === other.source?.file &&
-    (one.source?.record === undefined) === (other.source?.record === undefined);
+  return (
+    one.stream === other.stream &&
+    one.cluster === other.cluster &&
+    one.source?.file === other.source?.file &&
+    (one.source?.record === undefined) === (other.source?.record === undefined)
+  );
 }

@@ -37,14 +37,13 @@ export class IndexedBatch extends LogBatch implements FileBatch {
     this.bytesBetween = this.bytes - length;
     this.isOneStream = streams.size < 2;
     this.from = from;
-    this.own =
-      bytes && {
-            table: log.table,
-            bytes,
-            ...(record === undefined && this.isOneStream && { begin: { offset: from, line: firstLine } }),
-            eventText: (row) => log.eventText(row),
-            origin: (row) => this.origin(row),
-          };
+    this.own = bytes && {
+      table: log.table,
+      bytes,
+      ...(record === undefined && this.isOneStream && { begin: { offset: from, line: firstLine } }),
+      eventText: (row) => log.eventText(row),
+      origin: (row) => this.origin(row),
+    };
     this.isNamed = log.length > 0 && !streams.has(undefined);
     const betweens: StrayText[] = [];
     let places = 0;

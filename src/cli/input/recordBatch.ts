@@ -40,12 +40,12 @@ export class RecordBatch extends LogBatch implements FileBatch {
     this.skipped = among.skipped;
     this.isOneStream = records.isOneStream;
     this.isNamed = records.isNamed;
-      this.own = {
-        table: this.log.table,
-        bytes: records.texts.bytes,
-        eventText: (row) => this.eventText(row),
-        origin: (row) => this.origin(row),
-};
+    this.own = {
+      table: this.log.table,
+      bytes: records.texts.bytes,
+      eventText: (row) => this.eventText(row),
+      origin: (row) => this.origin(row),
+    };
     this.strayTexts = among.foreign.map(({ place, text }) => ({
       before: place === undefined ? this.length : this.rowAfter(place.offset),
       line: place?.line,

@@ -33,9 +33,7 @@ export class WhoBatch implements FileBatch {
     this.bytesBetween = batch.bytesBetween;
     this.strayPlaces = batch.strayPlaces;
     this.skipped = batch.skipped;
-    this.own = batch.own && { ...batch.own,
-      who: whoOf,
-    };
+    this.own = batch.own && { ...batch.own, who: whoOf };
   }
 
   time(row: number): number {

@@ -24,8 +24,8 @@ class Window {
   }
 
   beginsJustAfter(offset: number): boolean {
- return offset < this.start && offset >= this.start - firstBytes;
-}
+    return offset < this.start && offset >= this.start - firstBytes;
+  }
 
   has(start: number, end: number): boolean {
     return start >= this.start && end <= this.end;
