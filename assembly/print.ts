@@ -43,11 +43,11 @@ export const source: usize = templates + (1 << 21) + 64;
 export const sourceRoom: i32 = 1 << 20;
 export const output: usize = source + (1 << 20) + 64;
 export const outputRoom: i32 = 1 << 22;
-/** Who acted in each row: offset and length in `whos`. */
-export const whoStarts: usize = output + (1 << 22) + 64;
-export const whoLengths: usize = whoStarts + 4 * 8192;
-export const whos: usize = whoLengths + 2 * 8192;
-export const whosRoom: i32 = 1 << 20;
+/** Four u32 for each row: where its sender, cluster, stream and file are in `texts`. */
+export const rowTexts: usize = output + (1 << 22) + 64;
+/** Each text is its length, u32, and its bytes. */
+export const texts: usize = rowTexts + 16 * 8192;
+export const textsRoom: i32 = 1 << 20;
 /** Upper bound for one event, since holes and templates are limited in length. */
 const maxOutputLength: usize = 1 << 17;
 
@@ -63,7 +63,7 @@ const holeIso: u32 = 7;
 /** The digit count is in the upper bytes. */
 const holeDigits: u32 = 8;
 
-// Output instructions. The upper bytes hold a hole index or a width.
+// Output instructions. The upper bytes hold the index of a hole or text, or a width.
 const putHole: u32 = 1;
 const putTime: u32 = 2;
 const putLine: u32 = 3;
@@ -71,7 +71,7 @@ const putOffset: u32 = 4;
 const putLength: u32 = 5;
 const beginCell: u32 = 6;
 const endCell: u32 = 7;
-const putWho: u32 = 8;
+const putText: u32 = 8;
 const putDate: u32 = 9;
 const putUsecs: u32 = 10;
 
@@ -343,10 +343,10 @@ function put(
     else if (kind == putLine) at = putNumber(at, line);
     else if (kind == putOffset) at = putNumber(at, offset);
     else if (kind == putLength) at = putNumber(at, length);
-    else if (kind == putWho) {
-      const text = <usize>load<u16>(whoLengths + 2 * next);
-      copy(at, whos + <usize>load<u32>(whoStarts + 4 * next), text);
-      at += text;
+    else if (kind == putText) {
+      const text = texts + <usize>load<u32>(rowTexts + 16 * next + 4 * <usize>(word >> 8));
+      copy(at, text + 4, load<u32>(text));
+      at += load<u32>(text);
     }
   }
 }

@@ -4,7 +4,8 @@ import {
   Hole,
   textTemplate,
   type PrintedCell,
-  type PrintWho,
+  type Marks,
+  type OriginFormat,
   type TemplatePart,
   type TextTemplate,
 } from './textTemplate';
@@ -40,22 +41,30 @@ export function eventTemplate(
   text: string,
   origin: EventOrigin,
   print: PrintEvent,
-  printWho?: PrintWho,
+  format: OriginFormat,
 ): TextTemplate | undefined {
   const source = sourceParts(text);
-  const { source: place } = origin;
   return (
     source &&
     textTemplate(
       source,
-      (marked, { line, offset, length, who }) => {
-        const its = place?.record === undefined ? { line, offset, length } : { record: line };
-        const own = { ...origin, ...(origin.who !== undefined && { who }) };
-        return print(marked, { ...own, source: place && { ...place, ...its } }, 'audit');
-      },
-      printWho,
+      (marked, marks) => print(marked, markedOrigin(origin, marks), 'audit'),
+      format,
     )
   );
+}
+
+/** Replaces each part that the origin has by its mark. */
+function markedOrigin({ cluster, stream, source, who }: EventOrigin, marks: Marks): EventOrigin {
+  const { file, line, offset, length } = marks;
+  return {
+    cluster: cluster === undefined ? undefined : marks.cluster,
+    stream: stream === undefined ? undefined : marks.stream,
+    source:
+      source &&
+      (source.record === undefined ? { file, line, offset, length } : { file, record: line }),
+    who: who && marks.who,
+  };
 }
 
 /** Splits an event into fixed text and holes; undefined if its `Time` line is unusual. */

@@ -1,12 +1,14 @@
 import type { EventOrigin } from '../export/exportedEvent';
 import type { Who } from '../record/who';
 import type { LogBytes } from '../scan/logBytes';
+import type { TablePiece } from '../scan/tablePiece';
 import { Kind, type EventTable } from '../table/eventTable';
 import { padToWidth } from '../text/textWidth';
 import { eventTemplate, type PrintEvent } from './eventTemplate';
 import { PrintMemory } from './printMemory';
+import { RowTexts } from './rowTexts';
 import { TemplateGroups } from './templateGroups';
-import type { PrintedCell, PrintWho } from './textTemplate';
+import type { OriginFormat, PrintedCell } from './textTemplate';
 
 export interface WritableEvents {
   readonly table: EventTable;
@@ -14,8 +16,8 @@ export interface WritableEvents {
   readonly bytes: Pick<LogBytes, 'fill'>;
   eventText(row: number): string;
   origin(row: number): EventOrigin;
-  /** The file offset and zero-based line of `bytes`, if they come straight from the file and are of one stream. */
-  readonly begin?: { readonly offset: number; readonly line: number } | undefined;
+  /** Whether `bytes` come straight from the file and are of one stream, so that one origin implies the next. */
+  readonly isInPlace?: boolean;
   /** The sender, which `origin` leaves out. */
   readonly who?: ((row: number) => Who) | undefined;
 }
@@ -38,11 +40,6 @@ export const fewRows = 64;
 const scattered = 1024;
 /** The largest value of the `lengths` column. */
 const maxUint16 = 0xffff;
-
-/** Maximum size of the text for who acted, in bytes. */
-const maxWhoLength = 1 << 14;
-/** A SIMD load may read this many bytes past the end. */
-const reach = 16;
 
 const lineFeed = 0x0a;
 
@@ -76,15 +73,14 @@ export class EventWriter {
   /** Rows queued by `gather`, and the bytes that they use in the source buffer. */
   private readonly gathered: { readonly events: WritableEvents; readonly row: number }[] = [];
   private gatheredBytes = 0;
-  /** Where each actor's text is in `memory.whos`. */
-  private readonly whos = new Map<Who, { readonly start: number; readonly length: number }>();
-  private whosEnd = 0;
+  private readonly texts: RowTexts;
 
-  /** @param printWho omit if the format does not show who acted */
   constructor(
     private readonly print: PrintEvent,
-    private readonly printWho?: PrintWho,
-  ) {}
+    private readonly format: OriginFormat,
+  ) {
+    this.texts = new RowTexts(this.memory, format);
+  }
 
   add(text: string): void {
     this.writeGathered();
@@ -195,72 +191,48 @@ export class EventWriter {
     count: number,
     place: number,
   ): void {
-    this.setColumns(at, events, from, count, place);
+    if (at === 0) this.texts.makeRoom();
+    const { piece, first } = events.table.partAt(from);
+    if (piece === undefined) throw new RangeError(`no event ${from} of ${events.table.length}`);
+    const shift = place - (piece.starts[from - first] ?? 0);
+    const step = events.isInPlace === true ? count : 1;
+    for (let done = 0; done < count; done += step) {
+      const row = from + done;
+      this.setColumns(at + done, piece, row - first, step, shift, events.origin(row));
+    }
     if (events.who !== undefined) this.setWhos(at, events.who, from, count);
   }
 
+  /** @param origin of row `from` of the piece; the other rows follow it in the same file and stream */
   private setColumns(
     at: number,
-    events: WritableEvents,
+    piece: TablePiece,
     from: number,
     count: number,
-    place: number,
+    shift: number,
+    origin: EventOrigin,
   ): void {
     const { starts, lengths, groups, lines, offsets, sizes } = this.memory;
-    const { table, begin } = events;
-    const { piece, first } = table.partAt(from);
-    if (piece === undefined) throw new RangeError(`no event ${from} of ${table.length}`);
-    const groupOfShape = begin && this.groups.of(events.origin(from), piece.vocabulary);
-    const shift = place - (piece.starts[from - first] ?? 0);
-    const line = (begin?.line ?? 0) + piece.line + 1;
-    const offset = (begin?.offset ?? 0) + piece.start;
-    for (let to = at, row = from - first; to < at + count; to++, row++) {
+    const { source } = origin;
+    const hasNames = this.texts.setNames(at, at + count, origin);
+    const groupOf = this.groups.of(origin, piece.vocabulary);
+    const line = (source?.line ?? 0) - (piece.lines[from] ?? 0);
+    const offset = (source?.offset ?? 0) - (piece.starts[from] ?? 0);
+    for (let to = at, row = from; to < at + count; to++, row++) {
       const start = piece.starts[row] ?? 0;
       starts[to] = start + shift;
-      sizes[to] = lengths[to] = piece.lengths[row] ?? 0;
-      const shape = piece.shapes[row] ?? 0;
-      if (groupOfShape !== undefined) {
-        groups[to] = groupOfShape(shape);
-        lines[to] = line + (piece.lines[row] ?? 0);
-        offsets[to] = offset + start;
-        continue;
-      }
-      const origin = events.origin(first + row);
-      const { source } = origin;
-      groups[to] = this.groups.of(origin, piece.vocabulary)(shape);
-      lines[to] = source?.record ?? source?.line ?? 0;
-      offsets[to] = source?.offset ?? 0;
-      sizes[to] = source?.length ?? 0;
+      lengths[to] = piece.lengths[row] ?? 0;
+      sizes[to] = (row === from ? source?.length : piece.lengths[row]) ?? 0;
+      groups[to] = hasNames ? groupOf(piece.shapes[row] ?? 0) : 0;
+      lines[to] = source?.record ?? line + (piece.lines[row] ?? 0);
+      offsets[to] = offset + start;
     }
   }
 
   private setWhos(at: number, who: (row: number) => Who, from: number, count: number): void {
-    const { printWho, memory } = this;
-    if (printWho === undefined) return;
-    if (at === 0 && this.whosEnd > maxWhoLength) {
-      this.whos.clear();
-      this.whosEnd = 0;
-    }
     for (let index = 0; index < count; index++) {
-      if (!this.setWho(at + index, who(from + index), printWho)) memory.groups[at + index] = 0;
+      if (!this.texts.setWho(at + index, who(from + index))) this.memory.groups[at + index] = 0;
     }
-  }
-
-  /** @returns false if the text does not fit, so that the formatter must print the event */
-  private setWho(at: number, who: Who, printWho: PrintWho): boolean {
-    const { whos, whoStarts, whoLengths } = this.memory;
-    let place = this.whos.get(who);
-    if (place === undefined) {
-      const text = printWho(who);
-      const start = this.whosEnd;
-      if (3 * text.length > Math.min(maxWhoLength, whos.length - start - reach)) return false;
-      const length = encoder.encodeInto(text, whos.subarray(start)).written;
-      this.whosEnd += length;
-      this.whos.set(who, (place = { start, length }));
-    }
-    whoStarts[at] = place.start;
-    whoLengths[at] = place.length;
-    return true;
   }
 
   /** Writes the loaded rows. */
@@ -318,7 +290,7 @@ export class EventWriter {
     this.leftTries--;
     tries[group] = tried + 1;
     if (text.length > maxTextLength) return false;
-    const template = eventTemplate(text, origin, this.print, this.printWho);
+    const template = eventTemplate(text, origin, this.print, this.format);
     return template !== undefined && memory.addTemplate(group, template);
   }
 

@@ -28,10 +28,9 @@ type Place =
   | 'sourceRoom'
   | 'output'
   | 'outputRoom'
-  | 'whoStarts'
-  | 'whoLengths'
-  | 'whos'
-  | 'whosRoom';
+  | 'rowTexts'
+  | 'texts'
+  | 'textsRoom';
 
 /** In bytes. Ensures that a template's output fits in the reserved space. */
 const maxTemplateLength = 1 << 14;
@@ -57,10 +56,9 @@ export class PrintMemory {
   readonly lines: Uint32Array;
   readonly offsets: Float64Array;
   readonly sizes: Uint32Array;
-  /** Who acted in each row, as a range of `whos`. */
-  readonly whoStarts: Uint32Array;
-  readonly whoLengths: Uint16Array;
-  readonly whos: Uint8Array;
+  /** See `RowTexts`. */
+  readonly rowTexts: Uint32Array;
+  readonly texts: Uint8Array;
 
   /** The address for the next template. */
   private free: number;
@@ -90,9 +88,8 @@ export class PrintMemory {
     this.lines = new Uint32Array(buffer, exports.lines.value, rows);
     this.offsets = new Float64Array(buffer, exports.offsets.value, rows);
     this.sizes = new Uint32Array(buffer, exports.sizes.value, rows);
-    this.whoStarts = new Uint32Array(buffer, exports.whoStarts.value, rows);
-    this.whoLengths = new Uint16Array(buffer, exports.whoLengths.value, rows);
-    this.whos = new Uint8Array(buffer, exports.whos.value, exports.whosRoom.value);
+    this.rowTexts = new Uint32Array(buffer, exports.rowTexts.value, 4 * rows);
+    this.texts = new Uint8Array(buffer, exports.texts.value, exports.textsRoom.value);
     this.bytes.fill(0xff, exports.masks.value, exports.masks.value + 16);
     this.free = exports.templates.value;
   }

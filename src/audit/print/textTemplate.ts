@@ -47,10 +47,13 @@ const Put = {
   length: 5,
   beginCell: 6,
   endCell: 7,
-  who: 8,
+  text: 8,
   date: 9,
   usecs: 10,
 } as const;
+
+/** The operands of `Put.text`. */
+export const RowText = { who: 0, cluster: 1, stream: 2, file: 3 } as const;
 
 /** Adds an operand to a code: a hole index, a width or a count. */
 export function numbered(part: number, number: number): number {
@@ -73,6 +76,9 @@ export interface Marks {
   readonly offset: number;
   readonly length: number;
   readonly who: Who;
+  readonly cluster: string;
+  readonly stream: string;
+  readonly file: string;
   readonly hex: string;
   readonly decimal: string;
   readonly word: string;
@@ -87,6 +93,9 @@ const someMarks: Marks = {
   offset: 91_827_302,
   length: 91_827_303,
   who: { ...nobody, name: 'Some.Body-17', sure: 'inferred' },
+  cluster: 'Some.Cluster',
+  stream: 'Some.Stream',
+  file: 'Some.File',
   hex: 'fedcb#',
   decimal: '746352#',
   word: 'Mark.Wood#',
@@ -101,14 +110,24 @@ const otherMarks: Marks = {
   offset: 6_405_062,
   length: 6_405_063,
   who: { ...nobody, name: 'other_one', sure: 'recorded' },
+  cluster: 'other_cluster',
+  stream: 'other_stream',
+  file: 'other_file',
   hex: 'a#e',
   decimal: '58#58585858',
   word: 'kim_hill-#@x',
   digit: '3',
 };
 
-/** Formats who acted, exactly as that contiguous text appears in the output. */
-export type PrintWho = (who: Who) => string;
+/**
+ * Formats the parts of an event's origin, each exactly as that contiguous text appears in the output. Without the
+ * function for a part, output that shows it gets no template.
+ */
+export interface OriginFormat {
+  readonly printWho?: ((who: Who) => string) | undefined;
+  /** For the name of a cluster, stream or file. */
+  readonly printName?: ((name: string) => string) | undefined;
+}
 
 /** Formats a text whose holes are filled with marks. */
 export type WriteMarked = (text: string, marks: Marks) => readonly PrintedCell[] | undefined;
@@ -121,11 +140,11 @@ export type WriteMarked = (text: string, marks: Marks) => readonly PrintedCell[]
 export function textTemplate(
   source: readonly TemplatePart[],
   write: WriteMarked,
-  printWho?: PrintWho,
+  format: OriginFormat = {},
 ): TextTemplate | undefined {
   if (source.length > maxHoles) return undefined;
-  const output = outputParts(source, write, printWho, someMarks);
-  const other = outputParts(source, write, printWho, otherMarks);
+  const output = outputParts(source, write, format, someMarks);
+  const other = outputParts(source, write, format, otherMarks);
   const isSame =
     output?.length === other?.length &&
     output?.every(({ text: fixed, next }, at) => {
@@ -168,15 +187,19 @@ function filling(next: number, number: string, marks: Marks): string {
 function outputParts(
   source: readonly TemplatePart[],
   write: WriteMarked,
-  printWho: PrintWho | undefined,
+  { printWho, printName }: OriginFormat,
   marks: Marks,
 ): readonly TemplatePart[] | undefined {
   const places = new Map<string, number>([
-    ...(printWho === undefined ? [] : [[printWho(marks.who), Put.who] as const]),
     [String(marks.line), Put.line],
     [String(marks.offset), Put.offset],
     [String(marks.length), Put.length],
   ]);
+  if (printWho !== undefined) places.set(printWho(marks.who), numbered(Put.text, RowText.who));
+  for (const name of ['cluster', 'stream', 'file'] as const) {
+    if (printName !== undefined)
+      places.set(printName(marks[name]), numbered(Put.text, RowText[name]));
+  }
   let marked = '';
   /** `usecs` must agree with the preceding date. */
   let moment = '';

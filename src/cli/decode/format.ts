@@ -1,13 +1,14 @@
 import type { Irregularity } from '../../audit/event/irregularity';
-import type { PrintedCell, PrintWho } from '../../audit/print/textTemplate';
+import type { OriginFormat, PrintedCell } from '../../audit/print/textTemplate';
 import type { EventBatch, PlacedClientLine } from '../input/eventBatch';
-import { csvHeader, csvLine, whoCells, whoColumns } from '../../audit/export/csv';
+import { csvCell, csvHeader, csvLine, whoCells, whoColumns } from '../../audit/export/csv';
+import { jsonString } from '../../audit/export/jsonText';
 import { ndjsonLine, whoMembers } from '../../audit/export/ndjson';
 import { clientJson } from '../../client/lines/clientJson';
 import { clientCsv } from '../client/clientRow';
 
 /** An output format for events. A batch's rows are requested in ascending runs. */
-export interface Format {
+export interface Format extends OriginFormat {
   /** The header, given the first rows to be printed. */
   head(batch: EventBatch, from: number, to: number): string;
   /** Formats an event, including the newline. */
@@ -20,10 +21,6 @@ export interface Format {
   readonly needsWho: boolean;
   /** Whether it also prints the login behind that name, and the original of a replicated event. */
   readonly needsEvidence?: true;
-  /**
-   * Formats the sender. Undefined if that cannot be printed independently of the rest of the line.
-   */
-  readonly printWho?: PrintWho | undefined;
   /** The irregularities that are visible in the output and need no warning. */
   readonly shows: readonly Irregularity[];
   /** Formats stray text as a line. Undefined if the format cannot show it. */
@@ -37,6 +34,7 @@ const otherLines = ['other-text', 'other-label'] as const;
 export const ndjsonFormat: Format = {
   shows: otherLines,
   needsWho: false,
+  printName: jsonString,
   head: () => '',
   cells: (batch, row) => {
     const line = ndjsonLine(batch.event(row), batch.eventText(row), batch.origin(row));
@@ -49,6 +47,7 @@ export const ndjsonFormat: Format = {
 export const csvFormat: Format = {
   shows: otherLines,
   needsWho: false,
+  printName: csvCell,
   head: () => csvHeader(),
   cells: (batch, row) => [
     { text: csvLine(batch.event(row), batch.eventText(row), batch.origin(row)), width: 0 },

@@ -19,7 +19,7 @@ export class FormattedOutput {
   ) {
     this.writer = new EventWriter(
       (text, origin, kind) => format.cells(new OneEvent(text, origin, kind), 0),
-      format.printWho,
+      format,
     );
   }
 

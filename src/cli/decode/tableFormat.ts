@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { byCell, none, tableCell } from '../../audit/decoded/decodedCell';
+import { byCell, cell, none, tableCell } from '../../audit/decoded/decodedCell';
 import {
   columnTitle,
   defaultColumns,
@@ -10,7 +10,7 @@ import type { LogEvent } from '../../audit/event/auditEvent';
 import type { Irregularity } from '../../audit/event/irregularity';
 import { outcomeOf } from '../../audit/event/outcome';
 import { printedText } from '../../audit/print/eventWriter';
-import type { PrintedCell, PrintWho } from '../../audit/print/textTemplate';
+import type { PrintedCell } from '../../audit/print/textTemplate';
 import { printable } from '../../audit/text/printable';
 import { withoutSecrets } from '../../audit/text/secrets';
 import { cutToWidth, padToWidth, textWidth } from '../../audit/text/textWidth';
@@ -112,8 +112,8 @@ export class TableFormat implements Format {
         index === last
           ? [{ text: `${text}\n`, width: 0 }]
           : [
-              // The sender's cell includes its padding, to match `printWho`.
-              this.columns[index] === 'by'
+              // These include their padding, to match `printWho` and `printName`.
+              this.columns[index] === 'by' || this.columns[index] === 'hsm'
                 ? { text: padToWidth(text, this.widths[index] ?? 0), width: 0 }
                 : { text, width: this.widths[index] ?? 0 },
               { text: gap, width: 0 },
@@ -164,12 +164,23 @@ export class TableFormat implements Format {
     return this.columns.includes('by');
   }
 
-  /** Undefined on a terminal, where the name affects where the line is cut. */
-  get printWho(): PrintWho | undefined {
-    if (!this.needsWho || this.room < Infinity) return undefined;
-    const at = this.columns.indexOf('by');
-    const isLast = at === this.columns.length - 1;
-    return (who) => (isLast ? byCell(who) : padToWidth(byCell(who), this.widths[at] ?? 0));
+  get printWho(): Format['printWho'] {
+    return this.paddedCell('by', byCell);
+  }
+
+  get printName(): Format['printName'] {
+    return this.paddedCell('hsm', cell);
+  }
+
+  /** Undefined on a terminal, where a name affects where the line is cut. */
+  private paddedCell<Value>(
+    column: EventColumn,
+    textOf: (value: Value) => string,
+  ): ((value: Value) => string) | undefined {
+    const at = this.columns.indexOf(column);
+    if (at < 0 || this.room < Infinity) return undefined;
+    const width = at === this.columns.length - 1 ? 0 : (this.widths[at] ?? 0);
+    return (value) => padToWidth(textOf(value), width);
   }
 
   readonly between = (text: string, line: number | undefined): string => {
@@ -224,8 +235,8 @@ export class TableFormat implements Format {
 
   private line(cells: readonly string[]): string {
     const last = cells.length - 1;
-    const padded = cells.map((cell, index) =>
-      index === last ? cell : padToWidth(cell, this.widths[index] ?? 0),
+    const padded = cells.map((text, index) =>
+      index === last ? text : padToWidth(text, this.widths[index] ?? 0),
     );
     return cutToWidth(padded.join(gap), this.room);
   }

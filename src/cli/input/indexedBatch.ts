@@ -40,7 +40,7 @@ export class IndexedBatch extends LogBatch implements FileBatch {
     this.own = bytes && {
       table: log.table,
       bytes,
-      ...(record === undefined && this.isOneStream && { begin: { offset: from, line: firstLine } }),
+      isInPlace: record === undefined && this.isOneStream,
       eventText: (row) => log.eventText(row),
       origin: (row) => this.origin(row),
     };

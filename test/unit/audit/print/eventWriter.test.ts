@@ -1,9 +1,6 @@
 import * as assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { csvLine } from '../../../../src/audit/export/csv';
-import { ndjsonLine } from '../../../../src/audit/export/ndjson';
 import type { EventOrigin } from '../../../../src/audit/export/exportedEvent';
-import { decodeEvent } from '../../../../src/audit/event/decodeEvent';
 import type { PrintEvent } from '../../../../src/audit/print/eventTemplate';
 import {
   EventWriter,
@@ -14,28 +11,23 @@ import { MemoryBytes } from '../../../../src/audit/scan/logBytes';
 import { AuditLog } from '../../../../src/audit/table/auditLog';
 import { EventTable, Kind } from '../../../../src/audit/table/eventTable';
 import { indexBytes } from '../../../../src/audit/table/indexLog';
+import { csvFormat, ndjsonFormat as json, type Format } from '../../../../src/cli/decode/format';
 import { TableFormat } from '../../../../src/cli/decode/tableFormat';
 import { OneEvent } from '../../../../src/cli/decode/oneEvent';
 import { auditLogText } from '../../../bench/fixtures/auditLog';
 import { changedLog } from '../../../fixtures/changedLog';
 import { streamLogs } from '../../../fixtures/streamLogs';
 
-const table = new TableFormat({});
-const json: PrintEvent = (text, origin, kind) => [
-  { text: `${ndjsonLine(decoded(text, kind), text, origin)}\n`, width: 0 },
-];
-const printers: Readonly<Record<string, PrintEvent>> = {
-  'JSON lines': json,
-  CSV: (text, origin, kind) => [{ text: csvLine(decoded(text, kind), text, origin), width: 0 }],
-  'a table': (text, origin, kind) => table.cells(new OneEvent(text, origin, kind), 0),
-};
+const paddedTable = new TableFormat({}, { isMerged: true });
+paddedTable.head(new OneEvent(auditLogText(1, 15), { stream: 'hsm-abcdefghijk' }, 'audit'), 0, 1);
+const formats = { 'JSON lines': json, CSV: csvFormat, 'a table': paddedTable };
 
-function decoded(text: string, kind: 'audit' | 'certificate') {
-  return decodeEvent(text, { kind, start: 0, end: text.length });
+function printerOf(format: Format): PrintEvent {
+  return (text, origin, kind) => format.cells(new OneEvent(text, origin, kind), 0);
 }
 
 describe('the writer of events', () => {
-  for (const [name, print] of Object.entries(printers)) {
+  for (const [name, format] of Object.entries(formats)) {
     it(`writes ${name} as the formatter does, by templates or not`, () => {
       const logs = {
         usual: auditLogText(3000, 11),
@@ -43,7 +35,7 @@ describe('the writer of events', () => {
         'with other line ends': auditLogText(1000, 13).replaceAll('\n', '\r\n'),
       };
       for (const [kind, text] of Object.entries(logs)) {
-        const { written, expected, alone } = writtenAndExpected(text, print, 10_000);
+        const { written, expected, alone } = writtenAndExpected(text, format, 10_000);
         assert.equal(written, expected, kind);
         const most = kind === 'changed' ? 0.7 : 0.2;
         assert.ok(alone < 3000 * most, `${kind}: ${alone} events were printed without a template`);
@@ -67,22 +59,38 @@ describe('the writer of events', () => {
     assert.ok(alone < 100, `${alone} events were printed without a template`);
   });
 
-  it('names the right file, however many there are', () => {
-    const text = auditLogText(1, 15).trim();
-    const bytes = new MemoryBytes(Buffer.from(text));
-    const table = new EventTable();
-    indexBytes(bytes, text.length, { table, offset: 0, line: 0 });
-    const names = Array.from({ length: 5000 }, (_, index) => `${index}.log`);
-    const writer = new EventWriter((_, { source }) => [{ text: `${source?.file}\n`, width: 0 }]);
-    for (const file of names) {
-      const origin = (): EventOrigin => ({ stream: undefined, source: { file, record: 0 } });
-      assert.deepEqual(
-        [...writer.write({ table, bytes, eventText: () => text, origin }, 0, 1)],
-        [],
-      );
-    }
-    assert.equal(taken(writer), names.map((name) => `${name}\n`).join(''));
-  });
+  for (const [name, format] of Object.entries(formats)) {
+    it(`shares templates among thousands of files and streams of any name, as ${name}`, () => {
+      const text = auditLogText(1, 15).trim();
+      const bytes = new MemoryBytes(Buffer.from(text));
+      const table = indexBytes(bytes, text.length);
+      const odd = [
+        '',
+        '=1+1',
+        'C:\\a "b",c',
+        '監査  ü',
+        '\u001b[2J\n',
+        'Some.File',
+        'x'.repeat(20_000),
+      ];
+      const names = [
+        ...Array.from({ length: 5000 }, (_, at) => `${at}`.padEnd(at % 90, 'n')),
+        ...odd,
+      ];
+      const origins = names.flatMap((one, record): EventOrigin[] => [
+        { source: { file: one, record } },
+        { stream: one, cluster: names[record + 1], source: { file: 'all.log', record } },
+      ]);
+      const print = printerOf(format);
+      let calls = 0;
+      const writer = new EventWriter((...event) => (calls++, print(...event)), format);
+      for (const origin of origins)
+        writer.gather({ table, bytes, eventText: () => text, origin: () => origin }, 0);
+      const expected = origins.map((origin) => printedText(print(text, origin, 'audit')));
+      assert.ok(taken(writer) === expected.join(''));
+      assert.ok(calls < 20, `${calls} calls of the formatter`);
+    });
+  }
 
   it('writes the same for logs of every form, damaged anywhere', () => {
     const damage = fc.record({
@@ -91,7 +99,7 @@ describe('the writer of events', () => {
       put: fc.constantFrom('', '\n', '\r\n', ' ', '\t', 'x', ': ', '\nOpcode : CN_LOGIN (0xe)\n'),
     });
     // Share one writer: templates learned from one log must be right for the next.
-    const writer = new EventWriter(json);
+    const writer = new EventWriter(printerOf(json), json);
     fc.assert(
       fc.property(streamLogs, fc.array(damage, { maxLength: 6 }), (log, damages) => {
         let text = log.events.map((event) => `${log.write(event)}\n\n`).join('');
@@ -106,7 +114,7 @@ describe('the writer of events', () => {
   });
 
   it('gives back a text that is longer than its memory, in its place', () => {
-    const writer = new EventWriter(() => []);
+    const writer = new EventWriter(() => [], {});
     const long = 'ü'.repeat(3_000_000);
     writer.add('before\n');
     writer.add(long);
@@ -117,7 +125,8 @@ describe('the writer of events', () => {
 });
 
 /** @param run the number of events after which the file alternates */
-function writtenAndExpected(given: string, print: PrintEvent, run: number, known?: EventWriter) {
+function writtenAndExpected(given: string, format: Format, run: number, known?: EventWriter) {
+  const print = printerOf(format);
   const content = Buffer.from(given);
   const text = content.toString();
   const bytes = new MemoryBytes(content);
@@ -136,14 +145,14 @@ function writtenAndExpected(given: string, print: PrintEvent, run: number, known
         length: table.end(row) - table.start(row),
       },
     });
-    return { table, bytes, eventText, origin, begin: { offset: from, line } };
+    return { table, bytes, eventText, origin, isInPlace: true };
   });
   let alone = 0;
   const counting: PrintEvent = (its, where, kind) => {
     if ((where.source?.offset ?? 0) >= from) alone++;
     return print(its, where, kind);
   };
-  const writer = known ?? new EventWriter(counting);
+  const writer = known ?? new EventWriter(counting, format);
   let [expected, written] = ['', ''];
   for (let row = 0; row < table.length; row += run) {
     const events = files[(row / run) % 2];
