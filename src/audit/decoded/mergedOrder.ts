@@ -1,3 +1,5 @@
+import { orderByTime } from '../ordering/orderByTime';
+import { atOnce } from '../slices';
 import type { EventTable } from '../table/eventTable';
 
 /** Events in display order. An index into these parallel arrays is called an entry. */
@@ -16,46 +18,25 @@ export function mergedOrder(
   tables: readonly EventTable[],
   rows: readonly Int32Array[],
 ): EventOrder {
-  const total = rows.reduce((sum, { length }) => sum + length, 0);
-  const merged = { length: total, logs: new Uint16Array(total), rows: new Int32Array(total) };
-  const sorted = tables.map((table, log) => sortedByTime(table, rows[log] ?? new Int32Array(0)));
-  const at = tables.map(() => 0);
-  for (let entry = 0; entry < total; entry++) {
-    let first = -1;
-    let earliest = Infinity;
-    sorted.forEach(({ times }, log) => {
-      const time = times[at[log] ?? 0];
-      if (time === undefined || (first >= 0 && time >= earliest)) return;
-      first = log;
-      earliest = time;
-    });
-    const place = at[first] ?? 0;
-    merged.logs[entry] = first;
-    merged.rows[entry] = sorted[first]?.rows[place] ?? 0;
-    at[first] = place + 1;
+  const length = rows.reduce((sum, own) => sum + own.length, 0);
+  const all = { logs: new Uint16Array(length), rows: new Int32Array(length) };
+  const times = new Float64Array(length);
+  let entry = 0;
+  for (const [log, table] of tables.entries()) {
+    let last = -Infinity;
+    for (const row of rows[log] ?? []) {
+      const time = table.time(row);
+      if (!Number.isNaN(time)) last = time;
+      all.logs[entry] = log;
+      all.rows[entry] = row;
+      times[entry++] = last;
+    }
   }
-  return merged;
-}
-
-function sortedByTime(
-  table: EventTable,
-  rows: Int32Array,
-): { readonly rows: Int32Array; readonly times: Float64Array } {
-  const times = new Float64Array(rows.length);
-  let last = -Infinity;
-  let isSorted = true;
-  for (const [index, row] of rows.entries()) {
-    const time = table.time(row);
-    const known = isNaN(time) ? last : time;
-    if (known < last) isSorted = false;
-    times[index] = last = known;
-  }
-  if (isSorted) return { rows, times };
-  const order = Uint32Array.from(rows.keys());
-  order.sort((one, other) => (times[one] ?? 0) - (times[other] ?? 0) || one - other);
+  const order = atOnce(orderByTime(times));
   return {
-    rows: Int32Array.from(order, (index) => rows[index] ?? 0),
-    times: Float64Array.from(order, (index) => times[index] ?? 0),
+    length,
+    logs: all.logs.map((_, at) => all.logs[order[at] ?? 0] ?? 0),
+    rows: all.rows.map((_, at) => all.rows[order[at] ?? 0] ?? 0),
   };
 }
 

@@ -12,7 +12,7 @@ export interface EventRun {
 export class Cursor {
   private batch: EventBatch | undefined;
   private row = 0;
-  private hasEnded = false;
+  isDone = false;
 
   /**
    * @param key the key of the next event
@@ -24,10 +24,6 @@ export class Cursor {
     private readonly index: number,
     private readonly batches: AsyncIterator<EventBatch>,
   ) {}
-
-  get ended(): boolean {
-    return this.hasEnded;
-  }
 
   isBefore(other: Cursor): boolean {
     return (compareKeys(this.key, other.key) || this.index - other.index) < 0;
@@ -63,7 +59,7 @@ export class Cursor {
       const { done, value } = (await this.batches.next()) as IteratorResult<EventBatch, undefined>;
       if (done === true) {
         this.batch = undefined;
-        this.hasEnded = true;
+        this.isDone = true;
         return;
       }
       if (value.length === 0) continue;
@@ -71,50 +67,5 @@ export class Cursor {
       this.key = orderKey(value, 0, this.key);
       return;
     }
-  }
-}
-
-/** A min-heap of cursors. */
-export class CursorHeap {
-  private readonly cursors: Cursor[];
-
-  constructor(cursors: readonly Cursor[]) {
-    this.cursors = [...cursors].sort((a, b) => (a.isBefore(b) ? -1 : 1));
-  }
-
-  get least(): Cursor | undefined {
-    return this.cursors[0];
-  }
-
-  /** The next cursor after `least`. */
-  get second(): Cursor | undefined {
-    const left = this.cursors[1];
-    const right = this.cursors[2];
-    return left === undefined || right === undefined || left.isBefore(right) ? left : right;
-  }
-
-  /** Restores the heap after `least` has advanced. */
-  settle(): void {
-    const { cursors } = this;
-    const first = cursors[0];
-    if (first === undefined) return;
-    const last = first.ended ? cursors.pop() : first;
-    if (last === undefined || cursors.length === 0) return;
-    let at = 0;
-    for (;;) {
-      const left = 2 * at + 1;
-      const right = left + 1;
-      let child = cursors[left];
-      let place = left;
-      const other = cursors[right];
-      if (child !== undefined && other?.isBefore(child) === true) {
-        child = other;
-        place = right;
-      }
-      if (child?.isBefore(last) !== true) break;
-      cursors[at] = child;
-      at = place;
-    }
-    cursors[at] = last;
   }
 }

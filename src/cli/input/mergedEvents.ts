@@ -1,7 +1,8 @@
+import { MergeHeap } from '../../audit/ordering/mergeHeap';
 import { replacedFileError } from '../../sources/files/fileBytes';
 import { TextSpill } from '../../sources/files/textSpill';
 import { OutOfMemory } from '../memory';
-import { Cursor, CursorHeap, type EventRun } from './cursor';
+import { Cursor, type EventRun } from './cursor';
 import type { EventBatch, FileBatch } from './eventBatch';
 import { JoinedBatch } from './joinedBatch';
 import type { LogFile } from './logFile';
@@ -40,14 +41,16 @@ export async function* mergedEvents(
       const { least, open } = await firstPass(file, watcher, spill, maxKeptEvents / files.length);
       if (least !== undefined) cursors.push(new Cursor(least, cursors.length, open()));
     }
-    yield* runsOf(new CursorHeap(cursors));
+    yield* runsOf(new MergeHeap(cursors));
     await watcher.flush();
   } finally {
     spill.close();
   }
 }
 
-async function* runsOf(heap: CursorHeap): AsyncGenerator<readonly EventRun[], void, undefined> {
+async function* runsOf(
+  heap: MergeHeap<Cursor>,
+): AsyncGenerator<readonly EventRun[], void, undefined> {
   // Most runs are short, so awaiting each would take longer than printing it.
   let runs: EventRun[] = [];
   for (let cursor = heap.least; cursor !== undefined; cursor = heap.least) {

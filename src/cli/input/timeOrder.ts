@@ -1,3 +1,5 @@
+import { orderByTime } from '../../audit/ordering/orderByTime';
+import { atOnce } from '../../audit/slices';
 import type { EventBatch } from './eventBatch';
 
 /** The sort key of an event. */
@@ -57,14 +59,6 @@ export function rowsByTime(batch: EventBatch): Uint32Array {
     times[row] = time;
     leaders[row] = leader;
   }
-  return Uint32Array.from(leaders, (_, row) => row).sort((one, other) => {
-    const difference = (times[one] ?? 0) - (times[other] ?? 0);
-    if (difference !== 0 && !Number.isNaN(difference)) return difference;
-    const [first, second] = [leaders[one] ?? 0, leaders[other] ?? 0];
-    if (first === second) return one - other;
-    return (
-      compareKeys(orderKey(batch, first, beforeAll), orderKey(batch, second, beforeAll)) ||
-      first - second
-    );
-  });
+  const keyOf = (row: number): OrderKey => orderKey(batch, leaders[row] ?? 0, beforeAll);
+  return atOnce(orderByTime(times, (one, other) => compareKeys(keyOf(one), keyOf(other))));
 }

@@ -1,3 +1,4 @@
+import { MergeHeap } from '../../audit/ordering/mergeHeap';
 import { compareEvents } from '../eventOrder';
 import type { StoredEvent, StreamName } from '../logSource';
 import type { TimeRange } from '../timeRange';
@@ -11,11 +12,35 @@ export interface StreamEvent {
 
 const batchSize = 2000;
 
-interface Cursor {
-  readonly stream: StreamName;
-  readonly batches: AsyncGenerator<readonly StoredEvent[]>;
-  batch: readonly StoredEvent[];
-  row: number;
+/** The merge's position in one stream. */
+class Cursor {
+  isDone = false;
+  row = 0;
+  private batch: readonly StoredEvent[] = [];
+
+  constructor(
+    readonly stream: StreamName,
+    private readonly index: number,
+    private readonly batches: AsyncGenerator<readonly StoredEvent[]>,
+  ) {}
+
+  /** Undefined if `fill` is due. */
+  get event(): StoredEvent | undefined {
+    return this.batch[this.row];
+  }
+
+  isBefore({ event, index }: Cursor): boolean {
+    const order = this.event && event ? compareEvents(this.event, event) : 0;
+    return (order || this.index - index) < 0;
+  }
+
+  async fill(): Promise<void> {
+    while (this.event === undefined && !this.isDone) {
+      const next = await this.batches.next();
+      if (next.done === true) this.isDone = true;
+      else [this.batch, this.row] = [next.value, 0];
+    }
+  }
 }
 
 /** Merges the spooled events of several streams in time order. Ties go to the earlier stream. */
@@ -23,45 +48,23 @@ export async function* mergedEvents(
   streams: readonly FetchTarget[],
   range: TimeRange,
 ): AsyncGenerator<readonly StreamEvent[]> {
-  let cursors: Cursor[] = streams.map(({ stream, spool }) => ({
-    stream,
-    batches: spool.events(range),
-    batch: [],
-    row: 0,
-  }));
-  cursors = await open(cursors);
+  const cursors = streams.map(
+    ({ stream, spool }, index) => new Cursor(stream, index, spool.events(range)),
+  );
+  for (const cursor of cursors) await cursor.fill();
+  const heap = new MergeHeap(cursors);
   let merged: StreamEvent[] = [];
-  while (cursors.length > 0) {
-    const first = cursors.reduce((one, other) => (isBefore(other, one) ? other : one));
-    const event = first.batch[first.row++];
-    if (event !== undefined) merged.push({ stream: first.stream, event });
-    if (first.row === first.batch.length) cursors = await open(cursors);
+  for (let cursor = heap.least; cursor !== undefined; cursor = heap.least) {
+    const { stream, event } = cursor;
+    if (event !== undefined) merged.push({ stream, event });
+    cursor.row++;
+    if (cursor.event === undefined) await cursor.fill();
+    heap.settle();
     if (merged.length < batchSize) continue;
     yield merged;
     merged = [];
   }
   if (merged.length > 0) yield merged;
-}
-
-/** Refills empty cursors and drops exhausted ones. */
-async function open(cursors: readonly Cursor[]): Promise<Cursor[]> {
-  const left: Cursor[] = [];
-  for (const cursor of cursors) {
-    while (cursor.row === cursor.batch.length) {
-      const next = await cursor.batches.next();
-      if (next.done === true) break;
-      cursor.batch = next.value;
-      cursor.row = 0;
-    }
-    if (cursor.row < cursor.batch.length) left.push(cursor);
-  }
-  return left;
-}
-
-function isBefore(one: Cursor, other: Cursor): boolean {
-  const [left, right] = [one.batch[one.row], other.batch[other.row]];
-  if (left === undefined || right === undefined) return false;
-  return compareEvents(left, right) < 0;
 }
 
 /** Pages between checks of the frontier. */

@@ -1,3 +1,4 @@
+import { MergeHeap } from '../../ordering/mergeHeap';
 import { EventReader } from './eventReader';
 import { placeOf, type RecordLog } from '../recordLog';
 import type { RowRuns } from './rowRuns';
@@ -14,7 +15,7 @@ class Cursor implements ReplayEvent {
   time = NaN;
   sequence = -1;
   /** The time by which the merge orders the event. */
-  due = -Infinity;
+  private due = -Infinity;
   isDone = false;
   private run = -1;
   /** The row after the last one of the run. */
@@ -27,6 +28,10 @@ class Cursor implements ReplayEvent {
   ) {
     this.next();
     this.lookAhead();
+  }
+
+  isBefore(other: Cursor): boolean {
+    return this.due < other.due;
   }
 
   next(): void {
@@ -80,10 +85,9 @@ export function* visitInOrder(
   before: number,
   visitor: EventVisitor,
 ): Generator<undefined, number, undefined> {
-  const heap = starts.map(({ start, rows }) => new Cursor(start, rows, logs));
-  heap.sort((one, other) => one.due - other.due);
+  const heap = new MergeHeap(starts.map(({ start, rows }) => new Cursor(start, rows, logs)));
   const last = { usecs: before };
-  while (heap.length > 0) {
+  while (heap.least !== undefined) {
     visitSome(heap, last, visitor);
     yield;
   }
@@ -91,47 +95,16 @@ export function* visitInOrder(
 }
 
 /** A separate function, because loops run much slower inside generators. */
-function visitSome(heap: Cursor[], last: { usecs: number }, visitor: EventVisitor): void {
-  for (let visited = 0; visited < eventsPerStep; visited++) {
-    const cursor = heap[0];
-    if (cursor === undefined) break;
+function visitSome(heap: MergeHeap<Cursor>, last: { usecs: number }, visitor: EventVisitor): void {
+  let { least: cursor, second } = heap;
+  for (let visited = 0; visited < eventsPerStep && cursor !== undefined; visited++) {
     if (Number.isNaN(cursor.time)) cursor.time = last.usecs;
     last.usecs = cursor.time;
     visitor.visit(cursor);
     cursor.next();
-    if (!cursor.isDone && isFirst(cursor, heap)) continue;
+    if (!cursor.isDone && second?.isBefore(cursor) !== true) continue;
     cursor.lookAhead();
-    settle(heap);
+    heap.settle();
+    ({ least: cursor, second } = heap);
   }
-}
-
-/** Whether the heap's root is due no later than its children. */
-function isFirst({ due }: Cursor, heap: readonly Cursor[]): boolean {
-  for (let child = 1; child <= 2 && child < heap.length; child++) {
-    if ((heap[child]?.due ?? due) < due) return false;
-  }
-  return true;
-}
-
-/** Restores the heap after its root has advanced. */
-function settle(heap: Cursor[]): void {
-  const first = heap[0];
-  const moved = first?.isDone === true ? heap.pop() : first;
-  if (moved === undefined || heap.length === 0) return;
-  let at = 0;
-  for (;;) {
-    const left = 2 * at + 1;
-    if (left >= heap.length) break;
-    const right = left + 1 < heap.length ? heap[left + 1] : undefined;
-    let child = heap[left];
-    let place = left;
-    if (child !== undefined && right !== undefined && right.due < child.due) {
-      child = right;
-      place = left + 1;
-    }
-    if (child === undefined || child.due >= moved.due) break;
-    heap[at] = child;
-    at = place;
-  }
-  heap[at] = moved;
 }
