@@ -30,7 +30,7 @@ export interface Io {
    */
   identify?(file: string): FileIdentity | undefined;
   /** Opens a raw log; undefined for any other format. */
-  openRaw(file: string): RawFile | undefined;
+  openRaw(file: string): Pick<RawFile, 'bytes' | 'parts'> | undefined;
   /** Opens a client log that can be read in place; undefined for any other file. */
   openClient?(file: string, matchers: LineMatchers): ClientSource | undefined;
   /** Opens a file or standard input, in any container. */

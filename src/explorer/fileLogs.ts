@@ -179,11 +179,10 @@ async function readFile(
   const raw = openRawFile(file, { signal, allowsExport: true });
   if (raw !== undefined) {
     let isAdded = false;
-    const indexed = await raw.whole(({ file: { log }, bytes }) => {
+    await raw.whole((log, bytes) => {
       add(isAdded ? undefined : { log, isOnDisk: true }, bytes);
       isAdded = true;
     });
-    indexed.close(); // later reads reopen the file by its path
     return [];
   }
   const opened = await openLog(file, { signal });

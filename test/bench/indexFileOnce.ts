@@ -2,7 +2,7 @@
  * Indexes the given file and prints JSON for test/bench/index.ts. A number after the file name sets
  * the worker count; `decode` also decodes events.
  */
-import { openIndexedFile } from '../../src/sources/files/indexedFile';
+import { RawFile } from '../../src/sources/files/indexedFile';
 
 const wanted = 1000;
 const decoded = 500;
@@ -15,20 +15,18 @@ async function main(): Promise<void> {
   const start = performance.now();
   let firstMs = 0;
   let firstEvents = 0;
-  const indexed = await openIndexedFile(file, {
-    ...(word === '' || decodes ? {} : { workers: Number(word) }),
-    onProgress: (progress) => {
-      if (firstEvents >= wanted) return;
-      firstEvents = progress.file.log.table.length;
-      firstMs = performance.now() - start;
-    },
+  const raw = new RawFile(file, word === '' || decodes ? {} : { workers: Number(word) });
+  const log = await raw.whole(({ table }) => {
+    if (firstEvents >= wanted) return;
+    firstEvents = table.length;
+    firstMs = performance.now() - start;
   });
   const totalMs = performance.now() - start;
-  const { table } = indexed.log;
+  const { table } = log;
   let fields = 0;
   const decode = (): void => {
     for (let step = 0; step < decoded; step++) {
-      fields += indexed.log.eventAlone(Math.floor((table.length * step) / decoded)).fields.length;
+      fields += log.eventAlone(Math.floor((table.length * step) / decoded)).fields.length;
     }
   };
   for (let round = 0; decodes && round < warmRounds; round++) decode();
@@ -47,7 +45,6 @@ async function main(): Promise<void> {
       fields,
     }),
   );
-  indexed.close();
   // Let the OS free the memory, as the other tools do.
   process.exit();
 }

@@ -1,6 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { Has, type ShapeFacts } from '../scan/shape';
-import type { Vocabulary } from '../scan/vocabulary';
+import { Has, type Shape, type ShapeFacts } from '../scan/shape';
 import type { EventTable } from '../table/eventTable';
 import { tallyOf } from '../table/pieceTally';
 import { fieldOf, type AuditEvent } from './auditEvent';
@@ -61,43 +60,32 @@ function hasOddName({ commandType, opcode, logType, userType }: ShapeFacts): boo
   return [commandType, opcode, logType, userType].some((name) => name?.includes('(') === true);
 }
 
-/** Whether no event with these words can have a doubt. */
-function isBeyondDoubt(vocabulary: Vocabulary): boolean {
-  const hasDoubt = (shape: number): boolean =>
-    irregularityOf(vocabulary.shape(shape).facts) !== undefined;
-  return vocabulary.lostNames.size === 0 && ![...vocabulary.shapeNumbers].some(hasDoubt);
+const shapeDoubts = new WeakMap<Shape, Irregularity | null>();
+
+/** `irregularityOf`, computed once for each shape. */
+function doubtOf(shape: Shape): Irregularity | null {
+  let doubt = shapeDoubts.get(shape);
+  if (doubt === undefined) shapeDoubts.set(shape, (doubt = irregularityOf(shape.facts) ?? null));
+  return doubt;
 }
 
 /** Yields the irregular events of a table, in row order. */
 export function* irregularEvents(
   table: EventTable,
 ): Generator<{ readonly row: number; readonly doubt: Irregularity }, void, undefined> {
-  // A large log has far fewer shapes than events.
-  const vocabularies = new Set(Array.from(table.parts(), ({ piece }) => piece.vocabulary));
-  if ([...vocabularies].every((one) => one.numberLimit < table.length && isBeyondDoubt(one)))
-    return;
   let first = 0;
   for (const { piece, rows } of table.parts()) {
-    const doubts = new Map<number, Irregularity | undefined>();
     const { lostNames } = piece.vocabulary;
-    if (
-      lostNames.size === 0 &&
-      tallyOf(piece, rows).kinds.every(({ shape }) => irregularityOf(shape.facts) === undefined)
-    ) {
-      first += rows;
-      continue;
-    }
-    for (let at = 0; at < rows; at++) {
-      const shape = piece.shapes[at] ?? 0;
-      let doubt = doubts.get(shape);
-      if (doubt === undefined && !doubts.has(shape)) {
-        doubts.set(shape, (doubt = irregularityOf(piece.vocabulary.shape(shape).facts)));
-      }
+    const hasAny =
+      lostNames.size > 0 || tallyOf(piece, rows).kinds.some(({ shape }) => doubtOf(shape) !== null);
+    for (let at = 0; hasAny && at < rows; at++) {
+      const shape = piece.vocabulary.shape(piece.shapes[at] ?? 0);
+      const doubt = doubtOf(shape);
       // If `grep` kept the Time lines, they still separate the events.
-      if (doubt === 'loose-lines' && !Number.isNaN(piece.times[at])) doubt = undefined;
-      if (doubt !== undefined) yield { row: first + at, doubt };
+      const isHarmless = doubt === 'loose-lines' && !Number.isNaN(piece.times[at]);
+      if (doubt !== null && !isHarmless) yield { row: first + at, doubt };
       if (lostNames.size === 0) continue;
-      const { user, target } = piece.vocabulary.shape(shape);
+      const { user, target } = shape;
       const extras = piece.extrasAt[at] ?? 0;
       if ([user, target].some((one) => one >= 0 && lostNames.has(piece.extras[extras + one] ?? 0)))
         yield { row: first + at, doubt: 'lost-letters' };

@@ -27,7 +27,7 @@ export class IndexedBatch extends LogBatch implements FileBatch {
 
   /** @param names from the file name, for events without a stream prefix */
   constructor(
-    private readonly file: Omit<IndexedFile, 'stretch' | 'close'>,
+    private readonly file: IndexedFile,
     private readonly names: Pick<EventOrigin, 'stream' | 'cluster'>,
   ) {
     const { log, size, mark, bytes, from, line: firstLine, record } = file;

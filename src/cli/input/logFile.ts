@@ -1,5 +1,4 @@
-import { ChangedFile } from '../../sources/files/fileBytes';
-import type { RawFile } from '../../sources/files/indexedFile';
+import { ChangedFile, type ReopenedBytes } from '../../sources/files/fileBytes';
 import { namesInPath } from '../../sources/files/pathNames';
 import type { ListedHsm } from '../../client/links/hsmAddress';
 import { ClientFiles } from '../client/clientFiles';
@@ -72,13 +71,13 @@ function logFile(
   clients: ClientFiles | undefined,
 ): LogFile {
   const { stream = otherwise, cluster } = namesInPath(file);
-  let kept: { readonly raw: RawFile; readonly parts: readonly FileBatch[] } | undefined;
+  let kept: { readonly bytes: ReopenedBytes; readonly parts: readonly FileBatch[] } | undefined;
   return {
     name: file,
     isOnce,
     async *batches(maxKept = 0) {
       if (kept !== undefined) {
-        yield* reopened(kept.raw, kept.parts);
+        yield* reopened(kept.bytes, kept.parts);
         return;
       }
       const client = isOnce ? undefined : clients?.ifLikely(file);
@@ -115,13 +114,13 @@ function logFile(
       }
       if (other !== undefined) throw changedEncoding(other);
       // A small file is one part, which would keep its text in memory too.
-      if (parts.length > 1 && events <= maxKept) kept = { raw, parts };
+      if (parts.length > 1 && events <= maxKept) kept = { bytes: raw.bytes, parts };
     },
   };
 }
 
 /** Yields parts that are already indexed. The file is open meanwhile, so that it survives rotation. */
-function* reopened({ bytes }: RawFile, parts: readonly FileBatch[]): Iterable<FileBatch> {
+function* reopened(bytes: ReopenedBytes, parts: readonly FileBatch[]): Iterable<FileBatch> {
   try {
     bytes.reopen();
     yield* parts;

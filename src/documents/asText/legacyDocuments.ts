@@ -2,7 +2,8 @@ import * as l10n from '@vscode/l10n';
 import * as vscode from 'vscode';
 import type { TimeSpan } from '../../audit/time/timeRange';
 import type { Clock } from '../../sources/clock';
-import { openIndexedFile, type IndexedFile } from '../../sources/files/indexedFile';
+import type { AuditLog } from '../../audit/table/auditLog';
+import { RawFile } from '../../sources/files/indexedFile';
 import { HumanError } from '../../sources/humanError';
 import type { StoredSearch } from '../../sources/search/searchResultStore';
 import { searchLogs } from '../../sources/search/logSearch';
@@ -44,12 +45,8 @@ export class LegacyDocuments implements FileContents, vscode.Disposable {
     if (range === undefined) return undefined;
     const { mtime, size } = await vscode.workspace.fs.stat(range.source);
     return this.once(`${uri.query} ${mtime} ${size}`, async () => {
-      const file = await openIndexedFile(range.source.fsPath);
-      try {
-        return { text: textOf(file, range.span), changed: mtime };
-      } finally {
-        file.close();
-      }
+      const log = await new RawFile(range.source.fsPath).whole();
+      return { text: textOf(log, range.span), changed: mtime };
     });
   }
 
@@ -94,8 +91,7 @@ export class LegacyDocuments implements FileContents, vscode.Disposable {
  * The events of a range in file order, including the text between consecutive ones. An event
  * without a time goes with the previous event.
  */
-function textOf(file: IndexedFile, { from, to }: TimeSpan): string {
-  const { table } = file.log;
+function textOf({ table, content }: AuditLog, { from, to }: TimeSpan): string {
   const texts: string[] = [];
   let size = 0;
   let first: number | undefined;
@@ -111,7 +107,7 @@ function textOf(file: IndexedFile, { from, to }: TimeSpan): string {
         l10n.t('The events in this range exceed 45 MB. Explore the file instead.'),
       );
     }
-    texts.push(file.stretch(first, row - 1), '\n\n');
+    texts.push(content.slice(table.start(first), table.end(row - 1)), '\n\n');
     first = undefined;
   }
   return texts.join('');

@@ -22,7 +22,7 @@ export interface IndexingOptions {
   /** Bytes per part. Tests use small values. */
   readonly partSize?: number | undefined;
   /** How many parts may be indexed ahead of the consumer. Default: unlimited. */
-  readonly ahead?: number;
+  readonly ahead?: number | undefined;
 }
 
 /**

@@ -1,4 +1,4 @@
-import type { LogBytes } from '../../audit/scan/logBytes';
+import { MemoryBytes, type LogBytes } from '../../audit/scan/logBytes';
 import type { LogText } from '../../audit/text/logText';
 
 /** Initial and maximum read-ahead. Events are mostly read in order. */
@@ -10,9 +10,9 @@ const fewBytes = 1 << 14;
 
 const noBytes = Buffer.alloc(0);
 
-/** A cached range of the file. */
+/** A cached range of the file, or all of it if it is in memory. */
 class Window {
-  private buffer = noBytes;
+  private buffer: Buffer = noBytes;
   private start = 0;
   private end = 0;
 
@@ -32,6 +32,12 @@ class Window {
   }
 
   moveTo(start: number, end: number, bytes: LogBytes): void {
+    if (bytes instanceof MemoryBytes) {
+      const { buffer, byteOffset, length } = bytes.bytes;
+      this.buffer = Buffer.from(buffer, byteOffset, length);
+      this.end = length;
+      return;
+    }
     this.start = this.end = 0; // a failed read must not leave the old range cached
     if (this.buffer.length < end - start) this.buffer = Buffer.allocUnsafe(end - start);
     bytes.fill(this.buffer.subarray(0, end - start), start);

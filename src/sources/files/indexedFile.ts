@@ -1,6 +1,5 @@
-import { open, openSync } from 'node:fs';
+import { openSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { promisify } from 'node:util';
 import { headLength } from '../../audit/containers/containers';
 import { MemoryBytes } from '../../audit/scan/logBytes';
 import { TablePiece } from '../../audit/scan/tablePiece';
@@ -8,12 +7,12 @@ import { AuditLog } from '../../audit/table/auditLog';
 import { EventTable } from '../../audit/table/eventTable';
 import { indexBytes, type LogSeries } from '../../audit/table/indexLog';
 import { BytesFrom, ReopenedBytes } from './fileBytes';
-import { FileIndexer, type IndexingOptions } from './fileIndexer';
+import { FileIndexer } from './fileIndexer';
 import { FileText } from './fileText';
 import { isGzip } from './gunzip';
-import { auditJob } from './partIndex';
+import { auditJob, type IndexedPart } from './partIndex';
 import { isRawLog } from './rawLog';
-import { textEncoding, type TextEncoding } from './textEncoding';
+import { textEncoding } from './textEncoding';
 
 /**
  * An indexed log file whose text is read on demand. Offsets are bytes, except in UTF-16 files:
@@ -33,23 +32,13 @@ export interface IndexedFile {
   readonly log: AuditLog;
   /** Undefined if the log's offsets are not bytes. */
   readonly bytes: FileText | undefined;
-  /** The text from the start of row `first` to the end of row `last`. */
-  stretch(first: number, last: number): string;
-  /** Closes the descriptor. The index stays usable; later reads reopen the file. */
-  close(): void;
 }
 
-/** `file` holds the events found so far, in file order. */
-export interface IndexProgress {
-  readonly file: IndexedFile;
-  /** Bytes indexed so far. */
-  readonly bytes: number;
-}
+/** Called after each part, with the events and the number of bytes so far. */
+type OnProgress = (log: AuditLog, bytes: number) => void;
 
 export interface IndexOptions {
   readonly signal?: AbortSignal;
-  /** Called after each part, in order. */
-  readonly onProgress?: (progress: IndexProgress) => void;
   /** The number of worker threads. Default: one less than the number of cores. */
   readonly workers?: number;
   /** Overrides the approximate bytes per part. */
@@ -66,28 +55,103 @@ const maxInMemory = 1 << 20;
 /** How many parts may be indexed ahead of the consumer. */
 const partsAhead = 24;
 
-/**
- * Opens and indexes a UTF-8 or UTF-16 file, skipping a byte order mark.
- * @throws a file system error, or the signal's reason
- */
-export async function openIndexedFile(
-  path: string,
-  options: IndexOptions = {},
-): Promise<IndexedFile> {
-  options.signal?.throwIfAborted();
-  const bytes = new ReopenedBytes(await promisify(open)(path, 'r'), path);
-  return indexedWhole(bytes, options);
-}
+/** A UTF-8 or UTF-16 file, indexed in place. It is open until `whole` or `parts` ends; later reads reopen it. */
+export class RawFile {
+  readonly bytes: ReopenedBytes;
+  private indexed: IndexedFile | undefined;
 
-/** An open file in the HSM's own format. Call either `whole` or `parts`, once. */
-export interface RawFile {
-  readonly bytes: Pick<ReopenedBytes, 'reopen' | 'close'>;
-  whole(onProgress?: IndexOptions['onProgress']): Promise<IndexedFile>;
-  /**
-   * Yields each part as a log with its own offsets and lines, in bounded memory. The file stays
-   * open until iteration ends.
-   */
-  parts(): AsyncGenerator<IndexedFile, void, undefined>;
+  /** @throws a file system error */
+  constructor(
+    path: string,
+    private readonly options: IndexOptions = {},
+  ) {
+    // Synchronous: for thousands of small files, the thread pool takes ten times as long.
+    this.bytes = new ReopenedBytes(openSync(path, 'r'), path);
+  }
+
+  /** Whether it is in the HSM's own format. */
+  get isRaw(): boolean {
+    const head = this.bytes.head(headLength);
+    if (isGzip(head)) return false;
+    // One index of a small file serves both to detect its format and to read it.
+    const small = head.length < headLength ? this.inMemory() : undefined;
+    return isRawLog(head, small?.log.table, this.options.allowsExport);
+  }
+
+  /** @throws a file system error, or the signal's reason */
+  async whole(onProgress?: OnProgress): Promise<AuditLog> {
+    const { bytes } = this;
+    try {
+      const small = this.inMemory();
+      if (small !== undefined) {
+        onProgress?.(small.log, small.size);
+        return small.log;
+      }
+      const log = new AuditLog(new FileText(bytes, bytes.size), new EventTable());
+      for await (const { part, pieces, line } of this.indexedParts()) {
+        for (const piece of pieces) log.table.add(TablePiece.moved(piece, 0, line));
+        onProgress?.(log, part.to);
+      }
+      return log;
+    } finally {
+      bytes.close();
+    }
+  }
+
+  /** Yields each part as a log with its own offsets and lines, in bounded memory. */
+  async *parts(): AsyncGenerator<IndexedFile, void, undefined> {
+    try {
+      const small = this.inMemory();
+      if (small !== undefined) {
+        yield small;
+        return;
+      }
+      for await (const { part, pieces, line } of this.indexedParts(partsAhead)) {
+        const [from, size] = [part.from, part.to - part.from];
+        const bytes = new FileText(new BytesFrom(this.bytes, from), size);
+        const log = new AuditLog(bytes, new EventTable());
+        for (const piece of pieces) log.table.add(TablePiece.moved(piece, -from, 0));
+        yield { path: this.bytes.path, size, mark: 0, from, line, log, bytes };
+      }
+    } finally {
+      this.bytes.close();
+    }
+  }
+
+  /** The parts that are not empty, each with its first line. */
+  private async *indexedParts(ahead?: number): AsyncGenerator<IndexedPart & { line: number }> {
+    const { descriptor, size } = this.bytes;
+    const { workers = availableParallelism() - 1, signal, partSize } = this.options;
+    const { mark } = textEncoding(this.bytes.head(headLength));
+    const indexer = new FileIndexer(auditJob(), descriptor, mark, size, {
+      workers,
+      signal,
+      partSize,
+      ahead,
+    });
+    let line = 0;
+    for await (const indexed of indexer.inOrder()) {
+      if (indexed.part.to > indexed.part.from) yield { ...indexed, line };
+      line += indexed.lines;
+    }
+  }
+
+  /** Reads and indexes a small or UTF-16 file. Undefined for any other. */
+  private inMemory(): IndexedFile | undefined {
+    if (this.indexed !== undefined) return this.indexed;
+    const { path, size } = this.bytes;
+    const { partSize, series } = this.options;
+    const { name, mark } = textEncoding(this.bytes.head(headLength));
+    if (name === 'utf-8' && (size > maxInMemory || partSize !== undefined)) return undefined;
+    const content = new MemoryBytes(this.bytes.head(size));
+    this.bytes.close();
+    const bytes = name === 'utf-8' ? new FileText(content, size) : undefined;
+    const log =
+      bytes === undefined
+        ? AuditLog.of(new TextDecoder(name).decode(content.bytes))
+        : new AuditLog(bytes, indexBytes(content, size, { offset: mark, series }));
+    return (this.indexed = { path, size, mark, from: 0, line: 0, log, bytes });
+  }
 }
 
 /**
@@ -95,160 +159,13 @@ export interface RawFile {
  * @returns undefined for any other format
  * @throws a file system error
  */
-export function openRawFile(
-  path: string,
-  options: Omit<IndexOptions, 'onProgress'> = {},
-): RawFile | undefined {
-  // Synchronous: for thousands of small files, the thread pool takes ten times as long.
-  const bytes = new ReopenedBytes(openSync(path, 'r'), path);
+export function openRawFile(path: string, options?: IndexOptions): RawFile | undefined {
+  const file = new RawFile(path, options);
+  let isRaw = false;
   try {
-    if (!isGzip(bytes.head(headLength))) {
-      // One index of a small file serves both to detect its format and to read it.
-      const small = bytes.size < headLength ? loaded(bytes, options) : undefined;
-      if (isRawLog(bytes.head(headLength), small?.log?.table, options.allowsExport)) {
-        return {
-          bytes,
-          whole: (onProgress) =>
-            indexedWhole(bytes, { ...options, ...(onProgress && { onProgress }) }, small),
-          parts: () => indexedParts(bytes, options, small),
-        };
-      }
-    }
-  } catch (error) {
-    bytes.close();
-    throw error;
-  }
-  bytes.close();
-  return undefined;
-}
-
-async function indexedWhole(
-  bytes: ReopenedBytes,
-  options: IndexOptions,
-  known?: Loaded,
-): Promise<IndexedFile> {
-  const { signal, onProgress } = options;
-  try {
-    const opened = known ?? loaded(bytes, options);
-    if (opened.log !== undefined) {
-      onProgress?.({ file: opened, bytes: opened.size });
-      return opened;
-    }
-    const { size, mark } = opened;
-    const table = new EventTable();
-    const log = new AuditLog(new FileText(bytes, size), table);
-    const about = { path: bytes.path, size, mark, from: 0, line: 0 };
-    const file = indexedFile(about, log, () => bytes.close());
-    const indexing = new FileIndexer(
-      auditJob(),
-      bytes.descriptor,
-      mark,
-      size,
-      indexingOptions(options),
-    );
-    let line = 0;
-    for await (const { part, pieces, lines } of indexing.inOrder()) {
-      signal?.throwIfAborted();
-      for (const piece of pieces) table.add(TablePiece.moved(piece, 0, line));
-      line += lines;
-      if (part.to > part.from) onProgress?.({ file, bytes: part.to });
-    }
-    return file;
-  } catch (error) {
-    bytes.close();
-    throw error;
-  }
-}
-
-async function* indexedParts(
-  bytes: ReopenedBytes,
-  options: IndexOptions,
-  known: Loaded | undefined,
-): AsyncGenerator<IndexedFile, void, undefined> {
-  try {
-    const opened = known ?? loaded(bytes, options);
-    if (opened.log !== undefined) {
-      yield opened;
-      return;
-    }
-    const { size, mark } = opened;
-    const indexing = new FileIndexer(auditJob(), bytes.descriptor, mark, size, {
-      ...indexingOptions(options),
-      ahead: partsAhead,
-    });
-    let line = 0;
-    for await (const { part, pieces, lines } of indexing.inOrder()) {
-      const { from, to } = part;
-      if (to > from) {
-        const table = new EventTable();
-        for (const piece of pieces) table.add(TablePiece.moved(piece, -from, 0));
-        const log = new AuditLog(new FileText(new BytesFrom(bytes, from), to - from), table);
-        yield indexedFile({ path: bytes.path, size: to - from, mark: 0, from, line }, log, closed);
-      }
-      line += lines;
-    }
+    ({ isRaw } = file);
+    return isRaw ? file : undefined;
   } finally {
-    bytes.close();
+    if (!isRaw) file.bytes.close();
   }
-}
-
-function indexingOptions({ workers, signal, partSize }: IndexOptions): IndexingOptions {
-  return { workers: workers ?? availableParallelism() - 1, signal, partSize };
-}
-
-/** A small or UTF-16 file, fully indexed. For other files, only the size and byte order mark. */
-type Loaded =
-  IndexedFile | { readonly size: number; readonly mark: number; readonly log?: undefined };
-
-function loaded(bytes: ReopenedBytes, { partSize, series }: IndexOptions): Loaded {
-  const { path, size } = bytes;
-  const { name, mark } = textEncoding(bytes.head(headLength));
-  if (name === 'utf-8' && (size > maxInMemory || partSize !== undefined)) return { size, mark };
-  const content = bytes.head(size);
-  bytes.close();
-  return loadedFile({ path, size, mark, from: 0, line: 0 }, content, name, series);
-}
-
-type About = Pick<IndexedFile, 'path' | 'size' | 'mark' | 'from' | 'line'>;
-
-function indexedFile(about: About, log: AuditLog, closeFile: () => void): IndexedFile {
-  const { path, size, mark, from, line } = about;
-  return {
-    path,
-    size,
-    mark,
-    from,
-    line,
-    log,
-    bytes: log.content instanceof FileText ? log.content : undefined,
-    stretch(first, last) {
-      const { content, table } = log;
-      for (const row of [first, last]) {
-        if (row < 0 || row >= table.length)
-          throw new RangeError(`no event ${row} of ${table.length}`);
-      }
-      return content.slice(table.start(first), table.end(last));
-    },
-    close: closeFile,
-  };
-}
-
-/** Indexes a file that has been read into memory. */
-function loadedFile(
-  about: About,
-  content: Uint8Array,
-  encoding: TextEncoding['name'],
-  series: LogSeries | undefined,
-): IndexedFile {
-  const { size, mark } = about;
-  if (encoding !== 'utf-8') {
-    return indexedFile(about, AuditLog.of(new TextDecoder(encoding).decode(content)), closed);
-  }
-  const bytes = new MemoryBytes(content);
-  const table = indexBytes(bytes, size, { offset: mark, series });
-  return indexedFile(about, new AuditLog(new FileText(bytes, size), table), closed);
-}
-
-function closed(): void {
-  // Nothing is open.
 }

@@ -298,7 +298,7 @@ describe('the check of what was not all read', () => {
         const raw = openRawFile(file, { workers: 0, partSize: 50_000 });
         return (
           raw && {
-            ...raw,
+            bytes: raw.bytes,
             async *parts() {
               yield* raw.parts();
               change(file);

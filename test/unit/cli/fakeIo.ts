@@ -68,8 +68,7 @@ export async function runCommand(
         const raw = openRawFile(written(file));
         return (
           raw && {
-            ...raw,
-            whole: async () => ({ ...(await raw.whole()), path: file }),
+            bytes: raw.bytes,
             async *parts() {
               for await (const part of raw.parts()) yield { ...part, path: file };
             },

@@ -8,7 +8,7 @@ import { EventTable } from '../../../../src/audit/table/eventTable';
 import { indexBytes } from '../../../../src/audit/table/indexLog';
 import { MemoryBytes } from '../../../../src/audit/scan/logBytes';
 import { FileParts } from '../../../../src/sources/files/fileParts';
-import { openIndexedFile } from '../../../../src/sources/files/indexedFile';
+import { RawFile } from '../../../../src/sources/files/indexedFile';
 import { HumanError } from '../../../../src/sources/humanError';
 import { auditLogs } from '../../../fixtures/auditLogs';
 import { auditLogText } from '../../../bench/fixtures/auditLog';
@@ -81,9 +81,8 @@ describe('an indexed file', () => {
     const file = written('workers.log', text);
     const expected = tableRows(AuditLog.of(text).table);
     for (const workers of [0, 1, 3]) {
-      const indexed = await openIndexedFile(file, { workers, partSize: 20_000 });
-      assert.deepEqual(tableRows(indexed.log.table), expected, `${workers} workers`);
-      indexed.close();
+      const indexed = await new RawFile(file, { workers, partSize: 20_000 }).whole();
+      assert.deepEqual(tableRows(indexed.table), expected, `${workers} workers`);
     }
   }).timeout(timeoutMs);
 
@@ -92,72 +91,66 @@ describe('an indexed file', () => {
     const file = written('progress.log', text);
     const seen: number[] = [];
     const firstRows: unknown[] = [];
-    const indexed = await openIndexedFile(file, {
-      workers: 1,
-      partSize: 50_000,
-      onProgress: ({ file: { log }, bytes }) => {
+    const indexed = await new RawFile(file, { workers: 1, partSize: 50_000 }).whole(
+      (log, bytes) => {
         if (seen.length === 0) firstRows.push(...tableRows(log.table));
         seen.push(bytes);
       },
-    });
-    assert.ok(firstRows.length > 0 && firstRows.length < indexed.log.table.length);
-    assert.deepEqual(tableRows(indexed.log.table).slice(0, firstRows.length), firstRows);
+    );
+    assert.ok(firstRows.length > 0 && firstRows.length < indexed.table.length);
+    assert.deepEqual(tableRows(indexed.table).slice(0, firstRows.length), firstRows);
     assert.deepEqual(
       seen,
       [...seen].sort((a, b) => a - b),
     );
     assert.equal(seen[seen.length - 1], text.length);
-    indexed.close();
   }).timeout(timeoutMs);
 
   it('decodes an event from just its bytes, with the lines of the file', async () => {
     const login =
       'Time: 03/12/26 03:12:07.140812, usecs:1773285127140812\nOpcode : CN_LOGIN (0xd)\nUser Name : müller';
-    const indexed = await openIndexedFile(written('utf8.log', `\ufeffé\n${login}\n\n${login}\n`));
-    assert.equal(indexed.log.table.length, 2);
-    assert.equal(indexed.log.eventText(1), login);
-    assert.equal(indexed.stretch(0, 1), `${login}\n\n${login}`);
-    const event = indexed.log.eventAlone(1);
+    const indexed = await new RawFile(
+      written('utf8.log', `\ufeffé\n${login}\n\n${login}\n`),
+    ).whole();
+    assert.equal(indexed.table.length, 2);
+    assert.equal(indexed.eventText(1), login);
+    assert.equal(
+      indexed.content.slice(indexed.table.start(0), indexed.table.end(1)),
+      `${login}\n\n${login}`,
+    );
+    const event = indexed.eventAlone(1);
     assert.equal(event.span.line, 5);
-    assert.equal(indexed.log.table.user(1), 'müller');
-    assert.throws(() => indexed.log.eventAlone(2), RangeError);
-    indexed.close();
+    assert.equal(indexed.table.user(1), 'müller');
+    assert.throws(() => indexed.eventAlone(2), RangeError);
   });
 
   it('reads UTF-16', async () => {
     const text = auditLogText(3, 7);
-    const indexed = await openIndexedFile(
+    const indexed = await new RawFile(
       written('utf16.log', Buffer.from(`\ufeff${text}`, 'utf16le')),
-    );
-    assert.deepEqual(tableRows(indexed.log.table), tableRows(AuditLog.of(text).table));
-    assert.equal(indexed.log.eventAlone(2).kind, 'audit');
-    assert.equal(indexed.stretch(0, 2), text.trimEnd());
-    indexed.close();
+    ).whole();
+    assert.deepEqual(tableRows(indexed.table), tableRows(AuditLog.of(text).table));
+    assert.equal(indexed.eventAlone(2).kind, 'audit');
+    assert.equal(indexed.text, text);
   });
 
   it('reads its text also when it is closed, but from no other file that has its name by now', async () => {
     const text = auditLogText(3000, 9);
     const file = written('closed.log', text);
-    const open = () => openIndexedFile(file, { workers: 0, partSize: 100_000 });
+    const open = () => new RawFile(file, { workers: 0, partSize: 100_000 }).whole();
     const [indexed, rotated] = [await open(), await open()];
-    indexed.close();
-    rotated.close();
-    assert.equal(indexed.stretch(0, 2999), text.trimEnd());
+    assert.equal(indexed.text, text);
     renameSync(file, `${file}.1`);
     written('closed.log', text);
-    assert.throws(() => rotated.log.eventAlone(0), /rotated/);
+    assert.throws(() => rotated.eventAlone(0), /rotated/);
   });
 
   it('says that it was cut while it was indexed, whichever thread meets its end', async () => {
     const file = written('cut.log', auditLogText(300, 8));
-    const opened = openIndexedFile(file, {
-      workers: 1,
-      partSize: 60_000,
-      onProgress() {
-        truncateSync(file, 0);
-        // Block, so that the worker takes the remaining parts.
-        Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 300);
-      },
+    const opened = new RawFile(file, { workers: 1, partSize: 60_000 }).whole(() => {
+      truncateSync(file, 0);
+      // Block, so that the worker takes the remaining parts.
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 300);
     });
     await assert.rejects(opened, (error) => {
       assert.ok(error instanceof HumanError);
@@ -169,22 +162,20 @@ describe('an indexed file', () => {
   it('ends when it is aborted, with the reason of the signal', async () => {
     const file = written('abort.log', auditLogText(3000, 8));
     const abort = new AbortController();
-    const opened = openIndexedFile(file, {
+    const opened = new RawFile(file, {
       workers: 2,
       partSize: 10_000,
       signal: abort.signal,
-      onProgress: () => abort.abort(new Error('enough')),
-    });
+    }).whole(() => abort.abort(new Error('enough')));
     await assert.rejects(opened, /enough/);
   }).timeout(timeoutMs);
 
-  it('gives the error of the file system for a file that is not there', async () => {
-    await assert.rejects(openIndexedFile(path.join(folder, 'none.log')), { code: 'ENOENT' });
+  it('gives the error of the file system for a file that is not there', () => {
+    assert.throws(() => new RawFile(path.join(folder, 'none.log')), { code: 'ENOENT' });
   });
 
   it('is empty for an empty file', async () => {
-    const indexed = await openIndexedFile(written('empty.log', ''));
-    assert.equal(indexed.log.table.length, 0);
-    indexed.close();
+    const indexed = await new RawFile(written('empty.log', '')).whole();
+    assert.equal(indexed.table.length, 0);
   });
 });
