@@ -1,4 +1,5 @@
 import { inBatches } from '../../audit/batches';
+import { orderByTime } from '../../audit/ordering/orderByTime';
 import { lastNotAbove } from '../../audit/record/tables/columns';
 import type { Term } from '../../audit/search/search';
 import { clientOutcome } from '../../client/clientFailures';
@@ -76,12 +77,11 @@ export class ClientTimeline {
           const time = log.times[row] ?? NaN;
           times[at] = Number.isNaN(time) ? (row === 0 ? firstTime : (times[at - 1] ?? 0)) : time;
           kinds[at] = firstKind + (log.kinds[row] ?? 0);
-          rows[at] = at;
         }
       });
       firstKind += log.samples.length;
     }
-    yield* sortByTime(rows, times);
+    rows.set(yield* orderByTime(times));
     const places = new Uint32Array(length);
     yield* inBatches(0, length, (from, to) => {
       for (let place = from; place < to; place++) {
@@ -162,30 +162,4 @@ export function clientLineId(log: number, line: number, record = 0): string {
 
 function firstRowFrom(log: ClientLog, line: number): number {
   return lastNotAbove(log.length, (row) => log.lineNumber(row), line - 1) + 1;
-}
-
-/** A stable merge sort in steps. Logs are nearly in order, so it moves only the rows where two runs overlap. */
-function* sortByTime(
-  rows: Uint32Array,
-  times: Float64Array,
-): Generator<undefined, void, undefined> {
-  const aside = new Uint32Array(rows.length);
-  const timeOf = (row = 0): number => times[row] ?? 0;
-  const merge = (start: number, middle: number, end: number): void => {
-    let count = 0;
-    let at = middle;
-    while (at > start && timeOf(rows[at - 1]) > timeOf(rows[middle]))
-      aside[count++] = rows[--at] ?? 0;
-    for (let right = middle; count > 0; at++) {
-      const isRightFirst = right < end && timeOf(rows[right]) < timeOf(aside[count - 1]);
-      rows[at] = (isRightFirst ? rows[right++] : aside[--count]) ?? 0;
-    }
-  };
-  for (let width = 1; width < rows.length; width *= 2) {
-    const mergeRuns = (from: number, to: number): void => {
-      for (let start = from; start + width < to; start += 2 * width)
-        merge(start, start + width, Math.min(start + 2 * width, to));
-    };
-    yield* inBatches(0, rows.length, mergeRuns, Math.max(2 * width, 1 << 17));
-  }
 }

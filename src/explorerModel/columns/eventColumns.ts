@@ -6,6 +6,7 @@ import { lastNotAbove } from '../../audit/record/tables/columns';
 import { type EventKind, EventKinds, type LogPiece } from './eventKinds';
 import type { ExploredLog } from '../exploredLog';
 import { inBatches } from '../../audit/batches';
+import { orderByTime } from '../../audit/ordering/orderByTime';
 import { NamedKeys } from './namedKeys';
 
 /** About a millisecond of work. */
@@ -13,6 +14,15 @@ const eventsPerStep = 8192;
 
 /** Loops that look for joined events skip blocks of 2 ** `blockBits` events. */
 const blockBits = 12;
+
+/** The rows [from, to) of a log, and where they begin among all rows that are read together. */
+interface NewRows {
+  readonly explored: ExploredLog;
+  readonly log: number;
+  readonly from: number;
+  readonly to: number;
+  readonly start: number;
+}
 
 /** Events as columns, 22 bytes each. */
 class Columns {
@@ -125,39 +135,45 @@ export class EventColumns {
 
   /** Adds the rows that have not been read yet. */
   *read(logs: readonly ExploredLog[]): Generator<undefined, void, undefined> {
+    let waiting: NewRows[] = [];
+    let rows = 0;
     for (const [log, explored] of logs.entries()) {
       const { table } = explored;
       const from = this.taken[log]?.rows ?? 0;
       const to = table.length;
       this.taken[log] = { rows: to, last: table.time(to - 1) };
-      if (from === to) continue;
-      const added = yield* this.readRows(explored, log, from, to);
+      if (to > from) waiting.push({ explored, log, from, to, start: rows });
+      rows += to - from;
+      // A merge may move every event, so small logs are merged together.
+      if (rows === 0 || (8 * rows < this.length && log < logs.length - 1)) continue;
+      const added = yield* this.readRows(waiting, rows);
       const count = yield* this.dropDuplicates(logs, added);
       if (count > 0) yield* this.merge(added, count);
+      [waiting, rows] = [[], 0];
     }
   }
 
   private *readRows(
-    explored: ExploredLog,
-    log: number,
-    from: number,
-    to: number,
+    all: readonly NewRows[],
+    count: number,
   ): Generator<undefined, Columns, undefined> {
-    const added = new Columns(to - from);
-    const sorted: boolean[] = [];
-    let first = 0;
-    for (const { piece, rows } of explored.table.parts()) {
-      const part = { explored, log, piece, first };
-      const read = (row: number, end: number): void => {
-        const [at, last, place] = [row - first, end - first, row - from];
-        sorted.push(readTimes(part, at, last, added, place));
-        this.kinds.read(part, at, last, added.kinds, place);
-        this.readKeys(part, at, last, added.keys, place);
-      };
-      yield* inBatches(Math.max(first, from), Math.min(first + rows, to), read, eventsPerStep);
-      first += rows;
+    const added = new Columns(count);
+    const sorted = [all.length === 1];
+    for (const { explored, log, from, to, start } of all) {
+      let first = 0;
+      for (const { piece, rows } of explored.table.parts()) {
+        const part = { explored, log, piece, first };
+        const read = (row: number, end: number): void => {
+          const [at, last, place] = [row - first, end - first, start + row - from];
+          sorted.push(readTimes(part, at, last, added, place, row === from));
+          this.kinds.read(part, at, last, added.kinds, place);
+          this.readKeys(part, at, last, added.keys, place);
+        };
+        yield* inBatches(Math.max(first, from), Math.min(first + rows, to), read, eventsPerStep);
+        first += rows;
+      }
     }
-    return sorted.includes(false) ? inOrder(added) : added;
+    return sorted.includes(false) ? yield* inOrder(added) : added;
   }
 
   /** Writes the keys of a piece's rows [from, to) to `column`, starting at `start`. */
@@ -279,6 +295,7 @@ export class EventColumns {
 
 /**
  * Writes the times and row numbers of a piece's rows [from, to), starting at `start`.
+ * @param isFirst whether there is no earlier time of this log to inherit
  * @returns whether they are sorted by time
  */
 function readTimes(
@@ -287,9 +304,10 @@ function readTimes(
   to: number,
   { times, rows }: Columns,
   start: number,
+  isFirst: boolean,
 ): boolean {
   const printed = piece.times;
-  let time = start === 0 ? -Infinity : (times[start - 1] ?? 0);
+  let time = isFirst ? -Infinity : (times[start - 1] ?? 0);
   let isSorted = true;
   for (let at = from, place = start; at < to; at++, place++) {
     const own = printed[at] ?? NaN;
@@ -329,11 +347,11 @@ function nextWanted(kinds: Uint32Array, wanted: Uint8Array, from: number, end: n
   return place;
 }
 
-function inOrder(columns: Columns): Columns {
-  const { times, capacity } = columns;
-  const order = Uint32Array.from({ length: capacity }, (_, index) => index);
-  order.sort((one, other) => (times[one] ?? 0) - (times[other] ?? 0) || one - other);
-  const sorted = new Columns(capacity);
-  order.forEach((from, to) => sorted.copyOne(columns, from, to));
+function* inOrder(columns: Columns): Generator<undefined, Columns, undefined> {
+  const order = yield* orderByTime(columns.times);
+  const sorted = new Columns(order.length);
+  yield* inBatches(0, order.length, (from, to) => {
+    for (let place = from; place < to; place++) sorted.copyOne(columns, order[place] ?? 0, place);
+  });
   return sorted;
 }

@@ -1,0 +1,25 @@
+import assert from 'node:assert/strict';
+import { atOnce } from '../../../../src/audit/slices';
+import { AuditLog } from '../../../../src/audit/table/auditLog';
+import { EventColumns } from '../../../../src/explorerModel/columns/eventColumns';
+import { auditLogText } from '../../../bench/fixtures/auditLog';
+
+describe('the columns of many small logs', () => {
+  it('hold each event once and in order, without a merge for each log', () => {
+    const texts = auditLogText(600, 3).trim().split('\n\n');
+    // Newest first, and each overlaps the next.
+    const logs = texts
+      .map((_, at) => AuditLog.of(texts.slice(at, at + 2).join('\n\n')))
+      .map((log) => ({ log, table: log.table, name: 'hsm' }))
+      .reverse();
+    const events = new EventColumns();
+    atOnce(events.read(logs));
+    const shown = Array.from({ length: events.length }, (_, place) => events.eventAt(place));
+    assert.deepEqual(
+      shown.map(({ log, row }) => logs[log]?.log.eventText(row)),
+      texts,
+    );
+    assert.equal(events.repeats, 599);
+    assert.ok(events.moves < 100, `${events.moves} merges`);
+  });
+});
