@@ -43,10 +43,11 @@ export const source: usize = templates + (1 << 21) + 64;
 export const sourceRoom: i32 = 1 << 20;
 export const output: usize = source + (1 << 20) + 64;
 export const outputRoom: i32 = 1 << 22;
-/** Four u32 for each row: where its sender, cluster, stream and file are in `texts`. */
+/** For each row, where its `RowText`s are in `texts`, u32 each. */
 export const rowTexts: usize = output + (1 << 22) + 64;
+const textsPerRow: usize = 5;
 /** Each text is its length, u32, and its bytes. */
-export const texts: usize = rowTexts + 16 * 8192;
+export const texts: usize = rowTexts + 4 * textsPerRow * 8192;
 export const textsRoom: i32 = 1 << 20;
 /** Upper bound for one event, since holes and templates are limited in length. */
 const maxOutputLength: usize = 1 << 17;
@@ -344,7 +345,7 @@ function put(
     else if (kind == putOffset) at = putNumber(at, offset);
     else if (kind == putLength) at = putNumber(at, length);
     else if (kind == putText) {
-      const text = texts + <usize>load<u32>(rowTexts + 16 * next + 4 * <usize>(word >> 8));
+      const text = texts + <usize>load<u32>(rowTexts + 4 * (textsPerRow * next + <usize>(word >> 8)));
       copy(at, text + 4, load<u32>(text));
       at += load<u32>(text);
     }

@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import {
+  eventTime,
   fieldOf,
   type AuditEvent,
   type CertificateEvent,
@@ -73,8 +74,7 @@ function auditCell(event: AuditEvent, column: OwnColumn): string {
     cell(fieldOf(event, id)?.value ?? none);
   switch (column) {
     case 'time': {
-      const time = fieldOf(event, 'time');
-      const usecs = time?.usecs ?? time?.textUsecs;
+      const usecs = eventTime(event);
       return (usecs === undefined ? undefined : isoMicroseconds(usecs)) ?? none;
     }
     case 'outcome':

@@ -181,3 +181,10 @@ interface FieldForms {
 export function fieldOf<Id extends FieldId>(event: AuditEvent, id: Id): FieldForms[Id] | undefined {
   return event.fields.find((field) => field.id === id) as FieldForms[Id] | undefined;
 }
+
+/** Unix µs: `usecs`, or else the date text. */
+export function eventTime(event: LogEvent): bigint | undefined {
+  if (event.kind === 'certificate') return event.timestamp && event.timestamp * 1000n;
+  const time = fieldOf(event, 'time');
+  return time?.usecs ?? time?.textUsecs;
+}

@@ -1,21 +1,33 @@
 import type { LogEvent } from '../event/auditEvent';
+import { decodeEvent } from '../event/decodeEvent';
 import type { EventOrigin } from '../export/exportedEvent';
 import {
   Hole,
   textTemplate,
   type PrintedCell,
   type Marks,
-  type OriginFormat,
+  type RowFormat,
   type TemplatePart,
   type TextTemplate,
 } from './textTemplate';
 
-/** Formats one event from its text. */
-export type PrintEvent = (
+export interface EventFormat extends RowFormat {
+  /**
+   * Formats an event, including the newline.
+   * @param text the text that the event's spans refer to
+   */
+  cells(event: LogEvent, text: string, origin: EventOrigin): readonly PrintedCell[];
+}
+
+/** Decodes and formats the text of one event. */
+export function eventCells(
   text: string,
   origin: EventOrigin,
-  kind: LogEvent['kind'],
-) => readonly PrintedCell[];
+  format: EventFormat,
+  kind: LogEvent['kind'] = 'audit',
+): readonly PrintedCell[] {
+  return format.cells(decodeEvent(text, { kind, start: 0, end: text.length }), text, origin);
+}
 
 const timeLine = /^Time: \d\d\/\d\d\/\d\d \d\d:\d\d:\d\d\.\d{6}, usecs:[1-9]\d{15}(?=\r?$)/;
 
@@ -40,15 +52,14 @@ const holes: readonly (readonly [line: RegExp, hole: number])[] = [
 export function eventTemplate(
   text: string,
   origin: EventOrigin,
-  print: PrintEvent,
-  format: OriginFormat,
+  format: EventFormat,
 ): TextTemplate | undefined {
   const source = sourceParts(text);
   return (
     source &&
     textTemplate(
       source,
-      (marked, marks) => print(marked, markedOrigin(origin, marks), 'audit'),
+      (marked, marks) => eventCells(marked, markedOrigin(origin, marks), format),
       format,
     )
   );

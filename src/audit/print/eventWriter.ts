@@ -4,11 +4,11 @@ import type { LogBytes } from '../scan/logBytes';
 import type { TablePiece } from '../scan/tablePiece';
 import { Kind, type EventTable } from '../table/eventTable';
 import { padToWidth } from '../text/textWidth';
-import { eventTemplate, type PrintEvent } from './eventTemplate';
+import { eventCells, eventTemplate, type EventFormat } from './eventTemplate';
 import { PrintMemory } from './printMemory';
 import { RowTexts } from './rowTexts';
 import { TemplateGroups } from './templateGroups';
-import type { OriginFormat, PrintedCell } from './textTemplate';
+import type { PrintedCell } from './textTemplate';
 
 export interface WritableEvents {
   readonly table: EventTable;
@@ -75,10 +75,7 @@ export class EventWriter {
   private gatheredBytes = 0;
   private readonly texts: RowTexts;
 
-  constructor(
-    private readonly print: PrintEvent,
-    private readonly format: OriginFormat,
-  ) {
+  constructor(private readonly format: EventFormat) {
     this.texts = new RowTexts(this.memory, format);
   }
 
@@ -200,6 +197,7 @@ export class EventWriter {
       const row = from + done;
       this.setColumns(at + done, piece, row - first, step, shift, events.origin(row));
     }
+    if (this.format.printTime !== undefined) this.setTimes(at, events.table, from, count);
     if (events.who !== undefined) this.setWhos(at, events.who, from, count);
   }
 
@@ -226,6 +224,13 @@ export class EventWriter {
       groups[to] = hasNames ? groupOf(piece.shapes[row] ?? 0) : 0;
       lines[to] = source?.record ?? line + (piece.lines[row] ?? 0);
       offsets[to] = offset + start;
+    }
+  }
+
+  private setTimes(at: number, table: EventTable, from: number, count: number): void {
+    for (let index = 0; index < count; index++) {
+      if (!this.texts.setTime(at + index, table.time(from + index)))
+        this.memory.groups[at + index] = 0;
     }
   }
 
@@ -267,7 +272,7 @@ export class EventWriter {
       const origin = { ...events.origin(row), ...(events.who && { who: events.who(row) }) };
       const isCertificate = events.table.kind(row) === Kind.certificate;
       const printed = printedText(
-        this.print(text, origin, isCertificate ? 'certificate' : 'audit'),
+        eventCells(text, origin, this.format, isCertificate ? 'certificate' : 'audit'),
       );
       const group = groups[at] ?? 0;
       if (this.learn(text, origin, group)) {
@@ -290,7 +295,7 @@ export class EventWriter {
     this.leftTries--;
     tries[group] = tried + 1;
     if (text.length > maxTextLength) return false;
-    const template = eventTemplate(text, origin, this.print, this.format);
+    const template = eventTemplate(text, origin, this.format);
     return template !== undefined && memory.addTemplate(group, template);
   }
 

@@ -1,5 +1,5 @@
 import { compileWasm, instantiateWasm } from '../wasm';
-import type { TemplatePart, TextTemplate } from './textTemplate';
+import { textsPerRow, type TemplatePart, type TextTemplate } from './textTemplate';
 import { printModule } from './printModule';
 
 /** The exports of assembly/print.ts. */
@@ -88,7 +88,7 @@ export class PrintMemory {
     this.lines = new Uint32Array(buffer, exports.lines.value, rows);
     this.offsets = new Float64Array(buffer, exports.offsets.value, rows);
     this.sizes = new Uint32Array(buffer, exports.sizes.value, rows);
-    this.rowTexts = new Uint32Array(buffer, exports.rowTexts.value, 4 * rows);
+    this.rowTexts = new Uint32Array(buffer, exports.rowTexts.value, textsPerRow * rows);
     this.texts = new Uint8Array(buffer, exports.texts.value, exports.textsRoom.value);
     this.bytes.fill(0xff, exports.masks.value, exports.masks.value + 16);
     this.free = exports.templates.value;

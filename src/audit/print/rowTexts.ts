@@ -1,7 +1,7 @@
 import type { EventOrigin } from '../export/exportedEvent';
 import type { Who } from '../record/who';
 import type { PrintMemory } from './printMemory';
-import { RowText, type OriginFormat } from './textTemplate';
+import { RowText, textsPerRow, type RowFormat } from './textTemplate';
 
 /** In bytes. Ensures that an event's output fits in the reserved space. */
 const maxTextLength = 1 << 14;
@@ -12,8 +12,8 @@ const noRoom = -1;
 const encoder = new TextEncoder();
 
 /**
- * Gives the printer what a row shows but its event does not contain: the sender, cluster, stream and file. Templates
- * refer to these, so all files share them. The setters return false if a text does not fit.
+ * Gives the printer what a row shows but its event does not contain: sender, cluster, stream, file and local time.
+ * Templates refer to these, so all files share them. The setters return false if a text does not fit.
  */
 export class RowTexts {
   private readonly places = new Map<Who | string, number>();
@@ -22,7 +22,7 @@ export class RowTexts {
 
   constructor(
     private readonly memory: Pick<PrintMemory, 'rowTexts' | 'texts'>,
-    private readonly format: OriginFormat,
+    private readonly format: RowFormat,
   ) {
     this.lengths = new DataView(memory.texts.buffer, memory.texts.byteOffset);
   }
@@ -35,8 +35,14 @@ export class RowTexts {
   }
 
   setWho(row: number, who: Who): boolean {
-    const place = this.places.get(who) ?? this.add(who, this.format.printWho?.(who));
-    this.memory.rowTexts[4 * row + RowText.who] = place;
+    const place = this.places.get(who) ?? this.remember(who, this.format.printWho?.(who));
+    this.memory.rowTexts[textsPerRow * row + RowText.who] = place;
+    return place !== noRoom;
+  }
+
+  setTime(row: number, usecs: number): boolean {
+    const place = this.add(this.format.printTime?.(usecs));
+    this.memory.rowTexts[textsPerRow * row + RowText.time] = place;
     return place !== noRoom;
   }
 
@@ -47,19 +53,25 @@ export class RowTexts {
     const stream = this.placeOf(origin.stream);
     const file = this.placeOf(origin.source?.file);
     for (let row = from; row < to; row++) {
-      rowTexts[4 * row + RowText.cluster] = cluster;
-      rowTexts[4 * row + RowText.stream] = stream;
-      rowTexts[4 * row + RowText.file] = file;
+      rowTexts[textsPerRow * row + RowText.cluster] = cluster;
+      rowTexts[textsPerRow * row + RowText.stream] = stream;
+      rowTexts[textsPerRow * row + RowText.file] = file;
     }
     return Math.min(cluster, stream, file) !== noRoom;
   }
 
   private placeOf(name: string | undefined): number {
     if (name === undefined) return 0;
-    return this.places.get(name) ?? this.add(name, this.format.printName?.(name));
+    return this.places.get(name) ?? this.remember(name, this.format.printName?.(name));
   }
 
-  private add(value: Who | string, text = ''): number {
+  private remember(value: Who | string, text: string | undefined): number {
+    const place = this.add(text);
+    if (place !== noRoom) this.places.set(value, place);
+    return place;
+  }
+
+  private add(text = ''): number {
     const { texts } = this.memory;
     const place = this.end;
     // A code unit takes at most three bytes in UTF-8.
@@ -67,7 +79,6 @@ export class RowTexts {
     const { written } = encoder.encodeInto(text, texts.subarray(place + 4));
     this.lengths.setUint32(place, written, true);
     this.end += 4 + written;
-    this.places.set(value, place);
     return place;
   }
 }

@@ -53,7 +53,9 @@ const Put = {
 } as const;
 
 /** The operands of `Put.text`. */
-export const RowText = { who: 0, cluster: 1, stream: 2, file: 3 } as const;
+export const RowText = { who: 0, cluster: 1, stream: 2, file: 3, time: 4 } as const;
+/** Must match assembly/print.ts. */
+export const textsPerRow = 5;
 
 /** Adds an operand to a code: a hole index, a width or a count. */
 export function numbered(part: number, number: number): number {
@@ -120,11 +122,13 @@ const otherMarks: Marks = {
 };
 
 /**
- * Formats the parts of an event's origin, each exactly as that contiguous text appears in the output. Without the
+ * Formats what an event's text lacks, each part exactly as that contiguous text appears in the output. Without the
  * function for a part, output that shows it gets no template.
  */
-export interface OriginFormat {
+export interface RowFormat {
   readonly printWho?: ((who: Who) => string) | undefined;
+  /** For a time, Unix µs, that is not shown in UTC. */
+  readonly printTime?: ((usecs: number) => string) | undefined;
   /** For the name of a cluster, stream or file. */
   readonly printName?: ((name: string) => string) | undefined;
 }
@@ -140,7 +144,7 @@ export type WriteMarked = (text: string, marks: Marks) => readonly PrintedCell[]
 export function textTemplate(
   source: readonly TemplatePart[],
   write: WriteMarked,
-  format: OriginFormat = {},
+  format: RowFormat = {},
 ): TextTemplate | undefined {
   if (source.length > maxHoles) return undefined;
   const output = outputParts(source, write, format, someMarks);
@@ -187,7 +191,7 @@ function filling(next: number, number: string, marks: Marks): string {
 function outputParts(
   source: readonly TemplatePart[],
   write: WriteMarked,
-  { printWho, printName }: OriginFormat,
+  { printWho, printName, printTime }: RowFormat,
   marks: Marks,
 ): readonly TemplatePart[] | undefined {
   const places = new Map<string, number>([
@@ -215,6 +219,8 @@ function outputParts(
     } else if (next === Hole.iso) {
       places.set(filling(Hole.date, number, marks), Put.date);
       places.set(filling(Hole.usecs, number, marks), Put.usecs);
+    } else if (next === Hole.usecs && printTime !== undefined) {
+      places.set(printTime(Number(its)), numbered(Put.text, RowText.time));
     }
     if ((next & 0xff) !== Hole.digits || its.length >= minDigits)
       places.set(its, numbered(Put.hole, index));

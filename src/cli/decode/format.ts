@@ -1,5 +1,5 @@
 import type { Irregularity } from '../../audit/event/irregularity';
-import type { OriginFormat, PrintedCell } from '../../audit/print/textTemplate';
+import type { EventFormat } from '../../audit/print/eventTemplate';
 import type { EventBatch, PlacedClientLine } from '../input/eventBatch';
 import { csvCell, csvHeader, csvLine, whoCells, whoColumns } from '../../audit/export/csv';
 import { jsonString } from '../../audit/export/jsonText';
@@ -8,11 +8,11 @@ import { clientJson } from '../../client/lines/clientJson';
 import { clientCsv } from '../client/clientRow';
 
 /** An output format for events. A batch's rows are requested in ascending runs. */
-export interface Format extends OriginFormat {
+export interface Format extends EventFormat {
   /** The header, given the first rows to be printed. */
   head(batch: EventBatch, from: number, to: number): string;
-  /** Formats an event, including the newline. */
-  cells(batch: EventBatch, row: number): readonly PrintedCell[];
+  /** Marks the line of an event that arrived late. */
+  late?(line: string): string;
   /** Formats a client line, including the newline. For `ahead`, see `localClock`. */
   client(line: PlacedClientLine, ahead?: number): string;
   /** Whether it prints local time. */
@@ -36,10 +36,7 @@ export const ndjsonFormat: Format = {
   needsWho: false,
   printName: jsonString,
   head: () => '',
-  cells: (batch, row) => {
-    const line = ndjsonLine(batch.event(row), batch.eventText(row), batch.origin(row));
-    return [{ text: `${line}\n`, width: 0 }];
-  },
+  cells: (event, text, origin) => [{ text: `${ndjsonLine(event, text, origin)}\n`, width: 0 }],
   client: ({ line, source }) => `${clientJson(line, source)}\n`,
   between: undefined,
 };
@@ -49,9 +46,7 @@ export const csvFormat: Format = {
   needsWho: false,
   printName: csvCell,
   head: () => csvHeader(),
-  cells: (batch, row) => [
-    { text: csvLine(batch.event(row), batch.eventText(row), batch.origin(row)), width: 0 },
-  ],
+  cells: (event, text, origin) => [{ text: csvLine(event, text, origin), width: 0 }],
   client: clientCsv,
   between: undefined,
 };

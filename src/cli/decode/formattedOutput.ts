@@ -5,7 +5,6 @@ import type { EventBatch } from '../input/eventBatch';
 import { JoinedBatch } from '../input/joinedBatch';
 import type { Io } from '../io';
 import type { Format } from './format';
-import { OneEvent } from './oneEvent';
 
 /** Writes events from any source in a format, with backpressure. */
 export class FormattedOutput {
@@ -17,10 +16,7 @@ export class FormattedOutput {
     private readonly format: Format,
     private readonly io: Pick<Io, 'write'>,
   ) {
-    this.writer = new EventWriter(
-      (text, origin, kind) => format.cells(new OneEvent(text, origin, kind), 0),
-      format,
-    );
+    this.writer = new EventWriter(format);
   }
 
   /** Whether the header has been written. */
@@ -119,7 +115,10 @@ function* writtenRows(
   const writeOne = (one: EventBatch, row: number): void => {
     if (one.own !== undefined) writer.gather(one.own, row);
     else if (one.client !== undefined) writer.add(format.client(one.client(row)));
-    else writer.add(printedText(format.cells(one, row)));
+    else {
+      const line = printedText(format.cells(one.event(row), one.eventText(row), one.origin(row)));
+      writer.add(one.isLate?.(row) === true ? (format.late?.(line) ?? line) : line);
+    }
   };
   for (let row = from; row < to; row++) {
     if (batch instanceof JoinedBatch) batch.at(row, writeOne);

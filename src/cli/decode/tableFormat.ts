@@ -6,10 +6,10 @@ import {
   maxColumnWidths,
   type EventColumn,
 } from '../../audit/decoded/decodedColumns';
-import type { LogEvent } from '../../audit/event/auditEvent';
+import { eventTime, type LogEvent } from '../../audit/event/auditEvent';
 import type { Irregularity } from '../../audit/event/irregularity';
 import { outcomeOf } from '../../audit/event/outcome';
-import { printedText } from '../../audit/print/eventWriter';
+import type { EventOrigin } from '../../audit/export/exportedEvent';
 import type { PrintedCell } from '../../audit/print/textTemplate';
 import { printable } from '../../audit/text/printable';
 import { withoutSecrets } from '../../audit/text/secrets';
@@ -96,33 +96,26 @@ export class TableFormat implements Format {
     return `${styled(this.io, 'bold', this.line(this.titles()))}\n`;
   }
 
-  cells(batch: EventBatch, row: number): readonly PrintedCell[] {
-    const cells = this.cellsOf(batch, row);
-    return batch.isLate?.(row) === true
-      ? [{ text: `${printedText(cells).trimEnd()}  ${l10n.t('(late)')}\n`, width: 0 }]
-      : cells;
+  cells(event: LogEvent, _text: string, origin: EventOrigin): readonly PrintedCell[] {
+    const texts = this.texts(event, origin);
+    const cells = this.room === Infinity ? this.uncut(texts) : [fixed(this.line(texts))];
+    const [red = '', reset = ''] =
+      outcomeOf(event) === 'failure' ? styled(this.io, 'red', ' ').split(' ') : [];
+    return [fixed(red), ...cells, fixed(`${reset}\n`)];
   }
 
-  private cellsOf(batch: EventBatch, row: number): readonly PrintedCell[] {
-    const event = batch.event(row);
-    const texts = this.texts(event, batch, row);
-    if (this.room === Infinity && this.io.hasColours !== true) {
-      const last = texts.length - 1;
-      return texts.flatMap((text, index) =>
-        index === last
-          ? [{ text: `${text}\n`, width: 0 }]
-          : [
-              // These include their padding, to match `printWho` and `printName`.
-              this.columns[index] === 'by' || this.columns[index] === 'hsm'
-                ? { text: padToWidth(text, this.widths[index] ?? 0), width: 0 }
-                : { text, width: this.widths[index] ?? 0 },
-              { text: gap, width: 0 },
-            ],
-      );
-    }
-    const line = this.line(texts);
-    const isFailure = outcomeOf(event) === 'failure';
-    return [{ text: `${isFailure ? styled(this.io, 'red', line) : line}\n`, width: 0 }];
+  /** Leaves the padding to the printer, except where `printWho` and `printName` include it. */
+  private uncut(texts: readonly string[]): readonly PrintedCell[] {
+    return texts.flatMap((text, index) => {
+      if (index === texts.length - 1) return fixed(text);
+      const width = this.widths[index] ?? 0;
+      const isName = this.columns[index] === 'by' || this.columns[index] === 'hsm';
+      return [isName ? fixed(padToWidth(text, width)) : { text, width }, fixed(gap)];
+    });
+  }
+
+  late(line: string): string {
+    return `${line.trimEnd()}  ${l10n.t('(late)')}\n`;
   }
 
   client({ line }: PlacedClientLine, ahead?: number): string {
@@ -168,6 +161,10 @@ export class TableFormat implements Format {
     return this.paddedCell('by', byCell);
   }
 
+  get printTime(): Format['printTime'] {
+    return this.isLocal ? (usecs) => this.clock(none, usecs) : undefined;
+  }
+
   get printName(): Format['printName'] {
     return this.paddedCell('hsm', cell);
   }
@@ -196,7 +193,7 @@ export class TableFormat implements Format {
   private measured(batch: EventBatch, from: number, to: number): readonly number[] {
     const lines = [this.titles()];
     for (let row = from; row < to && batch.client === undefined; row++)
-      lines.push(this.texts(batch.event(row), batch, row));
+      lines.push(this.texts(batch.event(row), batch.origin(row)));
     return this.columns.map((column, index) => {
       const most = column === 'time' ? localTimeWidth : maxColumnWidths[column];
       const found = lines.reduce(
@@ -215,16 +212,16 @@ export class TableFormat implements Format {
     });
   }
 
-  private texts(event: LogEvent, batch: EventBatch, row: number): readonly string[] {
-    const { who, source } = batch.origin(row);
-    const stream = batch.stream(row) ?? (this.choice.isMerged === true ? source?.file : undefined);
+  private texts(event: LogEvent, origin: EventOrigin): readonly string[] {
+    const { who, stream = this.choice.isMerged === true ? origin.source?.file : undefined } =
+      origin;
     return this.columns.map((column) => {
       const shown = tableCell(event, column, { stream, who });
       if (column === 'by' && this.isNarrow && who?.sure === 'inferred') {
         return `${byCell({ ...who, sure: 'recorded' })}?`;
       }
       if (column !== 'time' || shown === none) return shown;
-      return this.clock(shown, batch.time(row));
+      return this.clock(shown, Number(eventTime(event)));
     });
   }
 
@@ -240,4 +237,8 @@ export class TableFormat implements Format {
     );
     return cutToWidth(padded.join(gap), this.room);
   }
+}
+
+function fixed(text: string): PrintedCell {
+  return { text, width: 0 };
 }

@@ -216,6 +216,16 @@ describe('decoding files on the command line', () => {
     assert.match(local, /\.140812[+-]\d\d:\d\d$/);
   });
 
+  it('prints the local time of a certificate event, and of an event without usecs', async () => {
+    const certificate = '{"timestamp":1773285127140,"opCode":"StoreCert","response":"OK"}\n';
+    const log = `${event.replace(/, usecs:\d+/, '')}\n${certificate}`;
+    const { output } = await decoded({ 'a.log': log }, '--local', '--columns', 'time');
+    assert.deepEqual(
+      output.trim().split('\n').slice(1).map(Date.parse),
+      [1773285127140, 1773285127140],
+    );
+  });
+
   it("takes the HSM's name from the file's own name, not from a folder, and else from --stream", async () => {
     const named = await decoded({ '/logs/hsm-aaaaaaaaaaa/x-hsm-bbbbbbbbbbb.log': event });
     assert.match(named.output, / hsm-bbbbbbbbbbb /);

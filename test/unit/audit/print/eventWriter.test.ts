@@ -1,7 +1,7 @@
 import * as assert from 'node:assert/strict';
 import fc from 'fast-check';
 import type { EventOrigin } from '../../../../src/audit/export/exportedEvent';
-import type { PrintEvent } from '../../../../src/audit/print/eventTemplate';
+import { eventCells, type EventFormat } from '../../../../src/audit/print/eventTemplate';
 import {
   EventWriter,
   printedText,
@@ -13,17 +13,37 @@ import { EventTable, Kind } from '../../../../src/audit/table/eventTable';
 import { indexBytes } from '../../../../src/audit/table/indexLog';
 import { csvFormat, ndjsonFormat as json, type Format } from '../../../../src/cli/decode/format';
 import { TableFormat } from '../../../../src/cli/decode/tableFormat';
-import { OneEvent } from '../../../../src/cli/decode/oneEvent';
+import { IndexedBatch } from '../../../../src/cli/input/indexedBatch';
 import { auditLogText } from '../../../bench/fixtures/auditLog';
 import { changedLog } from '../../../fixtures/changedLog';
 import { streamLogs } from '../../../fixtures/streamLogs';
 
-const paddedTable = new TableFormat({}, { isMerged: true });
-paddedTable.head(new OneEvent(auditLogText(1, 15), { stream: 'hsm-abcdefghijk' }, 'audit'), 0, 1);
-const formats = { 'JSON lines': json, CSV: csvFormat, 'a table': paddedTable };
+const formats = {
+  'JSON lines': json,
+  CSV: csvFormat,
+  'a table': measured(new TableFormat({}, { isMerged: true })),
+  'a table with colours and local times': measured(
+    new TableFormat({ hasColours: true }, { isLocal: true }),
+  ),
+};
 
-function printerOf(format: Format): PrintEvent {
-  return (text, origin, kind) => format.cells(new OneEvent(text, origin, kind), 0);
+function measured(table: TableFormat): TableFormat {
+  const log = AuditLog.of(auditLogText(1, 15));
+  const file = { path: 'a.log', size: 0, mark: 0, from: 0, line: 0, log, bytes: undefined };
+  table.head(new IndexedBatch(file, { stream: 'hsm-abcdefghijk' }), 0, 1);
+  return table;
+}
+
+/** Reports each call of the formatter. */
+function watched(format: Format, onCall: (origin: EventOrigin) => void): EventFormat {
+  return {
+    printName: format.printName,
+    printTime: format.printTime,
+    cells(event, text, origin) {
+      onCall(origin);
+      return format.cells(event, text, origin);
+    },
+  };
 }
 
 describe('the writer of events', () => {
@@ -81,12 +101,11 @@ describe('the writer of events', () => {
         { source: { file: one, record } },
         { stream: one, cluster: names[record + 1], source: { file: 'all.log', record } },
       ]);
-      const print = printerOf(format);
       let calls = 0;
-      const writer = new EventWriter((...event) => (calls++, print(...event)), format);
+      const writer = new EventWriter(watched(format, () => calls++));
       for (const origin of origins)
         writer.gather({ table, bytes, eventText: () => text, origin: () => origin }, 0);
-      const expected = origins.map((origin) => printedText(print(text, origin, 'audit')));
+      const expected = origins.map((origin) => printedText(eventCells(text, origin, format)));
       assert.ok(taken(writer) === expected.join(''));
       assert.ok(calls < 20, `${calls} calls of the formatter`);
     });
@@ -99,7 +118,7 @@ describe('the writer of events', () => {
       put: fc.constantFrom('', '\n', '\r\n', ' ', '\t', 'x', ': ', '\nOpcode : CN_LOGIN (0xe)\n'),
     });
     // Share one writer: templates learned from one log must be right for the next.
-    const writer = new EventWriter(printerOf(json), json);
+    const writer = new EventWriter(json);
     fc.assert(
       fc.property(streamLogs, fc.array(damage, { maxLength: 6 }), (log, damages) => {
         let text = log.events.map((event) => `${log.write(event)}\n\n`).join('');
@@ -114,7 +133,7 @@ describe('the writer of events', () => {
   });
 
   it('gives back a text that is longer than its memory, in its place', () => {
-    const writer = new EventWriter(() => [], {});
+    const writer = new EventWriter(json);
     const long = 'ü'.repeat(3_000_000);
     writer.add('before\n');
     writer.add(long);
@@ -126,7 +145,6 @@ describe('the writer of events', () => {
 
 /** @param run the number of events after which the file alternates */
 function writtenAndExpected(given: string, format: Format, run: number, known?: EventWriter) {
-  const print = printerOf(format);
   const content = Buffer.from(given);
   const text = content.toString();
   const bytes = new MemoryBytes(content);
@@ -148,11 +166,10 @@ function writtenAndExpected(given: string, format: Format, run: number, known?: 
     return { table, bytes, eventText, origin, isInPlace: true };
   });
   let alone = 0;
-  const counting: PrintEvent = (its, where, kind) => {
-    if ((where.source?.offset ?? 0) >= from) alone++;
-    return print(its, where, kind);
-  };
-  const writer = known ?? new EventWriter(counting, format);
+  const counting = watched(format, ({ source }) => {
+    if ((source?.offset ?? 0) >= from) alone++;
+  });
+  const writer = known ?? new EventWriter(counting);
   let [expected, written] = ['', ''];
   for (let row = 0; row < table.length; row += run) {
     const events = files[(row / run) % 2];
@@ -164,7 +181,7 @@ function writtenAndExpected(given: string, format: Format, run: number, known?: 
     }
     for (let its = row; its < next; its++) {
       const kind = table.kind(its) === Kind.certificate ? 'certificate' : 'audit';
-      expected += printedText(print(eventText(its), events.origin(its), kind));
+      expected += printedText(eventCells(eventText(its), events.origin(its), format, kind));
     }
   }
   return { written: written + taken(writer), expected, alone };
