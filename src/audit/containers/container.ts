@@ -1,4 +1,5 @@
 import type { ContainerHead } from './containerHead';
+import type { Damage } from './notes/describeDamage';
 import type { EventRun } from './records/eventRun';
 
 /**
@@ -15,6 +16,9 @@ export interface SourcePlace {
   /** From 1. */
   readonly line: number;
 }
+
+/** Maps a buffer range to its place in the file, if places apply. */
+export type PlaceOf = (start: number, end: number) => SourcePlace | undefined;
 
 /** The place of a note. Compressed data has no line numbers. */
 export interface NotePlace extends Omit<SourcePlace, 'line'> {
@@ -66,47 +70,6 @@ export type ContainerNote =
       readonly lost?: number;
     };
 
-/** What is wrong with a damaged part. See `describeDamage` for the messages. */
-export type Damage =
-  /** The file is truncated. */
-  | 'cut'
-  /** Invalid JSON. */
-  | 'json'
-  /** An unterminated quoted CSV cell. */
-  | 'csv'
-  /** An event, a record or a cell is longer than the limit. */
-  | 'long'
-  /** Arrays or objects are nested too deeply. */
-  | 'deep'
-  /** Base64 or gzip inside a record that could not be unpacked. */
-  | 'packed'
-  /** Gzip that unpacks to more than the limit. */
-  | 'bomb'
-  /** Invalid gzip data in a compressed file. */
-  | 'gzip'
-  /** A gzip checksum mismatch. */
-  | 'checksum'
-  /** Unsupported compression, such as zip. */
-  | 'archive'
-  /** A tar archive, compressed or not. */
-  | 'tar'
-  /** A Parquet file. */
-  | 'parquet'
-  /** An Azure Cloud HSM log. */
-  | 'azure'
-  /** A spreadsheet workbook. */
-  | 'workbook'
-  /** A log stream name is not valid UTF-8. */
-  | 'letters'
-  /** Event lines are out of order or have lost their beginnings. */
-  | 'lines'
-  /** Events printed as a Python dictionary. */
-  | 'python'
-  /** Our own human-readable table output. */
-  | 'table'
-  /** AWS CLI YAML or table output. */
-  | 'output';
-
 /** Receives a container's events and notes. */
 export interface ContainerSink {
   event(record: EventRecord): void;
@@ -125,10 +88,14 @@ export interface UnwrapOptions {
   readonly offset?: number;
   /** Decompresses gzip inside a record. Throws a RangeError if the output exceeds the limit. */
   readonly gunzip?: (bytes: Uint8Array) => Uint8Array;
-  /** Unwraps nested content of any form. Supplied by `unwrapperOf`. */
-  readonly inside?: (sink: ContainerSink, options: UnwrapOptions) => Unwrapper;
-  /** Nesting depth. */
-  readonly depth?: number;
+}
+
+/** The options of a reader, as completed by `unwrapperOf`. */
+export interface ReaderOptions extends UnwrapOptions {
+  /** The number of containers around this one. */
+  readonly depth: number;
+  /** Unwraps nested content of any form. */
+  readonly inside: (sink: ContainerSink, options: UnwrapOptions) => Unwrapper;
 }
 
 /**
@@ -142,38 +109,12 @@ export interface Unwrapper {
 
 /** A form that logs come in: its detector and its unwrapper. */
 export interface Container {
-  /** Stable: it appears in command-line messages. */
-  readonly name: ContainerName;
+  /** `raw` is the HSM's own format, which the index reads without unwrapping. */
+  readonly name: string;
   /**
    * Whether events are read in place: plain text, optionally with a prefix from `prefixForms.ts`.
    */
   readonly isText: boolean;
   recognises(head: ContainerHead): boolean;
-  unwrap(sink: ContainerSink, options: UnwrapOptions): Unwrapper;
+  readonly unwrap: (sink: ContainerSink, options: ReaderOptions) => Unwrapper;
 }
-
-export type ContainerName =
-  | 'raw'
-  | 'certificates'
-  | 'aws-logs-tail'
-  | 'awslogs'
-  | 'saw'
-  | 'cw'
-  | 's3-export'
-  | 'toolkit'
-  | 'log-events'
-  | 'subscription'
-  | 'lambda'
-  | 'base64'
-  | 'csv'
-  | 'aws-cli-text'
-  | 'aws-cli-output'
-  | 'refused'
-  | 'escaped-lines'
-  | 'changed-lines'
-  | 'coloured'
-  | 'prefixed-json'
-  | 'messages'
-  | 'fields'
-  /** JSON in no known form. */
-  | 'json';

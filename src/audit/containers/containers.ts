@@ -1,10 +1,16 @@
 import { awsCliText, mayGetColumns } from './text/awsCliText';
-import type { Container, ContainerSink, UnwrapOptions, Unwrapper } from './container';
+import type {
+  Container,
+  ContainerSink,
+  ReaderOptions,
+  UnwrapOptions,
+  Unwrapper,
+} from './container';
 import { colouredTexts } from './lines/colouredText';
 import { ContainerHead } from './containerHead';
 import { csvTable } from './csv/csvTable';
 import { escapedLines } from './lines/escapedLines';
-import { jsonContainers, otherJson } from './json/jsonRecords';
+import { json } from './json/jsonRecords';
 import { changedLines, minLines, quotedLines } from './lines/changedLines';
 import { packedText } from './text/packedText';
 import { prefixedJson } from './lines/prefixedJson';
@@ -12,23 +18,23 @@ import { ByteText, joined } from './records/byteText';
 import { refusedFiles, awsCliOutput } from './refusedFiles';
 import { LineFeeds, withLineFeeds } from './text/bareReturns';
 import { countLineEnds } from '../text/linePlaces';
-import { certificateText, prefixedTexts, rawText } from './text/textContainers';
+import { certificateText, prefixedText, rawText } from './text/textContainers';
 
 /** Every supported container. The first to recognise the start of a file wins. */
-export const containers: readonly Container[] = [
+const containers: readonly Container[] = [
   ...refusedFiles,
   ...colouredTexts, // before any form that can be coloured
   awsCliText, // before JSON: a row can start with a certificate event
   certificateText,
   quotedLines, // before JSON, which can also start with a quote
-  ...jsonContainers,
+  json,
   ...csvTable,
   prefixedJson,
   packedText,
   awsCliOutput,
   escapedLines, // before text, which would see events with only a time
   changedLines, // before text: the first line may have a known prefix
-  ...prefixedTexts,
+  prefixedText,
   rawText,
 ];
 
@@ -57,7 +63,7 @@ export function detectContainer(head: string, hasMore = false): Container | unde
 
 /** The fallback container: events may still appear anywhere in the text. */
 export function fallbackContainer(head: string): Container {
-  return new ContainerHead(head).isJson ? otherJson : rawText;
+  return new ContainerHead(head).isJson ? json : rawText;
 }
 
 /** Creates an unwrapper that also handles nested containers. */
@@ -65,9 +71,11 @@ export function unwrapperOf(
   container: Container,
   sink: ContainerSink,
   options: UnwrapOptions,
+  depth = 0,
 ): Unwrapper {
-  const inside: UnwrapOptions['inside'] = (ownSink, own) => new DetectingUnwrapper(ownSink, own);
-  return new LineFeeds(container.unwrap(sink, { ...options, inside }));
+  const inside: ReaderOptions['inside'] = (ownSink, own) =>
+    new DetectingUnwrapper((found) => unwrapperOf(found, ownSink, own, depth + 1));
+  return new LineFeeds(container.unwrap(sink, { ...options, depth, inside }));
 }
 
 /** Buffers input until its container is detected, then unwraps it. */
@@ -75,10 +83,7 @@ class DetectingUnwrapper implements Unwrapper {
   private head: Uint8Array = new Uint8Array(0);
   private to: Unwrapper | undefined;
 
-  constructor(
-    private readonly sink: ContainerSink,
-    private readonly options: UnwrapOptions,
-  ) {}
+  constructor(private readonly unwrap: (container: Container) => Unwrapper) {}
 
   push(bytes: Uint8Array): void {
     if (this.to !== undefined) {
@@ -99,7 +104,7 @@ class DetectingUnwrapper implements Unwrapper {
     const container =
       detectContainer(text, hasMore) ?? (hasMore ? undefined : fallbackContainer(text));
     if (container === undefined) return;
-    this.to = unwrapperOf(container, this.sink, this.options);
+    this.to = this.unwrap(container);
     this.to.push(this.head);
   }
 }

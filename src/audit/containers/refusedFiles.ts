@@ -1,4 +1,5 @@
-import type { Container, Damage, ContainerName } from './container';
+import type { Container } from './container';
+import type { Damage } from './notes/describeDamage';
 import type { ContainerHead } from './containerHead';
 
 /** Column names of CHSMManagementAuditLogs that no other log combines. */
@@ -18,16 +19,12 @@ function isAzure({ text, isJson }: ContainerHead): boolean {
 }
 
 /** Unsupported formats, parts of which may look like events. */
-const refused: readonly (readonly [Damage, (head: ContainerHead) => boolean])[] = [
-  ['tar', ({ text }) => text.startsWith('ustar', 257)],
-  ['parquet', ({ text }) => text.startsWith('PAR1')],
-  ['azure', isAzure],
-  ['python', ({ text }) => /^\[*\{'/.test(text) && /': '(?:\\n)?Time ?:/.test(text)],
+export const refusedFiles: readonly Container[] = [
+  refusal('tar', ({ text }) => text.startsWith('ustar', 257)),
+  refusal('parquet', ({ text }) => text.startsWith('PAR1')),
+  refusal('azure', isAzure),
+  refusal('python', ({ text }) => /^\[*\{'/.test(text) && /': '(?:\\n)?Time ?:/.test(text)),
 ];
-
-export const refusedFiles: readonly Container[] = refused.map(([damage, recognises]) =>
-  refusal('refused', damage, recognises),
-);
 
 const yaml =
   /^(?:(?:-\s+)?events:\s*\n\s*)?-\s+(?:(?:eventId|ingestionTime|logStreamName|message|timestamp): |['"]Time[ \t]*:)/;
@@ -37,20 +34,12 @@ const boxes = /^-{16,}\r?\n\|\s+(?:Get|Filter)LogEvents\s+\|/;
  * AWS CLI `--output yaml` and `table`. Refused because YAML refolds a message's lines and the table
  * draws borders through it.
  */
-export const awsCliOutput = refusal(
-  'aws-cli-output',
-  'output',
-  ({ text }) => yaml.test(text) || boxes.test(text),
-);
+export const awsCliOutput = refusal('output', ({ text }) => yaml.test(text) || boxes.test(text));
 
 /** A container that reads nothing and reports the whole file as `damage`. */
-function refusal(
-  name: ContainerName,
-  damage: Damage,
-  recognises: Container['recognises'],
-): Container {
+function refusal(damage: Damage, recognises: Container['recognises']): Container {
   return {
-    name,
+    name: 'refused',
     isText: false,
     recognises,
     unwrap: (sink) => {
@@ -61,4 +50,30 @@ function refusal(
       };
     },
   };
+}
+
+/** Magic numbers of unsupported archives: zip, bzip2, xz, zstd, 7z. */
+const archives = ['PK\x03\x04', 'BZh', '\xfd7zXZ\0', '\x28\xb5\x2f\xfd', '7z\xbc\xaf\x27\x1c'];
+
+/** Excel and OpenDocument workbooks are zip files, recognised by the name of their first entry. */
+const workbook =
+  /^PK.{28}(?:\[Content_Types\]|_rels\/|docProps\/|xl\/|mimetype.{0,64}\.spreadsheet)/s;
+
+/** Tokens unique to audit events. In a text without events, they indicate reformatted lines. */
+const wordsOfEvents =
+  /usecs\W{1,4}\d{13}|\bCN_[A-Z_]{3,40}\W{1,3}0x|HSM (?:Return|Error)\b|\bMGMT_\w{3,20}_LOG\b/gi;
+const minWords = 4;
+/** Events without a `Time` line are still readable. */
+const ownLine = /^[ \t]*Opcode[ \t]*:/m;
+
+const ownTable = /^Time \(.{1,40}\) +Outcome +Opcode /m;
+
+/** Detects an unsupported format that may hold a log, in a file that matched no container. */
+export function unsupportedFormat(head: Uint8Array): Damage | undefined {
+  const text = new TextDecoder('latin1').decode(head);
+  if (workbook.test(text)) return 'workbook';
+  if (archives.some((magic) => text.startsWith(magic))) return 'archive';
+  if (ownTable.test(text)) return 'table';
+  const words = text.match(wordsOfEvents)?.length ?? 0;
+  return words < minWords || ownLine.test(text) ? undefined : 'lines';
 }

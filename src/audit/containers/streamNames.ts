@@ -14,8 +14,3 @@ export function clusterInPath(path: string): string | undefined {
   const [file, ...folders] = path.split(/[/\\]/).reverse();
   return clusterIn(file) ?? folders.find((folder) => clusterFolder.test(folder));
 }
-
-/** Picks the stream from a row's columns, skipping ids, timestamps and the log group. */
-export function streamAmong(words: readonly string[]): string | undefined {
-  return words.find((word) => !/^\d+$/.test(word) && !word.includes('/'));
-}

@@ -22,6 +22,19 @@ export function lineEnd(text: string, start: number): number {
   return end < 0 ? text.length : end;
 }
 
+/** The start of the first line that passes a test, searching from the line at `from`. */
+export function findLine(
+  text: string,
+  test: (text: string, start: number, end: number) => boolean,
+  from = 0,
+): number | undefined {
+  for (let at = from, end; at < text.length; at = end + 1) {
+    end = lineEnd(text, at);
+    if (test(text, at, end)) return at;
+  }
+  return undefined;
+}
+
 /**
  * The offsets of one `Label : value` line. `readLine` overwrites it to avoid an allocation per
  * line.

@@ -2,6 +2,7 @@ import type { WritableEvents } from '../../audit/print/eventWriter';
 import type { IndexedRecords } from '../../audit/containers/indexedRecords';
 import type { ForeignText } from '../../audit/containers/notes/readResult';
 import type { EventOrigin } from '../../audit/export/exportedEvent';
+import { lastNotAbove } from '../../audit/record/tables/columns';
 import { type StrayText, type FileBatch, LogBatch } from './eventBatch';
 
 /** Everything in a batch that is not an event. */
@@ -55,14 +56,8 @@ export class RecordBatch extends LogBatch implements FileBatch {
 
   /** The first row after a file offset. */
   private rowAfter(offset: number): number {
-    let low = 0;
-    let high = this.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if ((this.records.placeOf(middle).source?.offset ?? -1) > offset) high = middle;
-      else low = middle + 1;
-    }
-    return low;
+    const offsetOf = (row: number): number => this.records.placeOf(row).source?.offset ?? -1;
+    return lastNotAbove(this.length, offsetOf, offset) + 1;
   }
 
   stream(row: number): string | undefined {

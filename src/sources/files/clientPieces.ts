@@ -13,7 +13,8 @@ import { clientJob } from './clientParts';
 import { ReopenedBytes } from './fileBytes';
 import { FileIndexer, type IndexingOptions } from './fileIndexer';
 import { isGzip } from './gunzip';
-import { unsupportedFormat, type OpenedLog } from './openLog';
+import { unsupportedFormat } from '../../audit/containers/refusedFiles';
+import type { OpenedLog } from './openLog';
 import { changedEncoding, textEncoding, utf16Start } from './textEncoding';
 
 /** About 10 ms if no line is like another. */

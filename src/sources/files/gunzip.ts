@@ -1,5 +1,5 @@
 import { gunzipSync, constants, crc32, createInflateRaw, type InflateRaw } from 'node:zlib';
-import type { Damage } from '../../audit/containers/container';
+import type { Damage } from '../../audit/containers/notes/describeDamage';
 import { ByteQueue } from './byteQueue';
 
 /** Limits against decompression bombs. */

@@ -2,7 +2,7 @@ import { statSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { hasBareReturns } from '../../audit/containers/text/bareReturns';
 import { ByteText, joined } from '../../audit/containers/records/byteText';
-import type { Damage, Container, ContainerName } from '../../audit/containers/container';
+import type { Container } from '../../audit/containers/container';
 import {
   headLength,
   detectContainer,
@@ -11,6 +11,7 @@ import {
 } from '../../audit/containers/containers';
 import type { ReadEvents } from '../../audit/containers/records/eventRun';
 import { ReadResult } from '../../audit/containers/notes/readResult';
+import { unsupportedFormat } from '../../audit/containers/refusedFiles';
 import { byteChunks } from './byteChunks';
 import { ByteQueue } from './byteQueue';
 import {
@@ -23,14 +24,14 @@ import {
   recordGunzip,
 } from './gunzip';
 import { indexedChunks, type ChunkPart } from './indexedChunks';
-import { namesInPath, type PathNames } from './pathNames';
+import { namesInPath } from './pathNames';
 import { Utf8 } from './textEncoding';
 
 /** A file or standard input whose format has been detected but whose events are unread. */
-export interface OpenedLog extends PathNames {
+export interface OpenedLog {
   /** The path as it was given; `-` for standard input. */
   readonly path: string;
-  readonly container: ContainerName;
+  readonly container: string;
   readonly isCompressed: boolean;
   /** The UTF-8 bytes that were read to detect the container. */
   readonly head: Uint8Array;
@@ -58,9 +59,6 @@ export interface OpenedLog extends PathNames {
 }
 
 export interface OpenLogOptions {
-  /** Defaults for events that name no stream or cluster. They override the names in the path. */
-  readonly stream?: string | undefined;
-  readonly cluster?: string | undefined;
   readonly limits?: Partial<GunzipLimits>;
   readonly signal?: AbortSignal;
   /** Recognises another kind of log by its beginning, so that a pipe is not waited on for events. */
@@ -81,20 +79,16 @@ const maxGzipDepth = 3;
  */
 export async function openLog(path: string, options: OpenLogOptions = {}): Promise<OpenedLog> {
   const { signal, standardInput = process.stdin } = options;
-  const names = namesInPath(path);
-  const stream = options.stream ?? names.stream;
-  const cluster = options.cluster ?? names.cluster;
   const reading = new ReadResult();
   // A pipe cannot be reread.
-  const again = path !== '-' && statSync(path).isFile() ? fromOffset(path, signal) : undefined;
+  const isFile = path !== '-' && statSync(path).isFile();
+  const again = isFile ? (offset: number) => byteChunks(path, signal, offset) : undefined;
   const source = path === '-' ? standardInput : byteChunks(path, signal);
   const { queue, isCompressed } = await unpacked(new ByteQueue(source), reading, options, again);
   await Promise.race([queue.peek(headLength), sleep(headMs, undefined, { ref: false })]);
   const utf8 = await Utf8.of(queue);
   const { chunks, isOriginal, mark } = utf8;
-  const { head, container, isKnown } = await recognise(chunks, options);
-  const other = isKnown ? undefined : unsupportedFormat(head);
-  if (other !== undefined) reading.note({ kind: 'damaged', place: undefined, damage: other });
+  const { head, container } = await recognise(chunks, reading, options);
   const hasPlaces = isOriginal && !isCompressed;
   const isRaw = container.name === 'raw' && isOriginal && hasBareReturns(head, true) !== true;
   async function* readable(): AsyncGenerator<Uint8Array, void, undefined> {
@@ -107,16 +101,13 @@ export async function openLog(path: string, options: OpenLogOptions = {}): Promi
     if (utf8.fault !== undefined) throw utf8.fault.error;
   }
   const unwrapper = unwrapperOf(container, reading, {
-    stream,
-    cluster,
+    ...namesInPath(path),
     places: hasPlaces,
     offset: mark,
     gunzip: recordGunzip,
   });
   return {
     path,
-    stream,
-    cluster,
     container: container.name,
     isCompressed,
     head,
@@ -124,7 +115,7 @@ export async function openLog(path: string, options: OpenLogOptions = {}): Promi
     mark,
     hasPlaces,
     reading,
-    parts: isRaw ? () => indexedChunks(all(), again === undefined, mark) : undefined,
+    parts: isRaw ? () => indexedChunks(all(), !isFile, mark) : undefined,
     async *batches(least = 1) {
       let taken = 0;
       for await (const chunk of readable()) {
@@ -144,10 +135,6 @@ export async function openLog(path: string, options: OpenLogOptions = {}): Promi
       await queue.close();
     },
   };
-}
-
-function fromOffset(path: string, signal: AbortSignal | undefined): ReadAgain {
-  return (offset) => byteChunks(path, signal, offset);
 }
 
 /** Removes any layers of gzip. */
@@ -173,12 +160,9 @@ async function unpacked(
 /** Reads until the container can be detected. */
 async function recognise(
   chunks: AsyncGenerator<Uint8Array>,
+  reading: ReadResult,
   { isOtherLog }: OpenLogOptions,
-): Promise<{
-  readonly head: Uint8Array;
-  readonly container: Container;
-  readonly isKnown: boolean;
-}> {
+): Promise<{ readonly head: Uint8Array; readonly container: Container }> {
   let head: Uint8Array = new Uint8Array(0);
   for (;;) {
     const next = await chunks.next();
@@ -189,43 +173,10 @@ async function recognise(
     // Trying every container takes longer than reading a short file.
     const container =
       isOther && head.length < headLength ? undefined : detectContainer(text, goesOn);
-    if (container !== undefined) return { head, container, isKnown: true };
-    if (!goesOn || isOther) {
-      return { head, container: fallbackContainer(text), isKnown: false };
-    }
+    if (container !== undefined) return { head, container };
+    if (goesOn && !isOther) continue;
+    const damage = unsupportedFormat(head);
+    if (damage !== undefined) reading.note({ kind: 'damaged', place: undefined, damage });
+    return { head, container: fallbackContainer(text) };
   }
-}
-
-/** Magic numbers of unsupported archives: zip, bzip2, xz, zstd, 7z. */
-const archives: readonly (readonly number[])[] = [
-  [0x50, 0x4b, 0x03, 0x04],
-  [0x42, 0x5a, 0x68],
-  [0xfd, 0x37, 0x7a, 0x58, 0x5a, 0x00],
-  [0x28, 0xb5, 0x2f, 0xfd],
-  [0x37, 0x7a, 0xbc, 0xaf, 0x27, 0x1c],
-];
-
-/** Excel and OpenDocument workbooks are zip files, recognised by the name of their first entry. */
-const workbook =
-  /^PK.{28}(?:\[Content_Types\]|_rels\/|docProps\/|xl\/|mimetype.{0,64}\.spreadsheet)/s;
-
-/** Tokens unique to audit events. In a text without events, they indicate reformatted lines. */
-const wordsOfEvents =
-  /usecs\W{1,4}\d{13}|\bCN_[A-Z_]{3,40}\W{1,3}0x|HSM (?:Return|Error)\b|\bMGMT_\w{3,20}_LOG\b/gi;
-const minWords = 4;
-/** Events without a `Time` line are still readable. */
-const ownLine = /^[ \t]*Opcode[ \t]*:/m;
-
-const ownTable = /^Time \(.{1,40}\) +Outcome +Opcode /m;
-
-/** Detects an unsupported format that may hold a log, in a file that matched no container. */
-export function unsupportedFormat(head: Uint8Array): Damage | undefined {
-  if (workbook.test(new TextDecoder('latin1').decode(head.subarray(0, 256)))) return 'workbook';
-  const starts = (bytes: readonly number[]): boolean =>
-    bytes.every((byte, at) => head[at] === byte);
-  if (archives.some(starts)) return 'archive';
-  const text = new TextDecoder('latin1').decode(head);
-  if (ownTable.test(text)) return 'table';
-  const words = text.match(wordsOfEvents)?.length ?? 0;
-  return words < minWords || ownLine.test(text) ? undefined : 'lines';
 }

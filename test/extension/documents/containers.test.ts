@@ -49,14 +49,14 @@ describe('a log in a container', () => {
   }
 
   it('opens decoded where it is compressed', async () => {
-    const records = recordForms.find(({ container }) => container === 'subscription');
+    const records = recordForms.find(({ title }) => title.startsWith('subscription'));
     const content = gzipSync(records?.write(events) ?? '');
     const lines = eventLines(await openDecoded(await file('containers/records.gz', content)));
     assert.equal(lines.length, events.length);
   });
 
   it('opens decoded where it is compressed and in UTF-16, as PowerShell writes it', async () => {
-    const text = recordForms.find(({ container }) => container === 'subscription')?.write(events);
+    const text = recordForms.find(({ title }) => title.startsWith('subscription'))?.write(events);
     const content = gzipSync(Buffer.from(`\ufeff${String(text)}`, 'utf16le'));
     const lines = eventLines(await openDecoded(await file('containers/utf16.gz', content)));
     assert.equal(lines.length, events.length);

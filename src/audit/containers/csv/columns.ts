@@ -1,5 +1,5 @@
 import { eventOfFields, type RebuiltEvent } from '../fields/eventFields';
-import { mayNameOrigin, originOf, type RecordEntry, type Origin } from '../fields/recordOrigin';
+import { mayNameOrigin, type RecordEntry } from '../fields/recordOrigin';
 import { fieldForName } from '../fields/fieldNames';
 import { isOwnName } from '../fields/ownNames';
 
@@ -47,32 +47,4 @@ function isAdded(name: string): boolean {
 /** Removes the apostrophe that stops a spreadsheet from running a cell as a formula. */
 function withoutGuard(cell: string): string {
   return /^'[=+\-@\t\r\uff1d\uff0b\uff0d\uff20]/.test(cell) ? cell.slice(1) : cell;
-}
-
-/** Reads the stream and cluster from the columns next to the message. */
-export class OriginColumns {
-  private readonly origins: readonly number[];
-  /** Cached: consecutive records usually share an origin. */
-  private last: { readonly cells: readonly string[]; readonly origin: Origin } = {
-    cells: [],
-    origin: {},
-  };
-
-  /** @param message index of the message column */
-  constructor(
-    private readonly names: readonly string[],
-    message: number,
-  ) {
-    this.origins = [...names.keys()].filter(
-      (at) => at !== message && mayNameOrigin(names[at] ?? ''),
-    );
-  }
-
-  originOf(cells: readonly string[]): Origin {
-    if (this.origins.some((at) => cells[at] !== this.last.cells[at])) {
-      const values = this.origins.map((at) => [this.names[at] ?? '', cells[at]] as const);
-      this.last = { cells, origin: originOf(values) };
-    }
-    return this.last.origin;
-  }
 }

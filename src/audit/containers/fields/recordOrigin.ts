@@ -79,6 +79,18 @@ export function originOf(values: Iterable<RecordEntry>): Origin {
   };
 }
 
+/** The origin in a row of unnamed columns. Ids, timestamps and the log group are not streams. */
+export function originAmong(words: readonly string[]): Origin {
+  const stream = words.find((word) => !/^\d+$/.test(word) && !word.includes('/'));
+  return { stream, cluster: clusterIn(words.join()) };
+}
+
+/** Fills in the stream and cluster where an origin has none. */
+export function withDefault(origin: Origin, outer: Omit<Origin, 'places'> | undefined): Origin {
+  const { stream = outer?.stream, cluster = outer?.cluster, places } = origin;
+  return { stream, cluster, places };
+}
+
 /** Extracts the stream from a name, ARN or decorated id. Non-string JSON yields none. */
 function streamOf(text: string): string | undefined {
   if (/^(?:[[{]|true$|false$|-?\d[-+.\deE]*$)/.test(text) || isNullPlaceholder(text))

@@ -1,4 +1,4 @@
-import type { Damage } from '../container';
+import type { Damage } from '../notes/describeDamage';
 
 /** A range of the text passed to `JsonCutter.cut`. */
 export type JsonPiece =
@@ -63,36 +63,33 @@ export class JsonCutter {
   /** While skipping invalid input, the pattern at which to resume. */
   private lost: RegExp | undefined;
 
+  /**
+   * @param emit called for each piece
+   * @param known fast path: consumes records that match a template and returns the offset after them
+   */
+  constructor(
+    private readonly emit: (piece: JsonPiece) => void,
+    private readonly known: (at: number) => number,
+  ) {}
+
   /** Whether an array or response is still open. Always false after damage. */
   get isOpen(): boolean {
     return this.enclosing.length > 0 && !this.damaged;
   }
 
-  /** Whether an object that starts here would be a record of undamaged input. */
-  get isBetweenValues(): boolean {
-    const isIntact = !this.damaged && !this.hasMembers && this.lost === undefined;
-    return isIntact && this.enclosing.at(-1) !== 'answer';
-  }
-
-  /** Notes that the caller has consumed whole values. */
-  passValues(): void {
-    this.afterValue = true;
+  /** Whether this character starts a record of undamaged input. */
+  private startsRecord(code: string | undefined): boolean {
+    const enclosing = this.enclosing.at(-1);
+    if (this.damaged || this.hasMembers || enclosing === 'answer') return false;
+    return code === '{' || code === '"' || (code === '[' && enclosing === 'list');
   }
 
   /**
    * @param text starts at the offset returned by the last call
    * @param ended whether this is the end of the input
-   * @param emit called for each piece
-   * @param known fast path: consumes objects that match a template and returns the offset after
-   * them
    * @returns the offset of the unconsumed text, to be passed again with more input
    */
-  cut(
-    text: string,
-    ended: boolean,
-    emit: (piece: JsonPiece) => void,
-    known: (at: number) => number = (at) => at,
-  ): number {
+  cut(text: string, ended: boolean): number {
     let at = 0;
     for (;;) {
       if (this.lost !== undefined) {
@@ -100,7 +97,7 @@ export class JsonCutter {
         const found = this.lost.exec(text);
         const next = found?.index ?? (ended ? text.length : mayBeCut(text, at));
         if (next > at) {
-          emit({ kind: this.lost === lineOfValue ? 'text' : 'lost', start: at, end: next });
+          this.emit({ kind: this.lost === lineOfValue ? 'text' : 'lost', start: at, end: next });
         }
         if (found === null) return next;
         this.lost = undefined;
@@ -108,27 +105,16 @@ export class JsonCutter {
       }
       at = skipSpace(text, at);
       if (at >= text.length) return at;
-      if (text[at] === '{' && this.isBetweenValues) {
-        const behind = known(at);
-        if (behind > at) {
-          at = behind;
-          this.passValues();
-          continue;
-        }
-      }
-      const next = this.step(text, at, ended, emit);
+      const behind = this.startsRecord(text[at]) ? this.known(at) : at;
+      this.afterValue ||= behind > at;
+      const next = behind > at ? behind : this.step(text, at, ended);
       if (next === undefined) return at;
       at = next;
     }
   }
 
   /** @returns the next offset, or undefined if more input is needed */
-  private step(
-    text: string,
-    at: number,
-    ended: boolean,
-    emit: (piece: JsonPiece) => void,
-  ): number | undefined {
+  private step(text: string, at: number, ended: boolean): number | undefined {
     const enclosing = this.enclosing.at(-1);
     const code = text[at];
     const isAfterValue = this.afterValue;
@@ -146,7 +132,7 @@ export class JsonCutter {
       }
       if (this.damaged) return at + 1;
     }
-    if (enclosing === 'answer') return this.stepInResponse(text, at, ended, emit);
+    if (enclosing === 'answer') return this.stepInResponse(text, at, ended);
     if (enclosing === undefined && !this.damaged) {
       valueStart.lastIndex = at;
       if (!valueStart.test(text)) {
@@ -172,16 +158,11 @@ export class JsonCutter {
         return at + 1;
       }
     }
-    return this.value(text, at, ended, emit, code === '{');
+    return this.value(text, at, ended);
   }
 
   /** Steps over a response's members other than its events. */
-  private stepInResponse(
-    text: string,
-    at: number,
-    ended: boolean,
-    emit: (piece: JsonPiece) => void,
-  ): number | undefined {
+  private stepInResponse(text: string, at: number, ended: boolean): number | undefined {
     if (text[at] === ':') {
       this.afterColon = true;
       return at + 1;
@@ -190,7 +171,7 @@ export class JsonCutter {
     if (!isValue && (text[at] === '{' || text[at] === '[')) {
       // The response was never closed, and another starts here.
       this.enclosing.pop();
-      emit({ kind: 'damage', start: at, end: at, damage: 'json' });
+      this.emit({ kind: 'damage', start: at, end: at, damage: 'json' });
       return at;
     }
     if (!isValue && text[at] === '"') {
@@ -203,25 +184,19 @@ export class JsonCutter {
     if (typeof end === 'number') {
       // Only tokens and streams belong here, so an event must have lost its envelope.
       if (end - at > minEventLength && ofEvent.test(text.slice(at, end))) {
-        emit({ kind: 'value', start: at, end });
+        this.emit({ kind: 'value', start: at, end });
       }
       return end;
     }
-    if (end === undefined) return this.fault(at, text.length, 'cut', emit);
-    return this.fault(at, end.at, end.damage, emit);
+    if (end === undefined) return this.fault(at, text.length, 'cut');
+    return this.fault(at, end.at, end.damage);
   }
 
-  private value(
-    text: string,
-    at: number,
-    ended: boolean,
-    emit: (piece: JsonPiece) => void,
-    isObject: boolean,
-  ): number | undefined {
+  private value(text: string, at: number, ended: boolean): number | undefined {
     /** Offset of the response's event array, once its key is found. */
     const list: { at: number | undefined | 'none' } = { at: 'none' };
     const end = valueEnd(text, at, ended, (key) => {
-      if (!isObject) return undefined;
+      if (text[at] !== '{') return undefined;
       list.at = this.streamedAt(text, key, ended);
       return list.at === 'none' ? undefined : key;
     });
@@ -229,17 +204,17 @@ export class JsonCutter {
       const key = typeof end === 'number' ? end : at;
       // Only metadata precedes a response's events. A message there is left from a damaged record.
       if (list.at !== undefined && /"@?message"\s*:/.test(text.slice(at, key))) {
-        emit({ kind: 'lost', start: at, end: key });
+        this.emit({ kind: 'lost', start: at, end: key });
       }
       return list.at;
     }
     if (typeof end === 'number') {
-      emit({ kind: 'value', start: at, end });
+      this.emit({ kind: 'value', start: at, end });
       this.afterValue = true;
       return end;
     }
-    if (end === undefined) return ended ? this.fault(at, text.length, 'cut', emit) : undefined;
-    return this.fault(at, end.at, end.damage, emit);
+    if (end === undefined) return ended ? this.fault(at, text.length, 'cut') : undefined;
+    return this.fault(at, end.at, end.damage);
   }
 
   /** Enters the event array whose key is at `at` and returns the offset after its bracket. */
@@ -253,13 +228,8 @@ export class JsonCutter {
     return !ended && streamedCut.test(text) ? undefined : 'none';
   }
 
-  private fault(
-    start: number,
-    end: number,
-    damage: Damage,
-    emit: (piece: JsonPiece) => void,
-  ): number {
-    emit({ kind: 'damage', start, end, damage });
+  private fault(start: number, end: number, damage: Damage): number {
+    this.emit({ kind: 'damage', start, end, damage });
     this.damaged = true;
     this.lost = recordStart;
     return Math.max(end, start + 1);

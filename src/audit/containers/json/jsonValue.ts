@@ -1,9 +1,6 @@
 import { getNodePath, parseTree, type Node, type ParseError } from 'jsonc-parser';
 import type { ByteText } from '../records/byteText';
-import type { SourcePlace } from '../container';
-
-/** Maps a buffer range to its place in the file, if places apply. */
-export type PlaceOf = (start: number, end: number) => SourcePlace | undefined;
+import type { PlaceOf, SourcePlace } from '../container';
 
 const noMembers: ReadonlyMap<string, JsonValue> = new Map();
 
@@ -37,10 +34,8 @@ export class JsonValue {
     return { value, isWhole: errors.length === 0 };
   }
 
-  get type(): 'object' | 'array' | 'string' | 'other' | 'null' {
-    const { type } = this.node;
-    if (type === 'object' || type === 'array' || type === 'string' || type === 'null') return type;
-    return 'other';
+  get type(): Node['type'] {
+    return this.node.type;
   }
 
   get isLeaf(): boolean {
@@ -92,10 +87,8 @@ export class JsonValue {
   get members(): ReadonlyMap<string, JsonValue> {
     if (this.node.type !== 'object') return noMembers;
     if (this.known === undefined) {
-      const known = (this.known = new Map<string, JsonValue>());
-      this.visitMembers((name, value) => {
-        if (!known.has(name)) known.set(name, value);
-      });
+      this.known = new Map();
+      for (const [key, value] of this.entries) if (!this.known.has(key)) this.known.set(key, value);
     }
     return this.known;
   }
@@ -103,19 +96,14 @@ export class JsonValue {
   /** Like `members`, but keeps duplicate keys. */
   get entries(): readonly (readonly [key: string, value: JsonValue])[] {
     const entries: (readonly [string, JsonValue])[] = [];
-    if (this.node.type === 'object') {
-      this.visitMembers((name, value) => entries.push([name, value]));
-    }
-    return entries;
-  }
-
-  private visitMembers(visit: (name: string, value: JsonValue) => void): void {
+    if (this.node.type !== 'object') return entries;
     for (const { children } of this.node.children ?? []) {
       const key = children?.[0];
       const value = children?.[1];
       if (key === undefined || value === undefined || !this.isRead(value)) continue;
-      visit(this.of(key).string ?? '', this.of(value));
+      entries.push([this.of(key).string ?? '', this.of(value)]);
     }
+    return entries;
   }
 
   get elements(): readonly JsonValue[] {

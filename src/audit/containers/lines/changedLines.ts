@@ -1,8 +1,8 @@
 import { isEventStart, lineEnd, skipBlanks } from '../../text/fieldLine';
 import { countLineEnds } from '../../text/linePlaces';
 import { isGrepSeparator } from '../../text/segments';
-import type { Container, ContainerSink, UnwrapOptions } from '../container';
-import { WindowedRecords, type WindowText } from '../records/windowedRecords';
+import type { Container } from '../container';
+import { RecordReader } from '../records/recordReader';
 import { isRestOf, lineChangeOf, type LineChange } from './lineChange';
 import { labelPlace, RepeatedPrefix, type LineStart } from './repeatedPrefix';
 
@@ -25,9 +25,6 @@ export const quotedLines: Container = {
   recognises: ({ text }) => quotedTime.test(text) && lineChangeOf(text)?.isQuoted === true,
 };
 
-/** In bytes. An event is at most 1 MiB. */
-const maxEventLength = 4 << 20;
-
 /** Detecting the change takes at least two events. */
 export const minLines = 32;
 
@@ -42,32 +39,25 @@ interface OwnLine {
 }
 
 /** Undoes the change and regroups the lines into events. */
-class ChangedLines extends WindowedRecords {
+class ChangedLines extends RecordReader {
   private change: LineChange | undefined;
   private readonly prefix = new RepeatedPrefix();
 
-  constructor(sink: ContainerSink, options: UnwrapOptions) {
-    super(sink, options, maxEventLength);
-  }
-
-  protected override read(ended: boolean): void {
-    const seen = this.window.peek();
-    const { text } = seen;
+  protected override read(ended: boolean): number {
+    const { text } = this.window;
     if (this.change === undefined && !ended && countLineEnds(text, 0, text.length) < minLines)
-      return;
+      return 0;
     const change = (this.change ??= lineChangeOf(text));
     if (change?.isSorted === true) {
       this.sink.note({ kind: 'damaged', place: undefined, damage: 'lines', lost: text.length });
-      this.window.drop(text.length);
-      return;
+      return text.length;
     }
-    const isFull = ended || this.window.isTooLong;
-    const limit = isFull ? text.length : text.lastIndexOf('\n') + 1;
+    const limit = ended ? text.length : text.lastIndexOf('\n') + 1;
     let lines: OwnLine[] = [];
     let of: LineStart | undefined;
     let consumed = 0;
     const emit = (next: number): void => {
-      this.emit(seen, lines, of);
+      this.emit(lines, of);
       lines = [];
       consumed = next;
     };
@@ -97,15 +87,16 @@ class ChangedLines extends WindowedRecords {
       of = own;
       if (isTime && change?.isReversed === true) emit(next);
     }
-    if (isFull) emit(limit);
-    this.window.drop(lines[0]?.line ?? consumed);
+    if (ended) emit(limit);
+    return lines[0]?.line ?? consumed;
   }
 
-  private emit(
-    { bytes, placeOf }: WindowText,
-    lines: readonly OwnLine[],
-    of: LineStart | undefined,
-  ): void {
+  /** A long stretch without events is other text, not damage. */
+  protected override readOverlong(): number {
+    return this.read(true);
+  }
+
+  private emit(lines: readonly OwnLine[], of: LineStart | undefined): void {
     const [first] = lines;
     const end = lines.at(-1)?.end;
     if (first === undefined || end === undefined) return;
@@ -115,7 +106,7 @@ class ChangedLines extends WindowedRecords {
       .map(({ start, end, isContinuation }, index) => {
         // Keep a space at a hard wrap: it is part of the text.
         const isBroken = !isWrapped && inOrder[index + 1]?.isContinuation === true;
-        const printed = bytes.decode(start, end);
+        const printed = this.window.decode(start, end);
         const line = isBroken ? printed.replace(/\r$/, '') : printed.trimEnd();
         // On an empty line inside a frame, the prefix has consumed the padding.
         const isEmpty = line === suffix.trimStart();
@@ -129,6 +120,6 @@ class ChangedLines extends WindowedRecords {
       })
       .join('');
     if (text.trim() === '') return;
-    this.output.message(text, placeOf(first.start, end), of ?? {});
+    this.output.message(text, this.placeOf(first.start, end), of ?? {});
   }
 }

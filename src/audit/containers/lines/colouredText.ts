@@ -1,11 +1,9 @@
 import { contentStart, newFieldLine, readLine, visitLines } from '../../text/fieldLine';
 import { terminalCodes } from '../../text/printable';
-import type { Container, Unwrapper, ContainerSink, UnwrapOptions } from '../container';
+import type { Container } from '../container';
 import { ContainerHead } from '../containerHead';
 import { labelPlace } from './repeatedPrefix';
-import { joined } from '../records/byteText';
-import { TextRecords } from '../text/textRecords';
-import { RemovedBytes } from './removedBytes';
+import { Stripper, stripping, type Remove } from './stripper';
 
 /** Text between a colour code and its reset. */
 const coloured = /\u001b\[[\d;]{1,16}m[^\n]*\u001b\[(?:0{0,2}|[234]9|2[2-9])m/; // eslint-disable-line no-control-regex -- ESC is intended
@@ -18,20 +16,48 @@ const maxLines = 400;
 /** A grep pattern matches only a few distinct words in names. */
 const maxWords = 16;
 
-/** Limits recursion: removing codes can form new ones. */
-const maxDepth = 2;
+/** In bytes. */
+const maxCodeLength = 19;
 
-function container(recognises: (text: string) => boolean, reportsRemovals: boolean): Container {
+class ColourStripper extends Stripper {
+  protected override strip(remove: Remove, ended: boolean): number {
+    const { text } = this.window;
+    const last = text.lastIndexOf('\u001b');
+    const whole = !ended && last >= 0 && last + maxCodeLength > text.length ? last : text.length;
+    for (const { 0: code, index } of text.slice(0, whole).matchAll(terminalCodes)) {
+      remove(index, index + code.length);
+    }
+    return whole;
+  }
+}
+
+/** For codes that may be part of the log's own text. */
+class ReportingStripper extends ColourStripper {
+  /** The end of the last code, so that adjacent codes are reported once. */
+  private last = -1;
+
+  protected override strip(remove: Remove, ended: boolean): number {
+    const whole = super.strip((start, end) => {
+      // These bytes are already counted with the enclosing event.
+      if (start !== this.last)
+        this.output.foreign(this.window.decode(start, end), 0, this.placeOf(start, end));
+      this.last = end;
+      remove(start, end);
+    }, ended);
+    this.last -= whole;
+    return whole;
+  }
+}
+
+function container(
+  recognises: (text: string) => boolean,
+  Reader: typeof ColourStripper,
+): Container {
   return {
     name: 'coloured',
     isText: false,
     recognises: ({ text }) => coloured.test(text) && recognises(text),
-    unwrap: (sink, options) => {
-      const { inside, depth = 0 } = options;
-      return inside === undefined || depth === maxDepth
-        ? new TextRecords(sink, options)
-        : new ColourStripper(sink, options, inside, reportsRemovals);
-    },
+    unwrap: stripping(Reader),
   };
 }
 
@@ -41,8 +67,8 @@ function container(recognises: (text: string) => boolean, reportsRemovals: boole
  * name never appears without them, and each removal is reported.
  */
 export const colouredTexts: readonly Container[] = [
-  container((text) => isColouredJson(text) || hasColouredLines(text), false),
-  container(areAllColoured, true),
+  container((text) => isColouredJson(text) || hasColouredLines(text), ColourStripper),
+  container(areAllColoured, ReportingStripper),
 ];
 
 function isColouredJson(text: string): boolean {
@@ -76,91 +102,4 @@ function areAllColoured(text: string): boolean {
   });
   const isAny = words.size > 0 && words.size <= maxWords;
   return isAny && [...words].every((word) => !others.includes(word));
-}
-
-/** In bytes. */
-const maxCodeLength = 19;
-
-const oneByte = new TextDecoder('latin1');
-
-/** Strips terminal codes from a stream and maps places back to the original. */
-class ColourStripper implements Unwrapper {
-  private readonly to: Unwrapper;
-  private readonly removed = new RemovedBytes();
-  /** Offsets in the stripped text: the next byte, and the last removed code. */
-  private written: number;
-  private last = -1;
-  private line = 1;
-  /** Buffered bytes that may be the start of a code. */
-  private cut: Uint8Array = new Uint8Array(0);
-
-  /** @param reportsRemovals true if the codes may be part of the log's own text */
-  constructor(
-    private readonly sink: ContainerSink,
-    private readonly options: UnwrapOptions,
-    unwrapper: NonNullable<UnwrapOptions['inside']>,
-    private readonly reportsRemovals: boolean,
-  ) {
-    this.written = options.offset ?? 0;
-    this.to = unwrapper(this.withPlaces(sink), { ...options, depth: (options.depth ?? 0) + 1 });
-  }
-
-  push(bytes: Uint8Array): void {
-    const all = joined(this.cut, bytes);
-    const last = all.lastIndexOf(0x1b);
-    const isCut = last >= 0 && last + maxCodeLength > all.length;
-    this.pass(isCut ? all.subarray(0, last) : all);
-    this.cut = isCut ? all.slice(last) : new Uint8Array(0);
-  }
-
-  end(): void {
-    this.pass(this.cut);
-    this.to.end();
-  }
-
-  private pass(bytes: Uint8Array): void {
-    const kept = new Uint8Array(bytes.length);
-    const begin = this.written;
-    let start = 0;
-    const keep = (end: number): void => {
-      const part = bytes.subarray(start, end);
-      kept.set(part, this.written - begin);
-      this.written += part.length;
-      if (this.reportsRemovals) for (const byte of part) if (byte === 0x0a) this.line++;
-    };
-    for (const { 0: code, index } of oneByte.decode(bytes).matchAll(terminalCodes)) {
-      keep(index);
-      this.remove(code);
-      start = index + code.length;
-    }
-    keep(bytes.length);
-    this.to.push(kept.subarray(0, this.written - begin));
-  }
-
-  private remove(text: string): void {
-    const { length } = text;
-    // Report adjacent codes once.
-    if (this.reportsRemovals && this.last !== this.written) {
-      const offset = this.removed.original(this.written);
-      const place = this.options.places === false ? undefined : { offset, length, line: this.line };
-      // These bytes are already counted with the enclosing event.
-      this.sink.note({ kind: 'foreign', place, bytes: 0, text });
-    }
-    this.last = this.written;
-    this.removed.add(this.written, length);
-  }
-
-  private withPlaces(sink: ContainerSink): ContainerSink {
-    const { removed } = this;
-    return {
-      event: (record) =>
-        sink.event({ ...record, source: record.source && removed.placed(record.source) }),
-      note: (note) =>
-        sink.note(
-          note.kind === 'blank'
-            ? note
-            : { ...note, place: note.place && removed.placed(note.place) },
-        ),
-    };
-  }
 }

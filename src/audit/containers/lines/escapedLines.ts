@@ -1,7 +1,7 @@
-import { lineEnd } from '../../text/fieldLine';
+import { findLine, lineEnd } from '../../text/fieldLine';
 import { surelyBegins } from '../../text/segments';
 import type { Container } from '../container';
-import { WindowedRecords } from '../records/windowedRecords';
+import { RecordReader } from '../records/recordReader';
 import { escapedEvent } from '../records/escapedEvents';
 import { isoTime } from '../text/prefixForms';
 
@@ -14,7 +14,9 @@ const header = `(?:[A-Z][a-z]{2} {1,6}\\d{1,2} {1,3}\\d\\d:\\d\\d:\\d\\d|${isoTi
  */
 const beforeEvent = `^(?:(?:${header})?(?=${escapedEvent})|${header}(?=\\{"(?:object_handle|op_code)"))`;
 const firstOnLine = new RegExp(beforeEvent);
-const eachLine = new RegExp(beforeEvent, 'gm');
+const onAnyLine = new RegExp(beforeEvent, 'm');
+/** A bare CR ends a line only if an event follows. */
+const endOfLine = new RegExp(`\\n|\\r(?=${beforeEvent})`, 'm');
 
 /**
  * One event per line, with escaped newlines: `\n` in JSON strings copied without their quotes,
@@ -25,41 +27,43 @@ export const escapedLines: Container = {
   name: 'escaped-lines',
   isText: false,
   recognises: ({ text }) => isFirstEscaped(text),
-  unwrap: (sink, options) => new EscapedLines(sink, options, maxTextLength),
+  unwrap: (sink, options) => new EscapedLines(sink, options),
 };
 
 function isFirstEscaped(text: string): boolean {
-  for (let at = 0; at < text.length;) {
-    const end = lineEnd(text, at);
-    if (firstOnLine.test(text.slice(at, end))) return true;
-    if (surelyBegins(text, at, end)) return false;
-    at = end + 1;
-  }
-  return false;
+  const isEscaped = (at: number): boolean => firstOnLine.test(text.slice(at, lineEnd(text, at)));
+  const first = findLine(text, (_, at, end) => isEscaped(at) || surelyBegins(text, at, end));
+  return first !== undefined && isEscaped(first);
 }
 
-/** Flush after this many bytes without an event: a syslog file may be mostly other text. */
-const maxTextLength = 4 << 20;
-
 /** Streams the escaped events. Text between them is parsed too, as it may hold plain events. */
-class EscapedLines extends WindowedRecords {
-  protected override read(ended: boolean): void {
-    const { bytes, text, placeOf } = this.window.peek();
-    const isFull = ended || this.window.isTooLong;
-    const lines = ended ? 0 : text.lastIndexOf('\n') + 1;
-    const whole = lines === 0 && isFull ? text.length : lines;
-    let consumed = 0;
-    const emit = (start: number, end: number): void => {
-      if (end > start) this.output.message(bytes.decode(start, end), placeOf(start, end), {});
-      consumed = end;
-    };
-    for (const { index, 0: before } of text.slice(0, whole).matchAll(eachLine)) {
-      emit(consumed, index);
-      const end = lineEnd(text, index);
-      emit(index + before.length, end);
-      consumed = Math.min(end + 1, whole); // resume on the next line
+class EscapedLines extends RecordReader {
+  private readonly templates = this.newTemplates(escapedLines.unwrap);
+
+  protected override read(ended: boolean): number {
+    const { text } = this.window;
+    const whole = ended ? text.length : text.lastIndexOf('\n') + 1;
+    let at = this.emitMatching(this.templates, 0);
+    for (let found; (found = onAnyLine.exec(text.slice(at, whole))) !== null;) {
+      const start = at + found.index;
+      const end = start + (endOfLine.exec(text.slice(start))?.index ?? whole - start);
+      this.emit(at, start);
+      this.emit(start + found[0].length, end);
+      at = this.emitMatching(this.templates, Math.min(end + 1, whole), start);
     }
-    if (ended || (isFull && consumed === 0)) emit(consumed, whole);
-    this.window.drop(consumed);
+    return ended ? this.emit(at, whole) : at;
+  }
+
+  /** This is no damage: a syslog file may be mostly other text. */
+  protected override readOverlong(): number {
+    const whole = this.window.text.lastIndexOf('\n') + 1;
+    return whole === 0 ? this.read(true) : this.emit(0, whole);
+  }
+
+  /** @returns `end` */
+  private emit(start: number, end: number): number {
+    if (end > start)
+      this.output.message(this.window.decode(start, end), this.placeOf(start, end), {});
+    return end;
   }
 }

@@ -6,7 +6,7 @@ import { clusterIn } from '../streamNames';
 const labelAnywhere = new RegExp(`(?<![A-Za-z])(?:${labelPattern(labels)})(?=${blankClass}*:)`);
 
 /** No known tool writes a longer prefix. */
-const maxPrefixLength = 400;
+export const maxPrefixLength = 400;
 
 /** Finds the first known label in a line. */
 export function labelPlace(

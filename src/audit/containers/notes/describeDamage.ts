@@ -1,22 +1,92 @@
 import * as l10n from '@vscode/l10n';
-import type { Damage } from '../container';
 import type { DamagedPart } from './readResult';
+
+/** Damage at one place, after which reading resumes if possible. */
+const ofPart = {
+  cut: () =>
+    l10n.t(
+      'the file is cut off here. Everything before it was read. Fetch or copy the file again to get the rest.',
+    ),
+  json: () =>
+    l10n.t(
+      'this is not valid JSON. It was skipped up to the next record. Compare the file with its source.',
+    ),
+  csv: () =>
+    l10n.t(
+      'a quoted cell is not closed. It was read up to the next record. Export the file again, or close the quotes.',
+    ),
+  long: () =>
+    l10n.t(
+      'the text starting here is longer than any log event. It was read as far as possible. Check that the file is a CloudHSM audit log.',
+    ),
+  deep: () =>
+    l10n.t(
+      'arrays and objects are nested too deeply here. They were skipped. Check that the file is a CloudHSM audit log.',
+    ),
+  packed: () =>
+    l10n.t(
+      'the data of this record could not be unpacked. It was skipped. Fetch the record again.',
+    ),
+  bomb: () =>
+    l10n.t(
+      'the compressed data here unpacks to more than the limit. It was read up to there. If the file can be trusted, unpack it first.',
+    ),
+  gzip: () =>
+    l10n.t(
+      'the compressed data is damaged here. It was skipped up to the next part. Fetch or copy the file again.',
+    ),
+  checksum: () =>
+    l10n.t(
+      'the compressed data before this point does not match its checksum: it was changed or damaged. Its events are shown, but do not rely on them. Fetch or copy the file again.',
+    ),
+  letters: () =>
+    l10n.t(
+      'characters in a log stream name are lost from here on: they are not UTF-8, and “�” is shown there. Save the file as UTF-8 from where it was written.',
+    ),
+};
+
+/** Damage that applies to the whole file and so has no place. */
+const ofFile = {
+  archive: () =>
+    l10n.t(
+      'this file is in an unsupported compression format: only gzip is supported. Unpack it first.',
+    ),
+  tar: () => l10n.t('this file is a tar archive. Unpack it and read the files inside.'),
+  parquet: () =>
+    l10n.t(
+      'this file is a Parquet table, which is not supported. Save the result of a query on it as CSV.',
+    ),
+  azure: () =>
+    l10n.t(
+      'this is an Azure Cloud HSM log, which has the opcodes of AWS CloudHSM but different fields. It is not supported: query it in Azure Monitor.',
+    ),
+  workbook: () =>
+    l10n.t('this file is a spreadsheet workbook, which is not supported. Save its sheet as CSV.'),
+  output: () =>
+    l10n.t(
+      'this is what the AWS CLI prints with --output yaml or table, which is not supported. Fetch the events again with --output json or text.',
+    ),
+  python: () =>
+    l10n.t(
+      'this is a printed Python dictionary, which is not JSON. Write the events with json.dump.',
+    ),
+  table: () =>
+    l10n.t(
+      'this is a table of decoded events, which lacks some of their fields. Read the original log, or decode it with --format ndjson or csv.',
+    ),
+  lines: () =>
+    l10n.t(
+      'this is a CloudHSM audit log whose lines were sorted, cut off at the start or written with different characters or spacing, so they cannot be grouped into events. Get the log again as the HSM wrote it.',
+    ),
+};
+
+const messages = { ...ofPart, ...ofFile };
+
+/** Why input could not be read. */
+export type Damage = keyof typeof messages;
 
 /** Places listed for each kind of damage; the rest are only counted. */
 const maxPlaces = 3;
-
-/** Damage that applies to the whole file and so has no place. */
-const wholeFile: ReadonlySet<Damage> = new Set([
-  'archive',
-  'tar',
-  'parquet',
-  'azure',
-  'workbook',
-  'output',
-  'python',
-  'table',
-  'lines',
-]);
 
 /**
  * Says what is damaged, where, and what to do. The message is meant to follow a file name.
@@ -29,7 +99,7 @@ export function describeDamage(
   count = 1 + others.length,
 ): string {
   const where = formatPlace(part);
-  const sentences = damageMessage(part.damage);
+  const sentences = messages[part.damage]();
   if (where === undefined) return sentences;
   return [
     `${where}: ${sentences}`,
@@ -39,7 +109,7 @@ export function describeDamage(
 
 /** Compressed data has no offsets, so the preceding event locates a part there. */
 function formatPlace({ place, damage, event }: DamagedPart): string | undefined {
-  if (wholeFile.has(damage)) return undefined;
+  if (damage in ofFile) return undefined;
   if (place === undefined) {
     return event === undefined || event === 0
       ? l10n.t('before the first event')
@@ -61,83 +131,4 @@ function samePlaces(places: readonly (string | undefined)[], count: number): rea
       ? l10n.t('Also: {0}; and in 1 more place.', named)
       : l10n.t('Also: {0}; and in {1} more places.', named, more),
   ];
-}
-
-function damageMessage(damage: Damage): string {
-  switch (damage) {
-    case 'cut':
-      return l10n.t(
-        'the file is cut off here. Everything before it was read. Fetch or copy the file again to get the rest.',
-      );
-    case 'json':
-      return l10n.t(
-        'this is not valid JSON. It was skipped up to the next record. Compare the file with its source.',
-      );
-    case 'csv':
-      return l10n.t(
-        'a quoted cell is not closed. It was read up to the next record. Export the file again, or close the quotes.',
-      );
-    case 'long':
-      return l10n.t(
-        'the text starting here is longer than any log event. It was read as far as possible. Check that the file is a CloudHSM audit log.',
-      );
-    case 'deep':
-      return l10n.t(
-        'arrays and objects are nested too deeply here. They were skipped. Check that the file is a CloudHSM audit log.',
-      );
-    case 'packed':
-      return l10n.t(
-        'the data of this record could not be unpacked. It was skipped. Fetch the record again.',
-      );
-    case 'bomb':
-      return l10n.t(
-        'the compressed data here unpacks to more than the limit. It was read up to there. If the file can be trusted, unpack it first.',
-      );
-    case 'gzip':
-      return l10n.t(
-        'the compressed data is damaged here. It was skipped up to the next part. Fetch or copy the file again.',
-      );
-    case 'checksum':
-      return l10n.t(
-        'the compressed data before this point does not match its checksum: it was changed or damaged. Its events are shown, but do not rely on them. Fetch or copy the file again.',
-      );
-    case 'archive':
-      return l10n.t(
-        'this file is in an unsupported compression format: only gzip is supported. Unpack it first.',
-      );
-    case 'tar':
-      return l10n.t('this file is a tar archive. Unpack it and read the files inside.');
-    case 'parquet':
-      return l10n.t(
-        'this file is a Parquet table, which is not supported. Save the result of a query on it as CSV.',
-      );
-    case 'azure':
-      return l10n.t(
-        'this is an Azure Cloud HSM log, which has the opcodes of AWS CloudHSM but different fields. It is not supported: query it in Azure Monitor.',
-      );
-    case 'workbook':
-      return l10n.t(
-        'this file is a spreadsheet workbook, which is not supported. Save its sheet as CSV.',
-      );
-    case 'letters':
-      return l10n.t(
-        'characters in a log stream name are lost from here on: they are not UTF-8, and “�” is shown there. Save the file as UTF-8 from where it was written.',
-      );
-    case 'lines':
-      return l10n.t(
-        'this is a CloudHSM audit log whose lines were sorted, cut off at the start or written with different characters or spacing, so they cannot be grouped into events. Get the log again as the HSM wrote it.',
-      );
-    case 'python':
-      return l10n.t(
-        'this is a printed Python dictionary, which is not JSON. Write the events with json.dump.',
-      );
-    case 'table':
-      return l10n.t(
-        'this is a table of decoded events, which lacks some of their fields. Read the original log, or decode it with --format ndjson or csv.',
-      );
-    case 'output':
-      return l10n.t(
-        'this is what the AWS CLI prints with --output yaml or table, which is not supported. Fetch the events again with --output json or text.',
-      );
-  }
 }

@@ -1,5 +1,5 @@
 import { ByteText, joined } from '../records/byteText';
-import type { ContainerNote, SourcePlace } from '../container';
+import type { ContainerNote, PlaceOf, SourcePlace } from '../container';
 
 /** How much foreign text a note keeps, in UTF-16 code units. */
 export const maxNoteLength = 200;
@@ -25,22 +25,14 @@ export class OtherText {
     return this.shown;
   }
 
-  /**
-   * Appends [start, end).
-   * @param placeOf locates the start of the text; its length is ignored
-   */
-  add(
-    { bytes, text }: ByteText,
-    start: number,
-    end: number,
-    placeOf: (at: number) => SourcePlace | undefined,
-  ): void {
+  /** Appends [start, end). */
+  add({ bytes, text }: ByteText, start: number, end: number, placeOf: PlaceOf): void {
     const piece = text.slice(start, end);
     let from = 0;
     if (this.shown === 0) {
       from = piece.search(this.significant);
       if (from < 0) return;
-      this.place = placeOf(start + from);
+      this.place = placeOf(start + from, end);
     }
     let last = piece.length;
     while (last > from && blank.test(piece.charAt(last - 1))) last--;

@@ -1,5 +1,6 @@
 import { withSpaces } from '../../text/blanks';
-import type { ContainerNote, ContainerSink, Damage, EventRecord, NotePlace } from '../container';
+import type { ContainerNote, ContainerSink, EventRecord, NotePlace } from '../container';
+import type { Damage } from './describeDamage';
 import type { EventRun, ReadEvents } from '../records/eventRun';
 
 /** Places kept for each kind of note; the rest are only counted. */

@@ -1,9 +1,10 @@
 import { fromBase64 } from '../../text/base64';
 import { contentStart, skipBlanks } from '../../text/fieldLine';
 import { segments } from '../../text/segments';
-import type { ContainerSink, Damage, SourcePlace, UnwrapOptions } from '../container';
+import type { ContainerSink, SourcePlace, ReaderOptions } from '../container';
+import type { Damage } from '../notes/describeDamage';
 import { readPrefix } from '../text/linePrefix';
-import type { Origin } from '../fields/recordOrigin';
+import { withDefault, type Origin } from '../fields/recordOrigin';
 import { maxNoteLength } from '../notes/otherText';
 import { utf8Length } from './byteText';
 import { singleRecords, type EventRun } from './eventRun';
@@ -20,7 +21,7 @@ export class RecordOutput {
 
   constructor(
     private readonly sink: ContainerSink,
-    private readonly options: UnwrapOptions,
+    private readonly options: ReaderOptions,
   ) {}
 
   /** Number of single events and other texts emitted. */
@@ -45,9 +46,7 @@ export class RecordOutput {
     }
     for (const { kind, start, end } of parts) {
       if (kind !== 'between') {
-        const prefix = readPrefix(text, skipBlanks(text, start, end));
-        const { stream = prefix?.stream, cluster = prefix?.cluster } = origin;
-        const own = { ...origin, stream, cluster };
+        const own = withDefault(origin, readPrefix(text, skipBlanks(text, start, end)));
         this.event(kind, text.slice(contentStart(text, start, end), end), place, own);
       } else if (/[^\s[\],-]/.test(text.slice(start, end))) {
         this.foreign(text.slice(start, end).trim(), undefined, place);
@@ -60,17 +59,11 @@ export class RecordOutput {
     kind: 'audit' | 'certificate',
     message: string,
     place: SourcePlace | undefined,
-    { stream, cluster }: Origin,
+    origin: Origin,
   ): void {
     this.markEmitted(place);
-    this.sink.event({
-      kind,
-      message,
-      stream: stream ?? this.options.stream,
-      cluster: cluster ?? this.options.cluster,
-      source: place,
-      record: this.record++,
-    });
+    const { stream, cluster } = withDefault(origin, this.options);
+    this.sink.event({ kind, message, stream, cluster, source: place, record: this.record++ });
   }
 
   run(events: Omit<EventRun, 'record'>): void {
@@ -131,8 +124,8 @@ export class RecordOutput {
     origin: Origin,
     notePlace = place,
   ): void {
-    const { inside, depth = 0 } = this.options;
-    if (inside === undefined || depth === maxDepth) {
+    const { inside, depth } = this.options;
+    if (depth >= maxDepth) {
       this.damaged('deep', bytes.length, notePlace);
       return;
     }
@@ -148,13 +141,8 @@ export class RecordOutput {
         this.sink.note(note.kind === 'blank' ? note : { ...note, place: notePlace });
       },
     };
-    const unwrapper = inside(sink, {
-      ...this.options,
-      stream: origin.stream ?? this.options.stream,
-      cluster: origin.cluster ?? this.options.cluster,
-      places: false,
-      depth: depth + 1,
-    });
+    const { stream, cluster } = withDefault(origin, this.options);
+    const unwrapper = inside(sink, { ...this.options, stream, cluster, places: false });
     unwrapper.push(bytes);
     unwrapper.end();
   }

@@ -68,7 +68,7 @@ export class RecordTemplates {
   constructor(
     private readonly begin: (sink: ContainerSink) => Unwrapper,
     private readonly output: RecordOutput,
-    private readonly isOpen = false,
+    private readonly isOpen: boolean,
   ) {}
 
   /**
@@ -229,7 +229,7 @@ const values: readonly (readonly [hole: keyof typeof Hole, pattern: string])[] =
   // A word that is the whole value, apart from a number in brackets.
   [
     'name',
-    String.raw`(?<= : |HSM (?:Return|Error): |"name":")[A-Za-z][\w.@-]{0,62}(?= \(|\\?[nr"]|\s)`,
+    String.raw`(?<= : |HSM (?:Return|Error): |"name":")[A-Za-z][\w.@-]{0,62}(?= \(|\\{0,2}[nr"]|\s|#01)`,
   ],
   ['name', String.raw`(?<= : \d+:HSM )(?:Return|Error)(?=:)`],
   // In our CSV, the user name precedes the user type.
@@ -239,9 +239,14 @@ const values: readonly (readonly [hole: keyof typeof Hole, pattern: string])[] =
   ['decimal', String.raw`(?<![\w.-]|\d:)[1-9]\d{0,10}(?![\w.-]|:\d)`],
   ['digits', String.raw`(?<!\w)\d+(?![A-Za-z_])`],
 ];
-const anyValue = new RegExp(values.map(([, pattern]) => `(${pattern})`).join('|'), 'g');
+/** Terminal codes and the escapes of syslog, whose digits are not values. */
+const escapes = String.raw`\x1b\[[\d;]*m|#01[125]`;
+const anyValue = new RegExp(
+  [escapes, ...values.map(([, pattern]) => `(${pattern})`)].join('|'),
+  'g',
+);
 
-const messageStart = /\bTime ?: [\d/ :.]{24}, usecs:\d{16}(?:\\[nr]|[\n\r])/;
+const messageStart = /\bTime ?: [\d/ :.]{24}, usecs:\d{16}[\\#\n\r]/;
 const beforeNumber = /(?:[^"] : |\\t: |\t: | \()(?:0x)?$/;
 
 /** Splits a record into fixed text and holes. */
@@ -255,7 +260,8 @@ function recordParts(record: string): readonly TemplatePart[] {
     const isCopied =
       message >= 0 && /^\d{1,8}$/.test(value) && beforeNumber.test(record.slice(fixed, index));
     if (value === '0' && !isCopied) continue;
-    const [hole] = values.find((_, at) => found[at + 1] !== undefined) ?? ['digits'];
+    const [hole] = values.find((_, at) => found[at + 1] !== undefined) ?? [];
+    if (hole === undefined) continue;
     // Fixed widths keep the message at the same offset in every matching record.
     const hasWidth = hole === 'digits' || (hole === 'decimal' && index < message);
     const next = hasWidth ? numbered(Hole.digits, value.length) : Hole[hole];

@@ -1,8 +1,9 @@
-import { isEventStart, lineEnd, newFieldLine, readLine } from '../../text/fieldLine';
-import type { Container, ContainerSink, UnwrapOptions } from '../container';
+import { findLine, isEventStart, lineEnd, newFieldLine, readLine } from '../../text/fieldLine';
+import type { Container } from '../container';
 import { textOfBytes } from '../records/byteText';
-import { WindowedRecords, type WindowText } from '../records/windowedRecords';
-import { clusterIn, streamAmong } from '../streamNames';
+import { RecordReader } from '../records/recordReader';
+import { originAmong, type Origin } from '../fields/recordOrigin';
+import { clusterIn } from '../streamNames';
 
 /**
  * `aws logs get-log-events` and `filter-log-events` with `--output text`. Members are tab-separated
@@ -23,29 +24,17 @@ const anyColumn = /\t(?:(?<=\d{12}\t)|\d{13}|hsm-|cluster-)/;
 /** Whether the first event is inside a row of CLI output. */
 function beginsWithRecord(text: string): boolean {
   if (!anyColumn.test(text)) return false;
-  for (let at = 0; at < text.length;) {
-    if (recordAt(text, at) !== undefined) return true;
-    const end = lineEnd(text, at);
-    if (isEventStart(text, at, end)) return columnsAfter(text, at) > 0;
-    at = end + 1;
-  }
-  return false;
+  const isRecord = (at: number): boolean => recordAt(text, at) !== undefined;
+  const first = findLine(text, (_, at, end) => isRecord(at) || isEventStart(text, at, end));
+  return first !== undefined && (isRecord(first) || columnsAfter(text, first) > 0);
 }
 
 /** Whether more input could still add columns after the first event. */
 export function mayGetColumns(text: string, isJson: boolean): boolean {
-  if (isJson) return isOpenMessage(text, 0);
-  for (let at = 0; at < text.length;) {
-    const end = lineEnd(text, at);
-    if (end === text.length) return true;
-    if (isEventStart(text, at, end)) return isOpenMessage(text, at);
-    at = end + 1;
-  }
-  return true;
+  const first = isJson ? 0 : findLine(text, isEventStart);
+  if (first === undefined || (!isJson && lineEnd(text, first) === text.length)) return true;
+  return beginsMessage(text, first) && nextMessage(text, first) === undefined;
 }
-
-/** In bytes. A record holds one event of at most 1 MiB. */
-const maxRecordLength = 4 << 20;
 
 /** Terminals and editors leave trailing spaces on copied lines, and some tools add a second CR. */
 const lineEndAhead = '(?=[ \\r]{0,512}(?:\\n|$))';
@@ -59,37 +48,32 @@ const metadataRows =
   /^(?:(?:SEARCHEDLOGSTREAMS|NEXTTOKEN)\t.*|[bf]\/\d+(?:\/s)?\t[bf]\/\d+(?:\/s)?) {0,512}\r{0,2}(?:\n|$)/gm;
 
 /** Streams events out of AWS CLI text output, one record at a time. */
-class CliTextRecords extends WindowedRecords {
+class CliTextRecords extends RecordReader {
   /** Number of columns after a message that starts its row, taken from the first such row. */
   private trailingColumns: number | undefined;
+  private readonly templates = this.newTemplates((sink, options): RecordReader => {
+    const records = new CliTextRecords(sink, options);
+    records.trailingColumns = this.trailingColumns;
+    return records;
+  }, true);
 
-  constructor(sink: ContainerSink, options: UnwrapOptions) {
-    super(sink, options, maxRecordLength);
-  }
-
-  protected override read(ended: boolean): void {
-    const seen = this.window.peek();
-    const { text, placeOf } = seen;
-    let start = 0;
-    let record = this.recordAt(text, 0);
-    for (let at = text.indexOf('\n') + 1; at > 0; at = text.indexOf('\n', at) + 1) {
-      // An incomplete line cannot be classified yet.
-      if (!ended && !text.includes('\n', at)) break;
-      const next = this.recordAt(text, at, record);
-      if (next === undefined) continue;
-      this.emit(seen, start, at, record, false);
-      start = at;
-      record = next;
+  protected override read(ended: boolean): number {
+    const { text } = this.window;
+    // An incomplete line cannot be classified yet.
+    const lines = ended ? text : text.slice(0, text.lastIndexOf('\n') + 1);
+    for (let start = this.emitMatching(this.templates, 0); ;) {
+      const record = this.recordAt(text, start);
+      const isNext = (_: string, at: number): boolean => !!this.recordAt(text, at, record);
+      const next = findLine(lines, isNext, lineEnd(text, start) + 1);
+      if (next === undefined && !ended) return start;
+      const end = next ?? text.length;
+      const isLast = next === undefined && !this.isFull;
+      if (record === undefined) this.emitOther(start, end);
+      else if (record.isFirst === true) this.emitMessageFirst(start, end, isLast);
+      else this.emitRow(record, end, isLast);
+      if (next === undefined) return end;
+      start = this.emitMatching(this.templates, next, start);
     }
-    const isTooLong = !ended && text.length - start >= maxRecordLength;
-    if (isTooLong) {
-      this.sink.note({ kind: 'damaged', place: placeOf(start, text.length), damage: 'long' });
-    }
-    if (ended || isTooLong) {
-      this.emit(seen, start, text.length, record, ended);
-      start = text.length;
-    }
-    this.window.drop(start);
   }
 
   /** @param open the record that the line may belong to */
@@ -99,70 +83,49 @@ class CliTextRecords extends WindowedRecords {
     return { message: at, stream: undefined, isRow: false, isFirst: true };
   }
 
-  private emit(
-    seen: WindowText,
-    start: number,
-    end: number,
-    record: RecordStart | undefined,
-    isLast: boolean,
-  ): void {
-    if (record === undefined) {
-      this.emitOther(seen, start, end);
-      return;
-    }
-    if (record.isFirst === true) {
-      this.emitMessageFirst(seen, record.message, end, isLast);
-      return;
-    }
-    const { bytes, text, placeOf } = seen;
-    const row = text.slice(record.message, end);
-    const own = [...row.matchAll(rowEnd)].at(-1);
-    const isCut = isLast && own === undefined && record.isRow;
-    const length = own?.index ?? lengthOf(row, isCut);
-    const stop = record.message + row.slice(0, length).trimEnd().length;
-    const stream = record.stream && textOfBytes(record.stream);
-    this.output.message(bytes.decode(record.message, stop), placeOf(record.message, stop), {
-      stream,
-      cluster: clusterIn(stream),
-    });
-    if (own !== undefined) this.emitOther(seen, record.message + own.index + own[0].length, end);
-    if (isCut) this.sink.note({ kind: 'damaged', place: placeOf(end, end), damage: 'cut' });
+  /** Emits a row with columns before its message. */
+  private emitRow(record: RecordStart, end: number, isLast: boolean): void {
+    const { message: start, stream } = record;
+    const row = this.window.text.slice(start, end);
+    const found = [...row.matchAll(rowEnd)].at(-1);
+    const isCut = isLast && found === undefined && record.isRow;
+    const name = stream && textOfBytes(stream);
+    const message = row.slice(0, found?.index ?? lengthOf(row, isCut));
+    this.emitMessage(start, message, { stream: name, cluster: clusterIn(name) });
+    if (found !== undefined) this.emitOther(start + found.index + found[0].length, end);
+    else if (isCut) this.reportDamage('cut', end, end);
   }
 
   /** Emits a row that starts with its message. */
-  private emitMessageFirst(seen: WindowText, start: number, end: number, isLast: boolean): void {
-    const { bytes, text, placeOf } = seen;
-    this.trailingColumns ??= columnsAfter(text.slice(0, end), start);
-    const row = text.slice(start, end);
-    const found =
-      this.trailingColumns === 0
-        ? undefined
-        : [...row.matchAll(wordsAtLineEnd(this.trailingColumns))].at(-1);
+  private emitMessageFirst(start: number, end: number, isLast: boolean): void {
+    const row = this.window.text.slice(start, end);
+    const columns = (this.trailingColumns ??= columnsAfter(row, 0));
+    const found = columns === 0 ? undefined : [...row.matchAll(wordsAtLineEnd(columns))].at(-1);
     const words = textOfBytes(found?.[0].trim() ?? '').split('\t');
-    const stop = start + row.slice(0, found?.index).trimEnd().length;
-    this.output.message(bytes.decode(start, stop), placeOf(start, stop), {
-      stream: streamAmong(words),
-      cluster: words.map(clusterIn).find((name) => name !== undefined),
-    });
-    if (found !== undefined) this.emitOther(seen, start + found.index + found[0].length, end);
-    else if (isLast && this.trailingColumns > 0) {
-      this.sink.note({ kind: 'damaged', place: placeOf(end, end), damage: 'cut' });
-    }
+    this.emitMessage(start, row.slice(0, found?.index), originAmong(words));
+    if (found !== undefined) this.emitOther(start + found.index + found[0].length, end);
+    else if (isLast && columns > 0) this.reportDamage('cut', end, end);
+  }
+
+  private emitMessage(start: number, message: string, origin: Origin): void {
+    const end = start + message.trimEnd().length;
+    this.output.message(this.window.decode(start, end), this.placeOf(start, end), origin);
   }
 
   /** Reports text outside any record. */
-  private emitOther({ bytes, text, placeOf }: WindowText, from: number, to: number): void {
+  private emitOther(from: number, to: number): void {
+    const { text } = this.window;
     const other = text.slice(from, to).replace(metadataRows, (line) => ' '.repeat(line.length));
     const end = from + other.trimEnd().length;
     const start = to - other.trimStart().length;
     if (end > start) {
-      this.output.foreign(bytes.decode(start, end), end - start, placeOf(start, end));
+      this.output.foreign(this.window.decode(start, end), end - start, this.placeOf(start, end));
     }
   }
 }
 
-function wordsAtLineEnd(count: number): RegExp {
-  return new RegExp(`(?<![: \\t])(?:\\t[^\\s:]{1,512}){${count}}${lineEndAhead}`, 'g');
+function wordsAtLineEnd(least: number, most = least): RegExp {
+  return new RegExp(`(?<![: \\t])(?:\\t[^\\s:]{1,512}){${least},${most}}${lineEndAhead}`, 'g');
 }
 
 /** Length of the message in a row that has no timestamp column. */
@@ -182,7 +145,7 @@ const rowStart = /EVENTS\t(?:\d{1,64}\t\d{12,13}\t([^\t\r\n]{1,512})\t|\d{12,13}
 const messageStart = /Time[ \t]*:[ \t]*\d\d\/|\{\s*"(?:object_handle|op_code)"/y;
 
 /** Columns after a message. At least one must be a time, an id or a stream. */
-const wordsAtEnd = new RegExp(`(?<![: \\t])(?:\\t[^\\s:]{1,512}){1,4}${lineEndAhead}`, 'g');
+const wordsAtEnd = wordsAtLineEnd(1, 4);
 const wordOfRecord = /\t(?:1\d{12}|\d{50,64}|(?:hsm|cluster)-[0-9a-zA-Z]{6,20})(?=\t|$)/;
 
 /** Columns that `--query` put before a message. */
@@ -205,18 +168,11 @@ interface RecordStart {
 function recordAt(text: string, start: number): RecordStart | undefined {
   rowStart.lastIndex = start;
   const row = rowStart.exec(text);
-  if (row !== null) {
-    const message = rowStart.lastIndex;
-    return { message, stream: row[1], isRow: true };
-  }
+  if (row !== null) return { message: rowStart.lastIndex, stream: row[1], isRow: true };
   queriedStart.lastIndex = start;
   const words = queriedStart.exec(text)?.[1]?.split('\t').slice(0, -1) ?? [];
   if (!words.some((word) => milliseconds.test(word))) return undefined;
-  return {
-    message: queriedStart.lastIndex,
-    stream: streamAmong(words),
-    isRow: false,
-  };
+  return { message: queriedStart.lastIndex, stream: originAmong(words).stream, isRow: false };
 }
 
 /** Counts the columns after the message at `start`; 0 if no message starts there. */
@@ -238,16 +194,9 @@ function isField(text: string, at: number): boolean {
 
 const line = newFieldLine();
 
-/** Whether the message at `start` runs to the end of the text. */
-function isOpenMessage(text: string, start: number): boolean {
-  return beginsMessage(text, start) && nextMessage(text, start) === undefined;
-}
-
 /** Offset of the next line that starts a message. */
 function nextMessage(text: string, start: number): number | undefined {
-  let at = text.indexOf('\n', start) + 1;
-  while (at > 0 && !beginsMessage(text, at)) at = text.indexOf('\n', at) + 1;
-  return at === 0 ? undefined : at;
+  return findLine(text, beginsMessage, lineEnd(text, start) + 1);
 }
 
 /** Whether an event starts exactly at `at`. */

@@ -1,8 +1,5 @@
 import type { Container } from '../container';
-import { RecordOutput } from '../records/recordOutput';
-
-/** Input limit in bytes, far above the size of a subscription record. */
-const longest = 64 << 20;
+import { RecordReader } from '../records/recordReader';
 
 /** The gzip magic number in base64. Later damage is reported and does not affect detection. */
 const gzip = /^\s*H4sI[\w+/]{32}/;
@@ -15,25 +12,20 @@ export const packedText: Container = {
   name: 'base64',
   isText: false,
   recognises: ({ text }) => gzip.test(text),
-  unwrap: (sink, options) => {
-    const parts: string[] = [];
-    let length = 0;
-    return {
-      push(bytes) {
-        if (length < longest) parts.push(new TextDecoder('latin1').decode(bytes));
-        length += bytes.length;
-      },
-      end() {
-        const output = new RecordOutput(sink, options);
-        for (const record of parts
-          .join('')
-          .trim()
-          .split(/\s+(?=H4sI)/)) {
-          output.packed(record.replace(/\s+/g, ''), undefined);
-        }
-        if (length < longest) return;
-        sink.note({ kind: 'damaged', place: undefined, damage: 'long', lost: length - longest });
-      },
-    };
-  },
+  unwrap: (sink, options) => new PackedRecords(sink, { ...options, places: false }),
 };
+
+class PackedRecords extends RecordReader {
+  /** Far above the size of a subscription record. */
+  protected override readonly maxRecordLength = 64 << 20;
+
+  protected override read(ended: boolean): number {
+    const { text } = this.window;
+    const records = text.split(/\s(?=H4sI)/);
+    const rest = ended ? '' : (records.pop() ?? '');
+    for (const record of records) {
+      if (record.trim() !== '') this.output.packed(record.replace(/\s+/g, ''), undefined);
+    }
+    return text.length - rest.length;
+  }
+}

@@ -2,7 +2,7 @@ import { blankClass } from '../../text/blanks';
 
 /** A prefix that a tool puts on the first line of each event. */
 export interface PrefixForm {
-  readonly name: 'aws-logs-tail' | 'awslogs' | 'saw' | 'cw' | 's3-export' | 'toolkit';
+  readonly name: string;
   /** No two exclusive forms match the same text, so they can be tried in any order. */
   readonly isExclusive: boolean;
   /**

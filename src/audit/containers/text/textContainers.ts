@@ -1,6 +1,7 @@
-import { isEventStart, lineEnd } from '../../text/fieldLine';
+import { findLine, isEventStart, lineEnd, skipBlanks } from '../../text/fieldLine';
+import { segments } from '../../text/segments';
 import type { Container } from '../container';
-import { prefixForms } from './prefixForms';
+import { readPrefix } from './linePrefix';
 import { TextRecords } from './textRecords';
 
 /** A container whose events are read in place. */
@@ -16,17 +17,10 @@ function textContainer(name: Container['name'], recognises: Container['recognise
 /**
  * Plain events, possibly with other text between them: a saved stream or a copy from the console.
  */
-export const rawText = textContainer('raw', ({ text }) => holdsEventStart(text));
-
-function holdsEventStart(head: string): boolean {
-  const text = head.includes('\n') ? head : head.replaceAll('\r', '\n');
-  for (let at = 0; at < text.length;) {
-    const end = lineEnd(text, at);
-    if (isEventStart(text, at, end)) return true;
-    at = end + 1;
-  }
-  return false;
-}
+export const rawText = textContainer(
+  'raw',
+  ({ text }) => findLine(text, isEventStart) !== undefined,
+);
 
 const certificate =
   /^[\s[,]*\{(?:\s*"(?:response|attributes|timestamp)"\s*:\s*(?:"[^"]{0,64}"|\d{1,20}|null|\[[^\]]{0,2048}\])\s*,){0,3}\s*"(?:object_handle|op_code)"\s*:/;
@@ -37,7 +31,11 @@ const certificate =
  */
 export const certificateText = textContainer('certificates', ({ text }) => certificate.test(text));
 
-/** One container per known prefix. */
-export const prefixedTexts: readonly Container[] = prefixForms.map(({ name }) =>
-  textContainer(name, ({ firstPrefix }) => firstPrefix?.form === name),
-);
+/** Text whose first event has a prefix from `prefixForms.ts`. */
+export const prefixedText = textContainer('prefixed', ({ text }) => {
+  for (const { kind, start } of segments(text)) {
+    if (kind === 'between') continue;
+    return readPrefix(text, skipBlanks(text, start, lineEnd(text, start))) !== undefined;
+  }
+  return false;
+});

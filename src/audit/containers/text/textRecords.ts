@@ -1,22 +1,15 @@
 import { contentStart, isEventStart, lineEnd, skipBlanks, trimBlanks } from '../../text/fieldLine';
 import { segments, type Segment } from '../../text/segments';
 import { type ByteText, textOfBytes } from '../records/byteText';
-import type { ContainerSink, UnwrapOptions } from '../container';
 import { readPrefix, type LinePrefix } from './linePrefix';
 import { OtherText } from '../notes/otherText';
-import { RecordTemplates } from '../records/recordTemplates';
-import { WindowedRecords, type WindowText } from '../records/windowedRecords';
-
-type EventSegment = Segment & { readonly kind: 'audit' | 'certificate' };
-
-/** In bytes. CloudWatch Logs limits an event to 1 MiB. */
-const maxEventLength = 4 << 20;
+import { RecordReader } from '../records/recordReader';
 
 /**
  * Streams events out of any text container. The last event is held until the next one starts or the
  * input ends, so chunk boundaries do not matter.
  */
-export class TextRecords extends WindowedRecords {
+export class TextRecords extends RecordReader {
   /** Total bytes, and those emitted as events or notes. */
   private length = 0;
   private accounted = 0;
@@ -31,14 +24,10 @@ export class TextRecords extends WindowedRecords {
    * directly.
    */
   private lone: LonePrefix | undefined;
-  private readonly templates: RecordTemplates;
-
-  constructor(sink: ContainerSink, options: UnwrapOptions) {
-    super(sink, options, maxEventLength);
-    const begin = (own: ContainerSink): TextRecords =>
-      new TextRecords(own, { ...options, offset: 0 });
-    this.templates = new RecordTemplates(begin, this.output, true);
-  }
+  private readonly templates = this.newTemplates(
+    (sink, options): RecordReader => new TextRecords(sink, options),
+    true,
+  );
 
   override push(bytes: Uint8Array): void {
     this.length += bytes.length;
@@ -52,94 +41,81 @@ export class TextRecords extends WindowedRecords {
     if (blank > 0) this.sink.note({ kind: 'blank', bytes: blank });
   }
 
-  protected override read(ended: boolean): void {
-    if (this.other.length === 0 && !this.isInLong) this.window.dropMatching(this.templates);
-    const seen = this.window.peek();
-    const { text, placeOf } = seen;
-    const whole = ended ? text.length : wholeLines(text);
-    const kept = this.emit({ ...seen, text: text.slice(0, whole) }, ended);
-    this.window.drop(kept);
-    if (kept > 0) this.isInLong = false;
-    if (ended || !this.window.isTooLong) return;
+  protected override read(ended: boolean): number {
+    const isIdle = this.other.length === 0 && !this.isInLong;
+    const consumed = this.emitSegments(isIdle ? this.emitMatching(this.templates, 0) : 0, ended);
+    if (consumed > 0) this.isInLong = false;
+    return consumed;
+  }
+
+  protected override readOverlong(): number {
     // Do not report a normal event followed by lots of whitespace.
-    const length = text.slice(kept).trimEnd().length;
-    const isLong = length > maxEventLength / 4;
-    if (isLong && !this.isInLong) {
-      this.sink.note({ kind: 'damaged', place: placeOf(kept, kept + length), damage: 'long' });
-    }
-    this.read(true);
+    const { length } = this.window.text.trimEnd();
+    const isLong = length > this.maxRecordLength / 4;
+    if (isLong && !this.isInLong) this.reportDamage('long', 0, length);
     this.isInLong = isLong;
+    return this.emitSegments(0, true);
   }
 
   /** Emits the complete segments and returns the offset of the rest. */
-  private emit(seen: WindowText, ended: boolean): number {
-    const { bytes, text } = seen;
-    const emitOne = (segment: Segment): void => {
-      const { kind } = segment;
-      if (kind === 'between') this.addOther(seen, segment);
-      else this.emitEvent(seen, { ...segment, kind });
-    };
+  private emitSegments(from: number, ended: boolean): number {
+    const { window } = this;
+    const text = ended ? window.text : window.text.slice(0, wholeLines(window.text));
     /** An event may continue as long as only whitespace follows it. */
     let open: Segment | undefined;
-    let next = 0;
-    let rest = segments(text);
+    let next = from;
+    let rest = segments(text, from);
     for (let segment; (segment = rest.next().value) !== undefined;) {
-      if (open !== undefined && mayContinue(bytes, open, segment)) continue;
-      if (open !== undefined) emitOne(open);
-      next = open === undefined ? segment.start : this.emitTemplated(seen, open, segment);
+      if (open !== undefined && mayContinue(window, open, segment)) continue;
+      if (open !== undefined) this.emitEvent(open);
+      next = open === undefined ? segment.start : this.emitTemplated(open, segment);
       open = undefined;
       if (next > segment.start) rest = segments(text, next);
-      else if (segment.kind === 'between') emitOne(segment);
+      else if (segment.kind === 'between') this.addOther(segment);
       else open = segment;
     }
     // Templates can read past the lines that are safe to parse.
     if (open === undefined) return Math.max(next, text.length);
     if (!ended) return open.start - indentationBefore(text, open.start).length;
-    emitOne(open);
+    this.emitEvent(open);
     return text.length;
   }
 
   /**
-   * Learns from the event just emitted, then emits those from `next` on that match a template.
+   * Learns from the event just emitted, then emits the following ones that match a template.
    * @returns the offset after them, where another event begins
    */
-  private emitTemplated(
-    { bytes, text }: WindowText,
-    last: Segment,
-    { kind, start }: Segment,
-  ): number {
+  private emitTemplated(last: Segment, { kind, start }: Segment): number {
+    const { text } = this.window;
     if (kind !== 'audit' || text[start - 1] !== '\n') return start;
-    if (isEventStart(text, last.start, lineEnd(text, last.start))) {
-      this.templates.learn(bytes.decode(last.start, start));
-    }
-    return this.window.skipMatching(this.templates, start);
+    const isWhole = isEventStart(text, last.start, lineEnd(text, last.start));
+    return this.emitMatching(this.templates, start, isWhole ? last.start : start);
   }
 
-  private emitEvent({ bytes, text, placeOf }: WindowText, segment: EventSegment): void {
-    const { kind, end } = segment;
+  private emitEvent(segment: Segment): void {
+    const { text } = this.window;
+    const { end } = segment;
+    const kind = segment.kind === 'certificate' ? 'certificate' : 'audit';
     this.accounted += end - segment.start;
     const first = skipBlanks(text, segment.start, end);
     const own = readPrefix(text, first);
     const prefix = own ?? this.lone?.prefix;
     this.reportOther(own === undefined ? this.lone : undefined);
     const start = contentStart(text, segment.start, end);
-    const indentation = indentationBefore(text, first);
-    const message = this.message(bytes.decode(start, end), indentation, prefix);
-    this.output.event(kind, message, placeOf(start, end), {
+    // Remove the indentation that a tool added.
+    const added = prefix?.form === 'toolkit' ? toolkitIndentation : indentationBefore(text, first);
+    const printed = this.window.decode(start, end);
+    const message = added === '' ? printed : printed.replaceAll(`\n${added}`, '\n');
+    this.output.event(kind, message, this.placeOf(start, end), {
       stream: prefix?.stream && textOfBytes(prefix.stream),
       cluster: prefix?.cluster,
     });
   }
 
-  /** Removes the indentation that a tool added. */
-  private message(text: string, indentation: string, prefix: LinePrefix | undefined): string {
-    if (prefix?.form === 'toolkit') return text.replaceAll(`\n${toolkitIndentation}`, '\n');
-    return indentation === '' ? text : text.replaceAll(`\n${indentation}`, '\n');
-  }
-
-  private addOther({ bytes, text, placeOf }: WindowText, { start, end }: Segment): void {
+  private addOther({ start, end }: Segment): void {
+    const { text } = this.window;
     const add = (from: number, to: number): void =>
-      this.other.add(bytes, from, to, (at) => placeOf(at, at));
+      this.other.add(this.window, from, to, this.placeOf);
     const last = text.slice(start, end).trimEnd();
     if (last === '') {
       add(start, end);

@@ -5,7 +5,6 @@ import * as path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describeDamage } from '../../../../src/audit/containers/notes/describeDamage';
-import { jsonContainers } from '../../../../src/audit/containers/json/jsonRecords';
 import { logFiles } from '../../../../src/sources/files/logFiles';
 import { singleRecords } from '../../../../src/audit/containers/records/eventRun';
 import { openLog } from '../../../../src/sources/files/openLog';
@@ -30,10 +29,7 @@ import { textForms } from '../../../fixtures/containers/textForms';
 function account({ log, records }: Read) {
   const { foreign, foreignBytes, foreignCount, skipped, damaged } = log.reading;
   const parts = damaged.map((part) => JSON.stringify(part)).sort();
-  // All JSON forms share a reader; the head only decides the name.
-  const isJson = jsonContainers.some(({ name }) => name === log.container);
-  const container = isJson ? 'json' : log.container;
-  return { container, records, foreign, foreignBytes, foreignCount, skipped, parts };
+  return { container: log.container, records, foreign, foreignBytes, foreignCount, skipped, parts };
 }
 
 describe('opening a log', () => {
@@ -218,8 +214,6 @@ describe('opening a log', () => {
     assert.deepEqual([one?.stream, one?.cluster], ['hsm-abcdefghij2', cluster]);
     const [two] = (await readAll(await openLog(saved))).records;
     assert.deepEqual([two?.stream, two?.cluster], ['hsm-zyxwvut7654', undefined]);
-    const [told] = (await readAll(await openLog(saved, { stream: 'hsm-told1234567' }))).records;
-    assert.equal(told?.stream, 'hsm-told1234567');
   });
 
   it('gives a folder without files, a hidden file aside, itself', async () => {

@@ -28,7 +28,7 @@ describe('flat JSON', () => {
         )
         .join('');
       const { container, records } = readBytes(content);
-      assert.equal(container, 'fields');
+      assert.equal(container, 'json');
       assert.equal(records.length, events.length);
       records.forEach(({ message, stream }, index) => {
         const event = events[index]!;
@@ -96,7 +96,7 @@ describe('flat JSON', () => {
         const all = [['opcode', 'CN_LOGIN (0xd)'], ['session_handle', '0x7'], ...more] as const;
         const json = all.map(([name, value]) => `${JSON.stringify(name)}:${JSON.stringify(value)}`);
         const { container, records, reading } = readBytes(`{${json.join()}}`, sizes);
-        assert.equal(container, 'fields');
+        assert.equal(container, 'json');
         assert.equal(records.length, 1);
         const { message, stream, cluster: of } = records[0]!;
         const log = AuditLog.of(`${message}\n`);

@@ -14,6 +14,19 @@ describe('JSON that was cut inside of a message', () => {
   });
 });
 
+describe('a message that is an object', () => {
+  it('has the stream of its record', () => {
+    const message = { object_handle: 7, op_code: 'CreateObject', response: 'OK' };
+    const { records } = readBytes(
+      JSON.stringify({ logStreamName: 'cluster-abcdefghij2', message }),
+    );
+    assert.deepEqual(
+      records.map(({ stream }) => stream),
+      ['cluster-abcdefghij2'],
+    );
+  });
+});
+
 describe('lines that grep took out of an answer', () => {
   const events = sampleEvents(1, 6);
   const answer = JSON.stringify(

@@ -43,7 +43,7 @@ describe('a log that a tool has coloured', () => {
 
   it('is read in any form of JSON, and says where each event stands', () => {
     for (const { title, write } of recordForms.filter(
-      ({ container }) => container === 'log-events',
+      ({ container, reread }) => container === 'json' && reread !== undefined,
     )) {
       const text = coloured(write(events) as string);
       const { records } = readBytes(text);

@@ -81,6 +81,11 @@ describe('events on a line each', () => {
     }
   });
 
+  it('are read once each if only a carriage return separates them', () => {
+    const [a, b, c] = [login('a'), login('b'), login('c')];
+    assert.deepEqual(messages(`${once(a)}\n${once(b)}\r${once(c)}\n`), [a, b, c]);
+  });
+
   it('are no form of a log whose first event has its line ends', () => {
     const event = login('a');
     const content = `${event}\n\n${once(event)}\n`;

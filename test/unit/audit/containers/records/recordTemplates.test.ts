@@ -43,7 +43,7 @@ function exported(
 }
 
 const forms: readonly Form[] = [
-  ...recordForms.filter(({ container }) => ['log-events', 'csv', 'messages'].includes(container)),
+  ...recordForms.filter(({ reread }) => reread !== undefined),
   ...textForms,
   exported('our JSON lines', '', (...event) => `${ndjsonLine(...event)}\n`),
   exported('our CSV', csvHeader(), csvLine),
@@ -124,8 +124,8 @@ function storedEvents(seed: number): readonly StoredEvent[] {
     }));
 }
 
-/** Templates do not cover arrays of strings or arrays, unknown member names, or coloured or dateless times. */
-const isUnknown = /query|rows|back to back|jq|forwarder|alone|colour|Toolkit's/;
+/** Templates do not cover pages of events, unknown member names or dateless times. */
+const isUnknown = /back to back|forwarder|success alone|Toolkit's/;
 
 describe('records that are alike', () => {
   it('are indexed with the text, stream and place of each record, also once spilled', async () => {

@@ -111,7 +111,7 @@ describe('text containers', () => {
   });
 
   it('gives the events of a document of the AWS Toolkit with blanks at the ends of its lines', () => {
-    const toolkit = textForms.find(({ container }) => container === 'toolkit');
+    const toolkit = textForms.find(({ title }) => title.endsWith('AWS Toolkit'));
     const events = sampleEvents();
     const { records } = readBytes(toolkit!.write(events).replace(/$/gm, ' '));
     assert.deepEqual(

@@ -1,40 +1,27 @@
-import { originOf, type RecordEntry, type Origin } from '../fields/recordOrigin';
-import type { ContainerName } from '../container';
-import { readForm, type EmitEvents } from './jsonForms';
+import { originOf, withDefault, type RecordEntry } from '../fields/recordOrigin';
+import { readForm, type Payload } from './jsonForms';
 import type { JsonValue } from './jsonValue';
 import { membersOf, flattenMembers } from './flattenMembers';
 
-/** A JSON value and the form it matched. */
-export interface FormMatch {
-  readonly value: JsonValue;
-  /** Undefined, like `give`, for an unrecognised array element among recognised ones. */
-  readonly form?: ContainerName;
-  readonly give?: EmitEvents;
-  /** The origin given by enclosing objects. */
-  inherited: Origin;
-}
-
 /**
- * Finds every value with a known form, at any depth.
+ * Finds the payloads of every value with a known form, at any depth.
  * @param isWhole whether the value is undamaged
  */
-export function findFormMatches(value: JsonValue, isWhole: boolean): readonly FormMatch[] {
-  const found: FormMatch[] = [];
+export function findPayloads(value: JsonValue, isWhole: boolean): readonly Payload[] {
+  const found: Payload[] = [];
   find(value, isWhole, found);
   return found;
 }
 
 /** @returns the value's members as context for its parent, or none if it contains a match */
-function find(value: JsonValue, isWhole: boolean, found: FormMatch[]): readonly RecordEntry[] {
+function find(value: JsonValue, isWhole: boolean, found: Payload[]): readonly RecordEntry[] {
   // A bare string in a damaged value may be truncated.
   if (!isWhole && value.type === 'string') return [];
   const { members } = value;
   if (isRule(members)) return [];
-  const formed = readForm(value, members);
-  if (formed !== undefined) {
-    found.push({ value, ...formed, inherited: {} });
-    return [];
-  }
+  const payloads = readForm(value);
+  for (const payload of payloads) found.push(payload);
+  if (payloads.length > 0) return [];
   return value.type === 'array'
     ? findInList(value, isWhole, found)
     : findInObject(members, isWhole, found);
@@ -45,14 +32,14 @@ function isRule(members: ReadonlyMap<string, JsonValue>): boolean {
   return members.get('where')?.type === 'object' && (members.has('table') || members.has('rule'));
 }
 
-function findInList(list: JsonValue, isWhole: boolean, found: FormMatch[]): readonly RecordEntry[] {
+function findInList(list: JsonValue, isWhole: boolean, found: Payload[]): readonly RecordEntry[] {
   const first = found.length;
   let isFound = false;
   for (const value of list.elements) {
     const before = found.length;
     find(value, isWhole, found);
     if (found.length > before) isFound = true;
-    else if (isWhole) found.push({ value, inherited: {} });
+    else if (isWhole) found.push({ kind: 'foreign', value });
   }
   if (isFound) return [];
   found.length = first;
@@ -62,23 +49,20 @@ function findInList(list: JsonValue, isWhole: boolean, found: FormMatch[]): read
 function findInObject(
   members: ReadonlyMap<string, JsonValue>,
   isWhole: boolean,
-  found: FormMatch[],
+  found: Payload[],
 ): readonly RecordEntry[] {
   const first = found.length;
   const outer: RecordEntry[] = [];
   const inner: RecordEntry[] = [];
   for (const [name, value] of members) {
-    if (value.type !== 'array' && value.type !== 'object') outer.push([name, value.string]);
+    if (value.isLeaf) outer.push([name, value.string]);
     else {
       for (const [more, text] of find(value, isWhole, found)) inner.push([`${name}.${more}`, text]);
     }
   }
   const values = inner.length === 0 ? outer : [...outer, ...inner];
   if (found.length === first) return values;
-  const { stream, cluster } = originOf(values);
-  for (const one of found.slice(first)) {
-    const { inherited } = one;
-    one.inherited = { stream: inherited.stream ?? stream, cluster: inherited.cluster ?? cluster };
-  }
+  const origin = originOf(values);
+  for (const one of found.slice(first)) one.origin = withDefault(one.origin ?? {}, origin);
   return [];
 }

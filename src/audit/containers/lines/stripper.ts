@@ -1,0 +1,96 @@
+import { lastAtOrBefore } from '../../text/chainedText';
+import type { Container, NotePlace } from '../container';
+import { withDefault, type Origin } from '../fields/recordOrigin';
+import { RecordReader } from '../records/recordReader';
+import { TextRecords } from '../text/textRecords';
+
+/** Prefixes can nest, as when `grep` runs on container output, and removing codes can form new ones. */
+const maxDepth = 3;
+
+/** Older entries can be dropped: an event is emitted long before this many removals follow it. */
+const maxRemovals = 1 << 17;
+
+/** Unwraps with a `Stripper`, or as plain text beyond the nesting limit. */
+export function stripping(
+  Reader: new (...input: Parameters<Container['unwrap']>) => Stripper,
+): Container['unwrap'] {
+  return (sink, options) => new (options.depth < maxDepth ? Reader : TextRecords)(sink, options);
+}
+
+export type Remove = (start: number, end: number) => void;
+
+/**
+ * Removes what a tool added to the lines of a log, unwraps the rest in whatever form it has, and
+ * maps places back to the original.
+ */
+export abstract class Stripper extends RecordReader {
+  /** Ascending offsets in the stripped text, and how much further each is in the file. */
+  private readonly removals = [0];
+  private readonly shifts = [this.options.offset ?? 0];
+  private written = 0;
+  /** The lines at which the origin named by the removed text changes. */
+  protected readonly origins: (Origin & { readonly line: number })[] = [];
+
+  private readonly inner = this.options.inside(
+    {
+      event: (event) => {
+        const { kind, message, source, record } = event;
+        // Origin precedence: the record, then the line prefix, then the file name.
+        const outer = withDefault(this.originAt(source?.line ?? Infinity), this.options);
+        const { stream, cluster } = withDefault(event, outer);
+        this.sink.event({ kind, message, stream, cluster, source: this.original(source), record });
+      },
+      note: (note) =>
+        this.sink.note(
+          note.kind === 'blank' ? note : { ...note, place: this.original(note.place) },
+        ),
+    },
+    { ...this.options, stream: undefined, cluster: undefined, places: true, offset: 0 },
+  );
+
+  /**
+   * Calls `remove` for ranges of the window, in order.
+   * @returns the offset from which more input is needed to decide
+   */
+  protected abstract strip(remove: Remove, ended: boolean): number;
+
+  protected override read(ended: boolean): number {
+    const { removals, shifts } = this;
+    if (removals.length > maxRemovals) {
+      for (const list of [removals, shifts]) list.splice(0, list.length - maxRemovals / 2);
+    }
+    const kept = new Uint8Array(this.window.bytes);
+    let length = 0;
+    let from = 0;
+    const keep = (to: number): void => {
+      kept.copyWithin(length, from, to);
+      length += to - from;
+    };
+    const consumed = this.strip((start, end) => {
+      keep(start);
+      from = end;
+      removals.push(this.written + length);
+      shifts.push((shifts.at(-1) ?? 0) + end - start);
+    }, ended);
+    keep(consumed);
+    this.written += length;
+    this.inner.push(kept.subarray(0, length));
+    if (ended) this.inner.end();
+    return consumed;
+  }
+
+  /** Lines must be requested in order. */
+  private originAt(line: number): Origin {
+    while (this.origins[1] !== undefined && this.origins[1].line <= line) this.origins.shift();
+    return this.origins[0] ?? {};
+  }
+
+  private original<Place extends NotePlace>(place: Place | undefined): Place | undefined {
+    if (place === undefined || this.options.places === false) return undefined;
+    const inFile = (at: number): number =>
+      at + (this.shifts[lastAtOrBefore(this.removals, at)] ?? 0);
+    const offset = inFile(place.offset);
+    const length = place.length === 0 ? 0 : inFile(place.offset + place.length - 1) + 1 - offset;
+    return { ...place, offset, length };
+  }
+}
