@@ -1,3 +1,4 @@
+import { Readable } from 'node:stream';
 import { gunzipSync, constants, crc32, createInflateRaw, type InflateRaw } from 'node:zlib';
 import type { Damage } from '../../audit/containers/notes/describeDamage';
 import { ByteQueue } from './byteQueue';
@@ -256,7 +257,7 @@ class Member {
     sound: number,
     stepBytes: number,
   ): AsyncGenerator<Uint8Array, number, undefined> {
-    const data = this.again?.(this.dataStart) ?? inOrder(this.kept);
+    const data = this.again?.(this.dataStart) ?? Readable.from(this.kept ?? []);
     const input = new ByteQueue(data);
     const inflater = new Inflater(outputBytes);
     let rest = this.length;
@@ -282,11 +283,6 @@ class Member {
       await input.close();
     }
   }
-}
-
-// eslint-disable-next-line @typescript-eslint/require-await -- read as what arrives is
-async function* inOrder(chunks: readonly Uint8Array[] = []): AsyncGenerator<Uint8Array> {
-  yield* chunks;
 }
 
 interface Inflated {

@@ -1,8 +1,8 @@
 import type { Unwrapper } from '../container';
-import { joined } from '../records/byteText';
+import { ByteText, joined } from '../records/byteText';
 
 /** Bytes sampled to detect CR-only line endings. */
-export const lineEndSample = 1 << 16;
+const lineEndSample = 1 << 16;
 /**
  * More CRs than this before the first LF must be line endings: a first line holds only the time.
  */
@@ -21,17 +21,15 @@ const carriageReturn = 0x0d;
 export function hasBareReturns(head: Uint8Array, isWhole: boolean): boolean | undefined {
   const sample = head.subarray(0, lineEndSample);
   const feed = sample.indexOf(lineFeed);
-  if (feed < 0)
-    return isWhole || sample.length === lineEndSample ? sample.includes(carriageReturn) : undefined;
-  let count = 0;
-  for (let at = 0; at < feed - 1; at++) if (sample[at] === carriageReturn) count++;
-  return count > maxInText;
+  if (feed < 0 && !isWhole && sample.length < lineEndSample) return undefined;
+  const { text } = new ByteText(feed < 0 ? sample : sample.subarray(0, feed + 1));
+  return withLineFeeds(text) !== text;
 }
 
 /** Converts CR-only line endings to LF in the start of a log. */
 export function withLineFeeds(head: string): string {
   const feed = head.indexOf('\n');
-  const first = feed < 0 ? head : head.slice(0, feed - 1);
+  const first = feed < 0 ? head : head.slice(0, Math.max(0, feed - 1));
   const least = feed < 0 ? 1 : maxInText + 1;
   return first.split('\r', least + 1).length > least ? head.replaceAll('\r', '\n') : head;
 }
