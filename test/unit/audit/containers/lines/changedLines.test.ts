@@ -183,3 +183,16 @@ describe('lines that a tool has changed', () => {
     assert.deepEqual(log.reading.damaged, []);
   });
 });
+
+describe('a few prefixed lines before one of several megabytes', () => {
+  it('give their event', () => {
+    const time = 'Time: 03/12/26 03:12:07.140812, usecs:1773285127140812';
+    const event = `${time}\nSequence No : 0x1\nOpcode : CN_LOGIN (0xd)`;
+    const { container, records } = readBytes(`${event.replace(/^/gm, '> ')}\n\n${'x'.repeat(5e6)}`);
+    assert.equal(container, 'changed-lines');
+    assert.deepEqual(
+      records.map(({ message }) => message),
+      [event],
+    );
+  });
+});
