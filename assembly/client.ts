@@ -173,6 +173,15 @@ function miss(line: usize, length: usize, row: usize, hash: u32): bool {
   return misses == enough;
 }
 
+/** Hashes a vector and a number to 32 bits. */
+// @ts-ignore: decorator
+@inline
+function folded(sum: v128, seed: u64): u32 {
+  const odd: u64 = 0x9e3779b97f4a7c15;
+  const half = rotl<u64>((u64(i64x2.extract_lane(sum, 0)) + seed) * odd, 29);
+  return u32(((half + u64(i64x2.extract_lane(sum, 1))) * odd) >> 32);
+}
+
 /** Empties the columns. */
 export function begin(lineEnd: i8): void {
   rowCount = kindCount = unmatchedCount = 0;
@@ -226,9 +235,7 @@ export function match(from: usize, to: usize): usize {
     store<usize>(4 * row, row, lines);
     start += length + 1;
 
-    const odd: u64 = 0x9e3779b97f4a7c15;
-    const half = rotl<u64>((u64(i64x2.extract_lane(sum, 0)) + length) * odd, 29);
-    const hash = u32(((half + u64(i64x2.extract_lane(sum, 1))) * odd) >> 32);
+    const hash = folded(sum, length);
     const bucket = buckets + 8 * (hash >> 16);
     let next = load<usize>(bucket);
     let tried: u32 = 0;
@@ -257,6 +264,27 @@ export function addPattern(at: usize): void {
 
 export function forgetPatterns(): void {
   memory.fill(buckets, 0, bucketsRoom);
+}
+
+// @ts-ignore: decorator
+@inline
+function mix(sum: v128, bytes: v128, factor: v128): v128 {
+  const product = i32x4.mul(v128.xor(sum, bytes), factor);
+  return v128.xor(product, i32x4.shr_u(product, 15));
+}
+
+/** A checksum of the bytes [from, to) of `source`, a multiple of 64. Not cryptographic. */
+export function checksum(from: usize, to: usize): i32 {
+  store<u32>(constants, 0x9e3779b1, 256);
+  const factor = v128.load32_splat(constants, 256);
+  let a = factor, b = factor, c = factor, d = factor;
+  for (let at = source + from; at < source + to; at += 64) {
+    a = mix(a, v128.load(at), factor);
+    b = mix(b, v128.load(at, 16), factor);
+    c = mix(c, v128.load(at, 32), factor);
+    d = mix(d, v128.load(at, 48), factor);
+  }
+  return folded(mix(mix(mix(mix(factor, a, factor), b, factor), c, factor), d, factor), 0);
 }
 
 /**

@@ -32,7 +32,11 @@ export interface Io {
   /** Opens a raw log; undefined for any other format. */
   openRaw(file: string): Pick<RawFile, 'bytes' | 'parts'> | undefined;
   /** Opens a client log that can be read in place; undefined for any other file. */
-  openClient?(file: string, matchers: LineMatchers): ClientSource | undefined;
+  openClient?(
+    file: string,
+    matchers: LineMatchers,
+    known: { isClient: boolean },
+  ): ClientSource | undefined;
   /** Opens a file or standard input, in any container. */
   open(file: string): Promise<OpenedLog>;
   /** Whether output goes to a terminal, which control characters from logs must not reach. */

@@ -18,8 +18,8 @@ export class ClientFiles {
     return this.isLikely ? this.inPlace(file) : undefined;
   }
 
-  private inPlace(file: string): AsyncIterable<ClientBatch> | undefined {
-    const source = this.io.openClient?.(file, this.matchers);
+  private inPlace(file: string, isClient = false): AsyncIterable<ClientBatch> | undefined {
+    const source = this.io.openClient?.(file, this.matchers, { isClient });
     this.isLikely = source !== undefined;
     return source && clientBatches(source);
   }
@@ -29,7 +29,7 @@ export class ClientFiles {
     isOnce: boolean,
   ): Promise<AsyncIterable<ClientBatch> | undefined> {
     if (!(await isClientLog(opened, isOnce ? undefined : this.io))) return undefined;
-    const inPlace = opened.hasPlaces && !isOnce ? this.inPlace(opened.path) : undefined;
+    const inPlace = opened.hasPlaces && !isOnce ? this.inPlace(opened.path, true) : undefined;
     return inPlace ?? clientBatches(streamedClientLog(opened, this.matchers));
   }
 }

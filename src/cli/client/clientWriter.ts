@@ -2,7 +2,6 @@ import type { EventWriter } from '../../audit/print/eventWriter';
 import { ClientMemory } from '../../client/indexing/clientMemory';
 import { maxPatternLength, type LinePattern } from '../../client/indexing/linePattern';
 import { lineTemplate, maxPrintedLength } from '../../client/indexing/lineTemplate';
-import { replacedFileError } from '../../sources/files/fileBytes';
 import type { Format } from '../decode/format';
 import type { ClientBatch } from './clientBatch';
 
@@ -74,8 +73,7 @@ export class ClientWriter {
       patterns,
       columns,
     } = batch.piece;
-    const { kinds, starts, lengths, lines, times } = columns;
-    const lineEnd = batch.piece.form.lineEnd.charCodeAt(0);
+    const { kinds, starts, lines, times } = columns;
     const { templates, to: end, shift } = this.load(batch, from, to);
     for (let next = from; next < to; next++) {
       const row = batch.rowInPiece(next);
@@ -93,10 +91,6 @@ export class ClientWriter {
         this.add(this.format.client(batch.client(next)));
         continue;
       }
-      // A log may be rewritten while a pager waits, and a template copies bytes unseen.
-      if (source[start + shift + (lengths[row] ?? 0)] !== lineEnd)
-        throw replacedFileError(batch.file.path);
-
       this.at = print(
         template,
         start + shift,
@@ -122,7 +116,7 @@ export class ClientWriter {
       this.sourceEnd = 0;
     }
     const at = this.sourceEnd;
-    bytes.fill(this.memory.source.subarray(at, at + Math.min(room, bytes.length - first)), first);
+    this.memory.source.set(bytes.read(first, Math.min(first + room, bytes.length)), at);
     this.sourceEnd += room;
     const templates = known?.templates ?? new Int32Array(patterns.length).fill(unknown);
     const loaded = { templates, from: first, to: first + length, shift: at - first };

@@ -1,5 +1,4 @@
 import { lastNotAbove } from '../../audit/record/tables/columns';
-import type { LogText } from '../../audit/text/logText';
 import { looksLikeAuditLog } from '../../audit/text/looksLikeAuditLog';
 import { ClientFailures } from '../clientFailures';
 import { looksLikeClientLog } from '../lines/looksLikeClientLog';
@@ -8,7 +7,7 @@ import type { ClientLog } from '../clientLog';
 import { ClientMentions } from '../links/clientMentions';
 import type { ClientPiece } from './clientPiece';
 import { ClientReader } from './clientReader';
-import { PieceBytes } from './pieceBytes';
+import type { PieceBytes } from './pieceBytes';
 import { RowTexts } from './rowTexts';
 
 /** Characters per step: a few milliseconds if no line matches a pattern. */
@@ -45,10 +44,8 @@ export class ClientIndex {
   private readonly columns: Pick<ClientLog, 'times' | 'kinds'>[] = [];
   private length = 0;
 
-  /** @param file rereads text by byte offset; without it the bytes are kept in memory */
-  constructor(private readonly file?: Pick<LogText, 'slice'>) {}
-
-  add(piece: ClientPiece): void {
+  /** @param bytes where to reread the piece; by default its own bytes are kept */
+  add(piece: ClientPiece, bytes = piece.bytes): void {
     if (piece.length === 0) return;
     const { patterns, firstLine, columns } = piece;
     // Copies, because the columns share a buffer and only some are kept.
@@ -66,7 +63,7 @@ export class ClientIndex {
       lines,
       kinds,
       patterns,
-      texts: textsOf(piece, this.file),
+      texts: textsOf(piece, bytes),
     });
     this.length += piece.length;
   }
@@ -107,17 +104,10 @@ function setMicroseconds(target: Float64Array, ms: Float64Array): void {
   for (let row = 0; row < ms.length; row++) target[row] = (ms[row] ?? NaN) * 1000;
 }
 
-/** The result does not refer to the piece, so that its lines and, with a file, its bytes can be freed. */
-function textsOf(piece: ClientPiece, file: Pick<LogText, 'slice'> | undefined): Part['texts'] {
-  const { form, columns } = piece;
-  const { offset } = piece.bytes;
+/** The result does not refer to the piece, so that it can be freed. */
+function textsOf({ form, columns }: ClientPiece, bytes: PieceBytes): Part['texts'] {
   const [starts, lengths] = [columns.starts.slice(), columns.lengths.slice()];
-  const source = file ?? piece.bytes;
-  const read = (start: number, end: number): string =>
-    source instanceof PieceBytes
-      ? source.text(start, end)
-      : source.slice(offset + start, offset + end);
-  return () => new RowTexts({ starts, lengths }, form, read);
+  return () => new RowTexts({ starts, lengths }, form, bytes);
 }
 
 /** Finds the part of a row. Most rows are in the same part as the one before. */

@@ -12,6 +12,7 @@ type ClientExports = Readonly<
   readonly memory: { readonly buffer: ArrayBuffer };
   readonly begin: (lineEnd: number) => void;
   readonly match: (from: number, to: number) => number;
+  readonly checksum: (from: number, to: number) => number;
   readonly addClue: (length: number) => void;
   readonly addPattern: (at: number) => void;
   readonly forgetPatterns: () => void;
@@ -23,6 +24,9 @@ type ClientExports = Readonly<
     to: number,
   ) => number;
 };
+
+/** Bytes per checksum. */
+export const pageSize = 1 << 12;
 
 let program: object | undefined;
 
@@ -52,6 +56,20 @@ export class ClientMemory {
   clear(): void {
     this.used = 0;
     this.exports.forgetPatterns();
+  }
+
+  /** One per page. Overwrites `source`, unless the bytes are its start. */
+  checksums(bytes: Uint8Array): Int32Array {
+    const { source } = this;
+    const sums = new Int32Array(Math.ceil(bytes.length / pageSize));
+    for (let from = 0; from < bytes.length; from += source.length) {
+      const some = bytes.subarray(from, from + source.length);
+      if (some.buffer !== source.buffer) source.set(some);
+      source.fill(0, some.length, some.length + pageSize);
+      for (let at = 0; at < some.length; at += pageSize)
+        sums[(from + at) / pageSize] = this.exports.checksum(at, at + pageSize);
+    }
+    return sums;
   }
 
   column<View>(

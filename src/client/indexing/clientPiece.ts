@@ -3,7 +3,7 @@ import type { ClientRows } from '../clientLog';
 import type { LinePattern } from './linePattern';
 import type { PieceBytes } from './pieceBytes';
 import type { PieceColumns } from './pieceColumns';
-import { RowTexts, type FileForm } from './rowTexts';
+import { RowTexts, textOf, type FileForm } from './rowTexts';
 
 /**
  * An indexed chunk of complete lines. Kinds are local to the piece: one per pattern and one per
@@ -25,7 +25,7 @@ export class ClientPiece implements ClientRows {
   ) {
     this.length = columns.kinds.length;
     this.kinds = columns.kinds;
-    this.texts = new RowTexts(columns, form, (start, end) => bytes.text(start, end));
+    this.texts = new RowTexts(columns, form, bytes);
   }
 
   isMixed(kind: number): boolean {
@@ -41,7 +41,7 @@ export class ClientPiece implements ClientRows {
     const span = this.pattern(row)?.key;
     if (span === undefined) return this.sample(row).key;
     const start = (this.columns.starts[row] ?? 0) + span.at;
-    return this.bytes.text(start, start + span.length);
+    return textOf(this.bytes.read(start, start + span.length));
   }
 
   /** The same as `line(row).time`. */

@@ -2,9 +2,9 @@ import { joined } from '../../audit/containers/records/byteText';
 import { ClientPiece } from './clientPiece';
 import { decodeClientLines, mayContinue } from '../lines/decodeClientLine';
 import { LineMatchers, type MatchedLines } from './lineMatcher';
-import { PieceBytes } from './pieceBytes';
+import { bytesInMemory, type PieceBytes } from './pieceBytes';
 import { recordRows, type Decoded } from './recordRows';
-import { formOf, type FileForm } from './rowTexts';
+import { formOf, textOf, type FileForm } from './rowTexts';
 import { exportedLine } from '../lines/wrappedRecords';
 
 /** A longer line, such as a whole JSON document, is read in parts. A CloudWatch event has at most 1 MB. */
@@ -61,7 +61,8 @@ export class ClientReader {
   /** Like `read`, for a chunk whose lines are already matched. No bytes may be waiting. */
   readMatched(chunk: PieceBytes, lines: MatchedLines): ClientPiece {
     const piece = this.decode(chunk, lines, true);
-    if (piece.bytes.length < chunk.length) this.pending = chunk.slice(piece.bytes.length);
+    if (piece.bytes.length < chunk.length)
+      this.pending = chunk.read(piece.bytes.length, chunk.length).slice();
     return piece;
   }
 
@@ -72,7 +73,7 @@ export class ClientReader {
   private take(length: number, mayWait: boolean): ClientPiece {
     const bytes = this.pending.subarray(0, length);
     const lines = this.matchers.match(bytes, this.form);
-    const piece = this.decode(new PieceBytes(bytes, this.offset, length), lines, mayWait);
+    const piece = this.decode(bytesInMemory(bytes, this.offset), lines, mayWait);
     // The rest of a split line has the same number.
     if (length > 0 && bytes.at(-1) !== this.lineEnd) this.lineNumber--;
     this.pending = this.pending.subarray(piece.bytes.length);
@@ -101,7 +102,10 @@ export class ClientReader {
           return;
         }
         const next = starts[row + 1] ?? 0;
-        records = decodeClientLines(content, bytes.text(next, next + (lengths[row + 1] ?? 0)));
+        records = decodeClientLines(
+          content,
+          textOf(bytes.read(next, next + (lengths[row + 1] ?? 0))),
+        );
       }
       decoded.push({ row, records });
       if (records.at(-1)?.lines === 2) {
@@ -111,7 +115,7 @@ export class ClientReader {
       this.previous = { lineNumber, text };
     });
     const { columns, samples, patterns } = recordRows(matched, decoded);
-    const used = bytes.upTo(starts[count] ?? bytes.length);
+    const used = { ...bytes, length: starts[count] ?? bytes.length };
     const piece = new ClientPiece(used, this.lineNumber, this.form, columns, samples, patterns);
     this.offset += used.length;
     this.lineNumber += count;

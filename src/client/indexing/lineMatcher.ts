@@ -17,7 +17,7 @@ export interface MatchedLines {
 
 /** Matches lines against patterns without creating strings, and learns those of frequent lines. */
 export class LineMatcher {
-  private readonly memory = new ClientMemory();
+  readonly memory = new ClientMemory();
   /** Bytes that are read into the start of this are matched without a copy. */
   readonly source = this.memory.source;
   private readonly ids = this.memory.column<Uint32Array>('ids', Uint32Array);

@@ -7,6 +7,7 @@ import {
   recordsIn,
   type WrappedRecord,
 } from '../lines/wrappedRecords';
+import type { PieceBytes } from './pieceBytes';
 
 /** How the lines of a file are written. */
 export interface FileForm {
@@ -43,7 +44,7 @@ export class RowTexts {
   constructor(
     private readonly places: RowPlaces,
     private readonly form: FileForm,
-    private readonly read: (start: number, end: number) => string,
+    private readonly bytes: PieceBytes,
   ) {}
 
   line(row: number): ClientLine {
@@ -59,7 +60,7 @@ export class RowTexts {
 
   private wholeLine(row: number): string {
     const start = this.places.starts[row] ?? 0;
-    return this.read(start, start + (this.places.lengths[row] ?? 0));
+    return textOf(this.bytes.read(start, start + (this.places.lengths[row] ?? 0)));
   }
 
   private continuation(row: number): string {

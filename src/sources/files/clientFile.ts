@@ -2,14 +2,15 @@ import { openSync, statSync } from 'node:fs';
 import { headLength } from '../../audit/containers/containers';
 import { hostSlicing, inSlices } from '../../audit/slices';
 import { ClientIndex, beginsClientLog, hasEvents } from '../../client/indexing/clientIndex';
+import { ClientMemory } from '../../client/indexing/clientMemory';
 import type { ClientLog } from '../../client/clientLog';
 import { looksLikeClientLog } from '../../client/lines/looksLikeClientLog';
 import { textOf } from '../../client/indexing/rowTexts';
 import { HumanError } from '../humanError';
 import { streamedClientLog } from './clientPieces';
 import { ReopenedBytes } from './fileBytes';
-import { FileText } from './fileText';
 import { openLog, type OpenedLog } from './openLog';
+import { VerifiedFile } from './verifiedFile';
 
 /**
  * Indexes a client log. The text of a UTF-8 file stays on the disk; that of a compressed or UTF-16 file is kept.
@@ -31,33 +32,32 @@ export async function readClientLog(
     signal.throwIfAborted();
     if (!isClient) return undefined;
     const file = new ReopenedBytes(openSync(path, 'r'), path);
-    file.close();
-    const index = new ClientIndex(opened.hasPlaces ? growingText(file) : undefined);
+    const memory = new ClientMemory();
+    const verified = opened.hasPlaces ? new VerifiedFile(file, memory) : undefined;
+    const index = new ClientIndex();
     const notes: string[] = [];
     try {
       for await (const piece of streamedClientLog(opened).pieces(notes)) {
-        index.add(piece);
-        progress?.(piece.bytes.offset + piece.bytes.length);
+        const { offset, length, read } = piece.bytes;
+        index.add(
+          piece,
+          verified?.add({ offset, length, checksums: memory.checksums(read(0, length)) }),
+        );
+        progress?.(offset + length);
         await hostSlicing.pause();
         signal.throwIfAborted();
       }
     } catch (error) {
       if (!(error instanceof HumanError)) throw error;
       notes.push(error.message);
+    } finally {
+      file.close();
     }
     const log = await inSlices(index.finish(), hostSlicing, signal);
     return { log, isCompressed: opened.isCompressed, notes };
   } finally {
     await opened.close();
   }
-}
-
-/** The text of a file, with the lines that were appended while it was indexed. */
-function growingText(file: ReopenedBytes): { slice(start: number, end: number): string } {
-  const text = new FileText(file, file.size);
-  return {
-    slice: (start, end) => (end <= file.size ? text.slice(start, end) : file.text(start, end).text),
-  };
 }
 
 /**

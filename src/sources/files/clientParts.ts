@@ -1,11 +1,11 @@
 import type { LogBytes } from '../../audit/scan/logBytes';
 import type { LineMatcher, MatchedLines } from '../../client/indexing/lineMatcher';
 import { maxPatternLength, type LinePattern } from '../../client/indexing/linePattern';
-import type { FilePart } from './fileParts';
 import type { PartJob } from './partJob';
+import type { SummedRange } from './verifiedFile';
 
 /** Bytes of a client log, and their lines if the matcher could take them. */
-interface Block<Lines = MatchedLines> extends FilePart {
+interface Block<Lines = MatchedLines> extends SummedRange {
   readonly lines: Lines | undefined;
 }
 
@@ -39,10 +39,12 @@ export function clientJob(matcher: LineMatcher): PartJob<readonly Block[], PartM
       from + read(log, from, Math.min(to, from + maxPatternLength)).indexOf(lineEnd) + 1,
     *index(log, part) {
       const blocks: Block[] = [];
-      for (let from = part.from, to; from < part.to; from = to) {
-        const bytes = read(log, from, part.to);
-        to = from + (bytes.lastIndexOf(lineEnd) + 1 || bytes.length);
-        blocks.push({ from, to, lines: matcher.match(bytes.subarray(0, to - from)) });
+      for (let offset = part.from, length; offset < part.to; offset += length) {
+        const most = read(log, offset, part.to);
+        length = most.lastIndexOf(lineEnd) + 1 || most.length;
+        const bytes = most.subarray(0, length);
+        const checksums = matcher.memory.checksums(bytes);
+        blocks.push({ offset, length, checksums, lines: matcher.match(bytes) });
         yield;
       }
       return blocks;

@@ -7,7 +7,6 @@ import { beginsClientLog } from '../../client/indexing/clientIndex';
 import type { ClientPiece } from '../../client/indexing/clientPiece';
 import { ClientReader } from '../../client/indexing/clientReader';
 import type { LineMatcher, LineMatchers } from '../../client/indexing/lineMatcher';
-import { PieceBytes } from '../../client/indexing/pieceBytes';
 import { textOf } from '../../client/indexing/rowTexts';
 import { clientJob } from './clientParts';
 import { ReopenedBytes } from './fileBytes';
@@ -16,6 +15,7 @@ import { isGzip } from './gunzip';
 import { unsupportedFormat } from '../../audit/containers/refusedFiles';
 import type { OpenedLog } from './openLog';
 import { changedEncoding, textEncoding, utf16Start } from './textEncoding';
+import { VerifiedFile } from './verifiedFile';
 
 /** About 10 ms if no line is like another. */
 const pieceBytes = 1 << 18;
@@ -49,13 +49,14 @@ export function streamedClientLog(opened: OpenedLog, matchers?: LineMatchers): C
 
 /**
  * Opens a UTF-8 file that begins as a client log. It is read in place, and in threads if it is large.
+ * @param options `isClient` also accepts a file that begins with application output
  * @returns undefined for any other file
  * @throws a file system error
  */
 export function openClientFile(
   path: string,
   matchers: LineMatchers,
-  options?: Partial<IndexingOptions>,
+  { isClient = false, ...options }: Partial<IndexingOptions & { isClient: boolean }> = {},
 ): ClientSource | undefined {
   const file = new ReopenedBytes(openSync(path, 'r'), path);
   let source: ClientSource | undefined;
@@ -64,7 +65,7 @@ export function openClientFile(
     const { name, mark } = textEncoding(head);
     if (name !== 'utf-8' || isGzip(head) || head.includes(0)) return undefined;
     const text = textOf(head, mark);
-    if (!beginsClientLog(text) || (unsupportedFormat(head) ?? 'lines') !== 'lines')
+    if (!(isClient || beginsClientLog(text)) || (unsupportedFormat(head) ?? 'lines') !== 'lines')
       return undefined;
     // A JSON document on one line has no lines to match.
     if (!/[\r\n]/.test(text)) return undefined;
@@ -90,27 +91,30 @@ async function* afterHead(
   file: ReopenedBytes,
   reader: ClientReader,
   matcher: LineMatcher,
-  options: Partial<IndexingOptions> | undefined,
+  options: Partial<IndexingOptions>,
 ): AsyncGenerator<ClientPiece, void, undefined> {
+  const verified = new VerifiedFile(file, matcher.memory);
+  const head = file.head(headLength);
+  verified.add({ offset: 0, length: head.length, checksums: matcher.memory.checksums(head) });
   const indexer = new FileIndexer(clientJob(matcher), file.descriptor, reader.rewind(), file.size, {
     workers: Math.min(availableParallelism() - 1, maxWorkers),
     ahead: partsAhead,
     ...options,
   });
   for await (const blocks of indexer.inOrder()) {
-    for (const { from, to, lines } of blocks) {
-      const bytes = new PieceBytes(file, from, to - from);
+    for (const { lines, ...range } of blocks) {
+      const bytes = verified.add(range);
       // A line with a zero byte has no pattern, and may be the start of UTF-16.
       if (lines?.texts.some((text) => text.includes('\0')) === false && !reader.isWaiting) {
         yield reader.readMatched(bytes, lines);
         continue;
       }
-      const chunk = bytes.slice();
+      const chunk = bytes.read(0, bytes.length).slice();
       const wide = chunk.includes(0)
         ? utf16Start(Buffer.from(chunk).toString('latin1'))
         : undefined;
       yield* piecesOf(chunk.subarray(0, wide), reader);
-      if (wide !== undefined) throw changedEncoding(from + wide);
+      if (wide !== undefined) throw changedEncoding(bytes.offset + wide);
     }
   }
 }

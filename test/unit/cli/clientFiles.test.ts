@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdtempSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -8,6 +8,7 @@ import { ClientFailures } from '../../../src/client/clientFailures';
 import type { ClientPiece } from '../../../src/client/indexing/clientPiece';
 import { ClientReader } from '../../../src/client/indexing/clientReader';
 import { LineMatchers } from '../../../src/client/indexing/lineMatcher';
+import { readClientLog } from '../../../src/sources/files/clientFile';
 import { openClientFile } from '../../../src/sources/files/clientPieces';
 import { clientLogLines, clientRecord, containerLines } from '../../fixtures/clientLines';
 import { seededRandom } from '../../fixtures/sample/random';
@@ -83,24 +84,67 @@ describe('a client log on the disk', () => {
     );
   });
 
-  it('prints nothing of a log that replaces it while the output waits', async () => {
-    writeFileSync(
-      file,
-      `${clientRecord()}\n${'a line of the application 12345678\n'.repeat(40_000)}`,
-    );
-    let writes = 0;
-    const { output, complaints } = await runCommand(
-      ['decode', '--format', 'csv', 'a'],
-      {},
-      {
-        openClient: (_, matchers) => openClientFile(file, matchers),
-        onWrite() {
-          if (++writes === 2) writeFileSync(file, 'pin=hunter22 '.repeat(200_000));
-        },
-      },
-    );
-    assert.ok(!output.includes('hunt'));
-    assert.match(complaints, /deleted or replaced/);
+  describe('that is rewritten in place', () => {
+    const head = `${clientRecord()}\n`;
+    const usual = 'a line of the application 12345678\n';
+    const secret = 'the application has a pin=hunter22\n';
+
+    for (const [what, line] of [
+      ['lines of the same length', secret],
+      ['other line ends', 'pin=hunter22 '.repeat(3)],
+    ] as const) {
+      it(`stops decode at ${what}`, async () => {
+        writeFileSync(file, head + usual.repeat(40_000));
+        let writes = 0;
+        const { output, complaints, code } = await runCommand(
+          ['decode', '--format', 'csv', 'a'],
+          {},
+          {
+            openClient: (_, matchers) => openClientFile(file, matchers),
+            onWrite() {
+              if (++writes === 2) writeFileSync(file, head + line.repeat(40_000));
+            },
+          },
+        );
+        assert.ok(!output.includes('hunt'));
+        assert.match(complaints, /deleted or replaced/);
+        assert.equal(code, 2);
+      });
+    }
+
+    /** Each password is where a line started, so that nothing marks it as one. */
+    const shifted = `${head.slice(0, -4)}pin=${'hunter22 is not for the logs \n pin='.repeat(5000)}`;
+
+    it('gives no text of a piece that was read before', async () => {
+      writeFileSync(file, head + usual.repeat(4000));
+      for await (const piece of openClientFile(file, new LineMatchers())!.pieces([])) {
+        if (piece.firstLine === 1) continue;
+        writeFileSync(file, shifted);
+        assert.throws(() => piece.line(100), /deleted or replaced/);
+        assert.throws(() => piece.text(100), /deleted or replaced/);
+        return;
+      }
+      assert.fail('no second piece');
+    });
+
+    it('is not read on from the middle of a new line', async () => {
+      writeFileSync(file, head + usual.repeat(4000));
+      await assert.rejects(async () => {
+        for await (const piece of openClientFile(file, new LineMatchers())!.pieces([])) {
+          assert.doesNotMatch(piece.text(0), /hunt/);
+          writeFileSync(file, shifted);
+        }
+      }, /deleted or replaced/);
+    });
+
+    it('gives the explorer no text, unless lines were only appended', async () => {
+      writeFileSync(file, head + usual.repeat(4000));
+      const { log } = (await readClientLog(file, { signal: new AbortController().signal }))!;
+      appendFileSync(file, usual);
+      assert.equal(log.text(4000), usual.trim());
+      writeFileSync(file, shifted);
+      assert.throws(() => log.text(100), /deleted or replaced/);
+    });
   });
 
   it('says where it changes to UTF-16', async () => {

@@ -75,8 +75,8 @@ export async function runCommand(
           }
         );
       },
-      openClient(file, matchers) {
-        const source = openClientFile(written(file), matchers);
+      openClient(file, ...rest) {
+        const source = openClientFile(written(file), ...rest);
         return source && { ...source, path: file };
       },
       filesOf(word) {
