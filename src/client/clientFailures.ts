@@ -2,9 +2,9 @@ import * as l10n from '@vscode/l10n';
 import type { Outcome } from '../audit/event/outcome';
 import { perSample, processOf, threadKey, type ClientLine } from './lines/clientLine';
 import type { ClientPiece } from './indexing/clientPiece';
+import { addRowsOfKinds } from './indexing/pieceColumns';
 import { decodeClientLines } from './lines/decodeClientLine';
 import { explanationOf, isFailed, isFailedRecord } from './lines/describeClientLine';
-import { ThreadValues } from './threadValues';
 
 /** A line and its zero-based number. */
 export interface PlacedLine {
@@ -15,7 +15,7 @@ export interface PlacedLine {
 /** All occurrences of one failure. */
 export interface ClientFailure {
   readonly first: PlacedLine;
-  readonly last: PlacedLine;
+  readonly last: Pick<PlacedLine, 'at'> & Pick<ClientLine, 'time'>;
   readonly count: number;
   /** The call that failed as a result, if a later line reports it. */
   readonly result: PlacedLine | undefined;
@@ -25,6 +25,8 @@ export interface ClientFailure {
 
 /** Bounds memory by limiting distinct unknown failures and tracked threads. */
 const most = 900;
+/** Searching a piece for this many threads takes as long as looking up each of its rows. */
+const fewThreads = 16;
 /**
  * An attempt to connect after a longer pause is a new start: a container has the same process id
  * each time. Linux gives up on a silent address after about two minutes.
@@ -38,11 +40,13 @@ interface SeenLine {
   piece: ClientPiece | undefined;
   readonly row: number;
   readonly at: number;
+  /** Unix ms; NaN for none. */
+  readonly time: number;
 }
 
 interface Counted {
   readonly first: SeenLine;
-  last: SeenLine;
+  readonly last: { at: number; time: number };
   count: number;
   result: SeenLine | undefined;
   connected: SeenLine | undefined;
@@ -60,6 +64,8 @@ interface FailedLine {
   readonly sample: ClientLine;
   readonly time: number;
   readonly failure: Counted;
+  /** In the current piece; -1 if it is before. */
+  row: number;
 }
 
 /**
@@ -68,8 +74,8 @@ interface FailedLine {
  */
 export class ClientFailures {
   private readonly found = new Map<string, Counted>();
-  /** Each thread's last line, if it was a failure. */
-  private readonly above = new ThreadValues<FailedLine>(most);
+  /** Each thread's last failure. Between pieces, only if no line of the thread has followed. */
+  private readonly above = new Map<number, FailedLine>();
   /** Pending attempts, by process and HSM. */
   private readonly tries = new Map<string, Attempts>();
   /** The HSM that each thread is connecting to. */
@@ -86,12 +92,10 @@ export class ClientFailures {
     let lines = 1;
     for (const line of decodeClientLines(text, next)) {
       lines = line.lines;
-      this.addSeen(
-        seenLine(line, at),
-        roleOf(line),
-        line.time ?? NaN,
-        threadKey(line.process, line.thread),
-      );
+      const thread = threadKey(line.process, line.thread);
+      const above = this.above.get(thread);
+      this.above.delete(thread);
+      this.addSeen(seenLine(line, at), roleOf(line), thread, above);
     }
     return lines;
   }
@@ -100,6 +104,7 @@ export class ClientFailures {
   addPiece(piece: ClientPiece, wanted?: Uint8Array): void {
     try {
       this.addRows(piece, piece.samples.map(roleOf), wanted);
+      this.forgetFollowed(piece.columns.threads);
       // A line that is not decoded would keep its piece in memory.
       this.forEachKept(placed);
     } catch (error) {
@@ -109,9 +114,8 @@ export class ClientFailures {
   }
 
   private forEachKept(visit: (seen: SeenLine) => void): void {
-    for (const { first, last, result, connected } of this.found.values())
-      for (const seen of [first, last, result, connected])
-        if (seen?.piece !== undefined) visit(seen);
+    for (const { first, result, connected } of this.found.values())
+      for (const seen of [first, result, connected]) if (seen?.piece !== undefined) visit(seen);
     for (const { uncounted } of this.tries.values())
       if (uncounted?.piece !== undefined) visit(uncounted);
   }
@@ -129,34 +133,51 @@ export class ClientFailures {
     wanted: Uint8Array | undefined,
   ): void {
     const { kinds, threads, times } = piece.columns;
-    const { above } = this;
-    for (let row = 0; row < kinds.length; row++) {
+    const rows: number[] = [];
+    addRowsOfKinds(rows, kinds, new Uint8Array(roles.map((role) => Number(role !== undefined))));
+    for (const row of rows) {
+      if (wanted?.[row] === 0) continue;
       const role = roles[kinds[row] ?? 0];
       const thread = threads[row] ?? 0;
-      if (role !== undefined && wanted?.[row] !== 0) {
-        const seen = seenLine(piece.sample(row), piece.lineNumber(row) - 1, piece, row);
-        this.addSeen(seen, role, times[row] ?? NaN, thread);
-      } else if (above.mayHave(thread)) above.take(thread);
+      const at = piece.lineNumber(row) - 1;
+      const seen = { line: piece.sample(row), piece, row, at, time: times[row] ?? NaN };
+      const above = role?.is === 'failure' ? this.above.get(thread) : undefined;
+      const isNext = above !== undefined && nextRow(threads, thread, above.row) === row;
+      this.addSeen(seen, role, thread, isNext ? above : undefined);
     }
   }
 
-  /** @param time Unix ms; NaN for none */
-  private addSeen(seen: SeenLine, role: Role, time: number, thread: number): void {
-    const { line: sample } = seen;
-    const above = this.above.mayHave(thread) ? this.above.take(thread) : undefined;
+  /** Forgets the failures that are not the last line of their thread in a piece. */
+  private forgetFollowed(threads: Float64Array): void {
+    const { above } = this;
+    if (above.size <= fewThreads) {
+      for (const [thread, { row }] of above)
+        if (nextRow(threads, thread, row) < threads.length) above.delete(thread);
+    } else {
+      threads.forEach(
+        (thread, row) => row > (above.get(thread)?.row ?? row) && above.delete(thread),
+      );
+    }
+    for (const failed of above.values()) failed.row = -1;
+  }
+
+  /** @param above the previous line of the thread, if it was a failure */
+  private addSeen(seen: SeenLine, role: Role, thread: number, above: FailedLine | undefined): void {
+    const { line: sample, time, row } = seen;
     if (role?.is === 'connecting') {
-      this.connecting(seen, role.key, time, thread);
+      this.connecting(seen, role.key, thread);
       setRecent(this.tried, thread, sample.hsm);
     } else if (role?.is === 'connected') {
       this.connected(sample.hsm ?? this.tried.get(thread), seen, thread);
     } else if (role?.is === 'failure') {
-      const failure = this.failure(seen, role.key, time, above);
-      if (sample.thread !== undefined) this.above.put(thread, { sample, time, failure });
+      const failure = this.failure(seen, role.key, above);
+      if (sample.thread !== undefined)
+        setRecent(this.above, thread, { sample, time, failure, row });
     }
   }
 
-  private failure(seen: SeenLine, key: string, ms: number, above: FailedLine | undefined): Counted {
-    const { line: sample } = seen;
+  private failure(seen: SeenLine, key: string, above: FailedLine | undefined): Counted {
+    const { line: sample, time: ms } = seen;
     if (above !== undefined && isReturn(sample) && !isReturn(above.sample)) {
       above.failure.result ??= seen;
       return above.failure;
@@ -178,16 +199,19 @@ export class ClientFailures {
     const known = this.found.get(key);
     if (known !== undefined) {
       known.count++;
-      known.last = seen;
+      known.last.at = seen.at;
+      known.last.time = seen.time;
       return known;
     }
-    const made = { first: seen, last: seen, count: 1, result: undefined, connected: undefined };
+    const last = { at: seen.at, time: seen.time };
+    const made = { first: seen, last, count: 1, result: undefined, connected: undefined };
     this.found.set(key, made);
     return made;
   }
 
   /** One attempt is normal at startup, so it counts only once a retry follows. */
-  private connecting(seen: SeenLine, key: string, time: number, thread: number): void {
+  private connecting(seen: SeenLine, key: string, thread: number): void {
+    const { time } = seen;
     const attempt = this.attemptKey(thread, seen.line.hsm);
     const before = this.tries.get(attempt);
     if (before === undefined || Math.abs(time - before.time) > maxRetryPauseMs) {
@@ -214,8 +238,15 @@ export class ClientFailures {
   }
 }
 
-function seenLine(line: ClientLine, at: number, piece?: ClientPiece, row = 0): SeenLine {
-  return { line, piece, row, at };
+/** The next row of a thread, or the number of rows. */
+function nextRow(threads: Float64Array, thread: number, after: number): number {
+  let row = after + 1;
+  while (row < threads.length && threads[row] !== thread) row++;
+  return row;
+}
+
+function seenLine(line: ClientLine, at: number): SeenLine {
+  return { line, piece: undefined, row: -1, at, time: line.time ?? NaN };
 }
 
 function placed(seen: SeenLine): PlacedLine {
@@ -242,7 +273,7 @@ function withoutText(seen: SeenLine): void {
 function decoded({ first, last, count, result, connected }: Counted): ClientFailure {
   return {
     first: placed(first),
-    last: placed(last),
+    last: { at: last.at, time: Number.isNaN(last.time) ? undefined : last.time },
     count,
     result: result && placed(result),
     connected: connected && placed(connected),
@@ -263,6 +294,7 @@ const roleOf = perSample((line): Role => {
 
 /** Sets a value, evicting the oldest entry if the map is full. */
 function setRecent<Key, Value>(map: Map<Key, Value>, key: Key, value: Value): void {
+  if (map.size === most) map.delete(key);
   map.set(key, value);
   if (map.size > most) map.delete(map.keys().next().value as Key);
 }

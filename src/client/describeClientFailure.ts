@@ -58,9 +58,10 @@ function isConnecting({ first }: ClientFailure): boolean {
 
 /** The time as printed, with the date if the failure spans several days. */
 function clock({ line }: PlacedLine, { first, last, connected }: ClientFailure): string {
-  const day = (placed: PlacedLine | undefined) => placed?.line.printedTime?.slice(0, 10);
-  const isOneDay =
-    day(first) === day(last) && (connected === undefined || day(connected) === day(first));
+  const midnight = Date.parse(first.line.printedTime?.replace(/T[\d:.]+/, 'T00:00') ?? '');
+  const isOneDay = [last, connected?.line ?? last].every(
+    ({ time = NaN }) => time >= midnight && time < midnight + 86_400_000,
+  );
   const time = line.printedTime ?? '';
   return isOneDay ? time.slice(11, 16) : time.slice(0, 16).replace('T', ' ');
 }

@@ -45,8 +45,9 @@ function mergeTimes(times: Float64Array, before: number, into?: Float64Array): n
 /** The result of `mergeTimes`. A step forward of more than the jitter makes earlier rows irrelevant. */
 function timeAfter(times: Float64Array, before: number): number {
   const last = times.findLast((ms) => !Number.isNaN(ms)) ?? NaN;
-  const from = times.findLastIndex((ms) => ms < last - jitterMs);
-  return mergeTimes(times.subarray(Math.max(0, from)), before);
+  let from = times.length - 1;
+  while (from > 0 && !((times[from] ?? NaN) < last - jitterMs)) from--;
+  return mergeTimes(times.subarray(from), before);
 }
 
 const noEvents = AuditLog.of('');

@@ -2,6 +2,7 @@ import * as l10n from '@vscode/l10n';
 import type { ClusterRecord } from '../../audit/record/clusterRecord';
 import { cellText, type RecordRow, type RecordTable } from '../../audit/report/recordTable';
 import { printable } from '../../audit/text/printable';
+import { formatInteger } from '../../audit/text/quantities';
 import { AuditLinks } from '../../client/links/auditLinks';
 import { ClientMentions } from '../../client/links/clientMentions';
 import type { ListedHsm } from '../../client/links/hsmAddress';
@@ -115,7 +116,7 @@ export class ClientReport {
           what: failureTitle(failure),
           count,
           first: usecs(first.line.time),
-          last: usecs(last.line.time),
+          last: usecs(last.time),
           hsm: first.line.hsm ?? null,
           key: first.line.key ?? null,
           remedy: fact?.whatToDo === undefined ? null : l10n.t(fact.whatToDo),
@@ -126,7 +127,7 @@ export class ClientReport {
     ).flat();
     return {
       name: 'client',
-      title: l10n.t('Failures of the client, in {0} lines', this.lines.toLocaleString('en-US')),
+      title: l10n.t('Failures of the client, in {0} lines', formatInteger(this.lines)),
       columns: {
         count: { title: l10n.t('Times') },
         first: { title: l10n.t('First'), form: 'time' },

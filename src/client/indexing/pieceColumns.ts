@@ -33,6 +33,17 @@ export function pieceColumns(length: number, from?: PieceColumns): PieceColumns 
   return columns;
 }
 
+/** Appends the rows in [from, to) whose kind has a 1 in `isWanted`. */
+export function addRowsOfKinds(
+  rows: number[],
+  kinds: Uint32Array,
+  isWanted: Uint8Array,
+  from = 0,
+  to = kinds.length,
+): void {
+  for (let row = from; row < to; row++) if (isWanted[kinds[row] ?? 0] === 1) rows.push(row);
+}
+
 /** Copies the given rows, in that order. */
 export function selectRows(from: PieceColumns, rows: readonly number[]): PieceColumns {
   const columns = pieceColumns(rows.length);

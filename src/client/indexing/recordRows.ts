@@ -2,7 +2,7 @@ import { threadKey, type ClientLine } from '../lines/clientLine';
 import type { ClientPiece } from './clientPiece';
 import type { MatchedLines } from './lineMatcher';
 import type { LinePattern } from './linePattern';
-import { selectRows } from './pieceColumns';
+import { addRowsOfKinds, selectRows } from './pieceColumns';
 
 /** The records of a line. It has none if it is blank or continues the line above. */
 export interface Decoded {
@@ -48,10 +48,12 @@ function linesOfRecords(
   decoded: readonly Decoded[],
 ): number[] {
   const rows: number[] = [];
-  for (let row = 0, at = 0; row < kinds.length; row++) {
-    const own = decoded[at]?.row === row ? decoded[at++] : undefined;
-    const count = own?.records.length ?? Number(patterns[kinds[row] ?? 0]?.sample !== undefined);
-    for (let record = 0; record < count; record++) rows.push(row);
+  const isRow = new Uint8Array(patterns.map(({ sample }) => Number(sample !== undefined)));
+  let next = 0;
+  for (const { row, records } of [...decoded, { row: kinds.length, records: [] }]) {
+    addRowsOfKinds(rows, kinds, isRow, next, row);
+    records.forEach(() => rows.push(row));
+    next = row + 1;
   }
   return rows;
 }

@@ -28,20 +28,31 @@ const header =
 export function recordsIn(line: string): readonly WrappedRecord[] {
   const plain = withoutColours(line.endsWith('\r') ? line.slice(0, -1) : line);
   const messages = jsonStart.test(plain) ? jsonMessages(plain) : rowMessages(plain);
-  return messages.length === 0 ? mergedRecords(plain) : messages.flatMap(linesOf);
+  if (messages.length === 0) return mergedRecords(plain);
+  const records: WrappedRecord[] = [];
+  for (const { text: message, start, end } of messages) {
+    // A message may have several lines, each of which may be nested JSON, as FireLens forwards it.
+    for (const part of message.match(/[^\r\n]+/g) ?? []) {
+      const inner = jsonStart.test(part) ? recordsIn(part) : mergedRecords(withoutColours(part));
+      for (const { text } of inner) records.push({ text, start, end });
+    }
+  }
+  return records;
 }
 
 function jsonMessages(line: string): readonly WrappedRecord[] {
   const messages: WrappedRecord[] = [];
-  for (const { 0: member, 1: name = '', 2: escaped = '', index } of line.matchAll(jsonMember)) {
+  for (let found = jsonMember.exec(line); found !== null; found = jsonMember.exec(line)) {
+    const { 1: name = '', 2: escaped = '' } = found;
     if (!messageName.test(name) && !looksLikeClientLog(escaped)) continue;
-    const end = index + member.length;
+    const end = jsonMember.lastIndex;
     messages.push({ text: unescaped(escaped), start: end - escaped.length, end });
   }
   return messages;
 }
 
 function unescaped(text: string): string {
+  if (!text.includes('\\')) return text;
   try {
     return JSON.parse(`"${text}"`) as string;
   } catch {
@@ -55,17 +66,6 @@ function rowMessages(line: string): readonly WrappedRecord[] {
     quoted?.replaceAll('""', '"') ??
     (bare !== '' && looksLikeClientLog(bare) ? bare : textRow.exec(line)?.[1]);
   return text === undefined ? [] : [{ text, start: 0, end: line.length }];
-}
-
-/** A message may have several lines, each of which may be nested JSON, as FireLens forwards it. */
-function linesOf(message: WrappedRecord): readonly WrappedRecord[] {
-  return message.text
-    .split(/[\r\n]+/)
-    .filter((line) => line !== '')
-    .flatMap((line) =>
-      jsonStart.test(line) ? recordsIn(line) : mergedRecords(withoutColours(line)),
-    )
-    .map(({ text }) => ({ ...message, text }));
 }
 
 function mergedRecords(line: string): readonly WrappedRecord[] {

@@ -73,7 +73,7 @@ function problemOf(document: vscode.TextDocument, failure: ClientFailure): vscod
   if (link !== undefined) {
     problem.code = { value: vscode.l10n.t('Documentation'), target: vscode.Uri.parse(link) };
   }
-  const related = (placed: PlacedLine | undefined, words: string) =>
+  const related = (placed: Pick<PlacedLine, 'at'> | undefined, words: string) =>
     placed === undefined || placed.at === failure.first.at
       ? []
       : [

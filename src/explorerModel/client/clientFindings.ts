@@ -93,7 +93,7 @@ function countRows(
 
   // Attempts before and after the retries are normal starts.
   const from = Math.min(...failures.map((one) => one.first.line.time ?? -Infinity)) * 1000;
-  const to = Math.max(...failures.map((one) => one.last.line.time ?? Infinity)) * 1000;
+  const to = Math.max(...failures.map((one) => one.last.time ?? Infinity)) * 1000;
   const isOwn = new Uint8Array(rows.samples.length);
   for (const kind of kinds) isOwn[kind] = 1;
   let [count, since, until] = [0, NaN, NaN];

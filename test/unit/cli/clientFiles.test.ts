@@ -70,17 +70,21 @@ describe('a client log on the disk', () => {
   }
 
   it('keeps the failures so far if it is truncated while it is read', async () => {
-    writeFileSync(file, `${clientRecord()}\n`.repeat(1000));
+    const later = `${clientRecord({ message: 'Key 5 is odd' })}\n`;
+    // The first line of a failure is reread only if its pattern is known.
+    const matchers = new LineMatchers();
+    new ClientReader(later, 0, matchers).read(Buffer.from(later.repeat(500)));
+    writeFileSync(file, `${clientRecord()}\n`.repeat(1000) + later);
     const failures = new ClientFailures();
     await assert.rejects(async () => {
-      for await (const piece of openClientFile(file, new LineMatchers())!.pieces([])) {
+      for await (const piece of openClientFile(file, matchers)!.pieces([])) {
         if (piece.firstLine > 1) truncateSync(file);
         failures.addPiece(piece);
       }
     }, /became shorter/);
     assert.deepEqual(
       failures.all.map(({ count }) => count),
-      [1000],
+      [1000, 1],
     );
   });
 

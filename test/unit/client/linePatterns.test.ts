@@ -126,6 +126,19 @@ describe('client lines that are recognised by a pattern', () => {
     assert.deepEqual(log.failures, failures.all);
   });
 
+  for (const threads of [3, 200]) {
+    it(`join an error and its result across pieces, among ${threads} threads`, () => {
+      const random = seededRandom(threads);
+      const kinds = [{}, { message: 'Key 5 is odd' }, { level: 'DEBUG', message: 'on' }] as const;
+      const mixed = Array.from({ length: 4000 }, () =>
+        clientRecord({ ...random.pick(kinds), thread: random.integer(1, threads) }),
+      );
+      const failures = new ClientFailures();
+      mixed.forEach((line, at) => failures.add(line, '', at));
+      assert.deepEqual(atOnce(clientLogOf(mixed.join('\n'))).failures, failures.all);
+    });
+  }
+
   it('are still right when there are more patterns than memory', () => {
     const long = Array.from({ length: 800 * 18 }, (_, row) => {
       const length = 1150 + Math.floor(row / 18);
