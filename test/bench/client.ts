@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import { clientLogLines, containerLines } from '../fixtures/clientLines';
 import { printComparisons, type Comparison } from './comparisons';
+import { lnavOptions } from './lnav';
 import { amount } from './measure';
 import { countWords, runBench } from './report';
 import { runProcess } from './wholeProcess';
@@ -43,6 +44,37 @@ function compressedLog(file: string): Comparison {
   return { ours: `summary ${file}.gz`, theirs: `gzip -dc ${file}.gz | wc -l`, most: 1 };
 }
 
+/** About 400 MB each, as Docker and `aws logs filter-log-events` write them. */
+function jsonLogs(name: string, lines: readonly string[]): Comparison[] {
+  const timeOf = (at: number): number => Date.UTC(2026, 2, 12) + 7 * at;
+  const docker = lines
+    .map((log, at) => `${JSON.stringify({ log, stream: 'stdout', time: new Date(timeOf(at)) })}\n`)
+    .join('');
+  const events = lines.map((line, at) => ({
+    logStreamName: 'ecs/signer/0f3a9c1b22d84e55',
+    timestamp: timeOf(at),
+    message: line.trimEnd(),
+    ingestionTime: timeOf(at) + 900,
+    eventId: String(7919 * at).padStart(56, '3'),
+  }));
+  const page = `${JSON.stringify({ events }, undefined, 4)}\n`;
+  const repeated = (file: string, text: string, times: number): Comparison => {
+    for (let copy = 0; copy < times; copy++) appendFileSync(file, text);
+    return { ours: `summary ${file}`, rate: { of: file, least: 200 } };
+  };
+  return [repeated(`${name}-docker.log`, docker, 5), repeated(`${name}-cloudwatch.json`, page, 3)];
+}
+
+function besideLnav(folder: string, log: string): Comparison[] {
+  if (runProcess('lnav', ['--version']) === undefined) return [];
+  const theirs = `lnav ${lnavOptions(folder).join(' ')} -c ';SELECT log_time, log_level, pid, thread, log_body FROM cloudhsm_client' -c ':write-jsonlines-to -' ${log}`;
+  return ['summary', 'decode --format ndjson'].map((command) => ({
+    ours: `${command} ${log}`,
+    theirs,
+    most: 0.1,
+  }));
+}
+
 function smallerLogs(folder: string, lines: readonly string[]): Comparison[] {
   const write = (name: string, some: readonly string[]): string => {
     writeFileSync(path.join(folder, name), some.join(''));
@@ -70,6 +102,7 @@ function smallerLogs(folder: string, lines: readonly string[]): Comparison[] {
       theirs,
       most: format === 'ndjson' ? 1 : 1.5,
     })),
+    ...besideLnav(folder, log),
     { ours: `summary ${letters}`, theirs: `cloudhsm-logs summary ${log}`, most: 1.5 },
     {
       ours: `decode --format csv ${halves.join(' ')}`,
@@ -91,6 +124,8 @@ runBench(() => {
         ...largeLog(large, clientLogLines(1)),
         ...largeLog(path.join(folder, 'large-container.log'), containerLines(1)),
         compressedLog(large),
+        ...jsonLogs(path.join(folder, 'debug'), take(clientLogLines(1))),
+        ...jsonLogs(path.join(folder, 'container'), take(containerLines(1))),
         ...smallerLogs(folder, take(clientLogLines(1))),
       ],
       folder,

@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 
-/** An lnav format that matches an event's first line and treats the rest as continuations. */
+/** Formats for lnav. They match a record's first line and treat the rest as continuations. */
 const lnavFormat = {
   cloudhsm_log: {
     title: 'AWS CloudHSM audit log',
@@ -14,6 +14,16 @@ const lnavFormat = {
     'timestamp-format': ['%m/%d/%y %H:%M:%S.%f'],
     value: { usecs: { kind: 'integer' } },
     sample: [{ line: 'Time: 03/12/26 03:12:07.140812, usecs:1773285127140812' }],
+  },
+  cloudhsm_client: {
+    title: 'AWS CloudHSM Client SDK 5 log',
+    regex: {
+      record: {
+        pattern: String.raw`^(?<timestamp>\d{4}-\S+Z) (?<level>[A-Z]+) +\[(?<pid>\d+)\] ThreadId\((?<thread>\d+)\) (?<body>.*)$`,
+      },
+    },
+    value: { pid: { kind: 'integer' }, thread: { kind: 'integer' } },
+    sample: [{ line: '2026-03-12T03:12:07.140Z INFO  [4711] ThreadId(3) [module] message' }],
   },
 };
 
