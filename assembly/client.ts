@@ -48,6 +48,7 @@ export let unmatchedCount: usize = 0;
 /** The bucket of the last row if its pattern is worth learning, or else 0. */
 export let frequent: usize = 0;
 
+let inExport = false;
 /** `minute` in Unix ms. */
 let minuteMs: f64 = NaN;
 
@@ -161,7 +162,7 @@ function setKind(row: usize, id: usize): void {
  * @returns whether lines like it are frequent enough to learn one
  */
 function miss(line: usize, length: usize, row: usize, hash: u32): bool {
-  const id = plainId(line, length);
+  const id = plainId(line, length, inExport);
   if (id < 0) store<usize>(4 * unmatchedCount++, row, unmatched);
   else setKind(row, id);
   store<f64>(8 * row, NaN, times);
@@ -183,7 +184,8 @@ function folded(sum: v128, seed: u64): u32 {
 }
 
 /** Empties the columns. */
-export function begin(lineEnd: i8): void {
+export function begin(lineEnd: i8, isExport: bool): void {
+  inExport = isExport;
   rowCount = kindCount = unmatchedCount = 0;
   storeRange(constants, 0x30, 0x39);
   storeRange(constants + 32, 0x61, 0x66);

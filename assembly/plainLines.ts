@@ -41,13 +41,47 @@ function where(bytes: v128, code: i8): i32 {
   return i8x16.bitmask(i8x16.eq(bytes, i8x16.splat(code)));
 }
 
+function hasClue(line: usize, end: usize): bool {
+  for (let at = line; at < end; at++) if (isClueAt(at)) return true;
+  return false;
+}
+
+// Little-endian text.
+const quotedMessage: u64 = 0x6567617373656d22; // "message
+const logEnd: u32 = 0x22676f6c; // log"
+const messageEnd: u32 = 0x22656761; // age"
+const lastLineEnd: u16 = 0x226e; // n"
+
 /**
+ * Whether `recordsIn` finds exactly one record in a line of JSON, and no escape can hide a clue: at
+ * most one member may be a message, which is not empty, and the only escape is a final line end.
+ */
+function isOneRecord(line: usize, end: usize): bool {
+  let messages = 0;
+  for (let at = line; at < end - 1; at++) {
+    const byte = load<u8>(at);
+    if (byte < 0x20 || (byte == 0x5c && load<u16>(at, 1) != lastLineEnd)) return false;
+    const word = load<u32>(at) | 0x202020;
+    if (word != logEnd && word != messageEnd) continue;
+    const value = at + (load<u8>(at, 5) == 0x20 ? 6 : 5);
+    if (++messages > 1 || load<u8>(at, 4) != 0x3a || load<u8>(value) != 0x22) return false;
+    const first = load<u8>(value, 1);
+    if (first < 0x20 || first == 0x22 || first == 0x5c) return false;
+  }
+  return load<u8>(end - 1) != 0;
+}
+
+/**
+ * @param isExport whether it is in an indented JSON document, where only messages are rows
  * @returns the length of a plain line that every format prints unchanged: ASCII words with single
  * spaces between them; 0 for another plain line; -1 if it is not plain
  */
-export function plainId(line: usize, length: usize): i32 {
-  if (clueCount == 0) return -1;
+export function plainId(line: usize, length: usize, isExport: bool): i32 {
   const end = line + length;
+  let first = line;
+  while (load<u8>(first) == 0x20) first++;
+  if (isExport && (load<u64>(first) != quotedMessage || load<u8>(first, 8) != 0x22)) return -1;
+  if (isExport || load<u8>(first) == 0x7b) return isOneRecord(line, end) && !hasClue(line, end) ? 0 : -1;
   let visible = 0;
   let changed = i32(load<u8>(line) == 0x20 || load<u8>(end - 1) == 0x20);
   for (let at = line; at < end; at += 16) {
@@ -60,7 +94,6 @@ export function plainId(line: usize, length: usize): i32 {
     visible |= letters & within;
     changed |= ~(letters | singleSpaces) & within;
   }
-  if (visible == 0) return -1;
-  for (let at = line; at < end; at++) if (isClueAt(at)) return -1;
+  if (visible == 0 || hasClue(line, end)) return -1;
   return changed == 0 && i32(length) < plainIds ? i32(length) : 0;
 }

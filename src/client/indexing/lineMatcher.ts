@@ -36,8 +36,7 @@ export class LineMatcher {
 
   constructor(readonly form: FileForm) {
     const encoder = new TextEncoder();
-    // Without clues no line is plain. In an export, the brackets would be.
-    for (const clue of form.isExport ? [] : clues)
+    for (const clue of clues)
       this.memory.exports.addClue(encoder.encodeInto(clue, this.source).written);
   }
 
@@ -53,7 +52,7 @@ export class LineMatcher {
       known.length = exports.plainIds.value;
       this.isFull = false;
     }
-    exports.begin(lineEnd);
+    exports.begin(lineEnd, this.form.isExport);
     for (let at = 0; at < bytes.length;) {
       at = exports.match(at, bytes.length);
       if (exports.frequent.value !== 0) this.learn(this.line(exports.rowCount.value - 1));

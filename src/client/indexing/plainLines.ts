@@ -5,8 +5,8 @@ import type { LinePattern } from './linePattern';
 import { textOf } from './rowTexts';
 
 /**
- * A _plain_ line has none of these in any case, and no quote, backslash or colour. It is application
- * output whatever its words are, so it is indexed without being decoded.
+ * A _plain_ line has none of these in any case. It has no quote, backslash or colour, or else is simple
+ * JSON. It is application output whatever its words are, so it is indexed without being decoded.
  */
 export const clues: readonly string[] = [
   ...recordClues,

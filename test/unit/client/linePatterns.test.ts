@@ -126,6 +126,27 @@ describe('client lines that are recognised by a pattern', () => {
     assert.deepEqual(log.failures, failures.all);
   });
 
+  for (const head of ['\n', '{\n"events"']) {
+    it(`leave JSON undecoded only if it is one line of the application, after ${JSON.stringify(head)}`, () => {
+      const random = seededRandom(7);
+      const values = ['a', 'b c\n', '', '\n', 'a\nb', 'a "log"', '@message', 'CKR_PIN_LOCKED'];
+      const member = (): string =>
+        [['log', 'message', 'MESSAGE', 'messages', 'value', 'time'], values]
+          .map((words) => JSON.stringify(random.pick(words)))
+          .join(random.pick([':', ': ', ' : ']));
+      const json = Array.from({ length: 3000 }, () => {
+        const line = random.pick([`{${member()},${member()}}`, `  ${member()},`]);
+        return `${line.slice(0, random.integer(1, 80)).replace('K', random.pick(['K', '\\u004b']))}\n`;
+      });
+      const read = (text: string) => new ClientReader(head).read(Buffer.from(text));
+      const rows = (piece: ReturnType<typeof read>) =>
+        Array.from(piece.kinds, (_, row) => [piece.sample(row).codes, piece.line(row)]);
+      const piece = read(json.join('\n'));
+      assert.ok(piece.patterns.some((pattern) => pattern?.bytes.length === 0));
+      assert.deepEqual(rows(piece), json.map(read).flatMap(rows));
+    });
+  }
+
   for (const threads of [3, 200]) {
     it(`join an error and its result across pieces, among ${threads} threads`, () => {
       const random = seededRandom(threads);
