@@ -64,6 +64,14 @@ export class ClientMentions {
   }
 }
 
+/** Whether a line has an address, a key or a failed login to look up in the audit log. */
+export function isLinkable(line: ClientLine): boolean {
+  return (
+    line.hsm !== undefined ||
+    (isFailedRecord(line) && (line.key !== undefined || isFailedLogin(line)))
+  );
+}
+
 /** Unknown user, wrong password, wrong role. */
 const refusals: readonly (number | undefined)[] = [157, 163, 206];
 

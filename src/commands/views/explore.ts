@@ -102,16 +102,23 @@ export const explore: CommandFactory = (context) => async (one?: Chosen, selecte
   await showLogs(context, logs.length > 0 ? logs : await askForLogs(context));
 };
 
-/** Adds logs to those of the active explorer, such as a client log to its cluster. */
-export const mergeLogs: CommandFactory = (context) => async (one?: Chosen, selected?: unknown) => {
-  const tab = context.activeExplorer();
-  if (tab === undefined || (one !== undefined && !isSame(one, tab.document.uri))) {
-    await vscode.commands.executeCommand('cloudhsm.explore', one, selected);
-    return;
-  }
-  const more = await askForLogs(context);
-  if (more.length > 0) await showExplorer(context, [tab.document.uri, ...more]);
-};
+/** Adds logs to those of the active explorer, or shows a line of a client log beside them. */
+export const mergeLogs: CommandFactory =
+  (context) => async (one?: Chosen | vscode.Location, selected?: unknown) => {
+    if (one instanceof vscode.Location) {
+      const event = clientLineId(0, one.range.start.line + 1);
+      const logs = await askForLogs(context, { offersActive: false });
+      if (logs.length > 0) await showExplorer(context, [one.uri, ...logs], () => ({ event }));
+      return;
+    }
+    const tab = context.activeExplorer();
+    if (tab === undefined || (one !== undefined && !isSame(one, tab.document.uri))) {
+      await vscode.commands.executeCommand('cloudhsm.explore', one, selected);
+      return;
+    }
+    const more = await askForLogs(context);
+    if (more.length > 0) await showExplorer(context, [tab.document.uri, ...more]);
+  };
 
 /** Explores the log in the active tab, or asks for one. */
 export const exploreActive: CommandFactory = (context) => async (chosen?: Chosen) => {

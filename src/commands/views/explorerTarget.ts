@@ -125,9 +125,12 @@ export function activeText(): vscode.Uri | undefined {
 export const logExtensions = ['hsmaudit', 'log', 'txt', 'json', 'jsonl', 'ndjson', 'csv', 'gz'];
 
 /** Asks what to explore; empty on Escape. */
-export async function askForLogs(context: Context): Promise<readonly Chosen[]> {
+export async function askForLogs(
+  context: Context,
+  { offersActive = true } = {},
+): Promise<readonly Chosen[]> {
   const title = vscode.l10n.t('Explore');
-  const open = activeText();
+  const open = offersActive ? activeText() : undefined;
   const filters = {
     [vscode.l10n.t('Logs')]: logExtensions,
     [vscode.l10n.t('All files')]: ['*'],

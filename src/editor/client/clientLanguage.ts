@@ -5,7 +5,12 @@ import { ClientLogs } from './clientLogs';
 import { ClientProblems } from './clientProblems';
 import { ConfigurationProblems, type ConfigurationChecks } from './configurationProblems';
 import { describeClientFailure } from '../../client/describeClientFailure';
+import { decodeClientLines } from '../../client/lines/decodeClientLine';
+import { isLinkable } from '../../client/links/clientMentions';
 import { plainLabel } from '../plainLabel';
+
+/** Actions are asked for at each move of the cursor, and a line may be a whole JSON document. */
+const maxActionLength = 1 << 14;
 
 /**
  * Registers the features for client logs and configuration files, when the first one opens. They
@@ -22,9 +27,21 @@ export function registerClientLanguage(
     languages.registerDocumentSymbolProvider(clientLanguage, new ClientOutline(logs), {
       label: 'CloudHSM',
     }),
+    languages.registerCodeActionsProvider(clientLanguage, { provideCodeActions: auditLogActions }),
     new ClientProblems(logs, report),
     new ConfigurationProblems(checks, report),
   );
+}
+
+/** An action rather than a link in the hover, which has log text and so may not run commands. */
+function auditLogActions(document: vscode.TextDocument, range: vscode.Range): vscode.CodeAction[] {
+  const { text } = document.lineAt(range.start);
+  if (text.length > maxActionLength || !decodeClientLines(text).some(isLinkable)) return [];
+  const title = vscode.l10n.t('Show Beside the Audit Log…');
+  const action = new vscode.CodeAction(title, vscode.CodeActionKind.QuickFix);
+  const line = new vscode.Location(document.uri, range);
+  action.command = { title, command: 'cloudhsm.mergeLogs', arguments: [line] };
+  return [action];
 }
 
 /** Lists each distinct failure in the outline. */
