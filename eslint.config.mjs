@@ -14,7 +14,7 @@ export const layers = {
   sources: { imports: ['audit', 'client'], vscode: false, node: true },
   alarms: { imports: ['audit'], vscode: false, node: false },
   editor: { imports: ['audit', 'client'], vscode: true, node: false },
-  documents: { imports: ['audit', 'sources'], vscode: true, node: true },
+  documents: { imports: ['audit', 'client', 'sources'], vscode: true, node: true },
   webview: { imports: ['audit', 'explorerModel'], vscode: false, node: false },
   health: { imports: ['audit', 'sources', 'webview'], vscode: true, node: true },
   explorer: {

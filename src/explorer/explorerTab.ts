@@ -3,6 +3,7 @@ import { addedColumns } from '../audit/decoded/decodedColumns';
 import { inSlices, hostSlicing } from '../audit/slices';
 import { printable } from '../audit/text/printable';
 import { explorerScheme } from '../documents/schemes';
+import type { ShownClients } from '../explorerModel/client/clientSelection';
 import type { ClientRow } from '../explorerModel/client/clientTimeline';
 import { searchOfAction } from '../explorerModel/overview/emptyState';
 import { idOfRow } from '../explorerModel/columns/eventIds';
@@ -178,6 +179,10 @@ export class ExplorerTab implements vscode.Disposable {
 
   get hasClientLogs(): boolean {
     return (this.work.taken?.clients ?? []).length > 0;
+  }
+
+  shownClients(): Promise<ShownClients> {
+    return inSlices(this.model.findClients(this.fixedSearch), hostSlicing);
   }
 
   get selectedClientRow(): ClientRow | undefined {

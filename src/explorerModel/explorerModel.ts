@@ -5,7 +5,7 @@ import { ClusterRecord } from '../audit/record/clusterRecord';
 import { timeTerms } from '../audit/search/searchText';
 import { atOnce } from '../audit/slices';
 import { AuditLinks } from '../client/links/auditLinks';
-import type { ClientInput } from './client/clientSelection';
+import { findClientRows, type ClientInput, type ShownClients } from './client/clientSelection';
 import { ClientTimeline, type ClientRow } from './client/clientTimeline';
 import { Clock, type ClockOptions } from './clock';
 import { EventActions } from './columns/eventActions';
@@ -301,6 +301,13 @@ export class ExplorerModel {
   /** Undefined for a heading, a gap or a note. */
   details(line: number): Details | undefined {
     return this.tableWith(line).details(line);
+  }
+
+  /** The client rows that a search finds, unfolded. */
+  *findClients(search: string): Generator<undefined, ShownClients, undefined> {
+    const { clients } = this.explored;
+    const { found, counts } = yield* findClientRows(clients, this.parse(search));
+    return { rows: clients.rows, found, count: counts.reduce((sum, count) => sum + count, 0) };
   }
 
   clientRow(line: number): ClientRow | undefined {

@@ -1,15 +1,13 @@
 import * as l10n from '@vscode/l10n';
 import { cell, none } from '../../audit/decoded/decodedCell';
 import type { EventColumn } from '../../audit/decoded/decodedColumns';
-import { csvCell, csvColumns } from '../../audit/export/csv';
-import { headerMembers, messageMembers, utcTime } from '../../client/lines/clientJson';
+import { eventTime } from '../../client/lines/clientCsv';
 import { contextPrefix, perSample, type ClientLine } from '../../client/lines/clientLine';
 import { explanationOf } from '../../client/lines/describeClientLine';
-import type { PlacedClientLine } from '../input/eventBatch';
 
 /** A client line's value for a column of the event table. */
 export function clientCell(line: ClientLine, column: EventColumn): string {
-  if (column === 'time') return timeOf(line) ?? none;
+  if (column === 'time') return eventTime(line) ?? none;
   if (column === 'outcome') return line.level?.toLowerCase() ?? none;
   return messageCells(line)[column] ?? none;
 }
@@ -30,24 +28,6 @@ const messageCells = perSample((line): Partial<Record<EventColumn, string>> => {
   };
 });
 
-/** Padded to microseconds, to match audit events. */
-function timeOf({ time, printedTime }: ClientLine): string | undefined {
-  return time === undefined ? undefined : `${utcTime(time, printedTime).slice(0, -1)}000Z`;
-}
-
 export function isClientError({ level = '' }: ClientLine): boolean {
   return /^(?:ERR|CRI|FAT)/.test(level);
 }
-
-/** Formats a client line as an event CSV row. Fields without a column go into `other`. */
-export function clientCsv({ line, source }: PlacedClientLine): string {
-  const { file, line: number = '', offset = '', length = '' } = source;
-  // Includes the cell's closing quote.
-  const rest = csvCell(`${messageMembers(line, undefined)}}`).slice(1);
-  const other = `"{${headerMembers(line).replaceAll('"', '""')}${rest}`;
-  const place = `${csvCell(file)},${number},${offset},${length}`;
-  return `client,${timeOf(line) ?? ''}${beforeKey}${line.key ?? ''},,${other},${place}${afterPlace}\r\n`;
-}
-
-const beforeKey = ','.repeat(csvColumns.indexOf('key') - csvColumns.indexOf('time'));
-const afterPlace = ','.repeat(csvColumns.length - 1 - csvColumns.indexOf('length'));

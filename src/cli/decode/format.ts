@@ -1,11 +1,11 @@
 import type { Irregularity } from '../../audit/event/irregularity';
 import type { EventFormat } from '../../audit/print/eventTemplate';
 import type { EventBatch, PlacedClientLine } from '../input/eventBatch';
-import { csvCell, csvHeader, csvLine, whoCells, whoColumns } from '../../audit/export/csv';
+import { csvCell, csvHeader, csvLine, whoCells } from '../../audit/export/csv';
 import { jsonString } from '../../audit/export/jsonText';
 import { ndjsonLine, whoMembers } from '../../audit/export/ndjson';
 import { clientJson } from '../../client/lines/clientJson';
-import { clientCsv } from '../client/clientRow';
+import { clientCsv } from '../../client/lines/clientCsv';
 
 /** An output format for events. A batch's rows are requested in ascending runs. */
 export interface Format extends EventFormat {
@@ -47,7 +47,7 @@ export const csvFormat: Format = {
   printName: csvCell,
   head: () => csvHeader(),
   cells: (event, text, origin) => [{ text: csvLine(event, text, origin), width: 0 }],
-  client: clientCsv,
+  client: ({ line, source }) => clientCsv(line, source),
   between: undefined,
 };
 
@@ -62,7 +62,7 @@ export const ndjsonWhoFormat: Format = {
 export const csvWhoFormat: Format = {
   ...csvFormat,
   head: () => csvHeader(true),
-  client: (line) => `${clientCsv(line).slice(0, -2)}${','.repeat(whoColumns.length)}\r\n`,
+  client: ({ line, source }) => clientCsv(line, source, true),
   needsWho: true,
   needsEvidence: true,
   printWho: whoCells,

@@ -31,17 +31,24 @@ export interface ChosenEvents {
   readonly isReading?: boolean;
 }
 
-/** @throws HumanError if the active editor shows no audit events */
-export async function chosenEvents({
-  audit,
-  decoded,
-  logs: sources,
-  activeExplorer,
-}: Pick<Context, 'activeExplorer' | 'audit' | 'decoded' | 'logs'>): Promise<ChosenEvents> {
+/** @throws HumanError if the active editor shows no audit events, nor client lines that the command takes */
+export async function chosenEvents(
+  {
+    audit,
+    decoded,
+    logs: sources,
+    activeExplorer,
+  }: Pick<Context, 'activeExplorer' | 'audit' | 'decoded' | 'logs'>,
+  { takesClients = false } = {},
+): Promise<ChosenEvents> {
   const tab = activeExplorer();
   if (tab !== undefined) {
-    if (tab.hasClientLogs && tab.logs.every(({ log }) => log.length === 0))
-      throw new HumanError(auditOnlyMessage());
+    if (!takesClients && tab.hasClientLogs && tab.logs.every(({ log }) => log.length === 0))
+      throw new HumanError(
+        vscode.l10n.t(
+          'This command is for audit events. To export client lines, use Export Events.',
+        ),
+      );
     const { events, at } = tab.events();
     const { address, explored } = tab.document;
     return {
@@ -88,9 +95,9 @@ export async function chosenEvents({
 
 /** Like `chosenEvents`, but throws while the logs are still loading. */
 export async function allChosenEvents(
-  context: Parameters<typeof chosenEvents>[0],
+  ...args: Parameters<typeof chosenEvents>
 ): Promise<ChosenEvents> {
-  const chosen = await chosenEvents(context);
+  const chosen = await chosenEvents(...args);
   if (chosen.isReading === true)
     throw new HumanError(
       vscode.l10n.t('The logs are still being read. Try again when that is done.'),
@@ -113,12 +120,6 @@ export async function contiguousEvents(
   };
 }
 
-export function auditOnlyMessage(): string {
-  return vscode.l10n.t(
-    'This command is for audit events. To export client lines, use Open as Text or “cloudhsm-logs decode”.',
-  );
-}
-
 export interface ExportChoice {
   readonly list: EventList;
   readonly isSelection: boolean;
@@ -127,11 +128,13 @@ export interface ExportChoice {
 /**
  * The events to export: all that the editor shows or, if the user prefers, the selection.
  * @param now Unix ms
+ * @param clientLines how many will be exported with the events
  * @returns undefined on Escape
  */
 export async function exportChoice(
   { address, logs, selected }: ChosenEvents,
   now: number,
+  clientLines = 0,
 ): Promise<ExportChoice | undefined> {
   const sources = logs.map(({ source }) => source);
   const wanted = wantedEvents(address, logs, now);
@@ -141,7 +144,7 @@ export async function exportChoice(
     wanted.search && (await inSlices(viewRecords(logs), hostSlicing)),
   );
   const all = (): ExportChoice => ({
-    list: { sources, logs, events: allEvents(order) },
+    list: { sources, logs, events: allEvents(order, order.length + clientLines) },
     isSelection: false,
   });
   if (selected === undefined) return all();
@@ -167,9 +170,9 @@ export async function exportChoice(
 /** Exports are built in memory. */
 const maxEvents = 1_500_000;
 
-function allEvents(order: EventOrder): readonly ShownEvent[] {
-  if (order.length === 0) throw new HumanError(vscode.l10n.t('There is no event to export here.'));
-  if (order.length > maxEvents) {
+function allEvents(order: EventOrder, total: number): readonly ShownEvent[] {
+  if (total === 0) throw new HumanError(vscode.l10n.t('There is no event to export here.'));
+  if (total > maxEvents) {
     throw new HumanError(
       vscode.l10n.t(
         'More than 1.5 million events cannot be exported here. Narrow the search, or use cloudhsm-logs decode.',

@@ -1,29 +1,39 @@
 import * as vscode from 'vscode';
+import { inBatches } from '../../audit/batches';
 import { withoutLinks } from '../../audit/text/withoutLinks';
 import {
   exportPieces,
+  fileOf,
   type EventList,
+  type ExportedRow,
   type ExportFormat,
 } from '../../documents/export/exportedEvents';
 import { hostSlicing, inSlices } from '../../audit/slices';
 import { baseName, bareName } from '../../documents/files/tabName';
 import { joinedBytes, writeFileAtomically } from '../../documents/files/atomicFiles';
+import type { ShownClients } from '../../explorerModel/client/clientSelection';
 import type { CommandFactory } from '../context';
-import { allChosenEvents, auditOnlyMessage, exportChoice } from './chosenEvents';
+import { allChosenEvents, exportChoice } from './chosenEvents';
 import { askForTarget, folderOf, offerToOpen } from './exportTarget';
 import { withCancellableProgress } from '../progress';
 
-/** Writes the events that the editor shows, or the selected ones, into a file. */
+/** Writes the events and client lines that the editor shows, or the selected ones, into a file. */
 export const exportEvents: CommandFactory = (context) => async () => {
-  const chosen = await allChosenEvents(context);
-  const choice = await exportChoice(chosen, context.clock());
+  const tab = context.activeExplorer();
+  const chosen = await allChosenEvents(context, { takesClients: true });
+  const clients = await tab?.shownClients();
+  const choice = await exportChoice(chosen, context.clock(), clients?.count);
   if (choice === undefined) return;
-  const { list } = choice;
-  if (!choice.isSelection && !(await acceptsPart(list, context.activeExplorer()?.hasClientLogs)))
-    return;
+  if (!choice.isSelection && !(await acceptsPart(choice.list))) return;
+  const list = await inSlices(withClientRows(choice.list, clients), hostSlicing);
   const format = await askForFormat();
   if (format === undefined) return;
-  const target = await targetOf(chosen.address.sources, list, format);
+  const origin = clients?.rows.logs[0]?.origin;
+  const target = await targetOf(
+    chosen.address.sources,
+    list.sources[0] ?? (origin === undefined ? undefined : vscode.Uri.parse(origin)),
+    format,
+  );
   if (target === undefined) return;
   await withCancellableProgress(
     vscode.l10n.t('Exporting {0} events', list.events.length.toLocaleString(vscode.env.language)),
@@ -44,14 +54,38 @@ export const exportEvents: CommandFactory = (context) => async () => {
   );
 };
 
+/** Merges client rows into the events by time. */
+function* withClientRows(
+  list: EventList,
+  clients: ShownClients | undefined,
+): Generator<undefined, EventList<ExportedRow>, undefined> {
+  if (clients === undefined) return list;
+  const { rows, found } = clients;
+  const files = rows.logs.map(({ origin, name }) =>
+    origin === undefined ? name : fileOf(vscode.Uri.parse(origin)),
+  );
+  const merged: ExportedRow[] = [];
+  let next = 0;
+  yield* inBatches(0, rows.length, (from, to) => {
+    for (let place = from; place < to; place++) {
+      if (found[place] === 0) continue;
+      for (let event = list.events[next]; event !== undefined; event = list.events[++next]) {
+        if ((list.logs[event.log]?.log.table.time(event.row) ?? NaN) > (rows.times[place] ?? 0))
+          break;
+        merged.push(event);
+      }
+      const { log, index, row } = rows.at(place);
+      merged.push({ client: log, row, file: files[index] ?? '' });
+    }
+  });
+  return { ...list, events: merged.concat(list.events.slice(next)) };
+}
+
 /** Asks for confirmation if events are known to be missing, since the file cannot record that. */
-async function acceptsPart({ logs }: EventList, hasClientLogs = false): Promise<boolean> {
+async function acceptsPart({ logs }: EventList): Promise<boolean> {
   const missing = new Set(logs.flatMap((log) => log.missing ?? []));
-  if (hasClientLogs) missing.add(auditOnlyMessage());
   if (missing.size === 0) return true;
-  const accept = hasClientLogs
-    ? vscode.l10n.t('Export the Audit Events')
-    : vscode.l10n.t('Export What Is Shown');
+  const accept = vscode.l10n.t('Export What Is Shown');
   return (
     (await vscode.window.showWarningMessage(withoutLinks([...missing].join(' ')), accept)) ===
     accept
@@ -59,7 +93,7 @@ async function acceptsPart({ logs }: EventList, hasClientLogs = false): Promise<
 }
 
 async function exported(
-  list: EventList,
+  list: EventList<ExportedRow>,
   format: ExportFormat,
   signal: AbortSignal,
   progress: (part: number) => void,
@@ -120,11 +154,11 @@ async function askForFormat(): Promise<Format | undefined> {
 
 async function targetOf(
   sources: readonly vscode.Uri[],
-  list: EventList,
+  beside: vscode.Uri | undefined,
   { extension }: Format,
 ): Promise<vscode.Uri | undefined> {
   const [source] = sources;
   const name = source === undefined ? 'events' : bareName(source);
   const file = `${name}${sources.length > 1 ? '-merged' : ''}-events.${extension}`;
-  return askForTarget(vscode.l10n.t('Export events'), folderOf(list.sources[0]), file);
+  return askForTarget(vscode.l10n.t('Export events'), folderOf(beside), file);
 }

@@ -6,6 +6,9 @@ import type { NamedLog, ShownEvent } from '../../audit/decoded/decodedView';
 import { whoActed, streamOfRow } from '../../audit/decoded/viewRecords';
 import type { SenderLookup } from '../../audit/record/who';
 import type { AuditLog } from '../../audit/table/auditLog';
+import type { ClientRows } from '../../client/clientLog';
+import { clientCsv } from '../../client/lines/clientCsv';
+import { clientJson } from '../../client/lines/clientJson';
 import { searchAddress } from '../asText/legacyAddresses';
 import { streamAddress } from '../streams/streamAddress';
 import type * as vscode from 'vscode';
@@ -13,12 +16,21 @@ import type * as vscode from 'vscode';
 /** `ndjson-who` is version 2 of JSON lines, which adds who sent each command. */
 export type ExportFormat = 'raw' | 'ndjson' | 'ndjson-who' | 'csv';
 
+/** An audit event, or a row of a client log. */
+export type ExportedRow = ShownEvent | ExportedClientRow;
+
+interface ExportedClientRow {
+  readonly client: ClientRows;
+  readonly row: number;
+  readonly file: string;
+}
+
 /** The events to export, in order. */
-export interface EventList {
+export interface EventList<Row = ShownEvent> {
   /** The URI of each log. */
   readonly sources: readonly vscode.Uri[];
   readonly logs: readonly NamedLog[];
-  readonly events: readonly ShownEvent[];
+  readonly events: readonly Row[];
 }
 
 /** Events per chunk: about a millisecond of work. */
@@ -29,7 +41,7 @@ const pieceLength = 128;
  * event as stored plus a blank line, without containers or text between events.
  */
 export function* exportPieces(
-  list: EventList,
+  list: EventList<ExportedRow>,
   format: ExportFormat,
 ): Generator<{ readonly text: string; readonly done: number }, void, undefined> {
   let who: SenderLookup | undefined;
@@ -48,11 +60,12 @@ export function* exportPieces(
 }
 
 function exportedText(
-  list: EventList,
-  event: ShownEvent,
+  list: EventList<ExportedRow>,
+  event: ExportedRow,
   format: ExportFormat,
   who: SenderLookup | undefined,
 ): string {
+  if ('client' in event) return clientText(event, format);
   const log = list.logs[event.log]?.log;
   if (log === undefined) return '';
   const origin = (): EventOrigin => ({
@@ -68,6 +81,13 @@ function exportedText(
     case 'csv':
       return csvLine(log.eventAlone(event.row), log.eventText(event.row), origin());
   }
+}
+
+/** Passwords are masked in every format. */
+function clientText({ client, row, file }: ExportedClientRow, format: ExportFormat): string {
+  if (format === 'raw') return `${client.text(row)}\n`;
+  const [line, source] = [client.line(row), { file, line: client.lineNumber(row) }];
+  return format === 'csv' ? clientCsv(line, source, true) : `${clientJson(line, source)}\n`;
 }
 
 /** The stored event plus a blank line, using the log's line endings. */
@@ -95,9 +115,14 @@ export function originOf(
     cluster: address?.logGroup.split('/').pop() ?? cluster ?? named.cluster,
     stream: streamOfRow(named, row),
     source: {
-      file: source.scheme === 'file' ? source.fsPath : source.toString(),
+      file: fileOf(source),
       ...(line === undefined ? {} : { line }),
       ...(record === undefined ? {} : { record }),
     },
   };
+}
+
+/** How an export names a source. */
+export function fileOf(source: vscode.Uri): string {
+  return source.scheme === 'file' ? source.fsPath : source.toString();
 }

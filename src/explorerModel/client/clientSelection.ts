@@ -33,6 +33,11 @@ export interface FoundClientRows {
   readonly firsts: Uint32Array;
 }
 
+export interface ShownClients extends Pick<FoundClientRows, 'found'> {
+  readonly rows: ClientTimeline;
+  readonly count: number;
+}
+
 export function* findClientRows(
   { rows, hsms = [] }: ExploredClients,
   { terms, time }: Pick<Search, 'terms' | 'time'>,

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { connecting, clientRecord } from '../../fixtures/clientLines';
@@ -29,12 +29,29 @@ describe('a client log in the explorer', () => {
   }));
   const explorer = new ExplorerPage(window);
 
+  async function exported(format: string, name: string): Promise<string[]> {
+    const file = path.join(window().folder!, name);
+    await window().runCommand('CloudHSM: Export Events…');
+    await window().pick(format);
+    await window().saveAs(`-events${path.extname(name)}`, file);
+    await window().notification(name);
+    await window().runCommand('Notifications: Clear All Notifications');
+    return readFileSync(file, 'utf8').trimEnd().split('\n');
+  }
+
   it('opens from its text, without its passwords', async () => {
     await window().openFile('cloudhsm-pkcs11.log');
     await window().page.getByRole('button', { name: 'Explore…' }).click();
     await explorer.covered('124 client lines');
     assert.match(await explorer.row('starting').innerText(), /HSM_PASSWORD=\*{4}/);
     await picture(window(), 'client-alone');
+  });
+
+  it('is exported without its passwords', async () => {
+    assert.deepEqual(
+      await exported('Raw text', 'alone.log'),
+      clientLog().replace('hunter22', '****').split('\n'),
+    );
   });
 
   it('is shown beside its cluster, with the HSM of an address and the user of a login', async () => {
@@ -51,6 +68,28 @@ describe('a client log in the explorer', () => {
   it('leads back to its line', async () => {
     await explorer.page.getByRole('button', { name: 'Open in the log' }).click();
     await window().page.getByRole('button', { name: 'Ln 123, Col 1' }).waitFor();
+  });
+
+  it('goes from a line of its text to the audit log', async () => {
+    await window().goToLine(122);
+    await window().runCommand('Quick Fix...');
+    await window().page.locator('.action-widget').getByText('Show Beside the Audit Log…').waitFor();
+    await picture(window(), 'client-action');
+    await window().page.keyboard.press('Enter');
+    await window().pick('A Cluster…');
+    await window().pick('cluster-sampledemo2');
+    await explorer.page.getByText('Show its events').waitFor();
+    await picture(window(), 'client-address');
+  });
+
+  it('is exported by time with the events that the search finds', async () => {
+    await explorer.search.fill('is:failed since:2026-04-17T18:00Z');
+    await explorer.covered('82 of 124 client lines');
+    const rows = (await exported('CSV', 'both.csv')).slice(1).map((row) => row.split(','));
+    assert.equal(rows.filter(([kind]) => kind === 'client').length, 82);
+    assert.ok(rows.length > 82);
+    const times = rows.map(([, time]) => time);
+    assert.deepEqual(times, times.toSorted());
   });
 
   it('says that its file is gone, and goes on with the next one', async () => {
