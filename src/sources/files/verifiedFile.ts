@@ -9,16 +9,23 @@ export interface SummedRange {
   readonly checksums: Int32Array;
 }
 
+/** Verified bytes of a range. */
+interface Window {
+  readonly from: number;
+  readonly bytes: Uint8Array;
+}
+
 const maxReadAhead = 1 << 16;
+/** Sorted by time, the concatenated logs of several hosts are read in as many places. */
+const maxWindows = 32;
+const empty: Window = { from: 0, bytes: new Uint8Array(0) };
 
 /**
  * Rereads a client log, and returns only bytes that have not changed. After a rewrite in place
  * (logrotate's copytruncate), a password could be where a harmless line was.
  */
 export class VerifiedFile {
-  private buffer = new Uint8Array(0);
-  /** The part of a range that is in `buffer`. */
-  private window: { range: SummedRange; from: number; to: number } | undefined;
+  private readonly windows = new Map<SummedRange, Window>();
   private last: SummedRange | undefined;
 
   constructor(
@@ -32,33 +39,43 @@ export class VerifiedFile {
    */
   add(range: SummedRange): PieceBytes {
     if (this.last !== undefined) this.load(this.last, this.last.length - 1, this.last.length);
-    this.window = undefined;
     const { offset, length } = (this.last = range);
     return { offset, length, read: (start, end) => this.read(range, start, end) };
   }
 
   private read(range: SummedRange, start: number, end: number): Uint8Array {
-    let { from, to } = this.window?.range === range ? this.window : { from: 0, to: 0 };
-    if (start < from || end > to) {
+    const { windows } = this;
+    let { from, bytes } = windows.get(range) ?? empty;
+    if (start < from || end > from + bytes.length) {
       // The window grows while reading moves forward.
-      const ahead = Math.min(2 * (to - from), maxReadAhead);
-      const isNext = start >= from && start < to + ahead;
-      ({ from, to } = this.load(range, start, isNext ? Math.max(end, start + ahead) : end));
+      const ahead = Math.min(2 * bytes.length, maxReadAhead);
+      const isNext = start >= from && start < from + bytes.length + ahead;
+      windows.delete(range);
+      if (windows.size === maxWindows) windows.clear();
+      ({ from, bytes } = this.load(
+        range,
+        start,
+        isNext ? Math.max(end, start + ahead) : end,
+        bytes.buffer,
+      ));
+      windows.set(range, { from, bytes });
     }
-    return this.buffer.subarray(start - from, Math.min(end, to) - from);
+    return bytes.subarray(start - from, end - from);
   }
 
-  private load(range: SummedRange, start: number, end: number): { from: number; to: number } {
+  /** Reads whole pages, into `spare` if they fit. */
+  private load(range: SummedRange, start: number, end: number, spare = empty.bytes.buffer): Window {
     const page = Math.floor(Math.max(0, start) / pageSize);
     const from = page * pageSize;
-    const to = Math.min(range.length, Math.ceil(end / pageSize) * pageSize);
-    this.window = undefined;
-    if (this.buffer.length < to - from) this.buffer = new Uint8Array(to - from);
-    const bytes = this.buffer.subarray(0, to - from);
+    const length = Math.min(range.length, Math.ceil(end / pageSize) * pageSize) - from;
+    const bytes = new Uint8Array(
+      length > spare.byteLength ? new ArrayBuffer(length + pageSize) : spare,
+      0,
+      length,
+    );
     this.file.fill(bytes, range.offset + from);
     if (this.memory.checksums(bytes).some((sum, at) => sum !== range.checksums[page + at]))
       throw replacedFileError(this.file.path);
-    this.window = { range, from, to };
-    return this.window;
+    return { from, bytes };
   }
 }
