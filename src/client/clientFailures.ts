@@ -45,11 +45,11 @@ interface SeenLine {
 }
 
 interface Counted {
-  readonly first: SeenLine;
+  readonly first: PlacedLine;
   readonly last: { at: number; time: number };
   count: number;
-  result: SeenLine | undefined;
-  connected: SeenLine | undefined;
+  result: PlacedLine | undefined;
+  connected: PlacedLine | undefined;
 }
 
 /** Attempts of one process to connect to one HSM. */
@@ -102,29 +102,19 @@ export class ClientFailures {
 
   /** @param wanted by row; 0 skips the row */
   addPiece(piece: ClientPiece, wanted?: Uint8Array): void {
-    try {
-      this.addRows(piece, piece.samples.map(roleOf), wanted);
-      this.forgetFollowed(piece.columns.threads);
-      // A line that is not decoded would keep its piece in memory.
-      this.forEachKept(placed);
-    } catch (error) {
-      this.forEachKept(withoutText);
-      throw error;
-    }
-  }
-
-  private forEachKept(visit: (seen: SeenLine) => void): void {
-    for (const { first, result, connected } of this.found.values())
-      for (const seen of [first, result, connected]) if (seen?.piece !== undefined) visit(seen);
+    this.addRows(piece, piece.samples.map(roleOf), wanted);
+    this.forgetFollowed(piece.columns.threads);
+    // A line that is not decoded would keep its piece in memory.
     for (const { uncounted } of this.tries.values())
-      if (uncounted?.piece !== undefined) visit(uncounted);
+      if (uncounted?.piece !== undefined) placed(uncounted);
   }
 
   /** In the order of their first lines. */
   get all(): readonly ClientFailure[] {
-    return Array.from(this.found.values(), decoded).sort(
-      (one, other) => one.first.at - other.first.at,
-    );
+    return Array.from(this.found.values(), ({ last: { at, time }, ...failure }) => ({
+      ...failure,
+      last: { at, time: Number.isNaN(time) ? undefined : time },
+    })).sort((one, other) => one.first.at - other.first.at);
   }
 
   private addRows(
@@ -179,7 +169,7 @@ export class ClientFailures {
   private failure(seen: SeenLine, key: string, above: FailedLine | undefined): Counted {
     const { line: sample, time: ms } = seen;
     if (above !== undefined && isReturn(sample) && !isReturn(above.sample)) {
-      above.failure.result ??= seen;
+      above.failure.result ??= placed(seen);
       return above.failure;
     }
     const known = this.found.get(key);
@@ -204,7 +194,7 @@ export class ClientFailures {
       return known;
     }
     const last = { at: seen.at, time: seen.time };
-    const made = { first: seen, last, count: 1, result: undefined, connected: undefined };
+    const made = { first: placed(seen), last, count: 1, result: undefined, connected: undefined };
     this.found.set(key, made);
     return made;
   }
@@ -234,7 +224,7 @@ export class ClientFailures {
   private connected(hsm: string | undefined, seen: SeenLine, thread: number): void {
     if (!this.tries.delete(this.attemptKey(thread, hsm))) return;
     const failure = this.found.get(`connecting ${hsm}`);
-    if (failure !== undefined) failure.connected ??= seen;
+    if (failure !== undefined) failure.connected ??= placed(seen);
   }
 }
 
@@ -253,31 +243,6 @@ function placed(seen: SeenLine): PlacedLine {
   seen.line = seen.piece?.line(seen.row) ?? seen.line;
   seen.piece = undefined;
   return { line: seen.line, at: seen.at };
-}
-
-/** Keeps what is known of a line whose file was truncated: its time and words, but not its numbers. */
-function withoutText(seen: SeenLine): void {
-  const { line, piece, row } = seen;
-  const time = piece?.time(row);
-  const printedTime = time === undefined ? undefined : new Date(time).toISOString();
-  seen.line = {
-    ...line,
-    time,
-    printedTime,
-    key: undefined,
-    message: line.message.replace(/\b\d\w*/g, '…'),
-  };
-  seen.piece = undefined;
-}
-
-function decoded({ first, last, count, result, connected }: Counted): ClientFailure {
-  return {
-    first: placed(first),
-    last: { at: last.at, time: Number.isNaN(last.time) ? undefined : last.time },
-    count,
-    result: result && placed(result),
-    connected: connected && placed(connected),
-  };
 }
 
 /** What a line reports, and the key under which that is counted. */

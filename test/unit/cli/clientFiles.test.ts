@@ -84,7 +84,7 @@ describe('a client log on the disk', () => {
     }, /became shorter/);
     assert.deepEqual(
       failures.all.map(({ count }) => count),
-      [1000, 1],
+      [1000],
     );
   });
 
