@@ -50,14 +50,12 @@ export class VerifiedFile {
       // The window grows while reading moves forward.
       const ahead = Math.min(2 * bytes.length, maxReadAhead);
       const isNext = start >= from && start < from + bytes.length + ahead;
-      windows.delete(range);
-      if (windows.size === maxWindows) windows.clear();
-      ({ from, bytes } = this.load(
-        range,
-        start,
-        isNext ? Math.max(end, start + ahead) : end,
-        bytes.buffer,
-      ));
+      const to = isNext ? Math.max(end, start + ahead) : end;
+      const [replaced = range] =
+        windows.has(range) || windows.size < maxWindows ? [] : windows.keys();
+      const spare = windows.get(replaced)?.bytes.buffer;
+      windows.delete(replaced);
+      ({ from, bytes } = this.load(range, start, to, spare));
       windows.set(range, { from, bytes });
     }
     return bytes.subarray(start - from, end - from);
