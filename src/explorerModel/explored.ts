@@ -1,6 +1,6 @@
+import { lastNotAbove } from '../audit/ordering/binarySearch';
 import type { EventColumn } from '../audit/decoded/decodedColumns';
 import type { ClusterRecord } from '../audit/record/clusterRecord';
-import { lastNotAbove } from '../audit/record/tables/columns';
 import type { ExploredClients } from './client/clientSelection';
 import type { Clock } from './clock';
 import type { LoadProgress } from './overview/coverage';

@@ -1,3 +1,4 @@
+import { firstAtLeast } from '../ordering/binarySearch';
 import type { AuditLog } from '../table/auditLog';
 import { isWidespread, type Findings } from './findings';
 import * as sentences from './orderSentences';
@@ -107,15 +108,4 @@ export function* checkGaps(
 function countBetween(rows: readonly number[], one: number, other: number): number {
   if (rows.length === 0) return 0;
   return firstAtLeast(rows, Math.max(one, other)) - firstAtLeast(rows, Math.min(one, other) + 1);
-}
-
-function firstAtLeast(rows: readonly number[], least: number): number {
-  let low = 0;
-  let high = rows.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((rows[middle] ?? 0) < least) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }

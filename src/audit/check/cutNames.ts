@@ -1,3 +1,4 @@
+import { firstAtLeast } from '../ordering/binarySearch';
 import type { FieldId } from '../event/auditEvent';
 import { commandTypes } from '../reference/commandTypes';
 import { logTypes } from '../reference/logTypes';
@@ -37,12 +38,7 @@ class WholeNames {
 
   /** Whether `name` is a prefix of a known name, or the reverse. */
   resemble(name: string): boolean {
-    let [from, to] = [0, this.sorted.length];
-    while (from < to) {
-      const middle = (from + to) >> 1;
-      if ((this.sorted[middle] ?? '') < name) from = middle + 1;
-      else to = middle;
-    }
+    const from = firstAtLeast(this.sorted, name);
     return (
       this.sorted[from]?.startsWith(name) === true ||
       this.lengths.some((length) => length <= name.length && this.names.has(name.slice(0, length)))

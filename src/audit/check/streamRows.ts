@@ -1,7 +1,7 @@
+import { lastAtOrBefore } from '../ordering/binarySearch';
 import { Has } from '../scan/shape';
 import type { TablePiece } from '../scan/tablePiece';
 import type { EventTable } from '../table/eventTable';
-import { lastAtOrBefore } from '../text/chainedText';
 import type { ExactNumber } from '../text/exactNumber';
 import { type EventKinds, Part } from './eventKinds';
 

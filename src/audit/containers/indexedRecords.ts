@@ -1,6 +1,6 @@
+import { lastAtOrBefore } from '../ordering/binarySearch';
 import type { LogSeries } from '../table/indexLog';
 import { JoinedTexts } from '../table/joinedLog';
-import { lastAtOrBefore } from '../text/chainedText';
 import type { EventRecord } from './container';
 import { utf8Length } from './records/byteText';
 import { placeIn, type ReadEvents } from './records/eventRun';

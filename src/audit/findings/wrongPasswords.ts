@@ -1,5 +1,6 @@
+import { lastNotAbove } from '../ordering/binarySearch';
 import type { ClusterRecord } from '../record/clusterRecord';
-import { lastNotAbove, type NumberList } from '../record/tables/columns';
+import { type NumberList } from '../record/tables/columns';
 import { logOf, rowOf, type Place } from '../record/recordLog';
 
 /** A user's refused login attempts. */

@@ -1,3 +1,4 @@
+import { lastAtOrBefore, lastNotAbove } from '../ordering/binarySearch';
 import { exactNumber, type ExactNumber } from '../text/exactNumber';
 import { Has, type Shape, type ShapeFacts } from '../scan/shape';
 import type { TablePiece } from '../scan/tablePiece';
@@ -233,23 +234,12 @@ export class EventTable {
 
   /** The last row that starts at or before the offset, or -1. */
   rowAtOrBefore(offset: number): number {
-    return this.lastRow((row) => this.start(row) <= offset);
+    return lastNotAbove(this.length, (row) => this.start(row), offset);
   }
 
   /** The last row that starts on or before the line, or -1. */
   rowAtLine(line: number): number {
-    return this.lastRow((row) => this.line(row) <= line);
-  }
-
-  private lastRow(isBefore: (row: number) => boolean): number {
-    let low = 0;
-    let high = this.length - 1;
-    while (low <= high) {
-      const middle = (low + high) >>> 1;
-      if (isBefore(middle)) low = middle + 1;
-      else high = middle - 1;
-    }
-    return high;
+    return lastNotAbove(this.length, (row) => this.line(row), line);
   }
 
   /** Returns the piece that holds a row, and sets `first` to its first row. */
@@ -259,17 +249,11 @@ export class EventTable {
   }
 
   private seek(row: number): void {
-    let low = 0;
-    let high = this.pieces.length - 1;
-    while (low < high) {
-      const middle = (low + high + 1) >>> 1;
-      if ((this.firsts[middle] ?? 0) <= row) low = middle;
-      else high = middle - 1;
-    }
+    const index = lastAtOrBefore(this.firsts, row);
     const isRow = row >= 0 && row < this.length;
-    this.piece = isRow ? this.pieces[low] : undefined;
-    this.first = isRow ? (this.firsts[low] ?? 0) : 0;
-    this.last = isRow ? (this.firsts[low + 1] ?? 0) : -1;
+    this.piece = isRow ? this.pieces[index] : undefined;
+    this.first = isRow ? (this.firsts[index] ?? 0) : 0;
+    this.last = isRow ? (this.firsts[index + 1] ?? 0) : -1;
   }
 
   private shape(row: number): Shape | undefined {

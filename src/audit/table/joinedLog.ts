@@ -1,6 +1,7 @@
+import { lastAtOrBefore } from '../ordering/binarySearch';
 import { TablePiece } from '../scan/tablePiece';
 import { countLineEnds } from '../text/linePlaces';
-import { ChainedText, lastAtOrBefore } from '../text/chainedText';
+import { ChainedText } from '../text/chainedText';
 import { EventTable } from './eventTable';
 import { AsciiBytes } from '../text/asciiBytes';
 import type { LogText } from '../text/logText';

@@ -1,18 +1,7 @@
+import { partitionPoint } from '../ordering/binarySearch';
 import type { EventTable } from './eventTable';
 import { exactOf, type ExactNumber } from '../text/exactNumber';
 import { Postings } from './postings';
-
-/** Binary search: the first index for which `isLow` is false, or `length`. */
-export function partitionPoint(length: number, isLow: (index: number) => boolean): number {
-  let low = 0;
-  let high = length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (isLow(middle)) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
 
 /** The events of each HSM start (stream and reboot counter), stably sorted by sequence number. */
 export class StartOrder {

@@ -1,6 +1,6 @@
+import { partitionPoint } from '../ordering/binarySearch';
 import { commonPrefixLength } from '../text/logText';
 import type { AuditLog } from './auditLog';
-import { partitionPoint } from './startOrder';
 
 /** The number of leading and trailing events that are the same as in an earlier version. */
 export interface UnchangedRows {

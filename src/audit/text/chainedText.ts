@@ -1,3 +1,4 @@
+import { lastAtOrBefore } from '../ordering/binarySearch';
 import type { LogText } from './logText';
 
 /** Concatenates texts without copying them. */
@@ -45,16 +46,4 @@ export class ChainedText implements LogText {
   toString(): string {
     return (this.whole ??= this.slice());
   }
-}
-
-/** Binary search: the last index whose number is at most `value`, or 0 if there is none. */
-export function lastAtOrBefore(numbers: ArrayLike<number>, value: number): number {
-  let low = 0;
-  let high = numbers.length - 1;
-  while (low < high) {
-    const middle = (low + high + 1) >>> 1;
-    if ((numbers[middle] ?? 0) <= value) low = middle;
-    else high = middle - 1;
-  }
-  return low;
 }

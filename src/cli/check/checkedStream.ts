@@ -1,9 +1,9 @@
 import * as l10n from '@vscode/l10n';
+import { lastAtOrBefore } from '../../audit/ordering/binarySearch';
 import type { CheckOptions, Finding } from '../../audit/check/findings';
 import type { AuditLog } from '../../audit/table/auditLog';
 import { checkLog } from '../../audit/check/checkLog';
 import type { EventOrigin } from '../../audit/export/exportedEvent';
-import { lastAtOrBefore } from '../../audit/text/chainedText';
 import type { FileBatch } from '../input/eventBatch';
 import { assertMemory } from '../memory';
 import { JoinedTexts, joinedLog } from '../../audit/table/joinedLog';

@@ -1,6 +1,6 @@
+import { lastAtOrBefore } from '../../audit/ordering/binarySearch';
 import type { LogEvent } from '../../audit/event/auditEvent';
 import type { EventOrigin } from '../../audit/export/exportedEvent';
-import { lastAtOrBefore } from '../../audit/text/chainedText';
 import type { StrayText, EventBatch } from './eventBatch';
 
 /** Joins the batches of one file, optionally reordering the rows. */

@@ -1,8 +1,8 @@
+import { lastNotAbove } from '../../audit/ordering/binarySearch';
 import type { WritableEvents } from '../../audit/print/eventWriter';
 import type { IndexedRecords } from '../../audit/containers/indexedRecords';
 import type { ForeignText } from '../../audit/containers/notes/readResult';
 import type { EventOrigin } from '../../audit/export/exportedEvent';
-import { lastNotAbove } from '../../audit/record/tables/columns';
 import { type StrayText, type FileBatch, LogBatch } from './eventBatch';
 
 /** Everything in a batch that is not an event. */

@@ -1,4 +1,4 @@
-import { lastNotAbove } from '../../audit/record/tables/columns';
+import { lastNotAbove } from '../../audit/ordering/binarySearch';
 import { looksLikeAuditLog } from '../../audit/text/looksLikeAuditLog';
 import { ClientFailures } from '../clientFailures';
 import { looksLikeClientLog } from '../lines/looksLikeClientLog';

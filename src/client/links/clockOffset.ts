@@ -1,4 +1,4 @@
-import { lastNotAbove } from '../../audit/record/tables/columns';
+import { lastNotAbove } from '../../audit/ordering/binarySearch';
 
 /** How far a client's clock is ahead of the HSMs'; negative if it is behind. */
 export interface ClockOffset {

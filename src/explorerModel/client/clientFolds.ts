@@ -1,5 +1,5 @@
+import { lastNotAbove } from '../../audit/ordering/binarySearch';
 import { inBatches } from '../../audit/batches';
-import { lastNotAbove } from '../../audit/record/tables/columns';
 import { clientOutcome } from '../../client/clientFailures';
 import type { ClientLine } from '../../client/lines/clientLine';
 import { explanationOf } from '../../client/lines/describeClientLine';

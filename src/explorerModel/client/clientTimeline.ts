@@ -1,6 +1,6 @@
+import { lastNotAbove } from '../../audit/ordering/binarySearch';
 import { inBatches } from '../../audit/batches';
 import { orderByTime } from '../../audit/ordering/orderByTime';
-import { lastNotAbove } from '../../audit/record/tables/columns';
 import type { Term } from '../../audit/search/search';
 import { clientOutcome } from '../../client/clientFailures';
 import type { ClientLine } from '../../client/lines/clientLine';

@@ -1,8 +1,8 @@
+import { lastNotAbove } from '../../audit/ordering/binarySearch';
 import type { ShownEvent } from '../../audit/decoded/decodedView';
 import type { Shape } from '../../audit/scan/shape';
 import { eventIdentity } from '../../audit/table/auditLog';
 import type { ExactNumber } from '../../audit/text/exactNumber';
-import { lastNotAbove } from '../../audit/record/tables/columns';
 import { type EventKind, EventKinds, type LogPiece } from './eventKinds';
 import type { ExploredLog } from '../exploredLog';
 import { inBatches } from '../../audit/batches';

@@ -1,4 +1,4 @@
-import { lastNotAbove } from '../../audit/record/tables/columns';
+import { lastNotAbove } from '../../audit/ordering/binarySearch';
 import type { EventTable } from '../../audit/table/eventTable';
 import type { EventColumns } from './eventColumns';
 import type { ExploredLog } from '../exploredLog';

@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { lastNotAbove } from '../../audit/record/tables/columns';
+import { firstAtLeast } from '../../audit/ordering/binarySearch';
 import { countClientRows } from '../client/clientSelection';
 import type { Clock } from '../clock';
 import type { EventMarks } from '../columns/eventMarks';
@@ -81,7 +81,7 @@ export function* barsOf(
 /** Counts the matches among those ascending `places` that lie in [from, to). */
 function countAmong(found: EventMarks, places: Uint32Array, from: number, to: number): number {
   let count = 0;
-  let at = lastNotAbove(places.length, (index) => places[index] ?? 0, from - 1) + 1;
+  let at = firstAtLeast(places, from);
   for (; at < places.length && (places[at] ?? 0) < to; at++)
     if (found.has(places[at] ?? 0)) count++;
   return count;

@@ -1,4 +1,4 @@
-import { lastNotAbove } from '../../audit/record/tables/columns';
+import { lastNotAbove } from '../../audit/ordering/binarySearch';
 import type { EventColumns } from '../columns/eventColumns';
 import type { Explored } from '../explored';
 import { Folding } from './folding';

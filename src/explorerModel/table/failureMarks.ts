@@ -1,5 +1,5 @@
+import { lastNotAbove } from '../../audit/ordering/binarySearch';
 import { OutcomeCode } from '../../audit/event/outcome';
-import { lastNotAbove } from '../../audit/record/tables/columns';
 import { countClientRows } from '../client/clientSelection';
 import type { Explored } from '../explored';
 import type { SideFold } from './mergedFolds';

@@ -1,4 +1,4 @@
-import { lastNotAbove } from '../../audit/record/tables/columns';
+import { lastNotAbove } from '../../audit/ordering/binarySearch';
 
 /** Events that belong to an earlier line. They extend to the next line or the next moved events. */
 export interface MovedEvents {

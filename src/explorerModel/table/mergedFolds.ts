@@ -1,4 +1,4 @@
-import { lastNotAbove } from '../../audit/record/tables/columns';
+import { lastNotAbove } from '../../audit/ordering/binarySearch';
 import type { EventFolds } from './eventFolds';
 
 /** Folds in order of time. */

@@ -1,4 +1,4 @@
-import { lastNotAbove } from '../../audit/record/tables/columns';
+import { lastNotAbove } from '../../audit/ordering/binarySearch';
 import type { Clock } from '../clock';
 import type { TimedFolds } from './mergedFolds';
 import type { Line } from '../shown';

@@ -1,4 +1,4 @@
-import { lastNotAbove } from '../../audit/record/tables/columns';
+import { lastNotAbove } from '../../audit/ordering/binarySearch';
 import { EventMarks } from '../columns/eventMarks';
 import type { Explored } from '../explored';
 import { EventFolds, type FoldOptions } from './eventFolds';

@@ -1,4 +1,5 @@
 import * as path from 'node:path';
+import { firstAtLeast } from '../../audit/ordering/binarySearch';
 import type { StoredEvent } from '../logSource';
 import type { TimeRange } from '../timeRange';
 import type { SpoolFiles } from './spoolFiles';
@@ -63,14 +64,7 @@ function decodeIndex(bytes: Uint8Array, events: number): SegmentIndex {
 
 /** Returns the first row at or after a time, or the row count if there is none. */
 function rowAtTime({ timestamps }: SegmentIndex, time: number): number {
-  let low = 0;
-  let high = timestamps.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((timestamps[middle] ?? 0) < time) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return firstAtLeast(timestamps, time);
 }
 
 /** Bytes per read, unless a single event is larger. */

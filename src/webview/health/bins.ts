@@ -1,3 +1,4 @@
+import { firstAtLeast } from '../../audit/ordering/binarySearch';
 import type { Timeline } from './messages';
 import type { TimeRange } from './timelineScale';
 
@@ -11,14 +12,7 @@ export interface Bins {
 
 /** The first row at or after a time. */
 export function rowAtOrAfter({ times }: Pick<Timeline, 'times'>, time: number): number {
-  let low = 0;
-  let high = times.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((times[middle] ?? 0) < time) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return firstAtLeast(times, time);
 }
 
 /**

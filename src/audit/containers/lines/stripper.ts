@@ -1,4 +1,4 @@
-import { lastAtOrBefore } from '../../text/chainedText';
+import { lastAtOrBefore } from '../../ordering/binarySearch';
 import type { Container, NotePlace } from '../container';
 import { withDefault, type Origin } from '../fields/recordOrigin';
 import { RecordReader } from '../records/recordReader';

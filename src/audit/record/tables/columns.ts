@@ -1,3 +1,5 @@
+import { lastNotAbove } from '../../ordering/binarySearch';
+
 /** The index that means "no row". */
 export const none = -1;
 
@@ -122,22 +124,6 @@ export class Timeline<Value> {
 /** For a column that stores a missing value as NaN. */
 export function unlessNaN(value: number): number | undefined {
   return Number.isNaN(value) ? undefined : value;
-}
-
-/** Binary search in ascending values: the last index at or below the limit, or -1. */
-export function lastNotAbove(
-  length: number,
-  valueAt: (index: number) => number,
-  most: number,
-): number {
-  let low = 0;
-  let high = length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (valueAt(middle) <= most) low = middle + 1;
-    else high = middle;
-  }
-  return low - 1;
 }
 
 /** An array-like view of a columnar table. Row objects are created on access and not cached. */

@@ -1,8 +1,9 @@
+import { lastNotAbove } from '../../ordering/binarySearch';
 import type { ExactNumber } from '../../text/exactNumber';
 import type { Hsm } from './hsms';
 import { KeyIs, type KeyColumns } from './keyColumns';
 import type { KeyLife, KeyOrigin } from './keys';
-import { lastNotAbove, none, RowViews } from './columns';
+import { none, RowViews } from './columns';
 import { lastRestore, type Change, type Mark } from './presence';
 
 /** Keys grouped by handle number. Group n runs from `starts[n]` up to `starts[n + 1]`. */

@@ -1,9 +1,9 @@
 import * as l10n from '@vscode/l10n';
+import { lastNotAbove } from '../../ordering/binarySearch';
 import type { Place } from '../../record/recordLog';
 import type { Finding } from '../../findings/finding';
 import type { RecordFacts } from '../../findings/recordFacts';
 import type { RuleSet } from '../../findings/rule';
-import { lastNotAbove } from '../../record/tables/columns';
 import type { StateChanges } from '../../record/stateChanges';
 import { changeTables } from '../changeTables';
 import type { RecordRow } from '../recordTable';
