@@ -15,6 +15,7 @@ export function findPayloads(value: JsonValue, isWhole: boolean): readonly Paylo
 
 /** @returns the value's members as context for its parent, or none if it contains a match */
 function find(value: JsonValue, isWhole: boolean, found: Payload[]): readonly RecordEntry[] {
+  if (!value.hasText) return [];
   // A bare string in a damaged value may be truncated.
   if (!isWhole && value.type === 'string') return [];
   const { members } = value;

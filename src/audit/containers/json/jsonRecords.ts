@@ -129,7 +129,7 @@ class JsonRecords extends RecordReader {
    * @returns whether there were any
    */
   private emitUnclaimed(value: JsonValue): boolean {
-    if (this.taken.has(value.start)) return false;
+    if (this.taken.has(value.start) || !value.hasText) return false;
     const isEvent = holdsEvent(value);
     if (isEvent || (value.type === 'string' && value.printed.search(middle) >= 0)) {
       this.emit({ kind: isEvent ? 'message' : 'foreign', value });

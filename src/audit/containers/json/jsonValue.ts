@@ -42,6 +42,11 @@ export class JsonValue {
     return this.node.children === undefined;
   }
 
+  /** False for a number or a list of them, as in a file of metrics. Such a value holds no event and no name. */
+  get hasText(): boolean {
+    return this.bytes.text.slice(this.start, this.to).includes('"');
+  }
+
   get place(): SourcePlace | undefined {
     return this.placeOf(this.start, this.to);
   }
