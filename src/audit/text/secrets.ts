@@ -12,6 +12,9 @@ function secretAfter(before: string, flags: string): RegExp {
   return new RegExp(`(${before})${value}`, flags);
 }
 
+/** Between two strings of a list. */
+const next = String.raw`\\?["'],\s*\\?["']`;
+
 const secrets = [
   // HSM_PASSWORD=…, password: …, pin-value=…
   secretAfter(
@@ -19,10 +22,10 @@ const secrets = [
     'gi',
   ),
   // "name": "HSM_PASSWORD", "value": …
-  secretAfter(String.raw`password\\?["'],\s*\\?["']value\\?["']\s*:\s*`, 'gi'),
+  secretAfter(String.raw`(?:password|_pass|[_"']pin)\\?["'],\s*\\?["']value\\?["']\s*:\s*`, 'gi'),
   // ENV HSM_PASSWORD …, setProperty("HSM_PASSWORD", …), ["--password", …]
   secretAfter(String.raw`\b(?:ENV|setx|setenv)\s+\w*(?:PASSWORD|PIN)\s+`, 'g'),
-  secretAfter(String.raw`(?:_PASSWORD|--password|--pin)\\?["'],\s*(?!\\?["']value)`, 'g'),
+  secretAfter(String.raw`(?:_PASSWORD|_PIN|--password|--pin)\\?["'],\s*(?!\\?["']value)`, 'g'),
   // keytool -storepass …, openssl -passin …
   secretAfter(String.raw`\s-(?:\w*pass|passin|passout|password|pin)\s+`, 'g'),
   // --password …, --new-password …, --pin …
@@ -34,8 +37,13 @@ const secrets = [
     String.raw`\b(?:loginHSM|createUser|changePswd)\s+(?:CO|CU|AU|PCO|PRECO)\s+\S+\s+(?!-hpswd\b)`,
     'gi',
   ),
+  // ["loginHSM", "CO", "admin", …]
+  secretAfter(
+    String.raw`\b(?:loginHSM|createUser|changePswd)${next}(?:CO|CU|AU|PCO|PRECO)${next}[^\s"'\\]+\\?["'],\s*`,
+    'gi',
+  ),
   // -p …, unless it is a port: a password has at least seven characters
-  secretAfter(String.raw`(?:^|\s)-p(?<!mkdir -p)\s+(?!\d{1,5}(?::\d{1,5})?(?!\S))`, 'g'),
+  secretAfter(String.raw`(?:^|[\s"'])-p(?<!mkdir -p)\s+(?!\d{1,5}(?::\d{1,5})?(?!\S))`, 'g'),
   // ["-p", …], as in a container's command
   secretAfter(String.raw`["']-p\\?["'],\s*(?=\\?["'](?!\d{1,5}(?::\d{1,5})?\\?["']))`, 'g'),
 ];

@@ -38,6 +38,10 @@ const lines = [
   `["pkcs11-tool", "-p", "bob:${secret}"]`,
   `keytool -list -storepass ${secret}`,
   `{ password => '${secret}' }`,
+  `{"name":"CLOUDHSM_PIN","value":"bob:${secret}"}`,
+  `System.setProperty("CLOUDHSM_PIN", "bob:${secret}");`,
+  `["loginHSM","CO","admin","${secret}"]`,
+  `{"cmd":"-p ${secret}"}`,
   `CLOUDHSM_PIN is bob:${secret}`,
 ];
 
