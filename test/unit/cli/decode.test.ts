@@ -226,6 +226,22 @@ describe('decoding files on the command line', () => {
     );
   });
 
+  it('keeps any stream name that CloudWatch gives', async () => {
+    const names = ['1', '2024', '[prod]hsm1', 'prod/hsm-abcdefghijk'].flatMap((name) =>
+      Array<string>(30).fill(name),
+    );
+    const events = names.map((logStreamName) => ({ logStreamName, message: event }));
+    const { output } = await decoded(
+      { 'a.json': JSON.stringify({ events }) },
+      '--format',
+      'ndjson',
+    );
+    assert.deepEqual(
+      printed(output).map(({ stream }) => stream),
+      names,
+    );
+  });
+
   it("takes the HSM's name from the file's own name, not from a folder, and else from --stream", async () => {
     const named = await decoded({ '/logs/hsm-aaaaaaaaaaa/x-hsm-bbbbbbbbbbb.log': event });
     assert.match(named.output, / hsm-bbbbbbbbbbb /);

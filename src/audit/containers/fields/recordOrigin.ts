@@ -62,7 +62,7 @@ export function originOf(values: Iterable<RecordEntry>): Origin {
     if (text === '') continue;
     const path = plainPath(name);
     if (streamName.test(path)) {
-      stream ??= streamOf(text);
+      stream ??= isCloudWatchName(name, text) ? text : streamOf(text);
       groupOfPlace ??= clusterIn(text);
     } else if (clusterName.test(path)) group ??= clusterIn(text);
     else if (placeName.test(path)) {
@@ -89,6 +89,15 @@ export function originAmong(words: readonly string[]): Origin {
 export function withDefault(origin: Origin, outer: Omit<Origin, 'places'> | undefined): Origin {
   const { stream = outer?.stream, cluster = outer?.cluster, places } = origin;
   return { stream, cluster, places };
+}
+
+/** In CloudWatch's own members, any valid name is meant as it stands. A name cannot contain `:`, as an ARN does. */
+function isCloudWatchName(member: string, text: string): boolean {
+  return (
+    /^(?:logStreamName|@logStream)$/.test(member) &&
+    !/[:"\p{Cc}]|^(?:\[\]|\{\})$/u.test(text) &&
+    !isNullPlaceholder(text)
+  );
 }
 
 /** Extracts the stream from a name, ARN or decorated id. Non-string JSON yields none. */
