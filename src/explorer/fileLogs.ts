@@ -87,9 +87,11 @@ export class FileLogs implements ReadableLogs {
         name: fileName,
         origin,
       });
-    const files: string[] = [];
+    // A file may be given alone and with its folder.
+    const found = new Set<string>();
     for (const given of paths)
-      for await (const file of logFiles(given, undefined, paths)) files.push(file);
+      for await (const file of logFiles(given, undefined, paths)) found.add(file);
+    const files = [...found];
     const isAlone = documents.length + files.length === 1;
     const sentences = documents.flatMap((log) =>
       [log.missing ?? [], log.notes ?? [], unclear(log)].flat(),

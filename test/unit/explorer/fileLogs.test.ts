@@ -24,9 +24,9 @@ describe('files in the explorer', () => {
     return file;
   }
 
-  async function read(given: string): Promise<ReadLogs & { notes: readonly string[] }> {
+  async function read(...given: string[]): Promise<ReadLogs & { notes: readonly string[] }> {
     let read: ReadLogs = { logs: [], edition: 0, readTo: '' };
-    const logs = new FileLogs(() => [given]);
+    const logs = new FileLogs(() => given);
     await logs.read(searched(''), (now) => (read = now), new AbortController().signal);
     return { ...read, notes: logs.notes().map(({ words }) => textOf(words)) };
   }
@@ -43,6 +43,11 @@ describe('files in the explorer', () => {
       [events.length, 2],
     );
     assert.deepEqual(notes, []);
+  });
+
+  it('are read once if their folder is given too', async () => {
+    const { clients } = await read(write('cloudhsm-pkcs11.log', `${clientRecord()}\n`), folder);
+    assert.equal(clients?.length, 1);
   });
 
   it('are read in every form, compressed or not', async () => {
