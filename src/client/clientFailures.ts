@@ -148,6 +148,10 @@ export class ClientFailures {
         (thread, row) => row > (above.get(thread)?.row ?? row) && above.delete(thread),
       );
     }
+    if (above.size > most) {
+      const oldest = [...above].sort(([, one], [, other]) => one.row - other.row).slice(0, -most);
+      for (const [thread] of oldest) above.delete(thread);
+    }
     for (const failed of above.values()) failed.row = -1;
   }
 
@@ -161,8 +165,10 @@ export class ClientFailures {
       this.connected(sample.hsm ?? this.tried.get(thread), seen, thread);
     } else if (role?.is === 'failure') {
       const failure = this.failure(seen, role.key, above);
-      if (sample.thread !== undefined)
-        setRecent(this.above, thread, { sample, time, failure, row });
+      if (sample.thread === undefined) return;
+      // Within a piece most entries are outdated, so the limit waits for `forgetFollowed`.
+      if (row < 0) setRecent(this.above, thread, { sample, time, failure, row });
+      else this.above.set(thread, { sample, time, failure, row });
     }
   }
 
