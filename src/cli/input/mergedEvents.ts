@@ -1,5 +1,5 @@
 import { MergeHeap } from '../../audit/ordering/mergeHeap';
-import { replacedFileError } from '../../sources/files/fileBytes';
+import { ChangedFile, replacedFileError } from '../../sources/files/fileBytes';
 import { TextSpill } from '../../sources/files/textSpill';
 import { OutOfMemory } from '../memory';
 import { Cursor, type EventRun } from './cursor';
@@ -122,9 +122,11 @@ async function firstPass(
         left -= batch.length;
         yield batch;
       }
-      if (left > 0) throw new DamagedFile([replacedFileError(file.name).message]);
+      if (left > 0) throw replacedFileError(file.name);
     } catch (error) {
-      if (!isReported(error)) watcher.failed(file, error);
+      // Another error would be reported with the number of events that the first pass counted.
+      const reason = error instanceof ChangedFile ? new DamagedFile([error.message]) : error;
+      if (!isReported(error)) watcher.failed(file, reason);
     }
   }
   // A copy, as the key of a row keeps its batch in memory.
