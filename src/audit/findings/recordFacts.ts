@@ -29,6 +29,7 @@ export class RecordFacts {
   private readonly lastEvents = new Map<string, number>();
   private takenIn: Set<Place> | undefined;
   private othersUnseen: boolean | undefined;
+  private readonly hsmGaps = new Map<string, readonly Gap[]>();
   private wholeFrom: number | undefined;
   private officers: readonly UserLife[] | undefined;
   private lastLogins: ReadonlyMap<string, Login> | undefined;
@@ -136,9 +137,15 @@ export class RecordFacts {
 
   /** The gaps that overlap an inclusive time range. */
   gapsBetween(from: number, to: number, hsm?: string): readonly Gap[] {
-    return this.record.gaps.filter(
-      (gap) => gap.from <= to && gap.to >= from && (hsm === undefined || gap.hsm === hsm),
-    );
+    const gaps = hsm === undefined ? this.record.gaps : this.gapsOf(hsm);
+    return gaps.filter((gap) => gap.from <= to && gap.to >= from);
+  }
+
+  private gapsOf(hsm: string): readonly Gap[] {
+    let gaps = this.hsmGaps.get(hsm);
+    if (gaps === undefined)
+      this.hsmGaps.set(hsm, (gaps = this.record.gaps.filter((gap) => gap.hsm === hsm)));
+    return gaps;
   }
 
   /**

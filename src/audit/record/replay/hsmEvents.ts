@@ -1,10 +1,17 @@
 import { OutcomeCode } from '../../event/outcome';
+import { partitionPoint } from '../../ordering/binarySearch';
 import type { HsmLife, Backup } from '../tables/hsms';
 import type { ReplayEvent, RecordTables, ReplayStart } from '../tables/recordTables';
+
+/** Only the latest HSMs are asked about a gap. A cluster has at most 28 at a time, but a file may name any number. */
+const maxWitnesses = 256;
 
 /** Tracks each HSM's restarts, gaps, backups and end of log. */
 export class HsmEvents {
   private readonly current = new Map<HsmLife, ReplayStart>();
+  /** HSMs whose log has ended at some time, in the order of `RecordTables.hsms`. */
+  private readonly ended: HsmLife[] = [];
+  private readonly replaced = new Set<HsmLife>();
   private backup: Backup | undefined;
 
   constructor(private readonly tables: RecordTables) {}
@@ -41,12 +48,8 @@ export class HsmEvents {
     this.current.set(life, start);
     start.isCurrent = true;
     if (!isFirst) return;
-    const replaced = this.tables.hsms.findLast(
-      (one) =>
-        one.ended !== undefined && !this.tables.hsms.some(({ replaces }) => replaces === one.name),
-    );
     const isNew = sequence === 0 && command !== 'initialise';
-    if (isNew) life.replaces = replaced?.name;
+    if (isNew) life.replaces = this.takeReplaced()?.name;
     // An HSM that joins later is restored from a backup, even if its log does not show it.
     if (isNew && command !== 'restore-begin' && this.tables.hsms.length > 0) this.addRestore(event);
     if (command === 'initialise' && this.tables.hsms.length === 0) {
@@ -54,6 +57,26 @@ export class HsmEvents {
       this.tables.keys.isFromStart = true;
     }
     life.index = this.tables.hsms.push(life) - 1;
+  }
+
+  /** The latest HSM that has ended and has no successor yet. */
+  private takeReplaced(): HsmLife | undefined {
+    for (let life = this.ended.pop(); life !== undefined; life = this.ended.pop()) {
+      if (life.ended === undefined || this.replaced.has(life)) continue;
+      this.replaced.add(life);
+      return life;
+    }
+    return undefined;
+  }
+
+  private end(life: HsmLife, time: number): void {
+    const { ended } = this;
+    life.ended = time;
+    ended.splice(
+      partitionPoint(ended.length, (at) => (ended[at]?.index ?? 0) <= life.index),
+      0,
+      life,
+    );
   }
 
   private addRestore({ start, time }: ReplayEvent): void {
@@ -96,13 +119,15 @@ export class HsmEvents {
    * rule that out.
    */
   private mayHideLogin(start: ReplayStart, since: number): boolean {
-    const hasWitness = this.tables.hsms.some(
-      (other) =>
-        other !== start.life &&
-        other.ended === undefined &&
-        other.first <= since &&
-        other.gapEnd < since,
-    );
+    const hasWitness = this.tables.hsms
+      .slice(-maxWitnesses)
+      .some(
+        (other) =>
+          other !== start.life &&
+          other.ended === undefined &&
+          other.first <= since &&
+          other.gapEnd < since,
+      );
     return !hasWitness || this.tables.logins.isMissingOn(start, since);
   }
 
@@ -133,7 +158,7 @@ export class HsmEvents {
         return;
       case 'end':
         this.stop(start, event);
-        life.ended = time;
+        this.end(life, time);
         return;
       default:
         return;

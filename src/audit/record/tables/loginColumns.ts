@@ -39,6 +39,7 @@ export class LoginColumns {
   /** Indexes of `hsms`. */
   readonly hsm = new IntegerList();
   readonly hsms: string[] = [];
+  private readonly hsmNumbers = new Map<string, number>();
   readonly known = new NumberList();
   readonly event = new NumberList();
   /** Infinity while it is open. */
@@ -60,8 +61,9 @@ export class LoginColumns {
   }
 
   hsmNumber(name: string): number {
-    const known = this.hsms.indexOf(name);
-    return known === none ? this.hsms.push(name) - 1 : known;
+    const number = this.hsmNumbers.get(name) ?? this.hsms.push(name) - 1;
+    this.hsmNumbers.set(name, number);
+    return number;
   }
 
   user(login: number): string {
