@@ -39,11 +39,12 @@ export function formatMoment(usecs: number, isLocal = false): string {
 
 export function tableText(
   table: RecordTable,
-  io: Pick<Io, 'hasColours'>,
+  io: Pick<Io, 'hasColours' | 'width'>,
   isLocal: boolean,
 ): string {
   return alignedTable(table, {
     time: (usecs) => formatMoment(usecs, isLocal),
+    room: io.width,
     heading: (title) => styled(io, 'bold', title),
   });
 }

@@ -94,7 +94,7 @@ function stateText(
   log: LogTimes | undefined,
   client: ClientReport,
   format: string,
-  io: Pick<Io, 'hasColours'>,
+  io: Pick<Io, 'hasColours' | 'width'>,
   isLocal: boolean,
   where: FoundInRecord | undefined,
 ): string {
@@ -119,7 +119,7 @@ function changesText(
   from: number,
   to: number,
   format: string,
-  io: Pick<Io, 'hasColours'>,
+  io: Pick<Io, 'hasColours' | 'width'>,
   isLocal: boolean,
   found?: FoundInRecord,
 ): string {

@@ -35,6 +35,23 @@ describe('the table on a terminal', () => {
     });
   }
 
+  it('fits for state and life too, which name the columns that they leave out', async () => {
+    const files = { a: login(1, 'payments_app') + login(2, 'payments_app', failure) };
+    const [state = '', life = ''] = await Promise.all(
+      [['state'], ['life', '--user', 'payments_app']].map(
+        async (words) => (await runCommand([...words, 'a'], files, { width: 80 })).output,
+      ),
+    );
+    for (const line of (state + life).split('\n')) {
+      if (!line.includes('Not shown')) assert.ok(line.length <= 80, line);
+    }
+    assert.match(
+      life,
+      /03:12:02Z +CN_LOGIN +false +payments_app +recorded\n +Not shown .*Sequence\n/,
+    );
+    assert.doesNotMatch((await runCommand(['state', 'a'], files)).output, /Not shown/);
+  });
+
   it('is whole in a pipe, and where columns are chosen', async () => {
     const [header = '', , , long = ''] = await lines({});
     assert.deepEqual(header.split(/ {2,}/), titles);
