@@ -48,7 +48,7 @@ export interface Io {
   sizeOf?(file: string): Promise<number | undefined>;
   /**
    * Sets the status line, which lasts until the next output. An empty string clears it. Undefined
-   * if standard error is not a terminal.
+   * if standard error is not a terminal. It does nothing in the first two seconds.
    */
   readonly status?: ((line: string) => void) | undefined;
   /** Writes text or UTF-8. The caller may reuse the buffer once this resolves. */

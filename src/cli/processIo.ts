@@ -11,6 +11,9 @@ import { openLog } from '../sources/files/openLog';
 import type { Interrupts } from './interrupts';
 import type { FileIdentity, Io } from './io';
 
+/** A shorter command shows no progress. */
+const quietMs = 2000;
+
 export function processIo(
   streams: Pick<NodeJS.Process, 'stdin' | 'stdout' | 'stderr'>,
   interrupts: Pick<Interrupts, 'take'>,
@@ -18,9 +21,11 @@ export function processIo(
   // Node.js creates `stdin` at its first use.
   const { stdout, stderr } = streams;
   const series = new LogSeries();
+  const begun = Date.now();
   let hasStatus = false;
+  let isAsking = false;
   const status = (line: string): void => {
-    if (!hasStatus && line === '') return;
+    if (line === '' ? !hasStatus : isAsking || Date.now() < begun + quietMs) return;
     hasStatus = line !== '';
     stderr.write(`\r\u001b[K${line.slice(0, columnsOf(stderr) - 1)}`);
   };
@@ -51,7 +56,11 @@ export function processIo(
     },
     ask:
       stderr.isTTY && streams.stdin.isTTY
-        ? (question, signal) => ask(streams.stdin, stderr, question, signal)
+        ? (question, signal) => {
+            status('');
+            isAsking = true;
+            return ask(streams.stdin, stderr, question, signal).finally(() => (isAsking = false));
+          }
         : undefined,
     onInterrupt: (interrupted) => interrupts.take(interrupted),
   };

@@ -3,9 +3,8 @@ import { formatDuration } from '../audit/time/moments';
 import { formatBytes } from '../audit/text/quantities';
 import { type Clock, systemClock } from '../sources/clock';
 import type { Io } from './io';
+import { assertMemory } from './memory';
 
-/** Shorter tasks show no progress. */
-const quietMs = 2000;
 const betweenMs = 200;
 
 /**
@@ -15,6 +14,7 @@ const betweenMs = 200;
 export class Progress {
   private readonly begun: number;
   private next: number;
+  private last = { amount: 0, part: NaN };
 
   /** @param words formats an amount, such as bytes or events */
   constructor(
@@ -23,7 +23,17 @@ export class Progress {
     private readonly words: (amount: number) => string,
   ) {
     this.begun = clock.now();
-    this.next = this.begun + quietMs;
+    this.next = this.begun + betweenMs;
+  }
+
+  /** Runs a task that waits for the network, and keeps the line up to date while no answer comes. */
+  async during<Result>(task: () => Promise<Result>): Promise<Result> {
+    const timer = setInterval(() => this.reached(this.last.amount, this.last.part), 2 * betweenMs);
+    try {
+      return await task();
+    } finally {
+      clearInterval(timer);
+    }
   }
 
   /**
@@ -31,6 +41,7 @@ export class Progress {
    * @param part the fraction done; unknown unless in (0, 1]
    */
   reached(amount: number, part = NaN): void {
+    this.last = { amount, part };
     const now = this.clock.now();
     if (this.io.status === undefined || now < this.next) return;
     this.next = now + betweenMs;
@@ -66,6 +77,30 @@ export async function readingProgress(
     read += bytes;
     progress.reached(read, read / whole);
   };
+}
+
+/**
+ * Runs a computation of unknown length, shows how long it has taken, and watches its memory.
+ * @param task such as `Replaying the events`
+ * @throws OutOfMemory
+ */
+export function watched<Result>(
+  steps: Generator<unknown, Result, undefined>,
+  task: string,
+  io: Pick<Io, 'status'>,
+  clock: Pick<Clock, 'now'> = systemClock,
+): Result {
+  const begun = clock.now();
+  let shown = begun;
+  let step = steps.next();
+  for (; step.done !== true; step = steps.next()) {
+    assertMemory();
+    if (clock.now() < shown + betweenMs) continue;
+    shown = clock.now();
+    io.status?.(l10n.t('{0}, {1} s', task, Math.ceil((shown - begun) / 1000)));
+  }
+  if (shown > begun) io.status?.('');
+  return step.value;
 }
 
 /** `1,200 events` */

@@ -1,7 +1,6 @@
 import type { ClusterRecord } from '../record/clusterRecord';
 import type { Gap } from '../record/tables/hsms';
 import { placeOf, type Place } from '../record/recordLog';
-import { atOnce } from '../slices';
 import type { Finding } from './finding';
 import { RecordFacts } from './recordFacts';
 import type { Exception, Level, Rule, RuleSet, Where } from './rule';
@@ -12,21 +11,9 @@ import { literal, testOf } from './values';
 const rowsPerStep = 256;
 
 /**
- * Applies rules to a record and returns the findings in time order.
+ * Applies rules to a record and returns the findings in time order, in steps of about a millisecond.
  * @param from the start of the audited period, Unix µs, inclusive
  * @param to its end, exclusive
- */
-export function findingsOf(
-  record: ClusterRecord,
-  rules: RuleSet,
-  from?: number,
-  to?: number,
-): readonly Finding[] {
-  return atOnce(findingsInSteps(record, rules, from, to));
-}
-
-/**
- * Like `findingsOf`, in steps of about a millisecond.
  * @param isPart true if these are only the open logs, which may not cover the cluster
  */
 export function* findingsInSteps(

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import type { Finding } from '../../audit/findings/finding';
-import { findingsOf } from '../../audit/findings/findings';
+import { findingsInSteps } from '../../audit/findings/findings';
 import { levels, type Level, type LoadedRules, defaultRules } from '../../audit/findings/rule';
 import { reportFormats, type ReportFormat } from '../../audit/report/reportWriter';
 import { allTime } from '../../sources/timeRange';
@@ -10,6 +10,7 @@ import { InputProblems, shownName } from '../inputProblems';
 import { writeAll, type Io } from '../io';
 import { validateFiles } from '../inputOptions';
 import { validateLocal, localOption } from '../localClock';
+import { watched } from '../progress';
 import { readRecord, clusterOperands, clusterOptions } from '../record/readRecord';
 import { FoundInRecord, validateRecordSearch } from '../where/foundInRecord';
 import { whereOption } from '../where/whereOption';
@@ -104,7 +105,8 @@ export const audit: Command = {
       );
     } else {
       const where = FoundInRecord.of(words, record, io);
-      findings = findingsOf(record, given.rules, period.from, period.to).filter(
+      const steps = findingsInSteps(record, given.rules, period.from, period.to);
+      findings = watched(steps, l10n.t('Applying the rules'), io).filter(
         ({ events }) => where === undefined || events.some((event) => where.has(event)),
       );
       await writeAll(

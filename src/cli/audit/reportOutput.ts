@@ -1,12 +1,13 @@
 import { createHash } from 'node:crypto';
+import * as l10n from '@vscode/l10n';
 import type { Finding } from '../../audit/findings/finding';
 import { reportInSteps, type ReportRequest } from '../../audit/report/auditReport';
 import { printedFacts } from '../../audit/report/logReport';
 import { reportWriter, type ReportFormat } from '../../audit/report/reportWriter';
 import type { ReportFile } from '../../audit/report/sections/sectionFacts';
-import { atOnce } from '../../audit/slices';
 import type { FileResult } from '../inputProblems';
 import type { Io } from '../io';
+import { watched } from '../progress';
 import type { ReadEvents } from './readEvents';
 
 /** The output buffer size, in characters. */
@@ -17,10 +18,10 @@ export async function writeReport(
   request: ReportRequest,
   format: ReportFormat,
   events: ReadEvents,
-  io: Pick<Io, 'write'>,
+  io: Pick<Io, 'write' | 'status'>,
 ): Promise<readonly Finding[]> {
   const { record } = request;
-  const { report, findings } = atOnce(reportInSteps(request));
+  const { report, findings } = watched(reportInSteps(request), l10n.t('Preparing the report'), io);
   const writer = reportWriter(report, format);
   let waiting = '';
   const write = async (text: string): Promise<void> => {

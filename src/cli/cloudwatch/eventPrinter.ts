@@ -46,7 +46,7 @@ export class EventPrinter {
     const isTable = io.isTerminal || [columns, local, utc].some((one) => one !== undefined);
     const format = stringValue(words, 'format') ?? (isTable ? 'table' : 'raw');
     this.format = format === 'raw' ? undefined : eventFormat(format, words, io);
-    this.who = new WhoLogs(['-'], this.format?.needsEvidence === true);
+    this.who = new WhoLogs(['-'], this.format?.needsEvidence === true, io);
     this.output = this.format && new FormattedOutput(this.format, io);
   }
 

@@ -55,9 +55,9 @@ async function run(words: CommandArgs, io: Io, signal: AbortSignal): Promise<Com
   for (const doubt of searchWarnings(words)) io.complain(`cloudhsm-logs: ${doubt}\n`);
   const asked = await resolveEventRequest(words, io, systemClock.now(), signal);
   const { source, range, printer } = asked;
-  printRange(io, range);
-  const streams = await asked.streams(signal);
+  printRange(words, io, range);
   const progress = new Progress(io, systemClock, formatEventProgress);
+  const streams = await progress.during(() => asked.streams(signal));
   const fetched = new FetchedRange(
     {
       source,
@@ -69,19 +69,21 @@ async function run(words: CommandArgs, io: Io, signal: AbortSignal): Promise<Com
     },
     io,
   );
-  for await (const events of fetched.events()) {
-    await printer.print(
-      query.where === undefined
-        ? events
-        : matching(
-            query,
-            events,
-            ({ event }) => event.message,
-            ({ stream }) => stream.name,
-          ),
-    );
-    if (printer.isFull) break;
-  }
+  await progress.during(async () => {
+    for await (const events of fetched.events()) {
+      await printer.print(
+        query.where === undefined
+          ? events
+          : matching(
+              query,
+              events,
+              ({ event }) => event.message,
+              ({ stream }) => stream.name,
+            ),
+      );
+      if (printer.isFull) break;
+    }
+  });
   const { unread } = fetched;
   printer.end();
   if (printer.count === 0 && unread.length === 0) {

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { printable, quoted } from '../../audit/text/printable';
 import { systemClock } from '../../sources/clock';
-import { formatUtcRange } from '../../sources/fetch/fetchMessages';
+import { formatIsoRange } from '../../sources/fetch/fetchMessages';
 import { HumanError } from '../../sources/humanError';
 import { runInsights } from '../../sources/insights/insightsRun';
 import {
@@ -135,7 +135,7 @@ async function run(words: CommandArgs, io: Io, signal: AbortSignal): Promise<Com
   if (insights === undefined) throw new HumanError(l10n.t('Only CloudWatch answers queries.'));
   const back = findLibraryQuery(words)?.needsAllTime === true ? Infinity : defaultLookbackMs;
   const asked = await resolveQuery(words, io, now, Math.max(0, now - back));
-  printRange(io, asked.range);
+  printRange(words, io, asked.range);
   if (words.values.estimate === true) {
     await io.write(`${await estimate(insights, asked, now, signal)}\n`);
     return { isWhole: true, hasMatch: true };
@@ -237,7 +237,7 @@ function* notes(
       : l10n.t('Nothing was found in the whole log.');
   }
   for (const { range, reason } of unread) {
-    yield l10n.t('Not read completely: {0}. {1}', formatUtcRange(range), reason);
+    yield l10n.t('Not read completely: {0}. {1}', formatIsoRange(range), reason);
   }
   const found =
     rows.length === 1 ? l10n.t('1 row') : l10n.t('{0} rows', rows.length.toLocaleString('en-US'));

@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { printable } from '../../audit/text/printable';
 import { systemClock } from '../../sources/clock';
 import type { StreamEvent } from '../../sources/fetch/eventMerge';
-import { formatUtcRange } from '../../sources/fetch/fetchMessages';
+import { formatIsoRange } from '../../sources/fetch/fetchMessages';
 import {
   maxFound,
   searchableRange,
@@ -85,24 +85,26 @@ export async function printFound(
   const cluster = clusterOf(words.words[0] ?? '');
   for (const doubt of searchWarnings(words)) io.complain(`cloudhsm-logs: ${doubt}\n`);
   const range = searchableRange(timeRangeOf(words, now, Math.max(allTime.from, now - back)));
-  printRange(io, range);
+  printRange(words, io, range);
   const named = namedStreams(words);
   const progress = new Progress(io, systemClock, formatEventProgress);
-  const result = await searchLogs(
-    source,
-    {
-      cluster,
-      streams: named.length === 0 ? undefined : named,
-      query: searchQuery(words),
-      range,
-    },
-    {
-      clock: systemClock,
-      random: () => Math.random(),
-      signal,
-      onProgress: ({ part, found }) => progress.reached(found, part),
-      onTrouble: retryReporter(io),
-    },
+  const result = await progress.during(() =>
+    searchLogs(
+      source,
+      {
+        cluster,
+        streams: named.length === 0 ? undefined : named,
+        query: searchQuery(words),
+        range,
+      },
+      {
+        clock: systemClock,
+        random: () => Math.random(),
+        signal,
+        onProgress: ({ part, found }) => progress.reached(found, part),
+        onTrouble: retryReporter(io),
+      },
+    ),
   );
   const printer = new EventPrinter(io, words);
   await printer.print(
@@ -132,5 +134,5 @@ function* missing({ unread, failure, isCapped }: SearchResult): Generator<string
       maxFound.toLocaleString('en-US'),
     );
   }
-  for (const range of unread) yield l10n.t('Not searched to the end: {0}.', formatUtcRange(range));
+  for (const range of unread) yield l10n.t('Not searched to the end: {0}.', formatIsoRange(range));
 }

@@ -52,7 +52,7 @@ export const tail: Command = {
         start - defaultBack,
       );
       const { cluster, named, printer, source } = asked;
-      printRange(io, asked.range);
+      printRange(words, io, asked.range);
       const teller = new StateReporter(io);
       const events = tailEvents({
         source,

@@ -5,7 +5,8 @@ import { allTimes, clockOfNow, readEnd, readTime } from '../../audit/search/sear
 import { parseWhere } from '../where/whereOption';
 import { type CommandArgs, type Option, stringValue } from '../command';
 import type { Io } from '../io';
-import { formatUtcRange } from '../../sources/fetch/fetchMessages';
+import { localClock } from '../localClock';
+import { formatIsoRange } from '../../sources/fetch/fetchMessages';
 import type { LogSource } from '../../sources/logSource';
 import { allTime, type TimeRange } from '../../sources/timeRange';
 
@@ -104,9 +105,11 @@ function optionsRange(words: CommandArgs, now: number, since: number): TimeRange
 }
 
 /** Prints how the times were interpreted, unless the range is the whole log. */
-export function printRange(io: Pick<Io, 'complain'>, range: TimeRange): void {
+export function printRange(words: CommandArgs, io: Pick<Io, 'complain'>, range: TimeRange): void {
   if (range.from === allTime.from && range.to === allTime.to) return;
-  io.complain(`cloudhsm-logs: ${l10n.t('Time: {0}.', formatUtcRange(range))}\n`);
+  const local =
+    words.values.local === true ? (ms: number) => localClock(ms * 1000, 3) ?? '' : undefined;
+  io.complain(`cloudhsm-logs: ${l10n.t('Time: {0}.', formatIsoRange(range, local))}\n`);
 }
 
 /**

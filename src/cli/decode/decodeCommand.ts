@@ -56,7 +56,8 @@ export const decode: Command = {
     const format = eventFormat(stringValue(words, 'format'), words, io, named.length > 1);
     const where = await SearchedFiles.of(words, named, io, format.needsWho);
     const files =
-      where?.files ?? (format.needsWho ? whoFiles(named, format.needsEvidence === true) : named);
+      where?.files ??
+      (format.needsWho ? whoFiles(named, format.needsEvidence === true, io) : named);
     for (const { name } of files) complaints.begin(name);
     try {
       await print(files, format, eventLimit(words), complaints, io, where !== undefined);

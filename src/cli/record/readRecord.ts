@@ -7,7 +7,7 @@ import type { FileBatch } from '../input/eventBatch';
 import { type LogFile, namedLogs } from '../input/logFile';
 import type { Io } from '../io';
 import { localOption } from '../localClock';
-import { readingProgress } from '../progress';
+import { readingProgress, watched } from '../progress';
 import { connectionOptions } from '../cloudwatch/connectionOptions';
 import { groupLog, isGroup } from '../cloudwatch/groupLog';
 import { sampleOption } from '../inputOptions';
@@ -58,6 +58,9 @@ export const recordOptions: Readonly<Record<string, Option>> = {
   ...clusterOptions,
 };
 
+/** Each user and key is compared with each HSM. A cluster has at most 28 at a time. */
+const maxHsms = 1000;
+
 interface OnRead {
   /** Receives client log batches. If omitted, client logs count as files without events. */
   readonly onClient?: (file: LogFile, batch: FileBatch) => void;
@@ -67,7 +70,7 @@ interface OnRead {
 
 /**
  * Reads the operands as the logs of one cluster, keeping only their columns.
- * @returns undefined, after printing an error, if they come from several clusters
+ * @returns undefined, after printing an error, if they come from several clusters or too many HSMs
  */
 export async function readRecord(
   words: CommandArgs,
@@ -79,6 +82,7 @@ export async function readRecord(
   const progress = await readingProgress(io, files);
   const logs: RecordLog[] = [];
   const clusters = new Set<string>();
+  const hsms = new Set<string>();
   for (const file of files) {
     complaints.begin(file.name);
     try {
@@ -89,6 +93,19 @@ export async function readRecord(
         if (batch.length === 0 || batch.client !== undefined) continue;
         const { cluster } = batch.origin(0);
         if (cluster !== undefined) clusters.add(cluster);
+        for (let row = 0; row < (batch.isOneStream ? 1 : batch.length); row++)
+          hsms.add(batch.stream(row) ?? file.name);
+        if (hsms.size > maxHsms) {
+          complaints.say(
+            file.name,
+            l10n.t(
+              'these logs come from more than {0} HSMs, too many for one cluster. A file that names no HSM counts as one: name it with --stream.',
+              maxHsms,
+            ),
+          );
+          complaints.raise(exitCodes.failed);
+          return undefined;
+        }
         logs.push(recordLog(file.name, batch));
         onLog?.(file, batch);
       }
@@ -109,7 +126,7 @@ export async function readRecord(
     complaints.raise(exitCodes.failed);
     return undefined;
   }
-  const record = new ClusterRecord(logs);
+  const record = watched(ClusterRecord.inSteps(logs), l10n.t('Replaying the events'), io);
   if (record.isMixed) {
     const sentence = l10n.t(
       'a log is incomplete or mixes events of several HSMs without naming them, so most commands cannot be attributed to a user. Pass the log of each HSM as a separate file.',

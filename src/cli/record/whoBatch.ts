@@ -5,6 +5,7 @@ import type { Who } from '../../audit/record/who';
 import type { AuditLog } from '../../audit/table/auditLog';
 import type { StrayText, FileBatch } from '../input/eventBatch';
 import type { LogFile } from '../input/logFile';
+import type { Io } from '../io';
 import { WhoLogs } from './whoLogs';
 
 /** Adds the sender of each command to a batch. */
@@ -66,10 +67,15 @@ export class WhoBatch implements FileBatch {
  * reveal who sent earlier ones, so a second pass knows more.
  * @param needsEvidence whether to include the login, and the original of a replicated event
  */
-export function whoFiles(files: readonly LogFile[], needsEvidence: boolean): readonly LogFile[] {
+export function whoFiles(
+  files: readonly LogFile[],
+  needsEvidence: boolean,
+  io: Pick<Io, 'status'>,
+): readonly LogFile[] {
   const logs = new WhoLogs(
     files.map(({ name }) => name),
     needsEvidence,
+    io,
   );
   return files.map((file, log) => ({
     ...file,

@@ -1,8 +1,10 @@
+import * as l10n from '@vscode/l10n';
 import { ClusterRecords, type ClusterLog } from '../../audit/record/clusterRecords';
 import { nobody, SenderLookup, type Who } from '../../audit/record/who';
-import { atOnce } from '../../audit/slices';
 import { EventTable } from '../../audit/table/eventTable';
 import type { FileBatch } from '../input/eventBatch';
+import type { Io } from '../io';
+import { watched } from '../progress';
 
 /** Attributes commands to users, based on the events added so far. */
 export class WhoLogs {
@@ -17,6 +19,7 @@ export class WhoLogs {
   constructor(
     names: readonly string[],
     private readonly needsEvidence: boolean,
+    private readonly io: Pick<Io, 'status'>,
   ) {
     this.logs = names.map((name) => new RecordedLog(name));
   }
@@ -39,7 +42,8 @@ export class WhoLogs {
 
   private ask(): SenderLookup {
     const logs = this.logs.map(({ log }) => log);
-    this.records = atOnce(ClusterRecords.inSteps(logs, this.records));
+    const steps = ClusterRecords.inSteps(logs, this.records);
+    this.records = watched(steps, l10n.t('Finding who sent each command'), this.io);
     return new SenderLookup(this.records, logs, (log, row) => this.logs[log]?.streamOf(row));
   }
 }

@@ -8,7 +8,7 @@ import type { SearchedLog } from '../../audit/search/termPredicates';
 import { tallyOf } from '../../audit/table/pieceTally';
 import { printable } from '../../audit/text/printable';
 import { isoTime } from '../../audit/time/moments';
-import { formatUtcRange } from '../../sources/fetch/fetchMessages';
+import { formatIsoRange } from '../../sources/fetch/fetchMessages';
 import { allTime } from '../../sources/timeRange';
 import { ClientBatch } from '../client/clientBatch';
 import { type CommandArgs, stringValue } from '../command';
@@ -31,7 +31,7 @@ export class SearchedFiles {
   private constructor(
     private readonly search: Search,
     files: readonly LogFile[],
-    private readonly io: Pick<Io, 'complain'>,
+    private readonly io: Pick<Io, 'complain' | 'status'>,
     private readonly names: SearchedNames,
     private readonly showsWho: boolean,
   ) {
@@ -52,7 +52,7 @@ export class SearchedFiles {
   static async of(
     words: CommandArgs,
     named: readonly LogFile[],
-    io: Pick<Io, 'complain'>,
+    io: Pick<Io, 'complain' | 'status'>,
     showsWho = false,
   ): Promise<SearchedFiles | undefined> {
     const text = stringValue(words, 'where');
@@ -62,7 +62,7 @@ export class SearchedFiles {
     const isRelative = hasRelativeTimes(text, search, now);
     const names = new SearchedNames(search);
     const asksWho = showsWho || asksForNames(search);
-    const files = asksWho ? whoFiles(named, showsWho) : named;
+    const files = asksWho ? whoFiles(named, showsWho, io) : named;
     // Later events can reveal who sent earlier ones, and relative times count back from the last
     // event.
     const clock =
@@ -139,7 +139,7 @@ function searchedLog(batch: FileBatch, asksWho: boolean): SearchedLog {
 }
 
 function formatSearchRange({ time: { from, to } }: Search): string {
-  return formatUtcRange({
+  return formatIsoRange({
     from: Math.max(allTime.from, Math.floor(from / 1000)),
     to: Math.min(allTime.to, Math.ceil(to / 1000)),
   });

@@ -17,7 +17,7 @@ export function unreadMessages(unread: readonly Unread[]): readonly string[] {
   }
   return [...byStream].map(([{ name }, parts]) => {
     const reason = parts[0]?.reason?.message ?? l10n.t('It was cancelled.');
-    const times = parts.slice(0, maxNamed).map(({ range }) => formatUtcRange(range));
+    const times = parts.slice(0, maxNamed).map(({ range }) => formatIsoRange(range));
     const rest = parts.length - maxNamed;
     const all = rest > 0 ? [...times, l10n.t('{0} more parts', rest)] : times;
     return printable(
@@ -28,9 +28,12 @@ export function unreadMessages(unread: readonly Unread[]): readonly string[] {
 }
 
 /** Formats a range in UTC. */
-export function formatUtcRange({ from, to }: TimeRange): string {
-  const start = from === 0 ? l10n.t('the start') : new Date(from).toISOString();
-  const end = to === endOfTime ? l10n.t('the end') : new Date(to).toISOString();
+export function formatIsoRange(
+  { from, to }: TimeRange,
+  clock = (ms: number): string => new Date(ms).toISOString(),
+): string {
+  const start = from === 0 ? l10n.t('the start') : clock(from);
+  const end = to === endOfTime ? l10n.t('the end') : clock(to);
   return l10n.t('{0} to {1}', start, end);
 }
 

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../audit/text/printable';
-import { formatUtcRange } from '../fetch/fetchMessages';
+import { formatIsoRange } from '../fetch/fetchMessages';
 import type { TimeRange } from '../timeRange';
 import type { QueryResult } from './queryResultStore';
 import { scannedMessage } from './queryCost';
@@ -61,7 +61,7 @@ function* notesOf({ title, query, table }: QueryResult, locale: string): Generat
   const count = (number: number): string => number.toLocaleString(locale);
   // Separate lines keep the range visible in a narrow window.
   yield l10n.t('{0}, of {1}', title, printable(query.logGroups.join(', '), 500));
-  yield formatUtcRange(asked(query.range));
+  yield formatIsoRange(asked(query.range));
   const found = rows.length === 1 ? l10n.t('1 row.') : l10n.t('{0} rows.', count(rows.length));
   yield statistics === undefined
     ? found
@@ -76,7 +76,7 @@ function* notesOf({ title, query, table }: QueryResult, locale: string): Generat
     yield l10n.t('Nothing matches. Widen the time range or the filter and run the query again.');
   }
   for (const { range, reason } of unread.slice(0, maxNamed)) {
-    yield l10n.t('Not fully read: {0}. {1}', formatUtcRange(range), reason);
+    yield l10n.t('Not fully read: {0}. {1}', formatIsoRange(range), reason);
   }
   const more = unread.length - maxNamed;
   if (more > 0) yield l10n.t('{0} more parts were not fully read.', count(more));

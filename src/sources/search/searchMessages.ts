@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../audit/text/printable';
-import { formatUtcRange } from '../fetch/fetchMessages';
+import { formatIsoRange } from '../fetch/fetchMessages';
 import { maxFound, type SearchResult } from './logSearch';
 
 /** Missing ranges to list. */
@@ -16,7 +16,7 @@ export function incompleteSearchMessage({
   readonly events: { readonly length: number };
 }): string | undefined {
   if (unread.length === 0) return undefined;
-  const times = unread.slice(0, maxNamed).map(formatUtcRange);
+  const times = unread.slice(0, maxNamed).map((range) => formatIsoRange(range));
   const rest = unread.length - maxNamed;
   if (rest > 0) times.push(l10n.t('{0} more parts', rest));
   const missing = times.join(', ');

@@ -1,5 +1,8 @@
 import assert from 'node:assert/strict';
-import { formatEventProgress, Progress } from '../../../src/cli/progress';
+import { PassThrough } from 'node:stream';
+import { mock } from 'node:test';
+import { processIo } from '../../../src/cli/processIo';
+import { formatEventProgress, Progress, watched } from '../../../src/cli/progress';
 
 describe('the progress of long work', () => {
   function tellings(...steps: readonly (readonly [ms: number, amount: number, part?: number])[]) {
@@ -14,8 +17,8 @@ describe('the progress of long work', () => {
     return lines;
   }
 
-  it('says nothing within two seconds, then how much, how fast and how long still', () => {
-    assert.deepEqual(tellings([100, 10, 0.1], [1900, 4000, 0.4], [4000, 5000, 0.25]), [
+  it('says how much, how fast and how long still', () => {
+    assert.deepEqual(tellings([100, 10, 0.1], [4000, 5000, 0.25]), [
       '5,000 events (25 %), 1,250 events/s, 12 s left',
     ]);
   });
@@ -26,6 +29,38 @@ describe('the progress of long work', () => {
       '1,000 events, 250 events/s',
       '1,000 events, 200 events/s',
     ]);
+  });
+
+  it('appears after two seconds, even if no answer has come', async () => {
+    const stderr = Object.assign(new PassThrough({ encoding: 'utf8' }), { isTTY: true });
+    const streams = { stdin: {}, stdout: {}, stderr } as unknown as NodeJS.Process;
+    mock.timers.enable({ apis: ['Date', 'setInterval'] });
+    try {
+      const io = processIo(streams, { take: () => () => undefined });
+      await new Progress(io, Date, formatEventProgress).during(() => {
+        mock.timers.tick(1900);
+        assert.equal(stderr.read(), null);
+        mock.timers.tick(500);
+        assert.match(String(stderr.read()), /0 events, 0 events\/s$/);
+        return Promise.resolve();
+      });
+      mock.timers.tick(5000);
+      assert.equal(stderr.read(), null);
+    } finally {
+      mock.timers.reset();
+    }
+  });
+
+  it('names a computation while it runs', () => {
+    let now = 0;
+    function* steps(): Generator<number, string, undefined> {
+      for (now of [100, 1000, 1100, 3000]) yield now;
+      return 'done';
+    }
+    const lines: string[] = [];
+    const io = { status: (line: string) => void lines.push(line) };
+    assert.equal(watched(steps(), 'Replaying', io, { now: () => now }), 'done');
+    assert.deepEqual(lines, ['Replaying, 1 s', 'Replaying, 3 s', '']);
   });
 
   it('is not told more often than a person can read', () => {

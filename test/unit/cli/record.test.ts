@@ -265,3 +265,17 @@ describe('the formats of the record', () => {
     });
   }
 });
+
+describe('the logs of more than 1,000 HSMs', () => {
+  it('are refused as one cluster, but decoded', async () => {
+    const message =
+      'Time: 03/12/26 03:12:07.140812, usecs:1773285127140812\nOpcode : CN_LOGIN (0xd)';
+    const events = Array.from({ length: 1001 }, (_, at) => ({ logStreamName: `h${at}`, message }));
+    const files = { all: JSON.stringify(events), fewer: JSON.stringify(events.slice(1)) };
+    const { code, complaints, output } = await runCommand(['state', 'all'], files);
+    assert.deepEqual([code, output], [2, '']);
+    assert.match(complaints, /more than 1000 HSMs.*--stream/);
+    assert.match((await runCommand(['state', 'fewer'], files)).output, /HSMs \(1000\)/);
+    assert.equal((await runCommand(['decode', 'all'], files)).code, 0);
+  });
+});

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import type { Finding } from '../../../../src/audit/findings/finding';
-import { findingsInSteps, findingsOf } from '../../../../src/audit/findings/findings';
+import { findingsInSteps } from '../../../../src/audit/findings/findings';
 import { readRules } from '../../../../src/audit/findings/readRules';
 import { bundledRules } from '../../../../src/audit/findings/rule';
 import { ClusterRecord } from '../../../../src/audit/record/clusterRecord';
@@ -22,7 +22,7 @@ function found(
   from?: number,
   to?: number,
 ): readonly Finding[] {
-  return findingsOf(new ClusterRecord(recordLogs(events)), rules, from, to);
+  return atOnce(findingsInSteps(new ClusterRecord(recordLogs(events)), rules, from, to));
 }
 
 const idsOf = (findings: readonly Finding[]): readonly string[] =>
@@ -335,7 +335,7 @@ describe('findings', () => {
 
   it('rest on events, the one that shows them last', () => {
     const record = new ClusterRecord(recordLogs(story.events));
-    const login = findingsOf(record, bundled).find(
+    const login = atOnce(findingsInSteps(record, bundled)).find(
       ({ rule }) => rule.id === 'login-after-failures',
     );
     const events = (login?.events ?? []).map((event) => {
@@ -357,7 +357,7 @@ describe('findings', () => {
         }
       ]
     }`);
-    const own = findingsOf(new ClusterRecord(recordLogs(story.events)), rules).filter(
+    const own = atOnce(findingsInSteps(new ClusterRecord(recordLogs(story.events)), rules)).filter(
       ({ rule }) => rule.id === 'shared-account',
     );
     const reasons = own.map(({ exception, sentence, time }) => {
