@@ -37,6 +37,7 @@ import { profiles } from './sources/cloudwatch/profiles';
 import { RequestRates } from './sources/cloudwatch/calls/requestRates';
 import { storageKey } from './sources/connections/connection';
 import { Connections } from './sources/connections/connections';
+import { openSavedText } from './sources/files/savedText';
 import { LazySource } from './sources/lazySource';
 import type { StreamName } from './sources/logSource';
 
@@ -66,7 +67,7 @@ export interface WorkbenchHost {
 export class Workbench implements vscode.Disposable {
   readonly locale: Locale;
   private readonly edits = new FirstEdits(vscode.workspace.onDidChangeTextDocument);
-  readonly audit = new AuditDocuments(hostSlicing, this.edits);
+  readonly audit = new AuditDocuments(openSavedText, hostSlicing, this.edits);
   readonly streams: StreamDocuments;
   readonly logs: SourceLogs;
   readonly decoded: DecodedDocuments;

@@ -3,6 +3,7 @@ import type { AuditLog } from '../../audit/table/auditLog';
 import { hostSlicing, type Slicing } from '../../audit/slices';
 import { DocumentReading } from './documentReading';
 import { DocumentRecord, type FirstEdits } from './documentRecord';
+import type { OpenSaved } from './savedBytes';
 
 /** After this many restarts caused by edits, a document is read synchronously. */
 const maxEdits = 3;
@@ -17,10 +18,12 @@ export class AuditDocuments {
   private readonly records = new WeakMap<vscode.TextDocument, DocumentRecord>();
 
   /**
+   * @param openSaved opens the file of an unmodified document
    * @param slicing how reading shares the thread
    * @param edits where documents were edited; by default, assumes anywhere
    */
   constructor(
+    private readonly openSaved: OpenSaved = () => undefined,
     private readonly slicing: Slicing = hostSlicing,
     private readonly edits: Pick<FirstEdits, 'since'> = { since: () => 0 },
   ) {}
@@ -67,7 +70,7 @@ export class AuditDocuments {
   private reading(document: vscode.TextDocument): DocumentReading {
     const known = this.readings.get(document);
     if (known?.isCurrent === true) return known;
-    const reading = new DocumentReading(document);
+    const reading = new DocumentReading(document, this.openSaved);
     this.readings.set(document, reading);
     return reading;
   }

@@ -1,11 +1,14 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import { AuditLog } from '../../../src/audit/table/auditLog';
+import { indexBytes } from '../../../src/audit/table/indexLog';
 import { AuditDocuments } from '../../../src/editor/reading/auditDocuments';
 import { ChunkedText } from '../../../src/editor/reading/documentText';
+import { isTextOf, savedBytes } from '../../../src/editor/reading/savedBytes';
+import { openSavedText } from '../../../src/sources/files/savedText';
 import { tableRows } from '../../fixtures/tableRows';
 import { auditLog, auditText, someTime } from '../auditTexts';
-import { opened } from '../openDocuments';
+import { file, opened } from '../openDocuments';
 
 /**
  * Long enough to be read in chunks. It stays open for a while, so it uses the same user as other
@@ -25,22 +28,32 @@ function lineEndAt(at: number, other: string): string {
 const windowsText = text.replaceAll('\n', '\r\n');
 const lastLineEnd = text.lastIndexOf('\n', text.length - 2);
 
-/** Variants of a large file. */
-const files: readonly (readonly [what: string, content: string])[] = [
-  ['lines that end with \\n', text],
-  ['lines that end with \\r\\n', windowsText],
-  ['one line that ends with \\r\\n', lineEndAt(lastLineEnd, '\r\n')],
-  ['one line that ends with \\r', lineEndAt(lastLineEnd, '\r')],
-  ['one line that ends with \\n among those with \\r\\n', `${windowsText}\n`],
-  ['an umlaut', text.replace('SUCCESS', 'SÜCCESS')],
-  ['a byte order mark', `\ufeff${text}`],
+/** Variants of a large file, and whether the bytes match the document's text. */
+const files: readonly (readonly [what: string, content: string, isText: boolean])[] = [
+  ['lines that end with \\n', text, true],
+  ['lines that end with \\r\\n', windowsText, true],
+  ['one line that ends with \\r\\n', lineEndAt(lastLineEnd, '\r\n'), false],
+  ['one line that ends with \\r', lineEndAt(lastLineEnd, '\r'), false],
+  ['one line that ends with \\n among those with \\r\\n', `${windowsText}\n`, false],
+  ['an umlaut', text.replace('SUCCESS', 'SÜCCESS'), false],
+  ['a byte order mark', `\ufeff${text}`, false],
 ];
 
+/** Whether a document is indexed from a file, by default its own. */
+function isReadFrom(document: vscode.TextDocument, file = document.uri): boolean {
+  const saved = savedBytes(document, (_, mayReturn) => openSavedText(file.fsPath, mayReturn));
+  if (saved === undefined) return false;
+  const isText = isTextOf(document, saved, indexBytes(saved, saved.size));
+  saved.close();
+  return isText;
+}
+
 describe('a large audit document', () => {
-  for (const [index, [what, content]] of files.entries()) {
+  for (const [index, [what, content, isText]] of files.entries()) {
     it(`has the events of its text, from a file with ${what}`, async () => {
       const document = await opened(`large/${index}.hsmaudit`, content);
-      const log = await new AuditDocuments().read(document);
+      assert.equal(isReadFrom(document), isText);
+      const log = await new AuditDocuments(openSavedText).read(document);
       assert.ok(log?.content instanceof ChunkedText);
       const expected = AuditLog.of(document.getText());
       assert.deepEqual(tableRows(log.table), tableRows(expected.table));
@@ -52,9 +65,26 @@ describe('a large audit document', () => {
     });
   }
 
+  it('is not read from a file that was written on or changed since', async () => {
+    const document = await opened('large/written.hsmaudit', text);
+    const written = await file('large/more.hsmaudit', `${text}\n`);
+    const changed = await file('large/changed.hsmaudit', text.replace('\n', ''));
+    assert.deepEqual(
+      [document.uri, written, changed].map((uri) => isReadFrom(document, uri)),
+      [true, false, false],
+    );
+    for (const text of ['x', '']) {
+      const edit = new vscode.WorkspaceEdit();
+      edit.replace(document.uri, new vscode.Range(0, 0, 0, text === '' ? 1 : 0), text);
+      assert.ok(await vscode.workspace.applyEdit(edit));
+    }
+    assert.equal(document.getText(), text);
+    assert.equal(isReadFrom(document), false);
+  });
+
   it('keeps the text of a log that was asked for at once, also after an edit', async () => {
     const document = await opened('large/edited.hsmaudit', text);
-    const documents = new AuditDocuments();
+    const documents = new AuditDocuments(openSavedText);
     const log = documents.log(document);
     const edit = new vscode.WorkspaceEdit();
     edit.delete(document.uri, new vscode.Range(0, 0, 100, 0));
@@ -67,7 +97,7 @@ describe('a large audit document', () => {
 
   it('never takes the text of an edited document for the one before', async () => {
     const document = await opened('large/stale.hsmaudit', text);
-    const parted = new ChunkedText(document);
+    const parted = new ChunkedText(document, text.length);
     const first = parted.slice(0, 10);
     const edit = new vscode.WorkspaceEdit();
     edit.insert(document.uri, new vscode.Position(0, 0), 'x');

@@ -44,7 +44,7 @@ function documentsOf(
       return Promise.resolve();
     },
   };
-  return new AuditDocuments(slicing, { since });
+  return new AuditDocuments(undefined, slicing, { since });
 }
 
 /** Long enough for several steps. */

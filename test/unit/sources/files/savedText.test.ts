@@ -1,0 +1,64 @@
+import assert from 'node:assert/strict';
+import { truncateSync, writeFileSync } from 'node:fs';
+import * as path from 'node:path';
+import { openSavedText } from '../../../../src/sources/files/savedText';
+import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
+
+describe('a file that is read in place of a text', () => {
+  let folder: TemporaryFolder;
+
+  before(async () => {
+    folder = await temporaryFolder('cloudhsm-saved');
+  });
+
+  after(() => folder.remove());
+
+  function written(content: string): string {
+    const file = path.join(folder.path, 'log.txt');
+    writeFileSync(file, content);
+    return file;
+  }
+
+  it('gives its bytes from any place on', () => {
+    const saved = openSavedText(written('Time: 1\nTime: 2\n'), false);
+    const target = new Uint8Array(8);
+    assert.equal(saved?.size, 16);
+    assert.equal(saved.fill(target, 8), 8);
+    assert.equal(Buffer.from(target).toString(), 'Time: 2\n');
+    assert.equal(saved.text(0, 4).text, 'Time');
+    assert.ok(saved.isGood);
+    saved.close();
+  });
+
+  it('is not opened where there is none', () => {
+    assert.equal(openSavedText(path.join(folder.path, 'none'), false), undefined);
+  });
+
+  it('is another one where a byte is no character of the text', () => {
+    for (const [content, mayReturn, isGood] of [
+      ['a\rb\n', true, true],
+      ['a\rb\n', false, false],
+      ['\u00fc\n', true, false],
+    ] as const) {
+      const saved = openSavedText(written(content), mayReturn);
+      saved?.text(0, saved.size);
+      assert.equal(saved?.isGood, isGood);
+      saved.close();
+    }
+  });
+
+  it('is another one where it became shorter while it was read, or cannot be read', () => {
+    const file = written('Time: 1\n');
+    const saved = openSavedText(file, false);
+    truncateSync(file, 4);
+    const target = new Uint8Array(8).fill(1);
+    assert.equal(saved?.fill(target, 0), 8);
+    assert.equal(Buffer.from(target).toString(), 'Time\0\0\0\0');
+    assert.ok(!saved.isGood);
+    saved.close();
+    const noFile = openSavedText(folder.path, false);
+    noFile?.text(0, 4);
+    assert.notEqual(noFile?.isGood, true);
+    noFile?.close();
+  });
+});
