@@ -23,6 +23,7 @@ async function main(): Promise<void> {
   });
   const totalMs = performance.now() - start;
   const { table } = log;
+  raw.bytes.reopen(); // as the command line has it
   let fields = 0;
   const decode = (): void => {
     for (let step = 0; step < decoded; step++) {
