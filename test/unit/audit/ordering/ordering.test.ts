@@ -45,7 +45,10 @@ describe('ordering by time', () => {
           [[], ...lists].map((list) => new Cursor(list.toSorted(ascending))),
         );
         const merged = [];
-        for (; heap.least !== undefined; heap.settle()) merged.push(heap.least.left.shift());
+        while (heap.least !== undefined) {
+          merged.push(heap.least.left.shift());
+          heap.settle();
+        }
         assert.deepEqual(merged, lists.flat().sort(ascending));
       }),
     );
