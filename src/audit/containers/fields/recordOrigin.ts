@@ -91,11 +91,11 @@ export function withDefault(origin: Origin, outer: Omit<Origin, 'places'> | unde
   return { stream, cluster, places };
 }
 
-/** In CloudWatch's own members, any valid name is meant as it stands. A name cannot contain `:`, as an ARN does. */
+/** In CloudWatch's own members, a name is meant as it stands, unless it is an ARN, JSON or markup. */
 function isCloudWatchName(member: string, text: string): boolean {
   return (
     /^(?:logStreamName|@logStream)$/.test(member) &&
-    !/[:"\p{Cc}]|^(?:\[\]|\{\})$/u.test(text) &&
+    !/[:*<"\p{Cc}]|^(?:\[\]|\{\})$/u.test(text) &&
     !isNullPlaceholder(text)
   );
 }
