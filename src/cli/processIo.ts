@@ -25,7 +25,9 @@ export function processIo(
   let hasStatus = false;
   let isAsking = false;
   const status = (line: string): void => {
-    if (line === '' ? !hasStatus : isAsking || Date.now() < begun + quietMs) return;
+    // A prompt has the terminal, or a pager that has stopped reading.
+    const isTaken = isAsking || stdout.writableNeedDrain;
+    if (line === '' ? !hasStatus : isTaken || Date.now() < begun + quietMs) return;
     hasStatus = line !== '';
     stderr.write(`\r\u001b[K${line.slice(0, columnsOf(stderr) - 1)}`);
   };

@@ -31,9 +31,10 @@ describe('the progress of long work', () => {
     ]);
   });
 
-  it('appears after two seconds, even if no answer has come', async () => {
+  it('appears after two seconds, even if no answer has come, but not over a pager', async () => {
     const stderr = Object.assign(new PassThrough({ encoding: 'utf8' }), { isTTY: true });
-    const streams = { stdin: {}, stdout: {}, stderr } as unknown as NodeJS.Process;
+    const stdout = { writableNeedDrain: false };
+    const streams = { stdin: {}, stdout, stderr } as unknown as NodeJS.Process;
     mock.timers.enable({ apis: ['Date', 'setInterval'] });
     try {
       const io = processIo(streams, { take: () => () => undefined });
@@ -42,6 +43,10 @@ describe('the progress of long work', () => {
         assert.equal(stderr.read(), null);
         mock.timers.tick(500);
         assert.match(String(stderr.read()), /0 events, 0 events\/s$/);
+        stdout.writableNeedDrain = true;
+        mock.timers.tick(500);
+        assert.equal(stderr.read(), null);
+        stdout.writableNeedDrain = false;
         return Promise.resolve();
       });
       mock.timers.tick(5000);
