@@ -10,7 +10,8 @@ import {
 } from '../../documents/export/exportedEvents';
 import { hostSlicing, inSlices } from '../../audit/slices';
 import { baseName, bareName } from '../../documents/files/tabName';
-import { joinedBytes, writeFileAtomically } from '../../documents/files/atomicFiles';
+import { concatenated } from '../../audit/containers/records/byteText';
+import { writeFileAtomically } from '../../documents/files/atomicFiles';
 import type { ShownClients } from '../../explorerModel/client/clientSelection';
 import type { CommandFactory } from '../context';
 import { allChosenEvents, exportChoice } from './chosenEvents';
@@ -108,7 +109,7 @@ async function exported(
     }
   }
   await inSlices(steps(), hostSlicing, signal);
-  return joinedBytes(pieces);
+  return concatenated(pieces);
 }
 
 interface Format {

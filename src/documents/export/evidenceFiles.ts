@@ -5,7 +5,8 @@ import { baseName } from '../files/tabName';
 import { exportPieces, type EventList } from './exportedEvents';
 import { inSlices, type Slicing } from '../../audit/slices';
 import { completeness, recordOf, reportOn } from './evidenceRecord';
-import { joinedBytes, sha256 } from '../files/atomicFiles';
+import { concatenated } from '../../audit/containers/records/byteText';
+import { sha256 } from '../files/atomicFiles';
 import {
   checksumText,
   eventCounts,
@@ -106,7 +107,7 @@ export async function evidenceFiles(
       progress((before + done / Math.max(1, list.events.length)) / 2);
       yield;
     }
-    return joinedBytes(pieces);
+    return concatenated(pieces);
   }
   const decoded = await add(names.decoded, await inSlices(exported('ndjson'), slicing, signal));
   const table = await add(names.table, await inSlices(exported('csv'), slicing, signal));

@@ -1,15 +1,5 @@
 import * as vscode from 'vscode';
 
-export function joinedBytes(pieces: readonly Uint8Array[]): Uint8Array {
-  const bytes = new Uint8Array(pieces.reduce((sum, { length }) => sum + length, 0));
-  let at = 0;
-  for (const piece of pieces) {
-    bytes.set(piece, at);
-    at += piece.length;
-  }
-  return bytes;
-}
-
 /**
  * Writes a file atomically, through a temporary name. Overwrites, since the save dialog has already
  * confirmed that.
