@@ -2,7 +2,7 @@ import * as path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { stat } from 'node:fs/promises';
 import * as l10n from '@vscode/l10n';
-import { IndexedRecords } from '../audit/containers/indexedRecords';
+import { containerLog } from '../audit/containers/containerLog';
 import { readingNotes } from '../audit/containers/notes/readingNotes';
 import type { NamedLog } from '../audit/decoded/decodedView';
 import { unclearParts } from '../audit/decoded/unclearParts';
@@ -197,7 +197,7 @@ async function readFile(
     }
   } else {
     for await (const events of opened.batches(eventsPerLog)) {
-      if (events.length > 0) add(recordLog(new IndexedRecords(events)), 0);
+      if (events.length > 0) add(containerLog(events), 0);
     }
   }
   return readingNotes(opened.reading);
@@ -222,16 +222,4 @@ async function otherText(
   return places === 1
     ? [sentence]
     : [sentence, l10n.t('More text is not an audit event, in {0} places.', places - 1)];
-}
-
-/** Builds a log from events extracted from a container. */
-function recordLog(records: IndexedRecords): LogPart {
-  return {
-    log: records.texts.log,
-    streamOf: (row) => records.namesOf(row)?.stream,
-    placeOf: (row) => {
-      const { record, source } = records.placeOf(row);
-      return { ...records.namesOf(row), record, line: source?.line };
-    },
-  };
 }

@@ -4,7 +4,7 @@ import type { ClusterLog } from '../audit/record/clusterRecords';
 import type { AuditLog } from '../audit/table/auditLog';
 
 /** A log of one or more HSMs. An explorer's logs may overlap and come in any order. */
-export interface ExploredLog extends ClusterLog {
+export interface ExploredLog extends Omit<ClusterLog, 'streamOf'> {
   /** Provides event text on demand. */
   readonly log: AuditLog;
 }

@@ -17,6 +17,7 @@ import { prefixedJson } from './lines/prefixedJson';
 import { ByteText, joined } from './records/byteText';
 import { refusedFiles, awsCliOutput } from './refusedFiles';
 import { LineFeeds, withLineFeeds } from './text/bareReturns';
+import { withSpaces } from '../text/blanks';
 import { countLineEnds } from '../text/linePlaces';
 import { certificateText, prefixedText, rawText } from './text/textContainers';
 
@@ -59,6 +60,12 @@ export function detectContainer(head: string, hasMore = false): Container | unde
   const isTooEarly =
     hasMore && (isDamaged || isShort || (mayBeText && mayGetColumns(text, looked.isJson)));
   return isTooEarly ? undefined : found;
+}
+
+/** The container of a text whose events cannot be read in place, such as JSON or CSV. */
+export function wrappingContainer(text: string): Container | undefined {
+  const container = detectContainer(withSpaces(text.slice(0, headLength)));
+  return container?.isText === false ? container : undefined;
 }
 
 /** The fallback container: events may still appear anywhere in the text. */

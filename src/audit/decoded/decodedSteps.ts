@@ -240,9 +240,12 @@ function sameEntries(
   const rows = logs.map(({ log }, index) => unchangedRows(old.logs[index]?.log ?? log, log));
   const isSame = (oldEntry: number, entry: number, shift: (log: number) => number): boolean => {
     const log = order.logs[entry] ?? 0;
+    const [oldRow, row] = [old.order.rows[oldEntry] ?? 0, order.rows[entry] ?? 0];
     return (
       old.order.logs[oldEntry] === log &&
-      (old.order.rows[oldEntry] ?? 0) + shift(log) === order.rows[entry] &&
+      oldRow + shift(log) === row &&
+      // A container names the stream outside the event's text.
+      streamOfRow(old.logs[log], oldRow) === streamOfRow(logs[log], row) &&
       old.copies.get(oldEntry) === copies.get(entry)
     );
   };

@@ -1,4 +1,4 @@
-import type { EventPlace } from '../containers/unwrappedLog';
+import type { EventPlace } from '../containers/containerLog';
 import { OutcomeCode } from '../event/outcome';
 import type { ClusterRecords } from '../record/clusterRecords';
 import type { AuditLog } from '../table/auditLog';
@@ -11,8 +11,6 @@ export interface NamedLog {
   readonly name: string | undefined;
   /** Display name if the HSM is unknown. */
   readonly fileName?: string | undefined;
-  /** The log stream from an event's container record, if the table lacks it. */
-  readonly streamOf?: (row: number) => string | undefined;
   /** Whether the text is read from disk on demand. It may be too long for one string. */
   readonly isOnDisk?: boolean;
   /** Whether it holds disjoint time ranges of a stream, so its line numbers match no document. */

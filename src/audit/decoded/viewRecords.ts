@@ -9,7 +9,7 @@ export function shownName(log: NamedLog | undefined): string | undefined {
 
 /** An event's log stream, if known. */
 export function streamOfRow(log: NamedLog | undefined, row: number): string | undefined {
-  return log?.log.table.stream(row) ?? log?.streamOf?.(row) ?? log?.name;
+  return log?.log.table.stream(row) ?? log?.name;
 }
 
 /**
@@ -33,6 +33,5 @@ export function* whoActed(
 
 /** Adapts a log as input for a record. */
 export function clusterLog(log: NamedLog, number: number): ClusterLog {
-  const { cluster, streamOf } = log;
-  return { table: log.log.table, name: shownName(log) ?? `#${number}`, cluster, streamOf };
+  return { table: log.log.table, name: shownName(log) ?? `#${number}`, cluster: log.cluster };
 }

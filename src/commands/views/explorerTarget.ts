@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { isWrappedLog } from '../../audit/containers/unwrappedLog';
+import { wrappingContainer } from '../../audit/containers/containers';
 import { searchOfFilter, searchOfTime } from '../../audit/search/searchText';
 import { allOf } from '../../audit/search/search';
 import { termOf } from '../../audit/search/searchTerms';
@@ -118,7 +118,7 @@ export function activeText(): vscode.Uri | undefined {
   if (document === undefined) return activeFile();
   const isLog = [auditLanguage, decodedLanguage, clientLanguage].includes(document.languageId);
   // JSON or CSV that wraps events keeps its own language.
-  return isLog || isWrappedLog(document.getText()) ? document.uri : undefined;
+  return isLog || wrappingContainer(document.getText()) !== undefined ? document.uri : undefined;
 }
 
 /** Extensions of files that may hold a log. Keep in sync with package.json. */

@@ -1,8 +1,7 @@
 import * as vscode from 'vscode';
 import { AuditLog } from '../../audit/table/auditLog';
-import { readingNotes } from '../../audit/containers/notes/readingNotes';
+import { unwrappedText, type UnwrappedText } from '../../audit/containers/containerLog';
 import { clusterInPath } from '../../audit/containers/streamNames';
-import { unwrappedLog, type UnwrappedLog } from '../../audit/containers/unwrappedLog';
 import type { NamedLog } from '../../audit/decoded/decodedView';
 import { hsmIdIn } from '../../audit/event/hsmId';
 import { hostSlicing, inSlices } from '../../audit/slices';
@@ -33,7 +32,7 @@ export class SourceLogs {
     { readonly text: string; readonly log: Promise<AuditLog> }
   >();
   /** The cache of `unwrapped`. */
-  private readonly containers = new WeakMap<AuditLog, UnwrappedLog | undefined>();
+  private readonly containers = new WeakMap<AuditLog, UnwrappedText | undefined>();
 
   /**
    * @param readOpen returns an open document's log, or undefined if it closes meanwhile
@@ -58,14 +57,13 @@ export class SourceLogs {
     const unwrapped = this.unwrapped(log);
     if (unwrapped === undefined)
       return { source, log, name, cluster, missing: await this.missingOf(source) };
-    const { log: events, reading, offsetOf: rawOffset, placeOf } = unwrapped;
-    return { source, log: events, name, cluster, rawOffset, placeOf, notes: readingNotes(reading) };
+    return { source, name, cluster, ...unwrapped };
   }
 
   /** Extracts the events from JSON or CSV; undefined for a plain log. */
-  private unwrapped(log: AuditLog): UnwrappedLog | undefined {
+  private unwrapped(log: AuditLog): UnwrappedText | undefined {
     if (!this.containers.has(log)) {
-      this.containers.set(log, unwrappedLog(log.text, { gunzip: recordGunzip }));
+      this.containers.set(log, unwrappedText(log.text, { gunzip: recordGunzip }));
     }
     return this.containers.get(log);
   }

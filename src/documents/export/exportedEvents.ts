@@ -1,7 +1,7 @@
 import type { EventOrigin } from '../../audit/export/exportedEvent';
 import { csvHeader, csvLine, csvByteOrderMark } from '../../audit/export/csv';
 import { ndjsonLine } from '../../audit/export/ndjson';
-import type { EventPlace } from '../../audit/containers/unwrappedLog';
+import type { EventPlace } from '../../audit/containers/containerLog';
 import type { NamedLog, ShownEvent } from '../../audit/decoded/decodedView';
 import { whoActed, streamOfRow } from '../../audit/decoded/viewRecords';
 import type { SenderLookup } from '../../audit/record/who';
@@ -74,7 +74,7 @@ function exportedText(
   });
   switch (format) {
     case 'raw':
-      return storedText(log, list.logs[event.log]?.placeOf?.(event.row).start, event.row);
+      return storedText(log, event.row);
     case 'ndjson':
     case 'ndjson-who':
       return `${ndjsonLine(log.eventAlone(event.row), log.eventText(event.row), origin())}\n`;
@@ -91,9 +91,9 @@ function clientText({ client, row, file }: ExportedClientRow, format: ExportForm
 }
 
 /** The stored event plus a blank line, using the log's line endings. */
-function storedText({ table, content }: AuditLog, start: number | undefined, row: number): string {
+function storedText({ table, content }: AuditLog, row: number): string {
   const end = table.end(row);
-  const own = content.slice(start ?? table.start(row), end);
+  const own = content.slice(table.start(row), end);
   const isWindows = own.includes('\r\n') || content.slice(end, end + 2) === '\r\n';
   return `${own}${isWindows ? '\r\n\r\n' : '\n\n'}`;
 }

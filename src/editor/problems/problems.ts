@@ -7,8 +7,7 @@ import {
   otherTextSteps,
   type OtherText,
 } from '../../audit/table/otherText';
-import { headLength } from '../../audit/containers/containers';
-import { isWrappedLog } from '../../audit/containers/unwrappedLog';
+import { headLength, wrappingContainer } from '../../audit/containers/containers';
 import { checkSteps } from '../../audit/check/checkLog';
 import { checkByCode, type Severity } from '../../audit/check/checks';
 import { unclearParts } from '../../audit/decoded/unclearParts';
@@ -288,7 +287,10 @@ function moreRemark(log: AuditLog, left: number): vscode.Diagnostic {
  */
 function isContainer({ content, length, table }: AuditLog): boolean {
   const first = length === 0 ? content.length : table.start(0);
-  return firstWord(content, 0, first) < first && isWrappedLog(content.slice(0, headLength));
+  return (
+    firstWord(content, 0, first) < first &&
+    wrappingContainer(content.slice(0, headLength)) !== undefined
+  );
 }
 
 function containerRemark(log: AuditLog, severity: vscode.DiagnosticSeverity): vscode.Diagnostic {

@@ -48,33 +48,24 @@ export class EventKinds {
   /** By kind and actor: the variants that `explained` has derived. */
   private readonly withWho: (Map<string | undefined, number[]> | undefined)[] = [];
   private lastSource = 0;
-  private readonly sources = new Map<Vocabulary, Map<string, number>>();
+  private readonly sources = new Map<Vocabulary, Map<number, number>>();
 
-  /**
-   * An even id for a log, vocabulary and stream. The next odd number is for events without a time.
-   */
-  private source(log: number, vocabulary: Vocabulary, stream: string | undefined): number {
-    const ofVocabulary = this.sources.get(vocabulary) ?? new Map<string, number>();
+  /** An even id for a log and vocabulary. The next odd number is for events without a time. */
+  private source(log: number, vocabulary: Vocabulary): number {
+    const ofVocabulary = this.sources.get(vocabulary) ?? new Map<number, number>();
     this.sources.set(vocabulary, ofVocabulary);
-    const key = `${log} ${stream ?? ''}`;
-    let source = ofVocabulary.get(key);
-    if (source === undefined) ofVocabulary.set(key, (source = this.lastSource += 2));
+    let source = ofVocabulary.get(log);
+    if (source === undefined) ofVocabulary.set(log, (source = this.lastSource += 2));
     return source;
   }
 
   /** Writes the kinds of a piece's rows [from, to) to `column`, starting at `start`. */
   read(part: LogPiece, from: number, to: number, column: Uint32Array, start: number): void {
-    const { log, piece, first, explored } = part;
+    const { log, piece } = part;
     const { vocabulary, shapes, reboots, times, extras, extrasAt } = piece;
     const { combinations, kindOfCombination } = this;
-    const { streamOf } = explored;
-    let stream: string | undefined;
-    let source = this.source(log, vocabulary, stream);
+    const source = this.source(log, vocabulary);
     for (let at = from, place = start; at < to; at++, place++) {
-      if (streamOf !== undefined) {
-        const own = streamOf(first + at);
-        if (own !== stream) source = this.source(log, vocabulary, (stream = own));
-      }
       const shape = shapes[at] ?? 0;
       const { user, target } = vocabulary.shape(shape);
       const extra = extrasAt[at] ?? 0;

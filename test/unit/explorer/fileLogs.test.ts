@@ -64,11 +64,11 @@ describe('files in the explorer', () => {
 
   it('say which HSM wrote an event: by its record, or by the name of the file', async () => {
     const form = recordForms.find(({ says }) => says.stream)!;
-    const [{ log, streamOf }] = (await read(write('events.json', form.write(events)))).logs as [
+    const [{ log }] = (await read(write('events.json', form.write(events)))).logs as [
       ReadLogs['logs'][number],
     ];
     assert.deepEqual(
-      events.map((_, row) => log.table.stream(row) ?? streamOf?.(row)),
+      events.map((_, row) => log.table.stream(row)),
       events.map(({ stream }) => stream),
     );
     const [named] = (await read(write('hsm-a4tzqk7wnme.log', raw))).logs;

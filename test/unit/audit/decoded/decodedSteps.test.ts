@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
+import { unwrappedText } from '../../../../src/audit/containers/containerLog';
 import { AuditLog } from '../../../../src/audit/table/auditLog';
 import {
   chosenColumns,
@@ -10,6 +11,7 @@ import { decodedSteps, type ViewRequest } from '../../../../src/audit/decoded/de
 import type { DecodedView } from '../../../../src/audit/decoded/decodedView';
 import type { EventFilter } from '../../../../src/audit/search/eventFilter';
 import { auditLogs } from '../../../fixtures/auditLogs';
+import { sampleEvents } from '../../../fixtures/containers/storedEvents';
 import { searchedBy } from '../../../fixtures/filters';
 
 function view(
@@ -238,5 +240,20 @@ describe('the columns of a decoded view', () => {
       'meaning',
     ]);
     assert.deepEqual(mergedColumns(['opcode']), ['opcode', 'hsm', 'copies']);
+  });
+
+  it('shows the new stream of an event whose record was edited', () => {
+    const request = (logStreamName: string): Partial<ViewRequest> => {
+      const events = sampleEvents(1, 3).map(({ message }) => ({
+        logStreamName,
+        timestamp: 1,
+        message,
+      }));
+      const { log } = unwrappedText(JSON.stringify({ events }))!;
+      return { logs: [{ log, name: undefined }], columns: ['time', 'hsm'] };
+    };
+    const before = view([], request('hsm-aaaaaaaaaaa'));
+    const { text } = view([], request('hsm-bbbbbbbbbbb'), before);
+    assert.equal(text, before.text.replaceAll('hsm-aaaaaaaaaaa', 'hsm-bbbbbbbbbbb'));
   });
 });

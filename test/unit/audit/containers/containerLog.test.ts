@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { gunzipSync } from 'node:zlib';
-import { readingNotes } from '../../../../src/audit/containers/notes/readingNotes';
-import { unwrappedLog } from '../../../../src/audit/containers/unwrappedLog';
+import { unwrappedText } from '../../../../src/audit/containers/containerLog';
 import { recordForms } from '../../../fixtures/containers/recordForms';
 import { sampleEvents } from '../../../fixtures/containers/storedEvents';
 import { textForms } from '../../../fixtures/containers/textForms';
@@ -13,17 +12,14 @@ describe('a log taken out of its container', () => {
   for (const { title, container, says, write, reread } of recordForms) {
     it(`${title}: has a row an event, with its stream and the way back`, () => {
       const text = write(events) as string;
-      const unwrapped = unwrappedLog(text, { gunzip });
+      const unwrapped = unwrappedText(text, { gunzip });
       assert.ok(unwrapped);
-      const { log, offsetOf, placeOf } = unwrapped;
+      const { log, rawOffset, placeOf } = unwrapped;
       assert.equal(log.length, events.length);
       events.forEach(({ message, stream }, row) => {
-        const { offset, length } = log.event(row).span;
-        assert.ok(log.text.slice(offset, offset + length).endsWith(message));
+        assert.equal(log.eventText(row), message);
         assert.equal(log.table.stream(row), says.stream ? stream : undefined);
-        // The prefix is excluded.
-        assert.equal(log.text.slice(placeOf(row).start, offset + length), message);
-        const start = offsetOf(row);
+        const start = rawOffset(row);
         assert.equal(placeOf(row).line === undefined, start === undefined);
         if (reread === undefined) {
           assert.equal(start, undefined);
@@ -40,6 +36,16 @@ describe('a log taken out of its container', () => {
     });
   }
 
+  it('keeps apart more streams than 16 bits can number', () => {
+    const message = events[0]?.message ?? '';
+    const streams = Array.from({ length: 50_000 }, (_, index) => `hsm-${index}`);
+    const records = streams.map((logStreamName) => ({ logStreamName, timestamp: 1, message }));
+    const { log } = unwrappedText(JSON.stringify({ events: records }))!;
+    assert.ok(streams.every((stream, row) => log.table.stream(row) === stream));
+    assert.ok(streams.every((_, row) => log.eventText(row) === message));
+    assert.equal(log.table.opcode(streams.length - 1), log.table.opcode(0));
+  });
+
   it('has the place of an event behind text that is not ASCII', () => {
     const message = events[0]?.message ?? '';
     const text = JSON.stringify([
@@ -49,11 +55,11 @@ describe('a log taken out of its container', () => {
       { timestamp: 4, message },
     ]);
     for (const content of [text, `\ufeff${text}`]) {
-      const unwrapped = unwrappedLog(content);
+      const unwrapped = unwrappedText(content);
       assert.ok(unwrapped);
       // Ask for the later row first: the order must not matter.
-      assert.equal(unwrapped.offsetOf(1), content.lastIndexOf('"Time'));
-      assert.equal(unwrapped.offsetOf(0), content.indexOf('"Time'));
+      assert.equal(unwrapped.rawOffset(1), content.lastIndexOf('"Time'));
+      assert.equal(unwrapped.rawOffset(0), content.indexOf('"Time'));
     }
   });
 
@@ -62,9 +68,9 @@ describe('a log taken out of its container', () => {
     const answer = (message: string): string =>
       JSON.stringify({ events: [{ timestamp: 1, message }] });
     const parts = [answer(events[0]?.message ?? ''), answer('GET /\u001b[2J'), '{"events": [x}'];
-    const unwrapped = unwrappedLog([...parts, control].join('\n'));
+    const unwrapped = unwrappedText([...parts, control].join('\n'));
     assert.ok(unwrapped);
-    const notes = readingNotes(unwrapped.reading);
+    const { notes } = unwrapped;
     assert.equal(notes[0], 'line 2 is not an audit event: GET /\\u001b[2J');
     assert.match(notes[1] ?? '', /^Skipped 1 control record/);
     assert.match(notes[2] ?? '', /^line 3, byte \d+: this is not valid JSON/);
@@ -75,7 +81,7 @@ describe('a log taken out of its container', () => {
     const texts = Array.from({ length: 103 }, (_, index) => `junk ${index}`);
     const messages = [events[0]?.message ?? '', ...texts];
     const text = JSON.stringify({ events: messages.map((message) => ({ timestamp: 1, message })) });
-    const notes = readingNotes(unwrappedLog(text)!.reading);
+    const { notes } = unwrappedText(text)!;
     assert.deepEqual(
       [notes.length, notes.at(-1)],
       [101, 'More places with text that is not an audit event: 3.'],
@@ -83,7 +89,7 @@ describe('a log taken out of its container', () => {
   });
 
   it('is none where the events are read in place', () => {
-    for (const { write } of textForms) assert.equal(unwrappedLog(write(events)), undefined);
-    for (const text of ['', 'hello\n', '{"a":1}']) assert.equal(unwrappedLog(text), undefined);
+    for (const { write } of textForms) assert.equal(unwrappedText(write(events)), undefined);
+    for (const text of ['', 'hello\n', '{"a":1}']) assert.equal(unwrappedText(text), undefined);
   });
 });
