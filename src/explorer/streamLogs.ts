@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { partitionPoint } from '../audit/ordering/binarySearch';
 import { inSlices, hostSlicing } from '../audit/slices';
 import { AuditLog } from '../audit/table/auditLog';
 import { clientLogOf } from '../client/indexing/clientIndex';
@@ -7,6 +8,7 @@ import { eventTexts } from '../documents/streams/fetchedLog';
 import type { NamedClientLog } from '../explorerModel/client/clientTimeline';
 import { compareEvents, inOrder } from '../sources/eventOrder';
 import { HumanError } from '../sources/humanError';
+import { withoutKnown } from '../sources/knownEvents';
 import type { StoredEvent } from '../sources/logSource';
 import type { TimeRange } from '../sources/timeRange';
 import { type ReadLogs, type ReadLog, isClientText } from './readableLogs';
@@ -108,22 +110,13 @@ export class StreamLogs {
   }
 }
 
-/** Compares counts of identical events, so that one that CloudWatch stores twice is kept twice. */
+/** Both lists are in order, so only the known events of the same times are compared. */
 function unknownEvents(
   known: readonly StoredEvent[],
   events: readonly StoredEvent[],
 ): readonly StoredEvent[] {
   const [from = Infinity, to = 0] = [events[0]?.timestamp, events.at(-1)?.timestamp];
-  const keyOf = ({ timestamp, message }: StoredEvent): string => `${timestamp} ${message}`;
-  const counts = new Map<string, number>();
-  for (const event of known.slice(known.findLastIndex(({ timestamp }) => timestamp < from) + 1)) {
-    if (event.timestamp > to) break;
-    counts.set(keyOf(event), (counts.get(keyOf(event)) ?? 0) + 1);
-  }
-  if (counts.size === 0) return events;
-  return events.filter((event) => {
-    const count = counts.get(keyOf(event)) ?? 0;
-    if (count > 0) counts.set(keyOf(event), count - 1);
-    return count === 0;
-  });
+  const start = partitionPoint(known.length, (at) => (known[at]?.timestamp ?? 0) < from);
+  const end = partitionPoint(known.length, (at) => (known[at]?.timestamp ?? 0) <= to);
+  return withoutKnown(known.slice(start, end))(events);
 }

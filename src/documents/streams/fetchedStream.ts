@@ -5,13 +5,8 @@ import type { FetchProgress } from '../../sources/fetch/rangeFetch';
 import type { RangeRead, RangeReadOptions } from '../../sources/fetch/rangeReader';
 import { unreadMessages } from '../../sources/fetch/fetchMessages';
 import { HumanError } from '../../sources/humanError';
-import type {
-  EventPage,
-  LogSource,
-  ReadOptions,
-  StoredEvent,
-  StreamName,
-} from '../../sources/logSource';
+import { withoutKnown } from '../../sources/knownEvents';
+import type { EventPage, LogSource, ReadOptions, StreamName } from '../../sources/logSource';
 import { allTime, endOfTime, type TimeRange } from '../../sources/timeRange';
 import type { FetchedLog } from './fetchedLog';
 import type { StreamAddress } from './streamAddress';
@@ -205,7 +200,7 @@ export class FetchedStream implements FetchedLog {
     const gap = this.olderGap;
     const byTime = place === undefined;
     const begin = byTime ? { range: { from: 0, to: gap.to } } : { from: place };
-    const fresh = byTime ? withoutKnown(gap.high.pending) : all;
+    const fresh = withoutKnown(byTime ? gap.high.pending : []);
     let readAt = this.clock();
     const size = this.eventCount === 0 ? { pageEvents: firstEvents } : {};
     for await (const page of this.pages({ direction: 'older', ...begin, ...size }, signal)) {
@@ -270,25 +265,4 @@ export class FetchedStream implements FetchedLog {
 
 function canShow({ events, isTooLong }: RangeRead): boolean {
   return events.length > 0 && !isTooLong;
-}
-
-function all(events: readonly StoredEvent[]): readonly StoredEvent[] {
-  return events;
-}
-
-/** Returns a page filter that drops each known event once. */
-function withoutKnown(
-  events: readonly StoredEvent[],
-): (page: readonly StoredEvent[]) => readonly StoredEvent[] {
-  const known = [...events];
-  return (page) =>
-    page.filter((event) => {
-      const at = known.findIndex((one) => isSame(one, event));
-      if (at >= 0) known.splice(at, 1);
-      return at < 0;
-    });
-}
-
-function isSame(one: StoredEvent, other: StoredEvent): boolean {
-  return one.timestamp === other.timestamp && one.message === other.message;
 }

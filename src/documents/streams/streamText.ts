@@ -1,4 +1,5 @@
 import { inOrder } from '../../sources/eventOrder';
+import { withoutKnown } from '../../sources/knownEvents';
 import type { StoredEvent } from '../../sources/logSource';
 import { eventTexts } from './fetchedLog';
 
@@ -56,14 +57,9 @@ export class StreamText {
    * @returns a function that adds a page and returns its number of new events
    */
   newer(): (page: readonly StoredEvent[]) => number {
-    const known = new Map<string, number>();
-    for (const event of this.recent) known.set(keyOf(event), (known.get(keyOf(event)) ?? 0) + 1);
+    const unknown = withoutKnown(this.recent);
     return (page) => {
-      const fresh = page.filter((event) => {
-        const left = known.get(keyOf(event)) ?? 0;
-        known.set(keyOf(event), left - 1);
-        return left <= 0;
-      });
+      const fresh = unknown(page);
       if (fresh.length === 0) return 0;
       this.joined = undefined;
       this.events += fresh.length;
@@ -82,8 +78,4 @@ export class StreamText {
     this.recent = this.recent.filter(({ timestamp }) => timestamp >= from);
     this.recentFrom = from;
   }
-}
-
-function keyOf({ timestamp, message }: StoredEvent): string {
-  return `${timestamp} ${message}`;
 }

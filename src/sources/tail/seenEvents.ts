@@ -1,3 +1,4 @@
+import { eventKey } from '../knownEvents';
 import type { StoredEvent } from '../logSource';
 
 /** How far back to look for late events, in ms. */
@@ -80,7 +81,7 @@ export class SeenEvents {
   learn(events: readonly StoredEvent[], from: number): boolean {
     for (const event of events) {
       if (!this.isFresh(event)) continue;
-      const known = this.known.get(keyOf(event));
+      const known = this.known.get(eventKey(event));
       if (known?.count === 1) known.isLearned = true;
     }
     this.since = Math.min(this.since, from);
@@ -92,7 +93,7 @@ export class SeenEvents {
    * ago.
    */
   isNewLive(event: StoredEvent): boolean {
-    const key = keyOf(event);
+    const key = eventKey(event);
     const known = this.known.get(key);
     if (known !== undefined && known.isLearned !== true) return false;
     this.known.set(key, { timestamp: event.timestamp, count: known?.count ?? 1 });
@@ -100,7 +101,7 @@ export class SeenEvents {
   }
 
   private isFresh(event: StoredEvent): boolean {
-    const key = keyOf(event);
+    const key = eventKey(event);
     const place = (this.reading.get(key) ?? 0) + 1;
     this.reading.set(key, place);
     const known = this.known.get(key);
@@ -125,8 +126,4 @@ export class SeenEvents {
       this.since = Math.max(this.since, timestamp + 1);
     }
   }
-}
-
-function keyOf({ timestamp, message }: StoredEvent): string {
-  return `${timestamp} ${message}`;
 }

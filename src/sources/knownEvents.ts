@@ -1,0 +1,25 @@
+import type { StoredEvent } from './logSource';
+
+/** Identifies a stored event within its stream, whose pages have no event ids. */
+export function eventKey({ timestamp, message }: StoredEvent): string {
+  return `${timestamp} ${message}`;
+}
+
+/**
+ * Returns a filter for pages that overlap known events. It drops each known event once, so one that
+ * CloudWatch stores twice is kept twice.
+ */
+export function withoutKnown(
+  known: readonly StoredEvent[],
+): (page: readonly StoredEvent[]) => readonly StoredEvent[] {
+  if (known.length === 0) return (page) => page;
+  const counts = new Map<string, number>();
+  for (const key of known.map(eventKey)) counts.set(key, (counts.get(key) ?? 0) + 1);
+  return (page) =>
+    page.filter((event) => {
+      const key = eventKey(event);
+      const count = counts.get(key) ?? 0;
+      if (count > 0) counts.set(key, count - 1);
+      return count === 0;
+    });
+}
