@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import { inBatches } from '../../audit/batches';
 import { withoutLinks } from '../../audit/text/withoutLinks';
 import {
-  exportPieces,
+  exportSteps,
   fileOf,
   type EventList,
   type ExportedRow,
@@ -10,7 +10,6 @@ import {
 } from '../../documents/export/exportedEvents';
 import { hostSlicing, inSlices } from '../../audit/slices';
 import { baseName, bareName } from '../../documents/files/tabName';
-import { concatenated } from '../../audit/containers/records/byteText';
 import { writeFileAtomically } from '../../documents/files/atomicFiles';
 import type { ShownClients } from '../../explorerModel/client/clientSelection';
 import type { CommandFactory } from '../context';
@@ -39,7 +38,7 @@ export const exportEvents: CommandFactory = (context) => async () => {
   await withCancellableProgress(
     vscode.l10n.t('Exporting {0} events', list.events.length.toLocaleString(vscode.env.language)),
     async (signal, progress) => {
-      const bytes = await exported(list, format.format, signal, progress);
+      const bytes = await inSlices(exportSteps(list, format.format, progress), hostSlicing, signal);
       signal.throwIfAborted();
       await writeFileAtomically(target, bytes);
     },
@@ -91,25 +90,6 @@ async function acceptsPart({ logs }: EventList): Promise<boolean> {
     (await vscode.window.showWarningMessage(withoutLinks([...missing].join(' ')), accept)) ===
     accept
   );
-}
-
-async function exported(
-  list: EventList<ExportedRow>,
-  format: ExportFormat,
-  signal: AbortSignal,
-  progress: (part: number) => void,
-): Promise<Uint8Array> {
-  const encoder = new TextEncoder();
-  const pieces: Uint8Array[] = [];
-  function* steps(): Generator<undefined, void, undefined> {
-    for (const { text, done } of exportPieces(list, format)) {
-      pieces.push(encoder.encode(text));
-      progress(done / Math.max(1, list.events.length));
-      yield;
-    }
-  }
-  await inSlices(steps(), hostSlicing, signal);
-  return concatenated(pieces);
 }
 
 interface Format {

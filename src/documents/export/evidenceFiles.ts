@@ -2,10 +2,9 @@ import * as l10n from '@vscode/l10n';
 import type * as vscode from 'vscode';
 import type { LoadedRules } from '../../audit/findings/rule';
 import { baseName } from '../files/tabName';
-import { exportPieces, type EventList } from './exportedEvents';
+import { exportSteps, type EventList, type ExportFormat } from './exportedEvents';
 import { inSlices, type Slicing } from '../../audit/slices';
 import { completeness, recordOf, reportOn } from './evidenceRecord';
-import { concatenated } from '../../audit/containers/records/byteText';
 import { sha256 } from '../files/atomicFiles';
 import {
   checksumText,
@@ -99,18 +98,14 @@ export async function evidenceFiles(
     signal.throwIfAborted();
   }
 
-  function* exported(format: 'ndjson' | 'csv'): Generator<undefined, Uint8Array, undefined> {
-    const pieces: Uint8Array[] = [];
-    for (const { text, done } of exportPieces(list, format)) {
-      pieces.push(encoder.encode(text));
-      const before = format === 'csv' ? 1 : 0;
-      progress((before + done / Math.max(1, list.events.length)) / 2);
-      yield;
-    }
-    return concatenated(pieces);
-  }
-  const decoded = await add(names.decoded, await inSlices(exported('ndjson'), slicing, signal));
-  const table = await add(names.table, await inSlices(exported('csv'), slicing, signal));
+  const exported = (format: ExportFormat, before: number): Promise<Uint8Array> =>
+    inSlices(
+      exportSteps(list, format, (part) => progress(before + part / 2)),
+      slicing,
+      signal,
+    );
+  const decoded = await add(names.decoded, await exported('ndjson', 0));
+  const table = await add(names.table, await exported('csv', 0.5));
   const report =
     record &&
     (await add(

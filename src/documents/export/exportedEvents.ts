@@ -2,6 +2,7 @@ import type { EventOrigin } from '../../audit/export/exportedEvent';
 import { csvHeader, csvLine, csvByteOrderMark } from '../../audit/export/csv';
 import { ndjsonLine } from '../../audit/export/ndjson';
 import type { EventPlace } from '../../audit/containers/containerLog';
+import { concatenated } from '../../audit/containers/records/byteText';
 import type { NamedLog, ShownEvent } from '../../audit/decoded/decodedView';
 import { whoActed, streamOfRow } from '../../audit/decoded/viewRecords';
 import type { SenderLookup } from '../../audit/record/who';
@@ -33,30 +34,31 @@ export interface EventList<Row = ShownEvent> {
   readonly events: readonly Row[];
 }
 
-/** Events per chunk: about a millisecond of work. */
+/** Events per step: about a millisecond of work. */
 const pieceLength = 128;
 
 /**
- * Yields an export in chunks, each with the number of events done so far. The raw format has each
- * event as stored plus a blank line, without containers or text between events.
+ * Builds an export as UTF-8, in steps. The raw format has each event as stored plus a blank line,
+ * without containers or text between events.
+ * @param progress receives the part done, from 0 to 1
  */
-export function* exportPieces(
+export function* exportSteps(
   list: EventList<ExportedRow>,
   format: ExportFormat,
-): Generator<{ readonly text: string; readonly done: number }, void, undefined> {
-  let who: SenderLookup | undefined;
-  if (format === 'csv' || format === 'ndjson-who') {
-    const steps = whoActed(list.logs);
-    let step = steps.next();
-    for (; step.done !== true; step = steps.next()) yield { text: '', done: 0 };
-    who = step.value;
-  }
-  if (format === 'csv') yield { text: csvByteOrderMark + csvHeader(true), done: 0 };
-  for (let from = 0; from < list.events.length; from += pieceLength) {
-    const piece = list.events.slice(from, from + pieceLength);
+  progress: (part: number) => void,
+): Generator<undefined, Uint8Array, undefined> {
+  const { events, logs } = list;
+  const who = format === 'csv' || format === 'ndjson-who' ? yield* whoActed(logs) : undefined;
+  const encoder = new TextEncoder();
+  const pieces = format === 'csv' ? [encoder.encode(csvByteOrderMark + csvHeader(true))] : [];
+  for (let from = 0; from < events.length; from += pieceLength) {
+    const piece = events.slice(from, from + pieceLength);
     const text = piece.map((event) => exportedText(list, event, format, who)).join('');
-    yield { text, done: from + piece.length };
+    pieces.push(encoder.encode(text));
+    progress((from + piece.length) / events.length);
+    yield;
   }
+  return concatenated(pieces);
 }
 
 function exportedText(

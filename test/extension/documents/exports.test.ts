@@ -4,11 +4,12 @@ import { existsSync } from 'node:fs';
 import { readFile, readdir } from 'node:fs/promises';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
+import { atOnce } from '../../../src/audit/slices';
 import { AuditLog } from '../../../src/audit/table/auditLog';
 import type { ShownEvent } from '../../../src/audit/decoded/decodedView';
 import { evidenceFiles, type RawSource } from '../../../src/documents/export/evidenceFiles';
 import {
-  exportPieces,
+  exportSteps,
   type EventList,
   type ExportFormat,
 } from '../../../src/documents/export/exportedEvents';
@@ -52,7 +53,7 @@ function list(name = '/tmp/hsm-aaaaaaaaaaa.log', events?: readonly ShownEvent[])
 }
 
 function exported(format: ExportFormat, of = list()): string {
-  return [...exportPieces(of, format)].map((piece) => piece.text).join('');
+  return Buffer.from(atOnce(exportSteps(of, format, () => undefined))).toString();
 }
 
 const slicing = { now: () => 0, pause: () => Promise.resolve(), sliceMs: 1 };

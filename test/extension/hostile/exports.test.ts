@@ -2,11 +2,12 @@ import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import { termOf } from '../../../src/audit/search/searchTerms';
 import { markdownText, oneLine } from '../../../src/audit/export/markdown';
+import { atOnce } from '../../../src/audit/slices';
 import { AuditLog } from '../../../src/audit/table/auditLog';
 import { safeFileName } from '../../../src/audit/text/printable';
 import { evidenceFiles } from '../../../src/documents/export/evidenceFiles';
 import {
-  exportPieces,
+  exportSteps,
   type EventList,
   type ExportFormat,
 } from '../../../src/documents/export/exportedEvents';
@@ -23,7 +24,7 @@ function list(text = hostileLog): EventList {
 }
 
 function exportedLines(format: ExportFormat, end: string, log = hostileLog): readonly string[] {
-  const text = [...exportPieces(list(log), format)].map((piece) => piece.text).join('');
+  const text = Buffer.from(atOnce(exportSteps(list(log), format, () => undefined))).toString();
   return text.split(end).filter((line) => line !== '');
 }
 
