@@ -13,6 +13,7 @@ import {
   type StreamNode,
   healthParent,
   listParent,
+  parentOf,
 } from './nodes';
 import type { TreeTimeFormat } from './itemText';
 import { nodeId, treeItem, type LogOpener } from './treeItems';
@@ -82,24 +83,7 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
   }
 
   getParent(node: Node): Node | undefined {
-    switch (node.kind) {
-      case 'connection':
-        return undefined;
-      case 'cluster':
-        return node.connection;
-      case 'stream':
-      case 'health':
-      case 'metric':
-      case 'reading':
-      case 'alarm':
-      case 'hsm':
-      case 'noLogs':
-      case 'filter':
-      case 'endpoint':
-      case 'more':
-      case 'message':
-        return node.parent;
-    }
+    return parentOf(node);
   }
 
   async getChildren(node?: Node): Promise<Node[]> {

@@ -131,29 +131,19 @@ export type Node =
   | MoreNode
   | MessageNode;
 
+/** Undefined at the top of the tree. */
+export function parentOf(node: Node): Node | undefined {
+  if (node.kind === 'connection') return undefined;
+  return node.kind === 'cluster' ? node.connection : node.parent;
+}
+
 /** A node's connection; undefined for a message about the settings. */
 export function connectionOf(node: StreamNode | ClusterNode | ConnectionNode): ConnectionNode;
 export function connectionOf(node: Node): ConnectionNode | undefined;
 export function connectionOf(node: Node): ConnectionNode | undefined {
-  switch (node.kind) {
-    case 'connection':
-      return node;
-    case 'cluster':
-      return node.connection;
-    case 'stream':
-    case 'health':
-    case 'metric':
-    case 'reading':
-    case 'alarm':
-    case 'hsm':
-    case 'noLogs':
-    case 'filter':
-    case 'endpoint':
-    case 'more':
-      return connectionOf(node.parent);
-    case 'message':
-      return node.parent && connectionOf(node.parent);
-  }
+  if (node.kind === 'connection') return node;
+  const parent = parentOf(node);
+  return parent && connectionOf(parent);
 }
 
 /** The last event time of a stream, or of a cluster's loaded streams, in Unix ms. */
