@@ -1,4 +1,3 @@
-import type { FetchProgress } from '../../sources/fetch/rangeFetch';
 import type { StoredEvent } from '../../sources/logSource';
 import type { TimeRange } from '../../sources/timeRange';
 import type { StreamAddress } from './streamAddress';
@@ -23,7 +22,7 @@ export interface FetchedLog {
   /** When the text last changed, in Unix ms. */
   readonly changed: number;
   /** Does the initial fetch. Later calls wait for the same one. */
-  load(signal?: AbortSignal, onProgress?: (progress: FetchProgress) => void): Promise<void>;
+  load(signal?: AbortSignal): Promise<void>;
   /** @returns the number of events prepended */
   loadOlder(signal?: AbortSignal): Promise<number>;
   /** @returns the number of events appended or inserted */

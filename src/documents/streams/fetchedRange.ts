@@ -1,5 +1,4 @@
 import * as l10n from '@vscode/l10n';
-import type { FetchProgress } from '../../sources/fetch/rangeFetch';
 import { unreadMessages } from '../../sources/fetch/fetchMessages';
 import type { RangeRead } from '../../sources/fetch/rangeReader';
 import { HumanError } from '../../sources/humanError';
@@ -56,10 +55,10 @@ export class FetchedRange implements FetchedLog {
     }
   }
 
-  load(signal?: AbortSignal, onProgress?: (progress: FetchProgress) => void): Promise<void> {
+  load(signal?: AbortSignal): Promise<void> {
     return this.enqueue(async () => {
       if (this.loaded) return;
-      await this.read(signal, onProgress);
+      await this.read(signal);
       this.loaded = true;
     });
   }
@@ -81,7 +80,7 @@ export class FetchedRange implements FetchedLog {
   fetchAgain(part: TimeRange, signal?: AbortSignal): Promise<number> {
     return this.enqueue(async () => {
       const before = this.count;
-      const { failure, isTooLong } = await this.read(signal, undefined, part);
+      const { failure, isTooLong } = await this.read(signal, part);
       if (failure !== undefined) throw failure;
       if (isTooLong && this.count === before) {
         throw new HumanError(
@@ -106,7 +105,6 @@ export class FetchedRange implements FetchedLog {
 
   private async read(
     signal: AbortSignal | undefined,
-    onProgress?: (progress: FetchProgress) => void,
     again?: TimeRange,
   ): Promise<Pick<RangeRead, 'failure' | 'isTooLong'>> {
     const { connection, logGroup, stream, range } = this.address;
@@ -117,7 +115,6 @@ export class FetchedRange implements FetchedLog {
       range,
       ...(again !== undefined && { again }),
       ...(signal !== undefined && { signal }),
-      ...(onProgress !== undefined && { onProgress }),
     });
     // Show the error rather than an empty document.
     const [first] = unread;

@@ -1,7 +1,6 @@
 import { CatchingUp } from '../../sources/fetch/catchingUp';
 import * as l10n from '@vscode/l10n';
 import { type Gap, gapOf, isClosed, takePage, type GapSide } from '../../sources/fetch/gap';
-import type { FetchProgress } from '../../sources/fetch/rangeFetch';
 import type { RangeRead, RangeReadOptions } from '../../sources/fetch/rangeReader';
 import { unreadMessages } from '../../sources/fetch/fetchMessages';
 import { HumanError } from '../../sources/humanError';
@@ -73,17 +72,14 @@ export class FetchedStream implements FetchedLog {
    * Fetches the newest page, or restores what the previous window showed plus newer events. Later
    * calls wait for the same fetch.
    */
-  load(signal?: AbortSignal, onProgress?: (progress: FetchProgress) => void): Promise<void> {
+  load(signal?: AbortSignal): Promise<void> {
     return this.enqueue(async () => {
       if (this.loaded) return;
       const shownFrom = this.store.shown.from(this.address);
       const read =
         shownFrom === undefined
           ? undefined
-          : await this.restore(shownFrom, {
-              ...(signal && { signal }),
-              ...(onProgress && { onProgress }),
-            });
+          : await this.restore(shownFrom, { ...(signal && { signal }) });
       if (read === undefined || !canShow(read)) await this.addPage(signal);
       this.loaded = true;
     });
@@ -164,7 +160,7 @@ export class FetchedStream implements FetchedLog {
    */
   private async restore(
     from: number,
-    options: Pick<RangeReadOptions, 'again' | 'signal' | 'onProgress'>,
+    options: Pick<RangeReadOptions, 'again' | 'signal'>,
   ): Promise<RangeRead> {
     const source = (this.origin = this.source());
     const range = { from, to: endOfTime };

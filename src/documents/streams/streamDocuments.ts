@@ -2,7 +2,6 @@ import * as l10n from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { HumanError } from '../../sources/humanError';
 import type { LogSource } from '../../sources/logSource';
-import type { FetchProgress } from '../../sources/fetch/rangeFetch';
 import type { FetchedLog } from './fetchedLog';
 import { FetchedRange } from './fetchedRange';
 import { FetchedStream } from './fetchedStream';
@@ -52,16 +51,12 @@ export class StreamDocuments implements FileContents, vscode.Disposable {
   }
 
   /** Fetches a stream's newest events, or a whole range, unless already loaded. */
-  async open(
-    uri: vscode.Uri,
-    signal?: AbortSignal,
-    onProgress?: (progress: FetchProgress) => void,
-  ): Promise<FetchedLog> {
+  async open(uri: vscode.Uri, signal?: AbortSignal): Promise<FetchedLog> {
     const stream = this.get(uri);
     if (stream === undefined) {
       throw new HumanError(l10n.t('{0} is not the address of a log stream.', uri.toString()));
     }
-    await stream.load(signal, onProgress);
+    await stream.load(signal);
     return stream;
   }
 

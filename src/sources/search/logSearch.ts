@@ -51,7 +51,6 @@ export interface SearchResult {
   /** Ranges not fully searched, oldest first. */
   readonly unread: readonly TimeRange[];
   readonly failure: HumanError | undefined;
-  readonly isCancelled: boolean;
   /** Whether there are more than `maxFound`. */
   readonly isCapped: boolean;
 }
@@ -60,7 +59,6 @@ export interface SearchProgress {
   /** Fraction of the range searched, from 0 to 1. */
   readonly part: number;
   readonly found: number;
-  readonly latest: FoundEvent | undefined;
 }
 
 export interface LogSearchContext {
@@ -98,7 +96,6 @@ export async function searchLogs(
 
 class SearchRun {
   private readonly found = new Map<string, FoundEvent>();
-  private latest: FoundEvent | undefined;
   private readonly unread: TimeRange[] = [];
   private failure: HumanError | undefined;
   private isCapped = false;
@@ -136,7 +133,6 @@ class SearchRun {
       events: [...this.found.values()].sort(compareEvents),
       unread: joined(this.unread),
       failure: this.failure,
-      isCancelled: this.context.signal.aborted,
       isCapped: this.isCapped,
     };
   }
@@ -196,7 +192,6 @@ class SearchRun {
       ({ stream }) => stream,
     )) {
       this.found.set(event.id, event);
-      if (event.timestamp >= (this.latest?.timestamp ?? 0)) this.latest = event;
     }
     this.report();
     if (known + this.found.size < maxFound) return;
@@ -216,9 +211,9 @@ class SearchRun {
   }
 
   private report(): void {
-    const { found, latest, searched, whole } = this;
+    const { found, searched, whole } = this;
     const part = searched / Math.max(1, whole);
-    this.context.onProgress?.({ part, found: found.size, latest });
+    this.context.onProgress?.({ part, found: found.size });
   }
 
   private lengthOf({ from, to }: TimeRange): number {

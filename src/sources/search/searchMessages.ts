@@ -12,7 +12,7 @@ export function incompleteSearchMessage({
   unread,
   failure,
   isCapped,
-}: Omit<SearchResult, 'events' | 'isCancelled'> & {
+}: Omit<SearchResult, 'events'> & {
   readonly events: { readonly length: number };
 }): string | undefined {
   if (unread.length === 0) return undefined;

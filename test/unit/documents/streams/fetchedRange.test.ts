@@ -106,9 +106,10 @@ describe('a time range of a stream', function () {
     const source = new MemorySource(events(100), 7);
     const abort = new AbortController();
     const fetched = rangeOf(source);
-    await fetched.load(abort.signal, ({ pages }) => {
-      if (pages >= 2) abort.abort();
-    });
+    source.beforePage = (asked) => {
+      if (asked === 3) abort.abort();
+    };
+    await fetched.load(abort.signal);
     assert.ok(fetched.eventCount < 30);
     assert.match(fetched.missing ?? '', /was not fully read\. It was cancelled\. Missing: 2020-/);
     await fetched.loadNewer();

@@ -188,20 +188,19 @@ describe('searching a cluster', function () {
       (one, other) => other.timestamp - one.timestamp,
     );
     endpoint.requests.length = 0;
-    let latest: StoredEvent | undefined;
-    await searchLogs(
+    const abort = new AbortController();
+    const { events } = await searchLogs(
       source,
       { cluster, range, query: failed },
       {
         clock: systemClock,
         random: () => 0,
-        signal: new AbortController().signal,
-        onProgress: (progress) => {
-          if (endpoint.requests.length === 1) ({ latest } = progress);
-        },
+        signal: abort.signal,
+        onProgress: () => abort.abort(),
       },
     );
-    assert.equal(latest?.message, newest.message);
+    assert.equal(endpoint.requests.length, 1);
+    assert.equal(events.at(-1)?.message, newest.message);
   });
 
   it('finds the same before 2024, of which CloudWatch gives no newest events first', async () => {
@@ -278,7 +277,7 @@ describe('searching a cluster', function () {
 
   it('that is cancelled keeps what has come and says what is missing', async () => {
     const abort = new AbortController();
-    const { events, unread, isCancelled } = await searchLogs(
+    const { events, unread } = await searchLogs(
       source,
       { cluster, range, query: { filter: {} } },
       {
@@ -290,7 +289,7 @@ describe('searching a cluster', function () {
         },
       },
     );
-    assert.ok(isCancelled && events.length > 0 && events.length < stored.length);
+    assert.ok(events.length > 0 && events.length < stored.length);
     const known = new Set(texts(events));
     const missing = stored.filter((event) => !known.has(texts([event])[0] ?? ''));
     for (const { timestamp } of missing) {
