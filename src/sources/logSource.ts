@@ -127,8 +127,6 @@ export interface ReadingPace {
   /** The API operation. */
   readonly operation: string;
   readonly region: string;
-  /** The current request rate limit, shared by all readers of this account and region. */
-  readonly perSecond: number;
   /** Whether the service throttled recently. */
   readonly isThrottled: boolean;
   /** Whether requests are queued, in which case another reader adds no speed. */

@@ -130,9 +130,9 @@ function storedCluster(facts: ClusterFacts): StoredCluster {
     HsmType: facts.hsmType ?? '',
     Mode: facts.mode ?? 'FIPS',
     CreateTimestamp: new Date(facts.created ?? 0),
-    VpcId: facts.vpc ?? '',
+    VpcId: 'vpc-0sampledemo2',
     NetworkType: facts.networkType ?? 'IPV4',
-    BackupRetentionPolicy: { Type: 'DAYS', Value: String(facts.backupDays ?? 90) },
+    BackupRetentionPolicy: { Type: 'DAYS', Value: '90' },
     Hsms: facts.hsms.map(({ id, state, zone, address }) => ({
       HsmId: id,
       State: state ?? '',

@@ -101,8 +101,8 @@ export class CloudWatchSource implements LogSource {
 
   get pace(): ReadingPace {
     const operation = 'GetLogEvents';
-    const { isThrottled, isAwaited, perSecond } = this.rates.of(operation);
-    return { operation, region: this.connection.region, perSecond, isThrottled, isAwaited };
+    const { isThrottled, isAwaited } = this.rates.of(operation);
+    return { operation, region: this.connection.region, isThrottled, isAwaited };
   }
 
   clusters(signal?: AbortSignal, start?: string): AsyncIterable<ListPage<Cluster>> {

@@ -66,7 +66,6 @@ export interface ClusterAlarm {
   /** An expression such as `MAX(METRICS()) - MIN(METRICS())`, or a composite alarm's rule. */
   readonly expression?: string;
   readonly statistic: string | undefined;
-  readonly periodSeconds: number | undefined;
 }
 
 export interface HsmFacts {
@@ -108,13 +107,10 @@ export interface ClusterFacts {
   readonly mode: string | undefined;
   /** Unix ms. */
   readonly created: number | undefined;
-  readonly vpc: string | undefined;
   /** `IPV4`, `DUALSTACK`. */
   readonly networkType?: string | undefined;
   /** Deadline for rolling back to the previous HSM type, in Unix ms. */
   readonly typeRollbackUntil?: number | undefined;
-  /** How long backups are kept. */
-  readonly backupDays: number | undefined;
   readonly hsms: readonly HsmFacts[];
 }
 

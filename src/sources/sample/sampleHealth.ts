@@ -39,10 +39,8 @@ const facts: ClusterFacts = {
   hsmType: 'hsm1.medium',
   mode: 'FIPS',
   created: Date.UTC(2026, 2, 2, 8, 36, 50),
-  vpc: 'vpc-0sampledemo2',
   networkType: 'IPV4',
   typeRollbackUntil: undefined,
-  backupDays: 90,
   hsms: [
     hsm('hsm-a4tzqk7wnme', 'eu-central-1a', '10.0.1.17'),
     hsm('hsm-c2pmvg5lsoa', 'eu-central-1b', '10.0.2.31'),
@@ -76,7 +74,6 @@ function alarm(name: string, metric: MetricName, threshold: number, changed: num
     threshold,
     compares: 'value',
     statistic: 'Maximum',
-    periodSeconds: 300,
   };
 }
 

@@ -108,7 +108,6 @@ export function alarmOf(alarm: Answer, cluster: string): readonly ClusterAlarm[]
     compares,
     ...(expression !== undefined && { expression }),
     statistic,
-    periodSeconds: alarm.Period,
   }));
 }
 
@@ -210,6 +209,5 @@ function common(alarm: CompositeAlarm | LogAlarm) {
     changed: (StateTransitionedTimestamp ?? StateUpdatedTimestamp)?.getTime(),
     compares: 'other',
     statistic: undefined,
-    periodSeconds: undefined,
   } as const;
 }

@@ -33,8 +33,6 @@ export interface ClusterAnswer {
   readonly NetworkType?: string;
   readonly Mode?: string;
   readonly CreateTimestamp?: Date;
-  readonly VpcId?: string;
-  readonly BackupRetentionPolicy?: { readonly Type?: string; readonly Value?: string };
   readonly Hsms?: readonly HsmAnswer[];
 }
 
@@ -72,7 +70,6 @@ const hsm = structure(namespace, 'Hsm', {
   EniIp: text,
   EniIpV6: text,
 });
-const retention = structure(namespace, 'BackupRetentionPolicy', { Type: text, Value: text });
 const hsms = list(namespace, 'Hsms', hsm);
 const cluster = structure(namespace, 'Cluster', {
   ClusterId: text,
@@ -83,8 +80,6 @@ const cluster = structure(namespace, 'Cluster', {
   NetworkType: text,
   Mode: text,
   CreateTimestamp: timestamp,
-  VpcId: text,
-  BackupRetentionPolicy: () => retention,
   Hsms: () => hsms,
 });
 const clusters = list(namespace, 'Clusters', cluster);
@@ -128,9 +123,8 @@ export async function openClustersApi(
 
 /** Converts a cluster from the response. Returns nothing if it has no ID. */
 export function clusterFacts(answer: ClusterAnswer): readonly ClusterFacts[] {
-  const { ClusterId, BackupRetentionPolicy, Hsms = [] } = answer;
+  const { ClusterId, Hsms = [] } = answer;
   if (ClusterId === undefined) return [];
-  const days = BackupRetentionPolicy?.Type === 'DAYS' ? Number(BackupRetentionPolicy.Value) : NaN;
   return [
     {
       id: ClusterId,
@@ -139,10 +133,8 @@ export function clusterFacts(answer: ClusterAnswer): readonly ClusterFacts[] {
       hsmType: answer.HsmType,
       mode: answer.Mode,
       created: answer.CreateTimestamp?.getTime(),
-      vpc: answer.VpcId,
       networkType: answer.NetworkType,
       typeRollbackUntil: answer.HsmTypeRollbackExpiration?.getTime(),
-      backupDays: Number.isFinite(days) ? days : undefined,
       hsms: Hsms.flatMap(({ HsmId, State, StateMessage, AvailabilityZone, EniIp, EniIpV6 }) =>
         HsmId === undefined
           ? []

@@ -17,7 +17,6 @@ const alarm: ClusterAlarm = {
   threshold: 5,
   compares: 'value' as const,
   statistic: 'Maximum',
-  periodSeconds: 60,
 };
 
 describe('the times of an alarm', () => {

@@ -55,7 +55,6 @@ const alarm: ClusterAlarm = {
   threshold: 20,
   compares: 'value' as const,
   statistic: 'Maximum',
-  periodSeconds: 300,
 };
 
 describe('the readings of a cluster', () => {

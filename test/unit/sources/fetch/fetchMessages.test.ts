@@ -6,7 +6,6 @@ describe('the words for a reading', () => {
   const pace = {
     operation: 'GetLogEvents',
     region: 'eu-central-1',
-    perSecond: 25,
     isAwaited: false,
   };
 

@@ -146,7 +146,7 @@ describe('fetching a time range', function () {
         await turn;
         asking--;
       };
-      const pace = { operation: 'GetLogEvents', region: 'eu-central-1', perSecond: 10 };
+      const pace = { operation: 'GetLogEvents', region: 'eu-central-1' };
       Object.defineProperty(source, 'pace', {
         get: () => ({ ...pace, isThrottled: false, isAwaited: asking > 1 }),
       });

@@ -28,8 +28,6 @@ const facts: ClusterFacts = {
   hsmType: 'hsm1.medium',
   mode: undefined,
   created: undefined,
-  vpc: undefined,
-  backupDays: undefined,
   hsms: [
     { id: 'hsm-a', ...hsm },
     { id: 'hsm-b', ...hsm },
