@@ -55,6 +55,8 @@ const common = (mode) => ({
     rules: [
       // Only an import() of our own makes a chunk; those of the AWS SDK alone would make fifteen.
       { test: /[\\/]node_modules[\\/].+\.m?js$/, parser: { dynamicImportMode: 'eager' } },
+      // Its formatter builds thousands of strings as it loads, and the command line only parses.
+      { test: /[\\/]jsonc-parser[\\/]/, sideEffects: false },
       {
         test: /\.ts$/,
         exclude: /node_modules/,

@@ -13,6 +13,17 @@ const { gunzipSync } = require('node:zlib');
 
 const sampleLog = path.join(__dirname, '../sample/cluster-sampledemo2/hsm-a4tzqk7wnme.log.gz');
 
+/** Long enough for its lines to be matched and printed by template. */
+const clientLog = [
+  'INFO  [1] ThreadId(1) [hsm1] HSM 10.0.1.10:2223 is connecting',
+  'ERROR [1] ThreadId(1) [hsm1] Key 7 does not meet the availability requirements',
+  'ERROR [1] ThreadId(1) [C_Sign] C_Sign failed, returning 0x00000006',
+  'a line of the application',
+]
+  .map((line) => `2026-03-12T03:12:07.140Z ${line}\n`)
+  .join('')
+  .repeat(4000);
+
 /**
  * The code of cli.js. It never writes the cache.
  * @param {string} hash of the program; V8 itself only compares the length
@@ -49,7 +60,7 @@ function addCodeCache(cli) {
     const save = (name, content) => writeFileSync(path.join(folder, name), content);
     const run = (...words) => {
       const args = ['--eval', `(${record})()`, cli, ...words];
-      const { stdout, stderr } = spawnSync(process.execPath, args, { cwd: folder });
+      const { stdout, stderr } = spawnSync(process.execPath, args, { cwd: folder, maxBuffer: Infinity });
       if (!stdout?.length) throw new Error(`cli.js ${words.join(' ')} printed nothing: ${stderr}`);
       return stdout;
     };
@@ -58,6 +69,9 @@ function addCodeCache(cli) {
     for (const format of ['ndjson', 'csv'])
       save(`sample.${format}`, run('decode', '--format', format, 'sample.log'));
     for (const command of ['summary', 'check', 'decode']) run(command, '.', sampleLog);
+    save('client.log', clientLog);
+    run('summary', 'client.log');
+    for (const format of ['ndjson', 'csv', 'table']) run('decode', '--format', format, 'client.log');
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
