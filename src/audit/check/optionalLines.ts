@@ -1,5 +1,6 @@
 import type { FieldId } from '../event/auditEvent';
 import type { AuditLog } from '../table/auditLog';
+import { visitLines } from '../text/fieldLine';
 import { commandOf, type EventKinds } from './eventKinds';
 import type { LineGroup as Group, LineGroups } from './lineGroups';
 
@@ -30,10 +31,28 @@ export interface AddedLine {
   readonly text: string;
 }
 
-/** How many events could have a line, and how many have it. */
-interface Share {
-  all: number;
-  having: number;
+/** Events that should print the same lines. */
+class Peers {
+  all = 0;
+  private readonly counts = new Map<FieldId, number>();
+
+  add({ count }: Group, ids: readonly FieldId[]): void {
+    this.all += count;
+    for (const id of ids) this.counts.set(id, this.having(id) + count);
+  }
+
+  having(id: FieldId): number {
+    return this.counts.get(id) ?? 0;
+  }
+}
+
+/** A group's optional lines, and the events to compare them with. */
+interface Sample {
+  readonly ids: readonly FieldId[];
+  readonly isOnUsers: boolean;
+  readonly boot: Peers;
+  /** Those of the boot with the same log type or, for user events, the same command. */
+  readonly similar: Peers;
 }
 
 /**
@@ -46,51 +65,26 @@ export function* optionalLines(
   lineGroups: LineGroups,
 ): Generator<undefined, readonly AddedLine[], undefined> {
   if (log.length < fewest) return [];
-  const groups = lineGroups.all.slice(0, maxGroups);
-  const labels = new Map<Group, ReadonlySet<FieldId>>();
-  const shares = new Map<string, Share>();
-  const share = (...names: readonly string[]): Share => {
-    const name = names.join('\n');
-    const known = shares.get(name) ?? { all: 0, having: 0 };
-    shares.set(name, known);
-    return known;
-  };
-  const logTypeOf = ({ kind }: Group): string => kinds.all.get(kind)?.facts.logType ?? '';
-  /** A key for the events to compare with: the whole boot, one log type, or one user command. */
-  const peersOf = (group: Group, id: FieldId): string => {
-    const facts = kinds.all.get(group.kind)?.facts;
-    if (ofAll.has(id) || facts === undefined) return '';
-    return logTypeOf(group) === onUsers ? (commandOf(facts) ?? '') : logTypeOf(group);
-  };
-  for (const group of groups) {
-    const event = log.event(group.firstRow);
+  const known = new Map<string, Peers>();
+  const samples = new Map<Group, Sample>();
+  for (const group of lineGroups.all.slice(0, maxGroups)) {
     yield;
-    if (event.kind === 'certificate') continue;
-    const own = new Set(event.fields.map(({ id }) => id));
-    labels.set(group, own);
-    for (const id of [...ofAll, ...ofUsers]) {
-      const counted = share(group.start, id, peersOf(group, id));
-      counted.all += group.count;
-      if (own.has(id)) counted.having += group.count;
-    }
+    const facts = kinds.all.get(group.kind)?.facts;
+    if (facts === undefined || facts.isCertificate) continue;
+    const ids = optionalIds(log.eventText(group.firstRow));
+    const join = (key: string): Peers => {
+      let peers = known.get(key);
+      if (peers === undefined) known.set(key, (peers = new Peers()));
+      peers.add(group, ids);
+      return peers;
+    };
+    const isOnUsers = facts.logType === onUsers;
+    const similar = `${group.start}\n${(isOnUsers ? commandOf(facts) : facts.logType) ?? ''}`;
+    samples.set(group, { ids, isOnUsers, boot: join(group.start), similar: join(similar) });
   }
-  const isUsual = (group: Group, id: FieldId): boolean => {
-    const { all, having } = share(group.start, id, '');
-    return having * 2 > all;
-  };
-  const isAdded = (group: Group, id: FieldId): boolean => {
-    const { all, having } = share(group.start, id, peersOf(group, id));
-    // Newer firmware may print it in some events only.
-    const mayBeRare =
-      (id === 'userId' || logTypeOf(group) === onUsers) && isUsual(group, 'versionNo');
-    const least = mayBeRare && id !== 'versionNo' ? minInNewer : fewest;
-    return all >= least && having * least <= all;
-  };
   const found = new Map<Group, FieldId>();
-  for (const group of groups) {
-    const id = [...(labels.get(group) ?? [])].find(
-      (one) => (ofAll.has(one) || ofUsers.has(one)) && isAdded(group, one),
-    );
+  for (const [group, sample] of samples) {
+    const id = sample.ids.find((one) => isAdded(sample, one));
     if (id !== undefined) found.set(group, id);
   }
   const added: AddedLine[] = [];
@@ -101,4 +95,22 @@ export function* optionalLines(
     if (field) added.push({ row, text: `${field.label}: ${field.value}` });
   });
   return added;
+}
+
+/** The optional lines of an event, once each. This is faster than decoding their values too. */
+function optionalIds(text: string): readonly FieldId[] {
+  const ids: FieldId[] = [];
+  visitLines(text, 0, text.length, (field) => {
+    const id = field?.label?.id ?? 'unknown';
+    if ((ofAll.has(id) || ofUsers.has(id)) && !ids.includes(id)) ids.push(id);
+  });
+  return ids;
+}
+
+function isAdded({ isOnUsers, boot, similar }: Sample, id: FieldId): boolean {
+  const peers = ofAll.has(id) ? boot : similar;
+  // Newer firmware may print it in some events only.
+  const mayBeRare = (id === 'userId' || isOnUsers) && boot.having('versionNo') * 2 > boot.all;
+  const least = mayBeRare && id !== 'versionNo' ? minInNewer : fewest;
+  return peers.all >= least && peers.having(id) * least <= peers.all;
 }

@@ -74,10 +74,6 @@ export class JoinedTexts {
     // Usually each text is one event.
     return this.starts[row] === start ? row : lastAtOrBefore(this.starts, start);
   }
-
-  startOf(text: number): number {
-    return this.starts[text] ?? 0;
-  }
 }
 
 function setShifted(to: Float64Array, at: number, from: ArrayLike<number>, by: number): void {

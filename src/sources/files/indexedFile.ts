@@ -74,8 +74,8 @@ export class RawFile {
     const head = this.bytes.head(headLength);
     if (isGzip(head)) return false;
     // One index of a small file serves both to detect its format and to read it.
-    const small = head.length < headLength ? this.inMemory() : undefined;
-    return isRawLog(head, small?.log.table, this.options.allowsExport);
+    const indexed = head.length < headLength ? () => this.inMemory()?.log.table : undefined;
+    return isRawLog(head, indexed, this.options.allowsExport);
   }
 
   /** @throws a file system error, or the signal's reason */

@@ -13,19 +13,19 @@ import { textEncoding } from './textEncoding';
 /**
  * Whether a file is in the HSM's own format, and so can be indexed in place and in parallel.
  * @param head the first `headLength` bytes, or the whole file
- * @param table the index of `head`, if there already is one
+ * @param indexed returns the index of the whole file, if the caller will need it anyway
  * @param allowsExport whether an S3 export counts too. The index makes its prefixes part of the events.
  */
-export function isRawLog(head: Uint8Array, table?: EventTable, allowsExport = false): boolean {
+export function isRawLog(
+  head: Uint8Array,
+  indexed?: () => EventTable | undefined,
+  allowsExport = false,
+): boolean {
   const { name, mark } = textEncoding(head);
   const text = head.subarray(mark);
-  const first = text.find((byte) => byte > 0x20) ?? 0;
-  const mayBeRaw = allowsExport || first < 0x30 || first > 0x39;
-  if (
-    name === 'utf-8' &&
-    mayBeRaw &&
-    isFlawless(table ?? wholeEvents(text, head.length < headLength))
-  )
+  const first = String.fromCharCode(text.find((byte) => byte > 0x20) ?? 0);
+  const mayBeFlawless = name === 'utf-8' && (first === 'T' || (allowsExport && /\d/.test(first)));
+  if (mayBeFlawless && isFlawless(indexed?.() ?? wholeEvents(text, head.length < headLength)))
     return true;
   const begin = new ByteText(text).text;
   return (
