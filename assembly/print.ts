@@ -12,14 +12,13 @@ import { noTime, printedTime } from './times';
 export const masks: usize = 1024;
 /** The current match's holes: address and length, u32 each. */
 const holes: usize = 1088;
-/** The template offset of the part after each hole, u32 each. */
-const partPlaces: usize = holes + 8 * 64;
-/** The last ISO 8601 time matched, converted to the event date format and to Unix µs. */
-const moment: usize = 2048;
+/** The parts matched so far: address and start in the source, u32 each. */
+const path: usize = holes + 8 * 64;
+/** The ISO 8601 time at `momentAt`, converted to the event date format and to Unix µs. */
+const moment: usize = 2560;
 let momentUsecs: u64 = 0;
-/** Whether the last time matched was ISO 8601. A following `usecs` must then agree with it. */
-let isMomentLast: bool = false;
-/** The first template of each group of events, u32 each; 0 for none. */
+let momentAt: usize = 0;
+/** The first part of each group's templates, u32 each; 0 for none. */
 export const groupTemplates: usize = 8192;
 export const groupRoom: i32 = 4096;
 /** The columns of the rows to print. */
@@ -32,12 +31,16 @@ export const offsets: usize = lines + 4 * 8192;
 /** Each event's length in its file, where it may be escaped. */
 export const sizes: usize = offsets + 8 * 8192;
 /**
- * Each template holds: the address of the next in its group; the offset of its output parts; 64
- * prefix ids (the nth is equal in templates whose first n parts are); source parts; output parts. A
- * part is a kind, a text length, and the text padded to a multiple of 16 bytes.
+ * The templates of a group form a tree, in which they share the parts that they begin with. A
+ * source part is followed by the next one, and the last by the output parts.
  */
 export const templates: usize = sizes + 4 * 8192;
-export const firstPart: usize = 8 + 4 * 64;
+// A part is its kind and these, u32 each. Must match src/audit/print/printMemory.ts.
+const partLength: usize = 4;
+/** The part to try instead of this one; 0 for none. */
+const partAlternative: usize = 8;
+/** Padded to a multiple of 16 bytes. */
+const partText: usize = 16;
 export const templatesRoom: i32 = 1 << 21;
 export const source: usize = templates + (1 << 21) + 64;
 export const sourceRoom: i32 = 1 << 20;
@@ -55,6 +58,7 @@ const maxOutputLength: usize = 1 << 17;
 // Hole types. Must match src/audit/print/textTemplate.ts.
 const partEnd: u32 = 0;
 const holeDate: u32 = 1;
+/** The upper bytes hold 0, or 1 plus the index of an ISO 8601 hole that must agree. */
 const holeUsecs: u32 = 2;
 const holeHex: u32 = 3;
 const holeDecimal: u32 = 4;
@@ -100,8 +104,14 @@ function isSame(one: usize, other: usize, length: usize): bool {
 
 // @ts-ignore: decorator
 @inline
-function filled(length: usize): usize {
-  return (length + 15) & ~15;
+function partAfter(part: usize, length: usize): usize {
+  return part + partText + ((length + 15) & ~15);
+}
+
+// @ts-ignore: decorator
+@inline
+function holeAt(index: usize): usize {
+  return load<u32>(holes + 8 * index);
 }
 
 // @ts-ignore: decorator
@@ -163,6 +173,7 @@ function isDate(at: usize): bool {
  * @returns false if invalid or not in 20xx
  */
 function readIsoTime(at: usize): bool {
+  if (at == momentAt) return true;
   const day = i8x16(48, 48, 48, 48, 45, 48, 48, 45, 48, 48, 84, 48, 48, 58, 48, 48);
   const clock = i8x16(48, 48, 58, 48, 48, 58, 48, 48, 46, 48, 48, 48, 48, 48, 48, 90);
   if (load<u16>(at) != 0x3032 || !hasForm(at, day) || !hasForm(at + 11, clock)) return false;
@@ -174,15 +185,15 @@ function readIsoTime(at: usize): bool {
   v128.store(moment, v128.or(date, slashes));
   v128.store(moment + 9, v128.load(at + 11));
   momentUsecs = printedTime(moment);
-  isMomentLast = true;
-  return momentUsecs != noTime;
+  momentAt = momentUsecs == noTime ? 0 : at;
+  return momentAt != 0;
 }
 
-/** Whether 16 digits of Unix µs agree with the preceding ISO 8601 time, if any. */
+/** Whether 16 digits of Unix µs agree with an ISO 8601 time. */
 // @ts-ignore: decorator
 @inline
-function isMoment(at: usize): bool {
-  if (!isMomentLast) return true;
+function isMoment(at: usize, iso: usize): bool {
+  readIsoTime(iso);
   const high = eightDigits(load<u64>(at));
   return high * 100_000_000 + eightDigits(load<u64>(at, 8)) == momentUsecs;
 }
@@ -191,12 +202,10 @@ function isMoment(at: usize): bool {
 // @ts-ignore: decorator
 @inline
 function holeLength(kind: u32, at: usize): usize {
-  if (kind == holeDate) {
-    isMomentLast = false;
-    return isDate(at) ? 24 : 0;
-  }
-  if (kind == holeUsecs) {
-    return digitCount(at) == 16 && digitCount(at + 16) == 0 && isMoment(at) ? 16 : 0;
+  if (kind == holeDate) return isDate(at) ? 24 : 0;
+  if ((kind & 0xff) == holeUsecs) {
+    if (digitCount(at) != 16 || digitCount(at + 16) != 0) return 0;
+    return kind == holeUsecs || isMoment(at, holeAt((kind >> 8) - 1)) ? 16 : 0;
   }
   if (kind == holeHex) {
     const count = hexDigits(at);
@@ -229,63 +238,49 @@ function holeLength(kind: u32, at: usize): usize {
   return load<u8>(at) == 0x20 || load<u8>(at + length - 1) == 0x20 ? 0 : length;
 }
 
-/**
- * For the last template tried: the number of parts matched, and the number up to its last time
- * hole.
- */
-let matched: usize = 0;
-let timeParts: usize = 0;
+/** The end of the last match. */
+let end: usize = 0;
 
 /**
- * Matches a template and records its holes.
- * @param known the number of parts already known to match
- * @returns the end of the match, or 0
+ * Finds a matching template, depth first. Sets `holes` and `end`.
+ * @param part the first of a group
+ * @param isWhole whether the match must end at `to`
+ * @param isOpen whether the text after the match must begin like it, so that it is not part of a longer record
+ * @returns the template's first output part, or 0
  */
-function endOf(template: usize, from: usize, to: usize, known: usize): usize {
-  let part = template + firstPart;
-  let at = from;
-  let index = known;
-  if (known == 0) {
-    isMomentLast = false;
-    timeParts = 0;
-  } else {
-    const hole = holes + 8 * (known - 1);
-    part = template + <usize>load<u32>(partPlaces + 4 * (known - 1));
-    at = <usize>(load<u32>(hole) + load<u32>(hole, 4));
-  }
-  for (; ; index++) {
-    const kind = load<u32>(part);
-    const length = <usize>load<u32>(part, 4);
-    if (at + length > to || !isSame(at, part + 8, length)) break;
-    at += length;
-    if (kind == partEnd) {
-      matched = index;
-      return at;
+function templateOf(part: usize, from: usize, to: usize, isWhole: bool, isOpen: bool): usize {
+  let index: usize = 0;
+  let start = from;
+  momentAt = 0;
+  while (true) {
+    while (part == 0) {
+      if (index-- == 0) return 0;
+      part = load<u32>(load<u32>(8 * index, path), partAlternative);
+      start = load<u32>(8 * index, path + 4);
     }
-    part += 8 + filled(length);
-    if (kind == holeDate || kind == holeIso) timeParts = index + 1;
-    const filling = holeLength(kind, at);
-    if (filling == 0) break;
-    store<u32>(holes + 8 * index, u32(at));
-    store<u32>(holes + 8 * index, u32(filling), 4);
-    store<u32>(partPlaces + 4 * index, u32(part - template));
-    at += filling;
+    const kind = load<u32>(part);
+    const length = <usize>load<u32>(part, partLength);
+    const at = start + length;
+    if (at <= to && isSame(start, part + partText, length)) {
+      if (kind == partEnd) {
+        end = at;
+        const isEnd = isWhole ? at == to : !isOpen || load<u16>(at) == load<u16>(from);
+        if (isEnd) return partAfter(part, length);
+      } else {
+        const filling = holeLength(kind, at);
+        if (filling != 0) {
+          store<u32>(8 * index, u32(at), holes);
+          store<u32>(8 * index, u32(filling), holes + 4);
+          store<u32>(8 * index, u32(part), path);
+          store<u32>(8 * index++, u32(start), path + 4);
+          start = at + filling;
+          part = partAfter(part, length);
+          continue;
+        }
+      }
+    }
+    part = load<u32>(part, partAlternative);
   }
-  matched = index;
-  return 0;
-}
-
-/**
- * How many matched parts of the last template the next one shares. Most differ only in their last
- * lines.
- */
-// @ts-ignore: decorator
-@inline
-function sharedParts(last: usize, next: usize): usize {
-  let count = matched;
-  while (count > 0 && load<u32>(last + 4 * count, 4) != load<u32>(next + 4 * count, 4)) count--;
-  // Start over if a later part has overwritten the time state.
-  return count < timeParts ? 0 : count;
 }
 
 /** `03/12/26 03:12:07.140812` as `2026-03-12T03:12:07.140812Z`. */
@@ -315,15 +310,15 @@ function put(
   length: u32,
   next: usize,
 ): usize {
-  let part = template + load<u32>(template, 4);
+  let part = template;
   let at = to;
   let cell = at;
   while (true) {
     const word = load<u32>(part);
-    const fixed = <usize>load<u32>(part, 4);
-    copy(at, part + 8, fixed);
+    const fixed = <usize>load<u32>(part, partLength);
+    copy(at, part + partText, fixed);
     at += fixed;
-    part += 8 + filled(fixed);
+    part = partAfter(part, fixed);
     const kind = word & 0xff;
     if (kind == partEnd) return at;
     if (kind == beginCell) cell = at;
@@ -336,12 +331,15 @@ function put(
       const filling = <usize>load<u32>(hole, 4);
       copy(at, load<u32>(hole), filling);
       at += filling;
-    } else if (kind == putTime) at = putIsoTime(at, load<u32>(holes + 8 * <usize>(word >> 8)));
+    } else if (kind == putTime) at = putIsoTime(at, holeAt(word >> 8));
     else if (kind == putDate) {
+      readIsoTime(holeAt(word >> 8));
       copy(at, moment, 24);
       at += 24;
-    } else if (kind == putUsecs) at = putNumber(at, momentUsecs);
-    else if (kind == putLine) at = putNumber(at, line);
+    } else if (kind == putUsecs) {
+      readIsoTime(holeAt(word >> 8));
+      at = putNumber(at, momentUsecs);
+    } else if (kind == putLine) at = putNumber(at, line);
     else if (kind == putOffset) at = putNumber(at, offset);
     else if (kind == putLength) at = putNumber(at, length);
     else if (kind == putText) {
@@ -350,35 +348,6 @@ function put(
       at += load<u32>(text);
     }
   }
-}
-
-/** The end of the last match. */
-let end: usize = 0;
-
-/**
- * Finds a matching template in a group, or 0. Sets `end`.
- * @param isWhole whether the match must end at `to`
- * @param isOpen whether the text after the match must begin like it, so that it is not part of a longer record
- */
-// @ts-ignore: decorator
-@inline
-function templateOf(slot: usize, from: usize, to: usize, isWhole: bool, isOpen: bool): usize {
-  let template = <usize>load<u32>(slot);
-  let before: usize = 0;
-  while (template != 0) {
-    end = endOf(template, from, to, before == 0 ? 0 : sharedParts(before, template));
-    const isEnd = isWhole ? end == to : !isOpen || load<u16>(end) == load<u16>(from);
-    if (end != 0 && isEnd) break;
-    before = template;
-    template = <usize>load<u32>(template);
-  }
-  if (template != 0 && before != 0) {
-    // Move to front: the next text is probably similar.
-    store<u32>(before, load<u32>(template));
-    store<u32>(template, load<u32>(slot));
-    store<u32>(slot, u32(template));
-  }
-  return template;
 }
 
 /**
@@ -395,7 +364,7 @@ export function print(last: u32, from: u32): u32 {
     const start = source + <usize>load<u32>(starts + 4 * <usize>next);
     const length = <u32>load<u16>(lengths + 2 * <usize>next);
     const group = <usize>load<u16>(groups + 2 * <usize>next);
-    const template = templateOf(groupTemplates + 4 * group, start, start + length, true, false);
+    const template = templateOf(load<u32>(4 * group, groupTemplates), start, start + length, true, false);
     if (template == 0) break;
     const line = load<u32>(lines + 4 * <usize>next);
     const offset = u64(load<f64>(offsets + 8 * <usize>next));
@@ -409,17 +378,18 @@ export function print(last: u32, from: u32): u32 {
  * Rewrites consecutive texts in `source` with the templates of group 0, until none matches or
  * `output` is full. Sets `row` to their count, and stores each one's start in `starts`, output end
  * in `sizes` and template in `lines`.
+ * @param isWhole whether there is just one text
  * @param isOpen whether a text ends only where the next begins. The last match is then left out, as it may go on.
  * @returns the source offset reached
  */
-export function rewrite(from: u32, to: u32, isOpen: bool): u32 {
+export function rewrite(from: u32, to: u32, isWhole: bool, isOpen: bool): u32 {
   const furthest = output + outputRoom - maxOutputLength;
   const last = source + to;
   let at = source + from;
   let written = output;
   let next: usize = 0;
   for (; next < <usize>rowRoom && written < furthest; next++) {
-    const template = templateOf(groupTemplates, at, last, false, isOpen);
+    const template = templateOf(load<u32>(groupTemplates), at, last, isWhole, isOpen);
     if (template == 0) break;
     written = put(template, written, 0, 0, 0, 0);
     store<u32>(starts + 4 * next, u32(at - source));

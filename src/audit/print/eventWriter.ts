@@ -274,13 +274,12 @@ export class EventWriter {
       const printed = printedText(
         eventCells(text, origin, this.format, isCertificate ? 'certificate' : 'audit'),
       );
-      const group = groups[at] ?? 0;
-      if (this.learn(text, origin, group)) {
+      if (this.learn(text, origin, groups[at] ?? 0)) {
         // Verify the new template against the formatter, using the real values.
         const from = this.at;
         const isWritten = run(at, at + 1) > at;
         const written = decoder.decode(output.subarray(from, this.at));
-        if (!isWritten || written !== printed) this.memory.dropTemplate(group);
+        if (!isWritten || written !== printed) this.memory.dropTemplate();
         this.at = from;
       }
       this.put(printed);
@@ -296,7 +295,7 @@ export class EventWriter {
     tries[group] = tried + 1;
     if (text.length > maxTextLength) return false;
     const template = eventTemplate(text, origin, this.format);
-    return template !== undefined && memory.addTemplate(group, template);
+    return template !== undefined && memory.addTemplate(group, template) !== undefined;
   }
 
   private put(text: string): void {

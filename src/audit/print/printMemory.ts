@@ -7,7 +7,7 @@ interface PrintExports extends Record<Place, { readonly value: number }> {
   readonly memory: { readonly buffer: ArrayBuffer };
   readonly row: { value: number };
   print(last: number, from: number): number;
-  rewrite(from: number, to: number, isOpen: boolean): number;
+  rewrite(from: number, to: number, isWhole: boolean, isOpen: boolean): number;
 }
 
 type Place =
@@ -22,7 +22,6 @@ type Place =
   | 'offsets'
   | 'sizes'
   | 'templates'
-  | 'firstPart'
   | 'templatesRoom'
   | 'source'
   | 'sourceRoom'
@@ -34,6 +33,9 @@ type Place =
 
 /** In bytes. Ensures that a template's output fits in the reserved space. */
 const maxTemplateLength = 1 << 14;
+
+/** Byte offsets in a part, which starts with its kind. Must match assembly/print.ts. */
+const Part = { length: 4, alternative: 8, text: 16 } as const;
 
 const encoder = new TextEncoder();
 
@@ -47,7 +49,7 @@ export class PrintMemory {
   /** The input buffer for log text. */
   readonly source: Uint8Array;
   readonly output: Uint8Array;
-  /** The first template of each group of events; 0 for none. */
+  /** The root of each group's tree of templates; 0 for none. */
   readonly groupTemplates: Uint32Array;
   /** The columns of the rows to print. */
   readonly starts: Uint32Array;
@@ -62,11 +64,8 @@ export class PrintMemory {
 
   /** The address for the next template. */
   private free: number;
-  /**
-   * An id, from 1, for each distinct prefix of parts. Matching skips the prefix that two templates
-   * share.
-   */
-  private readonly prefixIds = new Map<string, number>();
+  /** Where the latest template is attached to its tree. */
+  private link = 0;
 
   constructor() {
     const exports = instantiateWasm((program ??= compileWasm(printModule))) as PrintExports;
@@ -95,54 +94,71 @@ export class PrintMemory {
   }
 
   /**
-   * Prepends a template to a group's list.
-   * @returns false if it does not fit
+   * Adds a template to a group's tree.
+   * @returns its address, as `rewrite` reports it; undefined if it does not fit or is known
    */
-  addTemplate(group: number, { source, output }: TextTemplate): boolean {
-    const { groupTemplates, words, free } = this;
-    const { templates, templatesRoom, firstPart } = this.exports;
-    if (free + firstPart.value + 2 * maxTemplateLength > templates.value + templatesRoom.value)
-      return false;
-    const behindSource = this.writeParts(source, free + firstPart.value);
-    if (behindSource === undefined) return false;
-    const end = this.writeParts(output, behindSource);
-    if (end === undefined) return false;
-    words[free / 4] = groupTemplates[group] ?? 0;
-    words[free / 4 + 1] = behindSource - free;
-    words.fill(0, free / 4 + 2, (free + firstPart.value) / 4);
-    words.set(this.prefixIdsOf(source), free / 4 + 2);
-    groupTemplates[group] = free;
-    this.free = end;
-    return true;
-  }
-
-  /** Removes the first template of a group's list. */
-  dropTemplate(group: number): void {
-    this.groupTemplates[group] = this.words[(this.groupTemplates[group] ?? 0) / 4] ?? 0;
-  }
-
-  private prefixIdsOf(parts: readonly TemplatePart[]): readonly number[] {
-    const { prefixIds } = this;
-    let number = 0;
-    return parts.map(({ text, next }) => {
-      const key = `${number} ${next} ${text}`;
-      number = prefixIds.get(key) ?? prefixIds.size + 1;
-      prefixIds.set(key, number);
-      return number;
-    });
-  }
-
-  /** @returns the address after the parts; undefined if they are too long */
-  private writeParts(parts: readonly TemplatePart[], from: number): number | undefined {
-    let at = from;
-    for (const { text, next } of parts) {
-      const bytes = encoder.encode(text);
-      if (at + 8 + bytes.length > from + maxTemplateLength - 16) return undefined;
-      this.words[at / 4] = next;
-      this.words[at / 4 + 1] = bytes.length;
-      this.bytes.set(bytes, at + 8);
-      at += 8 + 16 * Math.ceil(bytes.length / 16);
+  addTemplate(group: number, template: TextTemplate): number | undefined {
+    const { groupTemplates, templates, templatesRoom } = this.exports;
+    const [source, output] = [template.source.map(encoded), template.output.map(encoded)];
+    if (Math.max(totalLength(source), totalLength(output)) > maxTemplateLength) return undefined;
+    if (this.free + 2 * maxTemplateLength > templates.value + templatesRoom.value) return undefined;
+    let link = groupTemplates.value + 4 * group;
+    let shared = 0;
+    for (let at = this.wordAt(link); at !== 0;) {
+      const part = source[shared];
+      if (part !== undefined && this.isAt(at, part)) {
+        if (++shared === source.length) return undefined;
+        at += partLength(part);
+      } else at = this.wordAt((link = at + Part.alternative));
     }
-    return at;
+    this.link = link;
+    this.words[link / 4] = this.free;
+    this.write(source.slice(shared));
+    const address = this.free;
+    this.write(output);
+    return address;
   }
+
+  /** Removes the template that was added last. */
+  dropTemplate(): void {
+    this.free = this.wordAt(this.link);
+    this.words[this.link / 4] = 0;
+  }
+
+  private wordAt(address: number): number {
+    return this.words[address / 4] ?? 0;
+  }
+
+  private isAt(address: number, { kind, text }: EncodedPart): boolean {
+    return (
+      this.wordAt(address) === kind &&
+      this.wordAt(address + Part.length) === text.length &&
+      text.every((byte, at) => byte === this.bytes[address + Part.text + at])
+    );
+  }
+
+  private write(parts: readonly EncodedPart[]): void {
+    for (const part of parts) {
+      this.words.set([part.kind, part.text.length, 0], this.free / 4);
+      this.bytes.set(part.text, this.free + Part.text);
+      this.free += partLength(part);
+    }
+  }
+}
+
+interface EncodedPart {
+  readonly kind: number;
+  readonly text: Uint8Array;
+}
+
+function encoded({ text, next }: TemplatePart): EncodedPart {
+  return { kind: next, text: encoder.encode(text) };
+}
+
+function partLength({ text }: EncodedPart): number {
+  return Part.text + 16 * Math.ceil(text.length / 16);
+}
+
+function totalLength(parts: readonly EncodedPart[]): number {
+  return parts.reduce((sum, part) => sum + partLength(part), 0);
 }

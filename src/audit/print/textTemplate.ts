@@ -25,7 +25,7 @@ export const Hole = {
   end: 0,
   /** `03/12/26 03:12:07.140812` */
   date: 1,
-  /** 16 digits: Unix µs. */
+  /** 16 digits: Unix µs. See `withTimesTied`. */
   usecs: 2,
   hex: 3,
   decimal: 4,
@@ -63,7 +63,7 @@ export function numbered(part: number, number: number): number {
 }
 
 /** The capacity of assembly/print.ts. */
-export const maxHoles = 64;
+const maxHoles = 64;
 
 /**
  * Placeholder values that can be found again in the output; `#` becomes the hole's number. The two
@@ -155,7 +155,17 @@ export function textTemplate(
       const its = other?.[at];
       return its?.text === fixed && its.next === next;
     });
-  return output && isSame === true ? { source, output } : undefined;
+  return output && isSame === true ? { source: withTimesTied(source), output } : undefined;
+}
+
+/** Makes each `usecs` that follows an ISO time match only if the two agree. */
+function withTimesTied(source: readonly TemplatePart[]): readonly TemplatePart[] {
+  let iso = 0;
+  return source.map((part, index) => {
+    if (part.next === Hole.iso) iso = index + 1;
+    else if (part.next === Hole.date) iso = 0;
+    return part.next === Hole.usecs ? { ...part, next: numbered(Hole.usecs, iso) } : part;
+  });
 }
 
 /**
@@ -217,8 +227,8 @@ function outputParts(
     if (next === Hole.date) {
       places.set(filling(Hole.iso, number, marks), numbered(Put.time, index));
     } else if (next === Hole.iso) {
-      places.set(filling(Hole.date, number, marks), Put.date);
-      places.set(filling(Hole.usecs, number, marks), Put.usecs);
+      places.set(filling(Hole.date, number, marks), numbered(Put.date, index));
+      places.set(filling(Hole.usecs, number, marks), numbered(Put.usecs, index));
     } else if (next === Hole.usecs && printTime !== undefined) {
       places.set(printTime(Number(its)), numbered(Put.text, RowText.time));
     }

@@ -65,7 +65,10 @@ export class JoinedTexts {
     }
     flush();
     this.bytes = new ChainedBytes(joined);
-    this.log = new AuditLog(joined, indexBytes(this.bytes, length, { series }));
+    // The scanner leaves an event without a line end to the decoder, as it may be cut. One in a run is whole.
+    const isWhole = typeof texts.at(-1) === 'object';
+    const scanned = isWhole ? new ChainedBytes(joined.followedBy('\n')) : this.bytes;
+    this.log = new AuditLog(joined, indexBytes(scanned, length + Number(isWhole), { series }));
   }
 
   /** The index of the text that contains a row's event. */

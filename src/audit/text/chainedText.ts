@@ -15,6 +15,13 @@ export class ChainedText implements LogText {
     this.length += text.length;
   }
 
+  /** A longer text. This one stays as it is. */
+  followedBy(last: LogText): ChainedText {
+    const longer = new ChainedText();
+    for (const text of [...this.texts, last]) longer.add(text);
+    return longer;
+  }
+
   /** @param replace gives the same text, kept in another place */
   replaceEach(replace: (text: LogText) => LogText): void {
     this.whole = undefined;

@@ -95,7 +95,7 @@ export class RecordTemplates {
         this.loaded = { from: at, to: at + part.length };
       }
       const { from, to } = this.loaded;
-      const end = memory.exports.rewrite(at - from, to - from, this.isOpen);
+      const end = memory.exports.rewrite(at - from, to - from, false, this.isOpen);
       if (from + end === at) break;
       lineEnds += this.emitRun(memory, end, line + lineEnds);
       length = from + end - offset;
@@ -171,18 +171,19 @@ export class RecordTemplates {
     });
     if (template === undefined) return;
     const memory = (this.memory ??= new PrintMemory());
-    if (!memory.addTemplate(group, template)) return;
-    const address = memory.groupTemplates[group] ?? 0;
+    const address = memory.addTemplate(group, template);
+    if (address === undefined) return;
     // Verify the template against the original record.
     const { written } = encoder.encodeInto(record, memory.source);
     this.loaded = { from: 0, to: 0 };
-    const isRead = memory.exports.rewrite(0, written, false) === written;
+    const isRead =
+      memory.exports.rewrite(0, written, true, false) > 0 && memory.lines[0] === address;
     const message = decoder.decode(memory.output.subarray(0, memory.sizes[0]));
     const key = JSON.stringify(layout.origin);
     const origin = this.origins.get(key) ?? layout.origin;
     this.origins.set(key, origin);
     this.layouts.set(address, { ...layout, origin });
-    if (!isRead || message !== own.message + blankLine) memory.dropTemplate(group);
+    if (!isRead || message !== own.message + blankLine) memory.dropTemplate();
   }
 
   /** Parses a record; undefined unless it yields exactly one event and no notes. */
