@@ -85,6 +85,8 @@ export class Vocabulary {
   private readonly names = new Numbered<string>();
   /** The numbers of user names that contain U+FFFD, left by invalid UTF-8. */
   readonly lostNames = new Set<number>();
+  /** Whether any start has a stream. */
+  hasStreams = false;
   private readonly starts = new Numbered<Start>();
   private readonly startKeys = new Numbered<string>();
   private readonly shapes = new Numbered<Shape>();
@@ -152,6 +154,7 @@ export class Vocabulary {
 
   private addStart(number: number, start: Start): void {
     this.starts.set(number, start);
+    this.hasStreams ||= start.stream !== undefined;
     this.startKeys.set(number, startKey(start));
   }
 

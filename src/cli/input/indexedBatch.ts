@@ -98,7 +98,9 @@ function measured({ table }: AuditLog): {
   for (const { piece, rows } of table.parts()) {
     const tally = tallyOf(piece, rows);
     length += tally.length;
-    for (const { number } of tally.starts) streams.add(piece.vocabulary.start(number)?.stream);
+    const { vocabulary } = piece;
+    if (!vocabulary.hasStreams) streams.add(undefined);
+    else for (const { number } of tally.starts) streams.add(vocabulary.start(number)?.stream);
   }
   return { length, streams };
 }
