@@ -2,6 +2,7 @@ import * as l10n from '@vscode/l10n';
 import type { Description } from '../audit/describe/description';
 import { printable, quoted } from '../audit/text/printable';
 import { ClientFailures } from '../client/clientFailures';
+import { ClientReader } from '../client/indexing/clientReader';
 import { decodeClientLines } from '../client/lines/decodeClientLine';
 import { describeClientFailure } from '../client/describeClientFailure';
 import { describeClientLine, describeClientCode } from '../client/lines/describeClientLine';
@@ -100,19 +101,12 @@ class ExplainedText {
   }
 
   async read(lines: AsyncIterable<string> | Iterable<string>): Promise<void> {
-    let before: string | undefined;
-    let at = 0;
-    let next = 0;
-    const add = (line: string, following: string): void => {
-      if (at === next) next += this.failures.add(line, following, at);
-      at++;
-      for (const one of describeLine(line)) this.others.set(one.title, one);
-    };
+    const reader = new ClientReader('');
     for await (const line of lines) {
-      if (before !== undefined) add(before, line);
-      before = line;
+      this.failures.addPiece(reader.read(Buffer.from(`${line}\n`)));
+      for (const one of describeLine(line)) this.others.set(one.title, one);
     }
-    if (before !== undefined) add(before, '');
+    this.failures.addPiece(reader.end());
   }
 }
 

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import type { Outcome } from '../audit/event/outcome';
-import { perSample, processOf, threadKey, type ClientLine } from './lines/clientLine';
+import { perSample, processOf, type ClientLine } from './lines/clientLine';
 import type { ClientPiece } from './indexing/clientPiece';
 import { addRowsOfKinds } from './indexing/pieceColumns';
 import { decodeClientLines } from './lines/decodeClientLine';
@@ -83,23 +83,6 @@ export class ClientFailures {
   /** The last key into `tries`, since building one takes longer than counting an attempt. */
   private attempt = { process: NaN, hsm: undefined as string | undefined, key: '' };
 
-  /**
-   * @param next the line after `text`
-   * @param at the zero-based line number
-   * @returns the number of lines consumed
-   */
-  add(text: string, next: string, at: number): number {
-    let lines = 1;
-    for (const line of decodeClientLines(text, next)) {
-      lines = line.lines;
-      const thread = threadKey(line.process, line.thread);
-      const above = this.above.get(thread);
-      this.above.delete(thread);
-      this.addSeen(seenLine(line, at), roleOf(line), thread, above);
-    }
-    return lines;
-  }
-
   /** @param wanted by row; 0 skips the row */
   addPiece(piece: ClientPiece, wanted?: Uint8Array): void {
     this.addRows(piece, piece.samples.map(roleOf), wanted);
@@ -126,14 +109,23 @@ export class ClientFailures {
     const rows: number[] = [];
     addRowsOfKinds(rows, kinds, new Uint8Array(roles.map((role) => Number(role !== undefined))));
     for (const row of rows) {
-      if (wanted?.[row] === 0) continue;
       const role = roles[kinds[row] ?? 0];
+      if (role === undefined || wanted?.[row] === 0) continue;
       const thread = threads[row] ?? 0;
-      const at = piece.lineNumber(row) - 1;
-      const seen = { line: piece.sample(row), piece, row, at, time: times[row] ?? NaN };
-      const above = role?.is === 'failure' ? this.above.get(thread) : undefined;
-      const isNext = above !== undefined && nextRow(threads, thread, above.row) === row;
-      this.addSeen(seen, role, thread, isNext ? above : undefined);
+      const sample = piece.sample(row);
+      const time = times[row] ?? NaN;
+      const seen = { line: sample, piece, row, at: piece.lineNumber(row) - 1, time };
+      if (role.is === 'connecting') {
+        this.connecting(seen, role.key, thread);
+        setRecent(this.tried, thread, sample.hsm);
+      } else if (role.is === 'connected') {
+        this.connected(sample.hsm ?? this.tried.get(thread), seen, thread);
+      } else {
+        const above = this.above.get(thread);
+        const isNext = above !== undefined && nextRow(threads, thread, above.row) === row;
+        const failure = this.failure(seen, role.key, isNext ? above : undefined);
+        if (sample.thread !== undefined) this.above.set(thread, { sample, time, failure, row });
+      }
     }
   }
 
@@ -156,22 +148,6 @@ export class ClientFailures {
   }
 
   /** @param above the previous line of the thread, if it was a failure */
-  private addSeen(seen: SeenLine, role: Role, thread: number, above: FailedLine | undefined): void {
-    const { line: sample, time, row } = seen;
-    if (role?.is === 'connecting') {
-      this.connecting(seen, role.key, thread);
-      setRecent(this.tried, thread, sample.hsm);
-    } else if (role?.is === 'connected') {
-      this.connected(sample.hsm ?? this.tried.get(thread), seen, thread);
-    } else if (role?.is === 'failure') {
-      const failure = this.failure(seen, role.key, above);
-      if (sample.thread === undefined) return;
-      // Within a piece most entries are outdated, so the limit waits for `forgetFollowed`.
-      if (row < 0) setRecent(this.above, thread, { sample, time, failure, row });
-      else this.above.set(thread, { sample, time, failure, row });
-    }
-  }
-
   private failure(seen: SeenLine, key: string, above: FailedLine | undefined): Counted {
     const { line: sample, time: ms } = seen;
     if (above !== undefined && isReturn(sample) && !isReturn(above.sample)) {
@@ -188,7 +164,7 @@ export class ClientFailures {
     const { kind, level, time, printedTime } = placed(seen).line;
     const message = l10n.t('Other failures, too many to list');
     const other = { kind, level, time, printedTime, message, codes: [], lines: 1 };
-    return this.count('other', seenLine(other, seen.at));
+    return this.count('other', { ...seen, line: other });
   }
 
   private count(key: string, seen: SeenLine): Counted {
@@ -239,10 +215,6 @@ function nextRow(threads: Float64Array, thread: number, after: number): number {
   let row = after + 1;
   while (row < threads.length && threads[row] !== thread) row++;
   return row;
-}
-
-function seenLine(line: ClientLine, at: number): SeenLine {
-  return { line, piece: undefined, row: -1, at, time: line.time ?? NaN };
 }
 
 function placed(seen: SeenLine): PlacedLine {

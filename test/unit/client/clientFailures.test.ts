@@ -1,19 +1,11 @@
 import assert from 'node:assert/strict';
-import { ClientFailures } from '../../../src/client/clientFailures';
 import {
   describeClientFailure,
   failureCount,
   failureTitle,
 } from '../../../src/client/describeClientFailure';
+import { failuresIn } from '../../fixtures/clientFailures';
 import { clientRecord, connected, connecting } from '../../fixtures/clientLines';
-
-function failuresIn(lines: readonly string[]): ClientFailures['all'] {
-  const failures = new ClientFailures();
-  for (let at = 0; at < lines.length;) {
-    at += failures.add(lines[at] ?? '', lines[at + 1] ?? '', at);
-  }
-  return failures.all;
-}
 
 const minute = (at: number, hour = '08') =>
   `2026-03-12T${hour}:${String(at).padStart(2, '0')}:00.000+02:00`;
@@ -168,13 +160,14 @@ describe('the failures of a client log', () => {
 
 describe('a long client log', () => {
   it('has every failure counted when there are too many kinds to list', () => {
-    const failures = new ClientFailures();
-    for (let at = 0; at < 2000; at++) {
-      failures.add(clientRecord({ module: `part${at}`, thread: at, message: 'Unknown' }), '', at);
-    }
-    assert.ok(failures.all.length < 1000);
+    const failures = failuresIn(
+      Array.from({ length: 2000 }, (_, at) =>
+        clientRecord({ module: `part${at}`, thread: at, message: 'Unknown' }),
+      ),
+    );
+    assert.ok(failures.length < 1000);
     assert.equal(
-      failures.all.reduce((sum, { count }) => sum + count, 0),
+      failures.reduce((sum, { count }) => sum + count, 0),
       2000,
     );
   });

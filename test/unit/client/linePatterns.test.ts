@@ -6,7 +6,7 @@ import { ClientBatch } from '../../../src/cli/client/clientBatch';
 import { FormattedOutput } from '../../../src/cli/decode/formattedOutput';
 import { csvFormat, ndjsonFormat } from '../../../src/cli/decode/format';
 import { TableFormat } from '../../../src/cli/decode/tableFormat';
-import { ClientFailures, clientOutcome } from '../../../src/client/clientFailures';
+import { clientOutcome } from '../../../src/client/clientFailures';
 import { clientLogOf } from '../../../src/client/indexing/clientIndex';
 import type { ClientLine } from '../../../src/client/lines/clientLine';
 import { ClientReader } from '../../../src/client/indexing/clientReader';
@@ -21,6 +21,7 @@ import {
   connecting,
   containerLines,
 } from '../../fixtures/clientLines';
+import { failuresIn } from '../../fixtures/clientFailures';
 import { seededRandom } from '../../fixtures/sample/random';
 
 /** Lines in which one digit can change the meaning, in several wrappers. */
@@ -121,9 +122,7 @@ describe('client lines that are recognised by a pattern', () => {
         assert.equal(log.times[row], (line.time ?? NaN) * 1000, log.text(row));
         assert.deepEqual(facts(log.samples[log.kinds[row]!]!), facts(line));
       });
-    const failures = new ClientFailures();
-    lines.forEach((line, at) => failures.add(line, '', at));
-    assert.deepEqual(log.failures, failures.all);
+    assert.deepEqual(log.failures, failuresIn(lines));
   });
 
   for (const head of ['\n', '{\n"events"']) {
@@ -154,9 +153,7 @@ describe('client lines that are recognised by a pattern', () => {
       const mixed = Array.from({ length: 4000 }, () =>
         clientRecord({ ...random.pick(kinds), thread: random.integer(1, threads) }),
       );
-      const failures = new ClientFailures();
-      mixed.forEach((line, at) => failures.add(line, '', at));
-      assert.deepEqual(atOnce(clientLogOf(mixed.join('\n'))).failures, failures.all);
+      assert.deepEqual(atOnce(clientLogOf(mixed.join('\n'))).failures, failuresIn(mixed));
     });
   }
 
