@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import * as path from 'node:path';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 import { HumanError } from '../humanError';
 import { FileBytes } from './fileBytes';
@@ -68,6 +69,8 @@ export class FileIndexer<Part, Message> {
     let isWhole = false;
     try {
       for (let number = 0; number < this.parts.count; number++) {
+        // A consumer that never waits for I/O leaves the workers' messages undelivered.
+        if (threads.length > 0 && this.done[number] === undefined) await nextTurn();
         for (let part; ;) {
           signal?.throwIfAborted();
           if (this.failure !== undefined) throw this.failure.error;
@@ -129,7 +132,7 @@ export class FileIndexer<Part, Message> {
           return;
         }
         if (performance.now() < until) continue;
-        await new Promise((resolve) => setImmediate(resolve));
+        await nextTurn();
         this.options.signal?.throwIfAborted();
         until = performance.now() + sliceMs;
       }
