@@ -38,4 +38,4 @@ export const learnedRoom: usize = 1 << 22;
 export const source: usize = learned + learnedRoom + 64;
 export const sourceRoom: usize = 1 << 20;
 export const output: usize = source + sourceRoom + 64;
-export const outputRoom: usize = 1 << 17;
+export const outputRoom: usize = 1 << 19;

@@ -23,7 +23,7 @@ const programs = [
   { name: 'scan', folder: 'audit/scan', pages: 64 },
   { name: 'tally', folder: 'audit/table', pages: 16 },
   { name: 'print', folder: 'audit/print', pages: 140 },
-  { name: 'client', folder: 'client', pages: 135 },
+  { name: 'client', folder: 'client', pages: 141 },
 ];
 
 const compiler = readFileSync(path.join(root, 'node_modules/assemblyscript/package.json'), 'utf8');

@@ -1,5 +1,6 @@
 import type { EventOrigin, EventSource } from '../../audit/export/exportedEvent';
 import { AuditLog } from '../../audit/table/auditLog';
+import { EventTable } from '../../audit/table/eventTable';
 import type { Search } from '../../audit/search/search';
 import { atOnce } from '../../audit/slices';
 import type { ClientPiece } from '../../client/indexing/clientPiece';
@@ -50,7 +51,7 @@ function timeAfter(times: Float64Array, before: number): number {
   return mergeTimes(times.subarray(from), before);
 }
 
-const noEvents = AuditLog.of('');
+const noEvents = new AuditLog('', new EventTable());
 
 /** A batch of client log lines, in file order. */
 export class ClientBatch implements FileBatch {

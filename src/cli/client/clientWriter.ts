@@ -48,18 +48,21 @@ export class ClientWriter {
     private readonly writer: Pick<EventWriter, 'add' | 'addBytes' | 'isFull'>,
   ) {}
 
-  /** Writes rows [from, to). Yields the next row whenever the writer needs flushing. */
+  /** Writes rows [from, to). Yields the next row whenever the output should be taken. */
   *write(batch: ClientBatch, from: number, to: number): Generator<number, void, undefined> {
     for (let row = from; row < to;) {
+      if (this.isFull) yield row;
       row = this.writeSome(batch, row, to);
-      this.flush();
-      if (this.writer.isFull) yield row;
     }
   }
 
-  /** Writes a few rows. They reach the writer with the next `flush`. */
+  /** Writes a few rows. */
   gather(batch: ClientBatch, from: number, to: number): void {
     for (let row = from; (row = this.writeSome(batch, row, to)) < to;) this.flush();
+  }
+
+  private get isFull(): boolean {
+    return this.at + maxPrintedLength > this.memory.output.length || this.writer.isFull;
   }
 
   /** @returns the first row that did not fit */
@@ -176,9 +179,15 @@ export class ClientWriter {
     }
   }
 
-  flush(): void {
-    if (this.at === 0) return;
-    this.writer.addBytes(this.memory.output.subarray(0, this.at));
+  /** Returns the output that follows the writer's. It is valid only until the next write. */
+  take(): Uint8Array {
+    const bytes = this.memory.output.subarray(0, this.at);
     this.at = 0;
+    return bytes;
+  }
+
+  /** Moves the output to the writer, so that events can follow it. */
+  flush(): void {
+    if (this.at > 0) this.writer.addBytes(this.take());
   }
 }

@@ -43,7 +43,7 @@ export class FormattedOutput {
     hasBetween: boolean,
     reached?: (row: number) => void,
   ): Promise<void> {
-    this.clientWriter?.flush();
+    if (!(batch instanceof ClientBatch)) this.clientWriter?.flush();
     const between = hasBetween ? this.format.between : undefined;
     const steps =
       batch instanceof ClientBatch
@@ -73,8 +73,9 @@ export class FormattedOutput {
   }
 
   async flush(): Promise<void> {
-    this.clientWriter?.flush();
     for (const part of this.writer.take()) await this.io.write(part);
+    const lines = this.clientWriter?.take();
+    if (lines !== undefined && lines.length > 0) await this.io.write(lines);
   }
 }
 
