@@ -2,6 +2,7 @@ import { OutcomeCode } from '../../audit/event/outcome';
 import { Kind } from '../../audit/table/eventTable';
 import { fieldOf } from '../../audit/event/auditEvent';
 import { irregularityOf } from '../../audit/event/irregularity';
+import type { Shape } from '../../audit/scan/shape';
 import type { TablePiece } from '../../audit/scan/tablePiece';
 import { tallyOf } from '../../audit/table/pieceTally';
 import { ClientReport } from '../client/clientReport';
@@ -29,6 +30,16 @@ export interface Count {
   failures: number;
 }
 
+/** What the events of one shape count towards. */
+interface CountedKind {
+  /** Those of its opcode and its response. */
+  readonly counts: readonly Count[];
+  readonly isCertificate: boolean;
+  readonly isFailure: boolean;
+  readonly isUnclear: boolean;
+  readonly lacksResult: boolean;
+}
+
 /** Counts events from the columns. Only response texts are decoded, once per code. */
 export class LogSummary {
   readonly files: FileSummary[] = [];
@@ -47,6 +58,7 @@ export class LogSummary {
   /** By code and text: `163: RET_USER_LOGIN_FAILURE`. */
   readonly responses = new Map<string, Count>();
   readonly client = new ClientReport();
+  private readonly kinds = new WeakMap<Shape, CountedKind>();
   private readonly responseWords = new Map<number, string>();
 
   begin(file: string): FileSummary {
@@ -100,10 +112,8 @@ export class LogSummary {
     events: number,
     failures: number,
   ): void {
-    add(this.streams, stream, events, failures);
-    if (stream !== undefined) return;
-    file.unnamed.events += events;
-    file.unnamed.failures += failures;
+    increase(countOf(this.streams, stream), events, failures);
+    if (stream === undefined) increase(file.unnamed, events, failures);
   }
 
   /** Adds a piece's tally, visiting each kind of event once. */
@@ -119,25 +129,39 @@ export class LogSummary {
     this.withoutTime += withoutTime;
     if (!(first >= this.first)) this.first = Number.isNaN(first) ? this.first : first;
     if (!(last <= this.last)) this.last = Number.isNaN(last) ? this.last : last;
+    let hasCertificates = false;
     for (const { shape, at, events } of kinds) {
-      const { facts } = shape;
-      const failures = facts.ended === OutcomeCode.failure ? events : 0;
+      const kind = this.kinds.get(shape) ?? this.addKind(shape, batch, firstRow + at);
+      const failures = kind.isFailure ? events : 0;
       this.events += events;
       this.failures += failures;
-      add(this.opcodes, facts.opcode, events, failures);
-      if (irregularityOf(facts) === 'no-command') file.unclear += events;
-      if (facts.isCertificate) this.certificates += events;
-      else {
-        if (facts.ended === OutcomeCode.unknown) this.withoutResult += events;
-        this.addResponse(batch, firstRow + at, events, failures);
-      }
+      for (const count of kind.counts) increase(count, events, failures);
+      if (kind.isUnclear) file.unclear += events;
+      if (kind.lacksResult) this.withoutResult += events;
+      if (kind.isCertificate) this.certificates += events;
+      hasCertificates ||= kind.isCertificate;
     }
-    if (kinds.some(({ shape }) => shape.facts.isCertificate)) {
-      this.addCertificates(batch, firstRow, firstRow + rows);
-    }
+    if (hasCertificates) this.addCertificates(batch, firstRow, firstRow + rows);
     for (const { number, events, failures } of names) {
-      add(this.users, piece.vocabulary.name(number) ?? '', events, failures);
+      increase(countOf(this.users, piece.vocabulary.name(number) ?? ''), events, failures);
     }
+  }
+
+  /** @param row an event of that shape */
+  private addKind(shape: Shape, batch: FileBatch, row: number): CountedKind {
+    const { opcode, ended, isCertificate } = shape.facts;
+    const response = isCertificate ? undefined : this.response(batch, row);
+    const counts = [countOf(this.opcodes, opcode)];
+    if (response !== undefined) counts.push(countOf(this.responses, response));
+    const kind = {
+      counts,
+      isCertificate,
+      isFailure: ended === OutcomeCode.failure,
+      isUnclear: irregularityOf(shape.facts) === 'no-command',
+      lacksResult: !isCertificate && ended === OutcomeCode.unknown,
+    };
+    this.kinds.set(shape, kind);
+    return kind;
   }
 
   /** The response of a certificate event is not in the columns. */
@@ -145,13 +169,10 @@ export class LogSummary {
     const { table } = batch.log;
     for (let row = from; row < to; row++) {
       if (table.kind(row) !== Kind.certificate) continue;
-      this.addResponse(batch, row, 1, table.ended(row) === OutcomeCode.failure ? 1 : 0);
+      const response = this.response(batch, row);
+      const failures = table.ended(row) === OutcomeCode.failure ? 1 : 0;
+      if (response !== undefined) increase(countOf(this.responses, response), 1, failures);
     }
-  }
-
-  private addResponse(batch: FileBatch, row: number, events: number, failures: number): void {
-    const response = this.response(batch, row);
-    if (response !== undefined) add(this.responses, response, events, failures);
   }
 
   /** The response text. Firmware normally has one text per code, so the first is cached. */
@@ -169,11 +190,15 @@ export class LogSummary {
   }
 }
 
-function add<Key>(counts: Map<Key, Count>, key: Key, events: number, failures: number): void {
+function countOf<Key>(counts: Map<Key, Count>, key: Key): Count {
   let known = counts.get(key);
   if (known === undefined) counts.set(key, (known = { events: 0, failures: 0 }));
-  known.events += events;
-  known.failures += failures;
+  return known;
+}
+
+function increase(count: Count, events: number, failures: number): void {
+  count.events += events;
+  count.failures += failures;
 }
 
 /** Most frequent first; ties keep their order of appearance. */
