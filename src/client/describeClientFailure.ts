@@ -2,12 +2,17 @@ import * as l10n from '@vscode/l10n';
 import type { Description } from '../audit/describe/description';
 import { printable } from '../audit/text/printable';
 import type { ClientFailure, PlacedLine } from './clientFailures';
-import { codeFacts, describeClientLine, explanationOf } from './lines/describeClientLine';
+import {
+  codeFacts,
+  describeClientLine,
+  explanationOf,
+  isConnecting,
+} from './lines/describeClientLine';
 
 /** What failed, in a few words: `10.0.1.10: connecting since 08:35, 412 attempts`. */
 export function failureTitle(failure: ClientFailure): string {
   const { first, count, connected, result } = failure;
-  if (isConnecting(failure)) {
+  if (isConnecting(first.line)) {
     const hsm = printable(first.line.hsm ?? '');
     return connected === undefined
       ? l10n.t('{0}: connecting since {1}, {2} attempts', hsm, clock(first, failure), count)
@@ -28,7 +33,7 @@ export function failureTitle(failure: ClientFailure): string {
 /** `3 times since 08:35`; undefined for a single occurrence or if the title has the count. */
 export function failureCount(failure: ClientFailure): string | undefined {
   const { count, first } = failure;
-  if (isConnecting(failure) || count === 1) return undefined;
+  if (isConnecting(failure.first.line) || count === 1) return undefined;
   return first.line.printedTime === undefined
     ? l10n.t('{0} times', count)
     : l10n.t('{0} times since {1}', count, clock(first, failure));
@@ -50,11 +55,6 @@ export function describeClientFailure(failure: ClientFailure): Description {
 }
 
 const nothing: Description = { title: '', sentences: [], facts: [], link: undefined };
-
-function isConnecting({ first }: ClientFailure): boolean {
-  const explanation = explanationOf(first.line);
-  return explanation?.kind === 'message' && explanation.fact.tells === 'connecting';
-}
 
 /** The time as printed, with the date if the failure spans several days. */
 function clock({ line }: PlacedLine, { first, last, connected }: ClientFailure): string {

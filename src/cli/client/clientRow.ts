@@ -1,13 +1,13 @@
 import * as l10n from '@vscode/l10n';
 import { cell, none } from '../../audit/decoded/decodedCell';
 import type { EventColumn } from '../../audit/decoded/decodedColumns';
-import { eventTime } from '../../client/lines/clientCsv';
+import { timeCell } from '../../client/lines/clientCsv';
 import { contextPrefix, perSample, type ClientLine } from '../../client/lines/clientLine';
 import { explanationOf } from '../../client/lines/describeClientLine';
 
 /** A client line's value for a column of the event table. */
 export function clientCell(line: ClientLine, column: EventColumn): string {
-  if (column === 'time') return eventTime(line) ?? none;
+  if (column === 'time') return timeCell(line) ?? none;
   if (column === 'outcome') return line.level?.toLowerCase() ?? none;
   return messageCells(line)[column] ?? none;
 }

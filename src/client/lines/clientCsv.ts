@@ -4,7 +4,7 @@ import { headerMembers, messageMembers, utcTime } from './clientJson';
 import type { ClientLine } from './clientLine';
 
 /** Padded to microseconds, to match audit events. */
-export function eventTime({ time, printedTime }: ClientLine): string | undefined {
+export function timeCell({ time, printedTime }: ClientLine): string | undefined {
   return time === undefined ? undefined : `${utcTime(time, printedTime).slice(0, -1)}000Z`;
 }
 
@@ -15,7 +15,7 @@ export function clientCsv(line: ClientLine, source: EventSource, hasWho = false)
   const rest = csvCell(`${messageMembers(line, undefined)}}`).slice(1);
   const other = `"{${headerMembers(line).replaceAll('"', '""')}${rest}`;
   const place = `${csvCell(file)},${number},${offset},${length}`;
-  return `client,${eventTime(line) ?? ''}${beforeKey}${line.key ?? ''},,${other},${place}${afterPlace}${hasWho ? noWho : ''}\r\n`;
+  return `client,${timeCell(line) ?? ''}${beforeKey}${line.key ?? ''},,${other},${place}${afterPlace}${hasWho ? noWho : ''}\r\n`;
 }
 
 const beforeKey = ','.repeat(csvColumns.indexOf('key') - csvColumns.indexOf('time'));

@@ -25,6 +25,12 @@ export const explanationOf = perSample((line): Explanation | undefined => {
   return found;
 });
 
+/** Whether a line reports an attempt to connect to an HSM. */
+export function isConnecting(line: ClientLine): boolean {
+  const explanation = explanationOf(line);
+  return explanation?.kind === 'message' && explanation.fact.tells === 'connecting';
+}
+
 export function isFailed({ code }: ClientCode): boolean {
   return code !== 0;
 }

@@ -5,11 +5,10 @@ import { printable } from '../../audit/text/printable';
 import { clockSentence } from '../../client/links/auditLinks';
 import { type ClientFailure, clientOutcome } from '../../client/clientFailures';
 import type { ClientLine } from '../../client/lines/clientLine';
-import { explanationOf } from '../../client/lines/describeClientLine';
+import { explanationOf, isConnecting } from '../../client/lines/describeClientLine';
 import type { Clock } from '../clock';
 import type { Finding, Note } from '../shown';
 import type { Explored } from '../explored';
-import { isConnecting } from './clientFolds';
 import type { FoundClientRows, ExploredClients } from './clientSelection';
 import type { ClientTimeline } from './clientTimeline';
 

@@ -2,7 +2,7 @@ import { lastNotAbove } from '../../audit/ordering/binarySearch';
 import { inBatches } from '../../audit/batches';
 import { clientOutcome } from '../../client/clientFailures';
 import type { ClientLine } from '../../client/lines/clientLine';
-import { explanationOf } from '../../client/lines/describeClientLine';
+import { explanationOf, isConnecting } from '../../client/lines/describeClientLine';
 import type { Clock } from '../clock';
 import type { Overview } from '../shown';
 import type { ClientTimeline } from './clientTimeline';
@@ -120,9 +120,4 @@ function isKnownTrouble(line: ClientLine): boolean {
   return (
     isConnecting(line) || (explanationOf(line) !== undefined && clientOutcome(line) === 'failure')
   );
-}
-
-export function isConnecting(line: ClientLine): boolean {
-  const explanation = explanationOf(line);
-  return explanation?.kind === 'message' && explanation.fact.tells === 'connecting';
 }

@@ -5,7 +5,7 @@ import { fieldForName, type Place, type Value } from './fieldNames';
 import { isOwnExport, isOwnMetadata, isOwnTable } from './ownNames';
 import { originOf, repeatsOrigin, type RecordEntry, type Origin } from './recordOrigin';
 import { parseBoolean, wholeNumber } from './spreadsheetValues';
-import { valueText, restoreOmitted, isoMicroseconds } from './valueText';
+import { valueText, restoreOmitted, parseIsoTime } from './valueText';
 
 /** An event as the HSM would have written it. */
 export interface RebuiltEvent {
@@ -170,7 +170,7 @@ function certificate(values: readonly RecordEntry[]): RebuiltEvent {
     const text = own.get(name);
     return text === undefined ? 'null' : JSON.stringify(text);
   };
-  const time = isoMicroseconds(own.get('time') ?? '');
+  const time = parseIsoTime(own.get('time') ?? '');
   const timestamp = own.get('timeMs') ?? (time === undefined ? undefined : String(time / 1000n));
   const stored = [
     ['object_handle', json('objectHandle', 'key')?.replace(/^"(\d{1,20})"$/, '$1')],

@@ -18,7 +18,7 @@ export function valueText({ form }: Label, given: Value, isOwn: boolean): string
   const { value, code } = given;
   switch (form) {
     case 'time':
-      return eventTime(given, isOwn);
+      return restoredTime(given, isOwn);
     case 'response':
       return value ?? response(given);
     case 'decimal':
@@ -29,7 +29,7 @@ export function valueText({ form }: Label, given: Value, isOwn: boolean): string
 }
 
 /** If the date and `usecs` disagree, keeps both, as the original line would. */
-function eventTime({ value, usecs }: Value, isUtc: boolean): string {
+function restoredTime({ value, usecs }: Value, isUtc: boolean): string {
   const words = value === undefined ? undefined : momentText(value, isUtc);
   if (usecs === undefined) return words ?? value ?? '';
   const exact = timeText(BigInt(usecs)) ?? usecs;
@@ -46,7 +46,7 @@ function momentText(text: string, isUtc: boolean): string | undefined {
   if (seconds !== undefined) {
     return timeText(BigInt(seconds + fraction.padEnd(6, '0')), fraction.length);
   }
-  const iso = isoMicroseconds(isUtc ? utcTime(text) : text);
+  const iso = parseIsoTime(isUtc ? utcTime(text) : text);
   const digits = /\.(\d+)/.exec(text)?.[1]?.length ?? 0;
   return (
     (iso === undefined ? undefined : timeText(iso, Math.min(digits, 6))) ?? typedTime(text, isUtc)
@@ -107,7 +107,7 @@ function utcTime(text: string): string {
 }
 
 /** Parses `2021-05-06T07:08:10.123456Z` to Unix µs; undefined if invalid or without a zone. */
-export function isoMicroseconds(text: string): bigint | undefined {
+export function parseIsoTime(text: string): bigint | undefined {
   const parts = iso.exec(text);
   if (parts === null) return undefined;
   const [, date = '', time = '', zone = ''] = parts;
