@@ -84,6 +84,13 @@ class PieceTally {
     return this.counted(this.piece.reboots);
   }
 
+  /** The stream of each start; undefined where the events name none. */
+  get streams(): readonly (string | undefined)[] {
+    const { vocabulary } = this.piece;
+    if (!vocabulary.hasStreams) return [undefined];
+    return this.starts.map(({ number }) => vocabulary.start(number)?.stream);
+  }
+
   /** Counts by `Vocabulary.name` number, for users and target users. */
   get names(): readonly Tally[] {
     const { piece, memory } = this;

@@ -98,9 +98,7 @@ function measured({ table }: AuditLog): {
   for (const { piece, rows } of table.parts()) {
     const tally = tallyOf(piece, rows);
     length += tally.length;
-    const { vocabulary } = piece;
-    if (!vocabulary.hasStreams) streams.add(undefined);
-    else for (const { number } of tally.starts) streams.add(vocabulary.start(number)?.stream);
+    for (const stream of tally.streams) streams.add(stream);
   }
   return { length, streams };
 }

@@ -22,6 +22,8 @@ export class UnnamedHsms {
   /** By row. */
   private partitions = new Uint8Array(0);
   private rows = 0;
+  /** Whether any event names its stream. */
+  private hasStreams = false;
   private known = 0;
   private switches = 0;
   private readonly seen = new Set<number>();
@@ -34,12 +36,13 @@ export class UnnamedHsms {
    */
   *named(log: RecordLog): Generator<undefined, RecordLog, undefined> {
     const { table, name, streamOf } = log;
-    if (streamOf !== undefined || table.length === 0 || table.stream(0) !== undefined) return log;
+    if (streamOf !== undefined) return log;
     let hasUnknown = false;
-    while (this.rows < table.length) {
+    while (this.rows < table.length && !this.hasStreams) {
       if (this.read(table)) hasUnknown = true;
       yield;
     }
+    if (this.hasStreams) return log;
     // A single HSM may change its partition at a restart, but does not switch back.
     if (this.seen.size < 2 || this.switches < this.seen.size) return log;
     const { rows, bytes } = this.looked;
@@ -67,7 +70,9 @@ export class UnnamedHsms {
     const { piece, first, end } = table.partAt(from);
     if (piece === undefined) throw new RangeError(`no event ${from} of ${table.length}`);
     this.rows = end;
-    const hasWide = tallyOf(piece, end - first).kinds.some(({ shape }) => shape.sessionHigh >= 0);
+    const tally = tallyOf(piece, end - first);
+    this.hasStreams = tally.streams.some((stream) => stream !== undefined);
+    const hasWide = tally.kinds.some(({ shape }) => shape.sessionHigh >= 0);
     for (let row = from; row < end; row++) {
       const own = partitionOf(
         (hasWide ? table.exactSession(row) : piece.sessions[row - first]) ?? 0,

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { gunzipSync } from 'node:zlib';
 import { unwrappedText } from '../../../../src/audit/containers/containerLog';
+import { ClusterRecord } from '../../../../src/audit/record/clusterRecord';
 import { recordForms } from '../../../fixtures/containers/recordForms';
 import { sampleEvents } from '../../../fixtures/containers/storedEvents';
 import { textForms } from '../../../fixtures/containers/textForms';
@@ -44,6 +45,29 @@ describe('a log taken out of its container', () => {
     assert.ok(streams.every((stream, row) => log.table.stream(row) === stream));
     assert.ok(streams.every((_, row) => log.eventText(row) === message));
     assert.equal(log.table.opcode(streams.length - 1), log.table.opcode(0));
+  });
+
+  describe('of several HSMs', () => {
+    const all = sampleEvents(1, 200).filter(({ message }) => message.startsWith('Time'));
+    const streams = [...new Set(all.map(({ stream }) => stream))];
+    const hsmsWith = (isNamed: (index: number) => boolean): readonly string[] => {
+      const records = all.map(({ stream, timestamp, message }, index) => ({
+        timestamp,
+        message,
+        ...(isNamed(index) && { logStreamName: stream }),
+      }));
+      const { table } = unwrappedText(JSON.stringify({ events: records }))!.log;
+      return new ClusterRecord([{ table, name: 'file' }]).hsms.map(({ name }) => name);
+    };
+
+    it('has them told apart by their session handles if it names none', () => {
+      const hsms = hsmsWith(() => false);
+      assert.equal(hsms.filter((name) => name.startsWith('file 0x')).length, streams.length);
+    });
+
+    it('keeps their names if only its first record has none', () => {
+      assert.deepEqual(new Set(hsmsWith((index) => index > 0)), new Set(['file', ...streams]));
+    });
   });
 
   it('has the place of an event behind text that is not ASCII', () => {
