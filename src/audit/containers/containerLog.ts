@@ -1,4 +1,3 @@
-import { TablePiece } from '../scan/tablePiece';
 import { AuditLog } from '../table/auditLog';
 import { EventTable } from '../table/eventTable';
 import type { UnwrapOptions } from './container';
@@ -80,29 +79,9 @@ function tableWithStreams(records: IndexedRecords): EventTable {
       if (stream === undefined) return number;
       return vocabulary.numberOfStart({ stream, counter: vocabulary.start(number)?.counter });
     });
-    const named = vocabulary.hasWideNumbers ? widened(piece) : piece;
+    const named = vocabulary.hasWideNumbers ? piece.widened() : piece;
     named.reboots.set(starts);
     table.add(named, rows);
   }
   return table;
 }
-
-/** A copy with room for more starts than 16 bits can number. */
-function widened(piece: TablePiece): TablePiece {
-  const wide = new TablePiece({ ...piece.form, wide: true }, piece.vocabulary);
-  for (const column of columns) wide[column].set(piece[column]);
-  return wide;
-}
-
-const columns = [
-  'times',
-  'starts',
-  'sequences',
-  'sessions',
-  'extras',
-  'shapes',
-  'reboots',
-  'lengths',
-  'lines',
-  'extrasAt',
-] as const;

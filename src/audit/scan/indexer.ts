@@ -154,16 +154,7 @@ export class Indexer {
       const { isUnbroken, pieceLine: line, pieceStart: start } = this;
       const form = { rows, extras, wide, start, line, isUnbroken };
       const piece = new TablePiece(form, this.vocabulary);
-      piece.times.set(columns.times.subarray(0, rows));
-      piece.starts.set(columns.starts.subarray(0, rows));
-      piece.sequences.set(columns.sequences.subarray(0, rows));
-      piece.sessions.set(columns.sessions.subarray(0, rows));
-      piece.extras.set(columns.extras.subarray(0, extras));
-      piece.shapes.set(columns.shapes.subarray(0, rows));
-      piece.reboots.set(columns.reboots.subarray(0, rows));
-      piece.lengths.set(columns.lengths.subarray(0, rows));
-      piece.lines.set(columns.lines.subarray(0, rows));
-      piece.extrasAt.set(columns.extrasAt.subarray(0, rows));
+      piece.fill(columns);
       scanner.clearRows();
       this.add(piece);
     }

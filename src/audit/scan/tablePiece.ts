@@ -16,6 +16,21 @@ export interface PieceLayout {
 
 export type PieceParts = Pick<TablePiece, 'form' | 'vocabulary' | 'buffer'>;
 
+const columnNames = [
+  'times',
+  'starts',
+  'sequences',
+  'sessions',
+  'extras',
+  'shapes',
+  'reboots',
+  'lengths',
+  'lines',
+  'extrasAt',
+] as const;
+
+type Columns = Pick<TablePiece, (typeof columnNames)[number]>;
+
 /** The terms are in column order. */
 function bufferLength({ rows, extras, wide }: PieceLayout): number {
   return rows * (8 + 4 + 4 + 4 + (wide ? 8 : 4) + 2 + 2 + 2) + extras * 4;
@@ -72,5 +87,17 @@ export class TablePiece {
     this.lengths = new Uint16Array(buffer, place(2 * rows), rows);
     this.lines = new Uint16Array(buffer, place(2 * rows), rows);
     this.extrasAt = new Uint16Array(buffer, place(2 * rows), rows);
+  }
+
+  /** A copy with room for more shapes and starts than 16 bits can number. */
+  widened(): TablePiece {
+    const wide = new TablePiece({ ...this.form, wide: true }, this.vocabulary);
+    wide.fill(this);
+    return wide;
+  }
+
+  /** Copies the first rows and extras of other columns. */
+  fill(from: Columns): void {
+    for (const name of columnNames) this[name].set(from[name].subarray(0, this[name].length));
   }
 }
