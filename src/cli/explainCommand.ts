@@ -2,7 +2,9 @@ import * as l10n from '@vscode/l10n';
 import type { Description } from '../audit/describe/description';
 import { printable, quoted } from '../audit/text/printable';
 import { ClientFailures } from '../client/clientFailures';
+import type { ClientPiece } from '../client/indexing/clientPiece';
 import { ClientReader } from '../client/indexing/clientReader';
+import { textOf } from '../client/indexing/rowTexts';
 import { decodeClientLines } from '../client/lines/decodeClientLine';
 import { describeClientFailure } from '../client/describeClientFailure';
 import { describeClientLine, describeClientCode } from '../client/lines/describeClientLine';
@@ -38,7 +40,7 @@ export const explain: Command = {
     const text = words.join(' ');
     const explained = new ExplainedText();
     try {
-      await explained.read(text === '-' ? linesOf(io.read(text)) : text.split(/\r?\n/));
+      await explained.read(text === '-' ? io.read(text) : [Buffer.from(text)]);
     } catch (error) {
       complain(io, readErrorMessage(error, text));
       return exitCodes.failed;
@@ -76,20 +78,6 @@ function complain(io: Io, sentence: string): void {
   io.complain(`cloudhsm-logs: explain: ${sentence}\n`);
 }
 
-async function* linesOf(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<string> {
-  const decoder = new TextDecoder();
-  let line = '';
-  for await (const chunk of chunks) {
-    const [first = '', ...others] = decoder.decode(chunk, { stream: true }).split('\n');
-    line += first;
-    for (const next of others) {
-      yield line;
-      line = next;
-    }
-  }
-  yield line;
-}
-
 /** Explains the failures in a text or, if there are none, everything it recognises. */
 class ExplainedText {
   private readonly failures = new ClientFailures();
@@ -100,13 +88,17 @@ class ExplainedText {
     return failed.length > 0 ? failed : [...this.others.values()];
   }
 
-  async read(lines: AsyncIterable<string> | Iterable<string>): Promise<void> {
+  async read(chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): Promise<void> {
     const reader = new ClientReader('');
-    for await (const line of lines) {
-      this.failures.addPiece(reader.read(Buffer.from(`${line}\n`)));
+    for await (const chunk of chunks) this.add(reader.read(chunk));
+    this.add(reader.end());
+  }
+
+  private add(piece: ClientPiece): void {
+    this.failures.addPiece(piece);
+    for (const line of textOf(piece.bytes.read(0, piece.bytes.length)).split('\n')) {
       for (const one of describeLine(line)) this.others.set(one.title, one);
     }
-    this.failures.addPiece(reader.end());
   }
 }
 

@@ -69,7 +69,7 @@ interface FailedLine {
 }
 
 /**
- * Collects a log's failures line by line. An error followed by `… failed, returning …` in the same
+ * Collects a log's failures piece by piece. An error followed by `… failed, returning …` in the same
  * process and thread counts as one failure.
  */
 export class ClientFailures {
