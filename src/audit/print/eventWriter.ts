@@ -63,8 +63,8 @@ export function printedText(cells: readonly PrintedCell[]): string {
  */
 export class EventWriter {
   private readonly memory = new PrintMemory();
-  private readonly tries = new Uint8Array(this.memory.groupTemplates.length);
-  private readonly groups = new TemplateGroups(this.memory.groupTemplates.length);
+  private readonly tries = new Uint8Array(this.memory.exports.groupRoom.value);
+  private readonly groups = new TemplateGroups(this.memory.exports.groupRoom.value);
   private leftTries = firstTries;
   /** Bytes used in the output buffer. */
   private at = 0;

@@ -44,13 +44,11 @@ let program: object | undefined;
 /** A WebAssembly instance of the printer, with typed views of its memory. */
 export class PrintMemory {
   readonly exports: PrintExports;
-  readonly bytes: Uint8Array;
-  readonly words: Uint32Array;
+  private readonly bytes: Uint8Array;
+  private readonly words: Uint32Array;
   /** The input buffer for log text. */
   readonly source: Uint8Array;
   readonly output: Uint8Array;
-  /** The root of each group's tree of templates; 0 for none. */
-  readonly groupTemplates: Uint32Array;
   /** The columns of the rows to print. */
   readonly starts: Uint32Array;
   readonly lengths: Uint16Array;
@@ -75,11 +73,6 @@ export class PrintMemory {
     this.words = new Uint32Array(buffer);
     this.source = new Uint8Array(buffer, exports.source.value, exports.sourceRoom.value);
     this.output = new Uint8Array(buffer, exports.output.value, exports.outputRoom.value);
-    this.groupTemplates = new Uint32Array(
-      buffer,
-      exports.groupTemplates.value,
-      exports.groupRoom.value,
-    );
     const rows = exports.rowRoom.value;
     this.starts = new Uint32Array(buffer, exports.starts.value, rows);
     this.lengths = new Uint16Array(buffer, exports.lengths.value, rows);

@@ -40,6 +40,25 @@ describe('logs of the client', () => {
     assert.equal(`${printed[1]}\n`, alone.output);
   });
 
+  it('keep their order around a burst of events and around a very long line', async () => {
+    const messages = ['first', 'second', 'third', 'long '.repeat(4000), 'last'];
+    const client = messages.map((message, at) =>
+      clientRecord({ time: `2026-03-12T03:12:0${[5, 7][at] ?? 9}.000Z`, message }),
+    );
+    // The first rows are flushed at once, so the burst comes later.
+    const early = event.replace(':08.', ':06.').replace('128000000', '126000000');
+    const { output } = await runCommand(['decode', '--format', 'ndjson', 'a.log', 'b.log'], {
+      'a.log': `${early}\n${`${event}\n`.repeat(100)}`,
+      'b.log': `${client.join('\n')}\n`,
+    });
+    const printed = output
+      .trimEnd()
+      .split('\n')
+      .map((line) => (JSON.parse(line) as { message?: string }).message ?? 'event');
+    const burst = Array<string>(100).fill('event');
+    assert.deepEqual(printed, ['first', 'event', 'second', ...burst, ...messages.slice(2)]);
+  });
+
   it('have their failures listed by summary without an audit log', async () => {
     const { output } = await runCommand(['summary', 'client.log'], files);
     assert.match(output, /10\.0\.1\.10: connecting since 03:12, 2 attempts\n +client\.log:1,/);

@@ -54,6 +54,24 @@ const forms: readonly Form[] = [
     const members = Object.entries(JSON.parse(changed) as object);
     return `${JSON.stringify(Object.fromEntries(number % 5 === 0 ? members.reverse() : members))}\n`;
   }),
+  ...[
+    ['time', 'seen', 'timeUsecs'],
+    ['seen', 'timeUsecs'],
+    ['time', 'seen'],
+  ].map((names) =>
+    exported(`our JSON lines with ${names.join(', ')}`, '', (event, text, origin) => {
+      const { time, timeUsecs, ...rest } = JSON.parse(ndjsonLine(event, text, origin)) as {
+        readonly [member: string]: unknown;
+        readonly time?: string;
+      };
+      // The times mostly agree, so that templates are learned from such records.
+      const odd = (every: number): string | undefined =>
+        (origin.source?.line ?? 0) % every === 0 ? time?.replace(/(?<=T)../, '23') : time;
+      const times: Record<string, unknown> = { time: odd(11), seen: odd(7), timeUsecs };
+      const members = Object.fromEntries(names.map((name) => [name, times[name]]));
+      return `${JSON.stringify({ ...members, ...rest })}\n`;
+    }),
+  ),
   exported('our JSON lines with their success alone', '', (event, text, origin) => {
     const { time, opcode, user, response } = JSON.parse(ndjsonLine(event, text, origin)) as {
       readonly [member: string]: unknown;
