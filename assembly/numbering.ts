@@ -17,20 +17,22 @@ import {
   valuesRoom,
 } from './memory';
 
+/** Twice, it makes every bit depend on all others. */
+// @ts-ignore: decorator
+@inline
+function mix(value: u64): u64 {
+  const product = value * 0x9e3779b97f4a7c15;
+  return product ^ (product >> 32);
+}
+
 /** Interns a value of 1 to 255 bytes in its class; 0 if it does not fit. */
 export function numberOf(at: usize, length: u32, valueClass: u32, most: u32): u32 {
   if (length - 1 > 254) return 0;
-  let first = load<u64>(at);
-  let last: u64;
-  if (length >= 8) last = load<u64>(at + length - 8);
-  else {
-    first &= ((<u64>1) << (8 * length)) - 1;
-    last = first;
-  }
   const tag = (valueClass << 16) | length;
-  let mixed = (first ^ tag) * 0x9e3779b97f4a7c15;
-  mixed = ((mixed >> 32) ^ mixed ^ last) * 0xff51afd7ed558ccd;
-  const hash = u32(mixed >> 32) | 1;
+  let mixed: u64 = tag;
+  for (let i: u32 = 0; i + 8 < length; i += 8) mixed = mix(mixed ^ load<u64>(at + i));
+  const last = length >= 8 ? load<u64>(at + length - 8) : load<u64>(at) << (64 - 8 * length);
+  const hash = u32(mix(mix(mixed ^ last))) | 1;
   let slot = hash >> 8;
   for (let probe = 0; probe < 8; probe++) {
     const entry = valueSlots + 16 * <usize>((slot + probe) & valueSlotMask);
