@@ -8,7 +8,6 @@ import { PrefixMask } from './prefixMask';
 import { Stopped, type Scanner } from './scanner';
 import { Has } from './shape';
 import { TablePiece } from './tablePiece';
-import type { Vocabulary } from './vocabulary';
 
 /** Size of the text handed to the decoder. It doubles while odd events follow each other. */
 const smallestPart = 1024;
@@ -52,7 +51,6 @@ export class Indexer {
     from: number,
     private readonly to: number,
     private readonly scanner: Scanner,
-    private readonly vocabulary: Vocabulary,
     line: number,
     private readonly add: (piece: TablePiece) => void,
   ) {
@@ -77,7 +75,8 @@ export class Indexer {
   step(): boolean {
     const isMore = this.readInput();
     // Deliver the first events immediately, later ones in full pieces.
-    if (!isMore || this.isFirst) this.flush();
+    if (!isMore || this.isFirst || this.scanner.isCrowded) this.flush();
+    if (this.scanner.isCrowded) this.scanner.begin();
     this.isFirst = false;
     return isMore;
   }
@@ -147,13 +146,13 @@ export class Indexer {
 
   private flush(): void {
     const { scanner } = this;
-    const { columns, rows, extras } = scanner;
+    const { columns, rows, extras, vocabulary } = scanner;
     if (rows > 0) {
       this.nameStreams();
-      const wide = this.vocabulary.hasWideNumbers;
+      const wide = vocabulary.hasWideNumbers;
       const { isUnbroken, pieceLine: line, pieceStart: start } = this;
       const form = { rows, extras, wide, start, line, isUnbroken };
-      const piece = new TablePiece(form, this.vocabulary);
+      const piece = new TablePiece(form, vocabulary);
       piece.fill(columns);
       scanner.clearRows();
       this.add(piece);
@@ -166,9 +165,9 @@ export class Indexer {
 
   /** Adds the stream names from masked prefixes to the pending rows. */
   private nameStreams(): void {
-    const { mask, vocabulary } = this;
+    const { mask } = this;
     if (mask === undefined) return;
-    const { columns, rows } = this.scanner;
+    const { columns, rows, vocabulary } = this.scanner;
     for (let row = 0; row < rows; row++) {
       const stream = mask.streamAt(this.pieceStart + (columns.starts[row] ?? 0));
       if (stream === undefined) continue;
@@ -220,7 +219,7 @@ export class Indexer {
     line: number,
     column: number,
   ): void {
-    const { scanner, vocabulary } = this;
+    const { scanner } = this;
     const hasPlace = start - this.pieceStart < 2 ** 32 && line - this.pieceLine <= maxUint16;
     if (!scanner.hasRoom || !hasPlace) {
       this.flush();
@@ -228,7 +227,7 @@ export class Indexer {
       this.pieceLine = line;
       this.isUnbroken = false;
     }
-    const { columns, rows: row } = scanner;
+    const { columns, rows: row, vocabulary } = scanner;
     const extras: number[] = [];
     let has = fields.odd;
     const extra = (bit: number, ...values: readonly number[]): void => {

@@ -4,7 +4,7 @@ import { ValueClass } from './scanLabels';
 import { State, type ScanMemory } from './scanMemory';
 import { userTypeDisagrees } from '../reference/userTypes';
 import { Bare, Has, otherRole, type ShapeFacts } from './shape';
-import type { Vocabulary } from './vocabulary';
+import { Vocabulary } from './vocabulary';
 
 interface Named {
   readonly name: string;
@@ -31,7 +31,7 @@ const utf8 = new TextDecoder();
  * is parsed here, once, with the decoder's parsers.
  */
 export class ScannedValues {
-  vocabulary: Vocabulary | undefined;
+  vocabulary = new Vocabulary();
   private knownValues = 0;
   private knownShapes = 0;
   /** Indexed by value class, then by number. */
@@ -45,12 +45,12 @@ export class ScannedValues {
   constructor(private readonly memory: ScanMemory) {}
 
   /** Clears the scanner's hash tables and switches to a new vocabulary. */
-  begin(vocabulary: Vocabulary): void {
+  begin(): void {
     const { valueList, shapeList, classCounts } = this.memory.exports;
     this.freeSlots(valueList.value, this.knownValues);
     this.freeSlots(shapeList.value, this.knownShapes);
     this.memory.bytes.fill(0, classCounts.value, classCounts.value + 64);
-    this.vocabulary = vocabulary;
+    this.vocabulary = new Vocabulary();
     this.knownValues = this.knownShapes = 0;
     this.texts = [];
   }
@@ -80,9 +80,9 @@ export class ScannedValues {
       const number = words[at + 2] ?? 0;
       const text = utf8.decode(bytes.subarray(place, place + (tag & 0xffff)));
       const valueClass = tag >>> 16;
-      if (valueClass === ValueClass.name) this.vocabulary?.setName(number, text);
+      if (valueClass === ValueClass.name) this.vocabulary.setName(number, text);
       else if (valueClass === ValueClass.reboot) {
-        this.vocabulary?.setStart(number, { stream: undefined, counter: parseHex(text) });
+        this.vocabulary.setStart(number, { stream: undefined, counter: parseHex(text) });
       } else {
         (this.texts[valueClass] ??= [])[number] = text;
       }
@@ -95,7 +95,7 @@ export class ScannedValues {
     for (; this.knownShapes < count; this.knownShapes++) {
       const at = (exports.shapeList.value + 16 * this.knownShapes) >> 2;
       const facts = this.shapeFacts(words[at] ?? 0, words[at + 1] ?? 0);
-      this.vocabulary?.setShape(words[at + 2] ?? 0, facts);
+      this.vocabulary.setShape(words[at + 2] ?? 0, facts);
     }
   }
 

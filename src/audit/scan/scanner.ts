@@ -8,6 +8,8 @@ export const Stopped = { forMore: 0, atOdd: 1, full: 2 } as const;
 
 /** Upper bound on the extras of one row. */
 const maxExtrasPerRow = 24;
+/** Half of `valueMost` in assembly/memory.ts. */
+const manyValues = 0x2000;
 /** Newlines written after the input: the length of a memo (assembly/memos.ts). */
 const sentinels = 128;
 
@@ -32,11 +34,12 @@ export class Scanner {
     this.words = new ScannedValues(this.memory);
     ({ state: this.state, input: this.input, columns: this.columns } = this.memory);
     writeLabels(this.memory);
+    this.begin();
   }
 
   /** Resets the scanner and switches to a new vocabulary. */
-  begin(vocabulary: Vocabulary): void {
-    this.words.begin(vocabulary);
+  begin(): void {
+    this.words.begin();
     this.state.fill(0);
     this.round = (this.round + 1) & 0xffff;
     if (this.round === 0) {
@@ -47,8 +50,13 @@ export class Scanner {
     this.state[State.round] = this.round;
   }
 
-  get vocabulary(): Vocabulary | undefined {
+  get vocabulary(): Vocabulary {
     return this.words.vocabulary;
+  }
+
+  /** Whether to `begin` again. Once the tables are full, every event with a new value is odd. */
+  get isCrowded(): boolean {
+    return (this.state[State.values] ?? 0) > manyValues;
   }
 
   get rows(): number {

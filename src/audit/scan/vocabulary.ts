@@ -49,6 +49,8 @@ export interface VocabularyDelta {
 class Numbered<Value> {
   private readonly given: (Value | undefined)[] = [];
   private readonly own: (Value | undefined)[] = [];
+  /** The lengths of both at the last `takeNew`. */
+  private taken = { given: 0, own: 0 };
 
   get size(): number {
     return this.given.length + this.own.length;
@@ -60,11 +62,18 @@ class Numbered<Value> {
   }
 
   /** The numbers in use, ascending. */
-  *numbers(): Generator<number, void, undefined> {
-    for (let number = 0; number < this.given.length; number++) {
+  *numbers(from = { given: 0, own: 0 }): Generator<number, void, undefined> {
+    for (let number = from.given; number < this.given.length; number++) {
       if (this.given[number] !== undefined) yield number;
     }
-    for (let number = 0; number < this.own.length; number++) yield firstOwn + number;
+    for (let number = from.own; number < this.own.length; number++) yield firstOwn + number;
+  }
+
+  /** The entries since the last call. Each range is assigned in ascending order. */
+  takeNew(): readonly (readonly [number, Value])[] {
+    const numbers = [...this.numbers(this.taken)];
+    this.taken = { given: this.given.length, own: this.own.length };
+    return numbers.map((number) => [number, this.get(number) as Value]);
   }
 
   get(number: number): Value | undefined {
@@ -93,11 +102,6 @@ export class Vocabulary {
   private readonly ownNames = new Map<string, number>();
   private readonly ownStarts = new Map<string, number>();
   private readonly ownShapes = new Map<string, number>();
-  private news: {
-    names: [number, string][];
-    starts: [number, Start][];
-    shapes: [number, ShapeFacts][];
-  } = { names: [], starts: [], shapes: [] };
 
   /** The number of names, starts and shapes. It grows during indexing. */
   get size(): number {
@@ -137,14 +141,9 @@ export class Vocabulary {
     return shape;
   }
 
-  private addName(number: number, name: string): void {
+  setName(number: number, name: string): void {
     this.names.set(number, name);
     if (name.includes('\ufffd')) this.lostNames.add(number);
-  }
-
-  setName(number: number, name: string): void {
-    this.addName(number, name);
-    this.news.names.push([number, name]);
   }
 
   /** The cached `startKey` of a start. */
@@ -152,20 +151,14 @@ export class Vocabulary {
     return this.startKeys.get(number) ?? startKey(undefined);
   }
 
-  private addStart(number: number, start: Start): void {
+  setStart(number: number, start: Start): void {
     this.starts.set(number, start);
     this.hasStreams ||= start.stream !== undefined;
     this.startKeys.set(number, startKey(start));
   }
 
-  setStart(number: number, start: Start): void {
-    this.addStart(number, start);
-    this.news.starts.push([number, start]);
-  }
-
   setShape(number: number, facts: ShapeFacts): void {
     this.shapes.set(number, new Shape(facts));
-    this.news.shapes.push([number, facts]);
   }
 
   /** Whether a shape or a start has a number that does not fit in 16 bits. */
@@ -188,15 +181,17 @@ export class Vocabulary {
 
   /** Returns the entries added since the last call. */
   takeDelta(): VocabularyDelta {
-    const { news } = this;
-    this.news = { names: [], starts: [], shapes: [] };
-    return news;
+    return {
+      names: this.names.takeNew(),
+      starts: this.starts.takeNew(),
+      shapes: this.shapes.takeNew().map(([number, { facts }]) => [number, facts]),
+    };
   }
 
   add({ names, starts, shapes }: VocabularyDelta): void {
-    for (const [number, name] of names) this.addName(number, name);
-    for (const [number, start] of starts) this.addStart(number, start);
-    for (const [number, facts] of shapes) this.shapes.set(number, new Shape(facts));
+    for (const [number, name] of names) this.setName(number, name);
+    for (const [number, start] of starts) this.setStart(number, start);
+    for (const [number, facts] of shapes) this.setShape(number, facts);
   }
 }
 

@@ -3,7 +3,7 @@ import { Indexer } from '../scan/indexer';
 import type { LogBytes } from '../scan/logBytes';
 import { Scanner } from '../scan/scanner';
 import { compiledScan } from '../scan/scanMemory';
-import { Vocabulary } from '../scan/vocabulary';
+import type { Vocabulary } from '../scan/vocabulary';
 import { atOnce } from '../slices';
 
 /** Scanners are pooled because creating one takes longer than indexing a small log. */
@@ -32,15 +32,11 @@ export class LogSeries {
   private vocabulary: Vocabulary | undefined;
 
   /** Prepares a scanner for the next log. */
-  vocabularyFor(scanner: Scanner): Vocabulary {
-    const { vocabulary } = this;
-    if (vocabulary && vocabulary === scanner.vocabulary && vocabulary.size < maxWords) {
-      scanner.clearRows();
-      return vocabulary;
-    }
-    this.vocabulary = new Vocabulary();
-    scanner.begin(this.vocabulary);
-    return this.vocabulary;
+  prepare(scanner: Scanner): void {
+    const { vocabulary } = scanner;
+    if (vocabulary === this.vocabulary && vocabulary.size < maxWords) scanner.clearRows();
+    else scanner.begin();
+    this.vocabulary = scanner.vocabulary;
   }
 }
 
@@ -72,8 +68,8 @@ export function* indexSteps(
 ): Generator<EventTable, EventTable, undefined> {
   const scanner = scanners.acquire();
   try {
-    const vocabulary = series.vocabularyFor(scanner);
-    const indexing = new Indexer(log, offset, length, scanner, vocabulary, line, (piece) => {
+    series.prepare(scanner);
+    const indexing = new Indexer(log, offset, length, scanner, line, (piece) => {
       table.add(piece);
     });
     while (indexing.step()) yield table;

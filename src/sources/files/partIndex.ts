@@ -12,7 +12,12 @@ import type { PartJob } from './partJob';
 interface PartMessage {
   readonly part: FilePart;
   readonly lines: number;
-  readonly pieces: readonly Omit<PieceParts, 'vocabulary'>[];
+  readonly pieces: readonly PieceMessage[];
+}
+
+interface PieceMessage extends Omit<PieceParts, 'vocabulary'> {
+  /** Whether `news` add to the vocabulary of the previous piece, or start another. */
+  readonly isSameVocabulary: boolean;
   readonly news: VocabularyDelta;
 }
 
@@ -29,29 +34,30 @@ export interface IndexedPart {
  * @param module the compiled scanner
  */
 export function auditJob(module = compiledScan()): PartJob<IndexedPart, PartMessage> {
-  const vocabulary = new Vocabulary();
   const scanner = new Scanner(module);
-  scanner.begin(vocabulary);
+  let sent: Vocabulary | undefined;
+  const packed = ({ form, buffer, vocabulary }: PieceParts): PieceMessage => {
+    const isSameVocabulary = vocabulary === sent;
+    sent = vocabulary;
+    return { form, buffer, isSameVocabulary, news: vocabulary.takeDelta() };
+  };
   return {
     worker: 'indexWorker.js',
     setup: module,
     partStart: certainStart,
-    index: (log, part) => indexPart(log, part, scanner, vocabulary),
+    index: (log, part) => indexPart(log, part, scanner),
     send: ({ part, pieces, lines }) => ({
-      message: {
-        part,
-        lines,
-        pieces: pieces.map(({ form, buffer }) => ({ form, buffer })),
-        news: vocabulary.takeDelta(),
-      },
+      message: { part, lines, pieces: pieces.map(packed) },
       buffers: pieces.map(({ buffer }) => buffer),
     }),
     receiver() {
-      const theirs = new Vocabulary();
-      return ({ part, lines, pieces, news }) => {
-        theirs.add(news);
-        return { part, lines, pieces: pieces.map((piece) => ({ ...piece, vocabulary: theirs })) };
+      let vocabulary = new Vocabulary();
+      const unpacked = ({ form, buffer, isSameVocabulary, news }: PieceMessage): PieceParts => {
+        if (!isSameVocabulary) vocabulary = new Vocabulary();
+        vocabulary.add(news);
+        return { form, buffer, vocabulary };
       };
+      return ({ part, lines, pieces }) => ({ part, lines, pieces: pieces.map(unpacked) });
     },
   };
 }
@@ -61,13 +67,10 @@ function* indexPart(
   log: LogBytes,
   part: FilePart,
   scanner: Scanner,
-  vocabulary: Vocabulary,
 ): Generator<undefined, IndexedPart, undefined> {
   const pieces: TablePiece[] = [];
   const { from, to } = part;
-  const indexing = new Indexer(log, from, to, scanner, vocabulary, 0, (piece) =>
-    pieces.push(piece),
-  );
+  const indexing = new Indexer(log, from, to, scanner, 0, (piece) => pieces.push(piece));
   while (indexing.step()) yield;
   return { part, pieces, lines: indexing.line };
 }

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { compiledScan } from '../../../../src/audit/scan/scanMemory';
 import { Scanner, Stopped } from '../../../../src/audit/scan/scanner';
-import { Vocabulary } from '../../../../src/audit/scan/vocabulary';
 import { auditEvents } from '../../../bench/fixtures/auditLog';
 
 describe('the scanner', () => {
@@ -15,7 +14,7 @@ describe('the scanner', () => {
     const bytes = scanner.input.slice(0, written);
     for (let end = 0; end <= written; end++) {
       scanner.input.set(bytes);
-      scanner.begin(new Vocabulary());
+      scanner.begin();
       scanner.scan(0, end, false, 0);
       assert.equal(scanner.status, Stopped.forMore, JSON.stringify(text.slice(0, end).slice(-60)));
     }

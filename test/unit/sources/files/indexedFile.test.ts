@@ -2,11 +2,13 @@ import assert from 'node:assert/strict';
 import { mkdtempSync, renameSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import fc from 'fast-check';
 import { AuditLog } from '../../../../src/audit/table/auditLog';
 import { EventTable } from '../../../../src/audit/table/eventTable';
 import { indexBytes } from '../../../../src/audit/table/indexLog';
 import { MemoryBytes } from '../../../../src/audit/scan/logBytes';
+import { firstOwn } from '../../../../src/audit/scan/vocabulary';
 import { FileParts } from '../../../../src/sources/files/fileParts';
 import { RawFile } from '../../../../src/sources/files/indexedFile';
 import { HumanError } from '../../../../src/sources/humanError';
@@ -84,6 +86,25 @@ describe('an indexed file', () => {
       const indexed = await new RawFile(file, { workers, partSize: 20_000 }).whole();
       assert.deepEqual(tableRows(indexed.table), expected, `${workers} workers`);
     }
+  }).timeout(timeoutMs);
+
+  it('has more names than the scanner can number, and leaves few of them to the decoder', async () => {
+    const [login] = /Time.*\nSeq(?:.+\n)+User Name.*\n(?:.+\n)*\n/.exec(auditLogText(100, 5))!;
+    const names = Array.from({ length: 60_000 }, (_, at) => `payments-${at}-eu-central`);
+    const text = names.map((name) => login.replace(/(?<=\nUser Name : ).*/, name)).join('');
+    const file = written('names.log', text);
+    const raw = new RawFile(file, { workers: 1, partSize: 1 << 22 });
+    const found: (string | undefined)[] = [];
+    for await (const { log } of raw.parts()) {
+      // Leaves the remaining parts to the worker.
+      if (found.length === 0) await sleep(600);
+      for (let row = 0; row < log.length; row++) found.push(log.table.user(row));
+      for (const { piece } of log.table.parts()) {
+        const decoded = piece.vocabulary.numberLimit - firstOwn;
+        assert.ok(decoded < 200, `${decoded} names`);
+      }
+    }
+    assert.deepEqual(found, names);
   }).timeout(timeoutMs);
 
   it('shows its first events while the rest is indexed, and then more in their order', async () => {
