@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import type { CheckOptions } from '../../audit/check/findings';
+import { formatInteger } from '../../audit/text/quantities';
 import { LogSeries } from '../../audit/table/indexLog';
 import { systemClock } from '../../sources/clock';
 import { TextSpill } from '../../sources/files/textSpill';
@@ -56,6 +57,13 @@ export const check: Command = {
     };
     const complaints = new InputProblems(io);
     const streams = new Map<string, CheckedStream>();
+    const streamOf = (stream: string | undefined, file: string): CheckedStream => {
+      // A file whose stream is unknown is checked on its own.
+      const key = stream === undefined ? `file ${file}` : `stream ${stream}`;
+      let known = streams.get(key);
+      if (known === undefined) streams.set(key, (known = new CheckedStream(stream, io)));
+      return known;
+    };
     const said = stringValue(words, 'stream');
     const logs = await namedLogs(words.words, io, said, complaints);
     const progress = await readingProgress(io, logs);
@@ -69,7 +77,7 @@ export const check: Command = {
           complaints.read(name, batch);
           progress(batch);
           spill.add(batch.log.content);
-          for (const stream of addToStreams(batch, streams, name)) {
+          for (const stream of addToStreams(batch, (stream) => streamOf(stream, name))) {
             stream.isKnown &&= batch.isNamed || (said !== undefined && stream.name === said);
           }
         }
@@ -93,7 +101,8 @@ export const check: Command = {
     });
     spill.close();
     const files = complaints.fileResults;
-    await writeAll(io, report(stringValue(words, 'format'), findings, files, io));
+    const parts = report(stringValue(words, 'format'), findings, files, io);
+    await writeAll(io, withProgress(parts, findings.length, io));
     // Stray text may be an event damaged beyond recognition.
     const hasOther = files.some(({ places }) => places > 0);
     if (hasOther || findings.some(({ finding }) => finding.severity !== 'information')) {
@@ -119,35 +128,34 @@ function report(
   }
 }
 
+/** @param parts about one for each finding */
+function* withProgress(parts: Iterable<string>, findings: number, io: Io): Iterable<string> {
+  const progress = new Progress(io, systemClock, (count) =>
+    l10n.t('{0} findings', formatInteger(count)),
+  );
+  let done = 0;
+  for (const part of parts) {
+    progress.reached(done, done++ / findings);
+    yield part;
+  }
+}
+
 /** Adds each event of a batch to its stream. */
 function addToStreams(
   batch: FileBatch,
-  streams: Map<string, CheckedStream>,
-  file: string,
+  streamOf: (name: string | undefined) => CheckedStream,
 ): readonly CheckedStream[] {
   if (batch.length === 0) return [];
   if (batch.isOneStream) {
-    const stream = streamOf(streams, batch.stream(0), file);
+    const stream = streamOf(batch.stream(0));
     stream.add(batch);
     return [stream];
   }
   return Array.from({ length: batch.length }, (_, row) => {
-    const stream = streamOf(streams, batch.stream(row), file);
+    const stream = streamOf(batch.stream(row));
     stream.addRow(batch, row);
     return stream;
   });
-}
-
-/** A file whose stream is unknown is checked on its own. */
-function streamOf(
-  streams: Map<string, CheckedStream>,
-  stream: string | undefined,
-  file: string,
-): CheckedStream {
-  const key = stream === undefined ? `file ${file}` : `stream ${stream}`;
-  let known = streams.get(key);
-  if (known === undefined) streams.set(key, (known = new CheckedStream(stream)));
-  return known;
 }
 
 /**

@@ -2,10 +2,12 @@ import * as l10n from '@vscode/l10n';
 import { lastAtOrBefore } from '../../audit/ordering/binarySearch';
 import type { CheckOptions, Finding } from '../../audit/check/findings';
 import type { AuditLog } from '../../audit/table/auditLog';
-import { checkLog } from '../../audit/check/checkLog';
+import { checkLog, checkSteps } from '../../audit/check/checkLog';
 import type { EventOrigin } from '../../audit/export/exportedEvent';
 import type { FileBatch } from '../input/eventBatch';
+import type { Io } from '../io';
 import { assertMemory } from '../memory';
+import { watched } from '../progress';
 import { JoinedTexts, joinedLog } from '../../audit/table/joinedLog';
 import type { LogSeries } from '../../audit/table/indexLog';
 import { TextSpill } from '../../sources/files/textSpill';
@@ -20,6 +22,9 @@ export interface PlacedFinding {
 
 type ReportedRows = (log: AuditLog, stream: string | undefined) => ReadonlySet<number>;
 
+/** Watching the check of a shorter stream would take longer than the check. */
+const fewEvents = 10_000;
+
 interface Piece {
   readonly batch: FileBatch;
   /** Undefined for the whole batch. */
@@ -32,7 +37,10 @@ export class CheckedStream {
   isKnown = true;
   private readonly pieces: Piece[] = [];
 
-  constructor(readonly name: string | undefined) {}
+  constructor(
+    readonly name: string | undefined,
+    private readonly io: Pick<Io, 'status'>,
+  ) {}
 
   add(batch: FileBatch): void {
     this.pieces.push({ batch, rows: undefined });
@@ -80,8 +88,11 @@ export class CheckedStream {
     options: CheckOptions,
     reported: ReportedRows | undefined,
   ): readonly PlacedFinding[] {
-    const oneStream = this.isKnown ? 'known' : 'assumed';
-    const found = checkLog(log, { ...options, oneStream });
+    const own: CheckOptions = { ...options, oneStream: this.isKnown ? 'known' : 'assumed' };
+    const found =
+      log.length < fewEvents
+        ? checkLog(log, own)
+        : watched(checkSteps(log, own), l10n.t('Checking the events'), this.io);
     const rows = found.length === 0 ? undefined : reported?.(log, this.name);
     const told = rows === undefined ? found : found.filter(({ row }) => rows.has(row));
     const findings = told.map((finding) => ({
@@ -118,23 +129,25 @@ export class CheckedStream {
 const minRunLength = 1000;
 
 function withRunsFolded(findings: readonly PlacedFinding[]): readonly PlacedFinding[] {
-  const runs: [PlacedFinding, ...PlacedFinding[]][] = [];
-  for (const placed of findings) {
-    const { code, severity, row } = placed.finding;
-    const run = runs.at(-1);
-    const last = run?.at(-1)?.finding;
+  // The latest run of each kind. Kinds may alternate, as restarts and their missing beginnings do.
+  const latest = new Map<string, { readonly first: number; lastRow: number; length: number }>();
+  const runs = findings.map(({ finding: { code, severity, row } }, at) => {
+    const kind = `${code} ${severity}`;
+    let run = latest.get(kind);
     // If every event is duplicated, the finding is on every second row.
-    if (last?.code === code && last.severity === severity && row - last.row <= 2) run?.push(placed);
-    else runs.push([placed]);
-  }
-  return runs.flatMap((run) => {
-    if (run.length < minRunLength) return run;
-    const [first] = run;
+    if (run === undefined || row - run.lastRow > 2)
+      latest.set(kind, (run = { first: at, lastRow: row, length: 0 }));
+    run.lastRow = row;
+    run.length++;
+    return run;
+  });
+  return findings.flatMap((placed, at) => {
+    const run = runs[at];
+    if (run === undefined || run.length < minRunLength) return placed;
+    if (at !== run.first) return [];
+    const { finding } = placed;
     const more = l10n.t('{0} more findings of this kind follow in a row.', run.length - 1);
-    return {
-      ...first,
-      finding: { ...first.finding, sentence: `${first.finding.sentence} ${more}` },
-    };
+    return { ...placed, finding: { ...finding, sentence: `${finding.sentence} ${more}` } };
   });
 }
 

@@ -335,6 +335,15 @@ describe('the check of what was not all read', () => {
     assert.match(output, /1199 more findings of this kind follow in a row/);
   });
 
+  it('does so for each kind if two alternate', async () => {
+    const text = Array.from({ length: 1200 }, (_, at) =>
+      event(at + 1).replace(/(?<=Reboot counter : 0x).*/, at.toString(16)),
+    ).join('');
+    const { output } = await runCommand(['check', 'a.log'], { 'a.log': text });
+    assert.deepEqual(output.match(/(?<=\[)[a-z-]+(?=\])/g), ['late-start', 'reboot-change']);
+    assert.equal(output.match(/119\d more findings/g)?.length, 2);
+  });
+
   it('ends with 1 where text is no event, and says so in the verdict', async () => {
     const text = `${event(0)}Timx: lost\n\n${event(1)}`;
     const { output, code } = await runCommand(['check', 'a.log'], { 'a.log': text });
