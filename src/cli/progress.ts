@@ -38,7 +38,7 @@ export class Progress {
 
   /**
    * @param amount the total done so far
-   * @param part the fraction done; unknown unless in (0, 1]
+   * @param part the fraction done; an estimate is shown from 1 % on, as earlier ones are far off
    */
   reached(amount: number, part = NaN): void {
     this.last = { amount, part };
@@ -47,7 +47,7 @@ export class Progress {
     this.next = now + betweenMs;
     const seconds = (now - this.begun) / 1000;
     const [done, pace] = [this.words(amount), this.words(Math.round(amount / seconds))];
-    if (!(part > 0 && part <= 1)) {
+    if (!(part >= 0.01 && part <= 1)) {
       this.io.status(l10n.t('{0}, {1}/s', done, pace));
       return;
     }

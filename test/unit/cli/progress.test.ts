@@ -24,11 +24,15 @@ describe('the progress of long work', () => {
   });
 
   it('leaves out what nobody knows', () => {
-    assert.deepEqual(tellings([2000, 500], [4000, 1000, NaN], [5000, 1000, 1.2]), [
-      '500 events, 250 events/s',
-      '1,000 events, 250 events/s',
-      '1,000 events, 200 events/s',
-    ]);
+    assert.deepEqual(
+      tellings([1000, 5, 0.001], [2000, 500], [4000, 1000, NaN], [5000, 1000, 1.2]),
+      [
+        '5 events, 5 events/s',
+        '500 events, 250 events/s',
+        '1,000 events, 250 events/s',
+        '1,000 events, 200 events/s',
+      ],
+    );
   });
 
   it('appears after two seconds, even if no answer has come, but not over a pager', async () => {
