@@ -15,17 +15,35 @@ function secretAfter(before: string, flags: string): RegExp {
 /** Between two strings of a list. */
 const next = String.raw`\\?["'],\s*\\?["']`;
 
+/** A variable such as HSM_PASSWORD, n3fips_password or CLOUDHSM_PIN. The `_` rules out prose. */
+const variable = String.raw`\w*_(?:pass(?:w(?:or)?d|phrase)?|pin)\\?["']?`;
+
+/** `/m`, `-gx`, `/s HOST`, `/t REG_SZ` */
+const switches = String.raw`(?:\s+(?:\/[supt]\s+\S+|\/[a-z]|--?[a-z]{1,9})(?=\s)){0,5}`;
+
 const secrets = [
-  // HSM_PASSWORD=…, password: …, pin-value=…
+  // set "HSM_PASSWORD=… …": cmd takes everything up to the quote
+  new RegExp(String.raw`(\bset\s+\\?"${variable}=)[^"]+`, 'gi'),
+  // HSM_PASSWORD=…, ${env:HSM_PASSWORD} = …, password: …, pin-value=…
   secretAfter(
-    String.raw`(?:pass(?:w(?:or)?d|phrase)|_pass|pin(?:-value|\[\d+\])?)\\*["']*\s*(?:=>|=(?!>\s)|:(?!:))\s*(?!CKR_)`,
+    String.raw`(?:pass(?:w(?:or)?d|phrase)|_pass|pin(?:-value|\[\d+\])?)\\*["']*(?:[\]}](?=\s*=))?\s*(?:=>|=(?!>\s)|:(?!:))\s*(?!CKR_)`,
     'gi',
   ),
   // "name": "HSM_PASSWORD", "value": …
   secretAfter(String.raw`(?:password|_pass|[_"']pin)\\?["'],\s*\\?["']value\\?["']\s*:\s*`, 'gi'),
   // ENV HSM_PASSWORD …, setProperty("HSM_PASSWORD", …), ["--password", …]
-  secretAfter(String.raw`\b(?:ENV|setx|setenv)\s+\w*(?:PASSWORD|PIN)\s+`, 'g'),
+  secretAfter(String.raw`\b(?:ENV|setx|setenv)\s+\w*(?:PASSWORD|PIN)\s+(?!\/[mM](?!\S))`, 'g'),
   secretAfter(String.raw`(?:_PASSWORD|_PIN|--password|--pin)\\?["'],\s*(?!\\?["']value)`, 'g'),
+  // setx /m n3fips_password …, set -x CLOUDHSM_PIN …
+  secretAfter(
+    String.raw`\b(?:setx(?:\.exe)?|setenv|set|export)${switches}\s+\\?["']?${variable}(?:\s+\/m)?\s+(?!=|\/m(?!\S))`,
+    'gi',
+  ),
+  // Set-Item Env:HSM_PASSWORD …, -Name HSM_PASSWORD -Value …, reg add /v HSM_PASSWORD /d …
+  secretAfter(String.raw`[\s"']env:\\{0,2}${variable}\s+(?!=|-Value\s)`, 'gi'),
+  secretAfter(String.raw`\b${variable}${switches}\s+(?:-Value|\/d)\s+`, 'gi'),
+  // SetEnvironmentVariable("n3fips_password", …)
+  secretAfter(String.raw`\(\s*\\?["']${variable}\s*,\s*`, 'gi'),
   // keytool -storepass …, openssl -passin …
   secretAfter(String.raw`\s-(?:\w*pass|passin|passout|password|pin)\s+`, 'g'),
   // --password …, --new-password …, --pin …

@@ -43,6 +43,21 @@ const lines = [
   `["loginHSM","CO","admin","${secret}"]`,
   `{"cmd":"-p ${secret}"}`,
   `CLOUDHSM_PIN is bob:${secret}`,
+  `C:\\>setx /m n3fips_password "bob:${secret}"`,
+  `setx /M HSM_PASSWORD ${secret}`,
+  `setx n3fips_password bob:${secret}`,
+  `setx HSM_PASSWORD /M ${secret}`,
+  `SETX.EXE /s host /u bob "CLOUDHSM_PIN" "bob:a ${secret}" /m`,
+  `set "HSM_PASSWORD=a ${secret}"`,
+  `set -gx CLOUDHSM_PIN bob:${secret}`,
+  `setenv n3fips_password bob:${secret}`,
+  `$env:CLOUDHSM_PIN = "bob:${secret}"`,
+  `\${env:n3fips_password} = 'bob:${secret}'`,
+  `os.environ["HSM_PASSWORD"] = "${secret}"`,
+  `[Environment]::SetEnvironmentVariable('n3fips_password', 'bob:${secret}', 'Machine')`,
+  `Set-Item Env:HSM_PASSWORD ${secret}`,
+  `Set-Item -Path Env:\\CLOUDHSM_PIN -Value "bob:${secret}"`,
+  `reg add HKCU\\Environment /v n3fips_password /t REG_SZ /d bob:${secret}`,
 ];
 
 describe('a password or PIN in a line', () => {
@@ -69,6 +84,9 @@ describe('a password or PIN in a line', () => {
       'C_SetPIN: CKR_PIN_INVALID',
       'mapping 3 pins on the board',
       'Incorrect password for user bob',
+      'Failed to set password for user bob',
+      'setx /m n3fips_partition hsm1',
+      'echo $env:HSM_PASSWORD | more',
       clientRecord(),
     ]) {
       assert.equal(withoutSecrets(line), line);
