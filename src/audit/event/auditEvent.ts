@@ -47,7 +47,7 @@ interface FieldBase {
   /** As printed, without the colon: `Sequence No`. */
   readonly label: string;
   readonly labelSpan: Span;
-  /** As printed, without surrounding blanks. */
+  /** As printed, without surrounding blanks. Passwords after an unknown label are masked. */
   readonly value: string;
   readonly valueSpan: Span;
 }
@@ -113,7 +113,7 @@ export interface AuditEvent {
 }
 
 export interface UnparsedLine extends Span {
-  /** Trimmed. Hostile text. */
+  /** Trimmed, with passwords masked. Hostile text. */
   readonly text: string;
 }
 

@@ -2,12 +2,14 @@ import type { AuditEvent, AuditField, FieldId, LogEvent, Span, UnparsedLine } fr
 import { decodeCertificate } from './decodeCertificate';
 import { valueOf, visitLines, type FieldLine } from '../text/fieldLine';
 import { LinePlaces, type TextPlace } from '../text/linePlaces';
+import { terminalCodes } from '../text/printable';
+import { withoutSecrets } from '../text/secrets';
 import type { Segment } from '../text/segments';
 import { parseDecimal, parseHex, parseNamed, parseResponse, parseTime } from '../text/values';
 
 /**
  * Decodes an event into fields with exact positions. Never throws: anything unrecognised is kept as
- * printed.
+ * printed, but without passwords: a tool transcript may follow an event directly.
  * @param segment the event's range in `text`, from `segments` or an `EventTable`
  * @param place the segment's position in the log, for spans; defaults to line 0, column 0
  */
@@ -30,23 +32,50 @@ function decodeAudit(
   const fields: AuditField[] = [];
   const unparsed: UnparsedLine[] = [];
   visitLines(text, start, end, (field, from, to) => {
-    if (field !== undefined) {
-      fields.push(decodeField(text, field, places));
+    const value = field && shownValue(text, field);
+    if (field !== undefined && value !== undefined) {
+      fields.push(decodeField(text, field, value, places));
       return;
     }
-    const words = text.slice(from, to).trim();
+    const words = masked(text.slice(from, to).trim());
     if (words !== '') unparsed.push({ ...places.span(from, to), text: words });
   });
   return { kind: 'audit', span: places.span(start, end), fields, unparsed };
 }
 
+/** Undefined if the colon is within a password, as in `--pin bob:…`: that line has no label. */
+function shownValue(text: string, line: FieldLine): string | undefined {
+  if (line.label !== undefined) return valueOf(text, line);
+  const label = text.slice(line.labelStart, line.valueStart);
+  const shown = masked(text.slice(line.labelStart, line.valueEnd));
+  return shown.startsWith(label) ? shown.slice(label.length) : undefined;
+}
+
+/** A line with a password also loses its colours, which can stand between a command's words. */
+function masked(line: string): string {
+  const plain = line.replace(terminalCodes, '');
+  const shown = withoutSecrets(plain);
+  return shown === plain ? line : shown;
+}
+
+/** An event's text for display, masked like the decoded event. */
+export function eventWithoutSecrets(text: string): string {
+  let shown = '';
+  let at = 0;
+  visitLines(text, 0, text.length, (field, from, to) => {
+    if (field?.label !== undefined) return;
+    shown += text.slice(at, from) + masked(text.slice(from, to));
+    at = to;
+  });
+  return shown + text.slice(at);
+}
+
 /** Each case repeats the common members, because spreading them is eight times slower. */
-function decodeField(text: string, line: FieldLine, places: LinePlaces): AuditField {
+function decodeField(text: string, line: FieldLine, value: string, places: LinePlaces): AuditField {
   const { labelStart, labelEnd, valueStart, valueEnd } = line;
   const id: FieldId = line.label?.id ?? 'unknown';
   const label = line.label?.text ?? text.slice(labelStart, labelEnd);
   const labelSpan = places.span(labelStart, labelEnd);
-  const value = valueOf(text, line);
   const valueSpan = places.span(valueStart, valueEnd);
   const within = (from: number, to: number): Span =>
     places.span(valueStart + from, valueStart + to);

@@ -23,7 +23,7 @@ export type EventWarning =
   /** A certificate event is not a complete JSON object. */
   | 'cut-event';
 
-type PrintedField = Pick<AuditField, 'label' | 'labelSpan' | 'value' | 'valueSpan'>;
+type PrintedField = AuditField | CertificateField;
 
 /**
  * Collects warnings and the parts of an event that have no key or column, so that no export loses a
@@ -64,9 +64,11 @@ export class EventRemainder {
   }
 
   /** Keys must be unique, so a duplicate is kept as a raw line. */
-  addRepeated({ labelSpan, valueSpan }: PrintedField): void {
+  addRepeated({ id, labelSpan, value, valueSpan: { offset, length } }: PrintedField): void {
     this.known.add('repeated-label');
-    this.lines.push(this.text.slice(labelSpan.offset, valueSpan.offset + valueSpan.length));
+    // The text after an unknown label may hold a password, which `value` masks.
+    const printed = id === 'unknown' ? value : this.text.slice(offset, offset + length);
+    this.lines.push(this.text.slice(labelSpan.offset, offset) + printed);
   }
 
   /** Like `addRepeated`, including the opening quote of a JSON key. */
@@ -85,9 +87,7 @@ export class EventRemainder {
   }
 
   addUnparsed({ unparsed }: AuditEvent): void {
-    for (const { offset, length } of unparsed) {
-      this.lines.push(this.text.slice(offset, offset + length).trim());
-    }
+    for (const { text } of unparsed) this.lines.push(text);
   }
 
   /** Checks a standard field, and keeps its raw value if the parsed form would lose something. */

@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import type { LogEvent, Span } from '../event/auditEvent';
+import type { LogEvent, UnparsedLine } from '../event/auditEvent';
 import { byCell, decodedCell, type EventContext } from '../decoded/decodedCell';
 import { defaultColumns } from '../decoded/decodedColumns';
 import { printable } from '../text/printable';
@@ -9,11 +9,8 @@ export function oneLine(event: LogEvent, context: EventContext): string {
   return defaultColumns.map((column) => decodedCell(event, column, context)).join('  ');
 }
 
-/**
- * Formats an event as a Markdown table of its printed fields, escaping Markdown and HTML.
- * @param text the text that the event's spans refer to
- */
-export function markdownText(event: LogEvent, text: string, context: EventContext): string {
+/** Formats an event as a Markdown table of its printed fields, escaping Markdown and HTML. */
+export function markdownText(event: LogEvent, context: EventContext): string {
   const { stream, who } = context;
   const meaning = decodedCell(event, 'meaning', context);
   const time = decodedCell(event, 'time', context);
@@ -21,9 +18,7 @@ export function markdownText(event: LogEvent, text: string, context: EventContex
     ...(stream === undefined ? [] : [[l10n.t('Log stream'), stream] as const]),
     ...(who?.name === undefined ? [] : [[l10n.t('By'), byCell(who)] as const]),
     ...event.fields.map(({ label, value }) => [label, value] as const),
-    ...unlabelled(event).map(({ offset, length }) => {
-      return [l10n.t('Without a label'), text.slice(offset, offset + length).trim()] as const;
-    }),
+    ...unlabelled(event).map(({ text }) => [l10n.t('Without a label'), text] as const),
   ];
   return [
     `**${escapeMarkdown(meaning)}**, ${escapeMarkdown(time)}`,
@@ -35,7 +30,7 @@ export function markdownText(event: LogEvent, text: string, context: EventContex
   ].join('\n');
 }
 
-function unlabelled(event: LogEvent): readonly Span[] {
+function unlabelled(event: LogEvent): readonly UnparsedLine[] {
   return event.kind === 'audit' ? event.unparsed : [];
 }
 

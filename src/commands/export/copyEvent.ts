@@ -59,7 +59,7 @@ export const copyEventAsJson = copying((events) => {
 export const copyEventAsMarkdown = copying((events) => eachEvent(events, markdownText).join('\n'));
 
 export const copyEventAsLine = copying((events) =>
-  eachEvent(events, (event, _, details) => `${oneLine(event, details)}\n`).join(''),
+  eachEvent(events, (event, details) => `${oneLine(event, details)}\n`).join(''),
 );
 
 function eachEvent(events: readonly CopiedEvent[], write: typeof markdownText): readonly string[] {
@@ -67,7 +67,7 @@ function eachEvent(events: readonly CopiedEvent[], write: typeof markdownText): 
     const log = list.logs[event.log]?.log;
     return log === undefined
       ? ''
-      : write(log.eventAlone(event.row), log.eventText(event.row), {
+      : write(log.eventAlone(event.row), {
           stream: originOf(list, event).stream,
           who: list.who.of(event.log, event.row),
         });

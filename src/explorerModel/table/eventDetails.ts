@@ -8,6 +8,7 @@ import {
   type AuditField,
   type CertificateField,
 } from '../../audit/event/auditEvent';
+import { decodeEvent, eventWithoutSecrets } from '../../audit/event/decodeEvent';
 import { outcomeOf } from '../../audit/event/outcome';
 import type { ClusterRecord } from '../../audit/record/clusterRecord';
 import { roleOf } from '../../audit/record/clusterState';
@@ -66,7 +67,7 @@ export function eventDetails(
     paragraphs,
     facts: [...factsOf(event, kind, clock.full(time)), ...(notes.length === 0 ? [] : [note])],
     rawTitle: rawTitle(folds, index, clock),
-    raw: rawLines(event, log.eventText(row)),
+    raw: rawLines(event.kind, eventWithoutSecrets(log.eventText(row))),
   };
 }
 
@@ -206,7 +207,8 @@ function factsOf(event: LogEvent, kind: EventKind, time: string): Details['facts
 }
 
 /** An event's text as lines, highlighted like the grammar does. */
-function rawLines(event: LogEvent, text: string): Details['raw'] {
+function rawLines(kind: LogEvent['kind'], text: string): Details['raw'] {
+  const event = decodeEvent(text, { kind, start: 0, end: text.length });
   const lines: { readonly text: string; readonly look: RawLook }[][] = [[]];
   let at = 0;
   const add = (end: number, look: RawLook): void => {

@@ -65,7 +65,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
     shown: () => {
       const { log } = list(unknownLines).logs[0]!;
       return hostileTexts.flatMap((_, row) =>
-        markdownText(log.event(row), log.text, { stream: 'hsm-a' }).split('\n'),
+        markdownText(log.event(row), { stream: 'hsm-a' }).split('\n'),
       );
     },
   },
@@ -74,7 +74,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
     shown: () => {
       const { log } = list().logs[0]!;
       return hostileTexts.flatMap((_, row) => {
-        const text = markdownText(log.event(row), log.text, { stream: 'hsm-a' });
+        const text = markdownText(log.event(row), { stream: 'hsm-a' });
         for (const line of text.split('\n')) {
           const bare = line.replace(/\\[!-/:-@[-`{-~]/g, '');
           assert.match(bare, /^(?:|\*\*[^*|<[`]*\*\*, [^*|<[`]*|\|(?:[^|<[`*]*\|){2})$/);

@@ -10,7 +10,7 @@ describe('one event for people', () => {
 
   it('is a Markdown table in which nothing of the log is Markdown, HTML or a control', () => {
     assert.equal(
-      markdownText(event, hostile, { stream: 'hsm-aaaaaaaaaaa' }),
+      markdownText(event, { stream: 'hsm-aaaaaaaaaaa' }),
       [
         '**User login**, 2026-03-12T03:12:07.140812Z',
         '',
