@@ -4,8 +4,7 @@ import { decodeClientLines, mayContinue } from '../lines/decodeClientLine';
 import { LineMatchers, type MatchedLines } from './lineMatcher';
 import { bytesInMemory, type PieceBytes } from './pieceBytes';
 import { recordRows, type Decoded } from './recordRows';
-import { formOf, textOf, type FileForm } from './rowTexts';
-import { exportedLine } from '../lines/wrappedRecords';
+import { formOf, lineContent, textOf, type FileForm } from './rowTexts';
 
 /** A longer line, such as a whole JSON document, is read in parts. A CloudWatch event has at most 1 MB. */
 const maxLineLength = 1 << 21;
@@ -93,7 +92,7 @@ export class ClientReader {
       const text = matched.texts[at] ?? '';
       const lineNumber = this.lineNumber + row;
       const previous = this.previous.lineNumber === lineNumber - 1 ? this.previous.text : '';
-      const content = this.form.isExport ? exportedLine(text, previous) : text;
+      const content = lineContent(this.form, text, previous);
       let records = content.trim() === '' ? [] : decodeClientLines(content);
       if (records.at(-1)?.message === '' && mayContinue(content)) {
         if (mayWait && row + 1 === count) {

@@ -1,9 +1,9 @@
-import { dependsOnNeighbour, exportedLine } from '../lines/wrappedRecords';
+import { dependsOnNeighbour } from '../lines/wrappedRecords';
 import { ClientMemory } from './clientMemory';
 import { linePattern, type LinePattern } from './linePattern';
 import { pieceColumns, type PieceColumns } from './pieceColumns';
 import { clues, plainPattern } from './plainLines';
-import { textOf, type FileForm } from './rowTexts';
+import { lineContent, textOf, type FileForm } from './rowTexts';
 
 /** A row for each line. It depends on no other lines, so any thread can compute it. */
 export interface MatchedLines {
@@ -78,7 +78,7 @@ export class LineMatcher {
     const { isExport } = this.form;
     const text = textOf(line);
     if (this.isFull || (isExport && dependsOnNeighbour(text))) return;
-    const pattern = linePattern(line, (isExport ? exportedLine(text, '') : text).trim() !== '');
+    const pattern = linePattern(line, lineContent(this.form, text).trim() !== '');
     if (pattern === undefined) return;
     const at = this.memory.store(encoded(pattern, this.known.length));
     this.isFull = at === undefined;
@@ -97,7 +97,7 @@ export class LineMatchers {
   private bytes = 0;
 
   of(form: FileForm): LineMatcher {
-    const key = `${form.lineEnd}${form.isExport}`;
+    const key = `${form.lineEnd}${form.isExport}${form.isCsv}`;
     let matcher = this.matchers.get(key);
     if (matcher === undefined) this.matchers.set(key, (matcher = new LineMatcher(form)));
     return matcher;

@@ -12,8 +12,8 @@ export const clues: readonly string[] = [
   ...recordClues,
   ...messageClues,
   ...secretClues,
-  // What `looksLikeClientLog` and `recordsIn` also look for, and a line of an audit event.
-  ...['aws-cloudhsm', '.jce.jni.', 'EVENTS\t', 'Opcode'],
+  // What `looksLikeClientLog` and `recordsIn` also look for, a CSV header, and a line of an audit event.
+  ...['aws-cloudhsm', '.jce.jni.', 'EVENTS\t', 'timestamp,', 'Opcode'],
 ];
 
 /**

@@ -2,7 +2,10 @@ import { withoutSecrets } from '../../audit/text/secrets';
 import type { ClientLine } from '../lines/clientLine';
 import { decodeRecord } from '../lines/decodeClientLine';
 import {
+  exportedLine,
   exportedMessage,
+  isCsvExport,
+  isCsvStructure,
   isIndentedExport,
   recordsIn,
   type WrappedRecord,
@@ -14,12 +17,19 @@ export interface FileForm {
   readonly lineEnd: string;
   /** An indented JSON document of CloudWatch Logs. */
   readonly isExport: boolean;
+  readonly isCsv: boolean;
 }
 
 /** @param head the beginning of a log */
 export function formOf(head: string): FileForm {
   const lineEnd = !head.includes('\n') && /\r./.test(head) ? '\r' : '\n';
-  return { lineEnd, isExport: isIndentedExport(head) };
+  return { lineEnd, isExport: isIndentedExport(head), isCsv: isCsvExport(head) };
+}
+
+/** A line, ready for `recordsIn`; empty if it belongs only to the JSON or CSV around the log. */
+export function lineContent({ isExport, isCsv }: FileForm, line: string, previous = ''): string {
+  if (isExport) return exportedLine(line, previous);
+  return isCsv && isCsvStructure(line) ? '' : line;
 }
 
 /** The byte range of each row's line. Records on the same line share a range. */

@@ -16,6 +16,9 @@ const jsonMember =
 const messageName = /^(?:log|@?message|MESSAGE)$/;
 /** A row of a CSV file from the CloudWatch console: the time, then the message. */
 const csvRow = /^(?:\d{13}|\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{3}),(?:"([^"]*(?:""[^"]*)*)|([^,]*))/;
+const csvHeader = /^\ufeff?"?@?timestamp"?,"?@?message\b/;
+/** The rest of a row whose message ends with a newline. */
+const csvRowEnd = /^"(?:,|\r?$)/;
 /** A row of `filter-log-events` or `get-log-events` with `--output text`. */
 const textRow = /^EVENTS\t(?:\d+\t\d{13}\t[^\t]*|\d{13})\t(.*?)(?:\t\d{13})?$/;
 const header =
@@ -83,6 +86,16 @@ function mergedRecords(line: string): readonly WrappedRecord[] {
   }
   records.push({ text: line.slice(start), start, end: line.length });
   return records;
+}
+
+/** Whether a text begins as a CSV file from the CloudWatch console. */
+export function isCsvExport(head: string): boolean {
+  return csvHeader.test(head) || csvRow.test(head);
+}
+
+/** Whether a line of such a file has no message. */
+export function isCsvStructure(line: string): boolean {
+  return csvRowEnd.test(line) || csvHeader.test(line);
 }
 
 /** Whether a text begins as indented JSON from CloudWatch Logs or Logs Insights. */

@@ -55,6 +55,27 @@ describe('the index of a client log', () => {
     );
   });
 
+  for (const [header, rest] of [
+    ['timestamp,message', ''],
+    ['timestamp,message,logStreamName', ',ecs/signer/1'],
+  ]) {
+    it(`has a row for each message of a CSV file with ${header}, if they end with a newline`, () => {
+      for (const count of [2, 2000]) {
+        const messages = Array.from({ length: count }, (_, at) => unavailable(at));
+        const csv = messages.map((message) => `1773285127140,"${message}\n"${rest}\r\n`);
+        const log = atOnce(clientLogOf(`${header}\r\n${csv.join('')}`));
+        assert.deepEqual(
+          rowsOf(log),
+          messages.map((message, at) => [2 + 2 * at, message]),
+        );
+      }
+    });
+  }
+
+  it('keeps a lone quote that an application printed', () => {
+    assert.deepEqual(rowsOf(atOnce(clientLogOf(`${clientRecord()}\n"\n`))).at(-1), [2, '"']);
+  });
+
   it('has few kinds when each line is unique, and still finds each key', () => {
     const lines = Array.from(
       { length: 3000 },
