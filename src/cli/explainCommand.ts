@@ -7,13 +7,17 @@ import { ClientReader } from '../client/indexing/clientReader';
 import { textOf } from '../client/indexing/rowTexts';
 import { decodeClientLines } from '../client/lines/decodeClientLine';
 import { describeClientFailure } from '../client/describeClientFailure';
-import { describeClientLine, describeClientCode } from '../client/lines/describeClientLine';
+import {
+  describeClientLine,
+  describeClientCode,
+  describeMessageCode,
+} from '../client/lines/describeClientLine';
 import { type Command, exitCodes } from './command';
 import type { Io } from './io';
 import { readErrorMessage } from '../sources/files/readErrors';
 import { describeOpcode } from '../audit/describe/describeName';
 import { opcodeByName } from '../audit/reference/opcodes';
-import { responseByCode, responseByText } from '../audit/reference/responses';
+import { responseByCode, responses } from '../audit/reference/responses';
 import { pkcs11ByCode, pkcs11ByName } from '../client/reference/pkcs11Codes';
 import { opcodeName } from '../audit/cloudwatchSearch/opcodeInput';
 
@@ -48,9 +52,17 @@ export const explain: Command = {
     const { descriptions } = explained;
     await io.write(descriptions.map(descriptionText).join('\n'));
     if (descriptions.length > 0) return exitCodes.done;
+    const code = codeIn(text);
+    if (isCode(code)) return explainCodes([code], io);
+    const file = words.find((word) => word !== '-' && io.identify?.(word)?.id !== undefined);
     complain(
       io,
-      l10n.t('nothing in this text was recognised. Pass the whole log line, or just the code.'),
+      file === undefined
+        ? l10n.t('nothing in this text was recognised. Pass the whole log line, or just the code.')
+        : l10n.t(
+            '{0} is a file. To explain its lines, run: cloudhsm-logs explain - < FILE',
+            quoted(file),
+          ),
     );
     return exitCodes.found;
   },
@@ -106,7 +118,9 @@ class ExplainedText {
 function describeLine(line: string): readonly Description[] {
   const opcodes = line.match(/\bCN_\w+/g) ?? [];
   const descriptions = decodeClientLines(line).flatMap((one) => describeClientLine(one) ?? []);
-  return [...opcodes.flatMap(describeCode), ...descriptions];
+  // A response may be pasted without its number.
+  const response = descriptions.length > 0 ? [] : (line.match(/(?<=\bHSM Error: )\D.*/g) ?? []);
+  return [...[...opcodes, ...response.map(codeIn)].flatMap(describeCode), ...descriptions];
 }
 
 function descriptionText({ title, sentences, facts, link }: Description): string {
@@ -123,24 +137,36 @@ function descriptionText({ title, sentences, facts, link }: Description): string
 const printedNumber = /^(?:0x[\da-f]{1,16}|\d{1,20})$/i;
 const printedName = /^(?:CKR|RET|ERR|CN)_\w+$/i;
 
+const introduction = /^(?:(?:HSM|PKCS ?#?11|error|return(?:ed)?|response|status|code)[\s:=]+)+/i;
+
+/** A phrase without the words and punctuation around its code: `error 0xb3`, `BP000:`. */
+function codeIn(phrase: string): string {
+  return phrase.trim().replace(introduction, '').replace(/[.:]$/, '');
+}
+
 /** Whether a word looks like a code or is a known one. */
 function isCode(word: string): boolean {
   return printedNumber.test(word) || printedName.test(word) || describeCode(word).length > 0;
 }
 
-/** Every meaning of a code: as a PKCS #11 return value, an HSM response and an opcode. */
+/** Every meaning of a code: as a PKCS #11 return value, an HSM response, an opcode and a message code. */
 function describeCode(word: string): readonly Description[] {
   const number = printedNumber.test(word) ? BigInt(word) : undefined;
   const name = word.toUpperCase();
   const returned = number === undefined ? pkcs11ByName(name) : pkcs11ByCode(number);
-  const response = number === undefined ? responseByText(name) : responseByCode(number);
+  const response =
+    number === undefined
+      ? responses.find((one) => one.name.toUpperCase() === name)
+      : responseByCode(number);
   const opcode = opcodeByName(opcodeName(word));
+  const message = describeMessageCode(name);
   return [
     ...(returned === undefined
       ? []
       : [describeClientCode({ set: 'pkcs11', ...numbered(returned) })]),
     ...(response === undefined ? [] : [describeClientCode({ set: 'hsm', ...numbered(response) })]),
     ...(opcode === undefined ? [] : [describeNamedOpcode(opcode)]),
+    ...(message === undefined ? [] : [message]),
   ];
 }
 

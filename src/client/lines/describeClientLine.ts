@@ -121,7 +121,18 @@ const marks: Readonly<Record<string, string>> = {
   UX: 'perhaps something unexpected',
 };
 
-function markFacts({ messageCode }: ClientLine): Description['facts'] {
+/** Describes a code such as `BP000` without its message; undefined if its letters are unknown. */
+export function describeMessageCode(messageCode: string): Description | undefined {
+  const facts = /^[A-Z]{2}\d{3}$/.test(messageCode) ? markFacts({ messageCode }) : [];
+  if (facts.length === 0) return undefined;
+  const sentence = l10n.t(
+    'Client SDK 5 prints such a code before some messages. AWS does not document its meaning. The message after it says what happened: pass the whole log line.',
+  );
+  const title = l10n.t('Message code {0}', messageCode);
+  return { title, sentences: [sentence], facts, link: undefined };
+}
+
+function markFacts({ messageCode }: Pick<ClientLine, 'messageCode'>): Description['facts'] {
   const meaning = marks[messageCode?.slice(0, 2) ?? ''];
   return messageCode === undefined || meaning === undefined ? [] : [[messageCode, l10n.t(meaning)]];
 }

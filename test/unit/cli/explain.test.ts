@@ -39,6 +39,47 @@ describe('the explain command', () => {
     assert.match(complaints, /"0x777" is not a known code/);
   });
 
+  for (const [phrase, code] of Object.entries({
+    'HSM Error: Key Access is denied': '198',
+    "HSM Error: This user doesn't exist": '206',
+    'key access is denied.': '198',
+    'error 0xb3': '0xb3',
+    'Error code: 187': '187',
+    'error 0x777': '0x777',
+  })) {
+    it(`takes “${phrase}” as ${code}`, async () => {
+      const expected = await explain([code]);
+      for (const words of [[phrase], phrase.split(' ')]) {
+        const result = await explain(words);
+        assert.equal(result.code, expected.code);
+        assert.ok(expected.output.includes(result.output));
+        assert.equal(result.complaints, expected.complaints);
+      }
+    });
+  }
+
+  it('finds a response without its number in standard input', async () => {
+    const { output } = await explain(['-'], 'failed: HSM Error: Key Access is denied\r\n');
+    assert.match(output, /^HSM code 198 /);
+  });
+
+  it('says that a message code is undocumented, and marks its meaning as a guess', async () => {
+    const { code, output } = await explain(['BP000']);
+    assert.equal(code, 0);
+    assert.match(output, /^Message code BP000\n.*AWS does not document.*\n {2}BP000: perhaps/);
+    assert.equal((await explain(['ZZ000'])).code, 1);
+  });
+
+  it('says how to explain a file', async () => {
+    const { code, complaints } = await runCommand(
+      ['explain', 'a.log'],
+      {},
+      { identify: (id) => ({ id, isPipe: false }) },
+    );
+    assert.equal(code, 1);
+    assert.match(complaints, /is a file\. .*explain - < FILE/);
+  });
+
   it('takes a pasted line in one word or in many', async () => {
     const line = clientRecord({ message: 'Key 7 does not meet the availability requirements - x' });
     const { code, output } = await explain([line]);
