@@ -1,15 +1,35 @@
 import * as l10n from '@vscode/l10n';
 import { cell, none } from '../../audit/decoded/decodedCell';
 import type { EventColumn } from '../../audit/decoded/decodedColumns';
+import { clientOutcome } from '../../client/clientFailures';
 import { timeCell } from '../../client/lines/clientCsv';
 import { contextPrefix, perSample, type ClientLine } from '../../client/lines/clientLine';
-import { explanationOf } from '../../client/lines/describeClientLine';
+import { explanationOf, isFailed } from '../../client/lines/describeClientLine';
 
 /** A client line's value for a column of the event table. */
 export function clientCell(line: ClientLine, column: EventColumn): string {
   if (column === 'time') return timeCell(line) ?? none;
-  if (column === 'outcome') return line.level?.toLowerCase() ?? none;
+  if (column === 'outcome') return line.level?.toLowerCase() ?? toolOutcome(line);
   return messageCells(line)[column] ?? none;
+}
+
+/** A code's name that starts this early in a message, as after `HSM Error: `, is not repeated. */
+const earlyName = 20;
+
+/** The name of the error code, the call and the message: a terminal may cut off the end. */
+export function clientMessage(line: ClientLine): string {
+  const [name, call] = [line.codes.find(isFailed)?.name, line.function];
+  const message = clientCell(line, 'meaning');
+  const hasName = name === undefined || message.slice(0, earlyName + name.length).includes(name);
+  const hasCall = call === undefined || message.includes(call);
+  return `${hasName ? '' : `${cell(name)}: `}${hasCall ? '' : `${cell(call)}: `}${message}`;
+}
+
+/** Client SDK 3 tools and libraries print no level. */
+function toolOutcome(line: ClientLine): string {
+  const outcome = clientOutcome(line);
+  if (outcome === 'failure') return 'FAILED';
+  return outcome === 'success' ? 'ok' : none;
 }
 
 const messageCells = perSample((line): Partial<Record<EventColumn, string>> => {
@@ -28,6 +48,7 @@ const messageCells = perSample((line): Partial<Record<EventColumn, string>> => {
   };
 });
 
-export function isClientError({ level = '' }: ClientLine): boolean {
-  return /^(?:ERR|CRI|FAT)/.test(level);
+export function isClientError(line: ClientLine): boolean {
+  const { level } = line;
+  return level === undefined ? clientOutcome(line) === 'failure' : /^(?:ERR|CRI|FAT)/.test(level);
 }

@@ -11,6 +11,7 @@ import {
   matchExitCode,
 } from '../inputOptions';
 import type { EventRun } from '../input/cursor';
+import type { EventBatch } from '../input/eventBatch';
 import { namedLogs, type LogFile } from '../input/logFile';
 import { mergedEvents } from '../input/mergedEvents';
 import type { Io } from '../io';
@@ -89,11 +90,14 @@ async function print(
   const reading = await readingProgress(io, files);
   const clocks = new ClientClocks();
   const output = new FormattedOutput(format, io);
+  /** Gives the table its columns if a merge begins with client lines. */
+  let firstEvents: EventBatch | undefined;
   const runs = isMerged
     ? mergedEvents(files, {
         onBatch({ name }, batch) {
           complaints.read(name, batch);
           clocks.add(name, batch);
+          if (batch.client === undefined && batch.length > 0) firstEvents ??= batch;
           reading(batch);
         },
         failed: ({ name }, error) => complaints.failed(name, error),
@@ -110,7 +114,8 @@ async function print(
     for (const { batch, from, to } of some) {
       // A merge has read all files before it yields, so the total is known.
       if (isMerged) all ??= complaints.events;
-      output.begin(batch, from, to);
+      if (batch.client === undefined || firstEvents === undefined) output.begin(batch, from, to);
+      else output.begin(firstEvents, 0, firstEvents.length);
       const last = Math.min(to, from + limit - printed);
       if (!isMerged || !output.tryWrite(batch, from, last)) {
         await output.write(batch, from, last, output.hasBegun && !isMerged, (row) => {

@@ -14,8 +14,9 @@ import type { PrintedCell } from '../../audit/print/textTemplate';
 import { printable } from '../../audit/text/printable';
 import { withoutSecrets } from '../../audit/text/secrets';
 import { cutToWidth, padToWidth, textWidth } from '../../audit/text/textWidth';
+import type { ClientLine } from '../../client/lines/clientLine';
 import { styled } from '../colours';
-import { clientCell, isClientError } from '../client/clientRow';
+import { clientCell, clientMessage, isClientError } from '../client/clientRow';
 import type { EventBatch, PlacedClientLine } from '../input/eventBatch';
 import type { Io } from '../io';
 import { localClock } from '../localClock';
@@ -44,6 +45,10 @@ const measuredEvents = 500;
 /** A column is dropped if it would be cut to fewer characters than this. */
 const minColumnWidth = 16;
 
+/** On a narrower terminal, a client's message needs the room more than fractions of a second do. */
+const wideClientTable = 120;
+const levelWidth = 6;
+
 export interface TableOptions {
   /** From `--columns`. By default, as many of the standard columns as fit the terminal. */
   readonly columns?: readonly EventColumn[];
@@ -64,6 +69,8 @@ export class TableFormat implements Format {
   private readonly room: number;
   /** Not all columns fit: times lose their fraction, and a long cell shifts the following ones. */
   private isNarrow = false;
+  /** The columns are time, level and message. */
+  private isClientOnly = false;
 
   constructor(
     private readonly io: Pick<Io, 'width' | 'hasColours'>,
@@ -79,6 +86,20 @@ export class TableFormat implements Format {
   }
 
   head(batch: EventBatch, from: number, to: number): string {
+    this.isClientOnly = batch.client !== undefined && this.choice.columns === undefined;
+    const titles = this.isClientOnly ? this.clientLayout() : this.layout(batch, from, to);
+    return `${styled(this.io, 'bold', this.line(titles))}\n`;
+  }
+
+  /** Sets the widths and returns the titles. */
+  private clientLayout(): readonly string[] {
+    this.isNarrow = this.room < wideClientTable;
+    this.widths = [this.clock('1970-01-01T00:00:00.000000Z', 0).length, levelWidth];
+    return [this.titles()[0] ?? '', l10n.t('Level'), l10n.t('Message')];
+  }
+
+  /** Sets the columns and their widths, and returns the titles. */
+  private layout(batch: EventBatch, from: number, to: number): readonly string[] {
     const end = Math.min(to, from + measuredEvents);
     this.widths = this.measured(batch, from, end);
     if (this.widths.reduce((sum, width) => sum + width + gap.length, -gap.length) > this.room) {
@@ -93,7 +114,7 @@ export class TableFormat implements Format {
       // The last columns matter least.
       if (count > 0) this.columns = this.columns.slice(0, count);
     }
-    return `${styled(this.io, 'bold', this.line(this.titles()))}\n`;
+    return this.titles();
   }
 
   cells(event: LogEvent, _text: string, origin: EventOrigin): readonly PrintedCell[] {
@@ -119,34 +140,25 @@ export class TableFormat implements Format {
   }
 
   client({ line }: PlacedClientLine, ahead?: number): string {
+    const text = this.line(this.clientTexts(line, ahead));
+    return `${isClientError(line) ? styled(this.io, 'red', text) : text}\n`;
+  }
+
+  /** By default the message spans the columns after time and outcome, which would be nearly empty. */
+  private clientTexts(line: ClientLine, ahead?: number): readonly string[] {
     const cellOf = (column: EventColumn): string => {
       const shown = clientCell(line, column);
       return column === 'time' && line.time !== undefined
         ? this.clock(shown, line.time * 1000, ahead)
         : shown;
     };
-    // The default columns start with these two.
-    const text = this.line(
-      this.choice.columns?.map(cellOf) ?? [
-        cellOf('time'),
-        cellOf('outcome'),
-        this.clientRest(line),
-      ],
-    );
-    return `${isClientError(line) ? styled(this.io, 'red', text) : text}\n`;
-  }
-
-  /**
-   * The text after time and outcome. A terminal gets just the message, whose own column would be
-   * cut off.
-   */
-  private clientRest(line: PlacedClientLine['line']): string {
-    if (this.room < Infinity) return l10n.t('client: {0}', clientCell(line, 'meaning'));
-    return this.columns
-      .map((column, index) => padToWidth(clientCell(line, column), this.widths[index] ?? 0))
-      .slice(2)
-      .join(gap)
-      .trimEnd();
+    if (this.choice.columns !== undefined) return this.choice.columns.map(cellOf);
+    const message = clientMessage(line);
+    return [
+      cellOf('time'),
+      cellOf('outcome'),
+      this.isClientOnly ? message : l10n.t('client: {0}', message),
+    ];
   }
 
   get isLocal(): boolean {
@@ -192,8 +204,10 @@ export class TableFormat implements Format {
   /** Estimates column widths from a sample of rows. */
   private measured(batch: EventBatch, from: number, to: number): readonly number[] {
     const lines = [this.titles()];
-    for (let row = from; row < to && batch.client === undefined; row++)
-      lines.push(this.texts(batch.event(row), batch.origin(row)));
+    for (let row = from; row < to; row++) {
+      const line = batch.client?.(row).line;
+      lines.push(line ? this.clientTexts(line) : this.texts(batch.event(row), batch.origin(row)));
+    }
     return this.columns.map((column, index) => {
       const most = column === 'time' ? localTimeWidth : maxColumnWidths[column];
       const found = lines.reduce(

@@ -169,8 +169,45 @@ describe('logs of the client', () => {
     });
     assert.match(
       output,
-      /client: a line of the application\n.*error +client: C_OpenSession failed/,
+      /client: a line of the application\n.*error +client: CKR_FUNCTION_FAILED: C_Open/,
     );
+  });
+
+  for (const width of [80, 120, undefined]) {
+    const table = async (...words: readonly string[]) =>
+      (await runCommand(['decode', ...words], files, { ...(width && { width }) })).output.split(
+        '\n',
+      );
+
+    it(`have columns of their own at a width of ${width}`, async () => {
+      for (const words of [
+        ['client.log'],
+        ['--local', 'client.log'],
+        ['--where=what:client', ...names],
+      ]) {
+        const [head = '', ...rows] = await table(...words);
+        assert.match(head, /^Time \(\w+\) +Level +Message$/);
+        assert.equal(rows[2]?.indexOf('a line of'), head.indexOf('Message'));
+        assert.equal(rows[3]?.indexOf('error'), head.indexOf('Level'));
+        assert.equal(rows[3].indexOf('CKR_FUNCTION_FAILED'), head.indexOf('Message'));
+      }
+    });
+
+    it(`line up with audit events that follow at a width of ${width}`, async () => {
+      const [head = '', first = '', second = ''] = await table('--local', ...names);
+      assert.equal(first.indexOf('info'), head.indexOf('Outcome'));
+      assert.equal(first.indexOf('client:'), head.indexOf('Opcode'));
+      assert.equal(second.indexOf('CN_LOGIN'), head.indexOf('Opcode'));
+    });
+  }
+
+  it('show the failures of tools, which have no level, as failed and in red', async () => {
+    const { output } = await runCommand(['decode', '--color=always', 'a'], {
+      a: 'Cfm3LoginHSM returned: 0x00 : HSM Return: SUCCESS\nCfm3FindKey returned: 0xa8 : HSM Error: Invalid object handle is passed to this operation\n',
+    });
+    const [, good = '', bad = ''] = output.replaceAll('\u001b[31m', '<red>').split('\n');
+    assert.match(good, /^- +ok /);
+    assert.match(bad, /^<red>- +FAILED +Cfm3FindKey: /);
   });
 
   it('are counted by what failed, also when they are packed', async () => {
