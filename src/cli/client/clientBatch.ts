@@ -21,8 +21,9 @@ export async function* clientBatches(
   const notes: string[] = [];
   for await (const piece of source.pieces(notes)) {
     assertMemory();
-    yield new ClientBatch(piece, source, before);
-    before = timeAfter(piece.columns.times, before);
+    const batch = new ClientBatch(piece, source, before);
+    yield batch;
+    before = batch.after;
   }
   if (notes.length > 0) throw new DamagedFile(notes);
 }
@@ -82,6 +83,11 @@ export class ClientBatch implements FileBatch {
 
   get length(): number {
     return (this.rows ?? this.piece).length;
+  }
+
+  /** The time reached at the end of the piece, in Unix ms. */
+  get after(): number {
+    return timeAfter(this.piece.columns.times, this.before);
   }
 
   get bytes(): number {

@@ -42,7 +42,7 @@ export class ClientsAt {
 
   add(file: LogFile, batch: FileBatch): void {
     if (this.known !== undefined) {
-      this.count(file, batch, this.known);
+      this.count(batch, this.known);
       return;
     }
     const read = this.later.get(file) ?? { lines: 0, kept: [] };
@@ -68,7 +68,7 @@ export class ClientsAt {
     for (const [file, read] of this.later) {
       try {
         for await (const batch of file.isOnce ? read.kept : file.batches()) {
-          this.count(file, batch, selection);
+          this.count(batch, selection);
           read.lines -= batch.length;
         }
       } catch (error) {
@@ -79,8 +79,8 @@ export class ClientsAt {
     return this.report;
   }
 
-  private count({ name }: LogFile, batch: FileBatch, selection: Selection): void {
-    if (batch instanceof ClientBatch) this.report.add(name, batch.select(selection));
+  private count(batch: FileBatch, selection: Selection): void {
+    if (batch instanceof ClientBatch) this.report.add(batch.file.path, batch.select(selection));
   }
 
   private selection(log: LogTimes | undefined): Selection {

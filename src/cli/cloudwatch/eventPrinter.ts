@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { printableLines } from '../../audit/text/printable';
+import { ClientBatch } from '../client/clientBatch';
 import { type CommandArgs, type Option, stringValue } from '../command';
 import type { Format } from '../decode/format';
 import { FormattedOutput } from '../decode/formattedOutput';
@@ -7,6 +8,7 @@ import { eventFormat, eventLimit, printOptions } from '../decode/printOptions';
 import type { Io } from '../io';
 import { WhoLogs } from '../record/whoLogs';
 import { FetchedBatch, type PrintedEvent } from './fetchedBatch';
+import { FetchedClients } from './fetchedClients';
 
 export const fetchedOptions: Readonly<Record<string, Option>> = {
   format: {
@@ -33,6 +35,7 @@ export class EventPrinter {
   private readonly output: FormattedOutput | undefined;
   /** Attributes commands to users from the events seen so far. */
   private readonly who: WhoLogs;
+  private readonly clients = new FetchedClients();
   count = 0;
   /** Entries dropped because they are not audit events and the format cannot show them. */
   leftOut = 0;
@@ -64,10 +67,16 @@ export class EventPrinter {
       await this.printRaw(events);
       return;
     }
-    const batch = this.batch(events, format.needsWho);
-    if (format.between === undefined) this.leftOut += batch.strayTexts.length;
-    output.begin(batch, 0, batch.length);
-    await output.write(batch, 0, batch.length, true);
+    const batches = this.clients
+      .split(come, events.length)
+      .map((run) => (run instanceof ClientBatch ? run : this.batch(run, format.needsWho)));
+    const audit = batches.find((batch) => batch instanceof FetchedBatch);
+    if (audit !== undefined) output.begin(audit, 0, audit.length);
+    for (const batch of batches) {
+      if (format.between === undefined) this.leftOut += batch.strayTexts.length;
+      output.begin(batch, 0, batch.length);
+      await output.write(batch, 0, batch.length, true);
+    }
     await output.flush();
   }
 

@@ -4,6 +4,7 @@ import { unreadMessages } from '../../sources/fetch/fetchMessages';
 import { HumanError } from '../../sources/humanError';
 import type { LogSource } from '../../sources/logSource';
 import { allTime } from '../../sources/timeRange';
+import { ClientBatch } from '../client/clientBatch';
 import type { CommandArgs } from '../command';
 import type { FileBatch } from '../input/eventBatch';
 import type { LogFile } from '../input/logFile';
@@ -11,6 +12,7 @@ import { DamagedFile } from '../input/openedBatches';
 import type { Io } from '../io';
 import { clusterOf, sourceOf, requestedStreams } from './connectionOptions';
 import { FetchedBatch } from './fetchedBatch';
+import { FetchedClients } from './fetchedClients';
 import { FetchedRange } from './fetchedRange';
 
 const groupName = /^(?:cluster-[\w-]+|\/aws\/.+)$/;
@@ -26,8 +28,9 @@ export function isGroup(word: string, { identify }: Pick<Io, 'identify'>): boole
 /**
  * Presents a whole log group, in time order, as a file that can be read once.
  * @param words supplies the connection options and `--stream`
+ * @param hasClients whether to read client logs; otherwise their lines are stray text
  */
-export function groupLog(name: string, words: CommandArgs, io: Io): LogFile {
+export function groupLog(name: string, words: CommandArgs, io: Io, hasClients: boolean): LogFile {
   let source: LogSource | undefined;
   return {
     name,
@@ -50,7 +53,11 @@ export function groupLog(name: string, words: CommandArgs, io: Io): LogFile {
           signal,
         );
         const fetched = new FetchedRange({ source, streams, range: allTime, signal }, io);
-        for await (const events of fetched.events()) yield new GroupBatch(events);
+        const clients = hasClients ? new FetchedClients() : undefined;
+        for await (const events of fetched.events()) {
+          for (const run of clients?.split(events) ?? [events])
+            yield run instanceof ClientBatch ? run : new GroupBatch(run);
+        }
         if (fetched.unread.length > 0) throw new DamagedFile(unreadMessages(fetched.unread));
       } catch (error) {
         if (!signal.aborted || error instanceof HumanError || error instanceof DamagedFile) {

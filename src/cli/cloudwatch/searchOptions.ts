@@ -9,6 +9,8 @@ import {
   type SearchQuery,
 } from '../../audit/cloudwatchSearch/searchQuery';
 import { quoted } from '../../audit/text/printable';
+import { defaultLogGroupPrefix } from '../../sources/connections/connection';
+import { clusterOf } from './connectionOptions';
 import { parseWhere, whereOption } from '../where/whereOption';
 import { type CommandArgs, type Option, stringValue, stringValues } from '../command';
 import {
@@ -115,10 +117,11 @@ export function searchWarnings(words: CommandArgs): readonly string[] {
   );
   const query = searchQuery(words);
   const { where } = query;
-  if (where === undefined) return opcodes;
+  const notes = [...opcodes, ...clientLogNotes(words, query)];
+  if (where === undefined) return notes;
   const pattern = queryPattern(query);
   return [
-    ...opcodes,
+    ...notes,
     ...where.faults.map(({ sentence }) => sentence),
     ...(asksFor(where, 'by', 'user')
       ? [
@@ -133,6 +136,18 @@ export function searchWarnings(words: CommandArgs): readonly string[] {
           'CloudWatch sends the events with {0}; the rest of the search is done here.',
           pattern,
         ),
+  ];
+}
+
+/** Only text and patterns match client lines, and a group outside CloudHSM's own may hold those. */
+function clientLogNotes({ words }: CommandArgs, { filter, where }: SearchQuery): readonly string[] {
+  const { logGroup } = clusterOf(words[0] ?? '');
+  if (logGroup.startsWith(defaultLogGroupPrefix) || (isEmptyFilter(filter) && !where)) return [];
+  return [
+    l10n.t(
+      'This filter finds only audit events. For client logs, run “cloudhsm-logs search {0} --text ERROR”, or save the output of “fetch” and run “decode --where” on it.',
+      logGroup,
+    ),
   ];
 }
 

@@ -40,7 +40,7 @@ export async function clusterLogs(
   const groups = [...new Set(words.words.filter((word) => isGroup(word, io)))];
   const files = words.words.filter((word) => !isGroup(word, io));
   return [
-    ...groups.map((group) => groupLog(group, words, io)),
+    ...groups.map((group) => groupLog(group, words, io, hasClients)),
     ...(await namedLogs(files, io, stringValue(words, 'stream'), complaints, hasClients)),
   ];
 }

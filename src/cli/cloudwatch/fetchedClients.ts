@@ -1,0 +1,78 @@
+import { beginsClientLog, hasEvents } from '../../client/indexing/clientIndex';
+import { ClientReader } from '../../client/indexing/clientReader';
+import { LineMatchers } from '../../client/indexing/lineMatcher';
+import type { StreamEvent } from '../../sources/fetch/eventMerge';
+import type { StreamName } from '../../sources/logSource';
+import { ClientBatch } from '../client/clientBatch';
+
+interface ClientStream {
+  readonly file: ClientBatch['file'];
+  readonly reader: ClientReader;
+  /** The time reached, in Unix ms. */
+  time: number;
+}
+
+/**
+ * Reads the client logs in a log group, such as that of a Lambda function. Once a client line has
+ * appeared, every stream without audit events is a client log, named `GROUP:STREAM`.
+ */
+export class FetchedClients {
+  /** What came first in each stream: an audit event or a client line. */
+  private readonly kinds = new Map<string, 'audit' | 'client'>();
+  private hasClients = false;
+  private readonly streams = new Map<string, ClientStream>();
+  private readonly matchers = new LineMatchers();
+
+  /**
+   * Splits entries into client lines and runs of other entries, in order.
+   * @param count how many entries to return; the rest only help to recognise the log
+   */
+  split<Entry extends StreamEvent>(
+    entries: readonly Entry[],
+    count = entries.length,
+  ): readonly (ClientBatch | readonly Entry[])[] {
+    for (const entry of entries) this.recognise(entry);
+    const wanted = entries.slice(0, count);
+    if (!this.hasClients) return [wanted];
+    const runs: { readonly client: StreamName | undefined; readonly entries: Entry[] }[] = [];
+    for (const entry of wanted) {
+      const client = this.kinds.get(entry.stream.name) === 'audit' ? undefined : entry.stream;
+      const last = runs.at(-1);
+      if (last !== undefined && last.client?.name === client?.name) last.entries.push(entry);
+      else runs.push({ client, entries: [entry] });
+    }
+    return runs.flatMap((run): readonly (ClientBatch | readonly Entry[])[] =>
+      run.client === undefined ? [run.entries] : this.read(run.client, run.entries),
+    );
+  }
+
+  private recognise({ stream: { name }, event: { message } }: StreamEvent): void {
+    if (this.kinds.has(name)) return;
+    if (hasEvents(message)) this.kinds.set(name, 'audit');
+    else if (beginsClientLog(message)) {
+      this.kinds.set(name, 'client');
+      this.hasClients = true;
+    }
+  }
+
+  private read({ cluster, name }: StreamName, entries: readonly StreamEvent[]): ClientBatch[] {
+    const stream = this.streams.get(name) ?? {
+      file: { path: `${cluster.logGroup}:${name}`, hasPlaces: false },
+      reader: new ClientReader('', 0, this.matchers),
+      time: NaN,
+    };
+    this.streams.set(name, stream);
+    const { file, reader } = stream;
+    const lines = entries.map(({ event: { message } }) =>
+      message.endsWith('\n') ? message : `${message}\n`,
+    );
+    const pieces = [reader.read(Buffer.from(lines.join('')))];
+    // The next entry may never come.
+    if (reader.isWaiting) pieces.push(reader.end());
+    return pieces.map((piece) => {
+      const batch = new ClientBatch(piece, file, stream.time);
+      stream.time = batch.after;
+      return batch;
+    });
+  }
+}
