@@ -1,6 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import type { Description } from '../audit/describe/description';
 import { printable } from '../audit/text/printable';
+import { formatInteger } from '../audit/text/quantities';
 import type { ClientFailure, PlacedLine } from './clientFailures';
 import {
   codeFacts,
@@ -9,19 +10,26 @@ import {
   isConnecting,
 } from './lines/describeClientLine';
 
-/** What failed, in a few words: `10.0.1.10: connecting since 08:35, 412 attempts`. */
-export function failureTitle(failure: ClientFailure): string {
-  const { first, count, connected, result } = failure;
+/** Formats Unix ms as ISO 8601 in some time zone. */
+type IsoTime = (ms: number) => string;
+
+/**
+ * What failed, in a few words: `10.0.1.10: connecting since 08:35, 412 attempts`.
+ * @param iso chooses the time zone; by default, times are as printed
+ */
+export function failureTitle(failure: ClientFailure, iso?: IsoTime): string {
+  const { first, connected, result } = failure;
   if (isConnecting(first.line)) {
     const hsm = printable(first.line.hsm ?? '');
+    const [since, count] = [clock(first, failure, iso), formatInteger(failure.count)];
     return connected === undefined
-      ? l10n.t('{0}: connecting since {1}, {2} attempts', hsm, clock(first, failure), count)
+      ? l10n.t('{0}: connecting since {1}, {2} attempts', hsm, since, count)
       : l10n.t(
           '{0}: connected at {3}, after {2} attempts since {1}',
           hsm,
-          clock(first, failure),
+          since,
           count,
-          clock(connected, failure),
+          clock(connected, failure, iso),
         );
   }
   const message = printable(first.line.message.trim(), 160);
@@ -35,8 +43,8 @@ export function failureCount(failure: ClientFailure): string | undefined {
   const { count, first } = failure;
   if (isConnecting(failure.first.line) || count === 1) return undefined;
   return first.line.printedTime === undefined
-    ? l10n.t('{0} times', count)
-    : l10n.t('{0} times since {1}', count, clock(first, failure));
+    ? l10n.t('{0} times', formatInteger(count))
+    : l10n.t('{0} times since {1}', formatInteger(count), clock(first, failure));
 }
 
 /** A failure, with what it means, what usually causes it and what to do. */
@@ -56,12 +64,18 @@ export function describeClientFailure(failure: ClientFailure): Description {
 
 const nothing: Description = { title: '', sentences: [], facts: [], link: undefined };
 
-/** The time as printed, with the date if the failure spans several days. */
-function clock({ line }: PlacedLine, { first, last, connected }: ClientFailure): string {
-  const midnight = Date.parse(first.line.printedTime?.replace(/T[\d:.]+/, 'T00:00') ?? '');
+/** The time of day, with the date if the failure spans several days. */
+function clock(
+  { line }: PlacedLine,
+  { first, last, connected }: ClientFailure,
+  iso?: IsoTime,
+): string {
+  const shown = ({ time, printedTime = '' }: PlacedLine['line']): string =>
+    iso === undefined || time === undefined ? printedTime : iso(time);
+  const midnight = Date.parse(shown(first.line).replace(/T[\d:.]+/, 'T00:00'));
   const isOneDay = [last, connected?.line ?? last].every(
     ({ time = NaN }) => time >= midnight && time < midnight + 86_400_000,
   );
-  const time = line.printedTime ?? '';
+  const time = shown(line);
   return isOneDay ? time.slice(11, 16) : time.slice(0, 16).replace('T', ' ');
 }

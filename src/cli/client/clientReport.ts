@@ -93,12 +93,16 @@ export class ClientReport {
   }
 
   get tables(): readonly RecordTable[] {
-    return this.links === undefined ? [this.table] : [this.table, this.links];
+    return this.withLinks(this.table);
+  }
+
+  private withLinks(failures: RecordTable): readonly RecordTable[] {
+    return this.links === undefined ? [failures] : [failures, this.links];
   }
 
   /** Messages and remedies are too long for columns, so each row is a paragraph. */
   text(io: Pick<Io, 'hasColours'>, isLocal: boolean): string {
-    return this.tables
+    return this.withLinks(this.failures(isLocal))
       .map(
         ({ title, rows }) =>
           `${styled(io, 'bold', `${title} (${rows.length})`)}\n${rows.map((row) => paragraph(row, isLocal)).join('')}`,
@@ -107,13 +111,17 @@ export class ClientReport {
   }
 
   get table(): RecordTable {
+    return this.failures(false);
+  }
+
+  private failures(isLocal: boolean): RecordTable {
     const rows = Array.from(this.files, ([file, { failures }]) =>
       failures.all.map((failure) => {
         const { first, last, count } = failure;
         const usecs = (ms: number | undefined) => (ms === undefined ? null : ms * 1000);
         const fact = explanationOf(first.line)?.fact;
         return {
-          what: failureTitle(failure),
+          what: failureTitle(failure, (ms) => formatMoment(ms * 1000, isLocal)),
           count,
           first: usecs(first.line.time),
           last: usecs(last.time),
@@ -127,7 +135,10 @@ export class ClientReport {
     ).flat();
     return {
       name: 'client',
-      title: l10n.t('Failures of the client, in {0} lines', formatInteger(this.lines)),
+      title:
+        this.lines === 1
+          ? l10n.t('Failures of the client, in 1 line')
+          : l10n.t('Failures of the client, in {0} lines', formatInteger(this.lines)),
       columns: {
         count: { title: l10n.t('Times') },
         first: { title: l10n.t('First'), form: 'time' },
@@ -151,7 +162,7 @@ function paragraph(row: RecordRow, isLocal: boolean): string {
   );
   const where = [
     `${text('file')}:${text('line')}`,
-    Number(row.count) > 1 ? l10n.t('{0} times', text('count')) : '',
+    Number(row.count) > 1 ? l10n.t('{0} times', formatInteger(Number(row.count))) : '',
     times.join(' – '),
   ];
   const lines = [text('what'), where.filter(Boolean).join(', '), text('remedy')];

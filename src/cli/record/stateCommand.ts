@@ -79,7 +79,12 @@ export const state: Command = {
       const client = await clients.end(log ?? clients.times, complaints);
       if (log !== undefined) await client.link(record, complaints);
       const found = stateAt(record, at);
-      await io.write(stateText(found, log, client, format, io, isLocal, where));
+      // Without audit events or --at, the time of the state is only that of this command.
+      const head =
+        log === undefined && !client.isEmpty && words.values.at === undefined
+          ? []
+          : [stateHead(found, log, (usecs) => formatMoment(usecs, isLocal))];
+      await io.write(stateText(found, head, log, client, format, io, isLocal, where));
     } else {
       const [from, to] = [Math.min(at, other), Math.max(at, other)];
       await io.write(changesText(record, from, to, format, io, isLocal, where));
@@ -91,6 +96,7 @@ export const state: Command = {
 
 function stateText(
   found: ClusterState,
+  head: readonly string[],
   log: LogTimes | undefined,
   client: ClientReport,
   format: string,
@@ -106,11 +112,10 @@ function stateText(
     const members = tables.map((table) => `"${table.name}":${tableJson(table)}`);
     return `{"v":1,"at":${jsonString(formatMoment(found.at))},${members.join()}}\n`;
   }
-  const head = stateHead(found, log, (usecs) => formatMoment(usecs, isLocal));
   const ofCluster = log === undefined && !client.isEmpty ? [] : (where?.in(all) ?? all);
   const texts = ofCluster.map((table) => tableText(table, io, isLocal));
   if (ofClient.length > 0) texts.push(client.text(io, isLocal));
-  return [head, ...texts].join('\n');
+  return [...head, ...texts].join('\n');
 }
 
 /** Renders the changes between two times. */

@@ -64,6 +64,35 @@ describe('logs of the client', () => {
     assert.match(output, /10\.0\.1\.10: connecting since 03:12, 2 attempts\n +client\.log:1,/);
   });
 
+  it('have the time in a headline in the zone of the times below it', async () => {
+    const log = {
+      a: `${connecting('10.0.1.10', { time: '2026-03-12T08:35:00.000+02:00' })}\n`.repeat(2),
+    };
+    const { TZ } = process.env;
+    process.env.TZ = 'Asia/Tokyo';
+    try {
+      assert.match((await runCommand(['summary', 'a'], log)).output, /since 06:35,.*\n.*T06:35/);
+      const { output } = await runCommand(['summary', '--local', 'a'], log);
+      assert.match(output, /since 15:35,.*\n.*T15:35/);
+    } finally {
+      if (TZ === undefined) delete process.env.TZ;
+      else process.env.TZ = TZ;
+    }
+  });
+
+  it('have their counts written alike', async () => {
+    const summary = async (a: string) => (await runCommand(['summary', 'a'], { a })).output;
+    assert.match(await summary(clientRecord()), /in 1 line /);
+    const many = await summary(`${connecting('10.0.1.10')}\n`.repeat(1000));
+    assert.match(many, /1,000 lines.*1,000 attempts.*1,000 times/s);
+  });
+
+  it('are headed by state only with a time that was asked for', async () => {
+    assert.match((await runCommand(['state', 'client.log'], files)).output, /^Failures of/);
+    const { output } = await runCommand(['state', '--at=2026-03-13', 'client.log'], files);
+    assert.match(output, /^At 2026-03-13/);
+  });
+
   for (const [search, expected] of Object.entries({
     'is:failed': ['client 4'],
     'hsm:10.0.1.10,aaaa': ['client 1', 'audit 1', 'client 2'],

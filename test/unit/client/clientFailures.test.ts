@@ -119,7 +119,9 @@ describe('the failures of a client log', () => {
       failuresIn(times.map((time) => connecting('10.0.1.10', { time: `2026-03-${time}:00.000Z` })));
     assert.deepEqual(attempts('12T08:00', '12T09:00', '14T08:00', '10T08:00'), []);
     assert.deepEqual(
-      attempts('10T08:00', '12T08:00', '12T08:08', '12T08:16', '14T08:00').map(failureTitle),
+      attempts('10T08:00', '12T08:00', '12T08:08', '12T08:16', '14T08:00').map((one) =>
+        failureTitle(one),
+      ),
       ['10.0.1.10: connecting since 08:00, 3 attempts'],
     );
   });
@@ -142,10 +144,13 @@ describe('the failures of a client log', () => {
       'java.lang.Exception: Underlying connection to provider was lost',
       'ERROR AuthenticationException: LDAP said no',
     ]);
-    assert.deepEqual(failures.map(failureTitle), [
-      'Cfm3DeleteKey: HSM Error: Key Access is denied',
-      'java.lang.Exception: Underlying connection to provider was lost',
-    ]);
+    assert.deepEqual(
+      failures.map((one) => failureTitle(one)),
+      [
+        'Cfm3DeleteKey: HSM Error: Key Access is denied',
+        'java.lang.Exception: Underlying connection to provider was lost',
+      ],
+    );
   });
 
   it('of the daemon are counted once where a line is broken', () => {
