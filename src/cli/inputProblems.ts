@@ -1,4 +1,6 @@
+import { dirname } from 'node:path';
 import * as l10n from '@vscode/l10n';
+import { headLength } from '../audit/containers/containers';
 import { skippedRecordsMessage } from '../audit/containers/notes/readingNotes';
 import {
   irregularEvents,
@@ -9,6 +11,7 @@ import { isInUtf16, isOtherEncoding, otherEncodingMessage } from '../audit/text/
 import { countLineEnds } from '../audit/text/linePlaces';
 import { printable } from '../audit/text/printable';
 import { withoutSecrets } from '../audit/text/secrets';
+import { looksLikeClientLog } from '../client/lines/looksLikeClientLog';
 import { exitCodes } from './command';
 import type { FileBatch } from './input/eventBatch';
 import { DamagedFile } from './input/openedBatches';
@@ -31,6 +34,9 @@ export function shownName(file: string): string {
 
 interface FileState {
   events: number;
+  bytes: number;
+  /** Whether it has client lines that were not read as such. */
+  hasClientText: boolean;
   /** The number of places with stray text, and how many of them the batches list. */
   places: number;
   named: number;
@@ -66,6 +72,8 @@ export class InputProblems {
   private readonly files = new Map<string, FileState>();
   /** Maps a file to the folder operand in which it was found. */
   private readonly folders = new Map<string, string>();
+  /** The folders of the client logs that were read. */
+  private readonly clientFolders = new Set<string>();
   private highest: number = exitCodes.done;
 
   constructor(private readonly io: Io) {}
@@ -78,6 +86,9 @@ export class InputProblems {
     const { whole: batch = given } = given;
     const state = this.state(file);
     state.events += batch.length;
+    state.bytes += batch.bytes;
+    if (batch.client !== undefined) this.clientFolders.add(dirname(file));
+    else if (state.events === 0) state.hasClientText ||= hasClientText(batch);
     const [first] = batch.strayTexts;
     if (first !== undefined && state.named === 0) {
       state.firstLine = first.line;
@@ -226,7 +237,7 @@ export class InputProblems {
       if (state.events > 0) {
         if (!saysBetween && state.places > 0) this.say(file, strayTextMessage(state));
         if (saysBetween && state.places > state.named) this.say(file, unlistedTextMessage(state));
-      } else if (!state.failed) {
+      } else if (!state.failed && !this.isEmptyClientLog(file, state)) {
         this.raise(exitCodes.found);
         const name = this.folders.get(file) ?? file;
         const others = eventless.get(name);
@@ -238,13 +249,27 @@ export class InputProblems {
     return this.highest;
   }
 
+  /** A client that had nothing to report leaves an empty file among its rotated logs. */
+  private isEmptyClientLog(file: string, { bytes }: FileState): boolean {
+    return bytes === 0 && file !== '-' && this.clientFolders.has(dirname(file));
+  }
+
   /** One message per folder, since it may hold many files that are not logs. */
   private sayEventless(name: string, files: readonly string[]): void {
     const [first = ''] = files;
     if (files.length === 1) {
+      this.say(first, this.eventlessMessage(first));
+      return;
+    }
+    const client = files.find((file) => this.state(file).hasClientText);
+    if (client !== undefined) {
       this.say(
-        first,
-        l10n.t('there are no audit events in it. Check that it is a CloudHSM audit log.'),
+        name,
+        l10n.t(
+          'there are no audit events in {0} of its files. {1} is a client log: “cloudhsm-logs summary” lists its failures.',
+          files.length,
+          shownName(client),
+        ),
       );
       return;
     }
@@ -258,11 +283,27 @@ export class InputProblems {
     );
   }
 
+  private eventlessMessage(file: string): string {
+    const { bytes, hasClientText } = this.state(file);
+    if (bytes > headLength && (file === '-' || this.io.identify?.(file)?.isPipe === true)) {
+      return l10n.t(
+        'there are no audit events in it. If it is a client log, save it to a file and run “cloudhsm-logs summary” on that: a pipe is recognised by its first 64 KB.',
+      );
+    }
+    return hasClientText
+      ? l10n.t(
+          'there are no audit events in it. It is a client log: “cloudhsm-logs summary” or “state” lists its failures.',
+        )
+      : l10n.t('there are no audit events in it. Check that it is a CloudHSM audit log.');
+  }
+
   private state(file: string): FileState {
     let state = this.files.get(file);
     if (state === undefined) {
       state = {
         events: 0,
+        bytes: 0,
+        hasClientText: false,
         places: 0,
         named: 0,
         skipped: 0,
@@ -276,6 +317,14 @@ export class InputProblems {
     }
     return state;
   }
+}
+
+/** Looks only at the beginning, which is enough for advice. */
+function hasClientText({ log: { content }, strayTexts }: FileBatch): boolean {
+  return (
+    strayTexts.some(({ text }) => looksLikeClientLog(text)) ||
+    looksLikeClientLog(content.slice(0, Math.min(content.length, 1 << 20)))
+  );
 }
 
 function readUpTo({ events }: FileState, error: unknown, file: string): string {

@@ -269,8 +269,26 @@ describe('logs of the client', () => {
 
   it('hold no event that could be checked', async () => {
     const { complaints, code } = await runCommand(['check', 'client.log'], files);
-    assert.match(complaints, /there are no audit events in it/);
+    assert.match(complaints, /there are no audit events in it\. It is a client log: .*summary/);
     assert.equal(code, 1);
+    const folder = await runCommand(['check', 'run'], {
+      'run/a': '',
+      'run/b': files['client.log'],
+    });
+    assert.match(folder.complaints, /run\/b is a client log: .*summary/);
+  });
+
+  it('may have an empty file beside them, unlike audit logs', async () => {
+    const all = { 'run/a': '', 'run/b': files['client.log'], 'hsm/a': '', 'hsm/b': event };
+    const { complaints, code } = await runCommand(['summary', 'run'], all);
+    assert.deepEqual([complaints, code], ['', 0]);
+    assert.equal((await runCommand(['summary', 'run', 'hsm'], all)).code, 1);
+  });
+
+  it('are to be saved to a file if they begin late in a pipe', async () => {
+    const late = 'a line of the application\n'.repeat(10_000) + files['client.log'];
+    const { complaints } = await runCommand(['summary', '-'], { '-': late });
+    assert.match(complaints, /If it is a client log, save it to a file/);
   });
 
   it('show no password of a transcript that was pasted above audit events', async () => {
