@@ -110,6 +110,15 @@ describe('cloudhsm-logs, installed outside of the checkout', () => {
     assert.equal((JSON.parse(stdout) as { readonly events: number }).events, 5 * copies);
   });
 
+  it('asks for the rest of dist/ to read from CloudWatch where it was copied alone', async () => {
+    const alone = path.join(scratch.path, 'cli.js');
+    await copyFile(path.join(projectRoot, 'dist/cli.js'), alone);
+    const connection = ['--region', 'eu-central-1', '--endpoint', 'http://127.0.0.1:1'];
+    const { stderr, status } = spawnSync(process.execPath, [alone, 'clusters', ...connection]);
+    assert.match(String(stderr), /^cloudhsm-logs: .* needs the rest of dist\/.*\n$/);
+    assert.equal(status, 1);
+  });
+
   it('runs from a git address', async function () {
     const hasGit = spawnSync('git', ['--version']).status === 0;
     if (!hasGit || !existsSync(path.join(projectRoot, '.git'))) this.skip();

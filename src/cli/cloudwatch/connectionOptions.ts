@@ -62,9 +62,9 @@ export async function connectionOf(words: CommandArgs): Promise<AwsConnection> {
     ...(endpoint !== undefined && { endpoint }),
     ...(words.values['linked-accounts'] === true && { linkedAccounts: true as const }),
   } as const;
+  const inUse = await profileInUse(profile).catch(explainMissingSdk);
   const region = stringValue(words, 'region') ?? (await defaultRegion(profile));
   if (region === undefined) {
-    const inUse = await profileInUse(profile);
     // A misspelt profile has no region either, so report the real cause.
     if (inUse.named && inUse.found === undefined) {
       throw new HumanError(noSuchProfile(given, inUse.name).message);
@@ -82,6 +82,17 @@ export async function connectionOf(words: CommandArgs): Promise<AwsConnection> {
     );
   }
   return { ...given, region };
+}
+
+/** The AWS SDK is loaded on first use, from files beside cli.js. */
+function explainMissingSdk(cause: unknown): never {
+  const { code } = Object(cause) as { readonly code?: unknown };
+  if (code !== 'MODULE_NOT_FOUND' && code !== 'ERR_MODULE_NOT_FOUND') throw cause;
+  throw new HumanError(
+    l10n.t('To read from CloudWatch, cli.js needs the rest of dist/. Copy the whole folder.'),
+    undefined,
+    { cause },
+  );
 }
 
 /**
