@@ -40,7 +40,7 @@ export function processIo(
     open: (file) => openLog(file, { isOtherLog: beginsClientLog }),
     sizeOf,
     isTerminal: stdout.isTTY,
-    ...(stdout.isTTY && { width: columnsOf(stdout), hasColours: stdout.hasColors() }),
+    ...(stdout.isTTY && { width: columnsOf(stdout), hasColours: hasColours(stdout) }),
     status: stderr.isTTY ? status : undefined,
     async write(text) {
       if (stdout.isTTY) status('');
@@ -66,6 +66,12 @@ export function processIo(
         : undefined,
     onInterrupt: (interrupted) => interrupts.take(interrupted),
   };
+}
+
+/** An empty NO_COLOR counts as unset (no-color.org), but not for Node.js 20. */
+function hasColours(terminal: NodeJS.WriteStream): boolean {
+  const { NO_COLOR, ...others } = process.env;
+  return terminal.hasColors(NO_COLOR === '' ? others : process.env);
 }
 
 /** A terminal of unknown width, as on a serial line, reports 0 columns. */
