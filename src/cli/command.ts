@@ -10,6 +10,8 @@ export interface Option {
   readonly value?: string;
   /** The allowed values and their descriptions. */
   readonly choices?: () => Readonly<Record<string, string>>;
+  /** For a comma-separated list: its items and their descriptions, for completion. */
+  readonly items?: () => Readonly<Record<string, string>>;
   readonly short?: string;
   /** For a switch: the file or folder that it stands for. */
   readonly operand?: string;

@@ -4,18 +4,19 @@ import type { WordList } from './wordLists';
 export const scripts: Readonly<Record<string, (lists: readonly WordList[]) => string>> = {
   // bash treats `=` as a separate word, and falls back to files if nothing matches.
   bash: (lists) => `_cloudhsm_logs() {
-  local word=\${COMP_WORDS[COMP_CWORD]} before=\${COMP_WORDS[COMP_CWORD-1]} words=
+  local word=\${COMP_WORDS[COMP_CWORD]} before=\${COMP_WORDS[COMP_CWORD-1]} words= listed=
   if [ "$before" = = ]; then before=\${COMP_WORDS[COMP_CWORD-2]}; fi
   if [ "$word" = = ]; then word=; fi
   local place="\${COMP_WORDS[1]} $before"
   if [ "$COMP_CWORD" -eq 1 ]; then place=; fi
   case $place in
-${cases(lists, ({ words, takesFiles }) => {
+${cases(lists, ({ words, takesFiles, isList }) => {
   const names = `words=${quoted(words.map(([word]) => word).join(' '))}`;
+  if (isList === true) return `${names} listed=\${word%"\${word##*,}"} word=\${word##*,}`;
   return takesFiles ? `case $word in -*) ${names} ;; esac` : names;
 })}
   esac
-  COMPREPLY=($(compgen -W "$words" -- "$word"))
+  COMPREPLY=($(compgen -P "$listed" -W "$words" -- "$word"))
 }
 complete -o default -F _cloudhsm_logs cloudhsm-logs
 `,
@@ -27,8 +28,9 @@ _cloudhsm_logs() {
   local place="$words[2] $before"
   if (( CURRENT == 2 )); then place=; fi
   case $place in
-${cases(lists, ({ words, takesFiles }) => {
+${cases(lists, ({ words, takesFiles, isList }) => {
   const names = `found=(${words.map(([word, meaning]) => quoted(`${word}:${meaning}`)).join(' ')})`;
+  if (isList === true) return `compset -P '*,'; ${names}`;
   return takesFiles ? `if [[ $PREFIX == -* ]]; then ${names}; else _files; fi` : names;
 })}
   esac
@@ -53,8 +55,7 @@ compdef _cloudhsm_logs cloudhsm-logs
           ...words.map(([word, meaning]) => {
             if (!word.startsWith('--')) return `${its} -a ${word}\n`;
             const value = lists.find((one) => one.command === command && one.option === word);
-            const choices = value?.words.map(([name, its]) => `${name}\\t${fishQuoted(its)}`) ?? [];
-            const takes = value === undefined ? '' : ` -x -a ${fishQuoted(choices.join(' '))}`;
+            const takes = value === undefined ? '' : fishValue(value);
             return `${its} -l ${word.slice(2)} -d ${fishQuoted(meaning)}${takes}\n`;
           }),
         ];
@@ -84,6 +85,14 @@ ${lists
 }
 `,
 };
+
+function fishValue({ words, takesFiles, isList }: WordList): string {
+  if (takesFiles) return ' -r -F';
+  const listed =
+    isList === true ? `(commandline -ct | string replace -r '^--[^=]*=|[^,]*$' '' -a)` : '';
+  const choices = words.map(([name, meaning]) => `${listed}${name}\\t${fishQuoted(meaning)}`);
+  return ` -x -a ${fishQuoted(choices.join(' '))}`;
+}
 
 /** The `case` branches for bash and zsh. The first match wins. */
 function cases(lists: readonly WordList[], body: (list: WordList) => string): string {

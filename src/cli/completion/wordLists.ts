@@ -14,6 +14,8 @@ export interface WordList {
   /** Empty for free text. */
   readonly words: readonly Word[];
   readonly takesFiles: boolean;
+  /** Whether several words can be joined by commas. */
+  readonly isList?: boolean;
 }
 
 /** Derives the completions for every position from the command table. */
@@ -25,15 +27,16 @@ export function wordLists(commands: readonly Command[]): readonly WordList[] {
       // `bash|zsh` are literals; `CODE|TEXT…` are placeholders.
       const choices = /^[a-z|]+$/.test(operands) ? operands.split('|') : [];
       const all = Object.entries({ ...options, ...commonOptions });
-      const values = all.flatMap(([option, { choices, value }]): readonly WordList[] =>
+      const values = all.flatMap(([option, { choices, items, value }]): readonly WordList[] =>
         choices === undefined && value === undefined
           ? []
           : [
               {
                 command: name,
                 option: `--${option}`,
-                words: Object.entries(choices?.() ?? {}),
-                takesFiles: false,
+                words: Object.entries((choices ?? items)?.() ?? {}),
+                takesFiles: value === 'FILE',
+                isList: items !== undefined,
               },
             ],
       );

@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { chosenColumns, eventColumns } from '../../audit/decoded/decodedColumns';
+import { chosenColumns, columnTitle, eventColumns } from '../../audit/decoded/decodedColumns';
 import { quoted } from '../../audit/text/printable';
 import { type CommandArgs, type Option, stringValue } from '../command';
 import type { Io } from '../io';
@@ -12,6 +12,7 @@ export const printOptions: Readonly<Record<string, Option>> = {
   columns: {
     value: 'NAMES',
     about: () => l10n.t('the table columns to show, comma-separated: {0}', eventColumns.join(', ')),
+    items: () => Object.fromEntries(eventColumns.map((name) => [name, columnTitle(name)])),
     validate(names) {
       const odd = names.split(',').find((name) => !eventColumns.some((known) => known === name));
       return odd === undefined

@@ -27,7 +27,7 @@ const shells: Readonly<Record<string, Offers>> = {
       'zsh',
       '-f',
       '-c',
-      `compdef() { }; compset() { return 1 }; _files() { }; _describe() { print -rl -- \${found%%:*} }
+      `compdef() { }; compset() { return 1 }; _files() { print -l $PREFIX*(N) }; _describe() { print -rl -- \${found%%:*} }
 ${script}
 words=("$@") CURRENT=$# PREFIX=\${@[-1]}; _cloudhsm_logs`,
       'zsh',
@@ -54,6 +54,15 @@ describe('the completion of shells', function () {
       assert.deepEqual(await offered('decode', '--format', ''), ['csv', 'ndjson', 'table']);
       assert.deepEqual(await offered('search', 'cluster-a', '--ex'), ['--exit-code']);
       assert.deepEqual(await offered('query', '--query', 'key-'), ['key-exports', 'key-history']);
+      assert.deepEqual(await offered('decode', '--columns', 'se'), ['sequence', 'session']);
+      // zsh's line editor removes the start of a list, and bash falls back to files by itself.
+      if (shell !== 'zsh')
+        assert.deepEqual(await offered('decode', '--columns', 'time,ou'), ['time,outcome']);
+      if (shell !== 'bash')
+        assert.deepEqual(
+          (await offered('audit', '--rules', __filename.slice(0, -1)))[0],
+          __filename,
+        );
       assert.ok((await offered('completion', '')).includes('powershell'));
     });
   }
