@@ -80,8 +80,7 @@ export class EventPrinter {
     await output.flush();
   }
 
-  /** Reports dropped entries. */
-  end(): void {
+  reportLeftOut(): void {
     if (this.leftOut === 0) return;
     const sentence =
       this.leftOut === 1

@@ -85,7 +85,7 @@ async function run(words: CommandArgs, io: Io, signal: AbortSignal): Promise<Com
     }
   });
   const { unread } = fetched;
-  printer.end();
+  printer.reportLeftOut();
   if (printer.count === 0 && unread.length === 0) {
     const { since, until, where } = words.values;
     const isPart = (since ?? until) !== undefined;

@@ -113,7 +113,7 @@ export async function printFound(
       event,
     })),
   );
-  printer.end();
+  printer.reportLeftOut();
   if (printer.count === 0 && result.unread.length === 0) {
     io.complain(
       `cloudhsm-logs: ${l10n.t('Nothing was found. --since searches further back; names and text are case-sensitive.')}\n`,

@@ -67,7 +67,10 @@ export const tail: Command = {
         onState: (state) => teller.report(state),
       });
       for await (const batch of events) {
+        const hasReported = printer.leftOut > 0;
         await printer.print(batch);
+        // Once, and early: a tail may never end.
+        if (!hasReported) printer.reportLeftOut();
         if (printer.isFull) break;
       }
       return { isWhole: true, hasMatch: printer.count > 0 };

@@ -81,6 +81,11 @@ describe('client logs in CloudWatch', function () {
     assert.match(complaints, /1 entry is not an audit event/);
   });
 
+  it('are reported there by tail too', async () => {
+    const { complaints } = await run('tail', 'cluster-a', '--format=ndjson', '--limit=2');
+    assert.match(complaints, /1 entry is not an audit event/);
+  });
+
   it('are found by text, which a search for failures points out', async () => {
     assert.match((await run('search', group, '--failed')).complaints, /--text ERROR/);
     const { output } = await run('search', group, '--text', 'ERROR', '--format=table');
