@@ -1,6 +1,5 @@
 import { dirname } from 'node:path';
 import * as l10n from '@vscode/l10n';
-import { headLength } from '../audit/containers/containers';
 import { skippedRecordsMessage } from '../audit/containers/notes/readingNotes';
 import {
   irregularEvents,
@@ -11,8 +10,8 @@ import { isInUtf16, isOtherEncoding, otherEncodingMessage } from '../audit/text/
 import { countLineEnds } from '../audit/text/linePlaces';
 import { printable } from '../audit/text/printable';
 import { withoutSecrets } from '../audit/text/secrets';
-import { looksLikeClientLog } from '../client/lines/looksLikeClientLog';
 import { exitCodes } from './command';
+import { eventlessFileMessage, eventlessFolderMessage, hasClientText } from './eventlessFiles';
 import type { FileBatch } from './input/eventBatch';
 import { DamagedFile } from './input/openedBatches';
 import type { Io } from './io';
@@ -255,46 +254,16 @@ export class InputProblems {
   }
 
   /** One message per folder, since it may hold many files that are not logs. */
-  private sayEventless(name: string, files: readonly string[]): void {
+  private sayEventless(folder: string, files: readonly string[]): void {
     const [first = ''] = files;
     if (files.length === 1) {
-      this.say(first, this.eventlessMessage(first));
+      const isPipe = first === '-' || this.io.identify?.(first)?.isPipe === true;
+      this.say(first, eventlessFileMessage(this.state(first), isPipe));
       return;
     }
     const client = files.find((file) => this.state(file).hasClientText);
-    if (client !== undefined) {
-      this.say(
-        name,
-        l10n.t(
-          'there are no audit events in {0} of its files. {1} is a client log: “cloudhsm-logs summary” lists its failures.',
-          files.length,
-          shownName(client),
-        ),
-      );
-      return;
-    }
-    this.say(
-      name,
-      l10n.t(
-        'there are no audit events in {0} of its files. The first is {1}. Check that none of them is a CloudHSM audit log; “summary” names them all.',
-        files.length,
-        shownName(first),
-      ),
-    );
-  }
-
-  private eventlessMessage(file: string): string {
-    const { bytes, hasClientText } = this.state(file);
-    if (bytes > headLength && (file === '-' || this.io.identify?.(file)?.isPipe === true)) {
-      return l10n.t(
-        'there are no audit events in it. If it is a client log, save it to a file and run “cloudhsm-logs summary” on that: a pipe is recognised by its first 64 KB.',
-      );
-    }
-    return hasClientText
-      ? l10n.t(
-          'there are no audit events in it. It is a client log: “cloudhsm-logs summary” or “state” lists its failures.',
-        )
-      : l10n.t('there are no audit events in it. Check that it is a CloudHSM audit log.');
+    const example = { name: shownName(client ?? first), hasClientText: client !== undefined };
+    this.say(folder, eventlessFolderMessage(files.length, example));
   }
 
   private state(file: string): FileState {
@@ -317,14 +286,6 @@ export class InputProblems {
     }
     return state;
   }
-}
-
-/** Looks only at the beginning, which is enough for advice. */
-function hasClientText({ log: { content }, strayTexts }: FileBatch): boolean {
-  return (
-    strayTexts.some(({ text }) => looksLikeClientLog(text)) ||
-    looksLikeClientLog(content.slice(0, Math.min(content.length, 1 << 20)))
-  );
 }
 
 function readUpTo({ events }: FileState, error: unknown, file: string): string {

@@ -1,0 +1,47 @@
+/** What to tell the user about files without audit events. */
+import * as l10n from '@vscode/l10n';
+import { headLength } from '../audit/containers/containers';
+import { looksLikeClientLog } from '../client/lines/looksLikeClientLog';
+import type { FileBatch } from './input/eventBatch';
+
+/** Looks only at the beginning, which is enough for advice. */
+export function hasClientText({ log: { content }, strayTexts }: FileBatch): boolean {
+  return (
+    strayTexts.some(({ text }) => looksLikeClientLog(text)) ||
+    looksLikeClientLog(content.slice(0, Math.min(content.length, 1 << 20)))
+  );
+}
+
+export function eventlessFileMessage(
+  file: { readonly bytes: number; readonly hasClientText: boolean },
+  isPipe: boolean,
+): string {
+  if (isPipe && file.bytes > headLength) {
+    return l10n.t(
+      'there are no audit events in it. If it is a client log, save it to a file and run “cloudhsm-logs summary” on that: a pipe is recognised by its first 64 KB.',
+    );
+  }
+  return file.hasClientText
+    ? l10n.t(
+        'there are no audit events in it. It is a client log: “cloudhsm-logs summary” or “state” lists its failures.',
+      )
+    : l10n.t('there are no audit events in it. Check that it is a CloudHSM audit log.');
+}
+
+/** @param example a client log among the files, or else the first */
+export function eventlessFolderMessage(
+  files: number,
+  example: { readonly name: string; readonly hasClientText: boolean },
+): string {
+  return example.hasClientText
+    ? l10n.t(
+        'there are no audit events in {0} of its files. {1} is a client log: “cloudhsm-logs summary” lists its failures.',
+        files,
+        example.name,
+      )
+    : l10n.t(
+        'there are no audit events in {0} of its files. The first is {1}. Check that none of them is a CloudHSM audit log; “summary” names them all.',
+        files,
+        example.name,
+      );
+}
