@@ -60,7 +60,10 @@ function addCodeCache(cli) {
     const save = (name, content) => writeFileSync(path.join(folder, name), content);
     const run = (...words) => {
       const args = ['--eval', `(${record})()`, cli, ...words];
-      const { stdout, stderr } = spawnSync(process.execPath, args, { cwd: folder, maxBuffer: Infinity });
+      const { stdout, stderr } = spawnSync(process.execPath, args, {
+        cwd: folder,
+        maxBuffer: Infinity,
+      });
       if (!stdout?.length) throw new Error(`cli.js ${words.join(' ')} printed nothing: ${stderr}`);
       return stdout;
     };
@@ -71,7 +74,8 @@ function addCodeCache(cli) {
     for (const command of ['summary', 'check', 'decode']) run(command, '.', sampleLog);
     save('client.log', clientLog);
     run('summary', 'client.log');
-    for (const format of ['ndjson', 'csv', 'table']) run('decode', '--format', format, 'client.log');
+    for (const format of ['ndjson', 'csv', 'table'])
+      run('decode', '--format', format, 'client.log');
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
