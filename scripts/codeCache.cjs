@@ -54,17 +54,21 @@ function addCodeCache(cli) {
   const [shebang, ...lines] = readFileSync(cli, 'utf8').split('\n');
   const program = `(function (module, require, __dirname) {${lines.join('\n')}\n})`;
   const hash = createHash('sha256').update(program).digest('hex').slice(0, 12);
-  writeFileSync(cli, `${shebang}\n(${launch})('${hash}', ${JSON.stringify(program)});\n`);
+  writeFileSync(
+    cli,
+    `${shebang}\n(${launch.toString()})('${hash}', ${JSON.stringify(program)});\n`,
+  );
   const folder = mkdtempSync(path.join(tmpdir(), 'cloudhsm-build-'));
   try {
     const save = (name, content) => writeFileSync(path.join(folder, name), content);
     const run = (...words) => {
-      const args = ['--eval', `(${record})()`, cli, ...words];
+      const args = ['--eval', `(${record.toString()})()`, cli, ...words];
       const { stdout, stderr } = spawnSync(process.execPath, args, {
         cwd: folder,
         maxBuffer: Infinity,
       });
-      if (!stdout?.length) throw new Error(`cli.js ${words.join(' ')} printed nothing: ${stderr}`);
+      if (!stdout?.length)
+        throw new Error(`cli.js ${words.join(' ')} printed nothing: ${stderr.toString()}`);
       return stdout;
     };
     // V8 compiles a function at its first call, so the cache holds what these commands need.

@@ -23,12 +23,10 @@ if (assembly.status !== 0) process.exit(assembly.status ?? 1);
 const arguments_ = process.argv.slice(2);
 /** @returns whether the type check passed */
 const compile = (project) =>
-  spawnSync(
-    process.execPath,
-    // A larger young generation cuts garbage collection time.
-    ['--max-semi-space-size=64', 'node_modules/typescript/bin/tsc', '-p', project, ...arguments_],
-    { cwd: root, stdio: 'inherit' },
-  ).status === 0;
+  spawnSync(process.execPath, ['node_modules/typescript/bin/tsc', '-p', project, ...arguments_], {
+    cwd: root,
+    stdio: 'inherit',
+  }).status === 0;
 const isRight = compile('.');
 // Webviews use browser types instead of Node's. webpack emits their JavaScript.
 const isPageRight = arguments_.includes('--noCheck') || compile('src/webview');

@@ -42,8 +42,8 @@ export const parts = [
   },
   {
     name: 'format',
-    what: 'the files are formatted (prettier)',
-    run: ['node_modules/prettier/bin/prettier.cjs', '--check', '--log-level=warn', '.'],
+    what: 'the files are formatted (oxfmt)',
+    run: ['node_modules/oxfmt/bin/oxfmt', '--check'],
   },
   {
     name: 'build',
@@ -90,8 +90,8 @@ export const parts = [
   },
   {
     name: 'lint',
-    what: 'the linter and the layer rule (eslint)',
-    run: [roomy, 'node_modules/eslint/bin/eslint.js', '.'],
+    what: 'the linter and the layer rule (oxlint)',
+    run: ['node_modules/oxlint/bin/oxlint', '--config', 'oxlint.config.mjs'],
   },
   {
     name: `window-${oldest}`,

@@ -59,7 +59,8 @@ export interface Io {
    * @returns the answer; undefined at the end of input or on abort
    */
   readonly ask?:
-    ((question: string, signal?: AbortSignal) => Promise<string | undefined>) | undefined;
+    | ((question: string, signal?: AbortSignal) => Promise<string | undefined>)
+    | undefined;
   /**
    * Handles the next interrupt (Ctrl-C). A second or unhandled one ends the process.
    * @returns a function that removes the handler

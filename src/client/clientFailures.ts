@@ -225,7 +225,8 @@ function placed(seen: SeenLine): PlacedLine {
 
 /** What a line reports, and the key under which that is counted. */
 type Role =
-  { readonly is: 'connecting' | 'connected' | 'failure'; readonly key: string } | undefined;
+  | { readonly is: 'connecting' | 'connected' | 'failure'; readonly key: string }
+  | undefined;
 
 const roleOf = perSample((line): Role => {
   const explanation = explanationOf(line);

@@ -2,7 +2,13 @@ import * as l10n from '@vscode/l10n';
 
 /** The action offered with an error. The UI layers map it to a command. */
 export type Remedy =
-  'retry' | 'signIn' | 'editConnection' | 'addConnection' | 'showLog' | 'openLargeLog' | 'query';
+  | 'retry'
+  | 'signIn'
+  | 'editConnection'
+  | 'addConnection'
+  | 'showLog'
+  | 'openLargeLog'
+  | 'query';
 
 /**
  * How a caller can recover:

@@ -49,7 +49,7 @@ export class FakeSource implements LogSource {
     }
   }
 
-  // eslint-disable-next-line require-yield, @typescript-eslint/require-await -- the tree reads no events
+  // oxlint-disable-next-line require-yield, typescript/require-await -- the tree reads no events
   async *read(): AsyncIterable<EventPage> {
     throw new Error('The tree read events.');
   }

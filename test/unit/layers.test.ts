@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict';
-import { readdirSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { ESLint, type Linter } from 'eslint';
+import { temporaryFolder } from '../host/temporaryFolder';
 
 interface LayerConfig {
   readonly layers: Readonly<
@@ -11,31 +12,51 @@ interface LayerConfig {
       { readonly imports: readonly string[]; readonly vscode: boolean; readonly node: boolean }
     >
   >;
-  readonly layerRules: Linter.Config[];
+  readonly layerRules: readonly unknown[];
 }
 
-/** Lints one line as if it stood in a file of that layer, with the layer rules alone. */
-async function complaints(rules: Linter.Config[], layer: string, line: string): Promise<number> {
-  const eslint = new ESLint({
-    cwd: process.cwd(),
-    overrideConfigFile: true,
-    overrideConfig: rules.map((rule) => ({ ...rule, files: ['src/**/*.js'] })),
-  });
-  const [result] = await eslint.lintText(line, {
-    filePath: path.join('src', layer, 'deep', 'file.js'),
-  });
-  return result?.errorCount ?? 0;
+interface LintReport {
+  readonly diagnostics: readonly {
+    readonly filename: string;
+    readonly labels: readonly [{ readonly span: { readonly line: number } }];
+  }[];
+}
+
+/**
+ * Lints a file in each layer that imports all the modules, with the layer rules alone.
+ * @returns the modules that a layer is refused
+ */
+async function refusals(
+  { layers, layerRules }: LayerConfig,
+  modules: readonly string[],
+): Promise<(layer: string) => (string | undefined)[]> {
+  const folder = await temporaryFolder('cloudhsm-layers');
+  try {
+    const config = { categories: { correctness: 'off' }, overrides: layerRules };
+    writeFileSync(path.join(folder.path, '.oxlintrc.json'), JSON.stringify(config));
+    const text = modules.map((name, line) => `import x${line} from '${name}';\n`).join('');
+    for (const layer of Object.keys(layers)) {
+      const deep = path.join(folder.path, 'src', layer, 'deep');
+      mkdirSync(deep, { recursive: true });
+      writeFileSync(path.join(deep, 'file.ts'), text);
+    }
+    const oxlint = [path.resolve('node_modules/oxlint/bin/oxlint'), '--format', 'json'];
+    const { stdout } = spawnSync(process.execPath, oxlint, { cwd: folder.path, encoding: 'utf8' });
+    const { diagnostics } = JSON.parse(stdout) as LintReport;
+    return (layer) =>
+      diagnostics
+        .filter(({ filename }) => filename === `src/${layer}/deep/file.ts`)
+        .map(({ labels: [{ span }] }) => modules[span.line - 1]);
+  } finally {
+    await folder.remove();
+  }
 }
 
 describe('the layer rule', () => {
   let config: LayerConfig;
   before(async () => {
-    const file = path.join(process.cwd(), 'eslint.config.mjs');
-    config = (await import(pathToFileURL(file).href)) as LayerConfig;
+    config = (await import(pathToFileURL(path.resolve('oxlint.config.mjs')).href)) as LayerConfig;
   });
-
-  const only = (layer: string): Linter.Config[] =>
-    config.layerRules.filter(({ files }) => files?.includes(`src/${layer}/**/*.ts`));
 
   it('knows every folder of src', () => {
     const folders = readdirSync('src', { withFileTypes: true }).filter((entry) =>
@@ -54,34 +75,26 @@ describe('the layer rule', () => {
   });
 
   it('lets a layer import what it may and refuses every other', async () => {
+    const names = Object.keys(config.layers);
+    const fileOf = (layer: string): string => `../../${layer}/x`;
+    const refused = await refusals(config, names.map(fileOf));
     for (const [layer, { imports }] of Object.entries(config.layers)) {
-      for (const other of Object.keys(config.layers)) {
-        const expected = other === layer || imports.includes(other) ? 0 : 1;
-        const line = `import x from '../../${other}/x';`;
-        assert.equal(await complaints(only(layer), layer, line), expected, `${layer} → ${other}`);
-      }
+      const others = names.filter((other) => other !== layer && !imports.includes(other));
+      assert.deepEqual(refused(layer), others.map(fileOf), layer);
     }
   });
 
   it('keeps VS Code, Node and AWS out of the layers that run without them', async () => {
+    const aws = '@aws-sdk/client-cloudwatch-logs';
+    const refused = await refusals(config, ['vscode', 'node:fs', aws, '../../extension']);
     for (const [layer, { vscode, node }] of Object.entries(config.layers)) {
-      assert.equal(
-        await complaints(only(layer), layer, "import x from 'vscode';"),
-        vscode ? 0 : 1,
-        layer,
-      );
-      assert.equal(
-        await complaints(only(layer), layer, "import x from 'node:fs';"),
-        node ? 0 : 1,
-        layer,
-      );
-      const aws = "import x from '@aws-sdk/client-cloudwatch-logs';";
-      assert.equal(await complaints(only(layer), layer, aws), layer === 'sources' ? 0 : 1, layer);
-      assert.equal(
-        await complaints(only(layer), layer, "import x from '../../extension';"),
-        1,
-        layer,
-      );
+      const expected = [
+        ...(vscode ? [] : ['vscode']),
+        ...(node ? [] : ['node:fs']),
+        ...(layer === 'sources' ? [] : [aws]),
+        '../../extension',
+      ];
+      assert.deepEqual(refused(layer), expected, layer);
     }
   });
 });

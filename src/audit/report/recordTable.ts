@@ -4,7 +4,13 @@ import { isoMicroseconds } from '../time/moments';
 
 /** Null means unknown. */
 export type CellValue =
-  string | number | bigint | boolean | readonly string[] | readonly number[] | null;
+  | string
+  | number
+  | bigint
+  | boolean
+  | readonly string[]
+  | readonly number[]
+  | null;
 
 /** How to format a column: unchanged, as a time (Unix µs) or in hexadecimal. */
 export type Form = 'plain' | 'time' | 'hex';

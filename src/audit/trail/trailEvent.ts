@@ -24,7 +24,8 @@ export interface TrailEvent {
   readonly errorMessage: string | undefined;
   /** For an HSM that was added or removed: where its log stream begins or ends. */
   readonly stream:
-    { readonly cluster: string; readonly hsm: string; readonly end: 'begins' | 'ends' } | undefined;
+    | { readonly cluster: string; readonly hsm: string; readonly end: 'begins' | 'ends' }
+    | undefined;
   readonly id: string | undefined;
 }
 

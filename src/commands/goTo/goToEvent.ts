@@ -42,7 +42,8 @@ function related(kind: Kind, direction: 'next' | 'previous'): CommandFactory {
   return (context) => {
     // An event can name two keys. Keep following the same one unless the cursor picks another.
     let last:
-      { readonly log: AuditLog; readonly row: number; readonly subject: Subject } | undefined;
+      | { readonly log: AuditLog; readonly row: number; readonly subject: Subject }
+      | undefined;
     return async () => {
       const { events, at, offset, show } = await activeLog(context);
       const event = events.at(at);

@@ -182,7 +182,7 @@ function* eventSymbols(
     symbols.push(new EventSymbol(log, names, row, ''));
   }
   // Below the top level, VS Code reads a symbol's properties and ignores its class.
-  // eslint-disable-next-line @typescript-eslint/no-unsafe-class-instance-assignment -- see above
+  // oxlint-disable-next-line typescript/no-unsafe-class-instance-assignment -- see above
   return symbols;
 }
 

@@ -1,6 +1,13 @@
 /** Where the SDK gets credentials. Determines the advice when they are missing. */
 export type SignIn =
-  'keys' | 'webIdentity' | 'process' | 'sso' | 'login' | 'environment' | 'container' | 'instance';
+  | 'keys'
+  | 'webIdentity'
+  | 'process'
+  | 'sso'
+  | 'login'
+  | 'environment'
+  | 'container'
+  | 'instance';
 
 /** A profile from the AWS configuration files. Contains no secrets. */
 export interface AwsProfile {

@@ -23,7 +23,13 @@ export interface InsightsQuery {
 
 /** `unknown` is transient. */
 export type QueryState =
-  'scheduled' | 'running' | 'complete' | 'failed' | 'cancelled' | 'timeout' | 'unknown';
+  | 'scheduled'
+  | 'running'
+  | 'complete'
+  | 'failed'
+  | 'cancelled'
+  | 'timeout'
+  | 'unknown';
 
 /** A page of results, which are partial until the query completes. */
 export interface ResultPage {

@@ -85,14 +85,14 @@ export class SampleHealth implements HealthSource {
     return sampleNow;
   }
 
-  // eslint-disable-next-line @typescript-eslint/require-await -- the contract is asynchronous, the sample is at hand
+  // oxlint-disable-next-line typescript/require-await -- the contract is asynchronous, the sample is at hand
   async metrics(cluster: Cluster, range: TimeRange, signal?: AbortSignal): Promise<ClusterMetrics> {
     signal?.throwIfAborted();
     check(cluster);
     return this.read(range, samplePeriod(range));
   }
 
-  // eslint-disable-next-line @typescript-eslint/require-await -- as above
+  // oxlint-disable-next-line typescript/require-await -- as above
   async published(cluster: Cluster, signal?: AbortSignal): Promise<readonly PublishedMetric[]> {
     signal?.throwIfAborted();
     check(cluster);
@@ -105,14 +105,14 @@ export class SampleHealth implements HealthSource {
     );
   }
 
-  // eslint-disable-next-line @typescript-eslint/require-await -- as above
+  // oxlint-disable-next-line typescript/require-await -- as above
   async alarms(cluster: Cluster, signal?: AbortSignal): Promise<readonly ClusterAlarm[]> {
     signal?.throwIfAborted();
     check(cluster);
     return alarms;
   }
 
-  // eslint-disable-next-line @typescript-eslint/require-await -- as above
+  // oxlint-disable-next-line typescript/require-await -- as above
   async alarmTimes(
     requested: readonly ClusterAlarm[],
     range: TimeRange,
@@ -127,13 +127,13 @@ export class SampleHealth implements HealthSource {
     });
   }
 
-  // eslint-disable-next-line @typescript-eslint/require-await -- as above
+  // oxlint-disable-next-line typescript/require-await -- as above
   async facts(cluster: Cluster, signal?: AbortSignal): Promise<ClusterFacts | undefined> {
     signal?.throwIfAborted();
     return clusterId(cluster) === clusterName ? facts : undefined;
   }
 
-  // eslint-disable-next-line @typescript-eslint/require-await -- as above
+  // oxlint-disable-next-line typescript/require-await -- as above
   async *allFacts(signal?: AbortSignal): AsyncIterable<ListPage<ClusterFacts>> {
     signal?.throwIfAborted();
     yield { items: [facts], hasMore: false };
@@ -146,7 +146,7 @@ export class SampleHealth implements HealthSource {
     );
   }
 
-  // eslint-disable-next-line @typescript-eslint/require-await -- as above
+  // oxlint-disable-next-line typescript/require-await -- as above
   async *trail({ range, name, signal }: TrailOptions = {}): AsyncIterable<TrailPage> {
     signal?.throwIfAborted();
     const { from, to } = range ?? { from: -Infinity, to: sampleNow };

@@ -40,13 +40,13 @@ export class SampleSource implements LogSource {
     this.pageSize = pageSize;
   }
 
-  // eslint-disable-next-line @typescript-eslint/require-await -- the contract is asynchronous, the sample is at hand
+  // oxlint-disable-next-line typescript/require-await -- the contract is asynchronous, the sample is at hand
   async *clusters(signal?: AbortSignal): AsyncIterable<ListPage<Cluster>> {
     signal?.throwIfAborted();
     yield { items: [cluster], hasMore: false };
   }
 
-  // eslint-disable-next-line @typescript-eslint/require-await -- as above
+  // oxlint-disable-next-line typescript/require-await -- as above
   async *streams(of: Cluster, signal?: AbortSignal): AsyncIterable<ListPage<LogStream>> {
     signal?.throwIfAborted();
     if (of.logGroup !== cluster.logGroup) throw notInSample(of.logGroup);
@@ -62,7 +62,7 @@ export class SampleSource implements LogSource {
     yield { items, hasMore: false };
   }
 
-  // eslint-disable-next-line @typescript-eslint/require-await -- as above
+  // oxlint-disable-next-line typescript/require-await -- as above
   async *read(
     stream: StreamName,
     { direction, range = allTime, from, signal }: ReadOptions,

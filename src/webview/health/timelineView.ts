@@ -32,7 +32,8 @@ export class TimelineView implements TimelineMarks {
   row: number | undefined;
   private readonly painting: TimelinePainting;
   private drag:
-    { readonly x: number; readonly moves: boolean; readonly range: TimeRange } | undefined;
+    | { readonly x: number; readonly moves: boolean; readonly range: TimeRange }
+    | undefined;
   private frame: number | undefined;
 
   constructor(

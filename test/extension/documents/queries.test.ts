@@ -249,7 +249,7 @@ describe('a query that runs when the window ends', () => {
       endpoint.requests.some(({ operation }) => operation === 'GetQueryResults'),
     );
     const main = path.join(extensionPath, 'dist', 'extension.js');
-    const { deactivate } = require.cache[main]?.exports as {
+    const { deactivate } = require.cache[main]!.exports as {
       readonly deactivate: () => Promise<void>;
     };
     await deactivate();

@@ -102,7 +102,7 @@ describe('the choice of a cluster', () => {
   });
 
   it('is of those with logs where CloudHSM may not be asked, which is in the log', async () => {
-    // eslint-disable-next-line require-yield -- it is refused
+    // oxlint-disable-next-line require-yield -- it is refused
     const prod = withFacts(async function* () {
       await Promise.resolve();
       throw new HumanError('cloudhsm:DescribeClusters is not allowed.');

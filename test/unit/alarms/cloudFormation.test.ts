@@ -161,7 +161,7 @@ describe('alarms as CloudFormation', () => {
       assert.equal(Resources.AFilter.Properties.LogGroupName, hostile);
       assert.equal(Resources.BAlarm?.Properties.AlarmDescription, hostile);
       assert.deepEqual(Resources.BAlarm.Properties.Dimensions, [{ Name: hostile, Value: hostile }]);
-      const [query, watched] = Resources.CAlarm?.Properties.Metrics as readonly {
+      const [query, watched] = Resources.CAlarm!.Properties.Metrics as readonly {
         readonly MetricStat?: { readonly Metric: Readonly<Record<string, unknown>> };
         readonly Expression?: string;
       }[];

@@ -387,7 +387,7 @@ describe('decoding files on the command line', () => {
         format,
       );
       const shown = (output + complaints).replaceAll('\r\n', '\n');
-      // eslint-disable-next-line no-control-regex -- they are what it looks for
+      // oxlint-disable-next-line no-control-regex -- they are what it looks for
       assert.doesNotMatch(shown, /[\u0000-\u0009\u000b-\u001f\u007f-\u009f\u202e]/);
       assert.match(complaints, /^cloudhsm-logs: a\\u001b\[2J\\n\.log: [^\n]+\n$/);
     });

@@ -52,7 +52,7 @@ describe('the command as a process', function () {
     const { output, complaints, code } = await run(input, 'decode', '-');
     assert.deepEqual([code, complaints], [0, '']);
     assert.match(output, /CN_/);
-    // eslint-disable-next-line no-control-regex -- they are what it looks for
+    // oxlint-disable-next-line no-control-regex -- they are what it looks for
     assert.doesNotMatch(output, /[\u0000-\u0009\u000b-\u001f\u007f-\u009f\u202e]/);
   });
 

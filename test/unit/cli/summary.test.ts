@@ -271,7 +271,7 @@ describe('the summary of logs', () => {
     const files = { 'a\u001b[2J.log': login(1, '\u001b]0;x\u0007\u202e') };
     for (const format of ['text', 'json']) {
       const { output } = await runCommand(words(files, '--format', format), files);
-      // eslint-disable-next-line no-control-regex -- they are what it looks for
+      // oxlint-disable-next-line no-control-regex -- they are what it looks for
       assert.doesNotMatch(output, /[\u0000-\u0009\u000b-\u001f\u007f-\u009f\u202e]/);
       assert.match(output, /\\u001b\]0;x\\u0007/);
     }

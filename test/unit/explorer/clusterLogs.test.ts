@@ -37,7 +37,7 @@ class OneHsm extends MemorySource {
     super(all, 100);
   }
 
-  // eslint-disable-next-line @typescript-eslint/require-await -- the contract is asynchronous
+  // oxlint-disable-next-line typescript/require-await -- the contract is asynchronous
   override async *streams(): AsyncIterable<never> {
     if (this.failure !== undefined) throw this.failure;
     const lastEventTime = this.all.at(-1)?.timestamp;

@@ -110,7 +110,7 @@ describe('the timeline of a health view', () => {
     const busy = Object.create(source) as SampleSource;
     const told = await source.health();
     const health = Object.create(told) as typeof told;
-    // eslint-disable-next-line @typescript-eslint/require-await -- the contract is asynchronous, this is at hand
+    // oxlint-disable-next-line typescript/require-await -- the contract is asynchronous, this is at hand
     health.trail = async function* () {
       yield { records: [record('cluster-sampledemo2'), record('cluster-other')], hasMore: false };
     };

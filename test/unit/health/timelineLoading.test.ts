@@ -21,7 +21,7 @@ const stream = (name: string): LogStream => ({
 });
 const message = auditLogText(1, 7);
 
-/* eslint-disable @typescript-eslint/require-await -- the contract is asynchronous, this is at hand */
+/* oxlint-disable typescript/require-await -- the contract is asynchronous, this is at hand */
 const source: Partial<LogSource> = {
   async *streams() {
     yield { items: ['hsm-a', 'hsm-b', 'hsm-c'].map(stream), hasMore: false };
@@ -37,7 +37,7 @@ const health: Partial<HealthSource> = {
     throw new HumanError('You may not look up CloudTrail events.');
   },
 };
-/* eslint-enable */
+/* oxlint-enable typescript/require-await */
 
 describe('the events of a timeline', () => {
   it('are what could be read of each stream, with the reason why the rest could not', async () => {
@@ -67,7 +67,7 @@ describe('the events of a timeline', () => {
 
   it('say from when on CloudTrail is whole, where it turns requests away later too', async () => {
     const throttled: Partial<HealthSource> = {
-      // eslint-disable-next-line @typescript-eslint/require-await -- the contract is asynchronous, this is at hand
+      // oxlint-disable-next-line typescript/require-await -- the contract is asynchronous, this is at hand
       async *trail({ name } = {}) {
         if (name === 'DeleteHsm') throw new HumanError('CloudTrail turns requests away.');
         const eventTime = new Date(range.from).toISOString();

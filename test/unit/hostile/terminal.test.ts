@@ -13,7 +13,7 @@ async function printed(...words: readonly string[]): Promise<readonly string[]> 
     { isTerminal: true, width: 5000, hasColours: true },
   );
   return `${output}\n${complaints}`.split('\n').map((line) =>
-    // eslint-disable-next-line no-control-regex -- the colours are our own
+    // oxlint-disable-next-line no-control-regex -- the colours are our own
     line.replace(/\u001b\[\d*m/g, ''),
   );
 }

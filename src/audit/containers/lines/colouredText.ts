@@ -6,10 +6,10 @@ import { labelPlace } from './repeatedPrefix';
 import { Stripper, stripping, type Remove } from './stripper';
 
 /** Text between a colour code and its reset. */
-const coloured = /\u001b\[[\d;]{1,16}m[^\n]*\u001b\[(?:0{0,2}|[234]9|2[2-9])m/; // eslint-disable-line no-control-regex -- ESC is intended
+const coloured = /\u001b\[[\d;]{1,16}m[^\n]*\u001b\[(?:0{0,2}|[234]9|2[2-9])m/; // oxlint-disable-line no-control-regex -- ESC is intended
 
 /** A match highlighted by `grep --color`. */
-const foundByGrep = /\u001b\[[\d;]{1,16}m\u001b\[K([^\u001b\n]+)\u001b\[m\u001b\[K/g; // eslint-disable-line no-control-regex -- ESC is intended
+const foundByGrep = /\u001b\[[\d;]{1,16}m\u001b\[K([^\u001b\n]+)\u001b\[m\u001b\[K/g; // oxlint-disable-line no-control-regex -- ESC is intended
 
 /** Lines sampled for detection. */
 const maxLines = 400;

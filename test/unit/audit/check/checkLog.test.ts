@@ -490,7 +490,7 @@ describe('the check of a log', () => {
 
   it('shows what a terminal would obey in an opcode as text', () => {
     const log = joined([event({ opcode: 'CN_\u001b[31m\u202e (0xd)' })]);
-    // eslint-disable-next-line no-control-regex -- they are what it looks for
+    // oxlint-disable-next-line no-control-regex -- they are what it looks for
     assert.doesNotMatch(checkLog(log)[0]!.sentence, /[\u0000-\u001f\u202e]/);
   });
 

@@ -19,7 +19,7 @@ function record(id: string, eventName: string, time: number, source = 'cloudhsm'
 /** A trail in which a monitor lists the clusters every minute, plus `others`. */
 function busyTrail(others: readonly string[], denied?: string) {
   const asked: TrailOptions[] = [];
-  // eslint-disable-next-line @typescript-eslint/require-await -- the contract is asynchronous, this is at hand
+  // oxlint-disable-next-line typescript/require-await -- the contract is asynchronous, this is at hand
   async function* trail(options: TrailOptions = {}): AsyncGenerator<TrailPage> {
     asked.push(options);
     const { name, range } = options;

@@ -29,12 +29,12 @@ export class MemorySource implements LogSource {
     );
   }
 
-  // eslint-disable-next-line require-yield, @typescript-eslint/require-await -- not what is tested
+  // oxlint-disable-next-line require-yield, typescript/require-await -- not what is tested
   async *clusters(): AsyncIterable<never> {
     throw new Error('The clusters were asked for.');
   }
 
-  // eslint-disable-next-line require-yield, @typescript-eslint/require-await -- as above
+  // oxlint-disable-next-line require-yield, typescript/require-await -- as above
   async *streams(): AsyncIterable<never> {
     throw new Error('The streams were asked for.');
   }

@@ -58,7 +58,7 @@ const healthy: Account = {
   denied: [],
 };
 
-/* eslint-disable @typescript-eslint/require-await -- the contract is asynchronous, this is at hand */
+/* oxlint-disable typescript/require-await -- the contract is asynchronous, this is at hand */
 function sourceOf(account: Account): LogSource {
   const may = (action: string): void => {
     if (account.denied.includes(action)) throw new HumanError(`You may not do ${action}.`);
@@ -90,7 +90,7 @@ function sourceOf(account: Account): LogSource {
     },
   };
 }
-/* eslint-enable */
+/* oxlint-enable typescript/require-await */
 
 const check = (account: Partial<Account> = {}): Promise<readonly CheckStep[]> =>
   checkLogs({
@@ -210,7 +210,7 @@ describe('the check of why there are no logs', () => {
   it('does not call forbidden what failed in passing', async () => {
     const throttled: LogSource = {
       ...sourceOf(healthy),
-      // eslint-disable-next-line require-yield, @typescript-eslint/require-await -- it fails at once
+      // oxlint-disable-next-line require-yield, typescript/require-await -- it fails at once
       async *read() {
         throw new HumanError('Too many requests.', 'retry', { nature: 'passing' });
       },
@@ -260,7 +260,7 @@ describe('the check of why there are no logs', () => {
     const searched: SearchOptions[] = [];
     const source: LogSource = {
       ...sourceOf(healthy),
-      // eslint-disable-next-line @typescript-eslint/require-await -- the contract is asynchronous, this is at hand
+      // oxlint-disable-next-line typescript/require-await -- the contract is asynchronous, this is at hand
       async *search(_cluster, options) {
         searched.push(options);
         yield { items: [], next: 'more' };

@@ -100,7 +100,7 @@ describe('the health of the sample cluster', () => {
     }
     assert.equal(added.size, 3);
     const removed = trail.find(({ eventName }) => eventName === 'DeleteHsm');
-    assert.deepEqual((removed?.requestParameters as { hsmId: string }).hsmId, failed);
+    assert.deepEqual((removed!.requestParameters as { hsmId: string }).hsmId, failed);
   });
 
   it('tells of rejected calls and of what the service did itself', async () => {

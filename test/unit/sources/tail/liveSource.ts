@@ -46,12 +46,12 @@ export class LiveSource implements LogSource {
     known.add(events);
   }
 
-  // eslint-disable-next-line require-yield, @typescript-eslint/require-await -- not what is tested
+  // oxlint-disable-next-line require-yield, typescript/require-await -- not what is tested
   async *clusters(): AsyncIterable<never> {
     throw new Error('The clusters were asked for.');
   }
 
-  // eslint-disable-next-line @typescript-eslint/require-await -- the contract is asynchronous
+  // oxlint-disable-next-line typescript/require-await -- the contract is asynchronous
   async *streams(): AsyncIterable<ListPage<LogStream>> {
     const items = [...this.streamsByName.keys()].map((name): LogStream => ({
       cluster,

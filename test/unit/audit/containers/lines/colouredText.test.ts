@@ -68,7 +68,7 @@ describe('a log that a tool has coloured', () => {
       stored,
     );
     assert.equal(reading.foreignCount, 2 * (log.split(name).length - 1));
-    assert.match(reading.foreign[0]?.text ?? '', /^\u001b\[01;31m/); // eslint-disable-line no-control-regex -- such
+    assert.match(reading.foreign[0]?.text ?? '', /^\u001b\[01;31m/); // oxlint-disable-line no-control-regex -- such
   });
 
   it('is none where a user has such a name', () => {
