@@ -35,10 +35,11 @@ const otherLogs = [
 
 /** @type {readonly Part[]} */
 export const parts = [
+  // The compiler and webpack both need its output, and would each make it.
   {
-    name: 'types',
-    what: 'the types are right (tsc)',
-    run: ['scripts/compile.mjs'],
+    name: 'assembly',
+    what: 'the WebAssembly compiles (asc)',
+    run: ['scripts/assembly.mjs'],
   },
   {
     name: 'format',
@@ -46,9 +47,21 @@ export const parts = [
     run: ['node_modules/oxfmt/bin/oxfmt', '--check'],
   },
   {
+    name: 'lint',
+    what: 'the linter and the layer rule (oxlint)',
+    run: ['node_modules/oxlint/bin/oxlint', '--config', 'oxlint.config.mjs'],
+  },
+  {
+    name: 'types',
+    what: 'the types are right (tsc)',
+    run: ['scripts/compile.mjs'],
+    needs: ['assembly'],
+  },
+  {
     name: 'build',
     what: 'the bundles build (webpack)',
     run: ['scripts/build.mjs'],
+    needs: ['assembly'],
   },
   {
     name: 'package',
@@ -87,11 +100,6 @@ export const parts = [
     run: [roomy, mocha, '--timeout', '20000', '--reporter', reporter, 'out/test/unit/**/*.test.js'],
     after: ['types'],
     counts: true,
-  },
-  {
-    name: 'lint',
-    what: 'the linter and the layer rule (oxlint)',
-    run: ['node_modules/oxlint/bin/oxlint', '--config', 'oxlint.config.mjs'],
   },
   {
     name: `window-${oldest}`,

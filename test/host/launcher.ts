@@ -16,6 +16,7 @@ import { servedInstall } from './servedInstall';
 import { serveVSCode } from './servedVSCode';
 import { testEnvironment } from './testEnvironment';
 import { vscodeVersionNamed } from './vscodeVersions';
+import { loadWorkbench } from './workbenchPage';
 
 const testsTimeoutMs = 10 * 60_000;
 
@@ -56,7 +57,10 @@ async function main(): Promise<number> {
     ...(args.folder ? { folder: args.folder } : {}),
   };
   try {
-    await page.goto(server.origin + automationAddress(`127.0.0.1:${server.port}`, content));
+    await loadWorkbench(
+      page,
+      server.origin + automationAddress(`127.0.0.1:${server.port}`, content),
+    );
     // Hide the window to save software rendering.
     await page.addStyleTag({ content: `body { opacity: 0 } ${noAnimations}` });
     const code = await Promise.race([over, tooLong()]);

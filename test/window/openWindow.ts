@@ -6,6 +6,7 @@ import type { Settings } from '../host/quietSettings';
 import { serveVSCode } from '../host/servedVSCode';
 import { themeSetting } from '../host/themeSetting';
 import type { Theme } from '../host/themeSetting';
+import { loadWorkbench } from '../host/workbenchPage';
 import type { ExtensionUnderTest } from './extensionUnderTest';
 import { extensionUnderTest } from './extensionUnderTest';
 import { appearMs, VSCodeWindow } from './vscodeWindow';
@@ -65,7 +66,7 @@ export async function openWindow(options: WindowOptions): Promise<VSCodeWindow> 
     });
     const page = await context.newPage();
     page.setDefaultTimeout(appearMs);
-    await page.goto(server.origin + pageAddress(options.folder));
+    await loadWorkbench(page, server.origin + pageAddress(options.folder));
     await page.locator('.monaco-workbench .part.statusbar').waitFor({ timeout: 60_000 });
     const window = new VSCodeWindow(
       page,

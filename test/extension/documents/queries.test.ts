@@ -93,8 +93,12 @@ describe('a query with Logs Insights', () => {
       for (const title of ['Key exports', 'Key history']) {
         vscode.window.showQuickPick = ((items: readonly vscode.QuickPickItem[]) =>
           Promise.resolve(items.find(({ label }) => label === title))) as never;
+        const before = new Set(vscode.workspace.textDocuments);
         await command(node);
-        ranges.push(/# range: (.*)/.exec(activeEditor().document.getText())?.[1]);
+        const made = vscode.workspace.textDocuments.find(
+          (one) => !before.has(one) && one.languageId === insightsLanguage,
+        );
+        ranges.push(/# range: (.*)/.exec(made?.getText() ?? '')?.[1]);
       }
     } finally {
       vscode.window.showQuickPick = showQuickPick;

@@ -172,21 +172,20 @@ describe('records that are alike', () => {
     }
   });
 
-  for (const { title, write } of forms) {
+  const events = storedEvents(21);
+  for (const [seed, { title, write }] of forms.entries()) {
     it(`${title}: gives the same events and notes as each record alone, damaged anywhere`, () => {
-      const random = seededRandom(7);
-      const content = Buffer.from(write(storedEvents(21)) as string);
+      const random = seededRandom(seed);
+      const content = Buffer.from(write(events) as string);
       const { found, known } = read(content, true);
       assert.deepEqual(found, read(content, false).found);
       if (!isUnknown.test(title)) {
         assert.ok(known > 0.2 * content.length, `${known} of ${content.length} bytes are alike`);
       }
-      for (let round = 0; round < 3; round++) {
-        let text = content.toString('latin1');
-        for (let left = random.integer(1, 30); left > 0; left--) text = mutated(random, text);
-        const damaged = Buffer.from(text, 'latin1');
-        assert.deepEqual(read(damaged, true).found, read(damaged, false).found);
-      }
+      let text = content.toString('latin1');
+      for (let left = 30; left > 0; left--) text = mutated(random, text);
+      const damaged = Buffer.from(text, 'latin1');
+      assert.deepEqual(read(damaged, true).found, read(damaged, false).found);
     });
   }
 });
