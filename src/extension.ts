@@ -29,6 +29,7 @@ import { LargeTabs } from './editor/largeTabs';
 import type { ExplorerDocument } from './explorer/explorerEditors';
 import { lazy, nextTurn } from './lazy';
 import { LazyTree } from './sidebar/lazyTree';
+import { selectedRow } from './sidebar/selectedRow';
 import { errorText } from './sources/errorText';
 import type { Workbench } from './workbench';
 
@@ -191,7 +192,7 @@ export async function activate({
 
   subscriptions.push(
     vscode.commands.registerCommand(exploreSelected, async () =>
-      (await workbench()).run('explore', [view.selection[0]]),
+      (await workbench()).run('explore', [await selectedRow(view)]),
     ),
   );
   const { contributes } = extension.packageJSON as Manifest;
