@@ -2,7 +2,6 @@ import type { AuditEvent, AuditField, FieldId, LogEvent, Span, UnparsedLine } fr
 import { decodeCertificate } from './decodeCertificate';
 import { valueOf, visitLines, type FieldLine } from '../text/fieldLine';
 import { LinePlaces, type TextPlace } from '../text/linePlaces';
-import { terminalCodes } from '../text/printable';
 import { withoutSecrets } from '../text/secrets';
 import type { Segment } from '../text/segments';
 import { parseDecimal, parseHex, parseNamed, parseResponse, parseTime } from '../text/values';
@@ -37,7 +36,7 @@ function decodeAudit(
       fields.push(decodeField(text, field, value, places));
       return;
     }
-    const words = masked(text.slice(from, to).trim());
+    const words = withoutSecrets(text.slice(from, to).trim());
     if (words !== '') unparsed.push({ ...places.span(from, to), text: words });
   });
   return { kind: 'audit', span: places.span(start, end), fields, unparsed };
@@ -47,15 +46,8 @@ function decodeAudit(
 function shownValue(text: string, line: FieldLine): string | undefined {
   if (line.label !== undefined) return valueOf(text, line);
   const label = text.slice(line.labelStart, line.valueStart);
-  const shown = masked(text.slice(line.labelStart, line.valueEnd));
+  const shown = withoutSecrets(text.slice(line.labelStart, line.valueEnd));
   return shown.startsWith(label) ? shown.slice(label.length) : undefined;
-}
-
-/** A line with a password also loses its colours, which can stand between a command's words. */
-function masked(line: string): string {
-  const plain = line.replace(terminalCodes, '');
-  const shown = withoutSecrets(plain);
-  return shown === plain ? line : shown;
 }
 
 /** An event's text for display, masked like the decoded event. */
@@ -64,7 +56,7 @@ export function eventWithoutSecrets(text: string): string {
   let at = 0;
   visitLines(text, 0, text.length, (field, from, to) => {
     if (field?.label !== undefined) return;
-    shown += text.slice(at, from) + masked(text.slice(from, to));
+    shown += text.slice(at, from) + withoutSecrets(text.slice(from, to));
     at = to;
   });
   return shown + text.slice(at);

@@ -1,7 +1,9 @@
+import { terminalCodes } from './printable';
+
 const hidden = '****';
 
-/** A value that is not yet masked: quoted, quoted inside a JSON string, or up to whitespace. */
-const value = String.raw`(?!\*{4,}(?!\S))(?:\\+"(?:(?!\\").)*(?:\\")?|(?:"(?:[^"\\]|\\.)*"?|'[^']*'?)(?:"(?:[^"\\]|\\.)*"?|'[^']*'?|[^\s,;)}\]])*|\S+)`;
+/** A value that is not yet masked: quoted, quoted inside a JSON string, or up to unescaped whitespace. */
+const value = String.raw`(?!\*{4,}(?!\S))(?:\\+"(?:(?!\\").)*(?:\\")?|(?:"(?:[^"\\]|\\.)*"?|'[^']*'?)(?:"(?:[^"\\]|\\.)*"?|'[^']*'?|[^\s,;)}\]])*|(?:\\ |\S)+)`;
 
 /** Every pattern below needs one of these in any case, or `-p` before other whitespace, `"` or `\`. */
 export const secretClues = ['pass', 'pswd', 'pin', 'loginHSM', 'createUser', '-p ', "-p'"];
@@ -24,6 +26,8 @@ const switches = String.raw`(?:\s+(?:\/[supt]\s+\S+|\/[a-z]|--?[a-z]{1,9})(?=\s)
 const secrets = [
   // set "HSM_PASSWORD=… …": cmd takes everything up to the quote
   new RegExp(String.raw`(\bset\s+\\?"${variable}=)[^"]+`, 'gi'),
+  // set HSM_PASSWORD=… …: or up to the next command
+  new RegExp(String.raw`(\bset\s+${variable}=)(?!\\*["'])[^&"]*[^&"\s]`, 'gi'),
   // HSM_PASSWORD=…, ${env:HSM_PASSWORD} = …, password: …, pin-value=…
   secretAfter(
     String.raw`(?:pass(?:w(?:or)?d|phrase)|_pass|pin(?:-value|\[\d+\])?)\\*["']*(?:[\]}](?=\s*=))?\s*(?:=>|=(?!>\s)|:(?!:))\s*(?!CKR_)`,
@@ -68,8 +72,17 @@ const secrets = [
 
 const loginOption = secretAfter(String.raw`\s-p\s*`, 'g');
 
-/** Masks passwords and PINs in a line from a command, an environment or a tool transcript. */
+/**
+ * Masks passwords and PINs in a line from a command, an environment or a tool transcript. Such a
+ * line also loses its colours, which can stand between a command's words.
+ */
 export function withoutSecrets(line: string): string {
+  const plain = line.includes('\u001b') ? line.replace(terminalCodes, '') : line;
+  const shown = masked(plain);
+  return shown === plain ? line : shown;
+}
+
+function masked(line: string): string {
   if (!clue.test(line)) return line;
   let shown = line.includes('loginHSM') ? line.replace(loginOption, `$1${hidden}`) : line;
   for (const pattern of secrets) shown = shown.replace(pattern, `$1${hidden}`);

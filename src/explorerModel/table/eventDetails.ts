@@ -61,13 +61,16 @@ export function eventDetails(
     ...(outcomeOf(event) === 'failure' ? adviceOf(facts, cause.length > 0) : []),
     ...(record === undefined ? [] : actorWords(record, kind, row, (usecs) => clock.time(usecs))),
   ];
+  const printed = log.eventText(row);
+  const shown = eventWithoutSecrets(printed);
+  const title = rawTitle(folds, index, clock);
   return {
     id: idOf(logs, folds.events, place),
     title: textOf(whatHappened(kind, named.handles(keys), named.lifeOf(keys, time))),
     paragraphs,
     facts: [...factsOf(event, kind, clock.full(time)), ...(notes.length === 0 ? [] : [note])],
-    rawTitle: rawTitle(folds, index, clock),
-    raw: rawLines(event.kind, eventWithoutSecrets(log.eventText(row))),
+    rawTitle: shown === printed ? title : l10n.t('{0}, passwords hidden', title),
+    raw: rawLines(event.kind, shown),
   };
 }
 

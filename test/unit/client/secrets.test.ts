@@ -49,6 +49,8 @@ const lines = [
   `setx HSM_PASSWORD /M ${secret}`,
   `SETX.EXE /s host /u bob "CLOUDHSM_PIN" "bob:a ${secret}" /m`,
   `set "HSM_PASSWORD=a ${secret}"`,
+  `set HSM_PASSWORD=a ${secret}`,
+  `export HSM_PASSWORD=a\\ ${secret}`,
   `set -gx CLOUDHSM_PIN bob:${secret}`,
   `setenv n3fips_password bob:${secret}`,
   `$env:CLOUDHSM_PIN = "bob:${secret}"`,
@@ -72,6 +74,17 @@ describe('a password or PIN in a line', () => {
       }
     });
   }
+
+  it('is hidden between colours, which other lines keep', () => {
+    const green = (word: string): string => `\u001b[32m${word}\u001b[0m`;
+    assert.equal(withoutSecrets(`HSM_PASSWORD${green('=')}${secret}`), 'HSM_PASSWORD=****');
+    assert.equal(withoutSecrets(`${green('loginHSM')} CO a ${secret}`), 'loginHSM CO a ****');
+    assert.equal(withoutSecrets(green('passed')), green('passed'));
+  });
+
+  it('is hidden up to the next command of cmd', () => {
+    assert.equal(withoutSecrets('set HSM_PIN=a b && java App'), 'set HSM_PIN=**** && java App');
+  });
 
   it('is looked for where one can be, and nowhere else', () => {
     for (const line of [

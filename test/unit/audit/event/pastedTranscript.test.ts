@@ -5,7 +5,7 @@ import { atOnce } from '../../../../src/audit/slices';
 import { AuditLog } from '../../../../src/audit/table/auditLog';
 import { auditLog, auditText, loginOf, someTime } from '../../../extension/auditTexts';
 import { recordLogs, smallCluster } from '../../../fixtures/cluster/clusterStory';
-import { emptyExplorer, shownTexts } from '../../../fixtures/exploredCluster';
+import { emptyExplorer, linesOf, shownTexts } from '../../../fixtures/exploredCluster';
 import { runCommand } from '../../cli/fakeIo';
 
 const transcript = [
@@ -61,6 +61,8 @@ describe('a transcript directly after an audit event', () => {
     const [text = ''] = shownTexts(model);
     assert.match(text, /^Command: {2}loginHSM -u CU -s bob -p \*{4}$/m);
     assert.doesNotMatch(text, /Sekret/);
+    const line = linesOf(model).findIndex(({ kind }) => kind === 'event');
+    assert.equal(model.details(line)?.rawTitle, 'Raw text, passwords hidden');
   });
 
   // Enough events for templates to be learned.
