@@ -44,7 +44,7 @@ export const explain: Command = {
     const text = words.join(' ');
     const explained = new ExplainedText();
     try {
-      await explained.read(text === '-' ? io.read(text) : [Buffer.from(text)]);
+      await explained.read(text === '-' ? (await io.open(text)).text() : [Buffer.from(text)]);
     } catch (error) {
       complain(io, readErrorMessage(error, text));
       return exitCodes.failed;
@@ -52,8 +52,9 @@ export const explain: Command = {
     const { descriptions } = explained;
     await io.write(descriptions.map(descriptionText).join('\n'));
     if (descriptions.length > 0) return exitCodes.done;
-    const code = codeIn(text);
-    if (isCode(code)) return explainCodes([code], io);
+    const { phrase } = explained;
+    const code = codeIn(phrase);
+    if (isCode(code)) return explainCodes([code], io, setIn(phrase));
     const file = words.find((word) => word !== '-' && io.identify?.(word)?.id !== undefined);
     complain(
       io,
@@ -68,8 +69,8 @@ export const explain: Command = {
   },
 };
 
-async function explainCodes(words: readonly string[], io: Io): Promise<number> {
-  const known = words.map(describeCode);
+async function explainCodes(words: readonly string[], io: Io, set?: CodeSet): Promise<number> {
+  const known = words.map((word) => describeCode(word, set));
   const paragraphs = known.flat().map(descriptionText);
   if (known.some((descriptions) => descriptions.length > 1)) {
     paragraphs.push(
@@ -90,10 +91,14 @@ function complain(io: Io, sentence: string): void {
   io.complain(`cloudhsm-logs: explain: ${sentence}\n`);
 }
 
+const maxPhraseLength = 256;
+
 /** Explains the failures in a text or, if there are none, everything it recognises. */
 class ExplainedText {
   private readonly failures = new ClientFailures();
   private readonly others = new Map<string, Description>();
+  /** The beginning of the text, which may be all of it: a code with a few words around it. */
+  phrase = '';
 
   get descriptions(): readonly Description[] {
     const failed = this.failures.all.map(describeClientFailure);
@@ -108,7 +113,9 @@ class ExplainedText {
 
   private add(piece: ClientPiece): void {
     this.failures.addPiece(piece);
-    for (const line of textOf(piece.bytes.read(0, piece.bytes.length)).split('\n')) {
+    const text = textOf(piece.bytes.read(0, piece.bytes.length));
+    this.phrase += text.slice(0, maxPhraseLength - this.phrase.length);
+    for (const line of text.split('\n')) {
       for (const one of describeLine(line)) this.others.set(one.title, one);
     }
   }
@@ -119,8 +126,12 @@ function describeLine(line: string): readonly Description[] {
   const opcodes = line.match(/\bCN_\w+/g) ?? [];
   const descriptions = decodeClientLines(line).flatMap((one) => describeClientLine(one) ?? []);
   // A response may be pasted without its number.
-  const response = descriptions.length > 0 ? [] : (line.match(/(?<=\bHSM Error: )\D.*/g) ?? []);
-  return [...[...opcodes, ...response.map(codeIn)].flatMap(describeCode), ...descriptions];
+  const response =
+    descriptions.length > 0 ? [] : (line.match(/(?<=\bHSM (?:Error|CLUSTER ERROR): )\D.*/g) ?? []);
+  return [
+    ...[...opcodes, ...response.map(codeIn)].flatMap((word) => describeCode(word)),
+    ...descriptions,
+  ];
 }
 
 function descriptionText({ title, sentences, facts, link }: Description): string {
@@ -144,13 +155,24 @@ function codeIn(phrase: string): string {
   return phrase.trim().replace(introduction, '').replace(/[.:]$/, '');
 }
 
+type CodeSet = 'pkcs11' | 'hsm';
+
+/** The list that a phrase says its number is from. */
+function setIn(phrase: string): CodeSet | undefined {
+  if (/^\s*PKCS/i.test(phrase)) return 'pkcs11';
+  return /^\s*(?:HSM|response)/i.test(phrase) ? 'hsm' : undefined;
+}
+
 /** Whether a word looks like a code or is a known one. */
 function isCode(word: string): boolean {
   return printedNumber.test(word) || printedName.test(word) || describeCode(word).length > 0;
 }
 
-/** Every meaning of a code: as a PKCS #11 return value, an HSM response, an opcode and a message code. */
-function describeCode(word: string): readonly Description[] {
+/**
+ * Every meaning of a code: as a PKCS #11 return value, an HSM response, an opcode and a message code.
+ * @param set if this list has the code, the other meanings are left out
+ */
+function describeCode(word: string, set?: CodeSet): readonly Description[] {
   const number = printedNumber.test(word) ? BigInt(word) : undefined;
   const name = word.toUpperCase();
   const returned = number === undefined ? pkcs11ByName(name) : pkcs11ByCode(number);
@@ -158,6 +180,9 @@ function describeCode(word: string): readonly Description[] {
     number === undefined
       ? responses.find((one) => one.name.toUpperCase() === name)
       : responseByCode(number);
+  const named = set && { pkcs11: returned, hsm: response }[set];
+  if (set !== undefined && named !== undefined)
+    return [describeClientCode({ set, ...numbered(named) })];
   const opcode = opcodeByName(opcodeName(word));
   const message = describeMessageCode(name);
   return [

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { gzipSync } from 'node:zlib';
 import { clientRecord, connecting } from '../../fixtures/clientLines';
 import { hostileTexts } from '../../fixtures/hostileTexts';
 import { auditLog, auditText } from '../../extension/auditTexts';
@@ -57,6 +58,33 @@ describe('the explain command', () => {
       }
     });
   }
+
+  it('gives only the meaning that a phrase asks for', async () => {
+    const titles = async (phrase: string) =>
+      (await explain([phrase])).output.match(/^\S.*? code \w+/gm);
+    assert.deepEqual(await titles('HSM Error: 0xb3'), ['HSM code 179']);
+    assert.deepEqual(await titles('Response : 179'), ['HSM code 179']);
+    assert.deepEqual(await titles('PKCS #11 error 0xb3'), ['PKCS #11 code 0xb3']);
+  });
+
+  it('takes a code from standard input', async () => {
+    for (const code of ['0xb3', 'BP000']) {
+      assert.deepEqual(await explain(['-'], `${code}\n`), await explain([code]));
+    }
+  });
+
+  it('reads standard input in UTF-16 and in gzip', async () => {
+    const line = `${clientRecord()}\n`;
+    const expected = await explain(['-'], line);
+    assert.match(expected.output, /CKR_FUNCTION_FAILED/);
+    assert.deepEqual(await explain(['-'], Buffer.from(`\ufeff${line}`, 'utf16le')), expected);
+    assert.deepEqual(await explain(['-'], gzipSync(line)), expected);
+  });
+
+  it('finds a response of the cluster as the tools print it', async () => {
+    const { output } = await explain(['HSM CLUSTER ERROR: Server in cluster is unavailable']);
+    assert.match(output, /^HSM code .*Server in cluster is unavailable/);
+  });
 
   it('finds a response without its number in standard input', async () => {
     const { output } = await explain(['-'], 'failed: HSM Error: Key Access is denied\r\n');
