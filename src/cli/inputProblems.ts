@@ -1,4 +1,4 @@
-import { dirname } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import * as l10n from '@vscode/l10n';
 import { skippedRecordsMessage } from '../audit/containers/notes/readingNotes';
 import {
@@ -24,6 +24,14 @@ const ofOtherForm = /Time\s*:\s*\d\d\/\d\d\/\d\d|^\s*\{.*"(?:opcode|message|@mes
 
 /** A JSON record directly below an event, which was parsed as one of the event's lines. */
 const recordBelow = /\n.*usecs:\d{16}\\[nr]|\n\{.*"(?:opcode|message|@message)"\s*:/;
+
+/** The names that the client SDKs give their logs. */
+const clientLogName = /^cloudhsm[-_](?:pkcs11|jce|cli|ksp|openssl|dyn|client)[\w-]*\.log/;
+
+/** A path without its extensions, which rotated logs share. */
+function stemOf(file: string): string {
+  return join(dirname(file), basename(file).replace(/\..*/s, ''));
+}
 
 /** A file name for messages. */
 export function shownName(file: string): string {
@@ -71,8 +79,8 @@ export class InputProblems {
   private readonly files = new Map<string, FileState>();
   /** Maps a file to the folder operand in which it was found. */
   private readonly folders = new Map<string, string>();
-  /** The folders of the client logs that were read. */
-  private readonly clientFolders = new Set<string>();
+  /** The `stemOf` each client log that was read. */
+  private readonly clientStems = new Set<string>();
   private highest: number = exitCodes.done;
 
   constructor(private readonly io: Io) {}
@@ -86,7 +94,7 @@ export class InputProblems {
     const state = this.state(file);
     state.events += batch.length;
     state.bytes += batch.bytes;
-    if (batch.client !== undefined) this.clientFolders.add(dirname(file));
+    if (batch.client !== undefined) this.clientStems.add(stemOf(file));
     else if (state.events === 0) state.hasClientText ||= hasClientText(batch);
     const [first] = batch.strayTexts;
     if (first !== undefined && state.named === 0) {
@@ -250,7 +258,8 @@ export class InputProblems {
 
   /** A client that had nothing to report leaves an empty file among its rotated logs. */
   private isEmptyClientLog(file: string, { bytes }: FileState): boolean {
-    return bytes === 0 && file !== '-' && this.clientFolders.has(dirname(file));
+    if (bytes > 0 || file === '-' || this.clientStems.size === 0) return false;
+    return this.clientStems.has(stemOf(file)) || clientLogName.test(basename(file));
   }
 
   /** One message per folder, since it may hold many files that are not logs. */

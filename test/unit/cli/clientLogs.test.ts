@@ -279,10 +279,16 @@ describe('logs of the client', () => {
   });
 
   it('may have an empty file beside them, unlike audit logs', async () => {
-    const all = { 'run/a': '', 'run/b': files['client.log'], 'hsm/a': '', 'hsm/b': event };
+    const all = {
+      'run/app.log': '',
+      'run/app.log.2026-03-12': files['client.log'],
+      'run/cloudhsm-jce.log': '',
+    };
     const { complaints, code } = await runCommand(['summary', 'run'], all);
     assert.deepEqual([complaints, code], ['', 0]);
-    assert.equal((await runCommand(['summary', 'run', 'hsm'], all)).code, 1);
+    const withAudit = await runCommand(['summary', 'run'], { ...all, 'run/hsm-a.log': '' });
+    assert.match(withAudit.complaints, /hsm-a\.log: there are no audit events/);
+    assert.equal(withAudit.code, 1);
   });
 
   it('are to be saved to a file if they begin late in a pipe', async () => {
