@@ -32,7 +32,7 @@ export class EventPrinter {
   private readonly limit: number;
   /** Undefined for raw output. */
   private readonly format: Format | undefined;
-  private readonly output: FormattedOutput | undefined;
+  private output: FormattedOutput | undefined;
   /** Attributes commands to users from the events seen so far. */
   private readonly who: WhoLogs;
   private readonly clients = new FetchedClients();
@@ -50,7 +50,6 @@ export class EventPrinter {
     const format = stringValue(words, 'format') ?? (isTable ? 'table' : 'raw');
     this.format = format === 'raw' ? undefined : eventFormat(format, words, io);
     this.who = new WhoLogs(['-'], this.format?.needsEvidence === true, io);
-    this.output = this.format && new FormattedOutput(this.format, io);
   }
 
   /** Whether `--limit` has been reached. */
@@ -62,15 +61,18 @@ export class EventPrinter {
     const events = come.slice(0, this.limit - this.count);
     if (events.length === 0) return;
     this.count += events.length;
-    const { format, output } = this;
-    if (format === undefined || output === undefined) {
+    const { format } = this;
+    if (format === undefined) {
       await this.printRaw(events);
       return;
     }
     const batches = this.clients
       .split(come, events.length)
       .map((run) => (run instanceof ClientBatch ? run : this.batch(run, format.needsWho)));
-    const audit = batches.find((batch) => batch instanceof FetchedBatch);
+    const audit = batches.find((batch) => batch instanceof FetchedBatch && batch.length > 0);
+    // Audit events do not fit the header of client lines: a new table begins.
+    if (audit !== undefined && format.isClientOnly === true) this.output = undefined;
+    const output = (this.output ??= new FormattedOutput(format, this.io));
     if (audit !== undefined) output.begin(audit, 0, audit.length);
     for (const batch of batches) {
       if (format.between === undefined) this.leftOut += batch.strayTexts.length;

@@ -16,6 +16,7 @@ const shownLength = 200;
 export class FetchedBatch extends LogBatch {
   /** CloudWatch gives the stream of every event. */
   readonly isNamed = true;
+  readonly isOneStream: boolean;
   readonly strayTexts: readonly StrayText[];
   /** Who sent a row's command. Only set if the format needs it. */
   whoOf: ((row: number) => Who) | undefined;
@@ -25,6 +26,7 @@ export class FetchedBatch extends LogBatch {
   constructor(private readonly events: readonly PrintedEvent[]) {
     const texts = new JoinedTexts(events.map(({ event }) => event.message));
     super(texts.log);
+    this.isOneStream = events.every(({ stream }) => stream === events[0]?.stream);
     this.fetched = Array.from({ length: this.length }, (_, row) => texts.textOf(row));
     const betweens: StrayText[] = [];
     let row = 0;

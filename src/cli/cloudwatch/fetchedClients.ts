@@ -1,3 +1,4 @@
+import { looksLikeAuditLog } from '../../audit/text/looksLikeAuditLog';
 import { beginsClientLog, hasEvents } from '../../client/indexing/clientIndex';
 import { ClientReader } from '../../client/indexing/clientReader';
 import { LineMatchers } from '../../client/indexing/lineMatcher';
@@ -14,7 +15,8 @@ interface ClientStream {
 
 /**
  * Reads the client logs in a log group, such as that of a Lambda function. Once a client line has
- * appeared, every stream without audit events is a client log, named `GROUP:STREAM`.
+ * appeared, every stream that did not begin with audit events is a client log, named
+ * `GROUP:STREAM`. An audit event in it is still read as one.
  */
 export class FetchedClients {
   /** What came first in each stream: an audit event or a client line. */
@@ -36,7 +38,8 @@ export class FetchedClients {
     if (!this.hasClients) return [wanted];
     const runs: { readonly client: StreamName | undefined; readonly entries: Entry[] }[] = [];
     for (const entry of wanted) {
-      const client = this.kinds.get(entry.stream.name) === 'audit' ? undefined : entry.stream;
+      const isAudit = this.kinds.get(entry.stream.name) === 'audit' || isEvent(entry.event.message);
+      const client = isAudit ? undefined : entry.stream;
       const last = runs.at(-1);
       if (last !== undefined && last.client?.name === client?.name) last.entries.push(entry);
       else runs.push({ client, entries: [entry] });
@@ -48,7 +51,7 @@ export class FetchedClients {
 
   private recognise({ stream: { name }, event: { message } }: StreamEvent): void {
     if (this.kinds.has(name)) return;
-    if (hasEvents(message)) this.kinds.set(name, 'audit');
+    if (isEvent(message)) this.kinds.set(name, 'audit');
     else if (beginsClientLog(message)) {
       this.kinds.set(name, 'client');
       this.hasClients = true;
@@ -75,4 +78,9 @@ export class FetchedClients {
       return batch;
     });
   }
+}
+
+/** Applications name opcodes too, so the text must also parse. */
+function isEvent(message: string): boolean {
+  return hasEvents(message) && looksLikeAuditLog(message);
 }

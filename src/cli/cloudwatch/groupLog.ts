@@ -15,11 +15,11 @@ import { FetchedBatch } from './fetchedBatch';
 import { FetchedClients } from './fetchedClients';
 import { FetchedRange } from './fetchedRange';
 
-const groupName = /^(?:cluster-[\w-]+|\/aws\/.+)$/;
+const groupName = /^(?:cluster-[\w-]+|\/(?:aws|ecs)\/.+|arn:[\w-]+:logs:.+)$/;
 
 /**
- * Whether an operand names a log group: a cluster id or `/aws/…`, unless a file of that name
- * exists.
+ * Whether an operand names a log group: a cluster id, `/aws/…`, `/ecs/…` or an ARN, unless a file
+ * of that name exists. Any other path is more likely a mistyped file.
  */
 export function isGroup(word: string, { identify }: Pick<Io, 'identify'>): boolean {
   return groupName.test(word) && identify !== undefined && identify(word) === undefined;
@@ -74,7 +74,6 @@ export function groupLog(name: string, words: CommandArgs, io: Io, hasClients: b
 
 /** Fetched events as a `FileBatch`. They have streams but no file locations. */
 class GroupBatch extends FetchedBatch implements FileBatch {
-  readonly isOneStream: boolean;
   readonly bytes: number;
   readonly bytesBetween: number;
   readonly strayPlaces: number;
@@ -82,7 +81,6 @@ class GroupBatch extends FetchedBatch implements FileBatch {
 
   constructor(events: readonly StreamEvent[]) {
     super(events);
-    this.isOneStream = events.every(({ stream }) => stream === events[0]?.stream);
     this.bytes = events.reduce((sum, { event }) => sum + Buffer.byteLength(event.message), 0);
     this.strayPlaces = this.strayTexts.length;
     this.bytesBetween = this.strayTexts.reduce((sum, { text }) => sum + Buffer.byteLength(text), 0);

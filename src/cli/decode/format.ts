@@ -15,6 +15,8 @@ export interface Format extends EventFormat {
   late?(line: string): string;
   /** Formats a client line, including the newline. For `ahead`, see `localClock`. */
   client(line: PlacedClientLine, ahead?: number): string;
+  /** Whether the header was for client lines alone: time, level and message. */
+  readonly isClientOnly?: boolean;
   /** Whether it prints local time. */
   readonly isLocal?: boolean;
   /** Whether it prints who sent each command. */

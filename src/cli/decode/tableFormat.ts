@@ -69,8 +69,7 @@ export class TableFormat implements Format {
   private readonly room: number;
   /** Not all columns fit: times lose their fraction, and a long cell shifts the following ones. */
   private isNarrow = false;
-  /** The columns are time, level and message. */
-  private isClientOnly = false;
+  isClientOnly = false;
 
   constructor(
     private readonly io: Pick<Io, 'width' | 'hasColours'>,

@@ -148,7 +148,10 @@ export function hasEvents(text: string): boolean {
 }
 
 function namesOpcode(text: string): boolean {
-  return text.includes('op_code') || (text.includes('CN_') && /opcode/i.test(text));
+  return (
+    (text.includes('op_code') && text.includes('object_handle')) ||
+    (text.includes('CN_') && /opcode/i.test(text))
+  );
 }
 
 /** Whether a text begins as a client log, and not as an audit log. */

@@ -1,4 +1,7 @@
 import assert from 'node:assert/strict';
+import { EventPrinter } from '../../../../src/cli/cloudwatch/eventPrinter';
+import type { PrintedEvent } from '../../../../src/cli/cloudwatch/fetchedBatch';
+import type { Io } from '../../../../src/cli/io';
 import { startEndpoint, type Endpoint } from '../../../endpoint/server';
 import { clientRecord, connecting } from '../../../fixtures/clientLines';
 import { schemaFaults } from '../../../fixtures/reportSchema';
@@ -33,6 +36,8 @@ describe('client logs in CloudWatch', function () {
     seed(group, 'a', ['START\n', `${connecting('10.0.1.10')}\n`, clientRecord()]);
     seed(group, 'b', ['HSM_PASSWORD=hunter2', connecting('10.0.1.10')]);
     seed('/aws/cloudhsm/cluster-a', 'hsm-a', [auditEvent, clientRecord()]);
+    seed('/ecs/opcodes', 'a', ['{"op_code":"sign"}', 'opcode CN_LOGIN is next', clientRecord()]);
+    seed('/ecs/mixed', 'a', [clientRecord(), auditEvent, connecting('10.0.1.10')]);
   });
   after(async () => {
     await endpoint.stop();
@@ -84,6 +89,42 @@ describe('client logs in CloudWatch', function () {
   it('are reported there by tail too', async () => {
     const { complaints } = await run('tail', 'cluster-a', '--format=ndjson', '--limit=2');
     assert.match(complaints, /1 entry is not an audit event/);
+  });
+
+  it('are read after an application has named an opcode', async () => {
+    assert.match((await run('state', '/ecs/opcodes')).output, /C_OpenSession failed/);
+  });
+
+  it('are read by state from a log group of any name, given its ARN', async () => {
+    seed('signer', 'a', [clientRecord()]);
+    const { output } = await run(
+      'state',
+      'arn:aws:logs:eu-central-1:111122223333:log-group:signer',
+    );
+    assert.match(output, /C_OpenSession failed/);
+  });
+
+  it('leave an audit event among them an audit event', async () => {
+    const { output } = await run('fetch', '/ecs/mixed', '--format=ndjson');
+    const kinds = Array.from(output.matchAll(/"kind":"(\w+)"/g), ([, kind]) => kind);
+    assert.deepEqual(kinds, ['client', 'audit', 'client']);
+  });
+
+  it('are followed by a new header when audit events arrive later', async () => {
+    let output = '';
+    const write = (text: string | Uint8Array): Promise<void> => {
+      output += Buffer.from(text).toString();
+      return Promise.resolve();
+    };
+    const printer = new EventPrinter({ write, isTerminal: true } as Io, { values: {}, words: [] });
+    const stream = { cluster: { name: group, logGroup: group }, name: 'a' };
+    for (const message of [clientRecord(), auditEvent, clientRecord()]) {
+      await printer.print([{ stream, event: { timestamp: 0, message } } as PrintedEvent]);
+    }
+    const [, , header = '', event = '', client = ''] = output.split('\n');
+    assert.match(output, /^Time.* Level +Message\n/);
+    assert.equal(event.indexOf('CN_LOGIN'), header.indexOf('Opcode'));
+    assert.equal(client.indexOf('client: '), header.indexOf('Opcode'));
   });
 
   it('are found by text, which a search for failures points out', async () => {
