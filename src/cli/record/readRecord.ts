@@ -11,6 +11,7 @@ import { readingProgress, watched } from '../progress';
 import { connectionOptions } from '../cloudwatch/connectionOptions';
 import { groupLog, isGroup } from '../cloudwatch/groupLog';
 import { sampleOption } from '../inputOptions';
+import { RecordedLog } from './recordedLog';
 
 export const clusterOperands = 'FILE…|GROUP';
 
@@ -27,8 +28,7 @@ export const clusterOptions: Readonly<Record<string, Option>> = {
 };
 
 /**
- * Resolves operands to a cluster's logs. `cluster-…` and `/aws/…` are log groups, read from their
- * first event, unless a file of that name exists.
+ * Resolves operands to a cluster's logs. A log group is read from its first event.
  * @param hasClients whether to read client logs too
  */
 export async function clusterLogs(
@@ -106,7 +106,9 @@ export async function readRecord(
           complaints.raise(exitCodes.failed);
           return undefined;
         }
-        logs.push(recordLog(file.name, batch));
+        const recorded = new RecordedLog(file.name);
+        recorded.add(batch);
+        logs.push(recorded.log);
         onLog?.(file, batch);
       }
     } catch (error) {
@@ -134,14 +136,4 @@ export async function readRecord(
     io.complain(`cloudhsm-logs: ${sentence}\n`);
   }
   return record;
-}
-
-function recordLog(file: string, batch: FileBatch): RecordLog {
-  const { table } = batch.log;
-  const name = batch.stream(0) ?? file;
-  if (!batch.isNamed || table.stream(0) !== undefined) return { table, name };
-  if (batch.isOneStream) return { table, name, streamOf: () => name };
-  // Copy the names, since a reference to the batch would keep its text in memory.
-  const streams = Array.from({ length: batch.length }, (_, row) => batch.stream(row));
-  return { table, name, streamOf: (row) => streams[row] };
 }

@@ -170,6 +170,25 @@ describe('the state of a cluster', () => {
     assert.deepEqual(renamed, await report('state'));
   });
 
+  for (const unnamed of [0, 5]) {
+    it(`keeps the names of the HSMs if record ${unnamed} of a JSON file has none`, async () => {
+      const records = story.hsms
+        .flatMap(({ name, events }) => events.map(({ usecs, text }) => ({ name, usecs, text })))
+        .sort((one, other) => Number(one.usecs - other.usecs))
+        .map(({ name, text }, at) => ({
+          message: text,
+          ...(at !== unnamed && { logStreamName: name }),
+        }));
+      const { output } = await runCommand(['state', '--format', 'json', 'all.json'], {
+        'all.json': JSON.stringify({ events: records }),
+      });
+      assert.deepEqual(
+        new Set((JSON.parse(output) as Report).hsms.map(({ name }) => name)),
+        new Set(['all.json', ...story.hsms.map(({ name }) => name)]),
+      );
+    });
+  }
+
   it('says that it knows nothing of the time before the log', async () => {
     const words = ['state', '--format', 'json', '--at', '2020-01-01', ...Object.keys(files)];
     const { code, output, complaints } = await runCommand(words, files);
