@@ -8,10 +8,8 @@ import {
   readdirSync,
   readFileSync,
   renameSync,
-  rmSync,
   writeFileSync,
 } from 'node:fs';
-import { spawnSync } from 'node:child_process';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -40,17 +38,18 @@ for (const { name, folder, pages } of programs) {
   const stamp = `// ${createHash('sha256').update(inputs.join('\0')).digest('hex')}\n`;
   if (existsSync(target) && readFileSync(target, 'utf8').startsWith(stamp)) continue;
   mkdirSync(path.dirname(target), { recursive: true });
-  const binary = `${target}.${process.pid}.wasm`;
-  const program = [`assembly/${name}.ts`, '-o', path.relative(root, binary), ...options];
-  const { status } = spawnSync(
-    process.execPath,
-    ['node_modules/assemblyscript/bin/asc.js', ...program],
-    { cwd: root, stdio: 'inherit' },
+  // One process for all programs, because the compiler takes seconds to load.
+  const { main: compile } = await import('assemblyscript/asc');
+  let text = '';
+  const { error } = await compile(
+    [`assembly/${name}.ts`, '--baseDir', root, '--outFile', `${name}.wasm`, ...options],
+    {
+      stderr: process.stderr,
+      writeFile: (_, bytes) => void (text = Buffer.from(bytes).toString('base64')),
+    },
   );
-  if (status !== 0) process.exit(status ?? 1);
-  const text = readFileSync(binary).toString('base64');
-  rmSync(binary);
-  // Write atomically: several test parts compile at once.
+  if (error) process.exit(1);
+  // Write atomically: a build and the tests may compile at once.
   const fresh = `${target}.${process.pid}`;
   writeFileSync(fresh, `${stamp}'use strict';\nexports.${name}Module =\n  '${text}';\n`);
   renameSync(fresh, target);
