@@ -140,14 +140,16 @@ export class VSCodeWindow {
   /** Closes everything, discards unsaved changes and shows the file explorer. */
   async closeAll(): Promise<void> {
     await this.closeQuestions();
-    await this.runCommand('View: Close All Editors');
     const tab = this.page.locator('.tabs-container .tab').first();
     const giveUp = this.page
       .locator('.monaco-dialog-box')
       .getByRole('button', { name: "Don't Save" });
-    for (let left = appearMs; left > 0 && (await tab.isVisible()); left -= pollMs) {
+    for (let waited = 0; await tab.isVisible(); waited += pollMs) {
+      if (waited >= appearMs) throw new Error('The editors do not close.');
       if (await giveUp.isVisible()) await giveUp.click();
-      else await this.page.waitForTimeout(pollMs);
+      // On a busy machine the command can get lost.
+      else if (waited % retryMs === 0) await this.runCommand('View: Close All Editors');
+      await this.page.waitForTimeout(pollMs);
     }
     if ((await this.notifications()).length > 0) {
       await this.runCommand('Notifications: Clear All Notifications');

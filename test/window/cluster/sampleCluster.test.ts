@@ -109,8 +109,9 @@ describe('the sample cluster in the window', () => {
     await window().treeRow(hsm); // VS Code uses its own wording until the extension loads
     await window().goToLine(2);
     await window().page.keyboard.type('x');
-    const message = window().page.locator('.monaco-editor-overlaymessage');
-    assert.match(await message.innerText(), /Save As makes a copy\./);
+    await window()
+      .page.locator('.monaco-editor-overlaymessage', { hasText: 'Save As makes a copy.' })
+      .waitFor();
     assert.equal(await page.locator('.tab.dirty').count(), 0);
     await picture(window(), 'reloaded');
     await window()
