@@ -6,7 +6,7 @@ import type { ClientPiece } from '../client/indexing/clientPiece';
 import { ClientReader } from '../client/indexing/clientReader';
 import { textOf } from '../client/indexing/rowTexts';
 import { decodeClientLines } from '../client/lines/decodeClientLine';
-import { describeClientFailure } from '../client/describeClientFailure';
+import { describeClientFailure, type IsoTime } from '../client/describeClientFailure';
 import {
   describeClientLine,
   describeClientCode,
@@ -14,6 +14,7 @@ import {
 } from '../client/lines/describeClientLine';
 import { type Command, exitCodes } from './command';
 import type { Io } from './io';
+import { formatMoment } from './record/moments';
 import { readErrorMessage } from '../sources/files/readErrors';
 import { describeOpcode } from '../audit/describe/describeName';
 import { opcodeByName } from '../audit/reference/opcodes';
@@ -24,7 +25,9 @@ import { opcodeName } from '../audit/cloudwatchSearch/opcodeInput';
 export const explain: Command = {
   name: 'explain',
   operands: 'CODE|TEXT…',
-  options: {},
+  options: {
+    local: { about: () => l10n.t('show times in the local time zone (default: as printed)') },
+  },
   summary: () => l10n.t('explain a code or log line, and what to do about it'),
   about: () =>
     l10n.t(
@@ -39,7 +42,7 @@ export const explain: Command = {
     words.length === 0
       ? l10n.t('specify a code or some text; - reads the text from standard input')
       : undefined,
-  async run({ words }, io) {
+  async run({ words, values }, io) {
     if (words.every(isCode)) return explainCodes(words, io);
     const text = words.join(' ');
     const explained = new ExplainedText();
@@ -49,7 +52,9 @@ export const explain: Command = {
       complain(io, readErrorMessage(error, text));
       return exitCodes.failed;
     }
-    const { descriptions } = explained;
+    const descriptions = explained.descriptions(
+      values.local === true ? (ms) => formatMoment(ms * 1000, true) : undefined,
+    );
     await io.write(descriptions.map(descriptionText).join('\n'));
     if (descriptions.length > 0) return exitCodes.done;
     const { phrase } = explained;
@@ -100,8 +105,8 @@ class ExplainedText {
   /** The beginning of the text, which may be all of it: a code with a few words around it. */
   phrase = '';
 
-  get descriptions(): readonly Description[] {
-    const failed = this.failures.all.map(describeClientFailure);
+  descriptions(iso: IsoTime | undefined): readonly Description[] {
+    const failed = this.failures.all.map((failure) => describeClientFailure(failure, iso));
     return failed.length > 0 ? failed : [...this.others.values()];
   }
 

@@ -11,7 +11,7 @@ import {
 } from './lines/describeClientLine';
 
 /** Formats Unix ms as ISO 8601 in some time zone. */
-type IsoTime = (ms: number) => string;
+export type IsoTime = (ms: number) => string;
 
 /**
  * What failed, in a few words: `10.0.1.10: connecting since 08:35, 412 attempts`.
@@ -39,20 +39,20 @@ export function failureTitle(failure: ClientFailure, iso?: IsoTime): string {
 }
 
 /** `3 times since 08:35`; undefined for a single occurrence or if the title has the count. */
-export function failureCount(failure: ClientFailure): string | undefined {
+export function failureCount(failure: ClientFailure, iso?: IsoTime): string | undefined {
   const { count, first } = failure;
   if (isConnecting(failure.first.line) || count === 1) return undefined;
   return first.line.printedTime === undefined
     ? l10n.t('{0} times', formatInteger(count))
-    : l10n.t('{0} times since {1}', formatInteger(count), clock(first, failure));
+    : l10n.t('{0} times since {1}', formatInteger(count), clock(first, failure, iso));
 }
 
 /** A failure, with what it means, what usually causes it and what to do. */
-export function describeClientFailure(failure: ClientFailure): Description {
+export function describeClientFailure(failure: ClientFailure, iso?: IsoTime): Description {
   const { first, result } = failure;
   const { title, sentences, facts, link } = describeClientLine(first.line) ?? nothing;
-  const count = failureCount(failure);
-  const name = failureTitle(failure);
+  const count = failureCount(failure, iso);
+  const name = failureTitle(failure, iso);
   const isCode = first.line.codes.length > 0 && explanationOf(first.line)?.kind !== 'message';
   return {
     title: count === undefined ? name : l10n.t('{0} ({1})', name, count),

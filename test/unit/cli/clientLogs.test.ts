@@ -74,6 +74,9 @@ describe('logs of the client', () => {
       assert.match((await runCommand(['summary', 'a'], log)).output, /since 06:35,.*\n.*T06:35/);
       const { output } = await runCommand(['summary', '--local', 'a'], log);
       assert.match(output, /since 15:35,.*\n.*T15:35/);
+      const piped = { '-': log.a };
+      assert.match((await runCommand(['explain', '-'], piped)).output, /since 08:35,/);
+      assert.match((await runCommand(['explain', '--local', '-'], piped)).output, /since 15:35,/);
     } finally {
       if (TZ === undefined) delete process.env.TZ;
       else process.env.TZ = TZ;
