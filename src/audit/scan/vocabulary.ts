@@ -121,10 +121,6 @@ export class Vocabulary {
     return this.starts.numbers();
   }
 
-  get shapeNumbers(): Iterable<number> {
-    return this.shapes.numbers();
-  }
-
   name(number: number): string | undefined {
     return this.names.get(number);
   }
