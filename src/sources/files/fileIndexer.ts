@@ -70,7 +70,8 @@ export class FileIndexer<Part, Message> {
     try {
       for (let number = 0; number < this.parts.count; number++) {
         // A consumer that never waits for I/O leaves the workers' messages undelivered.
-        if (threads.length > 0 && this.done[number] === undefined) await nextTurn();
+        const isClaimed = number < Atomics.load(this.counters, Counter.nextPart);
+        if (isClaimed && this.done[number] === undefined) await nextTurn();
         for (let part; ;) {
           signal?.throwIfAborted();
           if (this.failure !== undefined) throw this.failure.error;
