@@ -19,15 +19,15 @@ async function timeShown({ page }: VSCodeWindow, extension: string): Promise<num
   await list.locator('.extension').first().waitFor({ timeout: timeoutMs });
   // Use the keyboard, since the first row may be covered.
   await list.locator('.monaco-list').first().focus();
-  for (let turn = 0; turn * pageMs < timeoutMs && (await rows.count()) === 0; turn++) {
+  for (let turn = 0; turn * pageMs < timeoutMs; turn++) {
+    // One call finds and reads the row, because it can be gone a moment later.
+    const [words = ''] = await rows.locator('.activation-time').allTextContents();
+    const [, ms] = /(\d+)\s*ms/.exec(words) ?? [];
+    if (ms !== undefined) return Number(ms);
     await page.keyboard.press(turn % 16 === 15 ? 'Home' : 'PageDown');
     await page.waitForTimeout(pageMs);
   }
-  await rows.first().waitFor({ timeout: pageMs });
-  const words = (await rows.first().locator('.activation-time').textContent()) ?? '';
-  const [, ms] = /(\d+)\s*ms/.exec(words) ?? [];
-  if (ms === undefined) throw new Error(`VS Code says no time of activation: "${words}".`);
-  return Number(ms);
+  throw new Error(`VS Code shows no time of activation for ${extension}.`);
 }
 
 /**
