@@ -2,8 +2,8 @@ import { terminalCodes } from './printable';
 
 const hidden = '****';
 
-/** A value that is not yet masked: quoted, quoted inside a JSON string, or up to unescaped whitespace. */
-const value = String.raw`(?!\*{4,}(?!\S))(?:\\+"(?:(?!\\").)*(?:\\")?|(?:"(?:[^"\\]|\\.)*"?|'[^']*'?)(?:"(?:[^"\\]|\\.)*"?|'[^']*'?|[^\s,;)}\]])*|(?:\\ |\S)+)`;
+/** A value that is not yet masked: quoted, quoted inside a JSON string, or up to whitespace. */
+const value = String.raw`(?!\*{4,}(?!\S))(?:\\+"(?:(?!\\").)*(?:\\")?|(?:"(?:[^"\\]|\\.)*"?|'[^']*'?)(?:"(?:[^"\\]|\\.)*"?|'[^']*'?|[^\s,;)}\]])*|\S(?:(?!\\ )\S)*)`;
 
 /** Every pattern below needs one of these in any case, or `-p` before other whitespace, `"` or `\`. */
 export const secretClues = ['pass', 'pswd', 'pin', 'loginHSM', 'createUser', '-p ', "-p'"];
@@ -26,8 +26,6 @@ const switches = String.raw`(?:\s+(?:\/[supt]\s+\S+|\/[a-z]|--?[a-z]{1,9})(?=\s)
 const secrets = [
   // set "HSM_PASSWORD=… …": cmd takes everything up to the quote
   new RegExp(String.raw`(\bset\s+\\?"${variable}=)[^"]+`, 'gi'),
-  // set HSM_PASSWORD=… …: or up to the next command
-  new RegExp(String.raw`(\bset\s+${variable}=)(?!\\*["'])[^&"]*[^&"\s]`, 'gi'),
   // HSM_PASSWORD=…, ${env:HSM_PASSWORD} = …, password: …, pin-value=…
   secretAfter(
     String.raw`(?:pass(?:w(?:or)?d|phrase)|_pass|pin(?:-value|\[\d+\])?)\\*["']*(?:[\]}](?=\s*=))?\s*(?:=>|=(?!>\s)|:(?!:))\s*(?!CKR_)`,
@@ -68,6 +66,11 @@ const secrets = [
   secretAfter(String.raw`(?:^|[\s"'])-p(?<!mkdir -p)\s+(?!\d{1,5}(?::\d{1,5})?(?!\S))`, 'g'),
   // ["-p", …], as in a container's command
   secretAfter(String.raw`["']-p\\?["'],\s*(?=\\?["'](?!\d{1,5}(?::\d{1,5})?\\?["']))`, 'g'),
+  // These extend a mask over spaces. They come last, because they can swallow another clue.
+  // HSM_PASSWORD=…\ …
+  /()\*{4}(?:\\ (?:(?!\\ )\S)*)+/g,
+  // set HSM_PASSWORD=… …: cmd takes everything up to the next command
+  new RegExp(String.raw`((?:^|[>&(\]"]|\/c) ?set\s+${variable}=)\*{4}[^&"]*[^&"\s]`, 'gi'),
 ];
 
 const loginOption = secretAfter(String.raw`\s-p\s*`, 'g');

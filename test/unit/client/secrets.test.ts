@@ -51,6 +51,10 @@ const lines = [
   `set "HSM_PASSWORD=a ${secret}"`,
   `set HSM_PASSWORD=a ${secret}`,
   `export HSM_PASSWORD=a\\ ${secret}`,
+  `set HSM_PASSWORD=a; cloudhsm-cli login --password "${secret}"`,
+  `set HSM_PASSWORD=a HSM_PIN="b ${secret}"`,
+  `--password a\\ --new-password ${secret}`,
+  `HSM_PASSWORD=a\\ loginHSM CO admin ${secret}`,
   `set -gx CLOUDHSM_PIN bob:${secret}`,
   `setenv n3fips_password bob:${secret}`,
   `$env:CLOUDHSM_PIN = "bob:${secret}"`,
@@ -84,6 +88,13 @@ describe('a password or PIN in a line', () => {
 
   it('is hidden up to the next command of cmd', () => {
     assert.equal(withoutSecrets('set HSM_PIN=a b && java App'), 'set HSM_PIN=**** && java App');
+  });
+
+  it('leaves the rest of a sentence that has the word set', () => {
+    assert.equal(
+      withoutSecrets('Failed to set user_pin=1234 for slot 1: CKR_PIN_INCORRECT'),
+      'Failed to set user_pin=**** for slot 1: CKR_PIN_INCORRECT',
+    );
   });
 
   it('is looked for where one can be, and nowhere else', () => {
