@@ -12,8 +12,8 @@ export class RecordedLog {
   private readonly table = new EventTable();
   /** Each event's stream, if it comes from the container rather than the table. */
   private streams: (string | undefined)[] | undefined;
-  /** The stream of events that name none. */
-  private named: string | undefined;
+  /** The streams that were named so far. */
+  private readonly names = new Set<string>();
   private cluster: string | undefined;
 
   constructor(private readonly file: string) {}
@@ -27,13 +27,16 @@ export class RecordedLog {
     const { table } = batch.log;
     const hasStreams = (batch.isNamed || !batch.isOneStream) && table.stream(0) === undefined;
     if (this.length === 0) {
-      // Where each record names its own, that of the first says nothing about the others.
-      this.named = hasStreams ? undefined : batch.stream(0);
+      this.noteName(batch.stream(0));
       this.cluster = batch.origin(0).cluster;
     }
     if (hasStreams) this.streams ??= new Array<undefined>(this.length).fill(undefined);
     if (this.streams !== undefined) {
-      for (let row = 0; row < batch.length; row++) this.streams.push(batch.stream(row));
+      for (let row = 0; row < batch.length; row++) {
+        const stream = batch.stream(row);
+        if (stream !== this.streams.at(-1)) this.noteName(stream);
+        this.streams.push(stream);
+      }
     }
     for (const { piece, rows } of table.parts()) this.table.add(piece, rows);
   }
@@ -47,5 +50,15 @@ export class RecordedLog {
   get log(): ClusterLog {
     const { table, streams, cluster, named: name = this.file } = this;
     return { table, name, cluster, ...(streams && { streamOf: (row: number) => streams[row] }) };
+  }
+
+  private noteName(stream: string | undefined): void {
+    if (stream !== undefined) this.names.add(stream);
+  }
+
+  /** The stream of events that name none. Among several, there is no telling which it is. */
+  private get named(): string | undefined {
+    const [only] = this.names.size === 1 ? this.names : [];
+    return only;
   }
 }

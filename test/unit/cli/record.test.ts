@@ -189,6 +189,21 @@ describe('the state of a cluster', () => {
     });
   }
 
+  it('takes a record without a name for one of the only HSM of its file', async () => {
+    const { name, events } = story.hsms[0]!;
+    const stateOf = async (unnamed: number): Promise<string> => {
+      const records = events.map(({ text }, at) => ({
+        message: text,
+        ...(at !== unnamed && { logStreamName: name }),
+      }));
+      return (
+        await runCommand(['state', 'one.json'], { 'one.json': JSON.stringify({ events: records }) })
+      ).output;
+    };
+    assert.match(await stateOf(-1), /^HSMs \(1\)/m);
+    for (const unnamed of [0, 10]) assert.equal(await stateOf(unnamed), await stateOf(-1));
+  });
+
   it('says that it knows nothing of the time before the log', async () => {
     const words = ['state', '--format', 'json', '--at', '2020-01-01', ...Object.keys(files)];
     const { code, output, complaints } = await runCommand(words, files);
