@@ -28,9 +28,9 @@ const recordBelow = /\n.*usecs:\d{16}\\[nr]|\n\{.*"(?:opcode|message|@message)"\
 /** The names that the client SDKs give their logs. */
 const clientLogName = /^cloudhsm[-_](?:pkcs11|jce|cli|ksp|openssl|dyn|client)[\w-]*\.log/;
 
-/** A path without its extensions, which rotated logs share. */
+/** What rotated logs share: a path without dates, numbers, `.log` and `.gz`. */
 function stemOf(file: string): string {
-  return join(dirname(file), basename(file).replace(/\..*/s, ''));
+  return join(dirname(file), basename(file).replace(/(?:\.log|\.gz|[-_.]\d+)(?![a-z\d])/g, ''));
 }
 
 /** A file name for messages. */

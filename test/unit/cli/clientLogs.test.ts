@@ -284,13 +284,14 @@ describe('logs of the client', () => {
   it('may have an empty file beside them, unlike audit logs', async () => {
     const all = {
       'run/app.log': '',
+      'run/app-2026-03-11.log.gz': '',
       'run/app.log.2026-03-12': files['client.log'],
       'run/cloudhsm-jce.log': '',
     };
     const { complaints, code } = await runCommand(['summary', 'run'], all);
     assert.deepEqual([complaints, code], ['', 0]);
-    const withAudit = await runCommand(['summary', 'run'], { ...all, 'run/hsm-a.log': '' });
-    assert.match(withAudit.complaints, /hsm-a\.log: there are no audit events/);
+    const withAudit = await runCommand(['summary', 'run'], { ...all, 'run/app.audit.log': '' });
+    assert.match(withAudit.complaints, /app\.audit\.log: there are no audit events/);
     assert.equal(withAudit.code, 1);
   });
 
