@@ -15,11 +15,11 @@ import { FetchedBatch } from './fetchedBatch';
 import { FetchedClients } from './fetchedClients';
 import { FetchedRange } from './fetchedRange';
 
-const groupName = /^(?:cluster-[\w-]+|\/(?:aws|ecs)\/.+|arn:[\w-]+:logs:.+)$/;
+const groupName = /^(?:cluster-[\w-]+|\/(?:aws|ecs)\/.+)$/;
 
 /**
- * Whether an operand names a log group: a cluster id, `/aws/…`, `/ecs/…` or an ARN, unless a file
- * of that name exists. Any other path is more likely a mistyped file.
+ * Whether an operand names a log group: a cluster id, `/aws/…` or `/ecs/…`, unless a file of that
+ * name exists. Any other path is more likely a mistyped file.
  */
 export function isGroup(word: string, { identify }: Pick<Io, 'identify'>): boolean {
   return groupName.test(word) && identify !== undefined && identify(word) === undefined;

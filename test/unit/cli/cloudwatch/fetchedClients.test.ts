@@ -95,15 +95,6 @@ describe('client logs in CloudWatch', function () {
     assert.match((await run('state', '/ecs/opcodes')).output, /C_OpenSession failed/);
   });
 
-  it('are read by state from a log group of any name, given its ARN', async () => {
-    seed('signer', 'a', [clientRecord()]);
-    const { output } = await run(
-      'state',
-      'arn:aws:logs:eu-central-1:111122223333:log-group:signer',
-    );
-    assert.match(output, /C_OpenSession failed/);
-  });
-
   it('leave an audit event among them an audit event', async () => {
     const { output } = await run('fetch', '/ecs/mixed', '--format=ndjson');
     const kinds = Array.from(output.matchAll(/"kind":"(\w+)"/g), ([, kind]) => kind);
