@@ -6,6 +6,7 @@ import type { TablePiece } from '../scan/tablePiece';
 import type { Vocabulary } from '../scan/vocabulary';
 import type { EventTable } from '../table/eventTable';
 import { exactOf, type ExactNumber } from '../text/exactNumber';
+import { parseDecimal } from '../text/values';
 import { isAbout, isHsm, isOpcode, numberIn, matchesResponse } from './valueMatching';
 import type { Term, TermCondition, Search } from './search';
 import { shapeWords } from './shapeWords';
@@ -139,7 +140,7 @@ function wordTest(word: string, log: SearchedLog, vocabulary: Vocabulary): TermT
   }
   const exact = [exactOf(number)];
   const start = startTest(vocabulary, [number]);
-  const ids = nameTest(vocabulary, (id) => id === typed, ['userId']);
+  const ids = nameTest(vocabulary, (id) => parseDecimal(id) === number, ['userId']);
   return (shape) => {
     const { facts } = shape;
     if (facts.opcodeCode === number || isResponse(facts, [number])) return true;

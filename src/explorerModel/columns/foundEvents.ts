@@ -122,7 +122,7 @@ function* marksOf(
   return {
     kinds: kindMarks([termOf(wanted)], events),
     keys: events.named.marksOf([exactOf(number)]),
-    rows: yield* rowMarks(searches, logs, word),
+    rows: yield* rowMarks(searches, logs, number),
   };
 }
 

@@ -6,6 +6,7 @@ import type { Vocabulary } from '../../audit/scan/vocabulary';
 import { matchingRowsInSteps } from '../../audit/search/matchingRows';
 import type { Search } from '../../audit/search/search';
 import type { EventTable } from '../../audit/table/eventTable';
+import { parseDecimal } from '../../audit/text/values';
 import type { ExploredLog } from '../exploredLog';
 
 /** The matches of a term. An event matches if its kind, its keys or its row is marked. */
@@ -60,7 +61,7 @@ function keepByAll(
 export function* rowMarks(
   searches: readonly Search[],
   logs: readonly ExploredLog[],
-  userId?: string,
+  userId?: bigint,
 ): Generator<undefined, (Uint8Array | undefined)[], undefined> {
   const ofLogs: (Uint8Array | undefined)[] = [];
   for (const { table } of logs) {
@@ -80,7 +81,7 @@ function markAll(marks: Uint8Array, rows: Uint32Array): void {
 
 function* userIdMarks(
   table: EventTable,
-  id: string,
+  id: bigint,
 ): Generator<undefined, Uint8Array | undefined, undefined> {
   const numbersOfId = new Map<Vocabulary, readonly number[]>();
   let marks: Uint8Array | undefined;
@@ -89,7 +90,9 @@ function* userIdMarks(
     const { vocabulary, extras } = piece;
     const numbers =
       numbersOfId.get(vocabulary) ??
-      [...vocabulary.nameNumbers].filter((number) => vocabulary.name(number) === id);
+      [...vocabulary.nameNumbers].filter(
+        (number) => parseDecimal(vocabulary.name(number) ?? '') === id,
+      );
     numbersOfId.set(vocabulary, numbers);
     for (const number of numbers.filter((one) => extras.includes(one))) {
       marks ??= new Uint8Array(table.length);

@@ -67,6 +67,14 @@ describe("a search in the explorer's columns", () => {
     );
   });
 
+  it('finds a user id in hexadecimal too, as the text and the command line do', () => {
+    const log = AuditLog.of(`${story.eventText(0)}\nUser id : 48879`);
+    for (const text of ['48879', '0xbeef']) {
+      assert.deepEqual(explored(log).find(text), [0]);
+      assert.deepEqual([...matchingRows(parseSearch(text, clock), { table: log.table })], [0]);
+    }
+  });
+
   it("finds digits of an HSM's name, as the text and the command line do", () => {
     const name = 'hsm-a765432b';
     const expected = matchingRows(parseSearch('765432', clock), { table: story.table, name });
