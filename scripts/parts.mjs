@@ -17,6 +17,7 @@ const mocha = 'node_modules/mocha/bin/mocha.js';
 /** A larger young generation cuts garbage collection time. */
 const roomy = '--max-semi-space-size=64';
 const reporter = 'out/test/host/countingReporter.js';
+const unitOptions = ['--timeout', '20000', '--require', './out/test/host/propertySeed.js'];
 const oldest = '1.100';
 const newest = '1.139';
 /** Window tests that also run in the oldest VS Code. Running all twice would take too long. */
@@ -97,7 +98,7 @@ export const parts = [
   {
     name: 'unit',
     what: 'unit tests',
-    run: [roomy, mocha, '--timeout', '20000', '--reporter', reporter, 'out/test/unit/**/*.test.js'],
+    run: [roomy, mocha, ...unitOptions, '--reporter', reporter, 'out/test/unit/**/*.test.js'],
     after: ['types'],
     counts: true,
   },
@@ -127,7 +128,7 @@ export const parts = [
   {
     name: 'grammar',
     what: 'grammar tests',
-    run: [mocha, '--timeout', '20000', '--reporter', reporter, 'out/test/grammar/**/*.test.js'],
+    run: [mocha, ...unitOptions, '--reporter', reporter, 'out/test/grammar/**/*.test.js'],
     after: ['types'],
     counts: true,
   },

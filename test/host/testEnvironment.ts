@@ -9,6 +9,8 @@ export const testEnvironment = {
   output: 'CLOUDHSM_TEST_OUTPUT',
   /** Run only tests whose full name contains this text. */
   grep: 'CLOUDHSM_TEST_GREP',
+  /** The seed of the property tests, an integer. */
+  seed: 'CLOUDHSM_TEST_SEED',
   /** Comma-separated path prefixes to skip in test/extension/. */
   without: 'CLOUDHSM_TEST_WITHOUT',
   /** The version under test: `1.100` or `1.139`. */

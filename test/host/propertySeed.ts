@@ -1,0 +1,5 @@
+/** Loaded by mocha before the tests, so that a commit passes or fails the same way in every run. */
+import fc from 'fast-check';
+import { testEnvironment } from './testEnvironment';
+
+fc.configureGlobal({ seed: Number(process.env[testEnvironment.seed] ?? 1) });
