@@ -102,7 +102,7 @@ describe('CloudWatch source at an endpoint', function () {
 
   it('makes many requests at once under one signal without a warning of a leak', async () => {
     const source = await start({ pageLimits: { events: 1 }, latencyMs: 5 });
-    const events = [{ timestamp: 1, message: 'Time' }];
+    const events = Array.from({ length: 5 }, (_, timestamp) => ({ timestamp, message: 'Time' }));
     endpoint.store.seed('/aws/cloudhsm/cluster-a', 'hsm-a', events);
     const { cluster } = await firstStream(source);
     const warnings: Error[] = [];
