@@ -68,7 +68,7 @@ function addCodeCache(cli) {
         maxBuffer: Infinity,
       });
       if (!stdout?.length)
-        throw new Error(`cli.js ${words.join(' ')} printed nothing: ${stderr.toString()}`);
+        throw new Error(`cli.js ${words.join(' ')} printed nothing: ${String(stderr)}`);
       return stdout;
     };
     // V8 compiles a function at its first call, so the cache holds what these commands need.

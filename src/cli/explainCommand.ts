@@ -5,6 +5,7 @@ import { ClientFailures } from '../client/clientFailures';
 import type { ClientPiece } from '../client/indexing/clientPiece';
 import { ClientReader } from '../client/indexing/clientReader';
 import { textOf } from '../client/indexing/rowTexts';
+import type { ClientCode } from '../client/lines/clientLine';
 import { decodeClientLines } from '../client/lines/decodeClientLine';
 import { describeClientFailure, type IsoTime } from '../client/describeClientFailure';
 import {
@@ -74,7 +75,11 @@ export const explain: Command = {
   },
 };
 
-async function explainCodes(words: readonly string[], io: Io, set?: CodeSet): Promise<number> {
+async function explainCodes(
+  words: readonly string[],
+  io: Io,
+  set?: ClientCode['set'],
+): Promise<number> {
   const known = words.map((word) => describeCode(word, set));
   const paragraphs = known.flat().map(descriptionText);
   if (known.some((descriptions) => descriptions.length > 1)) {
@@ -160,10 +165,8 @@ function codeIn(phrase: string): string {
   return phrase.trim().replace(introduction, '').replace(/[.:]$/, '');
 }
 
-type CodeSet = 'pkcs11' | 'hsm';
-
 /** The list that a phrase says its number is from. */
-function setIn(phrase: string): CodeSet | undefined {
+function setIn(phrase: string): ClientCode['set'] | undefined {
   if (/^\s*PKCS/i.test(phrase)) return 'pkcs11';
   return /^\s*(?:HSM|response)/i.test(phrase) ? 'hsm' : undefined;
 }
@@ -177,7 +180,7 @@ function isCode(word: string): boolean {
  * Every meaning of a code: as a PKCS #11 return value, an HSM response, an opcode and a message code.
  * @param set if this list has the code, the other meanings are left out
  */
-function describeCode(word: string, set?: CodeSet): readonly Description[] {
+function describeCode(word: string, set?: ClientCode['set']): readonly Description[] {
   const number = printedNumber.test(word) ? BigInt(word) : undefined;
   const name = word.toUpperCase();
   const returned = number === undefined ? pkcs11ByName(name) : pkcs11ByCode(number);

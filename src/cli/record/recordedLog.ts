@@ -14,6 +14,8 @@ export class RecordedLog {
   private streams: (string | undefined)[] | undefined;
   /** The streams that were named so far. */
   private readonly names = new Set<string>();
+  /** The stream of events that name none. Among several, there is no telling which it is. */
+  private named: string | undefined;
   private cluster: string | undefined;
 
   constructor(private readonly file: string) {}
@@ -53,12 +55,6 @@ export class RecordedLog {
   }
 
   private noteName(stream: string | undefined): void {
-    if (stream !== undefined) this.names.add(stream);
-  }
-
-  /** The stream of events that name none. Among several, there is no telling which it is. */
-  private get named(): string | undefined {
-    const [only] = this.names.size === 1 ? this.names : [];
-    return only;
+    if (stream !== undefined) this.named = this.names.add(stream).size === 1 ? stream : undefined;
   }
 }
