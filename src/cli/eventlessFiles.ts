@@ -2,12 +2,12 @@
 import * as l10n from '@vscode/l10n';
 import { headLength } from '../audit/containers/containers';
 import { looksLikeClientLog } from '../client/lines/looksLikeClientLog';
-import type { FileBatch } from './input/eventBatch';
+import type { EventBatch } from './input/eventBatch';
 
 /** Looks only at the beginning, which is enough for advice. */
-export function hasClientText({ log: { content }, strayTexts }: FileBatch): boolean {
+export function hasClientText({ log: { content }, rest }: EventBatch): boolean {
   return (
-    strayTexts.some(({ text }) => looksLikeClientLog(text)) ||
+    rest.texts.some(({ text }) => looksLikeClientLog(text)) ||
     looksLikeClientLog(content.slice(0, Math.min(content.length, 1 << 20)))
   );
 }

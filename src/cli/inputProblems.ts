@@ -12,12 +12,20 @@ import { printable } from '../audit/text/printable';
 import { withoutSecrets } from '../audit/text/secrets';
 import { exitCodes } from './command';
 import { eventlessFileMessage, eventlessFolderMessage, hasClientText } from './eventlessFiles';
-import type { FileBatch } from './input/eventBatch';
-import { DamagedFile } from './input/openedBatches';
+import type { EventBatch, FileBatch } from './input/eventBatch';
+import type { LogFile } from './input/logFile';
 import type { Io } from './io';
 import { OutOfMemory } from './memory';
 import { ChangedFile } from '../sources/files/fileBytes';
 import { readErrorMessage } from '../sources/files/readErrors';
+
+/** Parts of a file could not be read; the rest was. */
+export class DamagedFile extends Error {
+  /** @param notes one message per kind of damage */
+  constructor(readonly notes: readonly string[]) {
+    super('damaged');
+  }
+}
 
 /** The start of a raw event, or of a JSON record that holds one. */
 const ofOtherForm = /Time\s*:\s*\d\d\/\d\d\/\d\d|^\s*\{.*"(?:opcode|message|@message)"\s*:/;
@@ -40,39 +48,29 @@ export function shownName(file: string): string {
 }
 
 interface FileState {
+  readonly file: string;
   events: number;
   bytes: number;
+  /** Bytes outside events, including whitespace. */
+  bytesBetween: number;
   /** Whether it has client lines that were not read as such. */
   hasClientText: boolean;
   /** The number of places with stray text, and how many of them the batches list. */
   places: number;
   named: number;
-  skipped: number;
+  /** The first stray text: its line, from 1, if known, and its start. Untrusted. */
   firstLine: number | undefined;
   firstText: string;
-  failed: boolean;
+  /** Records that declare that they hold no events. */
+  skipped: number;
   /** Irregular events by kind: their count and the line of the first. */
   readonly doubts: Map<Irregularity, { count: number; readonly line: number | undefined }>;
-  /** Why parts of the file could not be read. */
+  /** Why parts of the file could not be read; empty if all of it was. */
   readonly unread: string[];
 }
 
 /** The result of reading a file, for reports. */
-export interface FileResult {
-  readonly file: string;
-  readonly events: number;
-  /**
-   * The number of places with stray text. `firstLine` is the 1-based line of the first, if known.
-   */
-  readonly places: number;
-  readonly firstLine: number | undefined;
-  /** The start of the first stray text. Untrusted. */
-  readonly firstText: string;
-  /** Records that declare that they hold no events. */
-  readonly skipped: number;
-  /** Why parts of the file could not be read; empty if all of it was. */
-  readonly unread: readonly string[];
-}
+export type FileResult = Readonly<Omit<FileState, 'hasClientText' | 'named' | 'doubts'>>;
 
 /** Collects problems with input files, prints them and derives the exit code. */
 export class InputProblems {
@@ -85,28 +83,47 @@ export class InputProblems {
 
   constructor(private readonly io: Io) {}
 
-  begin(file: string): void {
-    this.state(file);
+  /** @returns the file's result, which grows as it is read */
+  begin(file: string): FileResult {
+    return this.state(file);
   }
 
-  read(file: string, given: FileBatch): void {
-    const { whole: batch = given } = given;
+  /** Passes on a file's batches. An error, in the file or in `onBatch`, ends only this file. */
+  async readAll(file: LogFile, onBatch: (batch: FileBatch) => void): Promise<void> {
+    this.begin(file.name);
+    try {
+      for await (const batch of file.batches()) {
+        this.read(file.name, batch);
+        onBatch(batch);
+      }
+    } catch (error) {
+      this.failed(file.name, error);
+    }
+  }
+
+  read(file: string, { whole: batch }: FileBatch): void {
     const state = this.state(file);
     state.events += batch.length;
-    state.bytes += batch.bytes;
-    if (batch.client !== undefined) this.clientStems.add(stemOf(file));
-    else if (state.events === 0) state.hasClientText ||= hasClientText(batch);
-    const [first] = batch.strayTexts;
+    state.bytes += batch.size;
+    if (batch.client === undefined) this.readEvents(file, state, batch);
+    else this.clientStems.add(stemOf(file));
+  }
+
+  private readEvents(file: string, state: FileState, batch: EventBatch): void {
+    if (state.events === 0) state.hasClientText ||= hasClientText(batch);
+    const { texts, places, bytes, skipped } = batch.rest;
+    const [first] = texts;
     if (first !== undefined && state.named === 0) {
       state.firstLine = first.line;
       state.firstText = first.text;
     }
-    state.places += batch.strayPlaces;
-    state.named += batch.strayTexts.length;
-    state.skipped += batch.skipped;
-    const other = batch.strayTexts.find(({ text }) => isOtherEncoding(text));
+    state.bytesBetween += bytes;
+    state.places += places;
+    state.named += texts.length;
+    state.skipped += skipped;
+    const other = texts.find(({ text }) => isOtherEncoding(text));
     if (other !== undefined) this.otherEncoding(file, other.line);
-    const events = batch.strayTexts.find(({ text }) => ofOtherForm.test(text));
+    const events = texts.find(({ text }) => ofOtherForm.test(text));
     if (events !== undefined) this.otherForm(file, events.line);
     const isBeginning = state.events === batch.length;
     for (const { row, doubt: own } of irregularEvents(batch.log.table)) {
@@ -128,7 +145,7 @@ export class InputProblems {
 
   /** Reports a file that changes format partway through. */
   private otherForm(file: string, line: number | undefined): void {
-    if (this.state(file).failed) return;
+    if (this.state(file).unread.length > 0) return;
     const sentence =
       line === undefined
         ? l10n.t(
@@ -153,7 +170,6 @@ export class InputProblems {
   failed(file: string, error: unknown): void {
     if (error instanceof OutOfMemory) throw error;
     const state = this.state(file);
-    state.failed = true;
     this.raise(exitCodes.failed);
     const reasons = error instanceof DamagedFile ? error.notes : [readUpTo(state, error, file)];
     for (const reason of reasons) {
@@ -168,7 +184,7 @@ export class InputProblems {
    */
   changed(error: unknown): void {
     if (!(error instanceof ChangedFile)) throw error;
-    this.failed(error.path, new DamagedFile([error.message]));
+    this.failed(error.path, error);
   }
 
   /**
@@ -193,7 +209,7 @@ export class InputProblems {
   }
 
   get fileResults(): readonly FileResult[] {
-    return Array.from(this.files, ([file, state]) => ({ file, ...state }));
+    return [...this.files.values()];
   }
 
   foundIn(folder: string, file: string): void {
@@ -244,7 +260,7 @@ export class InputProblems {
       if (state.events > 0) {
         if (!saysBetween && state.places > 0) this.say(file, strayTextMessage(state));
         if (saysBetween && state.places > state.named) this.say(file, unlistedTextMessage(state));
-      } else if (!state.failed && !this.isEmptyClientLog(file, state)) {
+      } else if (state.unread.length === 0 && !this.isEmptyClientLog(file, state)) {
         this.raise(exitCodes.found);
         const name = this.folders.get(file) ?? file;
         const others = eventless.get(name);
@@ -279,15 +295,16 @@ export class InputProblems {
     let state = this.files.get(file);
     if (state === undefined) {
       state = {
+        file,
         events: 0,
         bytes: 0,
+        bytesBetween: 0,
         hasClientText: false,
         places: 0,
         named: 0,
         skipped: 0,
         firstLine: undefined,
         firstText: '',
-        failed: false,
         doubts: new Map(),
         unread: [],
       };
@@ -299,7 +316,8 @@ export class InputProblems {
 
 function readUpTo({ events }: FileState, error: unknown, file: string): string {
   const reason = readErrorMessage(error, file);
-  return events === 0
+  // A file changes after its events were counted.
+  return events === 0 || error instanceof ChangedFile
     ? reason
     : l10n.t('it could be read only up to its event {0}: {1}', events, reason);
 }

@@ -10,6 +10,8 @@ export interface FileIdentity {
   readonly isPipe: boolean;
 }
 
+export type RawInput = Pick<RawFile, 'bytes' | 'parts'>;
+
 /** The commands' interface to the process. Tests supply their own. */
 export interface Io {
   /** Reads a file from its start, or standard input for `-`. */
@@ -30,7 +32,7 @@ export interface Io {
    */
   identify?(file: string): FileIdentity | undefined;
   /** Opens a raw log; undefined for any other format. */
-  openRaw(file: string): Pick<RawFile, 'bytes' | 'parts'> | undefined;
+  openRaw(file: string): RawInput | undefined;
   /** Opens a client log that can be read in place; undefined for any other file. */
   openClient?(
     file: string,

@@ -68,13 +68,13 @@ export class Progress {
 export async function readingProgress(
   io: Pick<Io, 'status' | 'sizeOf'>,
   files: readonly { readonly name: string }[],
-): Promise<(batch: { readonly bytes: number }) => void> {
+): Promise<(batch: { readonly size: number }) => void> {
   const sizes = io.status === undefined ? [] : files.map(async ({ name }) => io.sizeOf?.(name));
   const whole = (await Promise.all(sizes)).reduce<number>((sum, size = NaN) => sum + size, 0);
   const progress = new Progress(io, systemClock, formatBytes);
   let read = 0;
-  return ({ bytes }) => {
-    read += bytes;
+  return ({ size }) => {
+    read += size;
     progress.reached(read, read / whole);
   };
 }

@@ -2,7 +2,6 @@ import * as path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { stat } from 'node:fs/promises';
 import * as l10n from '@vscode/l10n';
-import { containerLog } from '../audit/containers/containerLog';
 import { readingNotes } from '../audit/containers/notes/readingNotes';
 import type { NamedLog } from '../audit/decoded/decodedView';
 import { unclearParts } from '../audit/decoded/unclearParts';
@@ -16,6 +15,7 @@ import { hostSlicing, inSlices } from '../audit/slices';
 import { AuditLog } from '../audit/table/auditLog';
 import { otherTextSteps } from '../audit/table/otherText';
 import { printable } from '../audit/text/printable';
+import { withoutSecrets } from '../audit/text/secrets';
 import { readClientLog } from '../sources/files/clientFile';
 import { openRawFile } from '../sources/files/indexedFile';
 import { logFiles } from '../sources/files/logFiles';
@@ -42,10 +42,10 @@ const maxNotes = 3;
 export type LogInput = string | (() => Promise<ReadLog>);
 
 /** Part of a file, without the names derived from its path. */
-type LogPart = Omit<NamedLog, 'name'>;
+type FileLog = Omit<NamedLog, 'name'>;
 
 /** Receives a log, if there is a new one, and the bytes read from its file so far. */
-type Add = (log: LogPart | undefined, bytes: number) => void;
+type Add = (log: FileLog | undefined, bytes: number) => void;
 
 /** Logs from files of any size and format, folders and editor documents. */
 export class FileLogs implements ReadableLogs {
@@ -188,17 +188,8 @@ async function readFile(
     return [];
   }
   const opened = await openLog(file, { signal });
-  if (opened.parts !== undefined) {
-    let count = 0;
-    for await (const { log } of opened.parts()) {
-      const record = count;
-      count += log.length;
-      add({ log, isOnDisk: true, placeOf: (row) => ({ record: record + row }) }, 0);
-    }
-  } else {
-    for await (const events of opened.batches(eventsPerLog)) {
-      if (events.length > 0) add(containerLog(events), 0);
-    }
+  for await (const { log, placeOf } of opened.parts(eventsPerLog)) {
+    if (log.length > 0 || opened.isRaw) add({ log, placeOf, isOnDisk: opened.isRaw }, 0);
   }
   return readingNotes(opened.reading);
 }
@@ -218,7 +209,7 @@ async function otherText(
     first ??= log.content.slice(offset, offset + length);
   }
   if (first === undefined) return [];
-  const sentence = l10n.t('this is not an audit event: {0}', printable(first, 80));
+  const sentence = l10n.t('this is not an audit event: {0}', printable(withoutSecrets(first), 80));
   return places === 1
     ? [sentence]
     : [sentence, l10n.t('More text is not an audit event, in {0} places.', places - 1)];

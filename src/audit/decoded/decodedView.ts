@@ -1,7 +1,7 @@
-import type { EventPlace } from '../containers/containerLog';
 import { OutcomeCode } from '../event/outcome';
 import type { ClusterRecords } from '../record/clusterRecords';
 import type { AuditLog } from '../table/auditLog';
+import type { EventPlace } from '../table/logPart';
 import type { DecodedColumn } from './decodedColumns';
 import type { EventOrder } from './mergedOrder';
 

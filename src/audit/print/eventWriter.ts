@@ -49,6 +49,10 @@ const reserve = 1 << 17;
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
 
+export function originWithWho(events: WritableEvents, row: number): EventOrigin {
+  return { ...events.origin(row), ...(events.who && { who: events.who(row) }) };
+}
+
 /** Pads and joins the cells of an event. */
 export function printedText(cells: readonly PrintedCell[]): string {
   let text = '';
@@ -269,7 +273,7 @@ export class EventWriter {
       if (its === undefined) return;
       const { events, row } = its;
       const text = events.eventText(row);
-      const origin = { ...events.origin(row), ...(events.who && { who: events.who(row) }) };
+      const origin = originWithWho(events, row);
       const isCertificate = events.table.kind(row) === Kind.certificate;
       const printed = printedText(
         eventCells(text, origin, this.format, isCertificate ? 'certificate' : 'audit'),

@@ -5,7 +5,7 @@ export interface RecordLog {
   readonly table: EventTable;
   /** The default HSM name: the stream that the file is named after, or else the file name. */
   readonly name: string;
-  /** An event's log stream according to its container, if the table lacks it. */
+  /** An event's HSM, if the table lacks it. The replay sets it where it can tell: see `UnnamedHsms`. */
   readonly streamOf?: ((row: number) => string | undefined) | undefined;
 }
 

@@ -3,6 +3,7 @@ import type { Shape } from '../scan/shape';
 import type { TablePiece } from '../scan/tablePiece';
 import { compileWasm, instantiateWasm } from '../wasm';
 import { tallyModule } from './tallyModule';
+import type { EventTable } from './eventTable';
 
 /** The events with one vocabulary number. */
 interface Tally {
@@ -135,4 +136,13 @@ class PieceTally {
 
 export function tallyOf(piece: TablePiece, rows: number): PieceTally {
   return new PieceTally(piece, rows);
+}
+
+/** The streams that a table's events name, and undefined if some name none. */
+export function streamsOf(table: EventTable): ReadonlySet<string | undefined> {
+  const streams = new Set<string | undefined>();
+  for (const { piece, rows } of table.parts()) {
+    for (const stream of tallyOf(piece, rows).streams) streams.add(stream);
+  }
+  return streams;
 }

@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import type { EventOrigin } from '../../audit/export/exportedEvent';
 import { logOf, rowOf, type Place } from '../../audit/record/recordLog';
 import type { EventTable } from '../../audit/table/eventTable';
-import type { FileBatch } from '../input/eventBatch';
+import type { EventBatch } from '../input/eventBatch';
 import type { LogFile } from '../input/logFile';
 import { HumanError } from '../../sources/humanError';
 
@@ -18,7 +18,7 @@ interface ReadFile {
   /** For each batch: its log index in the record, and the number of earlier events in the file. */
   readonly logs: { readonly log: number; readonly before: number; readonly table: EventTable }[];
   /** The batches of a pipe or log group, which cannot be read again. */
-  readonly kept: FileBatch[];
+  readonly kept: EventBatch[];
   events: number;
 }
 
@@ -28,7 +28,7 @@ export class ReadEvents {
   private logs = 0;
 
   /** Registers a batch as the record's next log. */
-  add(file: LogFile, batch: FileBatch): void {
+  add(file: LogFile, batch: EventBatch): void {
     let read = this.files.get(file);
     if (read === undefined) {
       read = { file, logs: [], kept: [], events: 0 };
@@ -52,6 +52,7 @@ export class ReadEvents {
       let before = 0;
       let log = 0;
       for await (const batch of file.isOnce ? kept : file.batches()) {
+        if (batch.client !== undefined) break;
         while (next < places.length) {
           const place = places[next] ?? 0;
           while ((logs[log]?.log ?? Infinity) < logOf(place)) log++;

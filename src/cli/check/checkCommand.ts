@@ -7,7 +7,7 @@ import { TextSpill } from '../../sources/files/textSpill';
 import { stringValue, type Command, type CommandArgs, exitCodes } from '../command';
 import { InputProblems, type FileResult } from '../inputProblems';
 import { fileStreamOption, validateFiles, sampleOption } from '../inputOptions';
-import type { FileBatch } from '../input/eventBatch';
+import type { EventBatch } from '../input/eventBatch';
 import { namedLogs } from '../input/logFile';
 import { writeAll, type Io } from '../io';
 import { formatEventProgress, Progress, readingProgress } from '../progress';
@@ -70,20 +70,14 @@ export const check: Command = {
     const spill = new TextSpill();
     const series = new LogSeries();
     for (const log of logs) {
-      const { name } = log;
-      complaints.begin(name);
-      try {
-        for await (const batch of log.batches()) {
-          complaints.read(name, batch);
-          progress(batch);
-          spill.add(batch.log.content);
-          for (const stream of addToStreams(batch, (stream) => streamOf(stream, name))) {
-            stream.isKnown &&= batch.isNamed || (said !== undefined && stream.name === said);
-          }
+      await complaints.readAll(log, (batch) => {
+        progress(batch);
+        if (batch.client !== undefined) return;
+        spill.add(batch.log.content);
+        for (const stream of addToStreams(batch, (name) => streamOf(name, log.name))) {
+          stream.isKnown &&= batch.isNamed || (said !== undefined && stream.name === said);
         }
-      } catch (error) {
-        complaints.failed(name, error);
-      }
+      });
     }
     const isReported = reportedRows(words, [...streams.values()], io);
     const checking = new Progress(io, systemClock, formatEventProgress);
@@ -142,7 +136,7 @@ function* withProgress(parts: Iterable<string>, findings: number, io: Io): Itera
 
 /** Adds each event of a batch to its stream. */
 function addToStreams(
-  batch: FileBatch,
+  batch: EventBatch,
   streamOf: (name: string | undefined) => CheckedStream,
 ): readonly CheckedStream[] {
   if (batch.length === 0) return [];

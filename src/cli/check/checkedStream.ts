@@ -4,7 +4,7 @@ import type { CheckOptions, Finding } from '../../audit/check/findings';
 import type { AuditLog } from '../../audit/table/auditLog';
 import { checkLog, checkSteps } from '../../audit/check/checkLog';
 import type { EventOrigin } from '../../audit/export/exportedEvent';
-import type { FileBatch } from '../input/eventBatch';
+import type { EventBatch } from '../input/eventBatch';
 import type { Io } from '../io';
 import { assertMemory } from '../memory';
 import { watched } from '../progress';
@@ -26,7 +26,7 @@ type ReportedRows = (log: AuditLog, stream: string | undefined) => ReadonlySet<n
 const fewEvents = 10_000;
 
 interface Piece {
-  readonly batch: FileBatch;
+  readonly batch: EventBatch;
   /** Undefined for the whole batch. */
   readonly rows: number[] | undefined;
 }
@@ -42,12 +42,12 @@ export class CheckedStream {
     private readonly io: Pick<Io, 'status'>,
   ) {}
 
-  add(batch: FileBatch): void {
+  add(batch: EventBatch): void {
     this.pieces.push({ batch, rows: undefined });
   }
 
   /** Adds one event of a batch that holds several streams. */
-  addRow(batch: FileBatch, row: number): void {
+  addRow(batch: EventBatch, row: number): void {
     const last = this.pieces.at(-1);
     if (last?.batch === batch) last.rows?.push(row);
     else this.pieces.push({ batch, rows: [row] });

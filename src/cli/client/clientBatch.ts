@@ -1,13 +1,11 @@
-import type { EventOrigin, EventSource } from '../../audit/export/exportedEvent';
-import { AuditLog } from '../../audit/table/auditLog';
-import { EventTable } from '../../audit/table/eventTable';
+import type { EventSource } from '../../audit/export/exportedEvent';
 import type { Search } from '../../audit/search/search';
 import { atOnce } from '../../audit/slices';
 import type { ClientPiece } from '../../client/indexing/clientPiece';
 import { matchingClientRows } from '../../client/clientSearch';
 import type { ClientSource } from '../../sources/files/clientPieces';
-import type { FileBatch, PlacedClientLine } from '../input/eventBatch';
-import { DamagedFile } from '../input/openedBatches';
+import type { ClientLine } from '../../client/lines/clientLine';
+import { DamagedFile } from '../inputProblems';
 import { assertMemory } from '../memory';
 
 /** Threads and processes write their lines up to this many ms out of order. */
@@ -52,18 +50,16 @@ function timeAfter(times: Float64Array, before: number): number {
   return mergeTimes(times.subarray(from), before);
 }
 
-const noEvents = new AuditLog('', new EventTable());
+/** A client log line and its location. */
+export interface PlacedClientLine {
+  readonly line: ClientLine;
+  readonly source: EventSource;
+}
 
 /** A batch of client log lines, in file order. */
-export class ClientBatch implements FileBatch {
-  readonly log = noEvents;
-  readonly strayTexts = [];
-  readonly isOneStream = true;
-  readonly isNamed = false;
-  readonly bytesBetween = 0;
-  readonly strayPlaces = 0;
-  readonly skipped = 0;
-  readonly whole: FileBatch;
+export class ClientBatch {
+  /** The batch that this one was selected from. */
+  readonly whole: ClientBatch;
   private readonly rows: Uint32Array | undefined;
   private times: Float64Array | undefined;
 
@@ -90,7 +86,7 @@ export class ClientBatch implements FileBatch {
     return timeAfter(this.piece.columns.times, this.before);
   }
 
-  get bytes(): number {
+  get size(): number {
     return this.piece.bytes.length;
   }
 
@@ -141,26 +137,6 @@ export class ClientBatch implements FileBatch {
       );
     }
     return this.times[row] ?? NaN;
-  }
-
-  sequence(): undefined {
-    return undefined;
-  }
-
-  stream(): undefined {
-    return undefined;
-  }
-
-  origin(row: number): EventOrigin {
-    return { cluster: undefined, stream: undefined, source: this.client(row).source };
-  }
-
-  event(): never {
-    throw new TypeError('a client log line is not an event');
-  }
-
-  eventText(): string {
-    return '';
   }
 }
 

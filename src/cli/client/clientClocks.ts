@@ -4,7 +4,6 @@ import { ClientMentions } from '../../client/links/clientMentions';
 import { clockOffset } from '../../client/links/clockOffset';
 import type { InputProblems } from '../inputProblems';
 import type { FileBatch } from '../input/eventBatch';
-import { ClientBatch } from './clientBatch';
 
 /** Warns when a client's clock skew makes a merge by time misleading. */
 export class ClientClocks {
@@ -13,7 +12,7 @@ export class ClientClocks {
   private readonly refused: number[] = [];
 
   add(file: string, batch: FileBatch): void {
-    if (!(batch instanceof ClientBatch)) {
+    if (batch.client === undefined) {
       const { table } = batch.log;
       for (const row of refusedRows(table)) this.refused.push(table.time(row) / 1000);
       return;

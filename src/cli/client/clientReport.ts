@@ -12,11 +12,10 @@ import { failureTitle } from '../../client/describeClientFailure';
 import { HumanError } from '../../sources/humanError';
 import { styled } from '../colours';
 import type { InputProblems } from '../inputProblems';
-import type { FileBatch } from '../input/eventBatch';
 import type { LogFile } from '../input/logFile';
 import type { Io } from '../io';
 import { formatMoment } from '../record/moments';
-import { ClientBatch } from './clientBatch';
+import type { ClientBatch } from './clientBatch';
 
 class ClientLog {
   readonly failures = new ClientFailures();
@@ -39,8 +38,7 @@ export class ClientReport {
     return this.files.size === 0;
   }
 
-  add(file: string, batch: FileBatch): void {
-    if (!(batch instanceof ClientBatch)) return;
+  add(file: string, batch: ClientBatch): void {
     const log = this.files.get(file) ?? new ClientLog();
     this.files.set(file, log);
     const { piece, wanted, length } = batch;

@@ -6,7 +6,6 @@ import { stringValue, type CommandArgs } from '../command';
 import type { InputProblems } from '../inputProblems';
 import type { FileBatch } from '../input/eventBatch';
 import type { LogFile } from '../input/logFile';
-import { ClientBatch } from './clientBatch';
 import { ClientReport } from './clientReport';
 
 type Selection = Pick<Search, 'terms' | 'time'>;
@@ -80,7 +79,7 @@ export class ClientsAt {
   }
 
   private count(batch: FileBatch, selection: Selection): void {
-    if (batch instanceof ClientBatch) this.report.add(batch.file.path, batch.select(selection));
+    if (batch.client !== undefined) this.report.add(batch.file.path, batch.select(selection));
   }
 
   private selection(log: LogTimes | undefined): Selection {

@@ -5,9 +5,10 @@ import { type CommandArgs, type Option, stringValue } from '../command';
 import type { Format } from '../decode/format';
 import { FormattedOutput } from '../decode/formattedOutput';
 import { eventFormat, eventLimit, printOptions } from '../decode/printOptions';
+import type { EventBatch } from '../input/eventBatch';
 import type { Io } from '../io';
 import { WhoLogs } from '../record/whoLogs';
-import { FetchedBatch, type PrintedEvent } from './fetchedBatch';
+import { fetchedBatch, type PrintedEvent } from './fetchedBatch';
 import { FetchedClients } from './fetchedClients';
 
 export const fetchedOptions: Readonly<Record<string, Option>> = {
@@ -69,14 +70,15 @@ export class EventPrinter {
     const batches = this.clients
       .split(come, events.length)
       .map((run) => (run instanceof ClientBatch ? run : this.batch(run, format.needsWho)));
-    const audit = batches.find((batch) => batch instanceof FetchedBatch && batch.length > 0);
+    const audit = batches.find((batch) => batch.client === undefined && batch.length > 0);
     // Audit events do not fit the header of client lines: a new table begins.
     if (audit !== undefined && format.isClientOnly === true) this.output = undefined;
     const output = (this.output ??= new FormattedOutput(format, this.io));
-    if (audit !== undefined) output.begin(audit, 0, audit.length);
+    if (audit !== undefined) output.begin(audit);
     for (const batch of batches) {
-      if (format.between === undefined) this.leftOut += batch.strayTexts.length;
-      output.begin(batch, 0, batch.length);
+      if (format.between === undefined && batch.client === undefined)
+        this.leftOut += batch.rest.places;
+      output.begin(batch);
       await output.write(batch, 0, batch.length, true);
     }
     await output.flush();
@@ -94,14 +96,9 @@ export class EventPrinter {
     this.io.complain(`cloudhsm-logs: ${sentence}\n`);
   }
 
-  private batch(events: readonly PrintedEvent[], needsWho: boolean): FetchedBatch {
-    const batch = new FetchedBatch(events);
-    if (needsWho && batch.length > 0) {
-      const first = this.who.lengthOf(0);
-      this.who.add(0, batch);
-      batch.whoOf = (row) => this.who.of(0, first + row);
-    }
-    return batch;
+  private batch(events: readonly PrintedEvent[], needsWho: boolean): EventBatch {
+    const batch = fetchedBatch(events);
+    return needsWho ? this.who.attribute(0, batch) : batch;
   }
 
   private async printRaw(events: readonly PrintedEvent[]): Promise<void> {

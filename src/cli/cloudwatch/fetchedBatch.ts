@@ -1,64 +1,39 @@
-import type { EventOrigin } from '../../audit/export/exportedEvent';
-import type { Who } from '../../audit/record/who';
+import { unwrappedPart } from '../../audit/containers/unwrappedPart';
+import { strayLength, type StrayText } from '../../audit/table/logPart';
 import type { StreamEvent } from '../../sources/fetch/eventMerge';
-import { type StrayText, LogBatch } from '../input/eventBatch';
-import { JoinedTexts } from '../../audit/table/joinedLog';
+import { EventBatch } from '../input/eventBatch';
 
 export interface PrintedEvent extends StreamEvent {
   /** The event arrived late, so newer ones may have been printed already. */
   readonly isLate?: boolean;
 }
 
-/** Characters of stray text to show. */
-const shownLength = 200;
-
-/** Fetched events as a batch. Entries that are not audit events become stray text. */
-export class FetchedBatch extends LogBatch {
-  /** CloudWatch gives the stream of every event. */
-  readonly isNamed = true;
-  readonly isOneStream: boolean;
-  readonly strayTexts: readonly StrayText[];
-  /** Who sent a row's command. Only set if the format needs it. */
-  whoOf: ((row: number) => Who) | undefined;
-  /** Each row's index in `events`. */
-  private readonly fetched: readonly number[];
-
-  constructor(private readonly events: readonly PrintedEvent[]) {
-    const texts = new JoinedTexts(events.map(({ event }) => event.message));
-    super(texts.log);
-    this.isOneStream = events.every(({ stream }) => stream === events[0]?.stream);
-    this.fetched = Array.from({ length: this.length }, (_, row) => texts.textOf(row));
-    const betweens: StrayText[] = [];
-    let row = 0;
-    for (const [index, { event }] of events.entries()) {
-      const first = row;
-      while (this.fetched[row] === index) row++;
-      if (row > first) continue;
-      const text = event.message.trim().slice(0, shownLength);
-      betweens.push({ before: row, line: undefined, text });
-    }
-    this.strayTexts = betweens;
+/** Fetched entries as a batch. Those that are not audit events become stray text. */
+export function fetchedBatch(entries: readonly PrintedEvent[]): EventBatch {
+  const events = entries.map(({ event: { message }, stream: { name, cluster } }, record) => ({
+    kind: 'audit' as const,
+    message,
+    stream: name,
+    cluster: cluster.name,
+    source: undefined,
+    record,
+  }));
+  const part = unwrappedPart({ events, foreign: [], bytes: 0, places: 0, skipped: 0 });
+  const entryOf = (row: number): number => part.placeOf(row).record ?? 0;
+  const texts: StrayText[] = [];
+  let row = 0;
+  for (const { message, record } of events) {
+    const before = row;
+    while (row < part.log.length && entryOf(row) === record) row++;
+    if (row === before)
+      texts.push({ before, line: undefined, text: message.trim().slice(0, strayLength) });
   }
-
-  stream(row: number): string | undefined {
-    return this.streamOf(row)?.name;
-  }
-
-  origin(row: number): EventOrigin {
-    const stream = this.streamOf(row);
-    const who = this.whoOf?.(row);
-    return { cluster: stream?.cluster.name, stream: stream?.name, ...(who && { who }) };
-  }
-
-  isLate(row: number): boolean {
-    return this.eventOf(row)?.isLate === true;
-  }
-
-  private streamOf(row: number) {
-    return this.eventOf(row)?.stream;
-  }
-
-  private eventOf(row: number) {
-    return this.events[this.fetched[row] ?? -1];
-  }
+  const bytes = texts.reduce((sum, { text }) => sum + Buffer.byteLength(text), 0);
+  const isLate = entries.some((one) => one.isLate === true)
+    ? (at: number) => entries[entryOf(at)]?.isLate === true
+    : undefined;
+  return new EventBatch(
+    { ...part, rest: { bytes, places: texts.length, texts, skipped: 0 } },
+    { isLate },
+  );
 }

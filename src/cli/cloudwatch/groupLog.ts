@@ -1,17 +1,15 @@
 import * as l10n from '@vscode/l10n';
-import type { StreamEvent } from '../../sources/fetch/eventMerge';
 import { unreadMessages } from '../../sources/fetch/fetchMessages';
 import { HumanError } from '../../sources/humanError';
 import type { LogSource } from '../../sources/logSource';
 import { allTime } from '../../sources/timeRange';
 import { ClientBatch } from '../client/clientBatch';
 import type { CommandArgs } from '../command';
-import type { FileBatch } from '../input/eventBatch';
 import type { LogFile } from '../input/logFile';
-import { DamagedFile } from '../input/openedBatches';
+import { DamagedFile } from '../inputProblems';
 import type { Io } from '../io';
 import { clusterOf, sourceOf, requestedStreams } from './connectionOptions';
-import { FetchedBatch } from './fetchedBatch';
+import { fetchedBatch } from './fetchedBatch';
 import { FetchedClients } from './fetchedClients';
 import { FetchedRange } from './fetchedRange';
 
@@ -56,7 +54,7 @@ export function groupLog(name: string, words: CommandArgs, io: Io, hasClients: b
         const clients = hasClients ? new FetchedClients() : undefined;
         for await (const events of fetched.events()) {
           for (const run of clients?.split(events) ?? [events])
-            yield run instanceof ClientBatch ? run : new GroupBatch(run);
+            yield run instanceof ClientBatch ? run : fetchedBatch(run);
         }
         if (fetched.unread.length > 0) throw new DamagedFile(unreadMessages(fetched.unread));
       } catch (error) {
@@ -70,19 +68,4 @@ export function groupLog(name: string, words: CommandArgs, io: Io, hasClients: b
       }
     },
   };
-}
-
-/** Fetched events as a `FileBatch`. They have streams but no file locations. */
-class GroupBatch extends FetchedBatch implements FileBatch {
-  readonly bytes: number;
-  readonly bytesBetween: number;
-  readonly strayPlaces: number;
-  readonly skipped = 0;
-
-  constructor(events: readonly StreamEvent[]) {
-    super(events);
-    this.bytes = events.reduce((sum, { event }) => sum + Buffer.byteLength(event.message), 0);
-    this.strayPlaces = this.strayTexts.length;
-    this.bytesBetween = this.strayTexts.reduce((sum, { text }) => sum + Buffer.byteLength(text), 0);
-  }
 }

@@ -10,12 +10,12 @@ import {
   exitCodeOption,
   matchExitCode,
 } from '../inputOptions';
-import type { EventRun } from '../input/cursor';
+import type { EventRun } from '../input/timeOrder';
 import type { EventBatch } from '../input/eventBatch';
 import { namedLogs, type LogFile } from '../input/logFile';
 import { mergedEvents } from '../input/mergedEvents';
 import type { Io } from '../io';
-import { whoFiles } from '../record/whoBatch';
+import { whoFiles } from '../record/whoLogs';
 import { SearchedFiles } from '../where/searchedFiles';
 import { whereOption } from '../where/whereOption';
 import { formatEventProgress, Progress, readingProgress } from '../progress';
@@ -114,8 +114,7 @@ async function print(
     for (const { batch, from, to } of some) {
       // A merge has read all files before it yields, so the total is known.
       if (isMerged) all ??= complaints.events;
-      if (batch.client === undefined || firstEvents === undefined) output.begin(batch, from, to);
-      else output.begin(firstEvents, 0, firstEvents.length);
+      output.begin(batch.client === undefined ? batch : (firstEvents ?? batch));
       const last = Math.min(to, from + limit - printed);
       if (!isMerged || !output.tryWrite(batch, from, last)) {
         await output.write(batch, from, last, output.hasBegun && !isMerged, (row) => {
@@ -137,7 +136,7 @@ async function print(
 /** A first pass over the file, because later events can reveal who sent earlier ones. */
 async function readBefore(
   file: LogFile,
-  reading: (batch: { readonly bytes: number }) => void,
+  reading: (batch: { readonly size: number }) => void,
 ): Promise<void> {
   try {
     for await (const batch of file.batches()) {
@@ -153,7 +152,7 @@ async function readBefore(
 async function* fileRuns(
   file: LogFile,
   complaints: InputProblems,
-  reading: (batch: { readonly bytes: number }) => void,
+  reading: (batch: { readonly size: number }) => void,
 ): AsyncGenerator<readonly EventRun[], void, undefined> {
   try {
     for await (const batch of file.batches()) {

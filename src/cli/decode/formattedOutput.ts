@@ -1,8 +1,6 @@
-import { EventWriter, printedText, fewRows } from '../../audit/print/eventWriter';
-import { ClientBatch } from '../client/clientBatch';
+import { EventWriter, originWithWho, printedText, fewRows } from '../../audit/print/eventWriter';
 import { ClientWriter } from '../client/clientWriter';
-import type { EventBatch } from '../input/eventBatch';
-import { JoinedBatch } from '../input/joinedBatch';
+import type { EventBatch, FileBatch } from '../input/eventBatch';
 import type { Io } from '../io';
 import type { Format } from './format';
 
@@ -25,9 +23,9 @@ export class FormattedOutput {
   }
 
   /** Writes the header once there are events. */
-  begin(batch: EventBatch, from: number, to: number): void {
-    if (this.hasHead || to === from) return;
-    this.writer.add(this.format.head(batch, from, to));
+  begin(batch: FileBatch): void {
+    if (this.hasHead || batch.length === 0) return;
+    this.writer.add(this.format.head(batch));
     this.hasHead = true;
   }
 
@@ -37,16 +35,16 @@ export class FormattedOutput {
    * @param reached called with the next row after each flush
    */
   async write(
-    batch: EventBatch,
+    batch: FileBatch,
     from: number,
     to: number,
     hasBetween: boolean,
     reached?: (row: number) => void,
   ): Promise<void> {
-    if (!(batch instanceof ClientBatch)) this.clientWriter?.flush();
+    if (batch.client === undefined) this.clientWriter?.flush();
     const between = hasBetween ? this.format.between : undefined;
     const steps =
-      batch instanceof ClientBatch
+      batch.client !== undefined
         ? (this.clientWriter ??= new ClientWriter(this.format, this.writer)).write(batch, from, to)
         : written(this.writer, this.format, batch, between, from, to);
     for (const row of steps) {
@@ -59,16 +57,14 @@ export class FormattedOutput {
    * Writes a short run synchronously, since a merge has millions of them.
    * @returns false if the caller must use `write`
    */
-  tryWrite(batch: EventBatch, from: number, to: number): boolean {
+  tryWrite(batch: FileBatch, from: number, to: number): boolean {
     if (to - from >= fewRows || this.writer.isFull) return false;
-    if (this.clientWriter !== undefined && batch instanceof ClientBatch) {
-      this.clientWriter.gather(batch, from, to);
-      return true;
+    if (batch.client !== undefined) {
+      this.clientWriter?.gather(batch, from, to);
+      return this.clientWriter !== undefined;
     }
-    const { own } = batch;
-    if (own === undefined) return false;
     this.clientWriter?.flush();
-    for (let row = from; row < to; row++) this.writer.gather(own, row);
+    for (let row = from; row < to; row++) this.writer.gather(batch, row);
     return true;
   }
 
@@ -92,7 +88,7 @@ function* written(
   to: number,
 ): Generator<number, void, undefined> {
   let row = from;
-  for (const { before, text, line } of between === undefined ? [] : batch.strayTexts) {
+  for (const { before, text, line } of between === undefined ? [] : batch.rest.texts) {
     // Nothing is printed after the event that reaches `--limit`.
     if (before > to || (before === to && to < batch.length)) break;
     yield* writtenRows(writer, format, batch, row, before);
@@ -109,21 +105,14 @@ function* writtenRows(
   from: number,
   to: number,
 ): Generator<number, void, undefined> {
-  if (batch.own !== undefined) {
-    yield* writer.write(batch.own, from, to);
+  const { isLate } = batch.context;
+  if (isLate === undefined || format.late === undefined) {
+    yield* writer.write(batch, from, to);
     return;
   }
-  const writeOne = (one: EventBatch, row: number): void => {
-    if (one.own !== undefined) writer.gather(one.own, row);
-    else if (one.client !== undefined) writer.add(format.client(one.client(row)));
-    else {
-      const line = printedText(format.cells(one.event(row), one.eventText(row), one.origin(row)));
-      writer.add(one.isLate?.(row) === true ? (format.late?.(line) ?? line) : line);
-    }
-  };
   for (let row = from; row < to; row++) {
-    if (batch instanceof JoinedBatch) batch.at(row, writeOne);
-    else writeOne(batch, row);
+    const cells = format.cells(batch.event(row), batch.eventText(row), originWithWho(batch, row));
+    writer.add(isLate(row) ? format.late(printedText(cells)) : printedText(cells));
     if (writer.isFull) yield row + 1;
   }
 }

@@ -10,6 +10,7 @@ import { eventTime, type LogEvent } from '../../audit/event/auditEvent';
 import type { Irregularity } from '../../audit/event/irregularity';
 import { outcomeOf } from '../../audit/event/outcome';
 import type { EventOrigin } from '../../audit/export/exportedEvent';
+import { originWithWho } from '../../audit/print/eventWriter';
 import type { PrintedCell } from '../../audit/print/textTemplate';
 import { printable } from '../../audit/text/printable';
 import { withoutSecrets } from '../../audit/text/secrets';
@@ -17,7 +18,8 @@ import { cutToWidth, padToWidth, textWidth } from '../../audit/text/textWidth';
 import type { ClientLine } from '../../client/lines/clientLine';
 import { styled } from '../colours';
 import { clientCell, clientMessage, isClientError } from '../client/clientRow';
-import type { EventBatch, PlacedClientLine } from '../input/eventBatch';
+import type { PlacedClientLine } from '../client/clientBatch';
+import type { FileBatch } from '../input/eventBatch';
 import type { Io } from '../io';
 import { localClock } from '../localClock';
 import type { Format } from './format';
@@ -84,9 +86,9 @@ export class TableFormat implements Format {
     return this.columns.includes('meaning') && this.room === Infinity ? ['other-text'] : [];
   }
 
-  head(batch: EventBatch, from: number, to: number): string {
+  head(batch: FileBatch): string {
     this.isClientOnly = batch.client !== undefined && this.choice.columns === undefined;
-    const titles = this.isClientOnly ? this.clientLayout() : this.layout(batch, from, to);
+    const titles = this.isClientOnly ? this.clientLayout() : this.layout(batch);
     return `${styled(this.io, 'bold', this.line(titles))}\n`;
   }
 
@@ -98,12 +100,11 @@ export class TableFormat implements Format {
   }
 
   /** Sets the columns and their widths, and returns the titles. */
-  private layout(batch: EventBatch, from: number, to: number): readonly string[] {
-    const end = Math.min(to, from + measuredEvents);
-    this.widths = this.measured(batch, from, end);
+  private layout(batch: FileBatch): readonly string[] {
+    this.widths = this.measured(batch);
     if (this.widths.reduce((sum, width) => sum + width + gap.length, -gap.length) > this.room) {
       this.isNarrow = true;
-      this.widths = this.measured(batch, from, end);
+      this.widths = this.measured(batch);
       let left = this.room;
       const count = this.widths.findIndex((width) => {
         const fits = left >= Math.min(width, minColumnWidth);
@@ -201,11 +202,14 @@ export class TableFormat implements Format {
   };
 
   /** Estimates column widths from a sample of rows. */
-  private measured(batch: EventBatch, from: number, to: number): readonly number[] {
+  private measured(batch: FileBatch): readonly number[] {
     const lines = [this.titles()];
-    for (let row = from; row < to; row++) {
-      const line = batch.client?.(row).line;
-      lines.push(line ? this.clientTexts(line) : this.texts(batch.event(row), batch.origin(row)));
+    for (let row = 0; row < Math.min(batch.length, measuredEvents); row++) {
+      lines.push(
+        batch.client === undefined
+          ? this.texts(batch.event(row), originWithWho(batch, row))
+          : this.clientTexts(batch.client(row).line),
+      );
     }
     return this.columns.map((column, index) => {
       const most = column === 'time' ? localTimeWidth : maxColumnWidths[column];

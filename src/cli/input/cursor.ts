@@ -1,28 +1,21 @@
-import type { EventBatch } from './eventBatch';
-import { compareKeys, orderKey, type OrderKey } from './timeOrder';
-
-/** Rows [from, to) of a batch that are adjacent in the merged order. */
-export interface EventRun {
-  readonly batch: EventBatch;
-  readonly from: number;
-  readonly to: number;
-}
+import { compareKeys, orderKey, type EventRun, type OrderKey } from './timeOrder';
 
 /** The merge's position in one file. */
 export class Cursor {
-  private batch: EventBatch | undefined;
+  private runs: readonly EventRun[] = [];
+  private at = 0;
   private row = 0;
   isDone = false;
 
   /**
    * @param key the key of the next event
    * @param index the file's position, which breaks ties
-   * @param batches the file's events in order, read lazily
+   * @param source the file's events in order, read lazily. No run is empty, nor any list of them.
    */
   constructor(
     private key: OrderKey,
     private readonly index: number,
-    private readonly batches: AsyncIterator<EventBatch>,
+    private readonly source: AsyncIterator<readonly EventRun[], void>,
   ) {}
 
   isBefore(other: Cursor): boolean {
@@ -31,41 +24,37 @@ export class Cursor {
 
   /** Whether `fill` must be awaited before the next run. */
   get isEmpty(): boolean {
-    return this.batch === undefined;
+    return this.at === this.runs.length;
   }
 
   /**
-   * Takes the buffered events that precede the other cursor's next one. Undefined if none are
-   * buffered.
+   * Takes buffered events that precede the other cursor's next one. Undefined if none are buffered.
    */
   nextRun(other: Cursor | undefined): EventRun | undefined {
-    const { batch } = this;
-    if (batch === undefined) return undefined;
+    const run = this.runs[this.at];
+    if (run === undefined) return undefined;
+    const { batch, to } = run;
     const from = this.row;
     do {
-      this.row++;
-      if (this.row === batch.length) break;
+      if (++this.row === to) {
+        this.moveTo(this.at + 1);
+        return { batch, from, to };
+      }
       this.key = orderKey(batch, this.row, this.key);
     } while (other === undefined || this.isBefore(other) || Number.isNaN(batch.time(this.row)));
-    const to = this.row;
-    if (to === batch.length) this.batch = undefined;
-    return { batch, from, to };
+    return { batch, from, to: this.row };
   }
 
-  /** Reads the next non-empty batch, or reaches the end of the file. */
+  /** Reads the next events, or reaches the end of the file. */
   async fill(): Promise<void> {
-    this.row = 0;
-    for (;;) {
-      const { done, value } = (await this.batches.next()) as IteratorResult<EventBatch, undefined>;
-      if (done === true) {
-        this.batch = undefined;
-        this.isDone = true;
-        return;
-      }
-      if (value.length === 0) continue;
-      this.batch = value;
-      this.key = orderKey(value, 0, this.key);
-      return;
-    }
+    const { done, value } = await this.source.next();
+    this.isDone = done === true;
+    this.runs = value ?? [];
+    this.moveTo(0);
+  }
+
+  private moveTo(at: number): void {
+    const run = this.runs[(this.at = at)];
+    if (run !== undefined) this.key = orderKey(run.batch, (this.row = run.from), this.key);
   }
 }

@@ -1,86 +1,75 @@
 import type { LogEvent } from '../../audit/event/auditEvent';
-import type { WritableEvents } from '../../audit/print/eventWriter';
-import type { AuditLog } from '../../audit/table/auditLog';
 import type { EventOrigin, EventSource } from '../../audit/export/exportedEvent';
-import type { ClientLine } from '../../client/lines/clientLine';
+import type { WritableEvents } from '../../audit/print/eventWriter';
+import type { Who } from '../../audit/record/who';
+import { AuditLog } from '../../audit/table/auditLog';
+import type { EventTable } from '../../audit/table/eventTable';
+import type { EventPlace, LogPart, NonEvents } from '../../audit/table/logPart';
+import { streamsOf } from '../../audit/table/pieceTally';
+import { selectedTable } from '../../audit/table/selectedTable';
+import type { ClientBatch } from '../client/clientBatch';
 
-/** A client log line and its location. */
-export interface PlacedClientLine {
-  readonly line: ClientLine;
-  readonly source: EventSource;
+/** What a command reads at a time: audit events, or the lines of a client log. */
+export type FileBatch = EventBatch | ClientBatch;
+
+/** What is known of a part beyond its content. */
+export interface BatchContext {
+  /** The path as given; undefined for fetched events. */
+  readonly file?: string;
+  /** From the file name or `--stream`, for events that name none. */
+  readonly stream?: string | undefined;
+  readonly cluster?: string | undefined;
+  /** Who sent a row's command, if the output needs it. */
+  readonly who?: ((row: number) => Who) | undefined;
+  /** Whether a row arrived late, so that newer events may precede it. */
+  readonly isLate?: ((row: number) => boolean) | undefined;
+  /** The batch that this one was selected from. */
+  readonly whole?: EventBatch;
 }
 
-/** Stray text: text in a file that belongs to no event. */
-export interface StrayText {
-  /** The row that it precedes; the batch's length if it follows the last row. */
-  readonly before: number;
-  /** 1-based; undefined if the container has no line numbers. */
-  readonly line: number | undefined;
-  /** The start of the text, trimmed. Untrusted. */
-  readonly text: string;
-}
-
-/** Events that were read together, in file order. */
-export interface EventBatch {
-  readonly length: number;
-  /** Unix µs; NaN if the event has no time. */
-  time(row: number): number;
-  sequence(row: number): bigint | undefined;
-  /** Spans are relative to `eventText`. */
-  event(row: number): LogEvent;
-  eventText(row: number): string;
-  stream(row: number): string | undefined;
-  origin(row: number): EventOrigin;
-  /** The fast path for printing. Set if the table's offsets address its bytes. */
-  readonly own?: WritableEvents | undefined;
-  /** Whether the row arrived late, so that newer events may precede it. */
-  isLate?(row: number): boolean;
-  /** Stray text other than whitespace. */
-  readonly strayTexts: readonly StrayText[];
-  /** Set for a client log, whose rows are lines rather than events. */
-  readonly client?: ((row: number) => PlacedClientLine) | undefined;
-}
-
-/** A batch with its columns and statistics about the part of the file that it covers. */
-export interface FileBatch extends EventBatch {
-  /** Uses the same row numbers as the batch. */
+/** A part of an audit log, with the file that it belongs to. */
+export class EventBatch implements WritableEvents {
+  /** Tells it from a `ClientBatch`. */
+  readonly client = undefined;
   readonly log: AuditLog;
+  readonly table: EventTable;
+  readonly length: number;
+  readonly bytes: LogPart['bytes'];
+  readonly size: number;
+  readonly rest: NonEvents;
+  readonly who: BatchContext['who'];
   readonly isOneStream: boolean;
   /** Whether the input names each event's stream. Otherwise it is guessed from the file name. */
   readonly isNamed: boolean;
-  /** The number of input bytes covered. */
-  readonly bytes: number;
-  /** Bytes outside events, including whitespace. */
-  readonly bytesBetween: number;
-  /** The number of places with stray text. The list may hold only the first ones. */
-  readonly strayPlaces: number;
-  /** Records that declare that they hold no events. */
-  readonly skipped: number;
-  /** The unfiltered batch, if this is a selection. */
-  readonly whole?: FileBatch;
-}
+  readonly isInPlace: boolean;
 
-/** A batch backed by an `AuditLog`. Subclasses supply the origins. */
-export abstract class LogBatch implements EventBatch {
-  abstract readonly strayTexts: readonly StrayText[];
-
-  constructor(readonly log: AuditLog) {}
-
-  get length(): number {
-    return this.log.length;
+  constructor(
+    private readonly part: LogPart,
+    readonly context: BatchContext,
+  ) {
+    ({ log: this.log, bytes: this.bytes, size: this.size, rest: this.rest } = part);
+    ({ table: this.table, length: this.length } = part.log);
+    this.who = context.who;
+    const streams = streamsOf(this.table);
+    this.isOneStream = streams.size < 2;
+    this.isNamed = !streams.has(undefined);
+    this.isInPlace = part.isInPlace && this.isOneStream;
   }
 
-  abstract stream(row: number): string | undefined;
-  abstract origin(row: number): EventOrigin;
+  get whole(): EventBatch {
+    return this.context.whole ?? this;
+  }
 
+  /** Unix µs; NaN if the event has no time. */
   time(row: number): number {
-    return this.log.table.time(row);
+    return this.table.time(row);
   }
 
   sequence(row: number): bigint | undefined {
-    return this.log.table.sequence(row);
+    return this.table.sequence(row);
   }
 
+  /** Spans are relative to `eventText`. */
   event(row: number): LogEvent {
     return this.log.eventAlone(row);
   }
@@ -88,4 +77,41 @@ export abstract class LogBatch implements EventBatch {
   eventText(row: number): string {
     return this.log.eventText(row);
   }
+
+  stream(row: number): string | undefined {
+    return this.table.stream(row) ?? this.context.stream;
+  }
+
+  origin(row: number): EventOrigin {
+    const { file, cluster } = this.context;
+    const place = this.part.placeOf(row);
+    const source = file === undefined ? undefined : sourceOf(file, place);
+    return { cluster: place.cluster ?? cluster, stream: this.stream(row), source };
+  }
+
+  withWho(who: BatchContext['who']): EventBatch {
+    return new EventBatch(this.part, { ...this.context, who });
+  }
+
+  /**
+   * Some of the events, without the stray text between them.
+   * @param rows in ascending order
+   */
+  select(rows: Uint32Array): EventBatch {
+    const { part, context, who } = this;
+    return new EventBatch(
+      {
+        ...part,
+        log: new AuditLog(part.log.content, selectedTable(this.table, rows)),
+        placeOf: (row) => part.placeOf(rows[row] ?? 0),
+        rest: { ...part.rest, texts: [] },
+      },
+      { ...context, who: who && ((row) => who(rows[row] ?? 0)), whole: this },
+    );
+  }
+}
+
+function sourceOf(file: string, place: EventPlace): EventSource {
+  const { offset, length = 0, line = 0, record = 0 } = place;
+  return offset === undefined ? { file, record } : { file, line, offset, length };
 }

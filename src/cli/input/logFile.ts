@@ -1,15 +1,20 @@
-import { ChangedFile, type ReopenedBytes } from '../../sources/files/fileBytes';
+import { damageNotes } from '../../audit/containers/notes/readingNotes';
+import type { ReopenedBytes } from '../../sources/files/fileBytes';
 import { namesInPath } from '../../sources/files/pathNames';
 import type { ListedHsm } from '../../client/links/hsmAddress';
 import { ClientFiles } from '../client/clientFiles';
-import type { InputProblems } from '../inputProblems';
-import type { Io } from '../io';
+import { DamagedFile, type InputProblems } from '../inputProblems';
+import type { Io, RawInput } from '../io';
 import { assertMemory } from '../memory';
 import { changedEncoding, utf16Start } from '../../sources/files/textEncoding';
 import { irregularEvents } from '../../audit/event/irregularity';
-import type { FileBatch } from './eventBatch';
-import { IndexedBatch } from './indexedBatch';
-import { DamagedFile, openedBatches } from './openedBatches';
+import { EventBatch, type FileBatch } from './eventBatch';
+import type { LogPart } from '../../audit/table/logPart';
+
+/** Records of a container are indexed this many at a time, unless they arrive through a pipe. */
+const minBatchEvents = 256;
+
+type Batches = AsyncIterable<FileBatch> | Iterable<FileBatch>;
 
 /** A log that a command reads. */
 export interface LogFile {
@@ -18,7 +23,7 @@ export interface LogFile {
    * The events in file order. Each call starts from the beginning, unless `isOnce` is set.
    * @param maxKept the index of a raw file with at most this many events is kept for the next call
    */
-  batches(maxKept?: number): AsyncIterable<FileBatch>;
+  batches(maxKept?: number): Batches;
   /** Whether it can be read only once, like standard input or a pipe. */
   readonly isOnce: boolean;
   /** For a log group that was read: asks AWS for the HSMs of its cluster; undefined if there is no such cluster. */
@@ -71,71 +76,71 @@ function logFile(
   clients: ClientFiles | undefined,
 ): LogFile {
   const { stream = otherwise, cluster } = namesInPath(file);
-  let kept: { readonly bytes: ReopenedBytes; readonly parts: readonly FileBatch[] } | undefined;
-  return {
-    name: file,
-    isOnce,
-    async *batches(maxKept = 0) {
-      if (kept !== undefined) {
-        yield* reopened(kept.bytes, kept.parts);
+  const context = { file, stream, cluster };
+  let kept: { readonly bytes: ReopenedBytes; readonly batches: readonly EventBatch[] } | undefined;
+
+  async function* inPlace(raw: RawInput, maxKept: number): AsyncIterable<EventBatch> {
+    const batches: EventBatch[] = [];
+    let events = 0;
+    let other: number | undefined;
+    for await (const part of raw.parts()) {
+      const batch = new EventBatch(part, context);
+      assertMemory();
+      events += batch.length;
+      if (events <= maxKept) batches.push(batch);
+      yield batch;
+      other ??= otherEncodingIn(part);
+    }
+    if (other !== undefined) throw changedEncoding(other);
+    // A small file is one part, which would keep its text in memory too.
+    if (batches.length > 1 && events <= maxKept) kept = { bytes: raw.bytes, batches };
+  }
+
+  async function* streamed(): AsyncIterable<FileBatch> {
+    const opened = await io.open(file);
+    try {
+      const lines = await clients?.batches(opened, isOnce);
+      if (lines !== undefined) {
+        yield* lines;
         return;
       }
-      const client = isOnce ? undefined : clients?.ifLikely(file);
-      if (client !== undefined) {
-        yield* client;
-        return;
-      }
-      const raw = isOnce ? undefined : io.openRaw(file);
-      if (raw === undefined) {
-        const opened = await io.open(file);
-        const batches =
-          (await clients?.batches(opened, isOnce)) ??
-          openedBatches(opened, { stream, cluster }, isOnce);
-        try {
-          for await (const batch of batches) {
-            assertMemory();
-            yield batch;
-          }
-        } finally {
-          if (!isOnce) await opened.close();
-        }
-        return;
-      }
-      const parts: FileBatch[] = [];
-      let events = 0;
-      let other: number | undefined;
-      for await (const part of raw.parts()) {
-        const batch = new IndexedBatch(part, { stream, cluster });
+      for await (const part of opened.parts(isOnce ? 1 : minBatchEvents)) {
         assertMemory();
-        events += batch.length;
-        if (events <= maxKept) parts.push(batch);
-        yield batch;
-        other ??= otherEncodingIn(batch);
+        yield new EventBatch(part, context);
       }
-      if (other !== undefined) throw changedEncoding(other);
-      // A small file is one part, which would keep its text in memory too.
-      if (parts.length > 1 && events <= maxKept) kept = { bytes: raw.bytes, parts };
-    },
-  };
+      const notes = damageNotes(opened.reading);
+      if (notes.length > 0) throw new DamagedFile(notes);
+    } finally {
+      if (!isOnce) await opened.close();
+    }
+  }
+
+  function batches(maxKept = 0): Batches {
+    if (isOnce) return streamed();
+    if (kept !== undefined) return reopened(kept.bytes, kept.batches);
+    const lines = clients?.ifLikely(file);
+    if (lines !== undefined) return lines;
+    const raw = io.openRaw(file);
+    return raw === undefined ? streamed() : inPlace(raw, maxKept);
+  }
+  return { name: file, isOnce, batches };
 }
 
-/** Yields parts that are already indexed. The file is open meanwhile, so that it survives rotation. */
-function* reopened(bytes: ReopenedBytes, parts: readonly FileBatch[]): Iterable<FileBatch> {
+/** Yields batches that are already indexed. The file is open meanwhile, so that it survives rotation. */
+function* reopened(bytes: ReopenedBytes, batches: readonly EventBatch[]): Iterable<EventBatch> {
   try {
     bytes.reopen();
-    yield* parts;
-  } catch (error) {
-    throw error instanceof ChangedFile ? new DamagedFile([error.message]) : error;
+    yield* batches;
   } finally {
     bytes.close();
   }
 }
 
 /** The offset at which a file switches to UTF-16, as happens when PowerShell appends to it. */
-function otherEncodingIn({ log, from }: IndexedBatch): number | undefined {
+function otherEncodingIn({ log, placeOf }: LogPart): number | undefined {
   for (const { row } of irregularEvents(log.table)) {
     const at = utf16Start(log.eventText(row));
-    if (at !== undefined) return from + log.table.start(row) + at;
+    if (at !== undefined) return (placeOf(row).offset ?? 0) + at;
   }
   return undefined;
 }

@@ -1,13 +1,19 @@
 import { MergeHeap } from '../../audit/ordering/mergeHeap';
-import { ChangedFile, replacedFileError } from '../../sources/files/fileBytes';
+import { replacedFileError } from '../../sources/files/fileBytes';
 import { TextSpill } from '../../sources/files/textSpill';
 import { OutOfMemory } from '../memory';
-import { Cursor, type EventRun } from './cursor';
-import type { EventBatch, FileBatch } from './eventBatch';
-import { JoinedBatch } from './joinedBatch';
+import { Cursor } from './cursor';
+import type { FileBatch } from './eventBatch';
 import type { LogFile } from './logFile';
-import { DamagedFile } from './openedBatches';
-import { beforeAll, compareKeys, orderKey, rowsByTime, type OrderKey } from './timeOrder';
+import {
+  beforeAll,
+  compareKeys,
+  maxRuns,
+  orderKey,
+  sortedRuns,
+  type EventRun,
+  type OrderKey,
+} from './timeOrder';
 
 export interface MergeWatcher {
   /** Called for each batch of the first pass, in file order. */
@@ -18,8 +24,6 @@ export interface MergeWatcher {
   flush(): Promise<void>;
 }
 
-/** Runs per yield. */
-const maxRuns = 1000;
 /** Up to this many events, 40 MB of columns, the second pass reuses the index of the first. */
 const maxKeptEvents = 1_000_000;
 
@@ -51,7 +55,6 @@ export async function* mergedEvents(
 async function* runsOf(
   heap: MergeHeap<Cursor>,
 ): AsyncGenerator<readonly EventRun[], void, undefined> {
-  // Most runs are short, so awaiting each would take longer than printing it.
   let runs: EventRun[] = [];
   for (let cursor = heap.least; cursor !== undefined; cursor = heap.least) {
     const run = cursor.nextRun(heap.second);
@@ -69,7 +72,7 @@ interface FirstPass {
   /** The lowest key; undefined if the file has no events. */
   readonly least: OrderKey | undefined;
   /** Reads the events in sorted order. */
-  readonly open: () => AsyncIterator<EventBatch>;
+  readonly open: () => AsyncIterator<readonly EventRun[], void>;
 }
 
 /** The first pass over a file. */
@@ -79,10 +82,10 @@ async function firstPass(
   spill: TextSpill,
   maxKept: number,
 ): Promise<FirstPass> {
-  const kept: EventBatch[] = [];
+  const kept: FileBatch[] = [];
   const keep = (batch: FileBatch): void => {
-    spill.add(batch.log.content);
-    kept.push(batch);
+    if (batch.client === undefined) spill.add(batch.log.content);
+    if (batch.length > 0) kept.push(batch);
   };
   let least: OrderKey | undefined;
   let key = beforeAll;
@@ -107,26 +110,29 @@ async function firstPass(
   }
   // A damaged file fails again in the second pass, after the events that can be read.
   const isReported = (error: unknown): boolean => isBroken && !(error instanceof OutOfMemory);
-  async function* ordered(): AsyncGenerator<EventBatch, void, undefined> {
+  async function* sorted(): AsyncGenerator<readonly EventRun[], void, undefined> {
     try {
       if (!file.isOnce) for await (const batch of file.batches()) keep(batch);
     } catch (error) {
       if (!isReported(error)) throw error;
     }
-    yield new JoinedBatch(kept, rowsByTime(new JoinedBatch(kept)));
+    yield* sortedRuns(kept);
   }
-  async function* open(): AsyncGenerator<EventBatch, void, undefined> {
+  async function* asWritten(): AsyncGenerator<readonly EventRun[], void, undefined> {
+    for await (const batch of file.isOnce ? kept : file.batches()) {
+      if (batch.length > 0) yield [{ batch, from: 0, to: batch.length }];
+    }
+  }
+  async function* open(): AsyncGenerator<readonly EventRun[], void, undefined> {
     let left = length;
     try {
-      for await (const batch of isOrdered ? (file.isOnce ? kept : file.batches()) : ordered()) {
-        left -= batch.length;
-        yield batch;
+      for await (const runs of isOrdered ? asWritten() : sorted()) {
+        for (const { from, to } of runs) left -= to - from;
+        yield runs;
       }
       if (left > 0) throw replacedFileError(file.name);
     } catch (error) {
-      // Another error would be reported with the number of events that the first pass counted.
-      const reason = error instanceof ChangedFile ? new DamagedFile([error.message]) : error;
-      if (!isReported(error)) watcher.failed(file, reason);
+      if (!isReported(error)) watcher.failed(file, error);
     }
   }
   // A copy, as the key of a row keeps its batch in memory.

@@ -1,6 +1,17 @@
+import { lastAtOrBefore } from '../../audit/ordering/binarySearch';
 import { orderByTime } from '../../audit/ordering/orderByTime';
 import { atOnce } from '../../audit/slices';
-import type { EventBatch } from './eventBatch';
+import type { FileBatch } from './eventBatch';
+
+/** Rows [from, to) of a batch. */
+export interface EventRun {
+  readonly batch: FileBatch;
+  readonly from: number;
+  readonly to: number;
+}
+
+/** Runs to pass on at a time. Most are short, so awaiting each would take longer than printing it. */
+export const maxRuns = 1000;
 
 /** The sort key of an event. */
 export interface OrderKey {
@@ -13,7 +24,7 @@ export interface OrderKey {
 export const beforeAll: OrderKey = { time: -Infinity, stream: '', sequence: -1n };
 
 /** @param before the previous event's key, which an event without a time inherits */
-export function orderKey(batch: EventBatch, row: number, before: OrderKey): OrderKey {
+export function orderKey(batch: FileBatch, row: number, before: OrderKey): OrderKey {
   const time = batch.time(row);
   if (Number.isNaN(time)) return before;
   return new RowKey(time, batch, row);
@@ -23,16 +34,16 @@ export function orderKey(batch: EventBatch, row: number, before: OrderKey): Orde
 class RowKey implements OrderKey {
   constructor(
     readonly time: number,
-    private readonly batch: EventBatch,
+    private readonly batch: FileBatch,
     private readonly row: number,
   ) {}
 
   get stream(): string {
-    return this.batch.stream(this.row) ?? '';
+    return (this.batch.client ? undefined : this.batch.stream(this.row)) ?? '';
   }
 
   get sequence(): bigint {
-    return this.batch.sequence(this.row) ?? -1n;
+    return (this.batch.client ? undefined : this.batch.sequence(this.row)) ?? -1n;
   }
 }
 
@@ -43,22 +54,43 @@ export function compareKeys(one: OrderKey, other: OrderKey): number {
   return one.sequence < other.sequence ? -1 : one.sequence > other.sequence ? 1 : 0;
 }
 
-/** Returns a batch's rows, stably sorted by key. */
-export function rowsByTime(batch: EventBatch): Uint32Array {
-  const times = new Float64Array(batch.length);
-  /** For each row, the nearest row at or before it that has a time. */
-  const leaders = new Uint32Array(batch.length);
-  let time = -Infinity;
-  let leader = 0;
-  for (let row = 0; row < batch.length; row++) {
-    const its = batch.time(row);
-    if (!Number.isNaN(its)) {
-      time = its;
-      leader = row;
+/** The events of a file's batches, stably sorted by key. */
+export function* sortedRuns(batches: readonly FileBatch[]): Generator<readonly EventRun[]> {
+  let length = 0;
+  const firsts = batches.map((batch) => (length += batch.length) - batch.length);
+  const placeOf = (event: number): { readonly batch: FileBatch; readonly from: number } => {
+    const index = lastAtOrBefore(firsts, event);
+    const [batch, from] = [batches[index], event - (firsts[index] ?? 0)];
+    if (batch === undefined) throw new RangeError(`no event ${event} of ${length}`);
+    return { batch, from };
+  };
+  const times = new Float64Array(length);
+  /** For each event, the nearest one at or before it that has a time. */
+  const leaders = new Uint32Array(length);
+  let [event, time, leader] = [0, -Infinity, 0];
+  for (const batch of batches) {
+    for (let row = 0; row < batch.length; row++, event++) {
+      const its = batch.time(row);
+      if (!Number.isNaN(its)) [time, leader] = [its, event];
+      times[event] = time;
+      leaders[event] = leader;
     }
-    times[row] = time;
-    leaders[row] = leader;
   }
-  const keyOf = (row: number): OrderKey => orderKey(batch, leaders[row] ?? 0, beforeAll);
-  return atOnce(orderByTime(times, (one, other) => compareKeys(keyOf(one), keyOf(other))));
+  const keyOf = (one: number): OrderKey => {
+    const { batch, from } = placeOf(leaders[one] ?? 0);
+    return orderKey(batch, from, beforeAll);
+  };
+  const order = atOnce(orderByTime(times, (one, other) => compareKeys(keyOf(one), keyOf(other))));
+  for (let at = 0; at < length;) {
+    const runs: EventRun[] = [];
+    while (at < length && runs.length < maxRuns) {
+      const first = order[at] ?? 0;
+      const { batch, from } = placeOf(first);
+      let to = from + 1;
+      while (to < batch.length && order[at + to - from] === first + to - from) to++;
+      runs.push({ batch, from, to });
+      at += to - from;
+    }
+    yield runs;
+  }
 }

@@ -1,9 +1,11 @@
 import * as l10n from '@vscode/l10n';
 import { ClusterRecord } from '../../audit/record/clusterRecord';
 import type { RecordLog } from '../../audit/record/recordLog';
+import { streamsOf } from '../../audit/table/pieceTally';
 import { type CommandArgs, type Option, stringValue, exitCodes } from '../command';
-import type { InputProblems } from '../inputProblems';
-import type { FileBatch } from '../input/eventBatch';
+import { DamagedFile, type InputProblems } from '../inputProblems';
+import type { ClientBatch } from '../client/clientBatch';
+import type { EventBatch } from '../input/eventBatch';
 import { type LogFile, namedLogs } from '../input/logFile';
 import type { Io } from '../io';
 import { localOption } from '../localClock';
@@ -11,7 +13,6 @@ import { readingProgress, watched } from '../progress';
 import { connectionOptions } from '../cloudwatch/connectionOptions';
 import { groupLog, isGroup } from '../cloudwatch/groupLog';
 import { sampleOption } from '../inputOptions';
-import { RecordedLog } from './recordedLog';
 
 export const clusterOperands = 'FILE…|GROUP';
 
@@ -63,9 +64,9 @@ const maxHsms = 1000;
 
 interface OnRead {
   /** Receives client log batches. If omitted, client logs count as files without events. */
-  readonly onClient?: (file: LogFile, batch: FileBatch) => void;
+  readonly onClient?: (file: LogFile, batch: ClientBatch) => void;
   /** Receives each batch as it becomes the record's next log. */
-  readonly onLog?: (file: LogFile, batch: FileBatch) => void;
+  readonly onLog?: (file: LogFile, batch: EventBatch) => void;
 }
 
 /**
@@ -84,36 +85,22 @@ export async function readRecord(
   const clusters = new Set<string>();
   const hsms = new Set<string>();
   for (const file of files) {
-    complaints.begin(file.name);
-    try {
-      for await (const batch of file.batches()) {
-        complaints.read(file.name, batch);
-        progress(batch);
-        if (batch.client !== undefined) onClient?.(file, batch);
-        if (batch.length === 0 || batch.client !== undefined) continue;
-        const { cluster } = batch.origin(0);
-        if (cluster !== undefined) clusters.add(cluster);
-        for (let row = 0; row < (batch.isOneStream ? 1 : batch.length); row++)
-          hsms.add(batch.stream(row) ?? file.name);
-        if (hsms.size > maxHsms) {
-          complaints.say(
-            file.name,
-            l10n.t(
-              'these logs come from more than {0} HSMs, too many for one cluster. A file that names no HSM counts as one: name it with --stream.',
-              maxHsms,
-            ),
-          );
-          complaints.raise(exitCodes.failed);
-          return undefined;
-        }
-        const recorded = new RecordedLog(file.name);
-        recorded.add(batch);
-        logs.push(recorded.log);
-        onLog?.(file, batch);
-      }
-    } catch (error) {
-      complaints.failed(file.name, error);
-    }
+    await complaints.readAll(file, (batch) => {
+      progress(batch);
+      if (batch.client !== undefined) onClient?.(file, batch);
+      if (batch.client !== undefined || batch.length === 0) return;
+      const {
+        table,
+        context: { stream: name = file.name },
+      } = batch;
+      const { cluster } = batch.origin(0);
+      if (cluster !== undefined) clusters.add(cluster);
+      for (const stream of streamsOf(table)) hsms.add(stream ?? name);
+      if (hsms.size > maxHsms) throw new DamagedFile([tooManyHsms()]);
+      logs.push({ table, name });
+      onLog?.(file, batch);
+    });
+    if (hsms.size > maxHsms) return undefined;
   }
   const [one, other] = clusters;
   if (one !== undefined && other !== undefined) {
@@ -136,4 +123,11 @@ export async function readRecord(
     io.complain(`cloudhsm-logs: ${sentence}\n`);
   }
   return record;
+}
+
+function tooManyHsms(): string {
+  return l10n.t(
+    'these logs come from more than {0} HSMs, too many for one cluster. A file that names no HSM counts as one: name it with --stream.',
+    maxHsms,
+  );
 }

@@ -6,23 +6,17 @@ import type { Shape } from '../../audit/scan/shape';
 import type { TablePiece } from '../../audit/scan/tablePiece';
 import { tallyOf } from '../../audit/table/pieceTally';
 import { ClientReport } from '../client/clientReport';
-import type { FileBatch } from '../input/eventBatch';
+import type { EventBatch, FileBatch } from '../input/eventBatch';
+import type { FileResult } from '../inputProblems';
 
 export interface FileSummary {
-  readonly file: string;
-  bytes: number;
-  /** Bytes outside events, including whitespace. */
-  bytesBetween: number;
-  /** The number of places with stray text. */
-  places: number;
-  /** Records that declare that they hold no events. */
-  skipped: number;
+  readonly read: FileResult;
+  /** Those that were selected. */
   events: number;
   /** Events that could not be parsed. */
   unclear: number;
   /** Events whose stream is unknown. */
   readonly unnamed: Count;
-  isBroken: boolean;
 }
 
 export interface Count {
@@ -61,31 +55,22 @@ export class LogSummary {
   private readonly kinds = new WeakMap<Shape, CountedKind>();
   private readonly responseWords = new Map<number, string>();
 
-  begin(file: string): FileSummary {
-    const summary: FileSummary = {
-      file,
-      bytes: 0,
-      bytesBetween: 0,
-      places: 0,
-      skipped: 0,
-      events: 0,
-      unclear: 0,
-      unnamed: { events: 0, failures: 0 },
-      isBroken: false,
-    };
+  begin(read: FileResult): FileSummary {
+    const summary = { read, events: 0, unclear: 0, unnamed: { events: 0, failures: 0 } };
     this.files.push(summary);
     return summary;
   }
 
   add(file: FileSummary, batch: FileBatch): void {
-    file.bytes += batch.bytes;
-    file.bytesBetween += batch.bytesBetween;
-    file.places += batch.strayPlaces;
-    file.skipped += batch.skipped;
+    // Client lines do not count as events.
+    if (batch.client !== undefined) {
+      this.client.add(file.read.file, batch);
+      return;
+    }
     file.events += batch.length;
     const failuresBefore = this.failures;
     let row = 0;
-    for (const { piece, rows } of batch.log.table.parts()) {
+    for (const { piece, rows } of batch.table.parts()) {
       this.addPiece(file, batch, piece, rows, row);
       row += rows;
     }
@@ -95,15 +80,9 @@ export class LogSummary {
       return;
     }
     for (let at = 0; at < batch.length; at++) {
-      const failed = batch.log.table.ended(at) === OutcomeCode.failure;
+      const failed = batch.table.ended(at) === OutcomeCode.failure;
       this.addStream(file, batch.stream(at), 1, failed ? 1 : 0);
     }
-  }
-
-  /** Client lines do not count as events. */
-  addClient(file: FileSummary, batch: FileBatch): void {
-    file.bytes += batch.bytes;
-    this.client.add(file.file, batch);
   }
 
   private addStream(
@@ -119,7 +98,7 @@ export class LogSummary {
   /** Adds a piece's tally, visiting each kind of event once. */
   private addPiece(
     file: FileSummary,
-    batch: FileBatch,
+    batch: EventBatch,
     piece: TablePiece,
     rows: number,
     firstRow: number,
@@ -148,7 +127,7 @@ export class LogSummary {
   }
 
   /** @param row an event of that shape */
-  private addKind(shape: Shape, batch: FileBatch, row: number): CountedKind {
+  private addKind(shape: Shape, batch: EventBatch, row: number): CountedKind {
     const { opcode, ended, isCertificate } = shape.facts;
     const response = isCertificate ? undefined : this.response(batch, row);
     const counts = [countOf(this.opcodes, opcode)];
@@ -165,7 +144,7 @@ export class LogSummary {
   }
 
   /** The response of a certificate event is not in the columns. */
-  private addCertificates(batch: FileBatch, from: number, to: number): void {
+  private addCertificates(batch: EventBatch, from: number, to: number): void {
     const { table } = batch.log;
     for (let row = from; row < to; row++) {
       if (table.kind(row) !== Kind.certificate) continue;
@@ -176,7 +155,7 @@ export class LogSummary {
   }
 
   /** The response text. Firmware normally has one text per code, so the first is cached. */
-  private response(batch: FileBatch, row: number): string | undefined {
+  private response(batch: EventBatch, row: number): string | undefined {
     const { table } = batch.log;
     const code = table.responseCode(row);
     const known = code === undefined ? undefined : this.responseWords.get(code);

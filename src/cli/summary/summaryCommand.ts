@@ -52,20 +52,11 @@ export const summary: Command = {
     const logs = where?.files ?? files;
     const progress = await readingProgress(io, logs);
     for (const log of logs) {
-      const { name } = log;
-      complaints.begin(name);
-      const file = counted.begin(name);
-      try {
-        for await (const batch of log.batches()) {
-          complaints.read(name, batch);
-          progress(batch);
-          if (batch.client === undefined) counted.add(file, batch);
-          else counted.addClient(file, batch);
-        }
-      } catch (error) {
-        file.isBroken = true;
-        complaints.failed(name, error);
-      }
+      const file = counted.begin(complaints.begin(log.name));
+      await complaints.readAll(log, (batch) => {
+        progress(batch);
+        counted.add(file, batch);
+      });
     }
     const isJson = stringValue(words, 'format') === 'json';
     const isLocal = words.values.local === true;

@@ -26,9 +26,9 @@ export function* summaryText(
   yield* table(
     l10n.t('Files'),
     [l10n.t('events'), l10n.t('bytes')],
-    summary.files.map(({ events, bytes, ...file }) => ({
-      numbers: [events, bytes],
-      name: [shownName(file.file), ...besides(file)].join(' '),
+    summary.files.map((file) => ({
+      numbers: [file.events, file.read.bytes],
+      name: [shownName(file.read.file), ...besides(file)].join(' '),
     })),
   );
   const lines = [
@@ -75,7 +75,7 @@ function streamsOf({ streams, files }: LogSummary): ReadonlyMap<string | undefin
   return new Map([
     ...named,
     ...unnamed.map(
-      (file) => [l10n.t('(not named) {0}', shownName(file.file)), file.unnamed] as const,
+      (file) => [l10n.t('(not named) {0}', shownName(file.read.file)), file.unnamed] as const,
     ),
   ]);
 }
@@ -83,18 +83,13 @@ function streamsOf({ streams, files }: LogSummary): ReadonlyMap<string | undefin
 type Name = (key: string) => string;
 
 /** Notes on what a file holds besides events. */
-function besides({
-  places,
-  skipped,
-  unclear,
-  isBroken,
-}: Pick<FileSummary, 'places' | 'skipped' | 'unclear' | 'isBroken'>): readonly string[] {
+function besides({ read: { places, skipped, unread }, unclear }: FileSummary): readonly string[] {
   return [
     ...(places === 1 ? [l10n.t('(text in 1 place is not an event)')] : []),
     ...(places > 1 ? [l10n.t('(text in {0} places is not an event)', number(places))] : []),
     ...(skipped > 0 ? [l10n.t('(records without events: {0})', number(skipped))] : []),
     ...(unclear > 0 ? [l10n.t('(events that were not understood: {0})', number(unclear))] : []),
-    ...(isBroken ? [l10n.t('(not all of it could be read)')] : []),
+    ...(unread.length > 0 ? [l10n.t('(not all of it could be read)')] : []),
   ];
 }
 
@@ -136,8 +131,8 @@ function* table(
 export function* summaryJson(summary: LogSummary): Iterable<string> {
   const files = summary.files
     .map(
-      ({ file, bytes, bytesBetween, places, skipped, events, unclear, isBroken }) =>
-        `{"file":${jsonString(file)},"events":${events},"bytes":${bytes},"bytesInNoEvent":${bytesBetween},"placesInNoEvent":${places},"recordsWithoutEvents":${skipped},"eventsNotUnderstood":${unclear},"complete":${!isBroken}}`,
+      ({ read: { file, bytes, bytesBetween, places, skipped, unread }, events, unclear }) =>
+        `{"file":${jsonString(file)},"events":${events},"bytes":${bytes},"bytesInNoEvent":${bytesBetween},"placesInNoEvent":${places},"recordsWithoutEvents":${skipped},"eventsNotUnderstood":${unclear},"complete":${unread.length === 0}}`,
     )
     .join();
   const time = (usecs: number): string => {

@@ -10,14 +10,12 @@ import { printable } from '../../audit/text/printable';
 import { isoTime } from '../../audit/time/moments';
 import { formatIsoRange } from '../../sources/fetch/fetchMessages';
 import { allTime } from '../../sources/timeRange';
-import { ClientBatch } from '../client/clientBatch';
 import { type CommandArgs, stringValue } from '../command';
-import type { FileBatch } from '../input/eventBatch';
+import type { EventBatch, FileBatch } from '../input/eventBatch';
 import type { LogFile } from '../input/logFile';
 import type { Io } from '../io';
-import { WhoBatch, whoFiles } from '../record/whoBatch';
+import { whoFiles } from '../record/whoLogs';
 import { asksForNames, SearchedNames } from './searchedNames';
-import { SelectedBatch } from './selectedBatch';
 
 /** The events and client lines that `--where` selects. */
 export class SearchedFiles {
@@ -79,19 +77,18 @@ export class SearchedFiles {
     return new SearchedFiles(search, files, io, names, showsWho);
   }
 
-  private select(read: FileBatch): FileBatch {
-    const batch = read instanceof WhoBatch && !this.showsWho ? read.batch : read;
-    if (batch instanceof ClientBatch) {
+  private select(batch: FileBatch): FileBatch {
+    if (batch.client !== undefined) {
       const selected = batch.select(this.search);
       this.clientLines += batch.length;
       this.hasFound ||= selected.length > 0;
       return selected;
     }
-    const log = searchedLog(read, this.names.areIn(read.log.table));
+    const log = searchedLog(batch, this.names.areIn(batch.table));
     const rows = matchingRows(this.search, log);
     if (rows.length > 0) this.hasFound = true;
     else if (!this.hasFound) this.nothing.add(log);
-    return new SelectedBatch(batch, rows);
+    return (this.showsWho ? batch : batch.withWho(undefined)).select(rows);
   }
 
   /** Reports an empty result, with suggestions. */
@@ -126,15 +123,13 @@ function noMatchMessage({ events, correction, atOtherTimes, last }: NothingFound
 }
 
 /** @param asksWho whether the sender can affect the result */
-function searchedLog(batch: FileBatch, asksWho: boolean): SearchedLog {
-  const { log, isOneStream } = batch;
+function searchedLog(batch: EventBatch, asksWho: boolean): SearchedLog {
+  const { table, context, who } = batch;
   return {
-    table: log.table,
+    table,
+    name: context.stream,
     textOf: (row) => batch.eventText(row),
-    ...(isOneStream
-      ? { name: batch.length === 0 ? undefined : batch.stream(0) }
-      : { streamOf: (row) => batch.stream(row) }),
-    ...(asksWho && batch instanceof WhoBatch && { by: (row) => batch.whoOf(row).name }),
+    ...(asksWho && who && { by: (row) => who(row).name }),
   };
 }
 
@@ -166,15 +161,17 @@ async function readBefore(
   for (const file of files.filter(({ isOnce }) => !isOnce)) {
     try {
       for await (const batch of file.batches()) {
-        if (batch.client !== undefined && !needsTimes) break;
-        for (let row = 0; batch.client !== undefined && row < batch.length; row++) {
-          const time = batch.time(row);
-          if (time < earliest) earliest = time;
-          if (time > latest) latest = time;
+        if (batch.client !== undefined) {
+          if (!needsTimes) break;
+          for (let row = 0; row < batch.length; row++) {
+            const time = batch.time(row);
+            if (time < earliest) earliest = time;
+            if (time > latest) latest = time;
+          }
+          continue;
         }
-        const { log } = batch;
-        names.areIn(log.table);
-        for (const { piece, rows } of log.table.parts()) {
+        names.areIn(batch.table);
+        for (const { piece, rows } of batch.table.parts()) {
           const { first, last } = tallyOf(piece, rows).times;
           if (first < earliest) earliest = first;
           if (last > latest) latest = last;

@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import { AuditLog } from '../../audit/table/auditLog';
-import { unwrappedText, type UnwrappedText } from '../../audit/containers/containerLog';
+import { unwrappedText, type UnwrappedText } from '../../audit/containers/unwrappedText';
 import { clusterInPath } from '../../audit/containers/streamNames';
 import type { NamedLog } from '../../audit/decoded/decodedView';
 import { hsmIdIn } from '../../audit/event/hsmId';

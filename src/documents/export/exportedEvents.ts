@@ -1,7 +1,7 @@
 import type { EventOrigin } from '../../audit/export/exportedEvent';
 import { csvHeader, csvLine, csvByteOrderMark } from '../../audit/export/csv';
 import { ndjsonLine } from '../../audit/export/ndjson';
-import type { EventPlace } from '../../audit/containers/containerLog';
+import type { EventPlace } from '../../audit/table/logPart';
 import { concatenated } from '../../audit/containers/records/byteText';
 import type { NamedLog, ShownEvent } from '../../audit/decoded/decodedView';
 import { whoActed, streamOfRow } from '../../audit/decoded/viewRecords';

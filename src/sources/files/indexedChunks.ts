@@ -3,48 +3,39 @@ import { lastCertainStart } from '../../audit/scan/certainStart';
 import { MemoryBytes } from '../../audit/scan/logBytes';
 import { AuditLog } from '../../audit/table/auditLog';
 import { indexBytes, LogSeries } from '../../audit/table/indexLog';
+import { rawPart, type LogPart } from '../../audit/table/logPart';
 import { FileText } from './fileText';
 
 /** Approximate bytes per part. */
 const partSize = 1 << 20;
 
-/** An in-memory part of a log. Its offsets are relative to its own start. */
-export interface ChunkPart {
-  readonly log: AuditLog;
-  readonly bytes: FileText;
-  readonly size: number;
-  /** The part's byte offset and zero-based line in the whole log. */
-  readonly from: number;
-  readonly line: number;
-}
-
 /**
  * Indexes a raw log from a pipe or gzip stream, in parts split at `certainStart` lines.
  * @param isLive yield events as they arrive instead of waiting for a full part
- * @param begin the byte offset of the first chunk
+ * @param begin the file offset of the first chunk; undefined if the text is not the file's own
  */
 export async function* indexedChunks(
   chunks: AsyncIterable<Uint8Array>,
   isLive: boolean,
-  begin: number,
-): AsyncGenerator<ChunkPart, void, undefined> {
+  begin: number | undefined,
+): AsyncGenerator<LogPart, void, undefined> {
   const least = isLive ? 1 : partSize;
   const series = new LogSeries();
   let held: Uint8Array[] = [];
   let length = 0;
   let wanted = least;
-  let from = begin;
-  let line = 0;
-  const part = (content: Uint8Array): ChunkPart => {
+  let [offset, line, record] = [begin ?? 0, 0, 0];
+  const part = (content: Uint8Array): LogPart => {
     const bytes = new MemoryBytes(content);
     const size = content.length;
     const table = indexBytes(bytes, size, { series });
     const text = new FileText(bytes, size);
-    const its = { log: new AuditLog(text, table), bytes: text, size, from, line };
-    from += size;
+    const start = begin === undefined ? { record } : { offset, line };
     const last = table.length - 1;
+    offset += size;
     line += table.line(last) + lineEnds(content.subarray(table.start(last)));
-    return its;
+    record += table.length;
+    return rawPart(new AuditLog(text, table), text, size, start);
   };
   for await (const chunk of chunks) {
     held.push(chunk);

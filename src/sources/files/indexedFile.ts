@@ -1,11 +1,12 @@
 import { openSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { headLength } from '../../audit/containers/containers';
-import { MemoryBytes } from '../../audit/scan/logBytes';
+import { MemoryBytes, TextBytes } from '../../audit/scan/logBytes';
 import { TablePiece } from '../../audit/scan/tablePiece';
 import { AuditLog } from '../../audit/table/auditLog';
 import { EventTable } from '../../audit/table/eventTable';
 import { indexBytes, type LogSeries } from '../../audit/table/indexLog';
+import { rawPart, type LogPart } from '../../audit/table/logPart';
 import { BytesFrom, ReopenedBytes } from './fileBytes';
 import { FileIndexer } from './fileIndexer';
 import { FileText } from './fileText';
@@ -13,26 +14,6 @@ import { isGzip } from './gunzip';
 import { auditJob, type IndexedPart } from './partIndex';
 import { isRawLog } from './rawLog';
 import { textEncoding } from './textEncoding';
-
-/**
- * An indexed log file whose text is read on demand. Offsets are bytes, except in UTF-16 files:
- * those stay in memory and use code units after the byte order mark.
- */
-export interface IndexedFile {
-  readonly path: string;
-  /** The size in bytes of the file when it was opened, or of this part. */
-  readonly size: number;
-  /** The byte offset and zero-based line at which this part starts. */
-  readonly from: number;
-  readonly line: number;
-  /** The number of the first event, for decompressed text, which has no file offsets. */
-  readonly record?: number;
-  /** The length of the byte order mark. */
-  readonly mark: number;
-  readonly log: AuditLog;
-  /** Undefined if the log's offsets are not bytes. */
-  readonly bytes: FileText | undefined;
-}
 
 /** Called after each part, with the events and the number of bytes so far. */
 type OnProgress = (log: AuditLog, bytes: number) => void;
@@ -55,10 +36,14 @@ const maxInMemory = 1 << 20;
 /** How many parts may be indexed ahead of the consumer. */
 const partsAhead = 24;
 
-/** A UTF-8 or UTF-16 file, indexed in place. It is open until `whole` or `parts` ends; later reads reopen it. */
+/**
+ * A file in the HSM's own format, indexed in place. It is open until `whole` or `parts` ends; later
+ * reads reopen it. Offsets are bytes, except in UTF-16 files: those stay in memory and use code
+ * units after the byte order mark.
+ */
 export class RawFile {
   readonly bytes: ReopenedBytes;
-  private indexed: IndexedFile | undefined;
+  private indexed: LogPart | undefined;
 
   /** @throws a file system error */
   constructor(
@@ -84,7 +69,7 @@ export class RawFile {
     try {
       const small = this.inMemory();
       if (small !== undefined) {
-        onProgress?.(small.log, small.size);
+        onProgress?.(small.log, bytes.size);
         return small.log;
       }
       const log = new AuditLog(new FileText(bytes, bytes.size), new EventTable());
@@ -99,7 +84,7 @@ export class RawFile {
   }
 
   /** Yields each part as a log with its own offsets and lines, in bounded memory. */
-  async *parts(): AsyncGenerator<IndexedFile, void, undefined> {
+  async *parts(): AsyncGenerator<LogPart, void, undefined> {
     try {
       const small = this.inMemory();
       if (small !== undefined) {
@@ -111,7 +96,7 @@ export class RawFile {
         const bytes = new FileText(new BytesFrom(this.bytes, from), size);
         const log = new AuditLog(bytes, new EventTable());
         for (const piece of pieces) log.table.add(TablePiece.moved(piece, -from, 0));
-        yield { path: this.bytes.path, size, mark: 0, from, line, log, bytes };
+        yield rawPart(log, bytes, size, { offset: from, line });
       }
     } finally {
       this.bytes.close();
@@ -137,20 +122,22 @@ export class RawFile {
   }
 
   /** Reads and indexes a small or UTF-16 file. Undefined for any other. */
-  private inMemory(): IndexedFile | undefined {
+  private inMemory(): LogPart | undefined {
     if (this.indexed !== undefined) return this.indexed;
-    const { path, size } = this.bytes;
+    const { size } = this.bytes;
     const { partSize, series } = this.options;
     const { name, mark } = textEncoding(this.bytes.head(headLength));
     if (name === 'utf-8' && (size > maxInMemory || partSize !== undefined)) return undefined;
     const content = new MemoryBytes(this.bytes.head(size));
     this.bytes.close();
-    const bytes = name === 'utf-8' ? new FileText(content, size) : undefined;
-    const log =
-      bytes === undefined
-        ? AuditLog.of(new TextDecoder(name).decode(content.bytes))
-        : new AuditLog(bytes, indexBytes(content, size, { offset: mark, series }));
-    return (this.indexed = { path, size, mark, from: 0, line: 0, log, bytes });
+    const start = { offset: 0, line: 0 };
+    if (name !== 'utf-8') {
+      const log = AuditLog.of(new TextDecoder(name).decode(content.bytes));
+      return (this.indexed = rawPart(log, new TextBytes(log.content), size - mark, start));
+    }
+    const text = new FileText(content, size);
+    const log = new AuditLog(text, indexBytes(content, size, { offset: mark, series }));
+    return (this.indexed = rawPart(log, text, size - mark, start));
   }
 }
 

@@ -9,9 +9,11 @@ import {
   fallbackContainer,
   unwrapperOf,
 } from '../../audit/containers/containers';
-import type { ReadEvents } from '../../audit/containers/records/eventRun';
-import { ReadResult } from '../../audit/containers/notes/readResult';
+import { ReadResult, type Unwrapped } from '../../audit/containers/notes/readResult';
 import { unsupportedFormat } from '../../audit/containers/refusedFiles';
+import { unwrappedPart } from '../../audit/containers/unwrappedPart';
+import { LogSeries } from '../../audit/table/indexLog';
+import type { LogPart } from '../../audit/table/logPart';
 import { byteChunks } from './byteChunks';
 import { ByteQueue } from './byteQueue';
 import {
@@ -23,7 +25,7 @@ import {
   type ReadAgain,
   recordGunzip,
 } from './gunzip';
-import { indexedChunks, type ChunkPart } from './indexedChunks';
+import { indexedChunks } from './indexedChunks';
 import { namesInPath } from './pathNames';
 import { Utf8 } from './textEncoding';
 
@@ -35,25 +37,24 @@ export interface OpenedLog {
   readonly isCompressed: boolean;
   /** The UTF-8 bytes that were read to detect the container. */
   readonly head: Uint8Array;
-  /** Streams the whole text as UTF-8, for other kinds of log. Use instead of `batches`. */
+  /** Streams the whole text as UTF-8, for other kinds of log. Use instead of `parts`. */
   text(): AsyncIterable<Uint8Array>;
   /** Whether offsets in that text are file offsets: it was neither decompressed nor transcoded. */
   readonly hasPlaces: boolean;
   /** The length of the byte order mark before that text. */
   readonly mark: number;
-  /** Everything found besides events. Complete once `batches` ends. */
+  /** Everything found besides events. Complete once `parts` ends. */
   readonly reading: ReadResult;
+  /** Whether the text is in the HSM's own format. Its stray text is then not in `reading`. */
+  readonly isRaw: boolean;
   /**
-   * Streams the events in file order, in bounded memory. Can be iterated once.
-   * @param least the minimum number of events in a batch, except the last, which may be empty
+   * Indexes the events in file order, in bounded memory. Can be iterated once.
+   * @param least the minimum number of records in a part, except the last
    * @throws a file system error
    */
-  batches(least?: number): AsyncGenerator<ReadEvents, void, undefined>;
-  /**
-   * An alternative to `batches` that yields indexed parts. Only for raw logs.
-   * @throws a file system error
-   */
-  readonly parts: (() => AsyncGenerator<ChunkPart, void, undefined>) | undefined;
+  parts(least: number): AsyncGenerator<LogPart, void, undefined>;
+  /** The step before `parts`, for any container: its records, not yet indexed. */
+  records(least?: number): AsyncGenerator<Unwrapped, void, undefined>;
   /** Closes the file without reading it. */
   close(): Promise<void>;
 }
@@ -106,6 +107,20 @@ export async function openLog(path: string, options: OpenLogOptions = {}): Promi
     offset: mark,
     gunzip: recordGunzip,
   });
+  async function* records(least = 1): AsyncGenerator<Unwrapped, void, undefined> {
+    let taken = 0;
+    for await (const chunk of readable()) {
+      signal?.throwIfAborted();
+      unwrapper.push(chunk);
+      if (reading.events - taken < least) continue;
+      taken = reading.events;
+      yield reading.take();
+    }
+    signal?.throwIfAborted();
+    unwrapper.end();
+    yield reading.take();
+    if (utf8.fault !== undefined) throw utf8.fault.error;
+  }
   return {
     path,
     container: container.name,
@@ -115,26 +130,25 @@ export async function openLog(path: string, options: OpenLogOptions = {}): Promi
     mark,
     hasPlaces,
     reading,
-    parts: isRaw ? () => indexedChunks(all(), !isFile, mark) : undefined,
-    async *batches(least = 1) {
-      let taken = 0;
-      for await (const chunk of readable()) {
-        signal?.throwIfAborted();
-        unwrapper.push(chunk);
-        if (reading.events - taken < least) continue;
-        taken = reading.events;
-        yield reading.take();
-      }
-      signal?.throwIfAborted();
-      unwrapper.end();
-      yield reading.take();
-      if (utf8.fault !== undefined) throw utf8.fault.error;
-    },
+    isRaw,
+    parts: (least) =>
+      isRaw ? indexedChunks(all(), !isFile, hasPlaces ? mark : undefined) : indexed(records(least)),
+    records,
     close: async () => {
       await chunks.return();
       await queue.close();
     },
   };
+}
+
+async function* indexed(
+  records: AsyncIterable<Unwrapped>,
+): AsyncGenerator<LogPart, void, undefined> {
+  const series = new LogSeries();
+  for await (const some of records) {
+    const isEmpty = some.events.length === 0 && some.bytes === 0 && some.skipped === 0;
+    if (!isEmpty) yield unwrappedPart(some, series);
+  }
 }
 
 /** Removes any layers of gzip. */

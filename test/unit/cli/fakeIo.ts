@@ -64,17 +64,7 @@ export async function runCommand(
           file === '-' ? openLog('-', { standardInput: read('-') }) : openLog(written(file));
         return { ...(await opened), path: file };
       },
-      openRaw(file) {
-        const raw = openRawFile(written(file));
-        return (
-          raw && {
-            bytes: raw.bytes,
-            async *parts() {
-              for await (const part of raw.parts()) yield { ...part, path: file };
-            },
-          }
-        );
-      },
+      openRaw: (file) => openRawFile(written(file)),
       openClient(file, ...rest) {
         const source = openClientFile(written(file), ...rest);
         return source && { ...source, path: file };

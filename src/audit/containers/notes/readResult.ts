@@ -2,6 +2,7 @@ import { withSpaces } from '../../text/blanks';
 import type { ContainerNote, ContainerSink, EventRecord, NotePlace } from '../container';
 import type { Damage } from './describeDamage';
 import type { EventRun, ReadEvents } from '../records/eventRun';
+import type { NonEvents } from '../../table/logPart';
 
 /** Places kept for each kind of note; the rest are only counted. */
 const maxPlaces = 100;
@@ -18,6 +19,12 @@ export interface DamagedPart {
   readonly damage: Damage;
   /** Number of events read before it; set only if it has no place. */
   readonly event?: number;
+}
+
+/** What was read since the previous `take`. */
+export interface Unwrapped extends Omit<NonEvents, 'texts'> {
+  readonly events: ReadEvents;
+  readonly foreign: readonly ForeignText[];
 }
 
 /**
@@ -41,6 +48,7 @@ export class ReadResult implements ContainerSink {
   readonly damages = new Map<Damage, number>();
 
   private lostStream: string | undefined;
+  private taken = { bytes: 0, places: 0, skipped: 0 };
 
   event(record: EventRecord): void {
     const { stream, source: place } = record;
@@ -76,11 +84,18 @@ export class ReadResult implements ContainerSink {
     }
   }
 
-  /** Returns the events read since the last call. */
-  take(): ReadEvents {
-    const { batch } = this;
+  take(): Unwrapped {
+    const { batch: events, taken } = this;
+    const { foreignBytes: bytes, foreignCount: places, skippedCount: skipped } = this;
     this.batch = [];
-    return batch;
+    this.taken = { bytes, places, skipped };
+    return {
+      events,
+      foreign: this.foreign.slice(taken.places),
+      bytes: bytes - taken.bytes,
+      places: places - taken.places,
+      skipped: skipped - taken.skipped,
+    };
   }
 
   private foreignText({ place, text, bytes }: ForeignText & { readonly bytes: number }): void {

@@ -1,3 +1,4 @@
+import { hsmIdIn } from '../../event/hsmId';
 import { partitionOf } from '../../event/sessionHandle';
 import { areOfOneHsm } from '../../subjects/hsmStarts';
 import { Kind, type EventTable } from '../../table/eventTable';
@@ -13,8 +14,12 @@ interface Part {
 }
 
 /**
- * Separates HSMs in a log that mixes them without stream names, such as text fetched from a whole
- * cluster. In the known samples, all session handles of an HSM share their first byte (the
+ * Finds the HSMs of events that name none.
+ *
+ * If all other events of the log name the same stream, it is that one, unless the log is named
+ * after an HSM itself.
+ *
+ * A log without any names may mix HSMs, as does text fetched from a whole cluster. In the known samples, all session handles of an HSM share their first byte (the
  * partition). Partitions count as HSMs if each one's sequence numbers fit a single HSM and their
  * union does not.
  */
@@ -22,8 +27,8 @@ export class UnnamedHsms {
   /** By row. */
   private partitions = new Uint8Array(0);
   private rows = 0;
-  /** Whether any event names its stream. */
-  private hasStreams = false;
+  private readonly streams = new Set<string>();
+  private hasUnnamed = false;
   private known = 0;
   private switches = 0;
   private readonly seen = new Set<number>();
@@ -32,17 +37,21 @@ export class UnnamedHsms {
 
   /**
    * Scans the new rows, in steps.
-   * @returns the log with generated HSM names, or unchanged if it needs none or cannot be separated
+   * @returns the log with these HSM names, or unchanged if it needs none or cannot be separated
    */
   *named(log: RecordLog): Generator<undefined, RecordLog, undefined> {
     const { table, name, streamOf } = log;
     if (streamOf !== undefined) return log;
     let hasUnknown = false;
-    while (this.rows < table.length && !this.hasStreams) {
+    while (this.rows < table.length) {
       if (this.read(table)) hasUnknown = true;
       yield;
     }
-    if (this.hasStreams) return log;
+    const [stream] = this.streams;
+    if (stream !== undefined) {
+      const isOnly = this.hasUnnamed && this.streams.size === 1 && hsmIdIn(name) !== name;
+      return isOnly ? { table, name, streamOf: () => stream } : log;
+    }
     // A single HSM may change its partition at a restart, but does not switch back.
     if (this.seen.size < 2 || this.switches < this.seen.size) return log;
     const { rows, bytes } = this.looked;
@@ -60,18 +69,22 @@ export class UnnamedHsms {
    * @returns whether any had no partition
    */
   private read(table: EventTable): boolean {
-    if (table.length > this.partitions.length) {
-      const wider = new Uint8Array(Math.max(table.length, 2 * this.partitions.length));
-      wider.set(this.partitions);
-      this.partitions = wider;
-    }
     let hasUnknown = false;
     const from = this.rows;
     const { piece, first, end } = table.partAt(from);
     if (piece === undefined) throw new RangeError(`no event ${from} of ${table.length}`);
     this.rows = end;
     const tally = tallyOf(piece, end - first);
-    this.hasStreams = tally.streams.some((stream) => stream !== undefined);
+    for (const stream of tally.streams) {
+      if (stream === undefined) this.hasUnnamed = true;
+      else this.streams.add(stream);
+    }
+    if (this.streams.size > 0) return false;
+    if (table.length > this.partitions.length) {
+      const wider = new Uint8Array(Math.max(table.length, 2 * this.partitions.length));
+      wider.set(this.partitions);
+      this.partitions = wider;
+    }
     const hasWide = tally.kinds.some(({ shape }) => shape.sessionHigh >= 0);
     for (let row = from; row < end; row++) {
       const own = partitionOf(

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { unwrappedText } from '../../../../src/audit/containers/containerLog';
+import { unwrappedText } from '../../../../src/audit/containers/unwrappedText';
 import { AuditLog } from '../../../../src/audit/table/auditLog';
 import {
   chosenColumns,

@@ -7,13 +7,14 @@ import {
   printedText,
   type WritableEvents,
 } from '../../../../src/audit/print/eventWriter';
-import { MemoryBytes } from '../../../../src/audit/scan/logBytes';
+import { MemoryBytes, TextBytes } from '../../../../src/audit/scan/logBytes';
 import { AuditLog } from '../../../../src/audit/table/auditLog';
 import { EventTable, Kind } from '../../../../src/audit/table/eventTable';
 import { indexBytes } from '../../../../src/audit/table/indexLog';
 import { csvFormat, ndjsonFormat as json, type Format } from '../../../../src/cli/decode/format';
 import { TableFormat } from '../../../../src/cli/decode/tableFormat';
-import { IndexedBatch } from '../../../../src/cli/input/indexedBatch';
+import { rawPart } from '../../../../src/audit/table/logPart';
+import { EventBatch } from '../../../../src/cli/input/eventBatch';
 import { auditLogText } from '../../../bench/fixtures/auditLog';
 import { changedLog } from '../../../fixtures/changedLog';
 import { streamLogs } from '../../../fixtures/streamLogs';
@@ -29,8 +30,8 @@ const formats = {
 
 function measured(table: TableFormat): TableFormat {
   const log = AuditLog.of(auditLogText(1, 15));
-  const file = { path: 'a.log', size: 0, mark: 0, from: 0, line: 0, log, bytes: undefined };
-  table.head(new IndexedBatch(file, { stream: 'hsm-abcdefghijk' }), 0, 1);
+  const part = rawPart(log, new TextBytes(log.text), log.text.length, { record: 0 });
+  table.head(new EventBatch(part, { file: 'a.log', stream: 'hsm-abcdefghijk' }));
   return table;
 }
 

@@ -243,7 +243,7 @@ describe('opening a log', () => {
     const records: string[] = [];
     await assert.rejects(
       async () => {
-        for await (const batch of log.batches())
+        for await (const { events: batch } of log.records())
           records.push(...singleRecords(batch).map(({ message }) => message));
       },
       {
@@ -264,7 +264,7 @@ describe('opening a log', () => {
     let count = 0;
     await assert.rejects(
       async () => {
-        for await (const batch of log.batches()) count += batch.length;
+        for await (const { events: batch } of log.records()) count += batch.length;
       },
       {
         name: 'HumanError',

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { Readable } from 'node:stream';
 import { gunzipSync, gzipSync } from 'node:zlib';
-import { IndexedRecords } from '../../../../../src/audit/containers/indexedRecords';
+import { unwrappedPart } from '../../../../../src/audit/containers/unwrappedPart';
+import type { LogPart } from '../../../../../src/audit/table/logPart';
 import { singleRecords } from '../../../../../src/audit/containers/records/eventRun';
 import { RecordTemplates } from '../../../../../src/audit/containers/records/recordTemplates';
 import { decodeEvent } from '../../../../../src/audit/event/decodeEvent';
@@ -151,21 +152,22 @@ describe('records that are alike', () => {
       JSON.stringify({ logStreamName: stream, message }),
     );
     const content = Buffer.from(lines.join('\n'));
-    const rows = (records: IndexedRecords): unknown[] =>
-      Array.from({ length: records.texts.log.length }, (_, row) => [
-        records.texts.log.eventText(row),
-        records.namesOf(row),
-        records.placeOf(row),
+    const rows = ({ log, placeOf }: LogPart): unknown[] =>
+      Array.from({ length: log.length }, (_, row) => [
+        log.eventText(row),
+        log.table.stream(row),
+        placeOf(row),
       ]);
     for (const bytes of [content, gzipSync(content)]) {
       const opened = await openLog('-', { standardInput: Readable.from([bytes]) });
-      for await (const events of opened.batches(Infinity)) {
+      for await (const read of opened.records(Infinity)) {
+        const { events } = read;
         assert.ok(events.some((one) => 'starts' in one));
-        const inRuns = new IndexedRecords(events);
-        const single = new IndexedRecords(singleRecords(events));
-        assert.deepEqual([inRuns.bytes, rows(inRuns)], [single.bytes, rows(single)]);
+        const inRuns = unwrappedPart(read);
+        const single = unwrappedPart({ ...read, events: singleRecords(events) });
+        assert.deepEqual([inRuns.size, rows(inRuns)], [single.size, rows(single)]);
         const spill = new TextSpill(0);
-        spill.add(inRuns.texts.log.content);
+        spill.add(inRuns.log.content);
         assert.deepEqual(rows(inRuns), rows(single));
         spill.close();
       }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { gunzipSync } from 'node:zlib';
-import { unwrappedText } from '../../../../src/audit/containers/containerLog';
+import { unwrappedText } from '../../../../src/audit/containers/unwrappedText';
 import { ClusterRecord } from '../../../../src/audit/record/clusterRecord';
 import { recordForms } from '../../../fixtures/containers/recordForms';
 import { sampleEvents } from '../../../fixtures/containers/storedEvents';

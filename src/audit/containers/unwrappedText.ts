@@ -1,0 +1,34 @@
+import type { LogPart } from '../table/logPart';
+import type { UnwrapOptions } from './container';
+import { unwrapperOf, wrappingContainer } from './containers';
+import { readingNotes } from './notes/readingNotes';
+import { ReadResult } from './notes/readResult';
+import { unwrappedPart } from './unwrappedPart';
+
+export interface UnwrappedText extends Pick<LogPart, 'log' | 'placeOf'> {
+  /** Sentences about content other than events. */
+  readonly notes: readonly string[];
+  /** UTF-16 offset of a row's event in the container's text, if it has one. */
+  readonly rawOffset: (row: number) => number | undefined;
+}
+
+/** Unwraps a document in a container such as JSON or CSV; undefined for any other text. */
+export function unwrappedText(
+  text: string,
+  options: Pick<UnwrapOptions, 'gunzip'> = {},
+): UnwrappedText | undefined {
+  const container = wrappingContainer(text);
+  if (container === undefined) return undefined;
+  const reading = new ReadResult();
+  const unwrapper = unwrapperOf(container, reading, options);
+  unwrapper.push(new TextEncoder().encode(text));
+  unwrapper.end();
+  const { log, placeOf } = unwrappedPart(reading.take());
+  const rawOffset = (row: number): number | undefined => {
+    const { offset } = placeOf(row);
+    if (offset === undefined) return undefined;
+    // The code units that fit into the bytes before the event.
+    return new TextEncoder().encodeInto(text, new Uint8Array(offset)).read;
+  };
+  return { log, placeOf, rawOffset, notes: readingNotes(reading) };
+}

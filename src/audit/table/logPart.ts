@@ -1,0 +1,103 @@
+import type { LogBytes } from '../scan/logBytes';
+import { withSpaces } from '../text/blanks';
+import type { AuditLog } from './auditLog';
+import { firstOtherLine, otherPlaces } from './otherText';
+import { tallyOf } from './pieceTally';
+
+/** Consecutive events of a file, pipe or log stream. Every form of input is read into these. */
+export interface LogPart {
+  /** Its table has the stream of each event for which the input names one. */
+  readonly log: AuditLog;
+  /** What the table's offsets refer to. */
+  readonly bytes: Pick<LogBytes, 'fill'>;
+  readonly placeOf: (row: number) => EventPlace;
+  /** Whether the log's text is the input itself, so that one event's place implies the next. */
+  readonly isInPlace: boolean;
+  /** The bytes of input that it covers. */
+  readonly size: number;
+  readonly rest: NonEvents;
+}
+
+/** Where an event is in its input. Compressed and re-encoded input has only record numbers. */
+export interface EventPlace {
+  /** In bytes. */
+  readonly offset?: number | undefined;
+  readonly length?: number | undefined;
+  /** From 1. */
+  readonly line?: number | undefined;
+  /** From 0. */
+  readonly record?: number | undefined;
+  /** The cluster named by its record. */
+  readonly cluster?: string | undefined;
+}
+
+/** What a part holds besides events. */
+export interface NonEvents {
+  /** Includes whitespace. */
+  readonly bytes: number;
+  /** The number of places with stray text. If there are many, `texts` has only the first. */
+  readonly places: number;
+  readonly texts: readonly StrayText[];
+  /** Records that declare that they hold no events. */
+  readonly skipped: number;
+}
+
+/** Text that belongs to no event. */
+export interface StrayText {
+  /** The row that it precedes; the log's length if it follows the last row. */
+  readonly before: number;
+  /** From 1; undefined if the input has no line numbers. */
+  readonly line: number | undefined;
+  /** The start of the text, trimmed. Untrusted. */
+  readonly text: string;
+}
+
+/** Characters of stray text to keep. */
+export const strayLength = 200;
+const maxStrayTexts = 1000;
+
+/** Where a raw text begins in its input: a byte offset and zero-based line, or an event's number. */
+export type PartStart =
+  | { readonly offset: number; readonly line: number }
+  | { readonly record: number };
+
+/** A part in the HSM's own format, which needs no unwrapping. */
+export function rawPart(
+  log: AuditLog,
+  bytes: LogPart['bytes'],
+  size: number,
+  start: PartStart,
+): LogPart {
+  const { table } = log;
+  const isInPlace = 'offset' in start;
+  const placeOf = (row: number): EventPlace =>
+    isInPlace
+      ? {
+          line: start.line + table.line(row) + 1,
+          offset: start.offset + table.start(row),
+          length: table.end(row) - table.start(row),
+        }
+      : { record: start.record + row };
+  const rest = nonEventsOf(log, size, isInPlace ? start.line : undefined);
+  return { log, bytes, placeOf, isInPlace, size, rest };
+}
+
+function nonEventsOf(log: AuditLog, size: number, firstLine: number | undefined): NonEvents {
+  let bytes = size;
+  for (const { piece, rows } of log.table.parts()) bytes -= tallyOf(piece, rows).length;
+  const texts: StrayText[] = [];
+  let places = 0;
+  for (const place of otherPlaces(log)) {
+    if (place === undefined) continue;
+    const { row, start, end } = place;
+    const text = log.content.slice(start, Math.min(end, start + strayLength)).trim();
+    if (withSpaces(text).trim() === '') continue; // a byte order mark or Unicode spaces
+    if (++places > maxStrayTexts) continue;
+    const line =
+      firstLine === undefined
+        ? undefined
+        : firstLine + firstOtherLine(log, row, start, end).line + 1;
+    texts.push({ before: row, line, text });
+  }
+  return { bytes, places, texts, skipped: 0 };
+}
