@@ -42,6 +42,13 @@ export interface ListPage<Item> {
   readonly hasMore: boolean;
 }
 
+/** Collects the items of all pages. */
+export async function allItems<Item>(pages: AsyncIterable<ListPage<Item>>): Promise<Item[]> {
+  const all: Item[] = [];
+  for await (const { items } of pages) all.push(...items);
+  return all;
+}
+
 /** An event with its unmodified text. */
 export interface StoredEvent {
   /** CloudWatch's timestamp, in Unix ms. The message has the exact time. */
@@ -189,9 +196,7 @@ export async function streamsSince(
   since: number,
   signal?: AbortSignal,
 ): Promise<readonly LogStream[]> {
-  const streams: LogStream[] = [];
-  for await (const { items } of source.streams(cluster, signal)) streams.push(...items);
-  return streams
+  return (await allItems(source.streams(cluster, signal)))
     .filter((stream) => mayHaveEventsSince(stream, since))
     .sort((one, other) => (one.name < other.name ? -1 : 1));
 }

@@ -1,8 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import type { Metric } from '@aws-sdk/client-cloudwatch';
-import { metricByName, metricNamespace } from '../../audit/reference/metrics';
+import { metricNamespace } from '../../audit/reference/metrics';
 import { trailEventSource } from '../../audit/reference/trailEvents';
-import { systemClock } from '../clock';
 import { HumanError } from '../humanError';
 import type { AwsConnection } from '../connections/connection';
 import {
@@ -19,16 +18,14 @@ import {
 import type { Cluster, ListPage } from '../logSource';
 import type { AlarmTime } from '../clusterHealth/alarms';
 import { accountOf } from './arn';
-import { awsErrorOf } from './errors/awsErrorKind';
-import type { ClientOptions } from './calls/clientSettings';
+import { awsCauseOf } from './errors/awsErrorKind';
 import { type ClustersApi, openClustersApi, clusterFacts } from './health/clustersApi';
 import { MetricPoints } from './health/metricPoints';
 import { ClusterAlarms } from './health/clusterAlarms';
 import { metricIds, maxQueries, periodFor } from './health/metricQueries';
 import { type MetricsApi, openMetricsApi } from './health/metricsApi';
 import { openRolesApi, type RolesApi } from './health/rolesApi';
-import { paginate, collectItems, pages } from './calls/pagination';
-import { type ApiRates, RequestRates } from './calls/requestRates';
+import type { ApiRates } from './calls/requestRates';
 import { ServiceClient, type ServiceClientOptions } from './calls/serviceClient';
 import { openTrailApi, type TrailApi } from './health/trailApi';
 import type { TimeRange } from '../timeRange';
@@ -39,20 +36,19 @@ const lookupPage = 50;
 const day = 24 * 60 * 60 * 1000;
 const trailDays = 90;
 
-/** API factories. Each defaults to the AWS SDK. */
-export interface HealthApis {
-  readonly metrics?: (connection: AwsConnection, options?: ClientOptions) => Promise<MetricsApi>;
-  readonly trail?: (connection: AwsConnection, options?: ClientOptions) => Promise<TrailApi>;
-  readonly clusters?: (connection: AwsConnection, options?: ClientOptions) => Promise<ClustersApi>;
-  readonly roles?: (connection: AwsConnection, options?: ClientOptions) => Promise<RolesApi>;
-}
+const sdkApis = {
+  metrics: openMetricsApi,
+  trail: openTrailApi,
+  clusters: openClustersApi,
+  roles: openRolesApi,
+};
 
 export interface HealthOptions extends ServiceClientOptions {
-  readonly apis?: HealthApis;
+  /** Each defaults to the AWS SDK. */
+  readonly apis?: Partial<typeof sdkApis>;
   /** Unix ms. */
   readonly clock?: () => number;
-  /** Shared rate limiters. Defaults to limiters for this instance alone. */
-  readonly rates?: ApiRates;
+  readonly rates: ApiRates;
   /** Lists the HSMs, including deleted ones, that have logged since a time (Unix ms). */
   readonly hsms: (
     cluster: Cluster,
@@ -63,8 +59,6 @@ export interface HealthOptions extends ServiceClientOptions {
 
 /** Reads cluster health from CloudWatch, CloudTrail and CloudHSM for one account and region. */
 export class CloudWatchHealth implements HealthSource {
-  private readonly clock: () => number;
-  private readonly rates: ApiRates;
   private readonly cloudWatch: ServiceClient<MetricsApi>;
   private readonly clusterAlarms: ClusterAlarms;
   private readonly cloudTrail: ServiceClient<TrailApi>;
@@ -75,23 +69,18 @@ export class CloudWatchHealth implements HealthSource {
     private readonly connection: AwsConnection,
     private readonly options: HealthOptions,
   ) {
-    const {
-      metrics = openMetricsApi,
-      trail = openTrailApi,
-      clusters = openClustersApi,
-      roles = openRolesApi,
-    } = options.apis ?? {};
-    this.cloudWatch = new ServiceClient(connection, () => metrics(connection, options), options);
+    const { metrics, trail, clusters, roles } = { ...sdkApis, ...options.apis };
+    this.cloudWatch = new ServiceClient(connection, 'cloudwatch', metrics, options);
     this.clusterAlarms = new ClusterAlarms(this.cloudWatch);
-    this.cloudTrail = new ServiceClient(connection, () => trail(connection, options), options);
-    this.cloudHsm = new ServiceClient(connection, () => clusters(connection, options), options);
-    this.iam = new ServiceClient(connection, () => roles(connection, options), options);
-    this.clock = options.clock ?? (() => Date.now());
-    this.rates = options.rates ?? new RequestRates(systemClock).for(connection);
+    this.cloudTrail = new ServiceClient(connection, 'cloudtrail', trail, options, (operation) =>
+      options.rates.spacing(operation, lookupSpacingMs),
+    );
+    this.cloudHsm = new ServiceClient(connection, 'cloudhsm', clusters, options);
+    this.iam = new ServiceClient(connection, 'iam', roles, options);
   }
 
   now(): number {
-    return this.clock();
+    return this.options.clock?.() ?? Date.now();
   }
 
   async metrics(cluster: Cluster, range: TimeRange, signal?: AbortSignal): Promise<ClusterMetrics> {
@@ -157,14 +146,13 @@ export class CloudWatchHealth implements HealthSource {
   }
 
   async serviceRole(signal?: AbortSignal): Promise<string | undefined> {
-    return this.iam.call({ operation: 'GetRole' }, signal, async (api) => {
-      try {
-        return (await api.getRole({ RoleName: serviceRoleName }, signal)).Role?.Arn;
-      } catch (error) {
-        if (awsErrorOf(error).name.startsWith('NoSuchEntity')) return undefined;
-        throw error;
-      }
-    });
+    const request = { RoleName: serviceRoleName };
+    try {
+      return (await this.iam.call({ operation: 'GetRole' }, request, signal)).Role?.Arn;
+    } catch (error) {
+      if (awsCauseOf(error).name.startsWith('NoSuchEntity')) return undefined;
+      throw error;
+    }
   }
 
   async *trail({ range, name, signal }: TrailOptions = {}): AsyncIterable<TrailPage> {
@@ -189,14 +177,10 @@ export class CloudWatchHealth implements HealthSource {
       EndTime: new Date(range?.to ?? now),
       MaxResults: lookupPage,
     };
-    const found = pages(
-      'NextToken',
-      async (place) => {
-        await this.rates.spacing('LookupEvents', lookupSpacingMs).next(signal);
-        return this.cloudTrail.call({ operation: 'LookupEvents' }, signal, (api) =>
-          api.lookupEvents({ ...request, ...place }, signal),
-        );
-      },
+    const found = this.cloudTrail.pages(
+      { operation: 'LookupEvents' },
+      request,
+      signal,
       ({ Events = [] }) => Events.flatMap(({ CloudTrailEvent }) => CloudTrailEvent ?? []),
     );
     for await (const { items, hasMore } of found) yield { records: items, hasMore };
@@ -213,24 +197,18 @@ export class CloudWatchHealth implements HealthSource {
       ScanBy: 'TimestampAscending' as const,
       MetricDataQueries: points.queries(),
     };
-    const found = paginate('NextToken', (place) =>
-      this.cloudWatch.call({ operation: 'GetMetricData' }, signal, (api) =>
-        api.getMetricData({ ...request, ...place }, signal),
-      ),
-    );
-    for await (const { answer } of found) points.add(answer);
+    const answers = await this.cloudWatch.all({ operation: 'GetMetricData' }, request, signal);
+    for (const answer of answers) points.add(answer);
   }
 
   private clusterPages(
     filters: { readonly Filters?: Readonly<Record<string, string[]>> },
     signal: AbortSignal | undefined,
   ): AsyncIterable<ListPage<ClusterFacts>> {
-    return pages(
-      'NextToken',
-      (place) =>
-        this.cloudHsm.call({ operation: 'DescribeClusters' }, signal, (api) =>
-          api.describeClusters({ ...filters, ...place }, signal),
-        ),
+    return this.cloudHsm.pages(
+      { operation: 'DescribeClusters' },
+      filters,
+      signal,
       ({ Clusters = [] }) => Clusters.flatMap(clusterFacts),
     );
   }
@@ -250,16 +228,7 @@ export class CloudWatchHealth implements HealthSource {
       Dimensions: [{ Name: 'ClusterId', Value: clusterId(cluster) }],
       ...(account !== undefined && { IncludeLinkedAccounts: true, OwningAccount: account }),
     };
-    return collectItems(
-      pages(
-        'NextToken',
-        (place) =>
-          this.cloudWatch.call({ operation: 'ListMetrics' }, signal, (api) =>
-            api.listMetrics({ ...request, ...place }, signal),
-          ),
-        ({ Metrics = [] }) =>
-          Metrics.filter(({ MetricName }) => metricByName(MetricName ?? '') !== undefined),
-      ),
-    );
+    const answers = await this.cloudWatch.all({ operation: 'ListMetrics' }, request, signal);
+    return answers.flatMap(({ Metrics = [] }) => Metrics);
   }
 }

@@ -11,16 +11,15 @@ import {
 } from '../insights/insightsSource';
 import type { InsightsRow } from '../insights/insightsTable';
 import type { LogLists } from './logLists';
-import type { CallLogs, LogsApi } from './logsApi';
-import { nextPageToken } from './calls/pagination';
-import type { CallTarget } from './calls/serviceClient';
-import { goneError, isQueryOver, queryError } from './errors/queryErrors';
+import type { LogsApi } from './logsApi';
+import { nextPageToken, type ServiceClient } from './calls/serviceClient';
+import { ifGone, isQueryOver, queryError } from './errors/queryErrors';
 
 /** Logs Insights for one account and region. */
 export class CloudWatchInsights implements InsightsSource {
   /** @param ahead returns the source's current `clockAhead` */
   constructor(
-    private readonly call: CallLogs,
+    private readonly client: ServiceClient<LogsApi>,
     private readonly lists: LogLists,
     private readonly ahead: () => number,
   ) {}
@@ -43,8 +42,7 @@ export class CloudWatchInsights implements InsightsSource {
     };
     const what = { operation: 'StartQuery', logGroup: logGroups.join(', ') } as const;
     try {
-      // Not abortable once sent: the query would keep running with no ID to stop it by.
-      const { queryId = '' } = await this.call(what, signal, (api) => api.startQuery(request));
+      const { queryId = '' } = await this.client.call(what, request, signal);
       return queryId;
     } catch (error) {
       throw queryError(error, text);
@@ -53,12 +51,9 @@ export class CloudWatchInsights implements InsightsSource {
 
   async results(id: string, from?: string, signal?: AbortSignal): Promise<ResultPage> {
     const request = { queryId: id, ...(from !== undefined && { nextToken: from }) };
-    const answer = await this.answer(
-      { operation: 'GetQueryResults' },
-      signal,
-      (api) => api.getQueryResults(request, signal),
-      l10n.t('CloudWatch Logs no longer knows the query. Run it again.'),
-    );
+    const answer = await this.client
+      .call({ operation: 'GetQueryResults' }, request, signal)
+      .catch(ifGone(l10n.t('CloudWatch Logs no longer knows the query. Run it again.')));
     const { recordsMatched = 0, recordsScanned = 0, bytesScanned } = answer.statistics ?? {};
     return {
       state: states.get(answer.status) ?? 'unknown',
@@ -71,9 +66,7 @@ export class CloudWatchInsights implements InsightsSource {
 
   async stop(id: string): Promise<void> {
     try {
-      await this.call({ operation: 'StopQuery' }, undefined, (api) =>
-        api.stopQuery({ queryId: id }),
-      );
+      await this.client.call({ operation: 'StopQuery' }, { queryId: id });
     } catch (error) {
       if (!isQueryOver(error)) throw error;
     }
@@ -90,12 +83,12 @@ export class CloudWatchInsights implements InsightsSource {
   }
 
   async record(pointer: string, signal?: AbortSignal): Promise<InsightsRecord> {
-    const { logRecord = {} } = await this.answer(
-      { operation: 'GetLogRecord' },
-      signal,
-      (api) => api.getLogRecord({ logRecordPointer: pointer }, signal),
-      l10n.t('The event is no longer there: it has expired or was deleted. Run the query again.'),
+    const gone = l10n.t(
+      'The event is no longer there: it has expired or was deleted. Run the query again.',
     );
+    const { logRecord = {} } = await this.client
+      .call({ operation: 'GetLogRecord' }, { logRecordPointer: pointer }, signal)
+      .catch(ifGone(gone));
     return {
       // `123456789012:/aws/cloudhsm/cluster-…`
       logGroup: logRecord['@log']?.replace(/^\d+:/, ''),
@@ -105,20 +98,6 @@ export class CloudWatchInsights implements InsightsSource {
         message: logRecord['@message'] ?? '',
       },
     };
-  }
-
-  /** @param gone the error message if the resource no longer exists */
-  private async answer<Answer>(
-    what: CallTarget,
-    signal: AbortSignal | undefined,
-    send: (api: LogsApi) => Promise<Answer>,
-    gone: string,
-  ): Promise<Answer> {
-    try {
-      return await this.call(what, signal, send);
-    } catch (error) {
-      throw goneError(error, gone);
-    }
   }
 }
 

@@ -1,5 +1,4 @@
-import { setMaxListeners } from 'node:events';
-import { type Clock, systemClock } from '../clock';
+import { systemClock } from '../clock';
 import type { AwsConnection, EndpointOverride } from '../connections/connection';
 import {
   type Cluster,
@@ -23,14 +22,20 @@ import type { HealthSource } from '../clusterHealth/healthSource';
 import type { InsightsSource } from '../insights/insightsSource';
 import { endpointOverrides } from './calls/serviceConnection';
 import { LogLists } from './logLists';
-import { type CallLogs, type LogsApi, openAwsLogsApi, type OpenLogsApi } from './logsApi';
+import { type LogsApi, type LogsApiListener, openLogsApi } from './logsApi';
 import { CloudWatchInsights } from './cloudWatchInsights';
-import { awsErrorKind, awsErrorOf } from './errors/awsErrorKind';
+import { awsCauseOf, awsErrorKind } from './errors/awsErrorKind';
 import { mayBeLogClassError, insightsOnlyError } from './errors/queryErrors';
 import { liveUpdates, refusedLiveTail, unavailableLiveTail } from './liveTail';
-import { nextPageToken } from './calls/pagination';
 import { type ApiRates, RequestRates } from './calls/requestRates';
-import { type CallTarget, ServiceClient, type ServiceClientOptions } from './calls/serviceClient';
+import {
+  type AnswerOf,
+  type CallTarget,
+  nextPageToken,
+  type RequestOf,
+  ServiceClient,
+  type ServiceClientOptions,
+} from './calls/serviceClient';
 
 /** Stream names per request. Source: the service model, InputLogStreamNames. */
 const maxStreamNames = 100;
@@ -41,17 +46,14 @@ const minSkewMs = 60_000;
 
 export interface CloudWatchOptions extends ServiceClientOptions {
   /** Defaults to the AWS SDK. */
-  readonly open?: OpenLogsApi;
+  readonly open?: typeof openLogsApi;
   /** Rate limiters, shared by all sources in the process. */
   readonly rates?: RequestRates;
-  /** Must be the clock that `rates` uses. */
-  readonly clock?: Clock;
 }
 
 /** Reads the clusters of one account and region from CloudWatch Logs, on demand. */
 export class CloudWatchSource implements LogSource {
   private readonly client: ServiceClient<LogsApi>;
-  private readonly clock: Clock;
   private readonly rates: ApiRates;
   private readonly lists: LogLists;
   private ahead = 0;
@@ -62,28 +64,25 @@ export class CloudWatchSource implements LogSource {
     private readonly connection: AwsConnection,
     private readonly options: CloudWatchOptions = {},
   ) {
-    this.clock = options.clock ?? systemClock;
-    this.rates = (options.rates ?? new RequestRates(this.clock)).for(connection);
+    const { open = openLogsApi, rates = new RequestRates(systemClock) } = options;
+    this.rates = rates.for(connection);
+    const listener: LogsApiListener = {
+      onThrottled: (operation, at) => this.rates.of(operation).throttled(at),
+      onClock: (ahead) => (this.ahead = ahead),
+    };
     this.client = new ServiceClient(
       connection,
-      () =>
-        (options.open ?? openAwsLogsApi)(
-          connection,
-          {
-            onThrottled: (operation, at) => this.rates.of(operation).throttled(at),
-            onClock: (ahead) => (this.ahead = ahead),
-          },
-          options,
-        ),
+      'logs',
+      (resolved) => open(resolved, listener, options),
       options,
+      (operation) => this.rates.of(operation),
     );
-    const call: CallLogs = (what, signal, send) => this.call(what, signal, send);
-    this.lists = new LogLists(connection, call, (arn) => {
+    this.lists = new LogLists(connection, this.client, (arn) => {
       // Quotas are per account.
       const account = accountOf(arn);
       if (account !== undefined) this.rates.learnAccount(account);
     });
-    this.insights = new CloudWatchInsights(call, this.lists, () => this.clockAhead);
+    this.insights = new CloudWatchInsights(this.client, this.lists, () => this.clockAhead);
   }
 
   health(): Promise<HealthSource> {
@@ -146,11 +145,8 @@ export class CloudWatchSource implements LogSource {
       ...(range !== undefined && range.to < endOfTime && { endTime: range.to }),
       ...(place !== undefined && { nextToken: place }),
     };
-    const answer = await this.page(
-      { operation: 'GetLogEvents', logGroup, logStream: name },
-      signal,
-      (api) => api.getLogEvents(request, signal),
-    );
+    const what = { operation: 'GetLogEvents', logGroup, logStream: name } as const;
+    const answer = await this.page(what, request, signal);
     const next = nextPageToken(older ? answer.nextBackwardToken : answer.nextForwardToken, place);
     const events = (answer.events ?? []).map(({ timestamp = 0, message = '' }) => ({
       timestamp,
@@ -180,7 +176,7 @@ export class CloudWatchSource implements LogSource {
     const until = signal === undefined ? ending.signal : AbortSignal.any([ending.signal, signal]);
     let answer;
     try {
-      answer = await this.call(what, signal, (api) => api.startLiveTail(request, until));
+      answer = await this.client.call(what, request, until);
     } catch (error) {
       throw refusedLiveTail(error);
     }
@@ -219,11 +215,11 @@ export class CloudWatchSource implements LogSource {
     let nextToken = from;
     do {
       const place = nextToken === undefined ? {} : { nextToken };
-      const answer = await this.page(what, signal, (api) =>
-        api.filterLogEvents({ ...request, ...place }, signal),
-      ).catch(async (error: unknown) => {
-        throw await this.missingStream(error, cluster, named, signal);
-      });
+      const answer = await this.page(what, { ...request, ...place }, signal).catch(
+        async (error: unknown) => {
+          throw await this.missingStream(error, cluster, named, signal);
+        },
+      );
       const items = (answer.events ?? []).map(
         ({ logStreamName = '', timestamp = 0, message = '', eventId }) => ({
           stream: logStreamName,
@@ -246,9 +242,8 @@ export class CloudWatchSource implements LogSource {
     names: readonly string[] = [],
     signal?: AbortSignal,
   ): Promise<unknown> {
-    const cause = error instanceof Error ? awsErrorOf(error.cause) : undefined;
-    if (names.length < 2 || cause === undefined) return error;
-    if (awsErrorKind(cause, this.connection) !== 'logStreamGone') return error;
+    const isGone = awsErrorKind(awsCauseOf(error), this.connection) === 'logStreamGone';
+    if (names.length < 2 || !isGone) return error;
     const missing: string[] = [];
     for (const name of names) {
       let isThere = false;
@@ -271,12 +266,9 @@ export class CloudWatchSource implements LogSource {
     const { CloudWatchHealth } = await import(
       /* webpackChunkName: "clusterHealth" */ './cloudWatchHealth.js'
     );
-    const { mfa, proxy, findProfile } = this.options;
     return new CloudWatchHealth(this.connection, {
-      mfa,
-      proxy,
+      ...this.options,
       rates: this.rates,
-      ...(findProfile !== undefined && { findProfile }),
       hsms: (cluster, since, signal) => this.hsms(cluster, since, signal),
     });
   }
@@ -302,38 +294,21 @@ export class CloudWatchSource implements LogSource {
    * Requests a page of events.
    * @throws HumanError suggesting a query if the log class supports only Logs Insights
    */
-  private async page<Answer>(
-    what: CallTarget & { readonly logGroup: string },
+  private async page<Name extends 'GetLogEvents' | 'FilterLogEvents'>(
+    what: CallTarget<Name> & { readonly logGroup: string },
+    request: RequestOf<LogsApi[Name]>,
     signal: AbortSignal | undefined,
-    send: (api: LogsApi) => Promise<Answer>,
-  ): Promise<Answer> {
+  ): Promise<AnswerOf<LogsApi[Name]>> {
     const { logGroup } = what;
     const known = this.lists.insightsOnlyClass(logGroup);
     if (known !== undefined) throw insightsOnlyError(logGroup, known);
     try {
-      return await this.call(what, signal, send);
+      return await this.client.call(what, request, signal);
     } catch (error) {
       if (!mayBeLogClassError(error)) throw error;
       await this.lists.group(logGroup, signal).catch(() => undefined); // report the first error
       const found = this.lists.insightsOnlyClass(logGroup);
       throw found === undefined ? error : insightsOnlyError(logGroup, found, error.cause);
     }
-  }
-
-  /** Makes one rate-limited call. */
-  private async call<Answer>(
-    what: CallTarget,
-    signal: AbortSignal | undefined,
-    send: (api: LogsApi) => Promise<Answer>,
-  ): Promise<Answer> {
-    signal?.throwIfAborted();
-    // Every pending request adds a listener, so more than ten is not a leak.
-    if (signal !== undefined) setMaxListeners(0, signal);
-    const rate = this.rates.of(what.operation);
-    await rate.acquire(signal);
-    const sentAt = this.clock.now();
-    const answer = await this.client.call(what, signal, send, () => rate.throttled(sentAt));
-    rate.succeeded();
-    return answer;
   }
 }

@@ -4,7 +4,7 @@ import type { AwsConnection } from '../connections/connection';
 import { HumanError } from '../humanError';
 import type { LiveEvent, LiveUpdate } from '../logSource';
 import { isLogsEndpoint } from './calls/serviceConnection';
-import { awsErrorOf } from './errors/awsErrorKind';
+import { awsCauseOf, awsErrorOf } from './errors/awsErrorKind';
 
 /** Regions of the partitions without live tail. Source: CloudWatch Logs User Guide, Live Tail. */
 const withoutLiveTail = /^(?:cn|us-gov)-/;
@@ -22,7 +22,7 @@ export function unavailableLiveTail({ region, endpoint }: AwsConnection): HumanE
  */
 export function refusedLiveTail(error: unknown): unknown {
   if (!(error instanceof HumanError)) return error;
-  const cause = awsErrorOf(error.cause);
+  const cause = awsCauseOf(error);
   if (cause.code === 'ENOTFOUND') {
     return unavailable(
       l10n.t(

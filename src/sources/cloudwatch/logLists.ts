@@ -2,8 +2,8 @@ import type { LogGroup } from '@aws-sdk/client-cloudwatch-logs';
 import { type AwsConnection, defaultLogGroupPrefix } from '../connections/connection';
 import type { Cluster, ListPage, LogStream } from '../logSource';
 import { logStreamArn, withoutWildcard } from './arn';
-import { pages } from './calls/pagination';
-import type { CallLogs } from './logsApi';
+import type { ServiceClient } from './calls/serviceClient';
+import type { LogsApi } from './logsApi';
 
 /** The service's maximum. */
 const listPageSize = 50;
@@ -26,7 +26,7 @@ export class LogLists {
   /** @param onArn called with each ARN received */
   constructor(
     { logGroupPrefix = defaultLogGroupPrefix, linkedAccounts }: AwsConnection,
-    private readonly call: CallLogs,
+    private readonly client: ServiceClient<LogsApi>,
     private readonly onArn: (arn: string) => void,
   ) {
     this.prefix = logGroupPrefix;
@@ -41,12 +41,10 @@ export class LogLists {
       limit: listPageSize,
       ...(this.isLinked && { includeLinkedAccounts: true }),
     };
-    return pages(
-      'nextToken',
-      (place) =>
-        this.call({ operation: 'DescribeLogGroups' }, signal, (api) =>
-          api.describeLogGroups({ ...request, ...place }, signal),
-        ),
+    return this.client.pages(
+      { operation: 'DescribeLogGroups' },
+      request,
+      signal,
       ({ logGroups = [] }) =>
         logGroups.flatMap((group): Cluster[] => {
           const { logGroupName, retentionInDays, storedBytes } = group;
@@ -66,38 +64,36 @@ export class LogLists {
     );
   }
 
-  streams(cluster: Cluster, signal?: AbortSignal, start = ''): AsyncIterable<ListPage<LogStream>> {
+  async *streams(
+    cluster: Cluster,
+    signal?: AbortSignal,
+    start = '',
+  ): AsyncIterable<ListPage<LogStream>> {
     const { logGroup } = cluster;
     const request = {
+      ...(await this.named(logGroup, signal)),
       // The service cannot order by time when filtering by prefix.
       ...(start === ''
         ? { orderBy: 'LastEventTime' as const, descending: true }
         : { logStreamNamePrefix: start }),
       limit: listPageSize,
     };
-    return pages(
-      'nextToken',
-      async (place) => {
-        const named = await this.named(logGroup, signal);
-        return this.call({ operation: 'DescribeLogStreams', logGroup }, signal, (api) =>
-          api.describeLogStreams({ ...named, ...request, ...place }, signal),
-        );
-      },
-      ({ logStreams = [] }) =>
-        logStreams.flatMap(({ logStreamName: name, arn, lastEventTimestamp }): LogStream[] => {
-          if (name === undefined) return [];
-          if (arn !== undefined) this.learn(arn);
-          const made = cluster.arn === undefined ? undefined : logStreamArn(cluster.arn, name);
-          return [
-            {
-              cluster,
-              name,
-              kind: streamKind(name, cluster.name),
-              arn: arn ?? made,
-              lastEventTime: lastEventTimestamp,
-            },
-          ];
-        }),
+    const what = { operation: 'DescribeLogStreams', logGroup } as const;
+    yield* this.client.pages(what, request, signal, ({ logStreams = [] }) =>
+      logStreams.flatMap(({ logStreamName: name, arn, lastEventTimestamp }): LogStream[] => {
+        if (name === undefined) return [];
+        if (arn !== undefined) this.learn(arn);
+        const made = cluster.arn === undefined ? undefined : logStreamArn(cluster.arn, name);
+        return [
+          {
+            cluster,
+            name,
+            kind: streamKind(name, cluster.name),
+            arn: arn ?? made,
+            lastEventTime: lastEventTimestamp,
+          },
+        ];
+      }),
     );
   }
 
@@ -139,11 +135,8 @@ export class LogLists {
       limit: listPageSize,
       ...(this.isLinked && { includeLinkedAccounts: true }),
     };
-    const { logGroups = [] } = await this.call(
-      { operation: 'DescribeLogGroups', logGroup },
-      signal,
-      (api) => api.describeLogGroups(request, signal),
-    );
+    const what = { operation: 'DescribeLogGroups', logGroup } as const;
+    const { logGroups = [] } = await this.client.call(what, request, signal);
     const group = logGroups.find(({ logGroupName }) => logGroupName === logGroup);
     if (group !== undefined) this.learnClass(group);
     return group;

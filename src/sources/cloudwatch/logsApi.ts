@@ -1,75 +1,23 @@
 import type {
-  DescribeLogGroupsRequest,
-  DescribeLogGroupsResponse,
-  DescribeLogStreamsRequest,
-  DescribeLogStreamsResponse,
-  FilterLogEventsRequest,
-  FilterLogEventsResponse,
   GetLogEventsRequest,
   GetLogEventsResponse,
-  GetLogRecordRequest,
-  GetLogRecordResponse,
-  GetQueryResultsRequest,
-  GetQueryResultsResponse,
   StartLiveTailRequest,
-  StartLiveTailResponse,
   StartQueryRequest,
-  StartQueryResponse,
-  StopQueryRequest,
-  StopQueryResponse,
 } from '@aws-sdk/client-cloudwatch-logs';
 import type { Readable } from 'node:stream';
-import type { AwsConnection } from '../connections/connection';
 import { awsErrorOf, isThrottling } from './errors/awsErrorKind';
 import { takeEvents } from './calls/eventPages';
 import {
-  callOptions,
+  operationOf,
+  send,
   type ClientOptions,
   clientSettings,
   rejectEmptyResponses,
 } from './calls/clientSettings';
-import type { CallTarget } from './calls/serviceClient';
-import {
-  isLogsEndpoint,
-  type ServiceApi,
-  type ServiceConnection,
-  serviceConnection,
-} from './calls/serviceConnection';
+import { isLogsEndpoint, type ServiceConnection } from './calls/serviceConnection';
 
 /** The CloudWatch Logs operations we call. All are read-only. */
-export interface LogsApi extends ServiceApi {
-  describeLogGroups(
-    request: DescribeLogGroupsRequest,
-    signal?: AbortSignal,
-  ): Promise<DescribeLogGroupsResponse>;
-  describeLogStreams(
-    request: DescribeLogStreamsRequest,
-    signal?: AbortSignal,
-  ): Promise<DescribeLogStreamsResponse>;
-  getLogEvents(request: GetLogEventsRequest, signal?: AbortSignal): Promise<GetLogEventsResponse>;
-  startLiveTail(
-    request: StartLiveTailRequest,
-    signal?: AbortSignal,
-  ): Promise<StartLiveTailResponse>;
-  filterLogEvents(
-    request: FilterLogEventsRequest,
-    signal?: AbortSignal,
-  ): Promise<FilterLogEventsResponse>;
-  startQuery(request: StartQueryRequest, signal?: AbortSignal): Promise<StartQueryResponse>;
-  getQueryResults(
-    request: GetQueryResultsRequest,
-    signal?: AbortSignal,
-  ): Promise<GetQueryResultsResponse>;
-  stopQuery(request: StopQueryRequest, signal?: AbortSignal): Promise<StopQueryResponse>;
-  getLogRecord(request: GetLogRecordRequest, signal?: AbortSignal): Promise<GetLogRecordResponse>;
-}
-
-/** Makes one call and converts a failure to `HumanError`. */
-export type CallLogs = <Answer>(
-  what: CallTarget,
-  signal: AbortSignal | undefined,
-  send: (api: LogsApi) => Promise<Answer>,
-) => Promise<Answer>;
+export type LogsApi = Awaited<ReturnType<typeof openLogsApi>>;
 
 /** Observes response metadata. */
 export interface LogsApiListener {
@@ -82,15 +30,12 @@ export interface LogsApiListener {
   onClock(ahead: number): void;
 }
 
-/** Creates the API for a connection. Called again after a failure. */
-export type OpenLogsApi = (
-  connection: AwsConnection,
+/** The only place that loads the SDK's CloudWatch Logs client. */
+export async function openLogsApi(
+  connection: ServiceConnection,
   listener: LogsApiListener,
   options?: ClientOptions,
-) => Promise<LogsApi>;
-
-/** The only place that loads the SDK's CloudWatch Logs client. */
-export const openAwsLogsApi: OpenLogsApi = async (given, listener, options) => {
+) {
   const {
     CloudWatchLogsClient,
     DescribeLogGroupsCommand,
@@ -106,7 +51,6 @@ export const openAwsLogsApi: OpenLogsApi = async (given, listener, options) => {
   const { TolerantJson1_1 } = await import(
     /* webpackChunkName: "aws-logs" */ './calls/tolerantJson.js'
   );
-  const connection = await serviceConnection(given, 'logs');
   const clientOf = async (reached: ServiceConnection) => {
     const client = new CloudWatchLogsClient({
       ...(await clientSettings(reached, options)),
@@ -149,18 +93,18 @@ export const openAwsLogsApi: OpenLogsApi = async (given, listener, options) => {
   const liveClient =
     endpoint !== undefined && isLogsEndpoint(endpoint) ? await clientOf(atAws) : client;
   return {
-    connection,
-    describeLogGroups: (request, signal) =>
-      client.send(new DescribeLogGroupsCommand(request), callOptions(signal)),
-    describeLogStreams: (request, signal) =>
-      client.send(new DescribeLogStreamsCommand(request), callOptions(signal)),
-    getLogEvents: async (request, signal) => {
+    DescribeLogGroups: operationOf(client, DescribeLogGroupsCommand),
+    DescribeLogStreams: operationOf(client, DescribeLogStreamsCommand),
+    GetLogEvents: async (
+      request: GetLogEventsRequest,
+      signal?: AbortSignal,
+    ): Promise<GetLogEventsResponse> => {
       const command = new GetLogEventsCommand(request);
       const events = takeEvents(command);
-      const answer = await client.send(command, callOptions(signal));
+      const answer = await send(client, command, signal);
       return { ...answer, events: events() };
     },
-    startLiveTail: (request, signal) => {
+    StartLiveTail: (request: StartLiveTailRequest, signal?: AbortSignal) => {
       const command = new StartLiveTailCommand(request);
       // The SDK honors the signal only until the response starts, but this one streams for hours
       // and is billed.
@@ -173,16 +117,13 @@ export const openAwsLogsApi: OpenLogsApi = async (given, listener, options) => {
         },
         { step: 'deserialize', priority: 'low', name: 'liveTailEnd' },
       );
-      return liveClient.send(command, callOptions(signal));
+      return send(liveClient, command, signal);
     },
-    filterLogEvents: (request, signal) =>
-      client.send(new FilterLogEventsCommand(request), callOptions(signal)),
-    startQuery: (request, signal) =>
-      client.send(new StartQueryCommand(request), callOptions(signal)),
-    getQueryResults: (request, signal) =>
-      client.send(new GetQueryResultsCommand(request), callOptions(signal)),
-    stopQuery: (request, signal) => client.send(new StopQueryCommand(request), callOptions(signal)),
-    getLogRecord: (request, signal) =>
-      client.send(new GetLogRecordCommand(request), callOptions(signal)),
+    FilterLogEvents: operationOf(client, FilterLogEventsCommand),
+    // Not abortable once sent: the query would keep running with no ID to stop it by.
+    StartQuery: (request: StartQueryRequest) => send(client, new StartQueryCommand(request)),
+    GetQueryResults: operationOf(client, GetQueryResultsCommand),
+    StopQuery: operationOf(client, StopQueryCommand),
+    GetLogRecord: operationOf(client, GetLogRecordCommand),
   };
-};
+}

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { FetchedStream } from '../../../src/documents/streams/fetchedStream';
+import { RequestRates } from '../../../src/sources/cloudwatch/calls/requestRates';
 import { CloudWatchSource } from '../../../src/sources/cloudwatch/cloudWatchSource';
 import { asHumanError } from '../../../src/sources/humanError';
 import { runInsights, type RunContext } from '../../../src/sources/insights/insightsRun';
@@ -51,7 +52,7 @@ describe('what is open when its login expires, and is renewed', function () {
     endpoint.store.seed(cluster.logGroup, 'hsm-a', stored);
     source = new CloudWatchSource(
       { name: 'prod', region: 'us-east-1', endpoint: endpoint.url, profile: 'auditor' },
-      { clock },
+      { rates: new RequestRates(clock) },
     );
   });
   afterEach(async () => {

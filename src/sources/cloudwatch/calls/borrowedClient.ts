@@ -6,15 +6,15 @@ import type {
   StaticOperationSchema,
 } from '@smithy/types';
 import type { getEndpointPlugin as getEndpointPluginOf } from '@smithy/core/endpoints';
-import type { AwsConnection } from '../../connections/connection';
 import type { AwsServicePrefix } from './awsServices';
 import {
-  callOptions,
+  type Operation,
+  send,
   type ClientOptions,
   clientSettings,
   rejectEmptyResponses,
 } from './clientSettings';
-import { serviceConnection, type ServiceConnection } from './serviceConnection';
+import type { ServiceConnection } from './serviceConnection';
 
 interface SignedFor {
   readonly signingName: string;
@@ -34,16 +34,6 @@ export interface BorrowedService {
   readonly protocol: (protocols: typeof Protocols) => $ClientProtocol<HttpRequest, HttpResponse>;
 }
 
-export interface BorrowedClient {
-  /** The connection with this service's endpoint resolved. */
-  readonly connection: ServiceConnection;
-  readonly host: () => string;
-  /** Returns a function that calls the operation. */
-  readonly call: <Answer>(
-    operation: StaticOperationSchema,
-  ) => (request: object, signal?: AbortSignal) => Promise<Answer>;
-}
-
 type EndpointConfig = Parameters<typeof getEndpointPluginOf>[0];
 
 /** The static side of a command class that lists its endpoint parameters. */
@@ -56,19 +46,19 @@ interface EndpointInstructions {
  * same for all services; only the protocol, endpoint and names differ. The newest CloudHSM client
  * in the registry dates from 2023 and would add 112 packages of an older SDK.
  */
-export async function borrowedClient(
-  given: AwsConnection,
+export async function borrowedOperation<Request extends object, Answer extends object>(
+  connection: ServiceConnection,
   options: ClientOptions | undefined,
   { prefix, signedFor, address, protocol }: BorrowedService,
-): Promise<BorrowedClient> {
+  operation: StaticOperationSchema,
+): Promise<Operation<Request, Answer>> {
   const [{ CloudTrailClient }, protocols, { Command }, { getEndpointPlugin }] = await Promise.all([
     import(/* webpackChunkName: "aws-trail" */ '@aws-sdk/client-cloudtrail'),
     import(/* webpackChunkName: "aws-trail" */ '@aws-sdk/core/protocols'),
     import(/* webpackChunkName: "aws-trail" */ '@smithy/core/client'),
     import(/* webpackChunkName: "aws-trail" */ '@smithy/core/endpoints'),
   ]);
-  const connection = await serviceConnection(given, prefix);
-  const { region, endpoint } = connection;
+  const { region } = connection;
   const client = new CloudTrailClient({
     ...(await clientSettings(connection, options)),
     protocol: protocol(protocols),
@@ -87,30 +77,20 @@ export async function borrowedClient(
     if (parameters.Endpoint !== undefined) return resolved;
     return { ...resolved, url: address(new URL(resolved.url), region) };
   };
-  return {
-    connection,
-    host: () => {
-      const parameters = { Region: region, ...(endpoint !== undefined && { Endpoint: endpoint }) };
-      return client.config.endpointProvider(parameters, {}).url.host;
-    },
-    call: <Answer>(operation: StaticOperationSchema) => {
-      const [, , name] = operation;
-      const Made = Command.classBuilder<object, Answer & object, typeof client.config>()
-        .ep({
-          UseFIPS: { type: 'builtInParams', name: 'useFipsEndpoint' },
-          Endpoint: { type: 'builtInParams', name: 'endpoint' },
-          Region: { type: 'builtInParams', name: 'region' },
-          UseDualStack: { type: 'builtInParams', name: 'useDualstackEndpoint' },
-        })
-        .m((made: EndpointInstructions, _stack, config: EndpointConfig) => [
-          getEndpointPlugin(config, made.getEndpointParameterInstructions()),
-        ])
-        .s(prefix, name, {})
-        .n(`${prefix}Client`, `${name}Command`)
-        .sc(operation)
-        .build();
-      return async (request: object, signal?: AbortSignal) =>
-        (await client.send(new Made(request) as never, callOptions(signal))) as Answer;
-    },
-  };
+  const [, , name] = operation;
+  const Made = Command.classBuilder<Request, Answer, typeof client.config>()
+    .ep({
+      UseFIPS: { type: 'builtInParams', name: 'useFipsEndpoint' },
+      Endpoint: { type: 'builtInParams', name: 'endpoint' },
+      Region: { type: 'builtInParams', name: 'region' },
+      UseDualStack: { type: 'builtInParams', name: 'useDualstackEndpoint' },
+    })
+    .m((made: EndpointInstructions, _stack, config: EndpointConfig) => [
+      getEndpointPlugin(config, made.getEndpointParameterInstructions()),
+    ])
+    .s(prefix, name, {})
+    .n(`${prefix}Client`, `${name}Command`)
+    .sc(operation)
+    .build();
+  return (request, signal) => send(client, new Made(request), signal) as Promise<Answer>;
 }

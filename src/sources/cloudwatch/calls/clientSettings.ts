@@ -56,8 +56,35 @@ export async function clientSettings(
   };
 }
 
-export function callOptions(abortSignal: AbortSignal | undefined) {
-  return abortSignal === undefined ? {} : { abortSignal };
+export type Operation<Request, Answer> = (
+  request: Request,
+  signal?: AbortSignal,
+) => Promise<Answer>;
+
+/** An SDK client. Its own signature of `send` takes only the commands of its service. */
+interface SdkClient {
+  send(command: never, options: { abortSignal?: AbortSignal }): unknown;
+}
+
+/** The part of an SDK command that has the type of its response. */
+interface SdkCommand<Answer> {
+  resolveMiddleware(...all: never[]): (request: never) => Promise<{ output: Answer }>;
+}
+
+export function send<Answer>(
+  client: SdkClient,
+  command: SdkCommand<Answer>,
+  abortSignal?: AbortSignal,
+): Promise<Omit<Answer, '$metadata'>> {
+  return client.send(command as never, abortSignal ? { abortSignal } : {}) as Promise<Answer>;
+}
+
+/** Turns an SDK command class into a function that sends it. */
+export function operationOf<Request, Answer>(
+  client: SdkClient,
+  Command: new (request: Request) => SdkCommand<Answer> & { readonly input: Request },
+): Operation<Request, Omit<Answer, '$metadata'>> {
+  return (request, signal) => send(client, new Command(request), signal);
 }
 
 async function proxyAgents(choice: ProxyChoice | undefined) {

@@ -125,7 +125,7 @@ export class Spacing {
     private readonly clock: Clock,
   ) {}
 
-  async next(signal?: AbortSignal): Promise<void> {
+  async acquire(signal?: AbortSignal): Promise<void> {
     const now = this.clock.now();
     const turn = Math.max(now, this.free);
     this.free = turn + this.milliseconds;

@@ -1,92 +1,139 @@
+import { setMaxListeners } from 'node:events';
 import type { AwsConnection } from '../../connections/connection';
+import { allItems, type ListPage } from '../../logSource';
 import { awsErrorOf, isThrottling, type AwsCall } from '../errors/awsErrorKind';
 import { asksForSignIn, humanAwsError, isAbort } from '../errors/awsErrors';
-import type { ClientOptions } from './clientSettings';
 import { profileInUse, type ProfileInUse } from '../profiles';
-import type { ServiceApi, ServiceConnection } from './serviceConnection';
+import type { AwsOperation, AwsServicePrefix } from './awsServices';
+import type { ClientOptions, Operation } from './clientSettings';
+import { serviceConnection, type ServiceConnection } from './serviceConnection';
 
-export type CallTarget = Omit<AwsCall, 'connection'>;
+type NameIn<Api> = keyof Api & AwsOperation;
+export type RequestOf<Send> = Send extends Operation<infer Request, unknown> ? Request : never;
+export type AnswerOf<Send> = Send extends Operation<never, infer Answer> ? Answer : never;
+
+/** The operation to call, and what an error message may name. */
+export interface CallTarget<Name = AwsOperation> extends Pick<AwsCall, 'logGroup' | 'logStream'> {
+  readonly operation: Name;
+}
 
 export interface ServiceClientOptions extends ClientOptions {
   /** Looks up the active profile, to explain credential errors. */
   readonly findProfile?: (name?: string) => Promise<ProfileInUse>;
 }
 
+interface RateLimiter {
+  acquire(signal?: AbortSignal): Promise<void>;
+  succeeded?(): void;
+}
+
+interface Opened<Api> {
+  readonly connection: Promise<ServiceConnection>;
+  readonly api: Promise<Api>;
+  /** Generation of the MFA session that `api` uses. */
+  readonly session: number;
+}
+
 /**
  * A connection's client for one service. Opens on first use and converts failures to `HumanError`.
  */
-export class ServiceClient<Api extends ServiceApi> {
-  private api: Promise<Api> | undefined;
-  /** Generation of the MFA session that `api` uses. */
-  private session = 0;
+export class ServiceClient<Api> {
+  private current: Opened<Api> | undefined;
 
-  /** @param open creates the API; called again after a failure */
+  /** @param open creates the service's operations, by name; called again after a failure */
   constructor(
     private readonly given: AwsConnection,
-    private readonly open: () => Promise<Api>,
+    private readonly service: AwsServicePrefix,
+    private readonly open: (connection: ServiceConnection, options: ClientOptions) => Promise<Api>,
     private readonly options: ServiceClientOptions,
+    private readonly limiterOf?: (operation: AwsOperation) => RateLimiter,
   ) {}
 
-  /** @param onThrottled called before a throttling error is thrown */
-  async call<Answer>(
-    what: CallTarget,
-    signal: AbortSignal | undefined,
-    send: (api: Api) => Promise<Answer>,
-    onThrottled?: () => void,
-  ): Promise<Answer> {
+  async call<Name extends NameIn<Api>>(
+    what: CallTarget<Name>,
+    request: RequestOf<Api[Name]>,
+    signal?: AbortSignal,
+  ): Promise<AnswerOf<Api[Name]>> {
+    signal?.throwIfAborted();
+    // Every pending request adds a listener, so more than ten is not a leak.
+    if (signal !== undefined) setMaxListeners(0, signal);
+    const limiter = this.limiterOf?.(what.operation);
+    await limiter?.acquire(signal);
     signal?.throwIfAborted();
     const opened = this.opened();
-    const { session } = this;
     try {
-      return await send(await opened);
+      const send = (await opened.api)[what.operation] as Operation<unknown, AnswerOf<Api[Name]>>;
+      const answer = await send(request, signal);
+      limiter?.succeeded?.();
+      return answer;
     } catch (error) {
       if (isAbort(error)) throw error;
       signal?.throwIfAborted();
-      const call = { ...what, connection: await this.connectionOf(opened) };
-      if (isThrottling(awsErrorOf(error))) {
-        onThrottled?.();
-        throw humanAwsError(error, call);
-      }
       // A client caches its credentials. Retry with a new one, in case the user has signed in.
-      if (this.api === opened) this.api = undefined;
-      const human = humanAwsError(error, call, await this.profile());
-      if (asksForSignIn(human)) await this.options.mfa?.forget(this.given, session);
+      if (this.current === opened && !isThrottling(awsErrorOf(error))) this.current = undefined;
+      const human = await this.failure(error, what, opened);
+      if (asksForSignIn(human)) await this.options.mfa?.forget(this.given, opened.session);
       throw human;
     }
   }
 
-  /** Converts an error that occurred after the call returned. */
-  async failure(error: unknown, what: CallTarget): Promise<unknown> {
-    return humanAwsError(
-      error,
-      { ...what, connection: await this.connection() },
-      await this.profile(),
-    );
+  /** Yields the items of a paginated call, skipping empty pages other than the last. */
+  async *pages<Name extends NameIn<Api>, Item>(
+    what: CallTarget<Name>,
+    request: RequestOf<Api[Name]> & object,
+    signal: AbortSignal | undefined,
+    itemsOf: (answer: AnswerOf<Api[Name]>) => readonly Item[],
+  ): AsyncGenerator<ListPage<Item>, void, undefined> {
+    const name = this.service === 'logs' ? 'nextToken' : 'NextToken';
+    let token: string | undefined;
+    do {
+      const place = token === undefined ? {} : { [name]: token };
+      const answer = await this.call(what, { ...request, ...place }, signal);
+      token = nextPageToken((answer as Partial<Record<typeof name, string>>)[name], token);
+      const items = itemsOf(answer);
+      if (items.length > 0 || token === undefined) yield { items, hasMore: token !== undefined };
+    } while (token !== undefined);
+  }
+
+  /** Collects every response of a paginated call. */
+  async all<Name extends NameIn<Api>>(
+    what: CallTarget<Name>,
+    request: RequestOf<Api[Name]> & object,
+    signal: AbortSignal | undefined,
+  ): Promise<readonly AnswerOf<Api[Name]>[]> {
+    return allItems(this.pages(what, request, signal, (answer) => [answer]));
+  }
+
+  /** Converts an error, such as one that occurred after the call returned. */
+  async failure(error: unknown, what: CallTarget, opened = this.opened()): Promise<unknown> {
+    const call = { ...what, connection: await this.connection(opened) };
+    // The profile only improves the message.
+    const profile = (this.options.findProfile ?? profileInUse)(this.given.profile);
+    return humanAwsError(error, call, await profile.catch(() => undefined));
   }
 
   /** Returns the connection with its effective endpoint, if that can be resolved. */
-  connection(): Promise<ServiceConnection> {
-    return this.connectionOf(this.opened());
+  connection(opened = this.opened()): Promise<ServiceConnection> {
+    return opened.connection.catch(() => this.given); // `call` reports it
   }
 
-  private opened(): Promise<Api> {
-    if (this.api === undefined) {
-      this.session = this.options.mfa?.generation(this.given) ?? 0;
-      this.api = this.open();
-    }
-    return this.api;
+  private opened(): Opened<Api> {
+    if (this.current !== undefined) return this.current;
+    const { given, options } = this;
+    const connection = serviceConnection(given, this.service);
+    const api = connection.then((resolved) => this.open(resolved, options));
+    api.catch(() => undefined); // `call` reports it
+    return (this.current = { connection, api, session: options.mfa?.generation(given) ?? 0 });
   }
+}
 
-  private async connectionOf(opened: Promise<Api>): Promise<ServiceConnection> {
-    return (await opened.catch(() => undefined))?.connection ?? this.given; // `call` reports it
-  }
-
-  /** Ignores failures: the profile only improves the error message. */
-  private async profile(): Promise<ProfileInUse | undefined> {
-    try {
-      return await (this.options.findProfile ?? profileInUse)(this.given.profile);
-    } catch {
-      return undefined;
-    }
-  }
+/**
+ * Returns the next pagination token, or undefined on the last page. AWS emulators end a list with
+ * an empty token or by repeating the one they were sent.
+ */
+export function nextPageToken(
+  given: string | undefined,
+  asked: string | undefined,
+): string | undefined {
+  return given === '' || given === asked ? undefined : given;
 }

@@ -14,11 +14,6 @@ export interface ServiceConnection extends AwsConnection {
   readonly endpointSetBy?: string;
 }
 
-export interface ServiceApi {
-  /** The resolved connection. Defaults to the configured one. */
-  readonly connection?: ServiceConnection;
-}
-
 /**
  * Resolves a service's endpoint as the AWS CLI does: connection, environment, then profile, with
  * service-specific settings before global ones. The SDK cannot do this for us, as it reads the

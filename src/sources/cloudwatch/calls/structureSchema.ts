@@ -2,7 +2,6 @@ import type { StaticListSchema, StaticOperationSchema, StaticStructureSchema } f
 
 /* Builders for the SDK's static schemas: [type code, namespace, name, traits, ...contents]. */
 export const text = 0;
-export const integer = 1;
 export const timestamp = 4;
 export const texts = 64 | text;
 

@@ -1,3 +1,4 @@
+import { HumanError } from '../../humanError';
 import type { AwsOperation } from '../calls/awsServices';
 import type { ServiceConnection } from '../calls/serviceConnection';
 import { isKnownRegion } from '../regions';
@@ -62,6 +63,11 @@ export function awsErrorOf(thrown: unknown): AwsError {
         ? `${address.includes(':') ? `[${address}]` : address}:${port}`
         : undefined,
   };
+}
+
+/** The SDK's error behind a `HumanError`. For any other value, an error without a name. */
+export function awsCauseOf(error: unknown): AwsError {
+  return awsErrorOf(error instanceof HumanError ? error.cause : undefined);
 }
 
 /** Error names of the services we call, of STS, and those common to all services. */

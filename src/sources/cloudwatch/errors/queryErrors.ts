@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { printable } from '../../../audit/text/printable';
 import { HumanError } from '../../humanError';
 import { OutsideRetentionError, QuerySyntaxError } from '../../insights/insightsSource';
-import { awsErrorOf } from './awsErrorKind';
+import { awsCauseOf } from './awsErrorKind';
 
 /** In characters. The service quotes the query, which can be long. */
 const maxReasonLength = 500;
@@ -17,7 +17,7 @@ const positionPattern = / at line (\d+) and position (\d+)\b/;
  */
 export function queryError(error: unknown, text: string): unknown {
   if (!(error instanceof HumanError)) return error;
-  const { name, message } = awsErrorOf(error.cause);
+  const { name, message } = awsCauseOf(error);
   if (name === 'LimitExceededException') return tooManyQueries(error);
   if (name !== 'MalformedQueryException') return error;
   if (/creation time|retention settings/.test(message)) {
@@ -43,7 +43,7 @@ export function queryError(error: unknown, text: string): unknown {
  */
 export function mayBeLogClassError(error: unknown): error is HumanError {
   if (!(error instanceof HumanError) || error.nature !== undefined) return false;
-  const { name, status } = awsErrorOf(error.cause);
+  const { name, status } = awsCauseOf(error);
   return status === 400 && name !== 'ResourceNotFoundException';
 }
 
@@ -69,17 +69,16 @@ export function insightsOnlyError(
 
 /** Whether StopQuery failed because the query had already ended. */
 export function isQueryOver(error: unknown): boolean {
-  if (!(error instanceof HumanError)) return false;
-  const { name } = awsErrorOf(error.cause);
+  const { name } = awsCauseOf(error);
   return name === 'InvalidParameterException' || name === 'ResourceNotFoundException';
 }
 
-/** Uses `message` if the query or event no longer exists. Other errors pass through. */
-export function goneError(error: unknown, message: string): unknown {
-  if (!(error instanceof HumanError)) return error;
-  const { name } = awsErrorOf(error.cause);
-  if (name !== 'ResourceNotFoundException') return error;
-  return new HumanError(message, 'retry', { cause: error.cause });
+/** Rethrows with `message` if the query or event no longer exists. Other errors pass through. */
+export function ifGone(message: string): (error: unknown) => never {
+  return (error) => {
+    if (awsCauseOf(error).name !== 'ResourceNotFoundException') throw error;
+    throw new HumanError(message, 'retry', { cause: (error as Error).cause });
+  };
 }
 
 function tooManyQueries({ cause }: HumanError): HumanError {

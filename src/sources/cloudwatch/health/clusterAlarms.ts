@@ -5,12 +5,10 @@ import {
   type AlarmTime,
 } from '../../clusterHealth/alarms';
 import { clusterId, type ClusterAlarm } from '../../clusterHealth/healthSource';
-import { HumanError } from '../../humanError';
 import type { Cluster } from '../../logSource';
 import type { TimeRange } from '../../timeRange';
-import { collectItems, pages } from '../calls/pagination';
 import type { ServiceClient } from '../calls/serviceClient';
-import { awsErrorOf } from '../errors/awsErrorKind';
+import { awsCauseOf } from '../errors/awsErrorKind';
 import { alarmOf, logAlarmOf, compositeAlarmsOf, alarmChange } from './alarmResponses';
 import type { MetricsApi } from './metricsApi';
 
@@ -29,9 +27,7 @@ export class ClusterAlarms {
       return await this.ofTypes(cluster, [...types, 'LogAlarm'], signal);
     } catch (error) {
       // The region may not support log alarms yet.
-      const isUnknownType =
-        error instanceof HumanError && awsErrorOf(error.cause).name.startsWith('Validation');
-      if (!isUnknownType) throw error;
+      if (!awsCauseOf(error).name.startsWith('Validation')) throw error;
       return this.ofTypes(cluster, types, signal);
     }
   }
@@ -63,16 +59,7 @@ export class ClusterAlarms {
     signal: AbortSignal | undefined,
   ): Promise<readonly ClusterAlarm[]> {
     const request = { AlarmTypes: [...types], MaxRecords: maxRecords };
-    const responses = await collectItems(
-      pages(
-        'NextToken',
-        (place) =>
-          this.cloudWatch.call({ operation: 'DescribeAlarms' }, signal, (api) =>
-            api.describeAlarms({ ...request, ...place }, signal),
-          ),
-        (answer) => [answer],
-      ),
-    );
+    const responses = await this.cloudWatch.all({ operation: 'DescribeAlarms' }, request, signal);
     const id = clusterId(cluster);
     const alarms = responses.flatMap(({ MetricAlarms = [], LogAlarms = [] }) => [
       ...MetricAlarms.flatMap((alarm) => alarmOf(alarm, id)),
@@ -95,15 +82,7 @@ export class ClusterAlarms {
       EndDate: new Date(to),
       MaxRecords: maxRecords,
     };
-    return collectItems(
-      pages(
-        'NextToken',
-        (place) =>
-          this.cloudWatch.call({ operation: 'DescribeAlarmHistory' }, signal, (api) =>
-            api.describeAlarmHistory({ ...request, ...place }, signal),
-          ),
-        ({ AlarmHistoryItems = [] }) => AlarmHistoryItems.flatMap(alarmChange),
-      ),
-    );
+    const pages = await this.cloudWatch.all({ operation: 'DescribeAlarmHistory' }, request, signal);
+    return pages.flatMap(({ AlarmHistoryItems = [] }) => AlarmHistoryItems.flatMap(alarmChange));
   }
 }

@@ -1,17 +1,8 @@
 import type { ClusterFacts } from '../../clusterHealth/healthSource';
-import type { AwsConnection } from '../../connections/connection';
-import { borrowedClient } from '../calls/borrowedClient';
-import type { ClientOptions } from '../calls/clientSettings';
-import type { ServiceApi } from '../calls/serviceConnection';
-import {
-  list,
-  timestamp,
-  operation,
-  structure,
-  text,
-  texts,
-  integer,
-} from '../calls/structureSchema';
+import { borrowedOperation, type BorrowedService } from '../calls/borrowedClient';
+import type { ClientOptions, Operation } from '../calls/clientSettings';
+import type { ServiceConnection } from '../calls/serviceConnection';
+import { list, timestamp, operation, structure, text, texts } from '../calls/structureSchema';
 
 /** The HSM fields that we read from `DescribeClusters`. */
 export interface HsmAnswer {
@@ -44,19 +35,11 @@ export interface DescribeClustersAnswer {
 export interface DescribeClustersRequest {
   readonly Filters?: Readonly<Record<string, string[]>>;
   readonly NextToken?: string;
-  readonly MaxResults?: number;
 }
 
 /** The only CloudHSM operation we call. Read-only. */
-export interface ClustersApi extends ServiceApi {
-  describeClusters(
-    request: DescribeClustersRequest,
-    signal?: AbortSignal,
-  ): Promise<DescribeClustersAnswer>;
-}
-
-export interface OpenClustersApi extends ClustersApi {
-  host(): string;
+export interface ClustersApi {
+  readonly DescribeClusters: Operation<DescribeClustersRequest, DescribeClustersAnswer>;
 }
 
 /* Schema from service model 2017-04-28. */
@@ -89,20 +72,19 @@ const describeClusters = operation(
   structure(namespace, 'DescribeClustersRequest', {
     Filters: () => textsByName,
     NextToken: text,
-    MaxResults: integer,
   }),
   structure(namespace, 'DescribeClustersResponse', { Clusters: () => clusters, NextToken: text }),
 );
 
 /** Loads the AWS SDK on first use. */
 export async function openClustersApi(
-  given: AwsConnection,
+  connection: ServiceConnection,
   options?: ClientOptions,
-): Promise<OpenClustersApi> {
+): Promise<ClustersApi> {
   const { TolerantJson1_1 } = await import(
     /* webpackChunkName: "aws-trail" */ '../calls/tolerantJson.js'
   );
-  const { connection, host, call } = await borrowedClient(given, options, {
+  const cloudHsm: BorrowedService = {
     prefix: 'cloudhsm',
     signedFor: (region) => ({ signingName: 'cloudhsm', signingRegion: region }),
     // The host differs in its first label only, in every partition.
@@ -117,8 +99,10 @@ export async function openClustersApi(
         errorTypeRegistries: [],
         serviceTarget: 'BaldrApiService',
       }),
-  });
-  return { connection, host, describeClusters: call(describeClusters) };
+  };
+  return {
+    DescribeClusters: await borrowedOperation(connection, options, cloudHsm, describeClusters),
+  };
 }
 
 /** Converts a cluster from the response. Returns nothing if it has no ID. */

@@ -1,20 +1,15 @@
-import type { AwsConnection } from '../../connections/connection';
-import { borrowedClient } from '../calls/borrowedClient';
-import type { ClientOptions } from '../calls/clientSettings';
-import type { ServiceApi } from '../calls/serviceConnection';
+import { borrowedOperation, type BorrowedService } from '../calls/borrowedClient';
+import type { ClientOptions, Operation } from '../calls/clientSettings';
+import type { ServiceConnection } from '../calls/serviceConnection';
 import { operation, structure, text } from '../calls/structureSchema';
 
 /** The only IAM operation we call. Read-only. */
-export interface RolesApi extends ServiceApi {
+export interface RolesApi {
   /** @throws `NoSuchEntity` if the account has no such role */
-  getRole(
-    request: { readonly RoleName: string },
-    signal?: AbortSignal,
-  ): Promise<{ readonly Role?: { readonly Arn?: string } }>;
-}
-
-export interface OpenRolesApi extends RolesApi {
-  host(): string;
+  readonly GetRole: Operation<
+    { readonly RoleName: string },
+    { readonly Role?: { readonly Arn?: string } }
+  >;
 }
 
 /* Schema from service model 2010-05-08. */
@@ -60,28 +55,29 @@ function homeOf(region: string) {
   return { region: home, host, dualStack };
 }
 
+const iam: BorrowedService = {
+  prefix: 'iam',
+  signedFor: (region) => ({ signingName: 'iam', signingRegion: homeOf(region).region }),
+  address: (trail, region) => {
+    const { region: home, host, dualStack } = homeOf(region);
+    const chosen = trail.host.includes('.api.') ? dualStack : host;
+    // Only the commercial partition has separate FIPS hosts.
+    const isFips = home === 'us-east-1' && trail.host.includes('-fips');
+    return new URL(`https://${isFips ? chosen.replace('iam', 'iam-fips') : chosen}`);
+  },
+  protocol: ({ AwsQueryProtocol }) =>
+    new AwsQueryProtocol({
+      defaultNamespace: namespace,
+      xmlNamespace: 'https://iam.amazonaws.com/doc/2010-05-08/',
+      version: '2010-05-08',
+      errorTypeRegistries: [],
+    }),
+};
+
 /** Loads the AWS SDK on first use. */
 export async function openRolesApi(
-  given: AwsConnection,
+  connection: ServiceConnection,
   options?: ClientOptions,
-): Promise<OpenRolesApi> {
-  const { connection, host, call } = await borrowedClient(given, options, {
-    prefix: 'iam',
-    signedFor: (region) => ({ signingName: 'iam', signingRegion: homeOf(region).region }),
-    address: (trail, region) => {
-      const { region: home, host, dualStack } = homeOf(region);
-      const chosen = trail.host.includes('.api.') ? dualStack : host;
-      // Only the commercial partition has separate FIPS hosts.
-      const isFips = home === 'us-east-1' && trail.host.includes('-fips');
-      return new URL(`https://${isFips ? chosen.replace('iam', 'iam-fips') : chosen}`);
-    },
-    protocol: ({ AwsQueryProtocol }) =>
-      new AwsQueryProtocol({
-        defaultNamespace: namespace,
-        xmlNamespace: 'https://iam.amazonaws.com/doc/2010-05-08/',
-        version: '2010-05-08',
-        errorTypeRegistries: [],
-      }),
-  });
-  return { connection, host, getRole: call(getRole) };
+): Promise<RolesApi> {
+  return { GetRole: await borrowedOperation(connection, options, iam, getRole) };
 }

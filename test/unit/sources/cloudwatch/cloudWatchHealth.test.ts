@@ -152,7 +152,7 @@ describe('the health of a cluster by way of CloudWatch', function () {
       apis: {
         trail: () =>
           Promise.resolve({
-            lookupEvents: ({ StartTime }) => {
+            LookupEvents: ({ StartTime }) => {
               asked.push(StartTime?.getTime() ?? 0);
               return Promise.resolve({ Events: [] });
             },
@@ -224,14 +224,14 @@ describe('the health of a cluster by way of CloudWatch', function () {
         apis: {
           metrics: () =>
             Promise.resolve({
-              listMetrics: noAddress,
-              getMetricData: noAddress,
-              describeAlarms: noAddress,
-              describeAlarmHistory: noAddress,
+              ListMetrics: noAddress,
+              GetMetricData: noAddress,
+              DescribeAlarms: noAddress,
+              DescribeAlarmHistory: noAddress,
             }),
-          trail: () => Promise.resolve({ lookupEvents: noAddress }),
-          clusters: () => Promise.resolve({ describeClusters: noAddress }),
-          roles: () => Promise.resolve({ getRole: noAddress }),
+          trail: () => Promise.resolve({ LookupEvents: noAddress }),
+          clusters: () => Promise.resolve({ DescribeClusters: noAddress }),
+          roles: () => Promise.resolve({ GetRole: noAddress }),
         },
       },
     );
@@ -319,6 +319,15 @@ describe('the health of a cluster by way of CloudWatch', function () {
     clusters.pop();
   });
 
+  /** Fails a request before it connects, with its host as the message. */
+  const refusingWithHost = {
+    proxy:
+      () =>
+      ({ hostname }: URL): never => {
+        throw new Error(hostname);
+      },
+  };
+
   it('asks IAM at the one address of the partition', async () => {
     const { openRolesApi } = await import('../../../../src/sources/cloudwatch/health/rolesApi.js');
     for (const [region, host] of [
@@ -331,7 +340,8 @@ describe('the health of a cluster by way of CloudWatch', function () {
       ['eu-isoe-west-1', 'iam.eu-isoe-west-1.cloud.adc-e.uk'],
       ['eusc-de-east-1', 'iam.eusc-de-east-1.amazonaws.eu'],
     ] as const) {
-      assert.equal((await openRolesApi({ name: 'a', region })).host(), host);
+      const { GetRole } = await openRolesApi({ name: 'a', region }, refusingWithHost);
+      await assert.rejects(GetRole({ RoleName: 'role' }), { message: host });
     }
   });
 
@@ -343,8 +353,8 @@ describe('the health of a cluster by way of CloudWatch', function () {
       ['cn-north-1', 'cloudhsmv2.cn-north-1.amazonaws.com.cn'],
       ['us-gov-west-1', 'cloudhsmv2.us-gov-west-1.amazonaws.com'],
     ] as const) {
-      const api = await openClustersApi({ name: 'a', region });
-      assert.equal(api.host(), host);
+      const { DescribeClusters } = await openClustersApi({ name: 'a', region }, refusingWithHost);
+      await assert.rejects(DescribeClusters({}), { message: host });
     }
     await served.source().facts(cluster);
     const [request] = served.endpoint.requests;

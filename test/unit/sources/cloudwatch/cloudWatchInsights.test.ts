@@ -4,8 +4,9 @@ import {
   StartQueryCommand,
   StopQueryCommand,
 } from '@aws-sdk/client-cloudwatch-logs';
+import { RequestRates } from '../../../../src/sources/cloudwatch/calls/requestRates';
 import { CloudWatchSource } from '../../../../src/sources/cloudwatch/cloudWatchSource';
-import type { LogsApi, OpenLogsApi } from '../../../../src/sources/cloudwatch/logsApi';
+import type { LogsApi } from '../../../../src/sources/cloudwatch/logsApi';
 import { HumanError } from '../../../../src/sources/humanError';
 import { type InsightsProgress, runInsights } from '../../../../src/sources/insights/insightsRun';
 import {
@@ -29,12 +30,12 @@ const events = Array.from({ length: 3000 }, (_, index) => ({
 }));
 
 /** An SDK client without retries, whose backoff would take real time. */
-function openImpatient(endpoint: Endpoint): OpenLogsApi {
+function openImpatient(endpoint: Endpoint): () => Promise<LogsApi> {
   const client = clientOf(endpoint);
-  const calls: Pick<LogsApi, 'startQuery' | 'getQueryResults' | 'stopQuery'> = {
-    startQuery: (request) => client.send(new StartQueryCommand(request)),
-    getQueryResults: (request) => client.send(new GetQueryResultsCommand(request)),
-    stopQuery: (request) => client.send(new StopQueryCommand(request)),
+  const calls: Pick<LogsApi, 'StartQuery' | 'GetQueryResults' | 'StopQuery'> = {
+    StartQuery: (request) => client.send(new StartQueryCommand(request)),
+    GetQueryResults: (request) => client.send(new GetQueryResultsCommand(request)),
+    StopQuery: (request) => client.send(new StopQueryCommand(request)),
   };
   return () => Promise.resolve(calls as LogsApi);
 }
@@ -59,7 +60,7 @@ describe('Logs Insights of a CloudWatch source', function () {
     }
     const connection = { name: 'local', region: 'us-east-1', endpoint: endpoint.url };
     source = new CloudWatchSource(connection, {
-      clock,
+      rates: new RequestRates(clock),
       ...(!isPatient && { open: openImpatient(endpoint) }),
     });
   };
@@ -253,8 +254,8 @@ describe('Logs Insights of a CloudWatch source', function () {
     source = new CloudWatchSource(
       { name: 'local', region: 'us-east-1' },
       {
-        open: () => Promise.resolve({ startQuery: () => Promise.reject(failure) } as never),
-        clock,
+        open: () => Promise.resolve({ StartQuery: () => Promise.reject(failure) } as never),
+        rates: new RequestRates(clock),
       },
     );
     await assert.rejects(run({ text }), (error) => {

@@ -32,23 +32,22 @@ class FakeApi implements LogsApi {
     return Promise.resolve(this);
   };
 
-  describeLogGroups: LogsApi['describeLogGroups'] = (request, signal) =>
-    this.answer('describeLogGroups', request, signal);
-  describeLogStreams: LogsApi['describeLogStreams'] = (request, signal) =>
-    this.answer('describeLogStreams', request, signal);
-  getLogEvents: LogsApi['getLogEvents'] = (request, signal) =>
-    this.answer('getLogEvents', request, signal);
-  startLiveTail: LogsApi['startLiveTail'] = (request, signal) =>
-    this.answer('startLiveTail', request, signal);
-  filterLogEvents: LogsApi['filterLogEvents'] = (request, signal) =>
-    this.answer('filterLogEvents', request, signal);
-  startQuery: LogsApi['startQuery'] = (request, signal) =>
-    this.answer('startQuery', request, signal);
-  getQueryResults: LogsApi['getQueryResults'] = (request, signal) =>
-    this.answer('getQueryResults', request, signal);
-  stopQuery: LogsApi['stopQuery'] = (request, signal) => this.answer('stopQuery', request, signal);
-  getLogRecord: LogsApi['getLogRecord'] = (request, signal) =>
-    this.answer('getLogRecord', request, signal);
+  DescribeLogGroups: LogsApi['DescribeLogGroups'] = (request, signal) =>
+    this.answer('DescribeLogGroups', request, signal);
+  DescribeLogStreams: LogsApi['DescribeLogStreams'] = (request, signal) =>
+    this.answer('DescribeLogStreams', request, signal);
+  GetLogEvents: LogsApi['GetLogEvents'] = (request, signal) =>
+    this.answer('GetLogEvents', request, signal);
+  StartLiveTail: LogsApi['StartLiveTail'] = (request, signal) =>
+    this.answer('StartLiveTail', request, signal);
+  FilterLogEvents: LogsApi['FilterLogEvents'] = (request, signal) =>
+    this.answer('FilterLogEvents', request, signal);
+  StartQuery: LogsApi['StartQuery'] = (request) => this.answer('StartQuery', request, undefined);
+  GetQueryResults: LogsApi['GetQueryResults'] = (request, signal) =>
+    this.answer('GetQueryResults', request, signal);
+  StopQuery: LogsApi['StopQuery'] = (request, signal) => this.answer('StopQuery', request, signal);
+  GetLogRecord: LogsApi['GetLogRecord'] = (request, signal) =>
+    this.answer('GetLogRecord', request, signal);
 
   private answer<Answer>(
     call: keyof LogsApi,
@@ -342,7 +341,7 @@ describe('CloudWatch source', () => {
     it('throw the abort when a connection breaks because of it', async () => {
       const stopping = new AbortController();
       const api = new FakeApi([]);
-      api.getLogEvents = () => {
+      api.GetLogEvents = () => {
         stopping.abort();
         return Promise.reject(Object.assign(new Error('aborted'), { code: 'ECONNRESET' }));
       };

@@ -154,7 +154,7 @@ describe('the partitions of AWS', function () {
       proxy.asked.length = 0;
       const choice = proxyChoice(() => environmentProxy({ HTTPS_PROXY: proxy.url }));
       const api = await openRolesApi({ name: 'a', region }, { proxy: () => choice });
-      await assert.rejects(api.getRole({ RoleName: 'role' }));
+      await assert.rejects(api.GetRole({ RoleName: 'role' }));
       return proxy.asked[0] ?? '';
     };
     const giveBack = process.env.AWS_USE_DUALSTACK_ENDPOINT;

@@ -5,6 +5,7 @@ import {
   paginateFilterLogEvents,
   paginateGetLogEvents,
 } from '@aws-sdk/client-cloudwatch-logs';
+import { RequestRates } from '../../../../src/sources/cloudwatch/calls/requestRates';
 import { CloudWatchSource } from '../../../../src/sources/cloudwatch/cloudWatchSource';
 import { RangeFetch, type FetchOptions } from '../../../../src/sources/fetch/rangeFetch';
 import type { StoredEvent } from '../../../../src/sources/logSource';
@@ -79,7 +80,7 @@ describe('a fetch from an endpoint', function () {
       endpoint: endpoint.url,
     };
     return new RangeFetch({
-      source: new CloudWatchSource(connection, { clock }),
+      source: new CloudWatchSource(connection, { rates: new RequestRates(clock) }),
       streams: [{ stream, spool }],
       range: allTime,
       spool: scratch.spool,

@@ -82,8 +82,8 @@ describe('the metrics of a cluster by way of CloudWatch', function () {
           const api = await openMetricsApi(connection);
           return {
             ...api,
-            getMetricData: (request, signal) =>
-              api.getMetricData({ ...request, MaxDatapoints: 700 }, signal),
+            GetMetricData: (request, signal) =>
+              api.GetMetricData({ ...request, MaxDatapoints: 700 }, signal),
           };
         },
       },
@@ -107,7 +107,7 @@ describe('the metrics of a cluster by way of CloudWatch', function () {
             await import('../../../../../src/sources/cloudwatch/health/metricsApi.js');
           return {
             ...(await openMetricsApi(connection)),
-            getMetricData: ({ MetricDataQueries = [] }) => {
+            GetMetricData: ({ MetricDataQueries = [] }) => {
               const ids = MetricDataQueries.map(({ Id = '' }) => Id);
               asked.push(ids);
               return Promise.resolve(answers[asked.length - 1]?.(ids) ?? {});
@@ -229,8 +229,8 @@ describe('the metrics of a cluster by way of CloudWatch', function () {
             const api = await openMetricsApi(connection);
             return {
               ...api,
-              listMetrics: async (request, signal) => {
-                const { Metrics = [] } = await api.listMetrics(request, signal);
+              ListMetrics: async (request, signal) => {
+                const { Metrics = [] } = await api.ListMetrics(request, signal);
                 return { Metrics: Metrics.slice(0, 1) };
               },
             };
