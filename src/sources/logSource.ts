@@ -72,10 +72,10 @@ export interface ReadOptions {
   /** `older` starts at the end of the range, `newer` at its start. Defaults to the whole stream. */
   readonly range?: TimeRange;
   /** Resumes at the `next` of an earlier page in the same direction. */
-  readonly from?: string;
+  readonly from?: string | undefined;
   /** Maximum events per page. By default the source decides. */
   readonly pageEvents?: number;
-  readonly signal?: AbortSignal;
+  readonly signal?: AbortSignal | undefined;
 }
 
 export interface LiveEvent {
@@ -93,10 +93,10 @@ export interface LiveUpdate {
 
 export interface LiveOptions {
   /** Defaults to all streams in the cluster, including new ones. */
-  readonly streams?: readonly string[];
+  readonly streams?: readonly string[] | undefined;
   /** A CloudWatch Logs filter pattern. Matches every event if empty or omitted. */
   readonly pattern?: string;
-  readonly signal?: AbortSignal;
+  readonly signal?: AbortSignal | undefined;
 }
 
 export interface FoundEvent extends StoredEvent {
@@ -124,10 +124,10 @@ export interface SearchOptions {
   readonly pattern: string;
   readonly range: TimeRange;
   /** Defaults to all streams in the cluster. */
-  readonly streams?: readonly string[];
+  readonly streams?: readonly string[] | undefined;
   /** The `next` of an earlier page of the same search. */
-  readonly from?: string;
-  readonly signal?: AbortSignal;
+  readonly from?: string | undefined;
+  readonly signal?: AbortSignal | undefined;
 }
 
 export interface ReadingPace {

@@ -76,7 +76,7 @@ async function parallel(source: CloudWatchSource): Promise<number> {
     while ((await steps.next()).done !== true) peak = Math.max(peak, process.memoryUsage().rss);
     const [missing] = fetch.unread;
     if (missing !== undefined) throw new Error(missing.reason?.message ?? 'Not all was read.');
-    return await into.count(allTime);
+    return fetch.progress.events;
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }

@@ -171,19 +171,25 @@ export function validateGroups({ words }: CommandArgs, most = 1): string | undef
     : l10n.t('{0} is not a log group: use its name, its ARN or the id of a cluster', quoted(odd));
 }
 
+/** Prints sentences on standard error. */
+export function tell(io: Pick<Io, 'complain'>, ...sentences: readonly string[]): void {
+  for (const sentence of sentences) io.complain(`cloudhsm-logs: ${printable(sentence, 2048)}\n`);
+}
+
 /** Prints a `HumanError`. Anything else is a bug and is rethrown. */
 export function complain(io: Pick<Io, 'complain'>, error: unknown): void {
   if (!(error instanceof HumanError)) throw error;
-  io.complain(`cloudhsm-logs: ${printable(error.message, 2048)}\n`);
+  tell(io, error.message);
   if (error.remedy !== 'showLog') return;
   // The editor would log the cause; the command line has no log.
   const [reason = ''] = String(error.cause).split('\n');
   io.complain(`${printable(reason, 2048)}\n`);
 }
 
-/** The distinct `--stream` values. */
-export function namedStreams(words: CommandArgs): readonly string[] {
-  return [...new Set(stringValues(words, 'stream'))];
+/** The distinct `--stream` values; undefined if there are none. */
+export function namedStreams(words: CommandArgs): readonly string[] | undefined {
+  const names = stringValues(words, 'stream');
+  return names.length === 0 ? undefined : [...new Set(names)];
 }
 
 /** The `--stream` values, or else the streams that may have events after `since` (Unix ms). */
@@ -195,16 +201,16 @@ export async function requestedStreams(
   signal: AbortSignal,
 ): Promise<readonly StreamName[]> {
   const named = namedStreams(words);
-  if (named.length > 0) return named.map((name) => ({ cluster, name }));
+  if (named !== undefined) return named.map((name) => ({ cluster, name }));
   return streamsSince(source, cluster, since, signal);
 }
 
 /** Prints each distinct error that is being retried, since an outage can last a minute or more. */
-export function retryReporter({ complain }: Pick<Io, 'complain'>): (trouble: HumanError) => void {
+export function retryReporter(io: Pick<Io, 'complain'>): (trouble: HumanError) => void {
   const told = new Set<string>();
   return ({ message }) => {
     if (told.has(message)) return;
     told.add(message);
-    complain(`cloudhsm-logs: ${printable(l10n.t('Still trying: {0}', message), 2048)}\n`);
+    tell(io, l10n.t('Still trying: {0}', message));
   };
 }

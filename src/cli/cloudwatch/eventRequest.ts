@@ -1,11 +1,11 @@
 import * as l10n from '@vscode/l10n';
 import { HumanError } from '../../sources/humanError';
-import type { Cluster, LogSource, StreamName } from '../../sources/logSource';
+import type { Cluster, LogSource } from '../../sources/logSource';
 import type { TimeRange } from '../../sources/timeRange';
 import { type CommandArgs, type Option, exitCodes } from '../command';
 import { matchExitCode } from '../inputOptions';
 import type { Io } from '../io';
-import { clusterOf, complain, sourceOf, namedStreams, requestedStreams } from './connectionOptions';
+import { clusterOf, complain, sourceOf, namedStreams } from './connectionOptions';
 import { EventPrinter } from './eventPrinter';
 import { timeRangeOf } from './timeOption';
 
@@ -15,16 +15,14 @@ export const streamsOption: Option = {
   multiple: true,
 };
 
-/** The resolved options of `fetch` and `tail`. */
+/** The resolved options of `fetch`, `search` and `tail`. */
 export interface EventRequest {
   readonly source: LogSource;
   readonly cluster: Cluster;
   readonly range: TimeRange;
   readonly printer: EventPrinter;
-  /** The `--stream` values; empty means all streams. */
-  readonly named: readonly string[];
-  /** The named streams, or else all current ones. */
-  streams(signal: AbortSignal): Promise<readonly StreamName[]>;
+  /** The `--stream` values; undefined means all streams. */
+  readonly streams: readonly string[] | undefined;
 }
 
 /**
@@ -42,14 +40,8 @@ export async function resolveEventRequest(
   const source = await sourceOf(words, io, signal);
   const cluster = clusterOf(words.words[0] ?? '');
   const range = timeRangeOf(words, now, since);
-  return {
-    source,
-    cluster,
-    range,
-    printer: new EventPrinter(io, words),
-    named: namedStreams(words),
-    streams: (signal) => requestedStreams(words, source, cluster, range.from, signal),
-  };
+  const printer = new EventPrinter(io, words);
+  return { source, cluster, range, printer, streams: namedStreams(words) };
 }
 
 export interface CommandResult {

@@ -13,7 +13,7 @@ import {
   streamsOption,
   untilInterrupted,
 } from './eventRequest';
-import { connectionOptions, validateGroups } from './connectionOptions';
+import { connectionOptions, requestedStreams, tell, validateGroups } from './connectionOptions';
 import { fetchedOptions } from './eventPrinter';
 import { printFound } from './searchCommand';
 import { searchWarnings, searchQuery } from './searchOptions';
@@ -52,12 +52,18 @@ async function run(words: CommandArgs, io: Io, signal: AbortSignal): Promise<Com
   const query = searchQuery(words);
   // Filtering on the server transfers less.
   if (queryPattern(query) !== '') return printFound(words, io, signal, Infinity);
-  for (const doubt of searchWarnings(words)) io.complain(`cloudhsm-logs: ${doubt}\n`);
-  const asked = await resolveEventRequest(words, io, systemClock.now(), signal);
-  const { source, range, printer } = asked;
+  tell(io, ...searchWarnings(words));
+  const { source, cluster, range, printer } = await resolveEventRequest(
+    words,
+    io,
+    systemClock.now(),
+    signal,
+  );
   printRange(words, io, range);
   const progress = new Progress(io, systemClock, formatEventProgress);
-  const streams = await progress.during(() => asked.streams(signal));
+  const streams = await progress.during(() =>
+    requestedStreams(words, source, cluster, range.from, signal),
+  );
   const fetched = new FetchedRange(
     {
       source,
@@ -97,10 +103,8 @@ async function run(words: CommandArgs, io: Io, signal: AbortSignal): Promise<Com
               'There are no events in this time range. “cloudhsm-logs streams” shows when each HSM last wrote.',
             )
           : l10n.t('There are no events.');
-    io.complain(`cloudhsm-logs: ${sentence}\n`);
+    tell(io, sentence);
   }
-  for (const sentence of [...clockNotes(words, source), ...unreadMessages(unread)]) {
-    io.complain(`cloudhsm-logs: ${sentence}\n`);
-  }
+  tell(io, ...clockNotes(words, source), ...unreadMessages(unread));
   return { isWhole: unread.length === 0, hasMatch: printer.count > 0 };
 }

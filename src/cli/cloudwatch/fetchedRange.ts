@@ -1,19 +1,16 @@
-import type { Clock } from '../../sources/clock';
 import { systemClock } from '../../sources/clock';
 import { type StreamEvent, orderedFetch } from '../../sources/fetch/eventMerge';
 import { RangeFetch, type FetchProgress, type Unread } from '../../sources/fetch/rangeFetch';
 import type { LogSource, StreamName } from '../../sources/logSource';
 import type { TimeRange } from '../../sources/timeRange';
 import type { Io } from '../io';
-import { randomUUID } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { mkdtemp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import * as l10n from '@vscode/l10n';
 import { HumanError } from '../../sources/humanError';
-import { Spool } from '../../sources/spool/spool';
-import { nodeSpoolFiles } from '../../sources/spool/spoolFiles';
+import { diskSpool } from '../../sources/spool/spool';
 import { retryReporter } from './connectionOptions';
 
 export interface RangeRequest {
@@ -44,7 +41,11 @@ export class FetchedRange {
   async *events(): AsyncGenerator<readonly StreamEvent[], void, undefined> {
     const { source, streams, range, signal, onProgress } = this.asked;
     if (streams.length === 0) return;
-    const { spool, remove } = await scratchSpool(systemClock);
+    const folder = await scratchFolder();
+    const remove = (): void => rmSync(folder, { recursive: true, force: true });
+    // A closed pipe (`| head`) exits the process mid-fetch.
+    process.once('exit', remove);
+    const spool = diskSpool(folder, () => Infinity);
     try {
       const into = [];
       for (const stream of streams) into.push({ stream, spool: await spool.open([stream.name]) });
@@ -61,31 +62,10 @@ export class FetchedRange {
       yield* orderedFetch(fetching, into, range, onProgress);
       this.left = fetching.unread;
     } finally {
+      process.off('exit', remove);
       remove();
     }
   }
-}
-
-interface ScratchSpool {
-  readonly spool: Spool;
-  /** Removes the folder. */
-  readonly remove: () => void;
-}
-
-/** Creates a spool in a temporary folder, so that pages that arrive early take no memory. */
-async function scratchSpool(clock: Clock): Promise<ScratchSpool> {
-  const folder = await scratchFolder();
-  const clear = (): void => rmSync(folder, { recursive: true, force: true });
-  // A closed pipe (`| head`) exits the process mid-fetch.
-  process.once('exit', clear);
-  const files = nodeSpoolFiles;
-  return {
-    spool: new Spool({ folder, files, clock, limit: () => Infinity, newId: () => randomUUID() }),
-    remove() {
-      process.off('exit', clear);
-      clear();
-    },
-  };
 }
 
 async function scratchFolder(): Promise<string> {

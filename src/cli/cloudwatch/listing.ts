@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import type { LogSource } from '../../sources/logSource';
 import { type CommandArgs, type Option, stringValue, exitCodes } from '../command';
 import type { Io } from '../io';
-import { complain, sourceOf } from './connectionOptions';
+import { complain, sourceOf, tell } from './connectionOptions';
 
 export const listFormatOption: Option = {
   choices: () => ({
@@ -44,7 +44,7 @@ export async function printListing<Item>(
       if (!isJson) await io.write(items.map((item) => `${line(item)}\n`).join(''));
     }
     if (isJson) await io.write(`{"v":1,"${key}":[${all.map(json).join()}]}\n`);
-    if (all.length === 0) io.complain(`cloudhsm-logs: ${await none()}\n`);
+    if (all.length === 0) tell(io, await none());
     return exitCodes.done;
   } catch (error) {
     complain(io, error);

@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { printable, quoted } from '../../audit/text/printable';
+import { quoted } from '../../audit/text/printable';
 import { systemClock } from '../../sources/clock';
 import { formatIsoRange } from '../../sources/fetch/fetchMessages';
 import { HumanError } from '../../sources/humanError';
@@ -29,6 +29,7 @@ import {
   validateGroups,
   sourceOf,
   retryReporter,
+  tell,
 } from './connectionOptions';
 import {
   clockNotes,
@@ -142,9 +143,7 @@ async function run(words: CommandArgs, io: Io, signal: AbortSignal): Promise<Com
   }
   const table = await tableOf(insights, asked, signal, retryReporter(io));
   await io.write(tableText(table, stringValue(words, 'format'), words.values.local === true));
-  for (const sentence of [...clockNotes(words, insights, back), ...notes(table, asked)]) {
-    io.complain(`cloudhsm-logs: ${printable(sentence, 2048)}\n`);
-  }
+  tell(io, ...clockNotes(words, insights, back), ...notes(table, asked));
   return { isWhole: table.unread.length === 0, hasMatch: table.rows.length > 0 };
 }
 

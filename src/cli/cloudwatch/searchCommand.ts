@@ -1,5 +1,4 @@
 import * as l10n from '@vscode/l10n';
-import { printable } from '../../audit/text/printable';
 import { systemClock } from '../../sources/clock';
 import type { StreamEvent } from '../../sources/fetch/eventMerge';
 import { formatIsoRange } from '../../sources/fetch/fetchMessages';
@@ -9,31 +8,21 @@ import {
   searchLogs,
   type SearchResult,
 } from '../../sources/search/logSearch';
-import { allTime } from '../../sources/timeRange';
 import type { Command, CommandArgs } from '../command';
 import { validatePrintOptions } from '../decode/printOptions';
 import { exitCodeOption } from '../inputOptions';
 import type { Io } from '../io';
 import { formatEventProgress, Progress } from '../progress';
-import { type CommandResult, streamsOption, untilInterrupted } from './eventRequest';
 import {
-  clusterOf,
-  connectionOptions,
-  validateGroups,
-  sourceOf,
-  namedStreams,
-  retryReporter,
-} from './connectionOptions';
-import { EventPrinter, fetchedOptions } from './eventPrinter';
+  type CommandResult,
+  resolveEventRequest,
+  streamsOption,
+  untilInterrupted,
+} from './eventRequest';
+import { connectionOptions, validateGroups, retryReporter, tell } from './connectionOptions';
+import { fetchedOptions } from './eventPrinter';
 import { searchWarnings, validateSearch, searchOptions, searchQuery } from './searchOptions';
-import {
-  clockNotes,
-  printRange,
-  sinceOption,
-  validateTimeRange,
-  timeRangeOf,
-  untilOption,
-} from './timeOption';
+import { clockNotes, printRange, sinceOption, validateTimeRange, untilOption } from './timeOption';
 
 /** The default lookback, in ms. */
 const defaultBack = 86_400_000;
@@ -81,22 +70,16 @@ export async function printFound(
   back: number,
 ): Promise<CommandResult> {
   const now = systemClock.now();
-  const source = await sourceOf(words, io, signal);
-  const cluster = clusterOf(words.words[0] ?? '');
-  for (const doubt of searchWarnings(words)) io.complain(`cloudhsm-logs: ${doubt}\n`);
-  const range = searchableRange(timeRangeOf(words, now, Math.max(allTime.from, now - back)));
+  const asked = await resolveEventRequest(words, io, now, signal, Math.max(0, now - back));
+  const { source, cluster, streams, printer } = asked;
+  tell(io, ...searchWarnings(words));
+  const range = searchableRange(asked.range);
   printRange(words, io, range);
-  const named = namedStreams(words);
   const progress = new Progress(io, systemClock, formatEventProgress);
   const result = await progress.during(() =>
     searchLogs(
       source,
-      {
-        cluster,
-        streams: named.length === 0 ? undefined : named,
-        query: searchQuery(words),
-        range,
-      },
+      { cluster, streams, query: searchQuery(words), range },
       {
         clock: systemClock,
         random: () => Math.random(),
@@ -106,7 +89,6 @@ export async function printFound(
       },
     ),
   );
-  const printer = new EventPrinter(io, words);
   await printer.print(
     result.events.map(({ stream, ...event }): StreamEvent => ({
       stream: { cluster, name: stream },
@@ -115,13 +97,14 @@ export async function printFound(
   );
   printer.reportLeftOut();
   if (printer.count === 0 && result.unread.length === 0) {
-    io.complain(
-      `cloudhsm-logs: ${l10n.t('Nothing was found. --since searches further back; names and text are case-sensitive.')}\n`,
+    tell(
+      io,
+      l10n.t(
+        'Nothing was found. --since searches further back; names and text are case-sensitive.',
+      ),
     );
   }
-  for (const sentence of [...clockNotes(words, source, back), ...missing(result)]) {
-    io.complain(`cloudhsm-logs: ${printable(sentence, 2048)}\n`);
-  }
+  tell(io, ...clockNotes(words, source, back), ...missing(result));
   return { isWhole: result.unread.length === 0, hasMatch: printer.count > 0 };
 }
 

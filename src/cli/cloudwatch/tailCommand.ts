@@ -1,5 +1,4 @@
 import * as l10n from '@vscode/l10n';
-import { printable } from '../../audit/text/printable';
 import { systemClock } from '../../sources/clock';
 import { liveCost, liveForOneSession } from '../../sources/tail/livePolicy';
 import { tail as tailEvents, type TailState } from '../../sources/tail/tail';
@@ -7,7 +6,7 @@ import type { Command } from '../command';
 import { validatePrintOptions } from '../decode/printOptions';
 import type { Io } from '../io';
 import { resolveEventRequest, streamsOption, untilInterrupted } from './eventRequest';
-import { connectionOptions, validateGroups } from './connectionOptions';
+import { connectionOptions, tell, validateGroups } from './connectionOptions';
 import { fetchedOptions } from './eventPrinter';
 import { searchWarnings, searchQuery, validateFilters, filterOptions } from './searchOptions';
 import { printRange, sinceOption, validateTimeRange, timeRangeOf } from './timeOption';
@@ -42,7 +41,7 @@ export const tail: Command = {
     validatePrintOptions(words),
   run: (words, io) =>
     untilInterrupted(words, io, async (stopping) => {
-      for (const doubt of searchWarnings(words)) io.complain(`cloudhsm-logs: ${doubt}\n`);
+      tell(io, ...searchWarnings(words));
       const start = systemClock.now();
       const asked = await resolveEventRequest(
         words,
@@ -51,13 +50,13 @@ export const tail: Command = {
         stopping.signal,
         start - defaultBack,
       );
-      const { cluster, named, printer, source } = asked;
+      const { cluster, streams, printer, source } = asked;
       printRange(words, io, asked.range);
       const teller = new StateReporter(io);
       const events = tailEvents({
         source,
         cluster,
-        ...(named.length > 0 && { streams: named }),
+        streams,
         query: searchQuery(words),
         since: (now) => timeRangeOf(words, now, now - defaultBack).from,
         ordersBacklog: true,
@@ -89,10 +88,11 @@ class StateReporter {
     const { isSampled, reason, trouble, way } = state;
     if (way !== told?.way) {
       if (way === 'live') {
-        this.say(l10n.t('Live tail: events come as CloudWatch gets them. {0}', liveCost()));
+        tell(this.io, l10n.t('Live tail: events come as CloudWatch gets them. {0}', liveCost()));
       }
       if (way === 'polling') {
-        this.say(
+        tell(
+          this.io,
           l10n.t(
             'Polling every two seconds, including for events up to an hour late. {0}',
             reason ?? '',
@@ -101,21 +101,18 @@ class StateReporter {
       }
     }
     if (trouble !== undefined && trouble !== told?.trouble) {
-      this.say(l10n.t('Still trying: {0}', trouble.message));
+      tell(this.io, l10n.t('Still trying: {0}', trouble.message));
     }
     if (trouble === undefined && told?.trouble !== undefined) {
-      this.say(l10n.t('The log can be read again. Catching up.'));
+      tell(this.io, l10n.t('The log can be read again. Catching up.'));
     }
     if (isSampled && told?.isSampled !== true) {
-      this.say(
+      tell(
+        this.io,
         l10n.t(
           'More than 500 events a second are arriving, so CloudWatch sends only a sample live. The rest follow within half a minute.',
         ),
       );
     }
-  }
-
-  private say(sentence: string): void {
-    this.io.complain(`cloudhsm-logs: ${printable(sentence, 2048)}\n`);
   }
 }

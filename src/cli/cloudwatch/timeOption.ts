@@ -9,6 +9,7 @@ import { localClock } from '../localClock';
 import { formatIsoRange } from '../../sources/fetch/fetchMessages';
 import type { LogSource } from '../../sources/logSource';
 import { allTime, type TimeRange } from '../../sources/timeRange';
+import { tell } from './connectionOptions';
 
 /**
  * Parses `2h`, `now-3d`, `yesterday`, `2026-03-12T03:12Z`, `12. März 2026` and the like. A time
@@ -109,7 +110,7 @@ export function printRange(words: CommandArgs, io: Pick<Io, 'complain'>, range: 
   if (range.from === allTime.from && range.to === allTime.to) return;
   const local =
     words.values.local === true ? (ms: number) => localClock(ms * 1000, 3) ?? '' : undefined;
-  io.complain(`cloudhsm-logs: ${l10n.t('Time: {0}.', formatIsoRange(range, local))}\n`);
+  tell(io, l10n.t('Time: {0}.', formatIsoRange(range, local)));
 }
 
 /**

@@ -64,9 +64,7 @@ export async function defaultRegion(
   const fromEnvironment =
     nonEmpty(environment.AWS_REGION) ?? nonEmpty(environment.AWS_DEFAULT_REGION);
   if (profileName === undefined && fromEnvironment !== undefined) return fromEnvironment;
-  const name = profileName ?? nonEmpty(environment.AWS_PROFILE) ?? 'default';
-  const profile = (await profiles()).find((one) => one.name === name);
-  return profile?.region ?? fromEnvironment;
+  return (await profileInUse(profileName, environment)).found?.region ?? fromEnvironment;
 }
 
 /** The profile that the SDK uses for a connection. */

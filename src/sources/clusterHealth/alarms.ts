@@ -39,11 +39,16 @@ export function alarmTimesFromHistory(
   return times;
 }
 
-const beyond: Readonly<Record<string, (value: number, threshold: number) => boolean>> = {
-  GreaterThanOrEqualToThreshold: (value, threshold) => value >= threshold,
-  GreaterThanThreshold: (value, threshold) => value > threshold,
-  LessThanOrEqualToThreshold: (value, threshold) => value <= threshold,
-  LessThanThreshold: (value, threshold) => value < threshold,
+interface Comparison {
+  readonly sign: string;
+  readonly isBeyond: (value: number, threshold: number) => boolean;
+}
+
+const comparisons: Readonly<Record<string, Comparison>> = {
+  GreaterThanOrEqualToThreshold: { sign: '≥', isBeyond: (value, limit) => value >= limit },
+  GreaterThanThreshold: { sign: '>', isBeyond: (value, limit) => value > limit },
+  LessThanOrEqualToThreshold: { sign: '≤', isBeyond: (value, limit) => value <= limit },
+  LessThanThreshold: { sign: '<', isBeyond: (value, limit) => value < limit },
 };
 
 /**
@@ -59,7 +64,7 @@ export function computedAlarmTimes(
   range: TimeRange,
 ): readonly AlarmTime[] {
   const { threshold, changed, state, name, expression, compares } = alarm;
-  const isBeyond = beyond[alarm.comparison];
+  const isBeyond = comparisons[alarm.comparison]?.isBeyond;
   const spans: TimeRange[] = [];
   if (state === 'ALARM' && changed !== undefined && changed < range.to) {
     spans.push({ from: Math.max(changed, range.from), to: range.to });
@@ -91,16 +96,9 @@ function watchedPoints(
   return points;
 }
 
-const signs: Readonly<Record<string, string>> = {
-  GreaterThanOrEqualToThreshold: '≥',
-  GreaterThanThreshold: '>',
-  LessThanOrEqualToThreshold: '≤',
-  LessThanThreshold: '<',
-};
-
 /** Returns a sign such as `≥`, or CloudWatch's operator name if there is none. */
 export function comparisonSign({ comparison }: Pick<ClusterAlarm, 'comparison'>): string {
-  return signs[comparison] ?? comparison;
+  return comparisons[comparison]?.sign ?? comparison;
 }
 
 /**

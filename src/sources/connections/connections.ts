@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import * as l10n from '@vscode/l10n';
 
 import { type AwsConnection, sampleConnectionName } from './connection';
@@ -91,7 +92,7 @@ export class Connections implements Disposable {
       );
     }
     const known = this.open.get(name);
-    if (known && isSame(known.connection, connection)) return known.source;
+    if (known && isDeepStrictEqual(known.connection, connection)) return known.source;
     const source = this.factory.aws(connection);
     this.open.set(name, { connection, source });
     return source;
@@ -120,15 +121,4 @@ export class Connections implements Disposable {
     this.changes = changed.catch(() => undefined); // only the caller sees the error
     return changed;
   }
-}
-
-function isSame(one: AwsConnection, other: AwsConnection): boolean {
-  return (
-    one.name === other.name &&
-    one.region === other.region &&
-    one.profile === other.profile &&
-    one.endpoint === other.endpoint &&
-    one.logGroupPrefix === other.logGroupPrefix &&
-    one.linkedAccounts === other.linkedAccounts
-  );
 }

@@ -1,9 +1,7 @@
-import { randomUUID } from 'node:crypto';
 import { systemClock } from '../clock';
 import { QueryResultStore } from '../insights/queryResultStore';
 import { SearchResultStore } from '../search/searchResultStore';
-import { Spool } from '../spool/spool';
-import { nodeSpoolFiles } from '../spool/spoolFiles';
+import { diskSpool } from '../spool/spool';
 import { RangeReader } from './rangeReader';
 
 /** The disk caches, which share one size limit. */
@@ -13,18 +11,8 @@ export interface OpenSpool {
   readonly tables: QueryResultStore;
 }
 
-/**
- * @param folder an absolute path, created on first write
- * @param limit returns the current size limit in bytes
- */
 export function openSpool(folder: string, limit: () => number): OpenSpool {
-  const spool = new Spool({
-    folder,
-    files: nodeSpoolFiles,
-    clock: systemClock,
-    limit,
-    newId: () => randomUUID(),
-  });
+  const spool = diskSpool(folder, limit);
   return {
     ranges: new RangeReader(spool, systemClock, () => Math.random()),
     searches: new SearchResultStore(spool),

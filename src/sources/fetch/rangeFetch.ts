@@ -17,7 +17,7 @@ export interface FetchOptions {
   readonly streams: readonly FetchTarget[];
   readonly range: TimeRange;
   /** A part to refetch even if cached, to pick up late events. */
-  readonly again?: TimeRange;
+  readonly again?: TimeRange | undefined;
   readonly spool: Pick<Spool, 'makeRoom' | 'freeAll'>;
   readonly clock: Clock;
   /** In [0, 1). */
@@ -65,6 +65,8 @@ export class RangeFetch {
   private readonly plan: LanePlan;
   private readonly changes = new ChangeSignal();
   private readonly abort = new AbortController();
+  /** Aborted by the caller or by `abort`. */
+  private readonly signal: AbortSignal;
   private fatal: HumanError | undefined;
   /** Whether the fetch ended without being aborted. */
   private isComplete = false;
@@ -78,7 +80,8 @@ export class RangeFetch {
 
   constructor(private readonly options: FetchOptions) {
     this.plan = new LanePlan(options.clock);
-    setMaxListeners(0, this.abort.signal); // one listener per lane
+    this.signal = AbortSignal.any([this.abort.signal, ...(options.signal ? [options.signal] : [])]);
+    setMaxListeners(0, this.signal); // one listener per lane
   }
 
   /**
@@ -86,10 +89,6 @@ export class RangeFetch {
    * `unread` reports what is missing and why.
    */
   async *run(): AsyncGenerator<FetchProgress> {
-    const { signal } = this.options;
-    const stop = (): void => this.abort.abort();
-    if (signal?.aborted === true) stop();
-    signal?.addEventListener('abort', stop);
     try {
       await this.begin();
       this.fill();
@@ -97,11 +96,10 @@ export class RangeFetch {
         await this.changes.next();
         yield this.progress;
       }
-      this.isComplete = !this.abort.signal.aborted;
+      this.isComplete = !this.signal.aborted;
       yield this.progress;
     } finally {
-      stop();
-      signal?.removeEventListener('abort', stop);
+      this.abort.abort();
       while (this.plan.busy > 0) await this.changes.next();
     }
   }
@@ -174,7 +172,7 @@ export class RangeFetch {
   }
 
   private isOver(): boolean {
-    return this.abort.signal.aborted || this.fatal !== undefined;
+    return this.signal.aborted || this.fatal !== undefined;
   }
 
   /** Reads from one end of a gap until it closes, or until another lane will close it. */
@@ -189,7 +187,7 @@ export class RangeFetch {
 
   private async readPages(lane: Lane): Promise<void> {
     const { source, clock, random, onTrouble } = this.options;
-    const { signal } = this.abort;
+    const { signal } = this;
     const retries = new Retries(clock, random, onTrouble);
     let from: string | undefined;
     let range = laneRange(lane);
@@ -197,12 +195,7 @@ export class RangeFetch {
       try {
         const direction = lane.side === 'low' ? 'newer' : 'older';
         lane.askedAt = clock.now();
-        const pages = source.read(lane.reading.stream, {
-          direction,
-          range,
-          signal,
-          ...(from !== undefined && { from }),
-        });
+        const pages = source.read(lane.reading.stream, { direction, range, signal, from });
         await eachPage(pages, async (page) => {
           retries.succeeded();
           from = page.next;

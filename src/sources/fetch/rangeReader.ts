@@ -64,52 +64,44 @@ export class RangeReader {
   }
 
   /** Throws only spool errors. Fetch errors are reported in `unread`. */
-  async read(options: RangeReadOptions): Promise<RangeRead> {
-    const { again, source, stream, key, range, signal, onProgress } = options;
+  read(options: RangeReadOptions): Promise<RangeRead> {
+    return this.spool.use(options.key, (spool) => this.readInto(spool, options), options.range);
+  }
+
+  private async readInto(
+    spool: StreamSpool,
+    { again, source, stream, range, signal, onProgress }: RangeReadOptions,
+  ): Promise<RangeRead> {
     const { clock, random } = this;
-    const spool = await this.spool.open(key, range);
-    const stop = new AbortController();
-    const abort = (): void => stop.abort();
-    signal?.addEventListener('abort', abort);
-    if (signal?.aborted === true) abort();
-    let isTooLong = false;
-    try {
-      const fetching = new RangeFetch({
-        source,
-        streams: [{ stream, spool }],
-        range,
-        ...(again !== undefined && { again }),
-        spool: this.spool,
-        clock,
-        random,
-        signal: stop.signal,
-      });
-      for await (const progress of fetching.run()) {
-        onProgress?.(progress);
-        if (progress.characters <= maxCharacters) continue;
-        isTooLong = true;
-        abort();
-      }
-      const { unread: missing, events, cutAt } = await shown(fetching, spool, range);
-      // Cleanup writes too and can fail on a full disk, but we already have the result.
-      await this.spool.sweep(spool).catch(() => undefined);
-      const { failure } = fetching;
-      if (!isTooLong && cutAt === undefined) {
-        return { events, unread: missing, failure, isTooLong: false };
-      }
-      // The range was read at several points at once, so report each gap.
-      const reason = tooLong();
-      const end = cutAt ?? range.to;
-      const unread = missing
-        .filter(({ range: { from } }) => from < end)
-        .map((part) => ({ ...part, reason: part.reason ?? reason }));
-      if (cutAt !== undefined)
-        unread.push({ stream, range: { from: cutAt, to: range.to }, reason });
-      return { events, unread, failure, isTooLong: true };
-    } finally {
-      signal?.removeEventListener('abort', abort);
-      this.spool.release(spool, range);
+    const overflow = new AbortController();
+    const fetching = new RangeFetch({
+      source,
+      streams: [{ stream, spool }],
+      range,
+      again,
+      spool: this.spool,
+      clock,
+      random,
+      signal: AbortSignal.any([overflow.signal, ...(signal ? [signal] : [])]),
+    });
+    for await (const progress of fetching.run()) {
+      onProgress?.(progress);
+      if (progress.characters > maxCharacters) overflow.abort();
     }
+    const { unread: missing, events, cutAt } = await shown(fetching, spool, range);
+    // Cleanup writes too and can fail on a full disk, but we already have the result.
+    await this.spool.sweep(spool).catch(() => undefined);
+    const { failure } = fetching;
+    const isTooLong = overflow.signal.aborted || cutAt !== undefined;
+    if (!isTooLong) return { events, unread: missing, failure, isTooLong };
+    // The range was read at several points at once, so report each gap.
+    const reason = tooLong();
+    const end = cutAt ?? range.to;
+    const unread = missing
+      .filter(({ range: { from } }) => from < end)
+      .map((part) => ({ ...part, reason: part.reason ?? reason }));
+    if (cutAt !== undefined) unread.push({ stream, range: { from: cutAt, to: range.to }, reason });
+    return { events, unread, failure, isTooLong };
   }
 }
 

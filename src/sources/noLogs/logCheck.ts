@@ -140,7 +140,7 @@ async function firstFound(
 ): Promise<void> {
   const time = lastEventTime ?? now;
   const range = { from: time - searchedMs, to: time + searchedMs };
-  const options = { pattern: '', streams: [name], range, ...(signal !== undefined && { signal }) };
+  const options = { pattern: '', streams: [name], range, signal };
   const pages = source.search?.(cluster, options)[Symbol.asyncIterator]();
   await pages?.next(); // any response proves the permission
   await pages?.return?.();
@@ -151,8 +151,7 @@ async function firstPage(
   stream: StreamName,
   signal: AbortSignal | undefined,
 ): Promise<void> {
-  const options = { direction: 'older' as const, ...(signal !== undefined && { signal }) };
-  for await (const page of source.read(stream, options)) {
+  for await (const page of source.read(stream, { direction: 'older', signal })) {
     if (page.events.length > 0) return;
   }
 }

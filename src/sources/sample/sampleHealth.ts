@@ -164,7 +164,10 @@ export class SampleHealth implements HealthSource {
   }
 
   private read(range: TimeRange, periodMs: number): ClusterMetrics {
-    return sampleMetrics((this.series ??= readSeries()), range, periodMs);
+    const series = (this.series ??= readSeries())
+      .map((one) => seriesIn(one, range, periodMs))
+      .filter(({ times }) => times.length > 0);
+    return { range, periodMs, series, unread: [], notes: [] };
   }
 }
 
@@ -191,17 +194,6 @@ function check({ logGroup }: Cluster): void {
 }
 
 /** @param periodMs a whole number of minutes; each point is the worst value in its period */
-function sampleMetrics(
-  stored: readonly StoredSeries[],
-  range: TimeRange,
-  periodMs: number,
-): ClusterMetrics {
-  const series = stored
-    .map((one) => seriesIn(one, range, periodMs))
-    .filter(({ times }) => times.length > 0);
-  return { range, periodMs, series, unread: [], notes: [] };
-}
-
 function seriesIn(
   { metric, hsm, from, changes }: StoredSeries,
   range: TimeRange,

@@ -5,6 +5,7 @@ import { compareEvents } from '../eventOrder';
 import { type OnTrouble, Retries } from '../fetch/retries';
 import { HumanError } from '../humanError';
 import {
+  allItems,
   type Cluster,
   type FoundEvent,
   type FoundPage,
@@ -41,8 +42,6 @@ export interface Search {
   readonly range: TimeRange;
   /** Restricts the search to these parts of the range, oldest first. */
   readonly parts?: readonly TimeRange[];
-  /** Events found earlier, which count towards `maxFound`. */
-  readonly known?: number;
 }
 
 export interface SearchResult {
@@ -183,7 +182,7 @@ class SearchRun {
   }
 
   private add(items: readonly FoundEvent[]): void {
-    const { known = 0, query, streams } = this.search;
+    const { query, streams } = this.search;
     const own = items.filter(({ stream }) => streams?.includes(stream) ?? true);
     for (const event of matching(
       query,
@@ -194,7 +193,7 @@ class SearchRun {
       this.found.set(event.id, event);
     }
     this.report();
-    if (known + this.found.size < maxFound) return;
+    if (this.found.size < maxFound) return;
     this.isCapped = true;
     this.stop.abort();
   }
@@ -225,21 +224,11 @@ class SearchRun {
     const { search, signal, source } = this;
     const { cluster, query, streams } = search;
     if (source.search !== undefined) {
-      yield* source.search(cluster, {
-        pattern: queryPattern(query),
-        range,
-        signal,
-        ...(streams !== undefined && { streams }),
-        ...(from !== undefined && { from }),
-      });
+      yield* source.search(cluster, { pattern: queryPattern(query), range, signal, streams, from });
       return;
     }
-    const names = [...(streams ?? [])];
-    if (streams === undefined) {
-      for await (const { items } of source.streams(cluster, signal)) {
-        names.push(...items.map(({ name }) => name));
-      }
-    }
+    const names =
+      streams ?? (await allItems(source.streams(cluster, signal))).map(({ name }) => name);
     for (const name of names) {
       const stream = { cluster, name };
       let count = 0;

@@ -43,7 +43,12 @@ export interface SegmentIndex {
   readonly lengths: Uint32Array;
 }
 
-export const indexBytesPerEvent = 16;
+const indexBytesPerEvent = 16;
+
+/** In bytes, including the index. */
+export function sizeOf({ bytes, events }: SegmentName): number {
+  return bytes + events * indexBytesPerEvent;
+}
 
 export function encodeIndex({ timestamps, offsets, lengths }: SegmentIndex): Uint8Array {
   const parts = [timestamps, offsets, lengths];
@@ -60,11 +65,6 @@ function decodeIndex(bytes: Uint8Array, events: number): SegmentIndex {
     offsets: new Uint32Array(buffer, 8 * events, events),
     lengths: new Uint32Array(buffer, 12 * events, events),
   };
-}
-
-/** Returns the first row at or after a time, or the row count if there is none. */
-function rowAtTime({ timestamps }: SegmentIndex, time: number): number {
-  return firstAtLeast(timestamps, time);
 }
 
 /** Bytes per read, unless a single event is larger. */
@@ -86,8 +86,8 @@ export async function* segmentEvents(
     await files.read(file, 0, name.events * indexBytesPerEvent),
     name.events,
   );
-  const end = rowAtTime(index, range.to);
-  let row = rowAtTime(index, range.from);
+  const end = firstAtLeast(index.timestamps, range.to);
+  let row = firstAtLeast(index.timestamps, range.from);
   while (row < end) {
     const stop = batchEnd(index, row, end);
     const start = index.offsets[row] ?? 0;

@@ -1,10 +1,10 @@
-import { createHash } from 'node:crypto';
+import { createHash, randomUUID } from 'node:crypto';
 import * as path from 'node:path';
 import * as l10n from '@vscode/l10n';
-import type { Clock } from '../clock';
+import { type Clock, systemClock } from '../clock';
 import { HumanError } from '../humanError';
-import { parseIndexFileName, type SegmentName, indexBytesPerEvent } from './segment';
-import type { SpoolFiles } from './spoolFiles';
+import { parseIndexFileName, sizeOf } from './segment';
+import { nodeSpoolFiles, type SpoolFiles } from './spoolFiles';
 import { allTime, type TimeRange } from '../timeRange';
 import { StreamSpool, usedFile } from './streamSpool';
 
@@ -208,9 +208,12 @@ export class Spool {
   }
 }
 
-/** In bytes, including the index. */
-function sizeOf({ bytes, events }: SegmentName): number {
-  return bytes + events * indexBytesPerEvent;
+/**
+ * @param folder an absolute path, created on first write
+ * @param limit returns the current size limit in bytes
+ */
+export function diskSpool(folder: string, limit: () => number): Spool {
+  return new Spool({ folder, limit, files: nodeSpoolFiles, clock: systemClock, newId: randomUUID });
 }
 
 /** @param total bytes in use or about to be written */

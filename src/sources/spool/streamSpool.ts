@@ -6,7 +6,7 @@ import {
   parseIndexFileName,
   textFileName,
   type SegmentName,
-  indexBytesPerEvent,
+  sizeOf,
   segmentEvents,
 } from './segment';
 import { SegmentWriter } from './segmentWriter';
@@ -85,10 +85,7 @@ export class StreamSpool {
 
   /** Bytes of texts and indexes. */
   get bytes(): number {
-    return this.segments.reduce(
-      (sum, { bytes, events }) => sum + bytes + events * indexBytesPerEvent,
-      0,
-    );
+    return this.segments.reduce((sum, segment) => sum + sizeOf(segment), 0);
   }
 
   /**
@@ -97,35 +94,16 @@ export class StreamSpool {
    * Defaults to all segments.
    */
   covered(range: TimeRange, now?: ReadonlySet<string>): readonly TimeRange[] {
-    const parts = this.segments
-      .map(({ from, to, readAt, id }) => ({
-        from,
-        to: now?.has(id) === false ? Math.min(to, readAt) : to,
-      }))
-      .filter(({ from, to }) => from < to);
+    const parts = this.until(({ id, readAt }) => (now?.has(id) === false ? readAt : Infinity));
     return uncovered(range, uncovered(range, parts));
   }
 
   /** Returns the parts of a range to fetch: uncached, or read too soon to include late events. */
   wanted(range: TimeRange): readonly TimeRange[] {
-    const settled = this.segments.map(({ from, to, readAt }) => ({
-      from,
-      to: Math.min(to, readAt - settleMs),
-    }));
     return uncovered(
       range,
-      settled.filter(({ from, to }) => from < to),
+      this.until(({ readAt }) => readAt - settleMs),
     );
-  }
-
-  /** Counts cached events. Segments fully inside the range need no I/O. */
-  async count(range: TimeRange): Promise<number> {
-    let count = 0;
-    for (const { segment, from, to } of this.pieces(range)) {
-      if (from === segment.from && to === segment.to) count += segment.events;
-      else for await (const events of this.piece(segment, { from, to })) count += events.length;
-    }
-    return count;
   }
 
   /** Yields the cached events of a range in order, in batches. */
@@ -164,7 +142,7 @@ export class StreamSpool {
     if (segment === undefined) return 0;
     this.segments = [...this.segments, segment];
     await this.touch();
-    return segment.bytes + segment.events * indexBytesPerEvent;
+    return sizeOf(segment);
   }
 
   /**
@@ -207,6 +185,11 @@ export class StreamSpool {
     this.segments = this.segments.filter(({ id }) => id !== segment.id);
     await this.files.remove(path.join(this.folder, indexFileName(segment)));
     await this.files.remove(path.join(this.folder, textFileName(segment)));
+  }
+
+  /** The segments' ranges, each cut off at a time (Unix ms). */
+  private until(endOf: (segment: SegmentName) => number): readonly TimeRange[] {
+    return this.segments.flatMap((one) => overlap(one, { from: 0, to: endOf(one) }) ?? []);
   }
 
   private piece(segment: SegmentName, range: TimeRange) {

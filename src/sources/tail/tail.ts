@@ -18,7 +18,7 @@ export interface TailOptions {
   readonly source: LogSource;
   readonly cluster: Cluster;
   /** Defaults to all streams, including new ones. */
-  readonly streams?: readonly string[];
+  readonly streams?: readonly string[] | undefined;
   /** Filters events. Also sent to the service, so that a busy log is less likely to be sampled. */
   readonly query?: Omit<SearchQuery, 'pattern'>;
   /**
@@ -212,7 +212,7 @@ class Tail {
   private updates(signal: AbortSignal): AsyncIterator<LiveUpdate> {
     const { cluster, query, source, streams } = this.options;
     const updates = source.liveTail?.(cluster, {
-      ...(streams && { streams }),
+      streams,
       ...(query && { pattern: queryPattern(query) }),
       signal,
     });

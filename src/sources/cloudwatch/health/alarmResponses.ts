@@ -69,7 +69,6 @@ function queriedMetrics({ Metrics = [] }: Answer, cluster: string): readonly str
  * metric filters.
  */
 export function alarmOf(alarm: Answer, cluster: string): readonly ClusterAlarm[] {
-  const { StateValue, StateTransitionedTimestamp, StateUpdatedTimestamp } = alarm;
   const all = metricsOf(alarm);
   const watched = all.flatMap<Pick<ClusterAlarm, 'metric' | 'metricName' | 'hsm'>>(
     ({ Namespace, MetricName = '', Dimensions = [] }) => {
@@ -97,12 +96,10 @@ export function alarmOf(alarm: Answer, cluster: string): readonly ClusterAlarm[]
   const isOne = distinct.size === 1 && watched.length === all.length;
   const compares = comparesOf(alarm, isOne, statistic);
   return [...distinct.values()].map(({ metric, metricName, hsm }) => ({
-    name: alarm.AlarmName ?? '',
+    ...common(alarm),
     metric,
     metricName,
     hsm: watched.some((one) => one.metricName === metricName && one.hsm !== hsm) ? undefined : hsm,
-    state: StateValue ?? 'INSUFFICIENT_DATA',
-    changed: (StateTransitionedTimestamp ?? StateUpdatedTimestamp)?.getTime(),
     comparison: alarm.ComparisonOperator ?? '',
     threshold: alarm.Threshold,
     compares,
@@ -198,7 +195,7 @@ function isNamed(rule: string, name: string): boolean {
   return false;
 }
 
-function common(alarm: CompositeAlarm | LogAlarm) {
+function common(alarm: Answer | CompositeAlarm | LogAlarm) {
   const { AlarmName, StateValue, StateTransitionedTimestamp, StateUpdatedTimestamp } = alarm;
   return {
     name: AlarmName ?? '',

@@ -107,7 +107,6 @@ describe('fetching a time range', function () {
 
             assert.deepEqual(fetch.unread, []);
             assert.deepEqual(await spooled(own, range), inside(events, range));
-            assert.equal(await own.count(range), inside(events, range).length);
           }
         },
       ),

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { Readable } from 'node:stream';
 import {
   searchableRange,
   searchLogs,
@@ -262,7 +263,7 @@ describe('searching a cluster', function () {
     assert.deepEqual(unread, []);
   });
 
-  it('of parts of a range asks for nothing else, and counts what is known', async () => {
+  it('of parts of a range asks for nothing else', async () => {
     const middle = Math.floor((range.from + range.to) / 2);
     const parts = [{ from: middle, to: middle + 60_000 }];
     endpoint.requests.length = 0;
@@ -271,7 +272,19 @@ describe('searching a cluster', function () {
     const none = await search({ filter: {} }, { parts: [] });
     assert.deepEqual([none.events, none.unread], [[], []]);
     assert.equal(endpoint.requests.length, 1);
-    const { isCapped } = await search({ filter: {} }, { known: 100_000 });
+  });
+
+  it('stops at 100,000 events', async () => {
+    const items = Array.from({ length: 100_000 }, (_, at) => ({
+      stream: 'hsm-a',
+      id: String(at),
+      timestamp: range.from + at,
+      message: '',
+    }));
+    const from = Object.assign(new SampleSource(), {
+      search: () => Readable.from([{ items, next: undefined }]),
+    });
+    const { isCapped } = await search({ filter: {} }, { from });
     assert.ok(isCapped);
   });
 

@@ -55,7 +55,6 @@ describe('the spool', () => {
       ...events(20, 2),
     ]);
     assert.deepEqual(stream.covered(allTime), [{ from: 0, to: 40 }]);
-    assert.equal(await stream.count({ from: 2, to: 22 }), 3);
   });
 
   it('keeps texts apart of which one ends and the next begins with half a character', async () => {
