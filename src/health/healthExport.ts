@@ -1,3 +1,4 @@
+import { csvCell } from '../audit/export/csv';
 import type { HealthPage } from '../webview/health/messages';
 
 /** The charts' data points as CSV, one per line. */
@@ -9,17 +10,13 @@ export function healthCsv({ charts }: HealthPage): string {
         const value = values[index];
         if (value === null || value === undefined) continue;
         const time = new Date(seconds * 1000).toISOString();
-        lines.push([field(metric), field(name), time, String(value), field(format)].join(','));
+        lines.push(
+          [csvCell(metric), csvCell(name), time, String(value), csvCell(format)].join(','),
+        );
       }
     }
   }
   return `${lines.join('\r\n')}\r\n`;
-}
-
-/** Quotes if needed and neutralises spreadsheet formulas. */
-function field(text: string): string {
-  const plain = /^[=+\-@\t\r]/.test(text) ? `'${text}` : text;
-  return /[",\r\n]/.test(plain) ? `"${plain.replaceAll('"', '""')}"` : plain;
 }
 
 /** Decodes a PNG data URL from the page and rejects anything else. */

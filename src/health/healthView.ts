@@ -6,7 +6,6 @@ import { withoutLinks } from '../audit/text/withoutLinks';
 import { clusterId, type HealthSource } from '../sources/clusterHealth/healthSource';
 import { asHumanError, HumanError } from '../sources/humanError';
 import type { LogSource } from '../sources/logSource';
-import type { TimeRange } from '../sources/timeRange';
 import { tabIcon } from '../tabIcon';
 import { pageHtml } from '../webview/pageHtml';
 import {
@@ -21,7 +20,7 @@ import { healthPage, spanLength } from './healthPage';
 import type { HealthExport, ViewActions, ViewedCluster } from './healthViews';
 import { loadParts } from './pageLoading';
 import { pageWords } from './pageWords';
-import { loadEvents, type LoadedEvents } from './timelineLoading';
+import { loadEvents } from './timelineLoading';
 import { timelineEvents, type TimelineEvents } from './timelineEvents';
 
 export interface HealthViewHost {
@@ -123,31 +122,29 @@ export class HealthView implements vscode.Disposable {
       const source = this.source();
       const health = await healthOf(source);
       const range = { from: health.now() - spanLength[span], to: health.now() };
-      let timeline: ToPage | undefined;
-      const reading = loadEvents(source, health, this.of.cluster, range, signal, timeout);
-      const events = reading.next();
-      events.catch(() => undefined); // awaited below
-      const pages = this.pages(health, span, range, signal);
-      const first = await pages.next();
-      const showPage = (page: HealthPage): void => {
-        this.page = page;
-        this.send({ type: 'page', page });
-        // A new page clears the timeline.
-        if (timeline !== undefined) this.send(timeline);
+      const { cluster } = this.of;
+      let page: HealthPage | undefined;
+      let loaded:
+        | { readonly events: TimelineEvents; readonly notes: readonly string[] }
+        | undefined;
+      // A new page clears the timeline, so the timeline follows each page.
+      const showEvents = (): void => {
+        if (page === undefined || loaded === undefined) return;
+        this.events = loaded.events;
+        this.send({ type: 'timeline', timeline: loaded.events.timeline, notes: loaded.notes });
       };
-      const showEvents = ({ streams, trail, trailCutAt, notes, causes }: LoadedEvents): void => {
-        for (const cause of causes) this.host.report(cause);
-        this.events = timelineEvents(streams, trail, trailCutAt);
-        timeline = { type: 'timeline', timeline: this.events.timeline, notes };
-        this.send(timeline);
-      };
-      if (first.done !== true) showPage(first.value);
       await Promise.all([
-        each(pages, showPage),
-        events.then(({ value, done }) => {
-          if (done === true) return;
-          showEvents(value);
-          return each(reading, showEvents);
+        this.each(loadEvents(source, health, cluster, range, signal, timeout), (read) => {
+          const { streams, trail, trailCutAt, notes } = read;
+          loaded = { events: timelineEvents(streams, trail, trailCutAt), notes };
+          showEvents();
+        }),
+        this.each(loadParts(health, cluster, range, signal, timeout), (parts) => {
+          const names = [printable(clusterId(cluster)), parts.hsmType, parts.state];
+          const title = names.filter((name) => name !== undefined).join(' · ');
+          this.page = page = healthPage({ ...parts, title, span, range });
+          this.send({ type: 'page', page });
+          showEvents();
         }),
       ]);
     } catch (error) {
@@ -157,22 +154,14 @@ export class HealthView implements vscode.Disposable {
     }
   }
 
-  private async *pages(
-    health: HealthSource,
-    span: Span,
-    range: TimeRange,
-    signal: AbortSignal,
-  ): AsyncGenerator<HealthPage> {
-    const loading = loadParts(health, this.of.cluster, range, signal, timeout);
-    for await (const { causes, state, ...parts } of loading) {
-      for (const cause of causes) this.host.report(cause);
-      const title = [printable(clusterId(this.of.cluster)), parts.hsmType, state];
-      yield healthPage({
-        ...parts,
-        title: title.filter((part) => part !== undefined).join(' · '),
-        span,
-        range,
-      });
+  /** Logs the errors of each result, and shows it. */
+  private async each<Result extends { readonly causes: readonly unknown[] }>(
+    results: AsyncIterable<Result>,
+    show: (result: Result) => void,
+  ): Promise<void> {
+    for await (const result of results) {
+      for (const cause of result.causes) this.host.report(cause);
+      show(result);
     }
   }
 
@@ -192,10 +181,6 @@ export class HealthView implements vscode.Disposable {
 
 /** Rendering twice loses keyboard focus, so wait a second for the slower parts. */
 const timeout = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 1000));
-
-async function each<Item>(items: AsyncIterable<Item>, show: (item: Item) => void): Promise<void> {
-  for await (const item of items) show(item);
-}
 
 function healthOf(source: LogSource): Promise<HealthSource> {
   if (source.health !== undefined) return source.health();

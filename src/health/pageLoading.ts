@@ -11,6 +11,7 @@ import { asHumanError } from '../sources/humanError';
 import type { Cluster } from '../sources/logSource';
 import type { TimeRange } from '../sources/timeRange';
 import type { PageParts } from './healthPage';
+import { type Settled, settled } from '../sources/clusterHealth/settled';
 
 /** The parts of a page that could be read. */
 export interface LoadedParts extends Pick<
@@ -38,47 +39,35 @@ export async function* loadParts(
     settled(health.metrics(cluster, range, signal)),
     settled(health.facts(cluster, signal)),
   ]);
-  signal.throwIfAborted();
-  const early = await withTimeout(alarms, timeout);
-  signal.throwIfAborted();
-  if (early === undefined) yield partsOf(metrics, facts, undefined);
-  const late = early ?? (await alarms);
-  signal.throwIfAborted();
-  yield partsOf(metrics, facts, late);
+  for await (const read of soonOrLate(alarms, timeout, signal)) yield partsOf(metrics, facts, read);
 }
 
 /** @param alarms undefined while they are being read */
 function partsOf(
-  metrics: PromiseSettledResult<ClusterMetrics>,
-  facts: PromiseSettledResult<ClusterFacts | undefined>,
-  alarms: PromiseSettledResult<LoadedAlarms> | undefined,
+  metrics: Settled<ClusterMetrics>,
+  facts: Settled<ClusterFacts | undefined>,
+  alarms: Settled<LoadedAlarms> | undefined,
 ): LoadedParts {
-  const failed = [metrics, alarms, facts].flatMap((part) =>
-    part?.status === 'rejected' ? [part.reason as unknown] : [],
-  );
-  const known = facts.status === 'fulfilled' ? facts.value : undefined;
-  const { listed, times, cause } =
-    alarms?.status === 'fulfilled'
-      ? alarms.value
-      : { listed: [], times: undefined, cause: undefined };
+  const failed = [metrics, alarms, facts].flatMap((part) => part?.causes ?? []);
+  const { listed = [], times } = alarms?.value ?? {};
+  const ofHistory = times?.causes ?? [];
   return {
-    metrics: metrics.status === 'fulfilled' ? metrics.value : undefined,
+    metrics: metrics.value,
     alarms: listed,
-    alarmTimes: times,
-    hsmType: known?.hsmType,
-    state: known?.state,
+    alarmTimes: times?.value,
+    hsmType: facts.value?.hsmType,
+    state: facts.value?.state,
     notes: [
       ...new Set(failed.map((one) => asHumanError(one).message)),
-      ...(metrics.status === 'fulfilled' ? metrics.value.notes : []),
-      ...(metrics.status === 'fulfilled' && known ? hsmNotes(metrics.value, known) : []),
+      ...(metrics.value?.notes ?? []),
+      ...(metrics.value && facts.value ? hsmNotes(metrics.value, facts.value) : []),
       ...(alarms === undefined ? [l10n.t('The alarms are still being read.')] : []),
-      ...(cause === undefined
-        ? []
-        : [
-            `${asHumanError(cause).message} ${l10n.t('Until then the times of alarms are computed from the points of the charts.')}`,
-          ]),
+      ...ofHistory.map(
+        (cause) =>
+          `${asHumanError(cause).message} ${l10n.t('Until then the times of alarms are computed from the points of the charts.')}`,
+      ),
     ],
-    causes: cause === undefined ? failed : [...failed, cause],
+    causes: [...failed, ...ofHistory],
   };
 }
 
@@ -103,10 +92,7 @@ function hsmNotes({ series, unread }: ClusterMetrics, { hsms }: ClusterFacts): r
 
 interface LoadedAlarms {
   readonly listed: readonly ClusterAlarm[];
-  /** Undefined if the history could not be read. */
-  readonly times: readonly AlarmTime[] | undefined;
-  /** The error from reading the history. */
-  readonly cause: unknown;
+  readonly times: Settled<readonly AlarmTime[]>;
 }
 
 async function alarmsOf(
@@ -116,30 +102,25 @@ async function alarmsOf(
   signal: AbortSignal,
 ): Promise<LoadedAlarms> {
   const listed = await health.alarms(cluster, signal);
-  try {
-    // Alarms on audit log counts have no chart to shade.
-    const charted = listed.filter(({ metric }) => metric !== undefined);
-    return { listed, times: await health.alarmTimes(charted, range, signal), cause: undefined };
-  } catch (cause) {
-    return { listed, times: undefined, cause };
-  }
+  // Alarms on audit log counts have no chart to shade.
+  const charted = listed.filter(({ metric }) => metric !== undefined);
+  return { listed, times: await settled(health.alarmTimes(charted, range, signal)) };
 }
 
 /** Starts a timer and resolves when it expires. */
 export type StartTimeout = () => Promise<void>;
 
-/** The promise's value, or undefined on timeout. */
-export async function withTimeout<Value>(
-  promise: Promise<Value>,
+/** Yields the value of a slow part, but first undefined if it misses the timeout. */
+export async function* soonOrLate<Value>(
+  slow: Promise<Value>,
   timeout: StartTimeout,
-): Promise<Value | undefined> {
-  return Promise.race([promise, timeout().then(() => undefined)]);
-}
-
-/** `Promise.allSettled` for one promise. */
-export async function settled<Value>(
-  promise: Promise<Value>,
-): Promise<PromiseSettledResult<Value>> {
-  const [result] = await Promise.allSettled([promise]);
-  return result;
+  signal: AbortSignal,
+): AsyncGenerator<Value | undefined> {
+  signal.throwIfAborted();
+  const early = await Promise.race([slow, timeout().then(() => undefined)]);
+  signal.throwIfAborted();
+  if (early === undefined) yield undefined;
+  const value = await slow;
+  signal.throwIfAborted();
+  yield value;
 }

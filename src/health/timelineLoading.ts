@@ -9,15 +9,11 @@ import {
   type TrailReading,
 } from '../sources/clusterHealth/trailReading';
 import { asHumanError } from '../sources/humanError';
-import {
-  type Cluster,
-  type LogSource,
-  type LogStream,
-  mayHaveEventsSince,
-} from '../sources/logSource';
+import { allItems, type Cluster, type LogSource, mayHaveEventsSince } from '../sources/logSource';
 import type { TimeRange } from '../sources/timeRange';
-import { type StartTimeout, settled, withTimeout } from './pageLoading';
+import { type StartTimeout, soonOrLate } from './pageLoading';
 import type { StreamLog } from './timelineEvents';
+import { settled } from '../sources/clusterHealth/settled';
 
 /** The limit for the timeline, across all streams. */
 const maxEvents = 200_000;
@@ -36,11 +32,6 @@ export interface LoadedEvents {
   readonly causes: readonly unknown[];
 }
 
-/** The errors of a partial read. */
-interface Read {
-  readonly causes: readonly unknown[];
-}
-
 /**
  * Loads a range from the HSM streams and from CloudTrail independently. CloudTrail allows two
  * requests per second; if it misses the timeout, yields first without it and then with it.
@@ -53,54 +44,45 @@ export async function* loadEvents(
   signal: AbortSignal,
   timeout: StartTimeout,
 ): AsyncGenerator<LoadedEvents> {
-  const reading = settled(trailEvents(health, cluster, range, signal));
+  const reading = settled(readTrail(health, { range, signal }, maxTrailPages));
   const streams = await settled(streamLogs(source, cluster, range, signal));
-  signal.throwIfAborted();
-  const early = await withTimeout(reading, timeout);
-  signal.throwIfAborted();
-  if (early === undefined) {
-    const notRead = { events: [], cutAt: range.to, partNames: [], causes: [], isLoading: true };
-    yield loadedEvents(streams, { status: 'fulfilled', value: notRead });
+  for await (const read of soonOrLate(reading, timeout, signal)) {
+    const trail = read?.value;
+    const causes = [
+      ...(streams.value?.causes ?? streams.causes),
+      ...(trail?.cause === undefined ? (read?.causes ?? []) : [trail.cause]),
+    ];
+    yield {
+      streams: streams.value?.logs ?? [],
+      trail: (trail?.events ?? []).filter((event) => mayConcern(event, clusterId(cluster))),
+      trailCutAt: read === undefined ? range.to : trail?.cutAt,
+      notes: [
+        ...new Set(causes.map((cause) => asHumanError(cause).message)),
+        ...(streams.value?.isCut === true ? [cutNote()] : []),
+        ...(read === undefined ? [l10n.t('CloudTrail is still being read.')] : []),
+        ...(trail === undefined ? [] : trailNotes(trail)),
+      ],
+      causes,
+    };
   }
-  const late = early ?? (await reading);
-  signal.throwIfAborted();
-  yield loadedEvents(streams, late);
 }
 
-type TrailEvents = Read &
-  Pick<TrailReading, 'events' | 'cutAt' | 'partNames'> & { readonly isLoading?: boolean };
-type StreamLogs = Read & { readonly logs: readonly StreamLog[]; readonly isCut: boolean };
+interface StreamLogs {
+  readonly logs: readonly StreamLog[];
+  readonly isCut: boolean;
+  /** The errors of the streams that were only partly read. */
+  readonly causes: readonly unknown[];
+}
 
-function loadedEvents(
-  streams: PromiseSettledResult<StreamLogs>,
-  trail: PromiseSettledResult<TrailEvents>,
-): LoadedEvents {
-  const failed = [streams, trail].flatMap((part) =>
-    part.status === 'rejected' ? [part.reason as unknown] : part.value.causes,
+function cutNote(): string {
+  return l10n.t(
+    'Only the newest events of each HSM are shown, {0} in all. Choose a shorter time to see all.',
+    maxEvents.toLocaleString('en-US'),
   );
-  return {
-    streams: streams.status === 'fulfilled' ? streams.value.logs : [],
-    trail: trail.status === 'fulfilled' ? trail.value.events : [],
-    trailCutAt: trail.status === 'fulfilled' ? trail.value.cutAt : undefined,
-    notes: [
-      ...new Set(failed.map((cause) => asHumanError(cause).message)),
-      ...(streams.status === 'fulfilled' && streams.value.isCut
-        ? [
-            l10n.t(
-              'Only the newest events of each HSM are shown, {0} in all. Choose a shorter time to see all.',
-              maxEvents.toLocaleString('en-US'),
-            ),
-          ]
-        : []),
-      ...(trail.status === 'fulfilled' ? trailNotes(trail.value) : []),
-    ],
-    causes: failed,
-  };
 }
 
-function trailNotes(reading: TrailEvents): readonly string[] {
-  const { cutAt, partNames, isLoading } = reading;
-  if (isLoading === true) return [l10n.t('CloudTrail is still being read.')];
+function trailNotes(reading: TrailReading): readonly string[] {
+  const { cutAt, partNames } = reading;
   if (cutAt === undefined) return [];
   const nothing = nothingReadBefore(reading);
   if (nothing !== undefined) return [nothing];
@@ -121,12 +103,8 @@ async function streamLogs(
   range: TimeRange,
   signal: AbortSignal,
 ): Promise<StreamLogs> {
-  const wanted: LogStream[] = [];
-  for await (const { items } of source.streams(cluster, signal)) {
-    wanted.push(
-      ...items.filter((one) => one.kind === 'hsm' && mayHaveEventsSince(one, range.from)),
-    );
-  }
+  const listed = await allItems(source.streams(cluster, signal));
+  const wanted = listed.filter((one) => one.kind === 'hsm' && mayHaveEventsSince(one, range.from));
   const streams = wanted.slice(0, maxStreams);
   const logs: StreamLog[] = [];
   const causes: unknown[] = [];
@@ -165,23 +143,4 @@ async function streamLogs(
   }));
   logs.push(...others);
   return { logs, causes, isCut };
-}
-
-async function trailEvents(
-  health: HealthSource,
-  cluster: Cluster,
-  range: TimeRange,
-  signal: AbortSignal,
-): Promise<TrailEvents> {
-  const { events, cutAt, partNames, cause } = await readTrail(
-    health,
-    { range, signal },
-    maxTrailPages,
-  );
-  return {
-    events: events.filter((event) => mayConcern(event, clusterId(cluster))),
-    cutAt,
-    partNames,
-    causes: cause === undefined ? [] : [cause],
-  };
 }

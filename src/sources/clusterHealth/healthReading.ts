@@ -19,6 +19,7 @@ import {
   type MetricSeries,
 } from './healthSource';
 import type { Cluster } from '../logSource';
+import { settled } from './settled';
 
 /**
  * - `alarm`: a CloudWatch alarm is firing
@@ -96,28 +97,23 @@ export async function readHealth(
   signal?: AbortSignal,
 ): Promise<ClusterHealth> {
   const now = health.now();
-  const [points, alarms, facts] = await Promise.allSettled([
-    health.metrics(cluster, { from: now - lookBackMs, to: now }, signal),
-    health.alarms(cluster, signal),
-    health.facts(cluster, signal),
+  const [points, alarms, facts] = await Promise.all([
+    settled(health.metrics(cluster, { from: now - lookBackMs, to: now }, signal)),
+    settled(health.alarms(cluster, signal)),
+    settled(health.facts(cluster, signal)),
   ]);
   signal?.throwIfAborted();
-  const causes = [points, alarms, facts].flatMap((part) =>
-    part.status === 'rejected' ? [part.reason as unknown] : [],
-  );
-  const known = alarms.status === 'fulfilled' ? alarms.value : [];
-  const described = facts.status === 'fulfilled' ? facts.value : undefined;
+  const causes = [...points.causes, ...alarms.causes, ...facts.causes];
+  const known = alarms.value ?? [];
+  const notes = points.value?.notes ?? [];
   return {
     now,
     alarms: known,
-    facts: described,
-    readings:
-      points.status === 'fulfilled' ? metricReadings(points.value, known, described, now) : [],
+    facts: facts.value,
+    readings: points.value ? metricReadings(points.value, known, facts.value, now) : [],
     errors: distinct([
       ...causes.map(asHumanError),
-      ...(points.status === 'fulfilled'
-        ? points.value.notes.map((note) => new HumanError(note, 'retry'))
-        : []),
+      ...notes.map((note) => new HumanError(note, 'retry')),
     ]),
     causes,
   };
