@@ -9,11 +9,10 @@ import { searchOfAction } from '../explorerModel/overview/emptyState';
 import { idOfRow } from '../explorerModel/columns/eventIds';
 import type { ExplorerState } from '../explorerModel/explored';
 import { ExplorerModel } from '../explorerModel/explorerModel';
-import { textOf } from '../explorerModel/table/eventLines';
 import { withFixedTimes } from '../audit/search/searchText';
 import type { Search } from '../audit/search/search';
 import { termOf } from '../audit/search/searchTerms';
-import type { Details, Line } from '../explorerModel/shown';
+import { type Details, type Line, textOf } from '../explorerModel/shown';
 import type { RuleSet } from '../audit/findings/rule';
 import type { ColumnSetting } from '../documents/asText/decodedDocuments';
 import type { SourceLog } from '../documents/asText/sourceLogs';
@@ -321,8 +320,7 @@ export class ExplorerTab implements vscode.Disposable {
     const { address, uri } = this.document;
     const { commands } = vscode;
     const raw = this.details?.raw ?? [];
-    if (id === 'copyText')
-      this.copy(raw.map((parts) => parts.map(({ text }) => text).join('')).join('\n'));
+    if (id === 'copyText') this.copy(raw.map(textOf).join('\n'));
     else if (id === 'openInLog') await commands.executeCommand('cloudhsm.goToRawEvent');
     else if (id === 'addLogs') await commands.executeCommand('cloudhsm.mergeLogs');
     else if (id === 'remedy') await this.remedy?.run();

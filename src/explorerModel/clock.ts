@@ -6,15 +6,13 @@ export interface ClockOptions {
   readonly now: () => number;
   /** A BCP 47 tag. */
   readonly locale: string;
-  /** An IANA name. Defaults to UTC. */
-  readonly timeZone?: string;
 }
 
-const dayMs = 86_400_000;
+const dayUsecs = 86_400e6;
 
-/** Formats event times, Unix µs. Holds on to its `Intl` formats, which are slow to create. */
+/** Formats event times, Unix µs, in UTC. Holds on to its `Intl` formats, which are slow to create. */
 export class Clock {
-  readonly name: string;
+  readonly name = 'UTC';
   readonly now: () => number;
   private readonly timeFormat: Intl.DateTimeFormat;
   private readonly minuteFormat: Intl.DateTimeFormat;
@@ -23,12 +21,11 @@ export class Clock {
   private readonly dayOfYearFormat: Intl.DateTimeFormat;
   private readonly dateFormat: Intl.DateTimeFormat;
   private readonly numberFormat: Intl.NumberFormat;
-  private readonly partsFormat: Intl.DateTimeFormat;
 
-  constructor({ now, locale, timeZone = 'UTC' }: ClockOptions) {
+  constructor({ now, locale }: ClockOptions) {
     this.now = now;
     const make = (options: Intl.DateTimeFormatOptions, language = locale): Intl.DateTimeFormat =>
-      new Intl.DateTimeFormat(language, { ...options, timeZone });
+      new Intl.DateTimeFormat(language, { ...options, timeZone: 'UTC' });
     const minute = { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' } as const;
     const day = { day: 'numeric', month: 'long' } as const;
     this.timeFormat = make({ ...minute, second: '2-digit' }, 'en-GB');
@@ -37,13 +34,7 @@ export class Clock {
     this.dayOfYearFormat = make({ ...day, weekday: 'long', year: 'numeric' });
     this.shortDayFormat = make(day);
     this.dateFormat = make({ ...day, year: 'numeric' });
-    this.partsFormat = make(
-      { year: 'numeric', month: '2-digit', day: '2-digit', ...minute, second: '2-digit' },
-      'en-GB',
-    );
     this.numberFormat = new Intl.NumberFormat(locale);
-    const zone = make({ timeZoneName: 'short' }).formatToParts(now());
-    this.name = zone.find(({ type }) => type === 'timeZoneName')?.value ?? timeZone;
   }
 
   count(value: number): string {
@@ -76,16 +67,15 @@ export class Clock {
   }
 
   private year(ms: number): number {
-    return new Date(ms + this.offset(ms * 1000)).getUTCFullYear();
+    return new Date(ms).getUTCFullYear();
   }
 
   /** The day, followed by `today` or `yesterday` if that applies. */
   heading(usecs: number): Words {
     const name = { text: this.day(usecs), look: 'strong' } as const;
-    const today = this.dayStart(this.now() * 1000);
-    const start = this.dayStart(usecs);
-    if (start === today) return [name, { text: l10n.t('today'), look: 'quiet' }];
-    if (start === this.dayStart(today - 1)) {
+    const days = this.daysAgo(usecs);
+    if (days === 0) return [name, { text: l10n.t('today'), look: 'quiet' }];
+    if (days === 1) {
       return [name, { text: l10n.t('yesterday'), look: 'quiet' }];
     }
     return [name];
@@ -94,10 +84,9 @@ export class Clock {
   /** `03:05` for today, `yesterday 03:14`, `12 March, 03:12`. */
   moment(usecs: number): string {
     if (!Number.isFinite(usecs)) return l10n.t('an unknown time');
-    const today = this.dayStart(this.now() * 1000);
-    const start = this.dayStart(usecs);
-    if (start === today) return this.minute(usecs);
-    if (start === this.dayStart(today - 1)) return l10n.t('yesterday {0}', this.minute(usecs));
+    const days = this.daysAgo(usecs);
+    if (days === 0) return this.minute(usecs);
+    if (days === 1) return l10n.t('yesterday {0}', this.minute(usecs));
     return l10n.t('{0}, {1}', this.date(usecs), this.minute(usecs));
   }
 
@@ -114,11 +103,10 @@ export class Clock {
   /** For use in a sentence: `at 03:05`, `yesterday at 03:14`, `on 12 March at 03:12`. */
   at(usecs: number): string {
     if (!Number.isFinite(usecs)) return l10n.t('at an unknown time');
-    const today = this.dayStart(this.now() * 1000);
-    const start = this.dayStart(usecs);
+    const days = this.daysAgo(usecs);
     const minute = this.minute(usecs);
-    if (start === today) return l10n.t('at {0}', minute);
-    if (start === this.dayStart(today - 1)) return l10n.t('yesterday at {0}', minute);
+    if (days === 0) return l10n.t('at {0}', minute);
+    if (days === 1) return l10n.t('yesterday at {0}', minute);
     return l10n.t('on {0} at {1}', this.date(usecs), minute);
   }
 
@@ -132,28 +120,16 @@ export class Clock {
 
   /** The preceding midnight, Unix µs. */
   dayStart(usecs: number): number {
-    const offset = this.offset(usecs);
-    const start = Math.floor((usecs / 1000 + offset) / dayMs) * dayMs;
-    // Midnight has a different offset on a day when the clocks change.
-    const there = this.offset((start - offset) * 1000);
-    return (start - there) * 1000;
+    return Math.floor(usecs / dayUsecs) * dayUsecs;
   }
 
   /** The next midnight, Unix µs. */
   nextDay(usecs: number): number {
-    return this.dayStart(this.dayStart(usecs) + 1.5 * dayMs * 1000);
+    return this.dayStart(usecs) + dayUsecs;
   }
 
-  /** The zone's offset from UTC at that time, in ms. */
-  private offset(usecs: number): number {
-    if (this.name === 'UTC') return 0;
-    const ms = Math.floor(usecs / 1e6) * 1000;
-    const parts = new Map(
-      this.partsFormat.formatToParts(ms).map(({ type, value }) => [type, Number(value)]),
-    );
-    const [year = 0, month = 1, day = 1, hour = 0, minute = 0, second = 0] = (
-      ['year', 'month', 'day', 'hour', 'minute', 'second'] as const
-    ).map((type) => parts.get(type));
-    return Date.UTC(year, month - 1, day, hour, minute, second) - ms;
+  /** 0 for today, 1 for yesterday. */
+  private daysAgo(usecs: number): number {
+    return (this.dayStart(this.now() * 1000) - this.dayStart(usecs)) / dayUsecs;
   }
 }

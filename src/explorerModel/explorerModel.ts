@@ -28,10 +28,11 @@ import { type Search, allOf, withoutTime } from '../audit/search/search';
 import { stateOf, withTerm } from '../audit/search/searchTerms';
 import type { SearchClock } from '../audit/search/searchTimes';
 import { suggestions, type KnownValue, type Suggestions } from '../audit/search/suggestions';
-import { foldedWhole, noSelection, selectionOf, type Selection } from './selection';
+import { foldedWhole, selectionOf, type Selection } from './selection';
 import { seriousFindings } from './overview/seriousFindings';
 import type { Details, Line, Overview } from './shown';
 import { countKinds } from './columns/valueCounts';
+import type { FoldOptions } from './table/eventFolds';
 
 /** The size of the selection cache. Each entry takes up to about 8 bytes per event. */
 const selectionCacheSize = 3;
@@ -78,7 +79,8 @@ export class ExplorerModel {
       clock: new Clock(options),
     };
     this.actions = new EventActions(events);
-    const selection = noSelection(parseSearch('', this.searchClock), this.explored);
+    const folding = this.foldOptions('newest');
+    const selection = atOnce(selectionOf(this.parse(''), this.explored, folding, []));
     this.table = this.tableOf(selection, 'newest', new Set());
     this.current = this.withLayout(
       atOnce(overviewOf(this.explored, selection, () => this.values)),
@@ -95,6 +97,10 @@ export class ExplorerModel {
     const { length: lines, marks, order, selection } = this.table;
     const hasMoreLines = selection.topLines !== undefined;
     return { ...content, version, lines, hasMoreLines, marks, order };
+  }
+
+  private foldOptions(order: Overview['order']): FoldOptions {
+    return { order, alone: this.actions.wrongPasswords.locked };
   }
 
   private tableOf(
@@ -205,14 +211,13 @@ export class ExplorerModel {
   /** @param top lets a large result be shown before `finishTable` has folded all of it */
   *search(text: string, top?: TableTop): Generator<undefined, Overview, undefined> {
     const { explored } = this;
-    const { locked } = this.actions.wrongPasswords;
     const search = this.parse(text);
     const number = ++this.searches;
     const { order } = this.table;
     const selection = yield* selectionOf(
       search,
       explored,
-      { order, alone: locked },
+      this.foldOptions(order),
       this.cachedSelections,
       top,
     );
@@ -236,8 +241,7 @@ export class ExplorerModel {
   *finishTable(): Generator<undefined, void, undefined> {
     const { selection, order } = this.table;
     if (selection.topLines === undefined) return;
-    const { locked } = this.actions.wrongPasswords;
-    const whole = yield* foldedWhole(selection, this.explored, { order, alone: locked });
+    const whole = yield* foldedWhole(selection, this.explored, this.foldOptions(order));
     if (selection !== this.table.selection) return;
     this.cachedSelections = this.cachedSelections.map((one) => (one === selection ? whole : one));
     this.table = this.tableOf(whole, order, this.table.open);
@@ -260,9 +264,8 @@ export class ExplorerModel {
 
   sort(order: Overview['order']): Overview {
     const { selection, open } = this.table;
-    const { locked } = this.actions.wrongPasswords;
     this.cachedSelections = [];
-    const sorted = atOnce(foldedWhole(selection, this.explored, { order, alone: locked }));
+    const sorted = atOnce(foldedWhole(selection, this.explored, this.foldOptions(order)));
     this.table = this.tableOf(sorted, order, open);
     return (this.current = this.withLayout(this.current));
   }

@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import type { ClusterRecord } from '../audit/record/clusterRecord';
 import type { Gap } from '../audit/record/tables/hsms';
 import type { Clock } from './clock';
-import { shortHsm } from './table/eventLines';
+import { shortHsm } from './table/sentences';
 import type { Search } from '../audit/search/search';
 import type { SearchedTime } from '../audit/search/searchTimes';
 import { mayFindIn } from '../audit/search/termPredicates';

@@ -1,11 +1,10 @@
-import { atOnce } from '../audit/slices';
 import { ClientFolds } from './client/clientFolds';
 import { type FoundClientRows, findClientRows, clientValues } from './client/clientSelection';
 import { EventFolds, type FoldOptions } from './table/eventFolds';
 import { type TableTop, topFolds } from './table/topFolds';
 import type { Explored } from './explored';
 import { facetFields, facetOf, withValues } from './overview/facets';
-import { EventMarks } from './columns/eventMarks';
+import type { EventMarks } from './columns/eventMarks';
 import { fingerprintOf, foundEvents } from './columns/foundEvents';
 import { isEmptySearch, type Search } from '../audit/search/search';
 import { allTimes } from '../audit/search/searchTimes';
@@ -105,25 +104,5 @@ export function* foldedWhole(
     folds: yield* EventFolds.of(explored, found, options),
     topLines: undefined,
     clientFolds: yield* ClientFolds.of(clients.rows, clientRows.found, options.order, clock),
-  };
-}
-
-/** The selection before any log is loaded. */
-export function noSelection(
-  search: Search,
-  { events, clients, counts, clock }: Explored,
-): Selection {
-  const found = new EventMarks(0, 0);
-  return {
-    search,
-    fingerprint: '',
-    folds: EventFolds.none(events),
-    topLines: undefined,
-    found,
-    foundEver: found,
-    counts,
-    facets: [],
-    clientRows: atOnce(findClientRows(clients, search)),
-    clientFolds: atOnce(ClientFolds.of(clients.rows, new Uint8Array(0), 'newest', clock)),
   };
 }

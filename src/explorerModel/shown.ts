@@ -18,6 +18,10 @@ export interface Part {
 /** A sentence or a cell. */
 export type Words = readonly Part[];
 
+export function textOf(words: readonly Pick<Part, 'text'>[]): string {
+  return words.map(({ text }) => text).join('');
+}
+
 /** A button. `id` is opaque to the page. */
 export interface Action {
   readonly id: string;
@@ -130,7 +134,7 @@ export interface Overview {
   readonly hasMoreLines?: boolean;
   /** The positions of failures in the table, from 0 to 1. */
   readonly marks: readonly number[];
-  /** The first column's header: `UTC` or the user's time zone. */
+  /** The first column's header: `UTC`. */
   readonly clock: string;
   /** The columns that the settings add, with their widths in characters. */
   readonly columns: readonly { readonly title: string; readonly width: number }[];

@@ -1,4 +1,4 @@
-import { lastNotAbove } from '../../audit/ordering/binarySearch';
+import { lastAtOrBefore } from '../../audit/ordering/binarySearch';
 import { inBatches } from '../../audit/batches';
 import { clientOutcome } from '../../client/clientFailures';
 import type { ClientLine } from '../../client/lines/clientLine';
@@ -100,7 +100,7 @@ export class ClientFolds {
       ({ face, end }) =>
         rows.kinds[face] === rows.kinds[place] && (face - place) * (end - place) <= 0,
     );
-    return lastNotAbove(faces.length, (one) => faces[one] ?? 0, fold?.face ?? place);
+    return lastAtOrBefore(faces, fold?.face ?? place);
   }
 }
 

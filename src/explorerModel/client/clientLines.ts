@@ -7,9 +7,9 @@ import type { ClientLog } from '../../client/clientLog';
 import { ClientMentions } from '../../client/links/clientMentions';
 import { describeClientLine } from '../../client/lines/describeClientLine';
 import { hsmAt } from '../../client/links/hsmAddress';
-import type { Details, EventLine, Part, Words } from '../shown';
+import { type Details, type EventLine, type Part, type Words, textOf } from '../shown';
 import type { Explored } from '../explored';
-import { shortHsm, textOf } from '../table/eventLines';
+import { shortHsm } from '../table/sentences';
 import { causeOf, clientOutcome } from '../../client/clientFailures';
 import type { ExploredClients } from './clientSelection';
 

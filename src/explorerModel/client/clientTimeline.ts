@@ -1,4 +1,4 @@
-import { lastNotAbove } from '../../audit/ordering/binarySearch';
+import { firstAtLeast, partitionPoint } from '../../audit/ordering/binarySearch';
 import { inBatches } from '../../audit/batches';
 import { orderByTime } from '../../audit/ordering/orderByTime';
 import type { Term } from '../../audit/search/search';
@@ -131,8 +131,7 @@ export class ClientTimeline {
 
   /** The first place that is not before a time. */
   placeAt(usecs: number): number {
-    if (usecs === -Infinity) return 0;
-    return lastNotAbove(this.length, (place) => this.times[place] ?? 0, usecs - 0.5) + 1;
+    return firstAtLeast(this.times, usecs);
   }
 
   idOf(place: number): string {
@@ -161,5 +160,5 @@ export function clientLineId(log: number, line: number, record = 0): string {
 }
 
 function firstRowFrom(log: ClientLog, line: number): number {
-  return lastNotAbove(log.length, (row) => log.lineNumber(row), line - 1) + 1;
+  return partitionPoint(log.length, (row) => log.lineNumber(row) < line);
 }

@@ -1,4 +1,4 @@
-import { lastNotAbove } from '../../audit/ordering/binarySearch';
+import { partitionPoint } from '../../audit/ordering/binarySearch';
 import type { ShownEvent } from '../../audit/decoded/decodedView';
 import type { Shape } from '../../audit/scan/shape';
 import { eventIdentity } from '../../audit/table/auditLog';
@@ -116,7 +116,7 @@ export class EventColumns {
   /** The first place at or after a time, Unix µs. */
   placeAt(time: number): number {
     const { times } = this.columns;
-    return lastNotAbove(this.length, (place) => times[place] ?? 0, time - 0.5) + 1;
+    return partitionPoint(this.length, (place) => (times[place] ?? 0) < time);
   }
 
   /** The places of events of the wanted kinds in [from, to), Unix µs. */
@@ -259,7 +259,7 @@ export class EventColumns {
       return;
     }
     const earliest = added.times[0] ?? 0;
-    const same = lastNotAbove(length, (index) => old.times[index] ?? 0, earliest) + 1;
+    const same = partitionPoint(length, (place) => (old.times[place] ?? 0) <= earliest);
     const isBehind = same === length;
     // Appending moves no existing event, so it can be done in place.
     const hasRoom = isBehind && old.capacity >= length + count;

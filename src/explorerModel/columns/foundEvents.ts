@@ -17,10 +17,9 @@ export function* foundEvents(
   events: EventColumns,
 ): Generator<undefined, EventMarks, undefined> {
   const { from, to } = search.time;
-  const first = from === -Infinity ? 0 : events.placeAt(from);
   const answers = foundKinds(search, events);
   if (!answers.includes(1)) return new EventMarks(0, 0);
-  const found = new EventMarks(first, events.placeAt(to));
+  const found = new EventMarks(events.placeAt(from), events.placeAt(to));
   yield* found.keep(events.columns.kinds, answers);
   for (const { wanted, isNot } of search.terms.filter((term) => !isOfKind(term))) {
     if (wanted.kind !== 'text')

@@ -51,6 +51,7 @@ export function* barsOf(
   const events: number[] = [];
   const failed: number[] = [];
   const labels: string[] = [];
+  const failedPlaces = found.among(counts.failures);
   let next = placeAt(from);
   for (let bar = 0; bar < bars; bar++) {
     const end = placeAt(timeOf(bar + 1));
@@ -61,7 +62,8 @@ export function* barsOf(
       timeOf(bar + 1) * 1000,
     );
     const count = found.count(next, end) + rows;
-    const failures = countAmong(found, counts.failures, next, end) + failedRows;
+    const failures =
+      firstAtLeast(failedPlaces, end) - firstAtLeast(failedPlaces, next) + failedRows;
     next = end;
     if (bar % barsPerStep === 0) yield;
     events.push(count);
@@ -76,15 +78,6 @@ export function* barsOf(
     );
   }
   return { from, to, events, failed, labels, ticks: ticksOf(from, to, clock) };
-}
-
-/** Counts the matches among those ascending `places` that lie in [from, to). */
-function countAmong(found: EventMarks, places: Uint32Array, from: number, to: number): number {
-  let count = 0;
-  let at = firstAtLeast(places, from);
-  for (; at < places.length && (places[at] ?? 0) < to; at++)
-    if (found.has(places[at] ?? 0)) count++;
-  return count;
 }
 
 /** Round times, few enough that their labels do not overlap. */

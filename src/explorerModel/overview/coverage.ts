@@ -1,13 +1,13 @@
 import * as l10n from '@vscode/l10n';
-import type { ClusterRecord } from '../../audit/record/clusterRecord';
 import { printable } from '../../audit/text/printable';
 import { clockNotes } from '../client/clientFindings';
-import type { ExploredClients } from '../client/clientSelection';
 import type { Clock } from '../clock';
-import { type ExploredLog, spanSeveralClusters } from '../exploredLog';
-import { fetchAgain, type MissingEvents } from '../missingEvents';
+import { spanSeveralClusters } from '../exploredLog';
+import { fetchAgain, type MissingEvents, missingWithin } from '../missingEvents';
 import type { SearchedTime } from '../../audit/search/searchTimes';
 import type { Coverage, Note } from '../shown';
+import type { Explored } from '../explored';
+import type { Selection } from '../selection';
 
 /** Loading progress, supplied by the code that reads the logs. */
 export interface LoadProgress {
@@ -20,45 +20,31 @@ export interface LoadProgress {
   readonly unread?: readonly SearchedTime[];
 }
 
-export interface Covered {
-  readonly logs: readonly ExploredLog[];
-  /** Event counts. */
-  readonly shown: number;
-  readonly all: number;
-  /** The times of the first and the last event, Unix µs. */
-  readonly first: number;
-  readonly last: number;
-  readonly hsms: readonly string[];
-  /** The number of duplicates dropped. */
-  readonly repeats: number;
-  /** Within the searched time range. */
-  readonly missing: readonly MissingEvents[];
-  /** Undefined until the replay has finished. */
-  readonly record: ClusterRecord | undefined;
-  readonly isJudged: boolean;
-  readonly clients: ExploredClients;
-  readonly shownClientRows: number;
-}
-
 /** Describes which events are shown and which are missing. */
-export function coverageOf(covered: Covered, reading: LoadProgress, clock: Clock): Coverage {
-  const { shown, all, logs, record } = covered;
+export function coverageOf(
+  explored: Explored,
+  { search, counts, clientRows }: Selection,
+): Coverage {
+  const { events, clients, logs, record, isJudged, missing, state: reading, clock } = explored;
+  const all = events.length;
+  const shown = counts.kinds.reduce((sum, count) => sum + count, 0);
+  const shownClientRows = clientRows.counts.reduce((sum, count) => sum + count, 0);
   const notes: Note[] = [];
   const add = (text: string, isWarning = false): void => {
     notes.push({ words: [{ text }], isWarning });
   };
-  if (all > 0) add(formatSpan(covered, clock));
+  if (all > 0) add(formatSpan(explored, search.time));
   if (all > 0 && !reading.isReading) {
     if (record === undefined) add(l10n.t('Looking for missing events…'));
-    else notes.push(missingNote(covered, reading, clock));
-    const isJudging = record !== undefined && !covered.isJudged && !spanSeveralClusters(logs);
+    else notes.push(missingNote(missingWithin(missing, search), reading, clock));
+    const isJudging = record !== undefined && !isJudged && !spanSeveralClusters(logs);
     if (isJudging) add(l10n.t('Checking the rules…'));
   }
   if (record?.isMixed === true) {
     add(l10n.t('A log mixes events from several HSMs without naming them'), true);
   }
-  if (covered.repeats > 0) {
-    add(l10n.t('Duplicates left out: {0}', clock.count(covered.repeats)));
+  if (events.repeats > 0) {
+    add(l10n.t('Duplicates left out: {0}', clock.count(events.repeats)));
   }
   if (spanSeveralClusters(logs)) {
     add(
@@ -68,10 +54,10 @@ export function coverageOf(covered: Covered, reading: LoadProgress, clock: Clock
       true,
     );
   }
-  notes.push(...clockNotes(covered.clients));
+  notes.push(...clockNotes(clients));
   return {
-    count: formatCount(covered, clock),
-    shown: shown + covered.shownClientRows,
+    count: formatCount(explored, shown, shownClientRows),
+    shown: shown + shownClientRows,
     notes,
     readTo: reading.readTo,
     isReading: reading.isReading,
@@ -80,9 +66,11 @@ export function coverageOf(covered: Covered, reading: LoadProgress, clock: Clock
 
 /** `79 of 96 events, 412 client lines` */
 function formatCount(
-  { shown, all, clients: { rows }, shownClientRows }: Covered,
-  clock: Clock,
+  { events: audit, clients, clock }: Explored,
+  shown: number,
+  shownClientRows: number,
 ): string {
+  const [all, { rows }] = [audit.length, clients];
   const share = (part: number, whole: number): string =>
     part === whole
       ? clock.count(whole)
@@ -96,7 +84,12 @@ function formatCount(
 }
 
 /** `All 3 HSMs, 2 March – 17 April` */
-function formatSpan({ hsms, first, last }: Covered, clock: Clock): string {
+function formatSpan({ events, clock }: Explored, { from, to }: SearchedTime): string {
+  const { times } = events.columns;
+  const first = Math.max(times[0] ?? NaN, from);
+  const last = Math.min(times[events.length - 1] ?? NaN, to - 1);
+  const streams = events.kinds.all.flatMap(({ facts, hsm }) => (facts.isCertificate ? [] : hsm));
+  const hsms = [...new Set(streams)];
   const [only] = hsms;
   const which =
     hsms.length === 1 && only !== undefined
@@ -112,7 +105,7 @@ function formatSpan({ hsms, first, last }: Covered, clock: Clock): string {
 const maxFetched = 200;
 
 function missingNote(
-  { missing }: Covered,
+  missing: readonly MissingEvents[],
   { canFetch, unread = [] }: LoadProgress,
   clock: Clock,
 ): Note {

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../audit/text/printable';
 import type { Clock } from '../clock';
-import { shortHsm } from '../table/eventLines';
+import { shortHsm } from '../table/sentences';
 import { stateOf, termOf } from '../../audit/search/searchTerms';
 import type { Facet } from '../shown';
 import type { CountedValues } from '../columns/valueCounts';

@@ -7,7 +7,6 @@ import { emptyState } from './emptyState';
 import type { Explored } from '../explored';
 import { withValues } from './facets';
 import { hsmLanes, lifeLanes } from './lanes';
-import { missingWithin } from '../missingEvents';
 import { allTimes, type SearchedTime } from '../../audit/search/searchTimes';
 import type { KnownValue } from '../../audit/search/suggestions';
 import type { Selection } from '../selection';
@@ -51,35 +50,15 @@ export function* overviewOf(
 /** The part of the overview that changes during loading, even without new events. */
 export function loadingOverview(
   explored: Explored,
-  { search, counts, clientRows }: Selection,
+  selection: Selection,
   values: () => readonly KnownValue[],
 ): Pick<Overview, 'coverage' | 'empty' | 'live' | 'columns'> {
-  const { events, clients, logs, record, isJudged, missing, state, clock } = explored;
-  const shownClientRows = clientRows.counts.reduce((sum, count) => sum + count, 0);
-  const { times } = events.columns;
-  const all = events.length;
-  const shown = counts.kinds.reduce((sum, count) => sum + count, 0);
-  const streams = events.kinds.all.flatMap(({ facts, hsm }) => (facts.isCertificate ? [] : hsm));
-  const covered = {
-    logs,
-    record,
-    isJudged,
-    missing: missingWithin(missing, search),
-    shown,
-    all,
-    first: Math.max(times[0] ?? NaN, search.time.from),
-    last: Math.min(times[all - 1] ?? NaN, search.time.to - 1),
-    hsms: [...new Set(streams)],
-    repeats: events.repeats,
-    clients,
-    shownClientRows,
-  };
+  const { state } = explored;
+  const coverage = coverageOf(explored, selection);
+  const isEmpty = coverage.shown === 0 && !state.isReading;
   return {
-    coverage: coverageOf(covered, state, clock),
-    empty:
-      shown + shownClientRows > 0 || state.isReading
-        ? undefined
-        : emptyState(explored, search, values()),
+    coverage,
+    empty: isEmpty ? emptyState(explored, selection.search, values()) : undefined,
     live: state.live,
     columns: (state.columns ?? []).map((column) => ({
       title: columnTitle(column),

@@ -9,7 +9,7 @@ import type { Explored } from '../explored';
 import { inBatches } from '../../audit/batches';
 import { termOf, withTerm } from '../../audit/search/searchTerms';
 import { failureReason, failureMessage, filledWords } from '../table/sentences';
-import type { Finding, Words } from '../shown';
+import type { Finding, Part, Words } from '../shown';
 
 /** A longer pause, in µs, starts a new series. */
 const maxPause = 3_600_000_000;
@@ -127,26 +127,25 @@ export function failureFinding(
 /** Names who changed the password, if no login has succeeded since. */
 function passwordBefore(name: string, failure: number, { events, record, clock }: Known): Words {
   const change = passwordChange(name, failure, record, events);
-  const by = change === undefined ? undefined : record?.actor(change.event);
-  if (change === undefined || by?.name === undefined) return [];
-  const who = { text: printable(by.name, 64), look: 'strong' } as const;
-  return filledWords(` ${l10n.t('{0} changed it {1}.')}`, who, clock.at(change.time));
+  if (change === undefined) return [];
+  return filledWords(` ${l10n.t('{0} changed it {1}.')}`, change.by, clock.at(change.time));
 }
 
-/** The last change of a user's password before a failure, if the user has not logged in since. */
+/** The last change of a user's password before a failure, if its sender is known and the user has not logged in since. */
 export function passwordChange(
   name: string,
   failure: number,
   record: ClusterRecord | undefined,
   events: EventColumns,
-) {
+): { readonly time: number; readonly by: Part } | undefined {
   const changes = record?.users
     .filter((user) => user.name === name)
     .flatMap((user) => user.passwords);
   const change = changes?.findLast(({ time }) => time < failure);
-  return change && firstLogin(events, name, change.time, failure) === undefined
-    ? change
-    : undefined;
+  const by = change && record?.actor(change.event).name;
+  if (change === undefined || by === undefined) return undefined;
+  if (firstLogin(events, name, change.time, failure) !== undefined) return undefined;
+  return { time: change.time, by: { text: printable(by, 64), look: 'strong' } };
 }
 
 /** When a user first logged in between two times, Unix µs. */

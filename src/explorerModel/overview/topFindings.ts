@@ -9,14 +9,13 @@ import { failureFinding, repeatedFailures } from './repeatedFailures';
 import type { Search } from '../../audit/search/search';
 import { withTerm } from '../../audit/search/searchTerms';
 import type { Selection } from '../selection';
-import { filledWords } from '../table/sentences';
+import { filledWords, shortHsm } from '../table/sentences';
 import type { SeriousFinding } from './seriousFindings';
 import type { Finding } from '../shown';
 import { subjectFinding, subjectOf } from './subjectFinding';
 import type { Clock } from '../clock';
 import type { EventColumns } from '../columns/eventColumns';
 import type { EventMarks } from '../columns/eventMarks';
-import { shortHsm } from '../table/eventLines';
 
 const maxFindings = 3;
 

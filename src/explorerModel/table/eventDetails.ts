@@ -26,11 +26,11 @@ import type { EventFolds } from './eventFolds';
 import { idOf } from '../columns/eventIds';
 import type { EventKind } from '../columns/eventKinds';
 import { lineEvents } from './lineEvents';
-import { textOf, whoWords, type LineContext } from './eventLines';
+import { whoWords, type LineContext } from './eventLines';
 import { passwordChange } from '../overview/repeatedFailures';
 import { termOf } from '../../audit/search/searchTerms';
-import { whatHappened, filledWords } from './sentences';
-import type { Details, Words, RawLook } from '../shown';
+import { whatHappenedAt, filledWords } from './sentences';
+import { type Details, type Words, type RawLook, textOf } from '../shown';
 
 /** The details of the selected event: what it means, what to do, and how its actor is known. */
 export function eventDetails(
@@ -38,7 +38,7 @@ export function eventDetails(
   record: ClusterRecord | undefined,
   index: number,
 ): Details | undefined {
-  const { columns, kinds, named } = folds.events;
+  const { columns, kinds } = folds.events;
   const place = folds.shown[index] ?? 0;
   const kind = kinds.all[columns.kinds[place] ?? 0];
   const log = kind === undefined ? undefined : logs[kind.log]?.log;
@@ -46,7 +46,6 @@ export function eventDetails(
   const row = columns.rows[place] ?? 0;
   const event = log.eventAlone(row);
   const time = columns.times[place] ?? NaN;
-  const keys = columns.keys[place] ?? 0;
   const { sentences, facts } = descriptionOf(event);
   const [meaning, ...notes] = sentences;
   const cause = record === undefined ? [] : passwordWords(kind, time, record, folds.events);
@@ -66,7 +65,7 @@ export function eventDetails(
   const title = rawTitle(folds, index, clock);
   return {
     id: idOf(logs, folds.events, place),
-    title: textOf(whatHappened(kind, named.handles(keys), named.lifeOf(keys, time))),
+    title: textOf(whatHappenedAt(folds.events, place, kind)),
     paragraphs,
     facts: [...factsOf(event, kind, clock.full(time)), ...(notes.length === 0 ? [] : [note])],
     rawTitle: shown === printed ? title : l10n.t('{0}, passwords hidden', title),
@@ -126,13 +125,11 @@ function passwordWords(
   const { user, command, facts } = kind;
   if (command !== 'login' || facts.responseCode !== 163 || user === undefined) return [];
   const change = passwordChange(user, time, record, events);
-  const by = change === undefined ? undefined : record.actor(change.event).name;
-  if (change === undefined || by === undefined) return [];
+  if (change === undefined) return [];
   const sentence = l10n.t(
     'The client most likely still has the old password: {0} changed it {1} before.',
   );
-  const who = { text: printable(by, 64), look: 'strong' } as const;
-  return [filledWords(sentence, who, formatDuration(BigInt(Math.round(time - change.time))))];
+  return [filledWords(sentence, change.by, formatDuration(BigInt(Math.round(time - change.time))))];
 }
 
 /** Explains how the actor was inferred, or why it is unknown. */

@@ -1,4 +1,4 @@
-import { lastNotAbove } from '../../audit/ordering/binarySearch';
+import { lastAtOrBefore, lastNotAbove } from '../../audit/ordering/binarySearch';
 import type { EventColumns } from '../columns/eventColumns';
 import type { Explored } from '../explored';
 import { Folding } from './folding';
@@ -26,16 +26,13 @@ export class EventFolds {
   private constructor(
     readonly events: EventColumns,
     private readonly lines: GatheredLines,
-    private readonly order: 'newest' | 'oldest' = 'newest',
+    private readonly order: 'newest' | 'oldest',
   ) {}
 
   /** The places of the matching events, fold by fold. */
   get shown(): Uint32Array {
     return this.lines.shown;
   }
-
-  static readonly none = (events: EventColumns): EventFolds =>
-    new EventFolds(events, gatheredLines(new Uint32Array(0), new Uint32Array(0), [], 'newest'));
 
   static *of(
     { events, clock }: Explored,
@@ -69,7 +66,7 @@ export class EventFolds {
   }
 
   foldOf(event: number): number {
-    return lastNotAbove(this.length, (fold) => this.lines.firsts[fold] ?? 0, event);
+    return lastAtOrBefore(this.lines.firsts, event);
   }
 
   /** The place that a fold is sorted by. */

@@ -10,8 +10,8 @@ import type { EventKind } from '../columns/eventKinds';
 import type { ExploredLog } from '../exploredLog';
 import type { LineEvents } from './lineEvents';
 import type { MissingEvents } from '../missingEvents';
-import { whatHappened, whatHappenedIn, userPart } from './sentences';
-import type { EventLine, Line, Part, Words } from '../shown';
+import { shortHsm, whatHappenedAt, whatHappenedIn, userPart } from './sentences';
+import { type EventLine, type Line, type Part, type Words, textOf } from '../shown';
 
 export interface LineContext {
   readonly logs: readonly ExploredLog[];
@@ -26,15 +26,8 @@ export interface LineContext {
 
 export function foldLine(context: LineContext, fold: number, isOpen: boolean): EventLine {
   const { folds, clock, order } = context;
-  const { named, columns } = folds.events;
   const line = folds.summaryOf(fold);
-  const keys = columns.keys[line.face] ?? 0;
-  const what = whatHappenedIn(
-    line,
-    named.handles(keys),
-    named.lifeOf(keys, columns.times[line.face] ?? 0),
-    shortHsm,
-  );
+  const what = whatHappenedIn(folds.events, line);
   const repeated =
     line.actions === 1
       ? undefined
@@ -46,16 +39,11 @@ export function foldLine(context: LineContext, fold: number, isOpen: boolean): E
 /** The line for one event inside an open fold. */
 export function innerLine(context: LineContext, event: number): EventLine {
   const { folds } = context;
-  const { columns, kinds, named } = folds.events;
+  const { columns, kinds } = folds.events;
   const place = folds.shown[event] ?? 0;
   const kind = kinds.all[columns.kinds[place] ?? 0];
   if (kind === undefined) throw new RangeError(`no event ${event}`);
-  const keys = columns.keys[place] ?? 0;
-  const what = whatHappened(
-    kind,
-    named.handles(keys),
-    named.lifeOf(keys, columns.times[place] ?? 0),
-  );
+  const what = whatHappenedAt(folds.events, place, kind);
   return { ...eventLine(context, place, kind, what, [kind.hsm], undefined), fold: 'inner' };
 }
 
@@ -143,15 +131,6 @@ function formatPause(seconds: number): string {
   return seconds < 90
     ? l10n.t('{0} s', Math.round(seconds))
     : l10n.t('{0} min', Math.round(seconds / 60));
-}
-
-/** Abbreviates an HSM id: `a4tz`. */
-export function shortHsm(name: string): string {
-  return printable(/^hsm-(\w{4})\w+$/.exec(name)?.[1] ?? name, 32);
-}
-
-export function textOf(words: Words): string {
-  return words.map(({ text }) => text).join('');
 }
 
 /** A table line as tab-separated text. */

@@ -1,4 +1,4 @@
-import { lastNotAbove } from '../../audit/ordering/binarySearch';
+import { lastNotAbove, partitionPoint } from '../../audit/ordering/binarySearch';
 import type { EventFolds } from './eventFolds';
 
 /** Folds in order of time. */
@@ -53,9 +53,9 @@ export class MergedFolds implements TimedFolds {
   positionOf({ side, fold }: SideFold): number {
     const time = this[side].timeOf(fold);
     const other = side === 'audit' ? this.client : this.audit;
-    const comesLater = (one: number): boolean =>
-      side === 'audit' ? other.timeOf(one) >= time : other.timeOf(one) > time;
-    return fold + lastNotAbove(other.length, (one) => Number(comesLater(one)), 0) + 1;
+    const comesFirst = (one: number): boolean =>
+      side === 'audit' ? other.timeOf(one) < time : other.timeOf(one) <= time;
+    return fold + partitionPoint(other.length, comesFirst);
   }
 
   timeOf(position: number): number {

@@ -11,6 +11,7 @@ import { formatDuration } from '../../audit/time/moments';
 import type { Part, Words } from '../shown';
 import { knownResponse, operationOf } from '../../audit/search/shapeWords';
 import { termOf } from '../../audit/search/searchTerms';
+import type { EventColumns } from '../columns/eventColumns';
 
 /**
  * `Changed the password of payments_app`, `Login failed · wrong password`. The wording comes from
@@ -51,16 +52,21 @@ export function whatHappened(kind: EventKind, keys: readonly ExactNumber[], life
   return [...words, { text: ` · ${l10n.t('after {0}', lasted)}`, look: 'quiet' }];
 }
 
-/** The sentence for a whole fold. */
-export function whatHappenedIn(
-  line: LineEvents,
-  keys: readonly ExactNumber[],
-  life: KeyLife | undefined,
-  formatHsm: (name: string) => string,
+/** The sentence for the event at a place, with what the record knows of its key. */
+export function whatHappenedAt(
+  { columns, named }: EventColumns,
+  place: number,
+  kind: EventKind,
 ): Words {
+  const keys = columns.keys[place] ?? 0;
+  return whatHappened(kind, named.handles(keys), named.lifeOf(keys, columns.times[place] ?? 0));
+}
+
+/** The sentence for a whole fold. */
+export function whatHappenedIn(events: EventColumns, line: LineEvents): Words {
   const { kind, commands, mixed } = line;
   if (mixed !== undefined) return [{ text: routineMessage(mixed) }];
-  const words = whatHappened(kind, keys, life);
+  const words = whatHappenedAt(events, line.face, kind);
   const quiet = (text: string): Words => [{ text: ` · ${text}`, look: 'quiet' }];
   const took =
     line.actions > 1 ? [] : quiet(formatDuration(BigInt(Math.round(line.to - line.from))));
@@ -72,7 +78,7 @@ export function whatHappenedIn(
   }
   if (line.actions > 1) return words;
   if (kind.command !== 'extract-key' && commands.has('extract-key')) {
-    const others = line.hsms.filter((name) => name !== kind.hsm).map(formatHsm);
+    const others = line.hsms.filter((name) => name !== kind.hsm).map(shortHsm);
     return [
       ...words,
       ...quiet(
@@ -127,6 +133,11 @@ function done(sentence: string, words: Words): Words {
 
 export function userPart(name: string): Part {
   return { text: printable(name, 64), term: termOf('user', name) };
+}
+
+/** Abbreviates an HSM id: `a4tz`. */
+export function shortHsm(name: string): string {
+  return printable(/^hsm-(\w{4})\w+$/.exec(name)?.[1] ?? name, 32);
 }
 
 function keyPart(handle: ExactNumber): Part {

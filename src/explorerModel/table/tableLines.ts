@@ -1,4 +1,4 @@
-import { lastNotAbove } from '../../audit/ordering/binarySearch';
+import { lastAtOrBefore, partitionPoint } from '../../audit/ordering/binarySearch';
 import type { Clock } from '../clock';
 import type { TimedFolds } from './mergedFolds';
 import type { Line } from '../shown';
@@ -83,7 +83,7 @@ export class TableLines {
   /** The first fold at or after a time. */
   private firstFrom(time: number): number {
     const { folds } = this;
-    return lastNotAbove(folds.length, (fold) => folds.timeOf(fold), time - 0.5) + 1;
+    return partitionPoint(folds.length, (fold) => folds.timeOf(fold) < time);
   }
 
   private days(clock: Clock): { from: number; to: number; time: number }[] {
@@ -91,9 +91,7 @@ export class TableLines {
     const days: { from: number; to: number; time: number }[] = [];
     for (let from = 0; from < folds.length;) {
       const time = folds.timeOf(from);
-      const to = Number.isFinite(time)
-        ? this.firstFrom(clock.nextDay(time))
-        : lastNotAbove(folds.length, (fold) => folds.timeOf(fold), -Infinity) + 1;
+      const to = this.firstFrom(Number.isFinite(time) ? clock.nextDay(time) : -Number.MAX_VALUE);
       days.push({ from, to: Math.max(to, from + 1), time });
       from = Math.max(to, from + 1);
     }
@@ -127,7 +125,7 @@ export class TableLines {
 
   at(line: number): LineOf | undefined {
     if (line < 0 || line >= this.length) return undefined;
-    const block = lastNotAbove(this.firsts.length, (index) => this.firsts[index] ?? 0, line);
+    const block = lastAtOrBefore(this.firsts, line);
     return this.blocks[block]?.at(line - (this.firsts[block] ?? 0));
   }
 

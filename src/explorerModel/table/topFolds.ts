@@ -1,4 +1,4 @@
-import { lastNotAbove } from '../../audit/ordering/binarySearch';
+import { partitionPoint } from '../../audit/ordering/binarySearch';
 import { EventMarks } from '../columns/eventMarks';
 import type { Explored } from '../explored';
 import { EventFolds, type FoldOptions } from './eventFolds';
@@ -41,7 +41,7 @@ export function* topFolds(
       : new EventMarks(0, cut, found);
     const folds = yield* EventFolds.of(explored, part, options);
     const midnight = isNewest ? clock.nextDay(edge) : clock.dayStart(edge);
-    const earlier = lastNotAbove(folds.length, (fold) => folds.timeOf(fold), midnight - 0.5) + 1;
+    const earlier = partitionPoint(folds.length, (fold) => folds.timeOf(fold) < midnight);
     const [from, to] = isNewest ? [earlier, folds.length] : [0, earlier];
     // Each day adds a heading. They matter only if there are few folds.
     const days = Array.from({ length: Math.min(to - from, top.lines) }, (_, at) =>

@@ -4,9 +4,8 @@ import { textOf } from '../../fixtures/exploredCluster';
 
 const usecs = (time: string): number => Date.parse(time) * 1000;
 
-function clockAt(now: string, timeZone?: string): Clock {
-  const options = { now: () => Date.parse(now), locale: 'en-GB' };
-  return new Clock(timeZone === undefined ? options : { ...options, timeZone });
+function clockAt(now: string): Clock {
+  return new Clock({ now: () => Date.parse(now), locale: 'en-GB' });
 }
 
 describe('the clock of the explorer', () => {
@@ -20,15 +19,11 @@ describe('the clock of the explorer', () => {
     assert.equal(clock.at(usecs('2026-03-12T03:12:07Z')), 'on 12 March at 03:12');
   });
 
-  it('begins a day at midnight of its zone, even when clocks change', () => {
-    const clock = clockAt('2026-04-18T03:14:20Z', 'Europe/Berlin');
-    const day = (time: string): string =>
-      new Date(clock.dayStart(usecs(time)) / 1000).toISOString();
-    assert.equal(day('2026-03-28T23:30:00Z'), '2026-03-28T23:00:00.000Z');
-    assert.equal(day('2026-03-29T21:59:00Z'), '2026-03-28T23:00:00.000Z');
-    assert.equal(day('2026-03-29T22:01:00Z'), '2026-03-29T22:00:00.000Z');
-    const next = clock.nextDay(usecs('2026-03-29T12:00:00Z'));
-    assert.equal(new Date(next / 1000).toISOString(), '2026-03-29T22:00:00.000Z');
-    assert.equal(clock.time(usecs('2026-03-29T12:00:00Z')), '14:00:00');
+  it('begins a day at midnight UTC', () => {
+    const clock = clockAt('2026-04-18T03:14:20Z');
+    assert.equal(clock.dayStart(usecs('2026-03-29T00:00:00Z') - 1), usecs('2026-03-28'));
+    assert.equal(clock.dayStart(usecs('2026-03-29T00:00:00Z')), usecs('2026-03-29'));
+    assert.equal(clock.nextDay(usecs('2026-03-29T12:00:00Z')), usecs('2026-03-30'));
+    assert.equal(clock.time(usecs('2026-03-29T12:00:00Z')), '12:00:00');
   });
 });
