@@ -94,7 +94,7 @@ export const periodSeconds = 300;
 /** CloudWatch's limit on metrics in an alarm's expression. */
 export const maxMetrics = 10;
 
-export function alarmName({ prefix }: AlarmPlan, { id }: Alarm): string {
+export function resourceName({ prefix }: AlarmPlan, { id }: Alarm | MetricFilter): string {
   return `${prefix}-${id}`;
 }
 
@@ -129,10 +129,6 @@ const maxDescriptionLength = 1024;
 export function description(sentence: string): string {
   const { read } = new TextEncoder().encodeInto(sentence, new Uint8Array(maxDescriptionLength));
   return sentence.slice(0, read);
-}
-
-export function filterName({ prefix }: AlarmPlan, { id }: MetricFilter): string {
-  return `${prefix}-${id}`;
 }
 
 /** ScheduledQueryConfiguration for the AWS CLI and CloudFormation, without the role. */

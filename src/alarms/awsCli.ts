@@ -1,10 +1,9 @@
 import * as l10n from '@vscode/l10n';
 import { shellQuote } from '../audit/text/printable';
 import {
-  alarmName,
+  resourceName,
   description,
   dimensionList,
-  filterName,
   headLines,
   metricQueries,
   periodSeconds,
@@ -27,7 +26,7 @@ export function awsCli(plan: AlarmPlan): string {
   const filters = plan.filters.map((filter) =>
     command('aws logs put-metric-filter', [
       ['--log-group-name', plan.logGroup],
-      ['--filter-name', filterName(plan, filter)],
+      ['--filter-name', resourceName(plan, filter)],
       patternOption(filter.pattern),
       [
         '--metric-transformations',
@@ -46,7 +45,7 @@ export function awsCli(plan: AlarmPlan): string {
   const alarms = plan.alarms.map((alarm) => {
     if (isLogAlarm(alarm)) return logAlarm(plan, alarm);
     const words = command('aws cloudwatch put-metric-alarm', [
-      ['--alarm-name', alarmName(plan, alarm)],
+      ['--alarm-name', resourceName(plan, alarm)],
       ['--alarm-description', description(alarm.why)],
       ...watchedOptions(alarm),
       ['--evaluation-periods', String(alarm.points)],
@@ -72,7 +71,7 @@ function logAlarm(plan: AlarmPlan, alarm: LogAlarm): string {
   // The role comes last, so it can be spliced in by position whatever the search contains.
   const query = JSON.stringify({ ...scheduledQuery(plan, alarm), ScheduledQueryRoleARN: '' });
   const words = command('aws cloudwatch put-log-alarm', [
-    ['--alarm-name', alarmName(plan, alarm)],
+    ['--alarm-name', resourceName(plan, alarm)],
     ['--alarm-description', description(alarm.why)],
     ['--query-results-to-evaluate', String(alarm.points)],
     ['--query-results-to-alarm', String(alarm.points)],

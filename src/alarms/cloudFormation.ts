@@ -1,10 +1,9 @@
 import * as l10n from '@vscode/l10n';
 import { shellQuote } from '../audit/text/printable';
 import {
-  alarmName,
+  resourceName,
   description,
   dimensionList,
-  filterName,
   headLines,
   metricQueries,
   periodSeconds,
@@ -61,7 +60,7 @@ function template(plan: AlarmPlan): Readonly<Record<string, Value>> {
     {
       Type: 'AWS::Logs::MetricFilter',
       Properties: {
-        FilterName: filterName(plan, filter),
+        FilterName: resourceName(plan, filter),
         LogGroupName: plan.logGroup,
         FilterPattern: filter.pattern,
         MetricTransformations: [
@@ -124,7 +123,7 @@ function logAlarmProperties(plan: AlarmPlan, alarm: LogAlarm): Readonly<Record<s
 
 function commonProperties(plan: AlarmPlan, alarm: Alarm): Readonly<Record<string, Value>> {
   return {
-    AlarmName: alarmName(plan, alarm),
+    AlarmName: resourceName(plan, alarm),
     AlarmDescription: description(alarm.why),
     Threshold: alarm.threshold,
     ComparisonOperator: alarm.comparison,

@@ -2,9 +2,8 @@ import * as l10n from '@vscode/l10n';
 import { shellQuote } from '../audit/text/printable';
 import { templateBody } from './cloudFormation';
 import {
-  alarmName,
+  resourceName,
   description,
-  filterName,
   headLines,
   periodSeconds,
   isLogAlarm,
@@ -27,7 +26,7 @@ export function terraform(plan: AlarmPlan): string {
   const comments = [...headLines(plan), ...apply].map(commentLine).join('');
   const filters = plan.filters.map(
     (filter) => `resource "aws_cloudwatch_log_metric_filter" "${snake(filter.id)}" {
-  name           = ${text(filterName(plan, filter))}
+  name           = ${text(resourceName(plan, filter))}
   log_group_name = ${text(plan.logGroup)}
   pattern        = ${text(filter.pattern)}
 
@@ -44,7 +43,7 @@ export function terraform(plan: AlarmPlan): string {
     (
       alarm,
     ) => `${commentLine(alarm.why)}resource "aws_cloudwatch_metric_alarm" "${snake(alarm.id)}" {
-  alarm_name          = ${text(alarmName(plan, alarm))}
+  alarm_name          = ${text(resourceName(plan, alarm))}
   alarm_description   = ${text(description(alarm.why))}
   evaluation_periods  = ${alarm.points}
   threshold           = ${alarm.threshold}

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import * as fc from 'fast-check';
 import { alarmFormats } from '../../../src/alarms/alarmFormats';
-import { alarmName, isLogAlarm } from '../../../src/alarms/alarmPlan';
+import { resourceName, isLogAlarm } from '../../../src/alarms/alarmPlan';
 import { awsCli } from '../../../src/alarms/awsCli';
 import { searchAlarm } from '../../../src/alarms/searchAlarm';
 import { categoryOf } from '../../../src/audit/event/category';
@@ -99,7 +99,7 @@ describe('the alarm of a search', () => {
     const plan = planOf(query);
     const [alarm] = plan?.alarms ?? [];
     assert.ok(plan && alarm);
-    return alarmName(plan, alarm);
+    return resourceName(plan, alarm);
   };
 
   it('has a name that says the search, and that no other search has', () => {
