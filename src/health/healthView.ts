@@ -15,11 +15,11 @@ import {
   type Span,
   type ToPage,
 } from '../webview/health/messages';
+import { pageWords } from '../webview/health/pageWords';
 import { healthCsv, pngBytes } from './healthExport';
 import { healthPage, spanLength } from './healthPage';
 import type { HealthExport, ViewActions, ViewedCluster } from './healthViews';
 import { loadParts } from './pageLoading';
-import { pageWords } from './pageWords';
 import { loadEvents } from './timelineLoading';
 import { timelineEvents, type TimelineEvents } from './timelineEvents';
 

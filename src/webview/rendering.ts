@@ -10,10 +10,44 @@ export function element<Tag extends keyof HTMLElementTagNameMap>(
   return made;
 }
 
-export function button(text: string, pressed: () => void): HTMLButtonElement {
-  const made = element('button', { type: 'button' }, text);
+export function button(
+  content: Node | string,
+  pressed: (event: MouseEvent) => void,
+  attributes: Readonly<Record<string, string>> = {},
+): HTMLButtonElement {
+  const made = element('button', { type: 'button', ...attributes }, content);
   made.addEventListener('click', pressed);
   return made;
+}
+
+/** Applies a style sheet. The page's policy allows no style elements. */
+export function adoptStyle(text: string): void {
+  const sheet = new CSSStyleSheet();
+  sheet.replaceSync(text);
+  document.adoptedStyleSheets = [sheet];
+}
+
+/** Puts a tooltip beside `x`, on the side with more room. All in CSS pixels. */
+export function placeTip(tip: HTMLElement, x: number, width: number, gap = 12): void {
+  const isRight = x > width / 2;
+  tip.style.left = isRight ? '' : `${x + gap}px`;
+  tip.style.right = isRight ? `${width - x + gap}px` : '';
+}
+
+/** Makes a chart a slider: screen readers announce its value and pass keys through to it. */
+export function makeSlider(chart: HTMLElement, label: string, help: string): void {
+  chart.tabIndex = 0;
+  chart.setAttribute('role', 'slider');
+  chart.setAttribute('aria-label', label);
+  chart.setAttribute('aria-description', help);
+  chart.setAttribute('aria-valuemin', '0');
+}
+
+/** Tells screen readers which of its `count` points a slider is at. */
+export function setSlider(chart: HTMLElement, at: number, count: number, text: string): void {
+  chart.setAttribute('aria-valuemax', String(Math.max(0, count - 1)));
+  chart.setAttribute('aria-valuenow', String(at));
+  chart.setAttribute('aria-valuetext', text);
 }
 
 /** Fills the `{0}`, `{1}` placeholders of a localised string. */

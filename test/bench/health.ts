@@ -7,7 +7,7 @@ import { statSync } from 'node:fs';
 import * as path from 'node:path';
 import { metricNames } from '../../src/audit/reference/metrics';
 import { healthPage } from '../../src/health/healthPage';
-import { pageWords } from '../../src/health/pageWords';
+import { pageWords } from '../../src/webview/health/pageWords';
 import type { MetricSeries } from '../../src/sources/clusterHealth/healthSource';
 import { seededRandom } from '../fixtures/sample/random';
 import type { FromPage, Timeline, ToPage } from '../../src/webview/health/messages';

@@ -1,5 +1,5 @@
 import type { Chart } from '../../explorerModel/shown';
-import { element } from '../rendering';
+import { element, countText, makeSlider, placeTip, setSlider } from '../rendering';
 import { hatching, laneParts, lanesHeight, textsInRow } from './chartLanes';
 import { svgElement } from './icon';
 import type { PageWords } from './messages';
@@ -22,7 +22,7 @@ interface Bars {
 /** A histogram of events with a lane per HSM. A time range can be selected by mouse or keyboard. */
 export class ChartView {
   readonly root = element('div', { class: 'chart', hidden: '' });
-  private readonly slider = element('div', { class: 'slider', role: 'slider', tabindex: '0' });
+  private readonly slider = element('div', { class: 'slider' });
   private readonly tip = element('div', { class: 'tip', hidden: '' });
   private chart: Chart | undefined;
   /** The bar at the mouse or keyboard cursor. */
@@ -35,8 +35,7 @@ export class ChartView {
 
   constructor(private readonly host: ChartHost) {
     const { slider } = this;
-    slider.setAttribute('aria-label', host.words.chart);
-    slider.setAttribute('aria-description', host.words.chartHelp);
+    makeSlider(slider, host.words.chart, host.words.chartHelp);
     this.root.append(slider, this.tip);
     slider.addEventListener('pointerdown', (event) => this.press(event));
     slider.addEventListener('pointermove', (event) => this.move(event));
@@ -62,8 +61,6 @@ export class ChartView {
     if (chart === undefined) return;
     const last = chart.events.length - 1;
     if (this.at !== undefined && this.at > last) this.at = undefined;
-    this.slider.setAttribute('aria-valuemin', '0');
-    this.slider.setAttribute('aria-valuemax', String(Math.max(0, last)));
     this.setAriaValue();
     this.draw();
   }
@@ -126,7 +123,7 @@ export class ChartView {
   private barParts({ from, to, events, failed, chosen }: Chart): readonly SVGElement[] {
     const { width, barWidth } = this;
     const most = Math.max(1, ...events);
-    const parts: SVGElement[] = [svgElement('text', { x: 0, y: 9 }, most.toLocaleString('en-US'))];
+    const parts: SVGElement[] = [svgElement('text', { x: 0, y: 9 }, countText(most))];
     events.forEach((count, bar) => {
       if (count === 0) return;
       // A square-root scale keeps 3 events visible next to 84.
@@ -208,16 +205,12 @@ export class ChartView {
     const labels = [chart.labels[chosen.from], chart.labels[chosen.to]];
     this.tip.textContent = [...new Set(labels)].filter((label) => label !== undefined).join(' – ');
     this.tip.hidden = this.tip.textContent === '';
-    const middle = left + (bar + 0.5) * this.barWidth;
-    const isRight = middle > this.width / 2;
-    this.tip.style.left = isRight ? '' : `${middle + 20}px`;
-    this.tip.style.right = isRight ? `${this.width - middle + 20}px` : '';
+    placeTip(this.tip, left + (bar + 0.5) * this.barWidth, this.width, 20);
   }
 
   private setAriaValue(): void {
     const at = this.at ?? 0;
-    this.slider.setAttribute('aria-valuenow', String(at));
-    this.slider.setAttribute('aria-valuetext', this.chart?.labels[at] ?? '');
+    setSlider(this.slider, at, this.chart?.events.length ?? 0, this.chart?.labels[at] ?? '');
   }
 
   private key({ key, shiftKey }: KeyboardEvent): boolean {

@@ -1,5 +1,5 @@
 import type { Facet } from '../../explorerModel/shown';
-import { element, fillPlaceholders, countText } from '../rendering';
+import { element, fillPlaceholders, countText, button } from '../rendering';
 import type { PageWords } from './messages';
 
 export interface FacetHost {
@@ -46,28 +46,21 @@ export class FacetsView {
     const { words } = host;
     const list = element('div', { role: 'group', 'aria-label': title });
     for (const { label, count, term, state, isFailed } of values) {
-      const made = element(
-        'button',
-        { type: 'button', class: state, 'aria-pressed': String(state !== 'none') },
-        element('span', {}, label),
-        element('span', {}, count),
-      );
-      if (isFailed === true) made.classList.add('isFailed');
-      made.dataset.term = term;
-      made.title = `${label}\n${words.filterHelp}`;
-      made.addEventListener('click', ({ altKey }) => host.term(term, altKey));
+      const made = button(element('span', {}, label), ({ altKey }) => host.term(term, altKey), {
+        class: isFailed === true ? `${state} isFailed` : state,
+        'aria-pressed': String(state !== 'none'),
+        'data-term': term,
+        title: `${label}\n${words.filterHelp}`,
+      });
+      made.append(element('span', {}, count));
       list.append(made);
     }
     const field = /^-?[^:"\s]+:/.exec(values[0]?.term ?? '')?.[0];
     if (more > 0 && field !== undefined) {
-      const made = element(
-        'button',
-        { type: 'button', class: 'link' },
-        fillPlaceholders(words.more, countText(more)),
+      const label = fillPlaceholders(words.more, countText(more));
+      list.append(
+        button(label, () => host.beginTerm(field), { class: 'link', 'data-term': `${field}…` }),
       );
-      made.dataset.term = `${field}…`;
-      made.addEventListener('click', () => host.beginTerm(field));
-      list.append(made);
     }
     return [element('h2', { 'aria-hidden': 'true' }, title), list];
   }

@@ -33,10 +33,7 @@ export class LineStore {
 
   add(version: number, first: number, lines: readonly Line[]): boolean {
     if (version !== this.version) return false;
-    if (this.lines.size > maxKept) {
-      this.lines = new Map();
-      this.asked = new Set();
-    }
+    if (this.lines.size > maxKept) this.begin(version);
     lines.forEach((line, index) => {
       if (!this.lines.has(first + index)) this.lines.set(first + index, line);
     });

@@ -1,7 +1,7 @@
-import type { EventLine, Line, Overview } from '../../explorerModel/shown';
+import { type EventLine, type Line, type Overview, textOf } from '../../explorerModel/shown';
 import { element } from '../rendering';
 import { icon } from './icon';
-import { actionButton, plain, renderWords, type LinkHost } from './wording';
+import { actionButton, renderWords, type LinkHost } from './wording';
 
 /** A line's display state. */
 export interface LineState {
@@ -35,7 +35,7 @@ export function lineView(
     case 'note':
       row.className = 'row note';
       row.append(
-        ...['', line.time, '', plain(line.words)].map((text) =>
+        ...['', line.time, '', textOf(line.words)].map((text) =>
           element('span', { role: 'gridcell', title: text }, text),
         ),
       );
@@ -54,7 +54,7 @@ export function lineView(
           }),
         ),
       );
-      row.setAttribute('aria-label', plain(line.words));
+      row.setAttribute('aria-label', textOf(line.words));
       break;
     case 'event':
       row.className = `row event${line.isFailed ? ' isFailed' : ''} ${line.fold}`;
@@ -103,8 +103,8 @@ function eventCells(
   return [
     cell('mark', '', ...mark),
     cell('time', fullTime, time),
-    cell('who', plain(who), ...renderWords(who, host, false)),
-    cell('what', plain(what), element('span', {}, ...renderWords(what, host, false)), ...times),
+    cell('who', textOf(who), ...renderWords(who, host, false)),
+    cell('what', textOf(what), element('span', {}, ...renderWords(what, host, false)), ...times),
     cell(
       'hsms',
       [...hsms, ...missing].map(({ title }) => title).join('\n'),

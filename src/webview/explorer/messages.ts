@@ -1,5 +1,6 @@
 import type { Suggestion } from '../../audit/search/suggestions';
 import type { Details, Line, Overview } from '../../explorerModel/shown';
+import type { pageWords } from './pageWords';
 
 /**
  * The messages between the explorer's page and the extension. The page gets display text and
@@ -7,32 +8,7 @@ import type { Details, Line, Overview } from '../../explorerModel/shown';
  */
 
 /** The page's localised strings. */
-export type PageWords = Readonly<Record<WordName, string>>;
-export type WordName =
-  | 'searchHint'
-  | 'search'
-  | 'clearSearch'
-  | 'suggestions'
-  | 'filters'
-  | 'filterHelp'
-  | 'more'
-  | 'time'
-  | 'anyTime'
-  | 'otherTime'
-  | 'live'
-  | 'livePaused'
-  | 'matters'
-  | 'chart'
-  | 'chartHelp'
-  | 'events'
-  | 'who'
-  | 'inferred'
-  | 'unread'
-  | 'what'
-  | 'newestFirst'
-  | 'oldestFirst'
-  | 'newEvents'
-  | 'details';
+export type PageWords = Readonly<ReturnType<typeof pageWords>>;
 
 /** VS Code commands that are forwarded to the page. */
 export type PageCommand = 'focusSearch' | 'focusTable' | 'focusTime';

@@ -1,5 +1,5 @@
-import type { Overview } from '../../explorerModel/shown';
-import { button, element, fillPlaceholders } from '../rendering';
+import { type Overview, textOf } from '../../explorerModel/shown';
+import { button, element, fillPlaceholders, adoptStyle } from '../rendering';
 import { ChartView } from './chart';
 import { DetailsView } from './details';
 import style from './explorer.css';
@@ -9,7 +9,7 @@ import type { FromPage, PageCommand, PageState, PageWords, PostedToPage, ToPage 
 import { SearchLine } from './searchLine';
 import { Table } from './table';
 import { TimeMenu } from './timeMenu';
-import { actionButton, plain, renderWords, type LinkHost } from './wording';
+import { actionButton, renderWords, type LinkHost } from './wording';
 
 declare function acquireVsCodeApi(): {
   postMessage(message: FromPage): void;
@@ -75,22 +75,21 @@ class Page {
       (text) => send({ type: 'time', term: text }),
       () => beginTerm('since:'),
     );
-    this.live = button(words.live, () =>
-      send({ type: 'live', state: this.overview?.live === 'on' ? 'off' : 'on' }),
-    );
-    this.live.className = 'live';
+    const toggleLive = (): void =>
+      send({ type: 'live', state: this.overview?.live === 'on' ? 'off' : 'on' });
+    this.live = button(words.live, toggleLive, { class: 'live' });
     this.chart = new ChartView({
       words,
       choose: (from, to) => send({ type: 'range', from, to }),
     });
     this.facets = new FacetsView({ words, term, beginTerm });
-    this.filterButton = button('', () => this.showFilters());
-    this.filterButton.className = 'filterButton';
-    this.filterButton.append(icon('filter'));
-    this.filterButton.title = words.filters;
-    this.filterButton.setAttribute('aria-label', words.filters);
-    this.filterButton.setAttribute('aria-expanded', 'false');
-    this.filterButton.setAttribute('aria-controls', 'facets');
+    this.filterButton = button(icon('filter'), () => this.showFilters(), {
+      class: 'filterButton',
+      title: words.filters,
+      'aria-label': words.filters,
+      'aria-expanded': 'false',
+      'aria-controls': 'facets',
+    });
     this.details = new DetailsView(words, this.host);
     this.table = new Table({
       ...this.host,
@@ -175,16 +174,10 @@ class Page {
     const isFollowed = live === 'on' && overview.order === 'newest' && before?.search === search;
     this.fresh.hidden = top === 0 || count <= 0 || !isFollowed;
     this.fresh.textContent = `↑ ${fillPlaceholders(this.words.newEvents, count)}`;
-    if (empty === undefined) this.empty.hidden = true;
-    else {
-      this.showEmpty(
-        [element('p', {}, ...renderWords(empty.words, this.host))],
-        empty.actions.map((action) => actionButton(action, this.host)),
-      );
-    }
+    this.showEmpty(empty);
     this.setState({ search, order: overview.order, isLive: live === 'on' || live === 'paused' });
-    const counts = [coverage.count, ...coverage.notes.map(({ words }) => plain(words))].join('. ');
-    this.announce(empty === undefined ? counts : plain(empty.words), live === 'on');
+    const counts = [coverage.count, ...coverage.notes.map(({ words }) => textOf(words))].join('. ');
+    this.announce(empty === undefined ? counts : textOf(empty.words), live === 'on');
   }
 
   private showLive(live: Overview['live']): void {
@@ -200,12 +193,11 @@ class Page {
     this.findings.replaceChildren(
       ...faults.map(({ sentence }) => element('p', { class: 'fault' }, sentence)),
       ...findings.map(({ words, level, search, link }) => {
-        const show = button(link, () => this.follow(search));
-        show.className = 'link';
+        const show = button(link, () => this.follow(search), { class: 'link' });
         return element(
           'p',
           { class: level },
-          element('span', { title: plain(words) }, ...renderWords(words, this.host)),
+          element('span', { title: textOf(words) }, ...renderWords(words, this.host)),
           ...(link === '' || search === shown ? [] : [show]),
         );
       }),
@@ -228,9 +220,13 @@ class Page {
     );
   }
 
-  private showEmpty(sentences: readonly Node[], actions: readonly Node[]): void {
-    this.empty.replaceChildren(...sentences, element('div', {}, ...actions));
-    this.empty.hidden = false;
+  private showEmpty(empty: Overview['empty']): void {
+    this.empty.hidden = empty === undefined;
+    if (empty === undefined) return;
+    this.empty.replaceChildren(
+      element('p', {}, ...renderWords(empty.words, this.host)),
+      element('div', {}, ...empty.actions.map((action) => actionButton(action, this.host))),
+    );
   }
 
   private showFilters(isShown = !document.body.classList.contains('showsFilters')): void {
@@ -325,9 +321,7 @@ class Page {
   }
 }
 
-const sheet = new CSSStyleSheet();
-sheet.replaceSync(style);
-document.adoptedStyleSheets = [sheet];
+adoptStyle(style);
 const api = acquireVsCodeApi();
 let page: Page | undefined;
 function receive(message: ToPage): void {

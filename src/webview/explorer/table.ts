@@ -1,11 +1,11 @@
-import type { Line, Overview } from '../../explorerModel/shown';
+import { type Line, type Overview, textOf } from '../../explorerModel/shown';
 import { element } from '../rendering';
 import { DrawnRows, type ScreenLine } from './drawnRows';
 import type { FromPage, PageWords } from './messages';
 import { LineStore } from './lineStore';
 import { lineId, addedCell } from './lineView';
 import { Scroller } from './scroller';
-import { plain, type LinkHost } from './wording';
+import type { LinkHost } from './wording';
 
 /** In CSS pixels; must match the style sheet. */
 const lineHeight = 22;
@@ -219,7 +219,7 @@ export class Table {
   private paintDay(first: number): void {
     const { offset } = this.scroller;
     const line = this.store.get(first);
-    const day = line?.kind === 'event' ? line.day : line?.kind === 'day' ? plain(line.words) : '';
+    const day = line?.kind === 'event' ? line.day : line?.kind === 'day' ? textOf(line.words) : '';
     this.day.hidden = offset === 0 || day === '';
     if (this.day.hidden) return;
     this.day.replaceChildren(element('span', {}, day));

@@ -17,12 +17,12 @@ export interface LinkHost {
 export function renderWords(words: Words, host: LinkHost, isTabStop = true): readonly Node[] {
   return words.map(({ text, look, term, search = term }) => {
     if (search !== undefined) {
-      const made = element('button', { type: 'button', class: `link ${look ?? ''}` }, text);
-      if (!isTabStop) made.tabIndex = -1;
-      made.addEventListener('click', ({ altKey }) =>
-        altKey && term !== undefined ? host.term(term, true) : host.follow(search),
-      );
-      return made;
+      const follow = ({ altKey }: MouseEvent): void =>
+        altKey && term !== undefined ? host.term(term, true) : host.follow(search);
+      return button(text, follow, {
+        class: `link ${look ?? ''}`,
+        ...(!isTabStop && { tabindex: '-1' }),
+      });
     }
     switch (look) {
       case undefined:
@@ -39,12 +39,5 @@ export function renderWords(words: Words, host: LinkHost, isTabStop = true): rea
 
 /** A link that runs an action. */
 export function actionButton({ id, label }: Action, host: LinkHost): HTMLButtonElement {
-  const made = button(label, () => host.act(id));
-  made.className = 'link';
-  return made;
-}
-
-/** A sentence as plain text. */
-export function plain(words: Words): string {
-  return words.map(({ text }) => text).join('');
+  return button(label, () => host.act(id), { class: 'link' });
 }

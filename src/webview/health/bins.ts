@@ -4,15 +4,9 @@ import type { TimeRange } from './timelineScale';
 
 /** Event counts per lane and pixel column. */
 export interface Bins {
-  readonly width: number;
   /** `lane * width + column`. */
   readonly counts: Uint32Array;
   readonly failed: Uint32Array;
-}
-
-/** The first row at or after a time. */
-export function rowAtOrAfter({ times }: Pick<Timeline, 'times'>, time: number): number {
-  return firstAtLeast(times, time);
 }
 
 /**
@@ -20,35 +14,26 @@ export function rowAtOrAfter({ times }: Pick<Timeline, 'times'>, time: number): 
  * frame.
  * @param from Unix ms
  * @param width in pixels
- * @param reusable reused if its size matches, to avoid allocating per frame
  */
 export function binEvents(
   timeline: Pick<Timeline, 'times' | 'lane' | 'failed' | 'lanes'>,
   from: number,
   to: number,
   width: number,
-  reusable?: Bins,
 ): Bins {
   const size = timeline.lanes.length * width;
-  const bins: Bins =
-    reusable?.width === width && reusable.counts.length === size
-      ? reusable
-      : { width, counts: new Uint32Array(size), failed: new Uint32Array(size) };
-  const { counts, failed } = bins;
-  if (bins === reusable) {
-    counts.fill(0);
-    failed.fill(0);
-  }
+  const counts = new Uint32Array(size);
+  const failed = new Uint32Array(size);
   const { times, lane, failed: ended } = timeline;
   const scale = width / (to - from);
-  const last = rowAtOrAfter(timeline, to);
-  for (let row = rowAtOrAfter(timeline, from); row < last; row++) {
+  const last = firstAtLeast(times, to);
+  for (let row = firstAtLeast(times, from); row < last; row++) {
     const column = Math.min(width - 1, Math.floor(((times[row] ?? 0) - from) * scale));
     const place = (lane[row] ?? 0) * width + column;
     counts[place] = (counts[place] ?? 0) + 1;
     if (ended[row] === 1) failed[place] = (failed[place] ?? 0) + 1;
   }
-  return bins;
+  return { counts, failed };
 }
 
 /** The row in a lane nearest to a time; undefined if none is within `reach` ms. */
@@ -59,7 +44,7 @@ export function nearestRow(
   reach: number,
 ): number | undefined {
   const { times } = timeline;
-  const start = rowAtOrAfter(timeline, time);
+  const start = firstAtLeast(times, time);
   let best: number | undefined;
   let distance = reach;
   const look = (row: number): boolean => {

@@ -1,5 +1,5 @@
 import uPlot from 'uplot';
-import { element, fillPlaceholders } from '../rendering';
+import { element, fillPlaceholders, makeSlider, placeTip, setSlider } from '../rendering';
 import type { Chart, Words } from './messages';
 import { nearMarks, paintMarks } from './markPainting';
 import { alarmDash, stripes, type Theme } from './theme';
@@ -45,14 +45,8 @@ export class ChartView {
       this.root.append(element('p', { class: 'message' }, message));
       return;
     }
-    // Screen readers announce a slider's value and pass keys through to it.
-    this.box.setAttribute('role', 'slider');
-    this.box.setAttribute('aria-label', this.label());
-    this.box.setAttribute('aria-description', host.words.chartHelp);
-    this.box.setAttribute('aria-valuemin', '0');
-    this.box.setAttribute('aria-valuemax', String(chart.times.length - 1));
+    makeSlider(this.box, this.label(), host.words.chartHelp);
     this.setAriaValue(chart.times.length - 1);
-    this.box.tabIndex = 0;
     this.box.addEventListener('keydown', (event) => this.key(event));
     this.box.addEventListener('blur', () => {
       this.index = undefined;
@@ -107,8 +101,7 @@ export class ChartView {
     const { words } = this.host;
     const parts = series.slice(0, maxTipLines).map(({ name, values }) => {
       const { newest, lowest, highest } = summary(values);
-      const word = (value: number | undefined): string =>
-        value === undefined ? '-' : valueText(format, value, words);
+      const word = (value: number | undefined): string => valueText(format, value, words);
       return `${name}: ${words.newest} ${word(newest)}, ${words.lowest} ${word(lowest)}, ${words.highest} ${word(highest)}`;
     });
     const more = series.length - parts.length;
@@ -123,8 +116,7 @@ export class ChartView {
 
   /** Exposes a point's values to screen readers. */
   private setAriaValue(index: number): void {
-    this.box.setAttribute('aria-valuenow', String(index));
-    this.box.setAttribute('aria-valuetext', this.lines(index).join(', '));
+    setSlider(this.box, index, this.chart.times.length, this.lines(index).join(', '));
   }
 
   private options(
@@ -242,9 +234,7 @@ export class ChartView {
     this.tip.replaceChildren(...this.lines(idx).map((line) => element('div', {}, line)));
     this.tip.hidden = false;
     const at = plot.valToPos(this.chart.times[idx] ?? 0, 'x') + plot.over.offsetLeft;
-    const isRight = at > this.box.clientWidth / 2;
-    this.tip.style.left = isRight ? '' : `${at + 12}px`;
-    this.tip.style.right = isRight ? `${this.box.clientWidth - at + 12}px` : '';
+    placeTip(this.tip, at, this.box.clientWidth);
   }
 
   private lines(index: number): readonly string[] {

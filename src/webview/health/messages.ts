@@ -1,3 +1,5 @@
+import type { pageWords } from './pageWords';
+
 /**
  * The messages between the health page and the extension. Everything must survive structured
  * cloning.
@@ -94,48 +96,7 @@ export interface HealthPage {
 }
 
 /** The page's localised strings. */
-export type Words = Readonly<Record<WordName, string>>;
-export type WordName =
-  | Span
-  | 'spans'
-  | 'refresh'
-  | 'readAt'
-  | 'loading'
-  | 'loadingEvents'
-  | 'table'
-  | 'column'
-  | 'png'
-  | 'csv'
-  | 'openRange'
-  | 'zoomRange'
-  | 'wholeRange'
-  | 'timeline'
-  | 'timelineHelp'
-  | 'chartHelp'
-  | 'hsm'
-  | 'newest'
-  | 'lowest'
-  | 'highest'
-  | 'points'
-  | 'allPoints'
-  | 'alarmTimes'
-  | 'alarm'
-  | 'alarmName'
-  | 'alarms'
-  | 'condition'
-  | 'marked'
-  | 'from'
-  | 'to'
-  | 'events'
-  | 'newestEvents'
-  | 'failed'
-  | 'noEvents'
-  | 'more'
-  | 'yes'
-  | 'no'
-  | 'time'
-  | 'lane'
-  | 'event';
+export type Words = Readonly<ReturnType<typeof pageWords>>;
 
 export type ToPage =
   | { readonly type: 'words'; readonly words: Words }

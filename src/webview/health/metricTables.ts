@@ -22,8 +22,7 @@ export function metricTables(chart: Chart, words: Words): HTMLElement {
 }
 
 function summaries({ title, series, format }: Chart, words: Words): HTMLElement {
-  const word = (value: number | undefined): string =>
-    value === undefined ? '-' : valueText(format, value, words);
+  const word = (value: number | undefined): string => valueText(format, value, words);
   const rows = series.map(({ name, values }) => {
     const { newest, lowest, highest, points } = summary(values);
     return [name, word(newest), word(lowest), word(highest), countText(points)];

@@ -1,6 +1,6 @@
 import plotStyle from 'uplot/dist/uPlot.min.css';
 import { ChartView, type ChartHost } from './chart';
-import { button, element } from '../rendering';
+import { button, element, adoptStyle } from '../rendering';
 import { eventTable } from './eventTable';
 import type { FromPage, HealthPage, Timeline, ToPage, Words } from './messages';
 import { metricTables } from './metricTables';
@@ -19,8 +19,7 @@ const debounceMs = 80;
 
 /** The health page. Renders the extension's messages and sends back user input. */
 class Page {
-  private words: Words | undefined;
-  private toolbar: Toolbar | undefined;
+  private readonly toolbar: Toolbar;
   private theme: Theme = readTheme();
   private page: HealthPage | undefined;
   private events: Timeline | undefined;
@@ -28,7 +27,6 @@ class Page {
   private timeline: TimelineView | undefined;
   private range: TimeRange | undefined;
   private debounceTimer: ReturnType<typeof setTimeout> | undefined;
-  private readonly head = element('div');
   private readonly notes = element('ul', { class: 'notes' });
   private readonly over = element('div', { class: 'over' });
   private readonly lanes = element('div', { class: 'lanes' });
@@ -38,16 +36,31 @@ class Page {
   private readonly table = element('div', { class: 'tables', hidden: '' });
   private readonly live = element('div', { class: 'live', 'aria-live': 'polite' });
 
-  constructor(private readonly send: (message: FromPage) => void) {
-    const sheet = new CSSStyleSheet();
-    sheet.replaceSync(`${plotStyle}\n${pageStyle}`);
-    document.adoptedStyleSheets = [sheet];
+  constructor(
+    private readonly words: Words,
+    private readonly send: (message: FromPage) => void,
+  ) {
+    this.toolbar = new Toolbar(words, {
+      read: (span) => send({ type: 'span', span }),
+      showTables: (shown) => {
+        this.table.hidden = !shown;
+        this.grid.hidden = shown;
+        if (shown) this.showTables();
+        else this.recolour();
+      },
+      showColumn: (isOne) => {
+        this.grid.classList.toggle('column', isOne);
+        if (this.range !== undefined && !this.grid.hidden) this.drawCharts(this.range);
+      },
+      savePicture: () => this.sendPicture(),
+      savePoints: () => send({ type: 'csv' }),
+    });
     this.over.append(this.lanes, this.rangeBar);
     document.body.replaceChildren(
       element(
         'main',
         {},
-        this.head,
+        this.toolbar.root,
         element('div', { role: 'status' }, this.notes),
         this.over,
         this.legend,
@@ -63,50 +76,28 @@ class Page {
   receive(message: ToPage): void {
     switch (message.type) {
       case 'words':
-        this.begin(message.words);
         break;
       case 'loading':
-        this.toolbar?.loading(message.span);
+        this.toolbar.loading(message.span);
         break;
       case 'page':
         this.show(message.page);
         break;
       case 'failed':
-        this.toolbar?.done(this.page);
+        this.toolbar.done(this.page);
         this.showNotes([message.sentence, ...(this.page?.notes ?? [])]);
         if (this.events === undefined) this.showWhole();
         break;
       case 'timeline':
-        this.toolbar?.done(this.page);
+        this.toolbar.done(this.page);
         this.showNotes([...(this.page?.notes ?? []), ...message.notes]);
         this.showTimeline(message.timeline, message.notes.length > 0);
         break;
     }
   }
 
-  private begin(words: Words): void {
-    this.words = words;
-    this.toolbar = new Toolbar(words, {
-      read: (span) => this.send({ type: 'span', span }),
-      showTables: (shown) => {
-        this.table.hidden = !shown;
-        this.grid.hidden = shown;
-        if (shown) this.showTables();
-        else this.recolour();
-      },
-      showColumn: (isOne) => {
-        this.grid.classList.toggle('column', isOne);
-        if (this.range !== undefined && !this.grid.hidden) this.drawCharts(this.range);
-      },
-      savePicture: () => this.sendPicture(),
-      savePoints: () => this.send({ type: 'csv' }),
-    });
-    this.head.replaceChildren(this.toolbar.root);
-  }
-
   private show(page: HealthPage): void {
     const { words } = this;
-    if (words === undefined) return;
     performance.mark('health-received');
     const kept = this.keptRange(page);
     this.page = page;
@@ -115,7 +106,7 @@ class Page {
     this.range = kept ?? { from: page.from, to: page.to };
     this.lanes.replaceChildren(element('p', { class: 'waiting' }, words.loadingEvents));
     this.rangeBar.hidden = true;
-    this.toolbar?.show(page);
+    this.toolbar.show(page);
     this.showNotes(page.notes);
     this.showLegend();
     const host: ChartHost = {
@@ -156,7 +147,7 @@ class Page {
   /** @param isPart some events could not be read */
   private showTimeline(events: Timeline, isPart: boolean): void {
     const { words, page } = this;
-    if (words === undefined || page === undefined) return;
+    if (page === undefined) return;
     this.events = events;
     const whole = { from: page.from, to: page.to };
     this.timeline = new TimelineView(
@@ -194,7 +185,7 @@ class Page {
 
   private showRange(range: TimeRange | undefined): void {
     const { words, page } = this;
-    if (words === undefined || page === undefined) return;
+    if (page === undefined) return;
     const whole = { from: page.from, to: page.to };
     const isPart = this.range?.from !== whole.from || this.range.to !== whole.to;
     this.rangeBar.hidden = range === undefined && !isPart;
@@ -234,7 +225,7 @@ class Page {
 
   private showTables(): void {
     const { words, page, events } = this;
-    if (words === undefined || page === undefined || this.table.hidden) return;
+    if (page === undefined || this.table.hidden) return;
     this.table.replaceChildren(
       ...(events ? [eventTable(events, words, (row) => this.send({ type: 'open', row }))] : []),
       ...page.charts.map((chart) => metricTables(chart, words)),
@@ -296,7 +287,12 @@ class Page {
   }
 }
 
+adoptStyle(`${plotStyle}\n${pageStyle}`);
 const api = acquireVsCodeApi();
-const page = new Page((message) => api.postMessage(message));
-window.addEventListener('message', ({ data }) => page.receive(data as ToPage));
+let page: Page | undefined;
+window.addEventListener('message', ({ data }) => {
+  const message = data as ToPage;
+  if (message.type === 'words') page ??= new Page(message.words, (sent) => api.postMessage(sent));
+  else page?.receive(message);
+});
 api.postMessage({ type: 'ready' });

@@ -1,4 +1,4 @@
-import { binEvents, type Bins } from './bins';
+import { binEvents } from './bins';
 import type { Timeline } from './messages';
 import type { Theme } from './theme';
 import {
@@ -17,44 +17,42 @@ export interface TimelineMarks {
   readonly row: number | undefined;
 }
 
-/** Paints the events on lanes, binning them per pixel on every paint. */
-export class TimelinePainting {
-  private bins: Bins | undefined;
+/** In CSS pixels. */
+export function timelineHeight({ lanes }: Timeline): number {
+  return lanes.length * laneHeight + axisHeight;
+}
 
-  /** @param emptyText shown if there are no events */
+/** Paints one frame of the timeline: the events on lanes, binned per pixel. */
+export class TimelinePainting {
+  private readonly height: number;
+
+  /** The context must be `scale.width` by `timelineHeight`. */
   constructor(
     private readonly timeline: Timeline,
-    private readonly emptyText: string,
-  ) {}
-
-  get height(): number {
-    return this.timeline.lanes.length * laneHeight + axisHeight;
+    private readonly context: CanvasRenderingContext2D,
+    private readonly theme: Theme,
+    private readonly scale: TimelineScale,
+  ) {
+    this.height = timelineHeight(timeline);
   }
 
-  /** The context must be `scale.width` by `height`. */
-  paint(
-    context: CanvasRenderingContext2D,
-    theme: Theme,
-    scale: TimelineScale,
-    { selection, row }: TimelineMarks,
-  ): void {
-    context.clearRect(0, 0, scale.width, this.height);
-    context.font = theme.font;
-    if (selection !== undefined) this.paintSelection(context, theme, scale, selection);
-    this.paintEvents(context, theme, scale);
-    this.paintLanes(context, theme, scale);
-    this.paintAxis(context, theme, scale);
-    if (this.timeline.times.length === 0) this.paintEmpty(context, theme, scale);
-    if (row !== undefined) this.paintCursor(context, theme, scale, row);
+  /** @param emptyText shown if there are no events */
+  paint({ selection, row }: TimelineMarks, emptyText: string): void {
+    this.context.clearRect(0, 0, this.scale.width, this.height);
+    this.context.font = this.theme.font;
+    if (selection !== undefined) this.paintSelection(selection);
+    this.paintEvents();
+    this.paintLanes();
+    this.paintAxis();
+    if (this.timeline.times.length === 0) this.paintEmpty(emptyText);
+    if (row !== undefined) this.paintCursor(row);
   }
 
-  private paintEvents(
-    context: CanvasRenderingContext2D,
-    theme: Theme,
-    { range: { from, to }, plotWidth }: TimelineScale,
-  ): void {
-    this.bins = binEvents(this.timeline, from, to, Math.floor(plotWidth), this.bins);
-    const { counts, failed, width: columns } = this.bins;
+  private paintEvents(): void {
+    const { context, theme, scale } = this;
+    const { from, to } = scale.range;
+    const columns = Math.floor(scale.plotWidth);
+    const { counts, failed } = binEvents(this.timeline, from, to, columns);
     for (const [colour, values] of [
       [theme.event, counts],
       [theme.failure, failed],
@@ -71,36 +69,31 @@ export class TimelinePainting {
     }
   }
 
-  private paintEmpty(
-    context: CanvasRenderingContext2D,
-    theme: Theme,
-    { plotWidth }: TimelineScale,
-  ): void {
+  private paintEmpty(text: string): void {
+    const { context, theme, scale } = this;
     context.fillStyle = theme.foreground;
     context.textAlign = 'center';
     // Centre it in a lane, or a divider would strike it through.
     const lane = Math.floor(this.timeline.lanes.length / 2);
     const middle = (lane + 0.5) * laneHeight;
-    context.fillText(this.emptyText, left + plotWidth / 2, middle, plotWidth);
+    context.fillText(text, left + scale.plotWidth / 2, middle, scale.plotWidth);
     context.textAlign = 'start';
   }
 
-  private paintLanes(
-    context: CanvasRenderingContext2D,
-    theme: Theme,
-    { plotWidth }: TimelineScale,
-  ): void {
+  private paintLanes(): void {
+    const { context, theme, scale } = this;
     context.textBaseline = 'middle';
     for (const [lane, name] of this.timeline.lanes.entries()) {
       const y = lane * laneHeight;
       context.fillStyle = theme.grid;
-      context.fillRect(left, y + laneHeight - 1, plotWidth, 1);
+      context.fillRect(left, y + laneHeight - 1, scale.plotWidth, 1);
       context.fillStyle = theme.muted;
       context.fillText(name, 2, y + laneHeight / 2, left - 6);
     }
   }
 
-  private paintAxis(context: CanvasRenderingContext2D, theme: Theme, scale: TimelineScale): void {
+  private paintAxis(): void {
+    const { context, theme, scale } = this;
     const { from, to } = scale.range;
     const { width } = scale;
     const step = axisStep((to - from) / Math.max(1, (width - left) / 110));
@@ -113,12 +106,8 @@ export class TimelinePainting {
     }
   }
 
-  private paintSelection(
-    context: CanvasRenderingContext2D,
-    theme: Theme,
-    scale: TimelineScale,
-    { from, to }: TimeRange,
-  ): void {
+  private paintSelection({ from, to }: TimeRange): void {
+    const { context, theme, scale } = this;
     const start = Math.max(left, scale.xOf(from));
     const end = Math.min(scale.width - right, scale.xOf(to));
     if (end <= start) return;
@@ -128,12 +117,8 @@ export class TimelinePainting {
     context.globalAlpha = 1;
   }
 
-  private paintCursor(
-    context: CanvasRenderingContext2D,
-    theme: Theme,
-    scale: TimelineScale,
-    row: number,
-  ): void {
+  private paintCursor(row: number): void {
+    const { context, theme, scale } = this;
     const x = scale.xOf(this.timeline.times[row] ?? 0);
     const lane = this.timeline.lane[row] ?? 0;
     context.fillStyle = theme.focus;

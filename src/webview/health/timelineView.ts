@@ -1,8 +1,9 @@
-import { nearestRow, rowAtOrAfter, zoomed } from './bins';
-import { element, countText } from '../rendering';
+import { firstAtLeast } from '../../audit/ordering/binarySearch';
+import { nearestRow, zoomed } from './bins';
+import { element, countText, makeSlider, placeTip, setSlider } from '../rendering';
 import type { Timeline, Words } from './messages';
 import type { Theme } from './theme';
-import { TimelinePainting, type TimelineMarks } from './timelinePainting';
+import { timelineHeight, TimelinePainting, type TimelineMarks } from './timelinePainting';
 import { laneHeight, TimelineScale, type TimeRange } from './timelineScale';
 import { timeText } from './values';
 
@@ -30,7 +31,6 @@ export class TimelineView implements TimelineMarks {
   private readonly pointer = element('div', { class: 'pointer', hidden: '' });
   selection: TimeRange | undefined;
   row: number | undefined;
-  private readonly painting: TimelinePainting;
   private drag:
     | { readonly x: number; readonly moves: boolean; readonly range: TimeRange }
     | undefined;
@@ -43,19 +43,12 @@ export class TimelineView implements TimelineMarks {
     private range: TimeRange,
     private readonly host: TimelineHost,
     /** Shown if there are no events. */
-    emptyText: string,
+    private readonly emptyText: string,
   ) {
-    this.painting = new TimelinePainting(timeline, emptyText);
     const { canvas } = this;
-    canvas.tabIndex = 0;
-    // Screen readers announce a slider's value and pass keys through to it.
-    canvas.setAttribute('role', 'slider');
-    canvas.setAttribute('aria-label', this.label());
-    canvas.setAttribute('aria-description', host.words.timelineHelp);
-    canvas.setAttribute('aria-valuemin', '0');
-    canvas.setAttribute('aria-valuemax', String(Math.max(0, timeline.times.length - 1)));
-    canvas.setAttribute('aria-valuenow', '0');
-    canvas.setAttribute('aria-valuetext', timeline.times.length === 0 ? emptyText : this.counts());
+    makeSlider(canvas, this.label(), host.words.timelineHelp);
+    const { length } = timeline.times;
+    setSlider(canvas, 0, length, length === 0 ? emptyText : this.counts());
     this.root = element('div', { class: 'timeline' }, canvas, this.pointer, this.tip);
     canvas.addEventListener('wheel', (event) => this.wheel(event), { passive: false });
     canvas.addEventListener('pointerdown', (event) => this.press(event));
@@ -97,10 +90,10 @@ export class TimelineView implements TimelineMarks {
 
   /** Draws now. */
   paint(): void {
-    const { canvas, painting, scale } = this;
+    const { canvas, timeline, scale } = this;
     const { width } = scale;
     if (width === 0) return;
-    const { height } = painting;
+    const height = timelineHeight(timeline);
     const ratio = devicePixelRatio;
     if (
       canvas.width !== Math.round(width * ratio) ||
@@ -114,7 +107,7 @@ export class TimelineView implements TimelineMarks {
     const context = canvas.getContext('2d');
     if (context === null) return;
     context.setTransform(ratio, 0, 0, ratio, 0, 0);
-    painting.paint(context, this.host.theme(), scale, this);
+    new TimelinePainting(timeline, context, this.host.theme(), scale).paint(this, this.emptyText);
   }
 
   private get scale(): TimelineScale {
@@ -204,9 +197,7 @@ export class TimelineView implements TimelineMarks {
     if (row === undefined) return;
     this.tip.replaceChildren(...this.words(row).map((line) => element('div', {}, line)));
     const x = this.scale.xOf(this.timeline.times[row] ?? 0);
-    const isRight = x > this.root.clientWidth / 2;
-    this.tip.style.left = isRight ? '' : `${x + 12}px`;
-    this.tip.style.right = isRight ? `${this.root.clientWidth - x + 12}px` : '';
+    placeTip(this.tip, x, this.root.clientWidth);
   }
 
   /** The tooltip lines for a row. */
@@ -288,7 +279,7 @@ export class TimelineView implements TimelineMarks {
 
   private step(sign: number): void {
     const { times, again } = this.timeline;
-    const start = rowAtOrAfter(this.timeline, this.range.from);
+    const start = firstAtLeast(times, this.range.from);
     let next = this.row === undefined ? (sign > 0 ? start : start - 1) : this.row + sign;
     // Stop only once at an event that is on two lanes.
     while (again[next] === 1 && next + sign >= 0 && next + sign < times.length) next += sign;
@@ -307,7 +298,6 @@ export class TimelineView implements TimelineMarks {
     this.showTip(this.row);
     this.draw();
     this.pointTo(time);
-    this.canvas.setAttribute('aria-valuenow', String(this.row));
-    this.canvas.setAttribute('aria-valuetext', this.words(this.row).join(', '));
+    setSlider(this.canvas, this.row, times.length, this.words(this.row).join(', '));
   }
 }

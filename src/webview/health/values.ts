@@ -1,36 +1,23 @@
+import { formatAxisValue, formatDecimal } from '../../audit/text/quantities';
 import type { Chart, Words } from './messages';
 
-/** Formats a value: `412`, `48.3 °C`, `1.2 kB/s`, `no`. */
+/** Formats a value: `412`, `48.3 °C`, `1.2 kB/s`, `no`, or `-` for none. */
 export function valueText(
   format: Chart['format'],
-  value: number,
+  value: number | undefined,
   words: Pick<Words, 'yes' | 'no'>,
 ): string {
+  if (value === undefined) return '-';
   switch (format) {
     case 'yes or no':
       return value > 0 ? words.yes : words.no;
     case '°C':
-      return `${number(value, 1)} °C`;
+      return `${formatDecimal(value, 1)} °C`;
     case 'count':
-      return number(value, 1);
+      return formatDecimal(value, 1);
     case 'bytes/s':
-      return rate(value);
+      return formatAxisValue({ unit: format }, value);
   }
-}
-
-function number(value: number, decimals: number): string {
-  return value.toLocaleString('en-US', { maximumFractionDigits: decimals });
-}
-
-function rate(value: number): string {
-  const units = ['B/s', 'kB/s', 'MB/s', 'GB/s'];
-  let step = 0;
-  let rest = value;
-  while (Math.abs(rest) >= 1000 && step < units.length - 1) {
-    rest /= 1000;
-    step += 1;
-  }
-  return `${number(rest, step === 0 ? 0 : 1)} ${units[step] ?? ''}`;
 }
 
 /** The labels of a metric's own thresholds, without alarms, on one line. */

@@ -1,7 +1,7 @@
 import * as assert from 'node:assert/strict';
 import * as path from 'node:path';
 import type { Browser } from 'playwright-core';
-import { pageWords } from '../../../src/health/pageWords';
+import { pageWords } from '../../../src/webview/health/pageWords';
 import type { FromPage, HealthPage, Timeline, ToPage } from '../../../src/webview/health/messages';
 import { laneHeight, TimelineScale } from '../../../src/webview/health/timelineScale';
 import { pageOf, sessionAlarm, sessionsOf } from '../../fixtures/healthPages';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import * as fc from 'fast-check';
-import { binEvents, nearestRow, rowAtOrAfter, zoomed } from '../../../../src/webview/health/bins';
+import { binEvents, nearestRow, zoomed } from '../../../../src/webview/health/bins';
 import { axisText, summary, valueText } from '../../../../src/webview/health/values';
 
 const lanes = ['one', 'two', 'three'];
@@ -52,23 +52,6 @@ describe('the bins of a timeline', () => {
     );
   });
 
-  it('use their room again and forget what was in it', () => {
-    const timeline = {
-      lanes,
-      times: Float64Array.of(1, 2),
-      lane: Uint8Array.of(0, 1),
-      failed: Uint8Array.of(0, 1),
-    };
-    const first = binEvents(timeline, 0, 10, 10);
-    const second = binEvents(timeline, 5, 10, 10, first);
-    assert.equal(second, first);
-    assert.equal(
-      second.counts.some((count) => count > 0),
-      false,
-    );
-    assert.notEqual(binEvents(timeline, 0, 10, 11, first), first);
-  });
-
   it('find the event of a lane that is nearest to a place, within reach', () => {
     fc.assert(
       fc.property(
@@ -86,14 +69,6 @@ describe('the bins of a timeline', () => {
           else assert.equal(Math.abs(timeline.times[row!]! - time), Math.min(...away));
         },
       ),
-    );
-  });
-
-  it('are found by time', () => {
-    const times = Float64Array.of(1, 3, 3, 7);
-    assert.deepEqual(
-      [0, 1, 2, 3, 4, 8].map((time) => rowAtOrAfter({ times }, time)),
-      [0, 0, 1, 1, 3, 4],
     );
   });
 });

@@ -1,8 +1,7 @@
 import * as l10n from '@vscode/l10n';
-import type { PageWords } from '../webview/explorer/messages';
 
-/** The page's labels. The webview has no access to translations. */
-export function pageWords(): PageWords {
+/** The page's labels. The extension sends them, because a webview has no access to translations. */
+export function pageWords() {
   return {
     searchHint: l10n.t('Search: payments_app, failed, key:262152, since:03:05'),
     search: l10n.t('Search'),

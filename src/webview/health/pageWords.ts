@@ -1,8 +1,7 @@
 import * as l10n from '@vscode/l10n';
-import type { Words } from '../webview/health/messages';
 
-/** The page's localised strings. A webview cannot call `l10n`. */
-export function pageWords(): Words {
+/** The page's localised strings. The extension sends them, because a webview cannot call `l10n`. */
+export function pageWords() {
   return {
     hour: l10n.t('Hour'),
     day: l10n.t('Day'),
