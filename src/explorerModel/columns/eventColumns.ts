@@ -234,14 +234,17 @@ export class EventColumns {
         const time = added.times[place] ?? 0;
         while (known < length && (old.times[known] ?? 0) < time) known++;
         let isKnown = false;
-        if (known < length && old.times[known] === time && Number.isFinite(time)) {
+        // Events without a time are never duplicates, and a log may have only those.
+        const isTimed = Number.isFinite(time);
+        if (isTimed && known < length && old.times[known] === time) {
           const own = identity(added, place);
           for (let one = known; one < length && old.times[one] === time && !isKnown; one++) {
             isKnown = identity(old, one) === own;
           }
         }
-        for (let one = count - 1; one >= 0 && added.times[one] === time && !isKnown; one--) {
-          isKnown = Number.isFinite(time) && identity(added, one) === identity(added, place);
+        for (let one = count - 1; isTimed && one >= 0 && !isKnown; one--) {
+          if (added.times[one] !== time) break;
+          isKnown = identity(added, one) === identity(added, place);
         }
         if (isKnown) this.repeats++;
         else if (count === place) count++;

@@ -23,3 +23,12 @@ describe('the columns of many small logs', () => {
     assert.ok(events.moves < 100, `${events.moves} merges`);
   });
 });
+
+describe('the columns of a log without times', () => {
+  it('hold its events within a search of all times', () => {
+    const log = AuditLog.of(auditLogText(20, 3).replace(/^Time:.*\n/gm, ''));
+    const events = new EventColumns();
+    atOnce(events.read([{ log, table: log.table, name: 'hsm' }]));
+    assert.deepEqual([events.placeAt(-Infinity), events.placeAt(Infinity)], [0, 20]);
+  });
+});
