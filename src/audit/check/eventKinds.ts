@@ -1,8 +1,8 @@
 import { OutcomeCode } from '../event/outcome';
 import type { EventTable } from '../table/eventTable';
-import { Has, type ShapeFacts } from '../scan/shape';
+import { Has, type Shape, type ShapeFacts } from '../scan/shape';
 import type { TablePiece } from '../scan/tablePiece';
-import { shapeKey, type Vocabulary } from '../scan/vocabulary';
+import type { Vocabulary } from '../scan/vocabulary';
 
 /** Bit flags for the parts of an audit event. */
 export const Part = {
@@ -81,8 +81,7 @@ export function* eventKinds(table: EventTable): Generator<undefined, EventKinds,
   const numberings = new Map<Vocabulary, number[]>();
   const counts: number[] = [];
   const firstRows: number[] = [];
-  const firstNumber = (facts: ShapeFacts): number => {
-    const key = shapeKey(facts);
+  const firstNumber = ({ facts, identity: key }: Shape): number => {
     let shape = known.get(key);
     if (shape === undefined) {
       known.set(key, (shape = { facts, first: counts.length }));
@@ -105,7 +104,7 @@ export function* eventKinds(table: EventTable): Generator<undefined, EventKinds,
         counted = vocabulary.start(start)?.counter === undefined ? 0 : 2;
       }
       const shape = shapes[at] ?? 0;
-      const first = (ofShape[shape] ??= firstNumber(vocabulary.shape(shape).facts));
+      const first = (ofShape[shape] ??= firstNumber(vocabulary.shape(shape)));
       const number = first + counted + (Number.isNaN(times[at]) ? 0 : 1);
       numbers[row + at] = number;
       const count = counts[number] ?? 0;

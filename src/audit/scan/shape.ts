@@ -75,6 +75,7 @@ export class Shape {
   readonly wideKeys: boolean;
   /** The number of extras per row. */
   readonly extras: number;
+  private knownKey: string | undefined;
 
   constructor(readonly facts: ShapeFacts) {
     let next = 0;
@@ -97,4 +98,33 @@ export class Shape {
     this.length = place(Has.wideLength);
     this.extras = next;
   }
+
+  /** See `shapeKey`. */
+  get identity(): string {
+    return (this.knownKey ??= shapeKey(this.facts));
+  }
+}
+
+/** Identifies a shape across vocabularies. */
+export function shapeKey(facts: ShapeFacts): string {
+  const { commandType, opcode, opcodeCode, logType, userType, responseCode } = facts;
+  const { responseFault, responseText, timeFault } = facts;
+  return JSON.stringify([
+    facts.isCertificate,
+    // A missing name differs from an empty one.
+    ...[
+      commandType,
+      opcode,
+      logType,
+      userType,
+      responseCode,
+      responseFault,
+      responseText,
+      timeFault,
+    ].map((value) => value ?? null),
+    opcodeCode?.toString(),
+    facts.ended,
+    facts.has,
+    facts.bare,
+  ]);
 }

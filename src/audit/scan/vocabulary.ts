@@ -1,4 +1,4 @@
-import { Shape, type ShapeFacts } from './shape';
+import { Shape, shapeKey, type ShapeFacts } from './shape';
 
 /** The scanner assigns numbers below this; the vocabulary assigns the rest. */
 export const firstOwn = 0x4000;
@@ -12,30 +12,6 @@ export interface Start {
 /** Identifies a start across vocabularies. */
 export function startKey(start: Start | undefined): string {
   return `${start?.counter ?? ''} ${start?.stream ?? ''}`;
-}
-
-/** Identifies a shape across vocabularies. */
-export function shapeKey(facts: ShapeFacts): string {
-  const { commandType, opcode, opcodeCode, logType, userType, responseCode } = facts;
-  const { responseFault, responseText, timeFault } = facts;
-  return JSON.stringify([
-    facts.isCertificate,
-    // A missing name differs from an empty one.
-    ...[
-      commandType,
-      opcode,
-      logType,
-      userType,
-      responseCode,
-      responseFault,
-      responseText,
-      timeFault,
-    ].map((value) => value ?? null),
-    opcodeCode?.toString(),
-    facts.ended,
-    facts.has,
-    facts.bare,
-  ]);
 }
 
 /** New entries, sent to the copy of a vocabulary in another thread. */

@@ -113,6 +113,8 @@ export function startsEvent(text: string): boolean {
  * length.
  */
 export function joinedLog(logs: readonly AuditLog[]): AuditLog {
+  const [first] = logs;
+  if (first !== undefined && logs.length === 1) return first;
   const text = new ChainedText();
   const joined = new EventTable();
   let line = 0;
