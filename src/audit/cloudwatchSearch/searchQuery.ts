@@ -2,14 +2,12 @@ import * as l10n from '@vscode/l10n';
 import { matchingRows } from '../search/matchingRows';
 import type { Search } from '../search/search';
 import { filterOfSearch } from '../search/filterOfSearch';
-import { AuditLog } from '../table/auditLog';
-import {
-  filterPredicate,
-  formatFilter,
-  isEmptyFilter,
-  type EventFilter,
-} from '../search/eventFilter';
+import { formatFilter, isEmptyFilter, type EventFilter } from '../search/eventFilter';
 import { printable, quoted } from '../text/printable';
+import { JoinedTexts } from '../table/joinedLog';
+import { parseSearch } from '../search/parseSearch';
+import { searchOfFilter } from '../search/searchText';
+import { clockOfNow } from '../search/searchTimes';
 
 /** Search criteria. All must match. */
 export interface SearchQuery {
@@ -106,36 +104,26 @@ export function matching<Message>(
   const found =
     text === undefined ? events : events.filter((event) => messageOf(event).includes(text));
   if ((isEmptyFilter(filter) && where === undefined) || found.length === 0) return found;
-  const starts: number[] = [];
-  let length = 0;
-  const parts = found.map((event) => {
-    starts.push(length);
-    const part = `${messageOf(event)}\n\n`;
-    length += part.length;
-    return part;
+  const joined = new JoinedTexts(found.map(messageOf));
+  const { log } = joined;
+  const asked = parseSearch(searchOfFilter(filter), clockOfNow(0));
+  const search: Search = {
+    ...asked,
+    terms: [...asked.terms, ...(where?.terms ?? [])],
+    time: {
+      from: Math.max(asked.time.from, where?.time.from ?? -Infinity),
+      to: Math.min(asked.time.to, where?.time.to ?? Infinity),
+    },
+  };
+  const rows = matchingRows(search, {
+    table: log.table,
+    textOf: (row) => log.eventText(row),
+    streamOf: (row) => {
+      const event = found[joined.textOf(row)];
+      return event === undefined ? undefined : streamOf?.(event);
+    },
   });
-  const log = AuditLog.of(parts.join(''));
-  const { table } = log;
-  const passes = filterPredicate(table, filter);
-  const shown = new Set<number>();
-  const eventOf: number[] = [];
-  let index = 0;
-  for (let row = 0; row < table.length; row++) {
-    while ((starts[index + 1] ?? Infinity) <= table.start(row)) index++;
-    eventOf.push(index);
-    if (where === undefined && passes(row)) shown.add(index);
-  }
-  if (where !== undefined) {
-    const rows = matchingRows(where, {
-      table,
-      textOf: (row) => log.eventText(row),
-      streamOf: (row) => {
-        const event = found[eventOf[row] ?? -1];
-        return event === undefined ? undefined : streamOf?.(event);
-      },
-    });
-    for (const row of rows) if (passes(row)) shown.add(eventOf[row] ?? 0);
-  }
+  const shown = new Set(rows.map((row) => joined.textOf(row)));
   return found.filter((_, at) => shown.has(at));
 }
 

@@ -1,6 +1,4 @@
 import * as l10n from '@vscode/l10n';
-import { categoryOf } from '../event/category';
-import type { EventTable } from '../table/eventTable';
 import { isoMicroseconds } from '../time/moments';
 import { type Outcome, OutcomeCode } from '../event/outcome';
 import { quoted } from '../text/printable';
@@ -8,7 +6,7 @@ import { sessionBits } from '../event/sessionHandle';
 
 /**
  * Selects events. Values in a list are ORed, and members are ANDed. An omitted or empty list
- * matches everything.
+ * matches everything. `searchOfFilter` gives the search that applies it.
  */
 export interface EventFilter {
   readonly outcomes?: readonly Outcome[];
@@ -34,52 +32,9 @@ export interface EventFilter {
   readonly to?: bigint;
 }
 
-const outcomes: Readonly<Record<Outcome, number>> = {
-  success: OutcomeCode.success,
-  failure: OutcomeCode.failure,
-  unknown: OutcomeCode.unknown,
-};
-
 /** Whether a filter lets every event through. */
 export function isEmptyFilter(filter: EventFilter): boolean {
   return filterQuery(filter) === '';
-}
-
-/** Compiles a filter to a row predicate that reads only table columns. */
-export function filterPredicate(table: EventTable, filter: EventFilter): (row: number) => boolean {
-  const tests: ((row: number) => boolean)[] = [];
-  const test = <Value>(
-    values: readonly Value[] | undefined,
-    of: (row: number) => readonly (Value | undefined)[],
-  ): void => {
-    if (values === undefined || values.length === 0) return;
-    const wanted = new Set<Value | undefined>(values);
-    tests.push((row) => of(row).some((value) => wanted.has(value)));
-  };
-  test(
-    filter.outcomes?.map((outcome) => outcomes[outcome]),
-    (row) => [table.ended(row)],
-  );
-  test(filter.opcodes, (row) => [table.opcode(row)]);
-  test(filter.categories, (row) => {
-    const opcode = table.opcode(row);
-    return [opcode === undefined ? undefined : categoryOf(opcode)];
-  });
-  test(filter.users, (row) => [table.user(row), table.targetUser(row)]);
-  test(filter.keys, (row) => [table.privateKey(row), table.publicKey(row), table.key(row)]);
-  test(filter.sessions, (row) => [table.sessionHandle(row)]);
-  test(filter.connections, (row) => {
-    const session = table.sessionHandle(row);
-    return [session === undefined ? undefined : session >> sessionBits];
-  });
-  test(filter.reboots, (row) => [table.rebootCounter(row)]);
-  test(filter.streams, (row) => [table.stream(row)]);
-  if (filter.from !== undefined || filter.to !== undefined) {
-    const from = Number(filter.from ?? -(2n ** 62n));
-    const to = Number(filter.to ?? 2n ** 62n);
-    tests.push((row) => table.time(row) >= from && table.time(row) <= to);
-  }
-  return (row) => tests.every((passes) => passes(row));
 }
 
 const textKinds = ['outcomes', 'categories', 'opcodes', 'users', 'streams'] as const;
@@ -112,7 +67,7 @@ export function parseFilter(query: string): EventFilter | undefined {
     const value = encoded === undefined ? undefined : decoded(encoded);
     if (value === undefined) return undefined;
     if (isOneOf(textKinds, kind)) {
-      if (kind === 'outcomes' && !Object.keys(outcomes).includes(value)) return undefined;
+      if (kind === 'outcomes' && !Object.hasOwn(OutcomeCode, value)) return undefined;
       addTo(filter, kind, value);
     } else if (/^-?\d{1,20}$/.test(value)) {
       if (isOneOf(numberKinds, kind)) addTo(filter, kind, BigInt(value));

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { sessionBits } from '../../../../src/audit/event/sessionHandle';
-import { filterPredicate, type EventFilter } from '../../../../src/audit/search/eventFilter';
+import type { EventFilter } from '../../../../src/audit/search/eventFilter';
 import { searchCommands } from '../../../../src/audit/cloudwatchSearch/searchCommands';
 import type { SearchQuery } from '../../../../src/audit/cloudwatchSearch/searchQuery';
 import { Kind } from '../../../../src/audit/table/eventTable';
@@ -8,6 +8,7 @@ import { eventRow, eventsIn } from '../../../endpoint/insights/eventRows';
 import { Query } from '../../../endpoint/insights/query';
 import { LogStore } from '../../../endpoint/store';
 import { insightsStreams } from '../../../fixtures/insightsLogs';
+import { filteredRows } from '../../../fixtures/filters';
 
 const account = { partition: 'aws', region: 'us-east-1', accountId: '123456789012' };
 const logGroup = '/aws/cloudhsm/cluster-a';
@@ -25,9 +26,9 @@ describe('the commands of Logs Insights for a search', function () {
   const found = ({ filter, text }: SearchQuery): readonly string[] =>
     streams.flatMap(({ name, events, log: { table } }) => {
       if (filter.streams?.includes(name) === false) return [];
-      const passes = filterPredicate(table, { ...filter, streams: [] });
+      const passing = new Set(filteredRows(table, { ...filter, streams: [] }));
       return events.flatMap(({ message }, row) =>
-        table.kind(row) === Kind.audit && passes(row) && message.includes(text ?? '')
+        table.kind(row) === Kind.audit && passing.has(row) && message.includes(text ?? '')
           ? [message]
           : [],
       );

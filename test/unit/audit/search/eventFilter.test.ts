@@ -83,6 +83,8 @@ describe('a filter of events', () => {
     const text = [login('a', [failed]), login('b', [failed]), login('a', [good])].join('\n\n');
     assert.deepEqual(rows(text, { users: ['a', 'b'] }), [0, 1, 2]);
     assert.deepEqual(rows(text, { users: ['a'] }), [0, 2]);
+    assert.deepEqual(rows(text, { users: [''] }), []);
+    assert.deepEqual(rows(text, { opcodes: ['LOG', '13'] }), []);
     assert.deepEqual(rows(text, { users: ['a'], outcomes: ['failure'] }), [0]);
     assert.deepEqual(rows(text, { categories: ['login'], outcomes: ['success'] }), [2]);
     assert.deepEqual(rows(text, { users: [], opcodes: ['CN_LOGIN'] }), [0, 1, 2]);

@@ -8,8 +8,8 @@ import { termOf } from '../../../../src/audit/search/searchTerms';
 import type { EventFilter } from '../../../../src/audit/search/eventFilter';
 import { AuditLog } from '../../../../src/audit/table/auditLog';
 import { auditLogs, userNames } from '../../../fixtures/auditLogs';
-import { filteredRows } from '../../../fixtures/filters';
 import { slowlyFinds } from '../../../fixtures/slowSearch';
+import { categoryOf } from '../../../../src/audit/event/category';
 
 const clock = clockOfNow(Date.UTC(2026, 2, 12, 12) * 1000);
 
@@ -65,6 +65,25 @@ function filterOfRows(
   return Object.fromEntries(Object.entries(all).filter(([kind]) => which.includes(kind)));
 }
 
+/** Whether a row is in the filter's time and has one of its values of each kind. */
+function isShown(log: AuditLog, row: number, { from, to, ...lists }: EventFilter): boolean {
+  const { table } = log;
+  const own: Readonly<Record<string, unknown>> = {
+    ...filterOfRows(log, [row], Object.keys(lists)),
+    categories: [categoryOf(table.opcode(row) ?? '')],
+    users: [table.user(row), table.targetUser(row)],
+    keys: [table.privateKey(row), table.publicKey(row), table.key(row)],
+  };
+  const has = (kind: string, value: unknown) => (own[kind] as unknown[]).includes(value);
+  return (
+    (from === undefined || table.time(row) >= from) &&
+    (to === undefined || table.time(row) <= to) &&
+    Object.entries<readonly unknown[]>(lists).every(
+      ([kind, values]) => values.length === 0 || values.some((value) => has(kind, value)),
+    )
+  );
+}
+
 describe('a search in a log', () => {
   it('finds what a filter shows, whatever the names in it', () => {
     fc.assert(
@@ -73,7 +92,11 @@ describe('a search in a log', () => {
         const rows = picks.map((pick) => pick % log.length);
         const filter = filterOfRows(log, rows, which);
         const search = searchOfFilter(filter);
-        assert.deepEqual(found(text, search), [...filteredRows(log.table, filter)], search);
+        assert.deepEqual(
+          found(text, search),
+          [...Array(log.length).keys()].filter((row) => isShown(log, row, filter)),
+          search,
+        );
       }),
     );
   });
