@@ -15,9 +15,7 @@ import { StreamDocuments, type FindSource } from './documents/streams/streamDocu
 import { type ReadRange, ShownStreams } from './documents/streams/streamStore';
 import { NoLogsDocuments } from './documents/cluster/noLogsDocuments';
 import { TrailDocuments } from './documents/cluster/trailDocuments';
-import { hostSlicing } from './audit/slices';
 import { AuditDocuments } from './editor/reading/auditDocuments';
-import { FirstEdits } from './editor/reading/documentRecord';
 import { EditorProxy } from './editorProxy';
 import type { ExplorerEditors } from './explorer/explorerEditors';
 import { HiddenProblems } from './editor/problems/hiddenProblems';
@@ -66,8 +64,7 @@ export interface WorkbenchHost {
  */
 export class Workbench implements vscode.Disposable {
   readonly locale: Locale;
-  private readonly edits = new FirstEdits(vscode.workspace.onDidChangeTextDocument);
-  readonly audit = new AuditDocuments(openSavedText, hostSlicing, this.edits);
+  readonly audit = new AuditDocuments(openSavedText);
   readonly streams: StreamDocuments;
   readonly logs: SourceLogs;
   readonly decoded: DecodedDocuments;
@@ -333,7 +330,7 @@ export class Workbench implements vscode.Disposable {
   }
 
   dispose(): void {
-    vscode.Disposable.from(this.subscription, this.edits, ...this.late).dispose();
+    vscode.Disposable.from(this.subscription, ...this.late).dispose();
   }
 }
 

@@ -76,7 +76,7 @@ export async function chosenEvents(
   }
   const { document, selection } = editor;
   const log = audit.log(document);
-  const row = audit.rowAtOrBefore(document, selection.active);
+  const row = log.rowAtOrBefore(document.offsetAt(selection.active));
   const selected = [...selectedRows(log, editor)];
   return {
     address: { sources: [document.uri], search: '' },

@@ -2,7 +2,6 @@ import type * as vscode from 'vscode';
 import type { AuditLog } from '../../audit/table/auditLog';
 import { hostSlicing, type Slicing } from '../../audit/slices';
 import { DocumentReading } from './documentReading';
-import { DocumentRecord, type FirstEdits } from './documentRecord';
 import type { OpenSaved } from './savedBytes';
 
 /** After this many restarts caused by edits, a document is read synchronously. */
@@ -15,17 +14,14 @@ const maxEdits = 3;
  */
 export class AuditDocuments {
   private readonly readings = new WeakMap<vscode.TextDocument, DocumentReading>();
-  private readonly records = new WeakMap<vscode.TextDocument, DocumentRecord>();
 
   /**
    * @param openSaved opens the file of an unmodified document
    * @param slicing how reading shares the thread
-   * @param edits where documents were edited; by default, assumes anywhere
    */
   constructor(
     private readonly openSaved: OpenSaved = () => undefined,
     private readonly slicing: Slicing = hostSlicing,
-    private readonly edits: Pick<FirstEdits, 'since'> = { since: () => 0 },
   ) {}
 
   /** Synchronously returns the log with its full text. Cached per version. */
@@ -40,37 +36,27 @@ export class AuditDocuments {
   async read(document: vscode.TextDocument): Promise<AuditLog | undefined> {
     for (let edits = 0; edits < maxEdits && !document.isClosed; edits++) {
       const reading = this.reading(document);
-      const log = await reading.inSlices(this.slicing);
+      const log = await reading.indexed();
       if (log !== undefined && reading.isCurrent) return log;
     }
     return document.isClosed ? undefined : this.log(document);
   }
 
-  /**
-   * Like `read`, and also builds the record of who did what. Appended events are replayed
-   * incrementally; any other edit causes a full replay.
-   */
+  /** Like `read`, and also builds the record of who did what. */
   async readRecord(document: vscode.TextDocument): Promise<AuditLog | undefined> {
-    for (;;) {
-      const log = await this.read(document);
-      if (log === undefined) return undefined;
-      let record = this.records.get(document);
-      if (record === undefined) {
-        this.records.set(document, (record = new DocumentRecord(document, this.edits)));
-      }
-      if (await record.make(log, this.slicing)) return log;
+    while ((await this.read(document)) !== undefined) {
+      const reading = this.reading(document);
+      const log = await reading.indexed();
+      await reading.replayed();
+      if (reading.isCurrent && !document.isClosed) return log;
     }
-  }
-
-  /** The row of the event at a position, or else of the one before it. */
-  rowAtOrBefore(document: vscode.TextDocument, position: vscode.Position): number | undefined {
-    return this.log(document).rowAtOrBefore(document.offsetAt(position));
+    return undefined;
   }
 
   private reading(document: vscode.TextDocument): DocumentReading {
     const known = this.readings.get(document);
     if (known?.isCurrent === true) return known;
-    const reading = new DocumentReading(document, this.openSaved);
+    const reading = new DocumentReading(document, this.openSaved, this.slicing);
     this.readings.set(document, reading);
     return reading;
   }

@@ -5,17 +5,17 @@ import { indexSteps } from '../../audit/table/indexLog';
 import { inSlices, type Slicing } from '../../audit/slices';
 import { ChunkedText, textLength } from './documentText';
 import { isTextOf, savedBytes, type OpenSaved, type SavedBytes } from './savedBytes';
+import { lazy } from '../../lazy';
 
 /** Indexes one version of a document, in slices or synchronously. All callers share the result. */
 export class DocumentReading {
   private readonly version: number;
   private log: AuditLog | undefined;
-  private steps: Generator<unknown, AuditLog, undefined> | undefined;
-  private running: Promise<AuditLog | undefined> | undefined;
 
   constructor(
     private readonly document: vscode.TextDocument,
     private readonly openSaved: OpenSaved,
+    private readonly slicing: Slicing,
   ) {
     this.version = document.version;
   }
@@ -27,52 +27,45 @@ export class DocumentReading {
 
   /** Synchronously returns the log with its full text. Valid only while `isCurrent`. */
   now(): AuditLog {
-    if (this.log === undefined) {
-      // Starting over with the whole text is faster than finishing chunk by chunk.
-      this.giveUp();
-      this.log = AuditLog.of(this.document.getText());
-    }
+    // Starting over with the whole text is faster than finishing chunk by chunk.
+    this.log ??= AuditLog.of(this.document.getText());
     this.log.content.toString(); // pins the text against later edits
     return this.log;
   }
 
   /** Resolves to undefined if the document is edited or closed first. */
-  inSlices(slicing: Slicing): Promise<AuditLog | undefined> {
-    this.running ??= inSlices(this.whileCurrent(), slicing).catch((error: unknown) => {
-      this.running = undefined; // let the next caller retry
-      throw error;
-    });
-    return this.running;
-  }
+  readonly indexed = lazy(async () => {
+    const steps = readingSteps(this.document, this.openSaved);
+    const log = await this.run(steps, () => this.log === undefined);
+    return (this.log ??= log);
+  });
 
-  private *whileCurrent(): Generator<undefined, AuditLog | undefined, undefined> {
-    while (this.isCurrent && !this.document.isClosed) {
-      const log = this.log ?? this.step();
-      if (log !== undefined) return log;
-      yield;
-    }
-    this.giveUp();
-    return undefined;
-  }
+  /** Builds the record of the indexed log, unless the document is edited or closed first. */
+  readonly replayed = lazy(async () => {
+    if (this.log !== undefined) await this.run(this.log.lookups.recordSteps());
+  });
 
-  private step(): AuditLog | undefined {
-    const steps = (this.steps ??= readingSteps(this.document, this.openSaved));
-    try {
-      const step = steps.next();
-      if (step.done !== true) return undefined;
-      this.log = step.value;
-      this.steps = undefined;
-      return this.log;
-    } catch (error) {
-      this.steps = undefined; // a retry starts over
-      throw error;
-    }
+  /** Runs steps in slices; undefined if they are abandoned. */
+  private run<Result>(
+    steps: Generator<unknown, Result, undefined>,
+    isWanted = () => true,
+  ): Promise<Result | undefined> {
+    const goesOn = (): boolean => this.isCurrent && !this.document.isClosed && isWanted();
+    return inSlices(stepsWhile(steps, goesOn), this.slicing);
   }
+}
 
-  private giveUp(): void {
-    this.steps?.return(undefined as never);
-    this.steps = undefined;
+function* stepsWhile<Result>(
+  steps: Generator<unknown, Result, undefined>,
+  goesOn: () => boolean,
+): Generator<undefined, Result | undefined, undefined> {
+  while (goesOn()) {
+    const step = steps.next();
+    if (step.done === true) return step.value;
+    yield;
   }
+  steps.return(undefined as Result); // closes the file
+  return undefined;
 }
 
 /** VS Code joins this many lines in a few milliseconds. */

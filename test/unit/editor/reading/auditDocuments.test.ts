@@ -31,10 +31,7 @@ class Edited {
 }
 
 /** Documents whose readings pause after every step; each pause calls `meanwhile` with its number. */
-function documentsOf(
-  meanwhile: (pause: number) => void = () => undefined,
-  since: () => number = () => 0,
-): AuditDocuments {
+function documentsOf(meanwhile: (pause: number) => void = () => undefined): AuditDocuments {
   let pauses = 0;
   const slicing = {
     now: () => 0,
@@ -44,7 +41,7 @@ function documentsOf(
       return Promise.resolve();
     },
   };
-  return new AuditDocuments(undefined, slicing, { since });
+  return new AuditDocuments(undefined, slicing);
 }
 
 /** Long enough for several steps. */
@@ -120,26 +117,18 @@ describe('an audit document that is read in slices', () => {
     assert.equal(documents.log(edited.document).length, 8000);
   });
 
-  it('extends its record when events are appended, and rebuilds it after other edits', async () => {
+  it('has the record of its newest text after an edit', async () => {
     const [first, second] = clusterStory().hsms[0]?.events.reduce(
       ([one, other], event, at) =>
         at < 60 ? [`${one}${event.text}\n\n`, other] : [one, `${other}${event.text}\n\n`],
       ['', ''],
     ) ?? ['', ''];
     const edited = new Edited(first);
-    let firstEdit = Infinity;
-    const documents = documentsOf(undefined, () => firstEdit);
-    const answers = async (): Promise<object | undefined> =>
-      (await documents.readRecord(edited.document))?.lookups.record().answers;
-    const before = await answers();
-    firstEdit = first.length;
-    edited.edit((old) => old + second);
-    assert.equal(await answers(), before);
-    firstEdit = 100;
-    edited.edit((old) => old.replace('CN_LOGIN', 'CN_LOGOUT'));
-    assert.notEqual(await answers(), before);
+    const documents = documentsOf();
+    await documents.readRecord(edited.document);
+    edited.edit((old) => old.replace('CN_LOGIN', 'CN_LOGOUT') + second);
     const log = await documents.readRecord(edited.document);
-    assert.ok(log);
+    assert.equal(log?.text, edited.getText());
     assert.deepEqual(
       log.lookups.record().by(0, 70),
       AuditLog.of(log.text).lookups.record().by(0, 70),
