@@ -1,11 +1,7 @@
 import * as vscode from 'vscode';
 
 /** A setting of the extension, or of VS Code itself. This is the only reader and writer of settings. */
-export class ConfigValue<Value> implements vscode.Disposable {
-  private readonly changes = new vscode.EventEmitter<Value>();
-  readonly onDidChange = this.changes.event;
-  private readonly subscription: vscode.Disposable;
-
+export class ConfigValue<Value> {
   /**
    * @param key without the section: `connections` for `cloudhsm.connections`
    * @param fallback the declared default
@@ -14,11 +10,12 @@ export class ConfigValue<Value> implements vscode.Disposable {
     private readonly key: string,
     private readonly fallback: Value,
     private readonly section = 'cloudhsm',
-  ) {
-    this.subscription = vscode.workspace.onDidChangeConfiguration((event) => {
-      if (event.affectsConfiguration(`${section}.${key}`)) this.changes.fire(this.value);
+  ) {}
+
+  readonly onDidChange: vscode.Event<void> = (listener) =>
+    vscode.workspace.onDidChangeConfiguration((event) => {
+      if (event.affectsConfiguration(`${this.section}.${this.key}`)) listener();
     });
-  }
 
   get value(): Value {
     return vscode.workspace.getConfiguration(this.section).get(this.key, this.fallback);
@@ -34,9 +31,5 @@ export class ConfigValue<Value> implements vscode.Disposable {
     await vscode.workspace
       .getConfiguration(this.section)
       .update(this.key, value, vscode.ConfigurationTarget.Global);
-  }
-
-  dispose(): void {
-    vscode.Disposable.from(this.subscription, this.changes).dispose();
   }
 }

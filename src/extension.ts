@@ -67,7 +67,6 @@ export async function activate({
   if (vscode.l10n.bundle !== undefined) l10n.config({ contents: vscode.l10n.bundle });
   const log = vscode.window.createOutputChannel('CloudHSM', { log: true });
   const report = (error: unknown): void => log.error(errorText(error));
-  const detectLogFiles = new ConfigValue('detectLogFiles', true);
 
   const workbench = lazy(async () => {
     await nextTurn();
@@ -119,7 +118,6 @@ export async function activate({
   });
   subscriptions.push(
     log,
-    detectLogFiles,
     tree,
     view,
     view.onDidExpandElement(({ element }) => void tree.expanded(element).catch(report)),
@@ -128,7 +126,7 @@ export async function activate({
       () => void language().catch(report),
     ),
     new DocumentWatch([clientLanguage, clientConfiguration], () => void clientLogs().catch(report)),
-    new LanguageDetection(detectLogFiles, report),
+    new LanguageDetection(new ConfigValue('detectLogFiles', true), report),
   );
 
   await secondTurn;

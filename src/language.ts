@@ -23,7 +23,7 @@ import {
 import { Outline, type OutlineChoice } from './editor/symbols/outline';
 import { FindingProblems } from './editor/problems/findingProblems';
 import { ProblemFixes } from './editor/problems/problemFixes';
-import { Problems, type Excerpts } from './editor/problems/problems';
+import { Problems, type Excerpts, type ProblemRules } from './editor/problems/problems';
 import { References } from './editor/references/references';
 import { SelectionStatus } from './editor/statusBar/selectionStatus';
 import { colourLegend, ViewportColours } from './editor/viewportColours';
@@ -66,9 +66,6 @@ function registerReading({ audit, decoded, locale, streams }: Workbench): vscode
   const lenses = new EndLenses(fetchedIn(streams), streams.onDidChange);
   const colours = new ViewportColours(audit);
   return vscode.Disposable.from(
-    hintSetting,
-    hints,
-    lenses,
     languages.registerHoverProvider(auditLanguage, new AuditHover(audit, locale)),
     registerOutline(audit),
     languages.registerFoldingRangeProvider(auditLanguage, new Folding(audit)),
@@ -95,8 +92,6 @@ function registerOutline(audit: Workbench['audit']): vscode.Disposable {
     registered = register();
   };
   return vscode.Disposable.from(
-    groups,
-    events,
     groups.onDidChange(again),
     events.onDidChange(again),
     new vscode.Disposable(() => {
@@ -149,21 +144,20 @@ function registerProblems({
   teamRules,
 }: Workbench): vscode.Disposable {
   const ruleSetting = new ConfigValue<unknown>('check.rules', {});
-  const changes = new vscode.EventEmitter<void>();
   const fetched = fetchedIn(streams);
-  const rules = {
-    levels: (uri: vscode.Uri) => ruleSetting.valueFor(uri),
-    isHidden: (uri: vscode.Uri, code: string) => hiddenProblems.isHidden(uri, code),
-    onDidChange: changes.event,
+  const rules: ProblemRules = {
+    levels: (uri) => ruleSetting.valueFor(uri),
+    isHidden: (uri, code) => hiddenProblems.isHidden(uri, code),
+    onDidChange: (listener) =>
+      vscode.Disposable.from(
+        ruleSetting.onDidChange(listener),
+        hiddenProblems.onDidChange(listener),
+      ),
   };
   const excerpts = excerptsIn(streams);
   const checks = new Problems(audit, decoded, rules, excerpts, report);
   const nameOf = (uri: vscode.Uri) => logs.nameOf(uri);
   return vscode.Disposable.from(
-    ruleSetting,
-    changes,
-    ruleSetting.onDidChange(() => changes.fire()),
-    hiddenProblems.onDidChange(() => changes.fire()),
     checks,
     new FindingProblems({
       checks,

@@ -16,7 +16,7 @@ import { type ReadRange, ShownStreams } from './documents/streams/streamStore';
 import { NoLogsDocuments } from './documents/cluster/noLogsDocuments';
 import { TrailDocuments } from './documents/cluster/trailDocuments';
 import { AuditDocuments } from './editor/reading/auditDocuments';
-import { EditorProxy } from './editorProxy';
+import { editorProxy } from './editorProxy';
 import type { ExplorerEditors } from './explorer/explorerEditors';
 import { HiddenProblems } from './editor/problems/hiddenProblems';
 import { LargeLogStatus } from './editor/statusBar/largeLogStatus';
@@ -101,10 +101,9 @@ export class Workbench implements vscode.Disposable {
     this.locale = new Locale(clock, vscode.env.language);
     const connectionSetting = new ConfigValue<unknown>('connections', []);
     const sample = new ConfigValue('showSample', true);
-    const proxy = new EditorProxy();
     const clientOptions = {
       mfa: new MfaSessions(askForMfaCode),
-      proxy: () => proxy.choice(),
+      proxy: editorProxy,
       rates: new RequestRates(systemClock),
     };
     const connections = new Connections(
@@ -227,26 +226,17 @@ export class Workbench implements vscode.Disposable {
       }));
     });
     this.subscription = vscode.Disposable.from(
-      connectionSetting,
-      sample,
-      proxy,
-      sizeLimit,
-      columnSetting,
       connections,
       this.streams,
       this.decoded,
       this.trail,
-      tailLimit,
-      associations,
       largeLogs,
       this.noLogs,
       this.released,
       this.queries,
       this.results,
-      askAbove,
       this.tree,
       this.hiddenProblems,
-      rulesFile,
       this.teamRules,
       connections.onDidChange(() => {
         this.streams.connectionsChanged();

@@ -16,17 +16,15 @@ export interface FetchedDocument {
 export type FetchedLookup = (uri: vscode.Uri) => FetchedDocument | undefined;
 
 /** CodeLenses at both ends of a fetched document that show its state and fetch more. */
-export class EndLenses implements vscode.CodeLensProvider, vscode.Disposable {
-  private readonly changes = new vscode.EventEmitter<void>();
-  readonly onDidChangeCodeLenses = this.changes.event;
-  private readonly subscription: vscode.Disposable;
+export class EndLenses implements vscode.CodeLensProvider {
+  readonly onDidChangeCodeLenses: vscode.Event<void>;
 
   /** @param onDidChange fires when more was fetched */
   constructor(
     private readonly fetched: FetchedLookup,
     onDidChange: vscode.Event<unknown>,
   ) {
-    this.subscription = onDidChange(() => this.changes.fire());
+    this.onDidChangeCodeLenses = (listener) => onDidChange(() => void listener());
   }
 
   provideCodeLenses({ lineCount, uri }: vscode.TextDocument): vscode.CodeLens[] {
@@ -51,11 +49,6 @@ export class EndLenses implements vscode.CodeLensProvider, vscode.Disposable {
       ...(older === undefined ? [] : [new vscode.CodeLens(top, older)]),
       new vscode.CodeLens(bottom, newer),
     ];
-  }
-
-  dispose(): void {
-    this.subscription.dispose();
-    this.changes.dispose();
   }
 }
 

@@ -10,7 +10,7 @@ import type { AuditDocuments } from './reading/auditDocuments';
 
 export interface HintSetting {
   readonly value: 'on' | 'off';
-  readonly onDidChange: vscode.Event<unknown>;
+  readonly onDidChange: vscode.Event<void>;
 }
 
 /** Longer hints are truncated; the tooltip has the full text. */
@@ -20,16 +20,14 @@ const maxLength = 72;
  * Hints for the visible lines: the meaning of opcodes, failures and user types, the time since the
  * previous event, and who sent the command.
  */
-export class InlayHints implements vscode.InlayHintsProvider, vscode.Disposable {
-  private readonly changes = new vscode.EventEmitter<void>();
-  readonly onDidChangeInlayHints = this.changes.event;
-  private readonly subscription: vscode.Disposable;
+export class InlayHints implements vscode.InlayHintsProvider {
+  readonly onDidChangeInlayHints: vscode.Event<void>;
 
   constructor(
     private readonly documents: AuditDocuments,
     private readonly setting: HintSetting,
   ) {
-    this.subscription = setting.onDidChange(() => this.changes.fire());
+    this.onDidChangeInlayHints = setting.onDidChange;
   }
 
   async provideInlayHints(
@@ -49,11 +47,6 @@ export class InlayHints implements vscode.InlayHintsProvider, vscode.Disposable 
       }
     }
     return hints;
-  }
-
-  dispose(): void {
-    this.subscription.dispose();
-    this.changes.dispose();
   }
 }
 

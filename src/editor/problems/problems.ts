@@ -59,7 +59,7 @@ export interface ProblemRules {
   /** The unvalidated setting for a file: a map from code or `*` to level. */
   levels(uri: vscode.Uri): unknown;
   isHidden(uri: vscode.Uri, code: string): boolean;
-  readonly onDidChange: vscode.Event<unknown>;
+  readonly onDidChange: vscode.Event<void>;
 }
 
 /**
