@@ -1,8 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { ConfigValue } from './configValue';
-import { LazyFiles } from './documents/files/lazyFiles';
-import type { ReadonlyFiles } from './documents/files/readonlyFiles';
+import { type FileContents, ReadonlyFiles } from './documents/files/readonlyFiles';
 import {
   streamScheme,
   decodedScheme,
@@ -133,13 +132,13 @@ export async function activate({
   /** @param readonlyMessage the read-only message; defaults to VS Code's own */
   const files = (
     scheme: string,
-    of: (workbench: Workbench) => { readonly files: ReadonlyFiles },
+    of: (workbench: Workbench) => FileContents,
     readonlyMessage?: string,
   ): vscode.Disposable => {
-    const lazyFiles = new LazyFiles(scheme, async () => of(await workbench()).files);
+    const provider = new ReadonlyFiles(scheme, async () => of(await workbench()), report);
     return vscode.Disposable.from(
-      lazyFiles,
-      vscode.workspace.registerFileSystemProvider(scheme, lazyFiles, {
+      provider,
+      vscode.workspace.registerFileSystemProvider(scheme, provider, {
         isReadonly: readonlyMessage === undefined || new vscode.MarkdownString(readonlyMessage),
       }),
     );

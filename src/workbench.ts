@@ -13,8 +13,8 @@ import { exploreSelected, explorerScheme } from './documents/schemes';
 import { streamArn } from './documents/streams/streamAddress';
 import { StreamDocuments, type FindSource } from './documents/streams/streamDocuments';
 import { type ReadRange, ShownStreams } from './documents/streams/streamStore';
-import { NoLogsDocuments } from './documents/cluster/noLogsDocuments';
-import { TrailDocuments } from './documents/cluster/trailDocuments';
+import { type NoLogsDocuments, noLogsDocuments } from './documents/cluster/noLogsDocuments';
+import { type TrailDocuments, trailDocuments } from './documents/cluster/trailDocuments';
 import { AuditDocuments } from './editor/reading/auditDocuments';
 import { editorProxy } from './editorProxy';
 import type { ExplorerEditors } from './explorer/explorerEditors';
@@ -146,7 +146,6 @@ export class Workbench implements vscode.Disposable {
         shown: new ShownStreams(state, report),
       },
       clock,
-      report,
     );
     const columnSetting = new ConfigValue<unknown>('decoded.columns', undefined);
     const columns = {
@@ -166,8 +165,8 @@ export class Workbench implements vscode.Disposable {
       tailLimit: () => Math.max(100, tailLimit.value),
     };
     this.decoded = new DecodedDocuments(this.streams, this.logs, explored, columns, clock, report);
-    this.trail = new TrailDocuments(sourceOf, clock, report);
-    this.noLogs = new NoLogsDocuments(sourceOf, (name) => connections.byName(name), clock, report);
+    this.trail = trailDocuments(sourceOf, clock);
+    this.noLogs = noLogsDocuments(sourceOf, (name) => connections.byName(name), clock);
     this.released = new LegacyDocuments(
       sourceOf,
       async ({ connection, key, stream, range }) =>
@@ -232,9 +231,7 @@ export class Workbench implements vscode.Disposable {
       this.trail,
       largeLogs,
       this.noLogs,
-      this.released,
       this.queries,
-      this.results,
       this.tree,
       this.hiddenProblems,
       this.teamRules,

@@ -1,11 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { formatTimeForFileName } from '../audit/time/moments';
-import {
-  type FileContent,
-  type FileContents,
-  ReadonlyFiles,
-} from '../documents/files/readonlyFiles';
+import type { FileContent, FileContents } from '../documents/files/readonlyFiles';
 import { tabName } from '../documents/files/tabName';
 import { LruCache } from '../documents/lruCache';
 import { resultScheme } from '../documents/schemes';
@@ -30,10 +26,9 @@ export interface ResultRow {
 /**
  * Serves query results as `cloudhsm-result` files. Never reruns a query, which would cost money.
  */
-export class ResultDocuments implements FileContents, vscode.Disposable {
+export class ResultDocuments implements FileContents {
   /** By id. */
   private readonly inMemory = new LruCache<Shown>(maxInMemory);
-  readonly files: ReadonlyFiles;
 
   /**
    * @param kept storage that outlives the window
@@ -45,9 +40,7 @@ export class ResultDocuments implements FileContents, vscode.Disposable {
     private readonly locale: string,
     private readonly newId: () => string,
     private readonly report: (error: unknown) => void,
-  ) {
-    this.files = new ReadonlyFiles(this, report);
-  }
+  ) {}
 
   /** Adds a result and returns its document's URI. */
   async add(result: QueryResult): Promise<vscode.Uri> {
@@ -82,10 +75,6 @@ export class ResultDocuments implements FileContents, vscode.Disposable {
     throw new HumanError(
       l10n.t('This result is no longer kept. Run its query again. AWS charges for each run.'),
     );
-  }
-
-  dispose(): void {
-    this.files.dispose();
   }
 
   private async find(uri: vscode.Uri): Promise<Shown | undefined> {

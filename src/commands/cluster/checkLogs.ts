@@ -17,7 +17,7 @@ export const checkLogs: CommandFactory =
     const uri = noLogsUri(address);
     await withCancellableProgress(
       vscode.l10n.t('Checking the logs of {0}', address.logGroup),
-      (signal) => context.noLogs.check(uri, signal),
+      (signal) => context.noLogs.reload(uri, signal),
     );
     await vscode.commands.executeCommand('markdown.showPreview', uri);
   };

@@ -8,7 +8,7 @@ import { explorerScheme, tailScheme, decodedScheme } from '../schemes';
 import { decodedAddress, type DecodedAddress, wantedEvents } from './decodedAddress';
 import { MergedPlaces } from './mergedPlaces';
 import { waitForLineCount } from '../readingPlaces';
-import { ReadonlyFiles, type FileContent, type FileContents } from '../files/readonlyFiles';
+import type { FileContent, FileContents } from '../files/readonlyFiles';
 import { hostSlicing, inSlices } from '../../audit/slices';
 import { reloadDelay, minReloadDelayMs, type BuildTime } from './reloadDelay';
 import type { SourceLogs, SourceLog } from './sourceLogs';
@@ -85,7 +85,8 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
   private readonly logChanges = new vscode.EventEmitter<vscode.Uri>();
   /** Fires with a log's URI when it changes in a view, or when a view of it opens or closes. */
   readonly onDidChangeLog = this.logChanges.event;
-  readonly files: ReadonlyFiles;
+  private readonly changes = new vscode.EventEmitter<vscode.Uri>();
+  readonly onDidChange = this.changes.event;
 
   /** @param clock Unix ms */
   constructor(
@@ -96,11 +97,10 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
     private readonly clock: () => number,
     private readonly report: (error: unknown) => void,
   ) {
-    this.files = new ReadonlyFiles(this, report);
     this.subscriptions.push(
       streams.onDidChange((source) => this.refresh(source)),
       columns.onDidChange(() => {
-        for (const key of this.documents.keys()) this.files.changed(vscode.Uri.parse(key, true));
+        for (const key of this.documents.keys()) this.changes.fire(vscode.Uri.parse(key, true));
       }),
       vscode.workspace.onDidChangeTextDocument(({ document }) => {
         this.refreshDebounced(document.uri);
@@ -116,7 +116,7 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
           // VS Code may keep a document for minutes after its tab closes, and a tail would keep
           // polling.
           if (!tabUris().some((tab) => sameUri(tab, uri))) this.release(uri.toString());
-          else if (this.documents.has(uri.toString())) this.files.changed(uri);
+          else if (this.documents.has(uri.toString())) this.changes.fire(uri);
           for (const source of decodedAddress(uri)?.sources ?? []) this.logChanges.fire(source);
         }
       }),
@@ -158,7 +158,7 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
     if (now === undefined) return undefined;
     const document = vscode.workspace.textDocuments.find((open) => sameUri(open.uri, uri));
     if (document === undefined) return now.view;
-    if (now !== before) this.files.changed(uri);
+    if (now !== before) this.changes.fire(uri);
     await waitForLineCount(document, now.view.lineCount);
     return now.view;
   }
@@ -287,7 +287,7 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
       ...this.subscriptions,
       this.watch,
       this.places,
-      this.files,
+      this.changes,
       this.logChanges,
     ).dispose();
   }
@@ -327,7 +327,7 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
   }
 
   private refresh(source: vscode.Uri): void {
-    for (const uri of this.viewsOf(source)) this.files.changed(uri);
+    for (const uri of this.viewsOf(source)) this.changes.fire(uri);
   }
 
   /** Releases logs that no tab shows. The raw and decoded tabs of a stream share one fetch. */

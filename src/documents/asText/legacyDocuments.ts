@@ -8,7 +8,7 @@ import { HumanError } from '../../sources/humanError';
 import type { StoredSearch } from '../../sources/search/searchResultStore';
 import { searchLogs } from '../../sources/search/logSearch';
 import { incompleteSearchMessage } from '../../sources/search/searchMessages';
-import { type FileContent, type FileContents, ReadonlyFiles } from '../files/readonlyFiles';
+import type { FileContent, FileContents } from '../files/readonlyFiles';
 import { LruCache } from '../lruCache';
 import { eventTexts } from '../streams/fetchedLog';
 import type { FindSource } from '../streams/streamDocuments';
@@ -24,9 +24,8 @@ interface Excerpt extends FileContent {
 }
 
 /** Restores the raw tabs of version 0.1.0: time ranges of files and search results. */
-export class LegacyDocuments implements FileContents, vscode.Disposable {
+export class LegacyDocuments implements FileContents {
   private readonly excerpts = new LruCache<Promise<Excerpt>>(maxKept);
-  readonly files: ReadonlyFiles;
 
   /** @param kept reads a stored result from disk */
   constructor(
@@ -34,9 +33,7 @@ export class LegacyDocuments implements FileContents, vscode.Disposable {
     private readonly kept: (address: FoundAddress) => Promise<StoredSearch | undefined>,
     private readonly clock: Clock,
     private readonly report: (error: unknown) => void,
-  ) {
-    this.files = new ReadonlyFiles(this, report);
-  }
+  ) {}
 
   async read(uri: vscode.Uri): Promise<Excerpt | undefined> {
     const found = searchAddress(uri);
@@ -48,10 +45,6 @@ export class LegacyDocuments implements FileContents, vscode.Disposable {
       const log = await new RawFile(range.source.fsPath).whole();
       return { text: textOf(log, range.span), changed: mtime };
     });
-  }
-
-  dispose(): void {
-    this.files.dispose();
   }
 
   private once(key: string, read: () => Promise<Excerpt>): Promise<Excerpt> {

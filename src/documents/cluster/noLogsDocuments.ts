@@ -1,5 +1,4 @@
 import * as l10n from '@vscode/l10n';
-import * as vscode from 'vscode';
 import { escapeMarkdown } from '../../audit/export/markdown';
 import { printable } from '../../audit/text/printable';
 import type { AwsConnection } from '../../sources/connections/connection';
@@ -7,63 +6,27 @@ import type { CheckOutcome, CheckStep } from '../../sources/noLogs/checkStep';
 import { checkLogs, verdict } from '../../sources/noLogs/logCheck';
 import type { LogSource } from '../../sources/logSource';
 import { noLogsAddress, type NoLogsAddress } from './noLogsAddress';
-import { ReadonlyFiles, type FileContent, type FileContents } from '../files/readonlyFiles';
+import type { FileContent } from '../files/readonlyFiles';
 import type { FindSource } from '../streams/streamDocuments';
+import { LoadedDocuments } from './loadedDocuments';
 
-/** Serves the "Why Are There No Logs?" reports as `cloudhsm-no-logs` Markdown files. */
-export class NoLogsDocuments implements FileContents, vscode.Disposable {
-  private readonly reports = new Map<string, Promise<FileContent>>();
-  private readonly subscription: vscode.Disposable;
-  readonly files: ReadonlyFiles;
+export type NoLogsDocuments = LoadedDocuments<NoLogsAddress, FileContent>;
 
-  /**
-   * @param findConnection returns undefined for the sample
-   * @param clock Unix ms
-   */
-  constructor(
-    private readonly findSource: FindSource,
-    private readonly findConnection: (name: string) => AwsConnection | undefined,
-    private readonly clock: () => number,
-    report: (error: unknown) => void,
-  ) {
-    this.files = new ReadonlyFiles(this, report);
-    this.subscription = vscode.workspace.onDidCloseTextDocument((document) => {
-      if (document.isClosed) this.reports.delete(document.uri.toString());
-    });
-  }
-
-  async read(uri: vscode.Uri): Promise<FileContent | undefined> {
-    const address = noLogsAddress(uri);
-    if (address === undefined) return undefined;
-    return this.reports.get(uri.toString()) ?? this.check(uri);
-  }
-
-  /** Reruns the checks and updates the open report. */
-  async check(uri: vscode.Uri, signal?: AbortSignal): Promise<FileContent> {
-    const address = noLogsAddress(uri);
-    if (address === undefined) throw new Error(`No report has the address ${uri.toString()}.`);
-    const key = uri.toString();
-    const checking = this.reportOn(address, signal);
-    this.reports.set(key, checking);
-    // The caller sees the error; the next call retries.
-    checking.catch(() => this.reports.delete(key));
-    const report = await checking;
-    this.files.changed(uri);
-    return report;
-  }
-
-  dispose(): void {
-    vscode.Disposable.from(this.subscription, this.files).dispose();
-  }
-
-  private async reportOn(
-    { connection, logGroup }: NoLogsAddress,
-    signal: AbortSignal | undefined,
-  ): Promise<FileContent> {
+/**
+ * Serves the "Why Are There No Logs?" reports as `cloudhsm-no-logs` Markdown files.
+ * @param findConnection returns undefined for the sample
+ * @param clock Unix ms
+ */
+export function noLogsDocuments(
+  findSource: FindSource,
+  findConnection: (name: string) => AwsConnection | undefined,
+  clock: () => number,
+): NoLogsDocuments {
+  return new LoadedDocuments(noLogsAddress, async ({ connection, logGroup }, signal) => {
     const name = logGroup.slice(logGroup.lastIndexOf('/') + 1);
-    const aws = this.findConnection(connection);
-    const now = this.clock();
-    const source = this.findSource(connection);
+    const aws = findConnection(connection);
+    const now = clock();
+    const source = findSource(connection);
     const steps = await checkLogs(
       {
         cluster: { logGroup, name, arn: undefined },
@@ -75,7 +38,7 @@ export class NoLogsDocuments implements FileContents, vscode.Disposable {
       signal,
     );
     return { text: reportText(name, connection, now, steps), changed: now };
-  }
+  });
 }
 
 /**

@@ -10,157 +10,95 @@ import { isGzip } from '../../sources/files/gunzip';
 import { gunzippedWhole } from '../../sources/files/gunzippedWhole';
 import { textEncoding } from '../../sources/files/textEncoding';
 import { asHumanError, HumanError } from '../../sources/humanError';
-import { ReadonlyFiles, type FileContent, type FileContents } from '../files/readonlyFiles';
+import type { FileContent } from '../files/readonlyFiles';
 import type { FindSource } from '../streams/streamDocuments';
 import { trailAddress, type TrailAddress } from './trailAddress';
+import { LoadedDocuments } from './loadedDocuments';
+import type { LogSource } from '../../sources/logSource';
 
 /** Ten seconds at CloudTrail's quota of two requests per second. */
 const maxPages = 20;
 
-/** Serves decoded CloudTrail events as `cloudhsm-trail` files. */
-export class TrailDocuments implements FileContents, vscode.Disposable {
-  private readonly documents = new Map<string, Promise<TrailText & FileContent>>();
-  private readonly shown = new Map<string, TrailText>();
-  private readonly subscription: vscode.Disposable;
-  readonly files: ReadonlyFiles;
+export type TrailDocuments = LoadedDocuments<TrailAddress, TrailText & FileContent>;
 
-  /** @param clock Unix ms */
-  constructor(
-    private readonly findSource: FindSource,
-    private readonly clock: () => number,
-    report: (error: unknown) => void,
-  ) {
-    this.files = new ReadonlyFiles(this, report);
-    this.subscription = vscode.workspace.onDidCloseTextDocument((document) => {
-      if (!document.isClosed) return;
-      this.documents.delete(document.uri.toString());
-      this.shown.delete(document.uri.toString());
-    });
-  }
+/**
+ * Serves decoded CloudTrail events as `cloudhsm-trail` files.
+ * @param clock Unix ms
+ */
+export function trailDocuments(findSource: FindSource, clock: () => number): TrailDocuments {
+  return new LoadedDocuments(trailAddress, async (address, signal) => {
+    const text = await (address.kind === 'file'
+      ? fileText(address.file)
+      : fetchedText(findSource(address.connection), address, clock, signal));
+    return { ...text, changed: clock() };
+  });
+}
 
-  get(uri: vscode.Uri): TrailText | undefined {
-    return this.shown.get(uri.toString());
-  }
-
-  /** Loads a document unless it is cached. */
-  async open(uri: vscode.Uri, signal?: AbortSignal): Promise<TrailText> {
-    const address = trailAddress(uri);
-    if (address === undefined) {
-      throw new HumanError(
-        l10n.t(
-          '{0} is not the address of CloudTrail events. Open them from the sidebar.',
-          uri.path,
-        ),
-      );
-    }
-    return this.load(uri.toString(), address, signal);
-  }
-
-  /** Reloads a document and updates its editors. */
-  async reload(uri: vscode.Uri, signal?: AbortSignal): Promise<TrailText> {
-    this.documents.delete(uri.toString());
-    const text = await this.open(uri, signal);
-    this.files.changed(uri);
-    return text;
-  }
-
-  async read(uri: vscode.Uri): Promise<FileContent | undefined> {
-    const address = trailAddress(uri);
-    return address === undefined ? undefined : this.load(uri.toString(), address);
-  }
-
-  dispose(): void {
-    vscode.Disposable.from(this.subscription, this.files).dispose();
-  }
-
-  private load(
-    key: string,
-    address: TrailAddress,
-    signal?: AbortSignal,
-  ): Promise<TrailText & FileContent> {
-    const known = this.documents.get(key);
-    if (known !== undefined) return known;
-    const loading = (
-      address.kind === 'file' ? fileText(address.file) : this.fetchedText(address, signal)
-    ).then((text) => ({ ...text, changed: this.clock() }));
-    this.documents.set(key, loading);
-    loading.then(
-      (text) => {
-        if (this.documents.get(key) === loading) this.shown.set(key, text);
-      },
-      () => {
-        // The caller sees the error; the next call retries.
-        if (this.documents.get(key) === loading) this.documents.delete(key);
-      },
+async function fetchedText(
+  source: LogSource,
+  { connection, logGroup, range }: TrailAddress & { readonly kind: 'connection' },
+  clock: () => number,
+  signal: AbortSignal | undefined,
+): Promise<TrailText> {
+  if (source.health === undefined) {
+    throw new HumanError(
+      l10n.t('Connection "{0}" has no CloudTrail. Choose another one.', connection),
     );
-    return loading;
   }
-
-  private async fetchedText(
-    { connection, logGroup, range }: TrailAddress & { readonly kind: 'connection' },
-    signal: AbortSignal | undefined,
-  ): Promise<TrailText> {
-    const source = this.findSource(connection);
-    if (source.health === undefined) {
-      throw new HumanError(
-        l10n.t('Connection "{0}" has no CloudTrail. Choose another one.', connection),
-      );
-    }
-    const health = await source.health();
-    const reading = await readTrail(
-      health,
-      { ...(range !== undefined && { range }), ...(signal !== undefined && { signal }) },
-      maxPages,
-    );
-    const { events, cutAt, partNames, cause } = reading;
-    if (cause !== undefined && events.length === 0) throw cause as Error;
-    const notes: string[] = [
+  const health = await source.health();
+  const reading = await readTrail(
+    health,
+    { ...(range !== undefined && { range }), ...(signal !== undefined && { signal }) },
+    maxPages,
+  );
+  const { events, cutAt, partNames, cause } = reading;
+  if (cause !== undefined && events.length === 0) throw cause as Error;
+  const notes: string[] = [
+    l10n.t(
+      'Read at {0}. CloudTrail runs a few minutes behind: reload to see newer events.',
+      isoTime(clock()),
+    ),
+  ];
+  if (range !== undefined) {
+    notes.push(
       l10n.t(
-        'Read at {0}. CloudTrail runs a few minutes behind: reload to see newer events.',
-        isoTime(this.clock()),
+        'Only these events are shown: from {0} to {1}.',
+        isoTime(range.from),
+        isoTime(range.to),
       ),
-    ];
-    if (range !== undefined) {
-      notes.push(
-        l10n.t(
-          'Only these events are shown: from {0} to {1}.',
-          isoTime(range.from),
-          isoTime(range.to),
-        ),
-      );
-    }
-    if (cause !== undefined) notes.push(asHumanError(cause).message);
-    const nothing = nothingReadBefore(reading);
-    if (nothing !== undefined) notes.push(nothing);
-    else if (cutAt !== undefined) {
-      notes.push(
-        l10n.t(
-          'Before {0} only calls that change more than tags are shown: CloudTrail returns 50 events at a time, twice a second.',
-          isoTime(cutAt),
-        ),
-        ...(partNames.length === 0
-          ? []
-          : [
-              l10n.t(
-                'These calls were only partly searched: {0}. Open a shorter time range for the rest.',
-                partNames.join(', '),
-              ),
-            ]),
-      );
-    }
-    const id = logGroup === undefined ? undefined : clusterId({ logGroup });
-    const own = events.filter(
-      (event) =>
-        (id === undefined || mayConcern(event, id)) &&
-        // CloudTrail's end time is inclusive, to the second.
-        (range === undefined || (event.time >= range.from && event.time < range.to)),
     );
-    // Only a complete read proves that there are no events.
-    if (own.length === 0 && cause === undefined && cutAt === undefined) {
-      notes.push(noEvent(id, range !== undefined));
-    }
-    return trailText(own, notes);
   }
+  if (cause !== undefined) notes.push(asHumanError(cause).message);
+  const nothing = nothingReadBefore(reading);
+  if (nothing !== undefined) notes.push(nothing);
+  else if (cutAt !== undefined) {
+    notes.push(
+      l10n.t(
+        'Before {0} only calls that change more than tags are shown: CloudTrail returns 50 events at a time, twice a second.',
+        isoTime(cutAt),
+      ),
+      ...(partNames.length === 0
+        ? []
+        : [
+            l10n.t(
+              'These calls were only partly searched: {0}. Open a shorter time range for the rest.',
+              partNames.join(', '),
+            ),
+          ]),
+    );
+  }
+  const id = logGroup === undefined ? undefined : clusterId({ logGroup });
+  const own = events.filter(
+    (event) =>
+      (id === undefined || mayConcern(event, id)) &&
+      // CloudTrail's end time is inclusive, to the second.
+      (range === undefined || (event.time >= range.from && event.time < range.to)),
+  );
+  // Only a complete read proves that there are no events.
+  if (own.length === 0 && cause === undefined && cutAt === undefined) {
+    notes.push(noEvent(id, range !== undefined));
+  }
+  return trailText(own, notes);
 }
 
 function noEvent(cluster: string | undefined, isPart: boolean): string {

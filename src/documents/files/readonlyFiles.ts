@@ -5,6 +5,8 @@ import { HumanError } from '../../sources/humanError';
 export interface FileContents {
   /** @returns undefined if the URI is a folder */
   read(uri: vscode.Uri): Promise<FileContent | undefined>;
+  /** Fires with a file that editors should read again. */
+  readonly onDidChange?: vscode.Event<vscode.Uri>;
 }
 
 export interface FileContent {
@@ -21,21 +23,21 @@ export interface FileContent {
 export class ReadonlyFiles implements vscode.FileSystemProvider, vscode.Disposable {
   private readonly changes = new vscode.EventEmitter<vscode.FileChangeEvent[]>();
   readonly onDidChangeFile = this.changes.event;
-  private readonly encoder = new TextEncoder();
+  private subscription: vscode.Disposable | undefined;
   private readonly sizes = new WeakMap<
     FileContent,
     { readonly changed: number; readonly size: number }
   >();
 
+  /**
+   * @param load must return the same instance each time. VS Code needs a provider at startup, but
+   * reads a file only when a tab shows it.
+   */
   constructor(
-    private readonly contents: FileContents,
+    private readonly scheme: string,
+    private readonly load: () => Promise<FileContents>,
     private readonly report: (error: unknown) => void,
   ) {}
-
-  /** Notifies editors that a file has changed. */
-  changed(uri: vscode.Uri): void {
-    this.changes.fire([{ type: vscode.FileChangeType.Changed, uri }]);
-  }
 
   async stat(uri: vscode.Uri): Promise<vscode.FileStat> {
     const content = await this.content(uri);
@@ -53,7 +55,7 @@ export class ReadonlyFiles implements vscode.FileSystemProvider, vscode.Disposab
   async readFile(uri: vscode.Uri): Promise<Uint8Array> {
     const content = await this.content(uri);
     if (content === undefined) throw vscode.FileSystemError.FileIsADirectory(uri);
-    return this.encoder.encode(content.text);
+    return new TextEncoder().encode(content.text);
   }
 
   /** The tree is in the sidebar; folders exist for the breadcrumbs only. */
@@ -82,6 +84,7 @@ export class ReadonlyFiles implements vscode.FileSystemProvider, vscode.Disposab
   }
 
   dispose(): void {
+    this.subscription?.dispose();
     this.changes.dispose();
   }
 
@@ -90,14 +93,32 @@ export class ReadonlyFiles implements vscode.FileSystemProvider, vscode.Disposab
     const { changed } = content;
     const known = this.sizes.get(content);
     if (known?.changed === changed) return known.size;
-    const size = this.encoder.encode(content.text).length;
+    const size = Buffer.byteLength(content.text);
     this.sizes.set(content, { changed, size });
     return size;
   }
 
+  private follow(contents: FileContents): vscode.Disposable {
+    const changed = (uri: vscode.Uri): void => {
+      if (uri.scheme === this.scheme)
+        this.changes.fire([{ type: vscode.FileChangeType.Changed, uri }]);
+    };
+    return vscode.Disposable.from(
+      ...(contents.onDidChange ? [contents.onDidChange(changed)] : []),
+      // Revealing a tab and a change event can start two concurrent reads. If the older text
+      // arrives first, VS Code drops the newer one. So announce a change again after every update;
+      // if the text is current, that costs only a `stat`.
+      vscode.workspace.onDidChangeTextDocument(({ contentChanges, document }) => {
+        if (contentChanges.length > 0) changed(document.uri);
+      }),
+    );
+  }
+
   private async content(uri: vscode.Uri): Promise<FileContent | undefined> {
+    const contents = await this.load();
+    this.subscription ??= this.follow(contents);
     try {
-      return await this.contents.read(uri);
+      return await contents.read(uri);
     } catch (error) {
       this.report(error);
       // VS Code shows this message instead of the text.

@@ -5,7 +5,7 @@ import type { LogSource } from '../../sources/logSource';
 import type { FetchedLog } from './fetchedLog';
 import { FetchedRange } from './fetchedRange';
 import { FetchedStream } from './fetchedStream';
-import { ReadonlyFiles, type FileContent, type FileContents } from '../files/readonlyFiles';
+import type { FileContent, FileContents } from '../files/readonlyFiles';
 import { streamAddress } from './streamAddress';
 import type { StreamStore } from './streamStore';
 
@@ -20,17 +20,13 @@ export class StreamDocuments implements FileContents, vscode.Disposable {
   private readonly changes = new vscode.EventEmitter<vscode.Uri>();
   /** Fires when a stream's text or fetch state changes. */
   readonly onDidChange = this.changes.event;
-  readonly files: ReadonlyFiles;
 
   /** @param clock Unix ms */
   constructor(
     private readonly findSource: FindSource,
     private readonly store: StreamStore,
     private readonly clock: () => number,
-    report: (error: unknown) => void,
-  ) {
-    this.files = new ReadonlyFiles(this, report);
-  }
+  ) {}
 
   /** The stream or range for a URI, fetched or not; undefined for other URIs. */
   get(uri: vscode.Uri): FetchedLog | undefined {
@@ -62,7 +58,6 @@ export class StreamDocuments implements FileContents, vscode.Disposable {
 
   /** Notifies editors that a stream's text or fetch state has changed. */
   announce(uri: vscode.Uri): void {
-    this.files.changed(uri);
     this.changes.fire(uri);
   }
 
@@ -93,6 +88,5 @@ export class StreamDocuments implements FileContents, vscode.Disposable {
 
   dispose(): void {
     this.changes.dispose();
-    this.files.dispose();
   }
 }

@@ -1,5 +1,4 @@
 import * as vscode from 'vscode';
-import { LazyFiles } from '../../../src/documents/files/lazyFiles';
 import { ReadonlyFiles, type FileContent } from '../../../src/documents/files/readonlyFiles';
 import { closeEditors, until } from '../openDocuments';
 
@@ -23,9 +22,14 @@ describe('a read-only file', () => {
 
   it('shows its newest text also where an older one was on its way to the editor', async () => {
     let content: FileContent = { text: 'first\n', changed: 1 };
-    const held = new HeldFile({ read: () => Promise.resolve(content) }, () => undefined);
-    const files = new LazyFiles(scheme, () => Promise.resolve(held));
-    const registration = vscode.workspace.registerFileSystemProvider(scheme, files);
+    const changes = new vscode.EventEmitter<vscode.Uri>();
+    const contents = { read: () => Promise.resolve(content), onDidChange: changes.event };
+    const held = new HeldFile(
+      scheme,
+      () => Promise.resolve(contents),
+      () => undefined,
+    );
+    const registration = vscode.workspace.registerFileSystemProvider(scheme, held);
     try {
       const uri = vscode.Uri.from({ scheme, path: `/${Date.now()}.txt` });
       const document = await vscode.workspace.openTextDocument(uri);
@@ -35,7 +39,7 @@ describe('a read-only file', () => {
       await vscode.window.showTextDocument(document);
       await until('it is read for the screen', () => held.reads.length === 1);
       content = { text: 'third\n', changed: 3 };
-      held.changed(uri);
+      changes.fire(uri);
       await until('it is read for the change', () => held.reads.length === 2);
       held.isHeld = false;
       held.reads[0]?.();
@@ -43,7 +47,7 @@ describe('a read-only file', () => {
       held.reads[1]?.();
       await until('the newest text is shown', () => document.getText() === 'third\n');
     } finally {
-      vscode.Disposable.from(registration, files, held).dispose();
+      vscode.Disposable.from(registration, changes, held).dispose();
     }
   });
 });
