@@ -1,42 +1,120 @@
-import type { StoredEvent } from '../../sources/logSource';
+import type { StoredEvent, LogSource, StreamName } from '../../sources/logSource';
 import type { TimeRange } from '../../sources/timeRange';
 import type { StreamAddress } from './streamAddress';
 import * as l10n from '@vscode/l10n';
 import { HumanError } from '../../sources/humanError';
+import type { RangeRead } from '../../sources/fetch/rangeReader';
+import type { StreamStore } from './streamStore';
 
 /**
  * The fetched part of a stream or time range. Events are kept as stored, separated by blank lines.
  */
-export interface FetchedLog {
-  readonly address: StreamAddress;
-  readonly text: string;
-  readonly eventCount: number;
-  /** Whether it is limited to a time range. */
-  readonly isRange: boolean;
+export abstract class FetchedLog {
+  abstract readonly text: string;
+  abstract readonly eventCount: number;
   /** Whether older events may exist. */
-  readonly hasOlder: boolean;
+  abstract readonly hasOlder: boolean;
   /** A sentence describing what could not be fetched. */
-  readonly missing: string | undefined;
-  /** Whether the connection has changed since the fetch. */
-  readonly isOutdated: boolean;
+  missing: string | undefined;
   /** When the text last changed, in Unix ms. */
-  readonly changed: number;
+  changed = 0;
+  /** Where the text came from; undefined before the first fetch. */
+  protected origin: LogSource | undefined;
+  private loading: Promise<unknown> = Promise.resolve();
+  private loaded = false;
+
+  /**
+   * @param source resolves the connection on demand
+   * @param clock Unix ms
+   */
+  constructor(
+    readonly address: StreamAddress,
+    protected readonly source: () => LogSource,
+    protected readonly store: StreamStore,
+    protected readonly clock: () => number,
+  ) {}
+
+  /** Whether it is limited to a time range. */
+  get isRange(): boolean {
+    return this.address.range !== undefined;
+  }
+
+  /** Whether the connection has changed since the fetch. */
+  get isOutdated(): boolean {
+    try {
+      return this.origin !== this.source();
+    } catch {
+      return this.origin !== undefined; // the connection was removed; the next fetch reports that
+    }
+  }
+
   /** Does the initial fetch. Later calls wait for the same one. */
-  load(signal?: AbortSignal): Promise<void>;
+  async load(signal?: AbortSignal): Promise<void> {
+    await this.enqueue(async () => {
+      if (!this.loaded) await this.loadFirst(signal);
+      this.loaded = true;
+    });
+  }
+
   /** @returns the number of events prepended */
-  loadOlder(signal?: AbortSignal): Promise<number>;
+  abstract loadOlder(signal?: AbortSignal): Promise<number>;
   /** @returns the number of events appended or inserted */
-  loadNewer(signal?: AbortSignal): Promise<number>;
+  abstract loadNewer(signal?: AbortSignal): Promise<number>;
   /**
    * Refetches a time range to pick up events that were delivered late.
    * @returns the number of new events
    */
-  fetchAgain(part: TimeRange, signal?: AbortSignal): Promise<number>;
+  abstract fetchAgain(part: TimeRange, signal?: AbortSignal): Promise<number>;
   /**
    * Call when its last tab closes. The next window will not restore it, even if a fetch is still
    * running.
    */
-  close(): void;
+  abstract close(): void;
+  protected abstract loadFirst(signal: AbortSignal | undefined): Promise<unknown>;
+
+  /**
+   * Serialises fetches so that no page is requested twice.
+   * @returns the number of new events
+   */
+  protected enqueue(fetch: () => Promise<unknown>): Promise<number> {
+    const turn = this.loading.then(async () => {
+      const before = this.eventCount;
+      await fetch();
+      return this.eventCount - before;
+    });
+    this.loading = turn.catch(() => undefined); // the caller sees the error; the queue continues
+    return turn;
+  }
+
+  /**
+   * Reads a time range. What is spooled is not refetched.
+   * @param again the part to refetch even so
+   */
+  protected readRange(
+    range: TimeRange,
+    signal: AbortSignal | undefined,
+    again?: TimeRange,
+  ): Promise<RangeRead> {
+    const source = (this.origin = this.source());
+    const asked = {
+      source,
+      stream: this.stream,
+      range,
+      ...(again && { again }),
+      ...(signal && { signal }),
+    };
+    return this.store.read(this.address.connection, asked);
+  }
+
+  protected get stream(): StreamName {
+    const { logGroup, stream } = this.address;
+    return { cluster: { logGroup, name: logGroup, arn: undefined }, name: stream };
+  }
+
+  protected touch(): void {
+    // Two changes in one millisecond need different times.
+    this.changed = Math.max(this.clock(), this.changed + 1);
+  }
 }
 
 /** Joins events with blank lines. */

@@ -1,15 +1,13 @@
 import { CatchingUp } from '../../sources/fetch/catchingUp';
 import * as l10n from '@vscode/l10n';
 import { type Gap, gapOf, isClosed, takePage, type GapSide } from '../../sources/fetch/gap';
-import type { RangeRead, RangeReadOptions } from '../../sources/fetch/rangeReader';
+import type { RangeRead } from '../../sources/fetch/rangeReader';
 import { unreadMessages } from '../../sources/fetch/fetchMessages';
 import { HumanError } from '../../sources/humanError';
 import { withoutKnown } from '../../sources/knownEvents';
-import type { EventPage, LogSource, ReadOptions, StreamName } from '../../sources/logSource';
+import type { EventPage, ReadOptions } from '../../sources/logSource';
 import { allTime, endOfTime, type TimeRange } from '../../sources/timeRange';
-import type { FetchedLog } from './fetchedLog';
-import type { StreamAddress } from './streamAddress';
-import type { StreamStore } from './streamStore';
+import { FetchedLog } from './fetchedLog';
 import { StreamText } from './streamText';
 
 /**
@@ -22,31 +20,13 @@ export const firstEvents = 250;
  * A stream that opens at its newest events and loads older and newer ones on demand. Pages are
  * spooled so that a window reload restores what was shown.
  */
-export class FetchedStream implements FetchedLog {
+export class FetchedStream extends FetchedLog {
   private fetched = new StreamText();
   /** The unread time before the oldest fetched event. */
   private olderGap: Gap = gapOf(allTime);
   /** The pagination token for the previous page; undefined to request it by time. */
   private olderToken: string | undefined;
-  private loading: Promise<unknown> = Promise.resolve();
-  private loaded = false;
   private isShown = true;
-  private notRead: string | undefined;
-  readonly isRange = false;
-  /** Where the text came from; undefined before the first fetch. */
-  private origin: LogSource | undefined;
-  changed = 0;
-
-  /**
-   * @param source resolves the connection on demand
-   * @param clock Unix ms
-   */
-  constructor(
-    readonly address: StreamAddress,
-    private readonly source: () => LogSource,
-    private readonly store: StreamStore,
-    private readonly clock: () => number,
-  ) {}
 
   get text(): string {
     return this.fetched.text;
@@ -56,44 +36,21 @@ export class FetchedStream implements FetchedLog {
     return this.fetched.eventCount;
   }
 
-  get missing(): string | undefined {
-    return this.notRead;
-  }
-
   get hasOlder(): boolean {
     return !isClosed(this.olderGap);
   }
 
-  get isOutdated(): boolean {
-    return this.origin !== this.currentSource();
+  /** Fetches the newest page, or restores what the previous window showed plus newer events. */
+  protected async loadFirst(signal: AbortSignal | undefined): Promise<void> {
+    const shownFrom = this.store.shown.from(this.address);
+    const read = shownFrom === undefined ? undefined : await this.restore(shownFrom, signal);
+    if (read === undefined || !canShow(read)) await this.addPage(signal);
   }
 
-  /**
-   * Fetches the newest page, or restores what the previous window showed plus newer events. Later
-   * calls wait for the same fetch.
-   */
-  load(signal?: AbortSignal): Promise<void> {
-    return this.enqueue(async () => {
-      if (this.loaded) return;
-      const shownFrom = this.store.shown.from(this.address);
-      const read =
-        shownFrom === undefined
-          ? undefined
-          : await this.restore(shownFrom, { ...(signal && { signal }) });
-      if (read === undefined || !canShow(read)) await this.addPage(signal);
-      this.loaded = true;
-    });
-  }
-
-  /**
-   * Fetches the previous page, unless the start of the stream is already loaded.
-   * @returns the number of new events
-   */
+  /** Fetches the previous page, unless the start of the stream is already loaded. */
   loadOlder(signal?: AbortSignal): Promise<number> {
     return this.enqueue(async () => {
-      const before = this.eventCount;
       if (this.hasOlder) await this.addPage(signal);
-      return this.eventCount - before;
     });
   }
 
@@ -101,14 +58,12 @@ export class FetchedStream implements FetchedLog {
    * Fetches to the end of the stream, or as close as it can get on a busy one. Requests by time, so
    * no token can expire and events up to a minute late are inserted in order. Pages fetched before
    * a failure are kept.
-   * @returns the number of new events
    */
   loadNewer(signal?: AbortSignal): Promise<number> {
     return this.enqueue(async () => {
-      const before = this.eventCount;
-      if (this.notRead !== undefined) {
-        await this.restore(this.shownFrom, { ...(signal && { signal }) });
-        return this.eventCount - before;
+      if (this.missing !== undefined) {
+        await this.restore(this.shownFrom, signal);
+        return;
       }
       const gap = gapOf({ from: this.fetched.newerFrom, to: endOfTime });
       const add = this.fetched.newer();
@@ -122,14 +77,12 @@ export class FetchedStream implements FetchedLog {
         if (catchingUp.isDone(page.events, fresh, this.origin?.clockAhead)) break;
         readAt = this.clock();
       }
-      return this.eventCount - before;
     });
   }
 
   fetchAgain(part: TimeRange, signal?: AbortSignal): Promise<number> {
     return this.enqueue(async () => {
-      const before = this.eventCount;
-      const read = await this.restore(this.shownFrom, { again: part, ...(signal && { signal }) });
+      const read = await this.restore(this.shownFrom, signal, part);
       if (read.failure !== undefined) throw read.failure;
       if (read.isTooLong) {
         throw new HumanError(
@@ -138,7 +91,6 @@ export class FetchedStream implements FetchedLog {
           ),
         );
       }
-      return this.eventCount - before;
     });
   }
 
@@ -147,34 +99,21 @@ export class FetchedStream implements FetchedLog {
     this.store.shown.forget(this.address);
   }
 
-  /** Serialises fetches so that no page is requested twice. */
-  private enqueue<Result>(fetch: () => Promise<Result>): Promise<Result> {
-    const turn = this.loading.then(fetch);
-    this.loading = turn.catch(() => undefined); // the caller sees the error; the queue continues
-    return turn;
-  }
-
-  /**
-   * Loads the stream from a given time, unless the result is empty or too large (`canShow`).
-   * Spooled ranges are not refetched.
-   */
+  /** Loads the stream from a given time, unless the result is empty or too large (`canShow`). */
   private async restore(
     from: number,
-    options: Pick<RangeReadOptions, 'again' | 'signal'>,
+    signal: AbortSignal | undefined,
+    again?: TimeRange,
   ): Promise<RangeRead> {
-    const source = (this.origin = this.source());
-    const range = { from, to: endOfTime };
-    const { connection } = this.address;
-    const asked = { ...options, source, stream: this.stream, range };
-    const read = await this.store.read(connection, asked);
-    options.signal?.throwIfAborted();
+    const read = await this.readRange({ from, to: endOfTime }, signal, again);
+    signal?.throwIfAborted();
     if (!canShow(read)) return read;
     const { events, unread } = read;
     this.fetched = new StreamText();
     this.fetched.addOlder(events, from === 0);
     this.olderGap = gapOf({ from: 0, to: from });
     this.olderToken = undefined;
-    [this.notRead] = unreadMessages(unread);
+    [this.missing] = unreadMessages(unread);
     this.touch();
     return read;
   }
@@ -238,24 +177,6 @@ export class FetchedStream implements FetchedLog {
   private get shownFrom(): number {
     const { high, to } = this.olderGap;
     return high.pending.length > 0 ? to - 1 : to;
-  }
-
-  private get stream(): StreamName {
-    const { logGroup, stream } = this.address;
-    return { cluster: { logGroup, name: logGroup, arn: undefined }, name: stream };
-  }
-
-  private currentSource(): LogSource | undefined {
-    try {
-      return this.source();
-    } catch {
-      return undefined; // the connection was removed; the next fetch reports that
-    }
-  }
-
-  private touch(): void {
-    // Two changes in one millisecond need different times.
-    this.changed = Math.max(this.clock(), this.changed + 1);
   }
 }
 

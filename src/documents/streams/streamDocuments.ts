@@ -36,11 +36,8 @@ export class StreamDocuments implements FileContents, vscode.Disposable {
     let stream = this.streams.get(key);
     if (stream === undefined) {
       const source = (): LogSource => this.findSource(address.connection);
-      const { range } = address;
-      stream =
-        range === undefined
-          ? new FetchedStream(address, source, this.store, this.clock)
-          : new FetchedRange({ ...address, range }, source, this.store.read, this.clock);
+      const Fetched = address.range === undefined ? FetchedStream : FetchedRange;
+      stream = new Fetched(address, source, this.store, this.clock);
       this.streams.set(key, stream);
     }
     return stream;

@@ -13,6 +13,7 @@ import { EagerClock } from '../../../fixtures/eagerClock';
 import { MemorySource } from '../../sources/fetch/memorySource';
 import { scratchSpool, stream, type ScratchSpool } from '../../sources/fetch/scratchSpool';
 import { start, now, address, events, login, text } from './storedEvents';
+import { keptStreams, State } from './keptStreams';
 
 describe('a time range of a stream', function () {
   this.timeout(20_000);
@@ -35,10 +36,13 @@ describe('a time range of a stream', function () {
     return new FetchedRange(
       { ...address, stream: name, range },
       () => source,
-      async (connection, options) => ({
-        ...(await reader.read({ ...options, key: [connection, options.stream.name] })),
-        ...read,
-      }),
+      {
+        ...keptStreams(spool, new State(), clock),
+        read: async (connection, options) => ({
+          ...(await reader.read({ ...options, key: [connection, options.stream.name] })),
+          ...read,
+        }),
+      },
       () => now,
     );
   };
