@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
-import type { DecodedView } from '../audit/decoded/decodedView';
+import type { ShownEvent } from '../audit/decoded/decodedView';
 import { ShownEvents } from '../audit/decoded/shownEvents';
-import { decodedAddress } from '../documents/asText/decodedAddress';
+import { decodedAddress, type DecodedAddress } from '../documents/asText/decodedAddress';
 import { eventStart } from '../editor/eventRange';
 import { auditLanguage, isAudit } from '../editor/languages';
 import { maxSyncedBytes } from '../editor/largeTabs';
@@ -9,44 +9,51 @@ import type { ExplorerTab } from '../explorer/explorerTab';
 import { idOfRow } from '../explorerModel/columns/eventIds';
 import { HumanError } from '../sources/humanError';
 import type { Context } from './context';
+import { reveal } from './goTo/showAt';
+import { selectedLines, selectedRows } from '../editor/selectedEvents';
+import { explorerUri } from '../documents/explorerAddress';
+import type { SourceLog } from '../documents/asText/sourceLogs';
+import { clusterInPath } from '../audit/containers/streamNames';
+
+/** The events a command acts on. */
+export interface ChosenEvents {
+  readonly address: DecodedAddress;
+  readonly logs: readonly SourceLog[];
+  /** The event at or before the cursor. */
+  readonly event: ShownEvent | undefined;
+  /** The selected events in display order, without duplicates. */
+  readonly selected: readonly ShownEvent[];
+  /** Whether the logs are still loading. */
+  readonly isReading?: boolean;
+}
 
 /** The events in the active editor (raw, decoded or explorer) and the cursor's position in them. */
-export interface ActiveLog {
+export interface ActiveLog extends ChosenEvents {
   readonly events: ShownEvents;
   /** Index of the event at or before the cursor; -1 before the first. */
   readonly at: number;
   /** Cursor offset in the raw text (UTF-16 code units); undefined in other views. */
-  readonly offset: number | undefined;
+  readonly offset?: number;
   /** Moves the cursor to an event and reveals it. */
   readonly show: (entry: number) => void;
 }
 
-type LogContext = Pick<Context, 'activeExplorer' | 'audit' | 'decoded'>;
+export type LogContext = Pick<Context, 'activeExplorer' | 'audit' | 'decoded' | 'logs'>;
 
-/** @throws HumanError if the active editor shows no log */
-export async function activeLog({
-  activeExplorer,
-  audit,
-  decoded,
-}: LogContext): Promise<ActiveLog> {
-  const tab = activeExplorer();
+/**
+ * @param otherwise the error message
+ * @throws HumanError if the active editor shows no log
+ */
+export async function activeLog(
+  context: LogContext,
+  otherwise = vscode.l10n.t('Open an audit log first, and put the cursor in it.'),
+): Promise<ActiveLog> {
+  const tab = context.activeExplorer();
   if (tab !== undefined) return inExplorer(tab);
   const editor = vscode.window.activeTextEditor;
-  const uri = editor?.document.uri;
-  const view = uri && (await decoded.current(uri));
-  if (editor !== undefined && view !== undefined) return inView(editor, view);
-  if (editor?.document.languageId !== auditLanguage) {
-    throw await noLogError(vscode.l10n.t('Open an audit log first, and put the cursor in it.'));
-  }
-  const { document, selection } = editor;
-  const log = audit.log(document);
-  const offset = document.offsetAt(selection.active);
-  return {
-    events: ShownEvents.ofLog(log),
-    at: log.rowAtOrBefore(offset) ?? -1,
-    offset,
-    show: (row) => reveal(editor, eventStart(log, row)),
-  };
+  const active = editor && ((await inView(editor, context)) ?? inRawLog(editor, context));
+  if (active === undefined) throw await noLogError(otherwise);
+  return active;
 }
 
 /** The event at the cursor, if the active editor shows `chosen` as raw or decoded text. */
@@ -67,18 +74,39 @@ export async function cursorEvent(
 
 function inExplorer(tab: ExplorerTab): ActiveLog {
   const { events, at } = tab.events();
-  const show = (entry: number): void => {
-    const event = events.at(entry);
-    if (event !== undefined) tab.reveal(idOfRow(event.of.table, event.row));
+  const { address, explored } = tab.document;
+  return {
+    address: { sources: [explorerUri(address)], search: tab.fixedSearch },
+    logs: tab.logs,
+    event: events.at(at),
+    selected: [],
+    isReading: explored.reading.isReading,
+    events,
+    at,
+    show: (entry) => {
+      const event = events.at(entry);
+      if (event !== undefined) tab.reveal(idOfRow(event.of.table, event.row));
+    },
   };
-  return { events, at, offset: undefined, show };
 }
 
-function inView(editor: vscode.TextEditor, view: DecodedView): ActiveLog {
+async function inView(
+  editor: vscode.TextEditor,
+  { decoded }: LogContext,
+): Promise<ActiveLog | undefined> {
+  const { uri } = editor.document;
+  const address = decodedAddress(uri);
+  const view = await decoded.current(uri);
+  if (address === undefined || view === undefined) return undefined;
+  const events = ShownEvents.ofView(view);
+  const at = view.entryAtOrBefore(editor.selection.active.line);
   return {
-    events: ShownEvents.ofView(view),
-    at: view.entryAtOrBefore(editor.selection.active.line),
-    offset: undefined,
+    address,
+    logs: decoded.logsOf(uri),
+    event: view.eventAtOrBefore(editor.selection.active.line),
+    selected: [...selectedLines(view, editor)],
+    events,
+    at,
     show: (entry) => {
       const line = view.parts.lineOfEntry[entry];
       if (line !== undefined) reveal(editor, new vscode.Position(line, 0));
@@ -86,12 +114,24 @@ function inView(editor: vscode.TextEditor, view: DecodedView): ActiveLog {
   };
 }
 
-function reveal(editor: vscode.TextEditor, position: vscode.Position): void {
-  editor.selection = new vscode.Selection(position, position);
-  editor.revealRange(
-    new vscode.Range(position, position),
-    vscode.TextEditorRevealType.InCenterIfOutsideViewport,
-  );
+function inRawLog(editor: vscode.TextEditor, { audit, logs }: LogContext): ActiveLog | undefined {
+  const { document, selection } = editor;
+  if (document.languageId !== auditLanguage) return undefined;
+  const source = document.uri;
+  const log = audit.log(document);
+  const events = new ShownEvents([log]);
+  const offset = document.offsetAt(selection.active);
+  const at = log.rowAtOrBefore(offset) ?? -1;
+  return {
+    address: { sources: [source], search: '' },
+    logs: [{ source, log, name: logs.nameOf(source), cluster: clusterInPath(source.path) }],
+    event: events.at(at),
+    selected: [...selectedRows(log, editor)],
+    events,
+    at,
+    offset,
+    show: (row) => reveal(editor, eventStart(log, row)),
+  };
 }
 
 /** The active tab's URI, even if VS Code failed to open it and there is no editor. */
@@ -111,7 +151,7 @@ export function activeFile(): vscode.Uri | undefined {
  * it offers the explorer instead of asking to open a log that is already open.
  * @param otherwise the message for any other editor
  */
-export async function noLogError(otherwise: string): Promise<HumanError> {
+async function noLogError(otherwise: string): Promise<HumanError> {
   const file = vscode.window.activeTextEditor === undefined ? activeFile() : undefined;
   if (file === undefined) return new HumanError(otherwise);
   const size = await vscode.workspace.fs.stat(file).then(

@@ -106,10 +106,7 @@ export class DecodedView {
 
   /** Falls back to the first event. */
   eventAtOrBefore(line: number): ShownEvent | undefined {
-    const entry = this.entryAtOrBefore(line);
-    if (entry >= 0) return this.eventAt(this.parts.lineOfEntry[entry] ?? -1);
-    const first = this.parts.lineOfEntry[0];
-    return first === undefined ? undefined : this.eventAt(first);
+    return this.eventAt(this.parts.lineOfEntry[Math.max(0, this.entryAtOrBefore(line))] ?? -1);
   }
 
   /** The line of an event or, if it is hidden, of the previous visible event in its log. */

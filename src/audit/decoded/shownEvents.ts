@@ -39,10 +39,6 @@ export class ShownEvents {
     this.length = (order ?? logs[0])?.length ?? 0;
   }
 
-  static ofLog(log: AuditLog): ShownEvents {
-    return new ShownEvents([log]);
-  }
-
   static ofView({ eventCount, logs, parts }: DecodedView): ShownEvents {
     return new ShownEvents(
       logs.map(({ log }) => log),

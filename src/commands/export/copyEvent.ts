@@ -17,7 +17,7 @@ const maxCopiedEvents = 1000;
 function copying(text: (events: readonly CopiedEvent[]) => string): CommandFactory {
   return (context) => async () => {
     const { logs, event, selected } = await chosenEvents(context);
-    const events = selected ?? (event === undefined ? [] : [event]);
+    const events = selected.length > 0 || event === undefined ? selected : [event];
     if (events.length === 0) {
       throw new HumanError(vscode.l10n.t('There is no event here. Put the cursor on one.'));
     }

@@ -16,7 +16,11 @@ export async function showAt(uri: vscode.Uri, place?: vscode.Position): Promise<
     return;
   }
   const editor = await vscode.window.showTextDocument(document);
-  if (place === undefined) return;
+  if (place !== undefined) reveal(editor, place);
+}
+
+/** Moves the cursor and scrolls to it. */
+export function reveal(editor: vscode.TextEditor, place: vscode.Position): void {
   editor.selection = new vscode.Selection(place, place);
   editor.revealRange(
     new vscode.Range(place, place),

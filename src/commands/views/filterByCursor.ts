@@ -11,7 +11,6 @@ import type { AuditLog } from '../../audit/table/auditLog';
 import type { EventTable } from '../../audit/table/eventTable';
 import { sessionBits } from '../../audit/event/sessionHandle';
 import { HumanError } from '../../sources/humanError';
-import { activeLog } from '../activeLog';
 import { chosenEvents } from '../export/chosenEvents';
 import type { CommandFactory } from '../context';
 import { plainLabel } from '../../editor/plainLabel';
@@ -32,8 +31,7 @@ function filteringBy(
   nothing: () => string,
 ): CommandFactory {
   return (context) => async () => {
-    const { events } = await activeLog(context);
-    const { address, logs, event } = await chosenEvents(context);
+    const { address, logs, event, events } = await chosenEvents(context);
     const named = event && logs[event.log];
     if (event === undefined || named === undefined) throw new HumanError(nothing());
     const user = events.subject(event, 'user');

@@ -52,7 +52,7 @@ const other = log(
 
 describe('the events that an editor shows', () => {
   it('are those of a log, as they stand', () => {
-    const events = ShownEvents.ofLog(one);
+    const events = new ShownEvents([one]);
     assert.equal(events.neighbour(-1, 'next', hasFailed), 1);
     assert.equal(events.neighbour(1, 'next', hasFailed), 2);
     assert.equal(events.neighbour(2, 'next', hasFailed), undefined);
