@@ -72,9 +72,9 @@ export async function activate({
     // Compiling all bundles in one turn would block for longer than a frame.
     await import(/* webpackChunkName: "log" */ './audit/table/auditLog.js');
     await nextTurn();
-    const { Workbench } = await import(/* webpackChunkName: "workbench" */ './workbench.js');
+    const { openWorkbench } = await import(/* webpackChunkName: "workbench" */ './workbench.js');
     await nextTurn();
-    const opened = new Workbench({
+    const opened = openWorkbench({
       log,
       extensionUri,
       report,

@@ -112,12 +112,12 @@ function registerQueries({
   queries,
   results,
   rowEvents,
-  connectionNames,
+  connections,
 }: Workbench): vscode.Disposable {
   return vscode.Disposable.from(
     vscode.languages.registerCompletionItemProvider(
       insightsLanguage,
-      new QueryCompletion(connectionNames),
+      new QueryCompletion(() => connections.all().map(({ name }) => name)),
       ...QueryCompletion.triggers,
     ),
     vscode.languages.registerCodeLensProvider(insightsLanguage, new QueryLenses(queries)),

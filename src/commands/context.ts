@@ -17,15 +17,9 @@ import type { QueryRuns } from '../queries/queryRuns';
 import type { RowEvents } from '../queries/rowEvents';
 import type { ResultDocuments } from '../queries/resultDocuments';
 import type { ClusterTree } from '../sidebar/clusterTree';
-import type { AwsConnection } from '../sources/connections/connection';
 import type { AwsProfile } from '../sources/cloudwatch/profiles';
 import type { TeamRules } from './record/teamRules';
-
-export interface EditableConnections {
-  all(): readonly AwsConnection[];
-  add(connection: AwsConnection): Promise<void>;
-  remove(name: string): Promise<void>;
-}
+import type { Connections } from '../sources/connections/connections';
 
 export interface SampleSetting {
   readonly value: boolean;
@@ -34,7 +28,7 @@ export interface SampleSetting {
 
 /** Everything a command depends on. Tests pass a fake. */
 export interface Context {
-  readonly connections: EditableConnections;
+  readonly connections: Pick<Connections, 'add' | 'all' | 'remove' | 'source'>;
   readonly sample: SampleSetting;
   readonly tree: ClusterTree;
   readonly streams: StreamDocuments;

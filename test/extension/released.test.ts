@@ -8,7 +8,7 @@ import { baseName } from '../../src/documents/files/tabName';
 import { ShownStreams } from '../../src/documents/streams/streamStore';
 import { Favourites } from '../../src/sidebar/favourites';
 import { readQueryDocument, runnableQuery } from '../../src/sources/insights/queryDocument';
-import { Workbench } from '../../src/workbench';
+import { openWorkbench, type Workbench } from '../../src/workbench';
 import { startEndpoint } from '../endpoint/server';
 import { projectRoot } from '../host/projectPaths';
 import { type TemporaryFolder, temporaryFolder } from '../host/temporaryFolder';
@@ -63,7 +63,7 @@ describe('what version 0.1.0 stored', () => {
     storage = await temporaryFolder('cloudhsm-released');
     await cp(path.join(fixtures, 'storage'), storage.path, { recursive: true });
     await set('cloudhsm.connections', state.connections);
-    later = new Workbench({
+    later = openWorkbench({
       log: vscode.window.createOutputChannel('A later version', { log: true }),
       extensionUri,
       report: assert.ifError,
