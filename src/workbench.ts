@@ -166,10 +166,9 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
   const tree = new ClusterTree(
     connections,
     sample,
-    () => ({ command: exploreSelected, title: vscode.l10n.t('Explore') }),
+    { command: exploreSelected, title: vscode.l10n.t('Explore') },
     report,
     new TreeTimeFormat(clock, vscode.env.language),
-    clock,
     new Favourites(globalState),
   );
   const associations = new ConfigValue<Record<string, unknown>>(

@@ -1,11 +1,12 @@
 import * as vscode from 'vscode';
-import type {
-  ClusterNode,
-  ConnectionNode,
-  FilterNode,
-  MoreNode,
-  Node,
-  StreamNode,
+import {
+  type ClusterNode,
+  type ConnectionNode,
+  type FilterNode,
+  type MoreNode,
+  type Node,
+  type StreamNode,
+  listOf,
 } from '../sidebar/nodes';
 import { consoleLink } from '../sources/cloudwatch/arn';
 import { HumanError } from '../sources/humanError';
@@ -22,9 +23,7 @@ export const refresh: CommandFactory =
 export const loadMore: CommandFactory =
   (context): Command =>
   async (chosen?: MoreNode) => {
-    const cut = context.tree
-      .openedLists()
-      .filter((list) => (list.kind === 'connection' ? list.clusters : list.streams).canLoadMore);
+    const cut = context.tree.openedLists().filter((list) => listOf(list).canLoadMore);
     if (chosen === undefined && cut.length === 0) {
       throw new HumanError(vscode.l10n.t('All open lists in the sidebar are fully loaded.'));
     }
@@ -49,7 +48,7 @@ export const filterNames: CommandFactory =
       prompt: vscode.l10n.t(
         'Part of a name. Names that are not loaded yet match by prefix only. Leave empty to show all.',
       ),
-      value: (list.kind === 'connection' ? list.clusters : list.streams).filter ?? '',
+      value: listOf(list).filter ?? '',
       placeHolder: list.kind === 'connection' ? 'cluster-…' : 'hsm-…',
     });
     if (text === undefined) return;
@@ -59,11 +58,7 @@ export const filterNames: CommandFactory =
 export const clearNameFilter: CommandFactory =
   (context): Command =>
   async (chosen?: FilterNode) => {
-    const filtered = context.tree
-      .openedLists()
-      .filter(
-        (list) => (list.kind === 'connection' ? list.clusters : list.streams).filter !== undefined,
-      );
+    const filtered = context.tree.openedLists().filter((list) => listOf(list).filter !== undefined);
     if (chosen === undefined && filtered.length === 0) {
       throw new HumanError(vscode.l10n.t('No list in the sidebar is filtered by name.'));
     }

@@ -80,7 +80,7 @@ export class BranchRows {
 
   private async endpointNodes(parent: ConnectionNode): Promise<readonly EndpointNode[]> {
     try {
-      const endpoints = await parent.endpoints.read();
+      const endpoints = await parent.endpoints();
       return endpoints.map((endpoint) => ({ kind: 'endpoint', parent, endpoint }));
     } catch (error) {
       this.options.report(error);

@@ -16,7 +16,7 @@ const shortRetentionDays = 365;
  */
 export function clusterItem(
   node: ClusterNode,
-  openLog: (node: ClusterNode) => vscode.Command,
+  openLog: vscode.Command,
   now: number,
 ): vscode.TreeItem {
   const isGone = clusterState(node, now) === 'gone';
@@ -30,7 +30,7 @@ export function clusterItem(
   );
   const arn = cluster.arn === undefined ? '' : '.arn';
   item.contextValue = `cluster${arn}`;
-  if (node.hasLogGroup) item.command = openLog(node);
+  if (node.hasLogGroup) item.command = openLog;
   const facts = connection.facts.of(cluster);
   const expiresSoon = (cluster.retentionDays ?? Infinity) < shortRetentionDays;
   item.iconPath = clusterIcon(node, facts, { expiresSoon, isGone });

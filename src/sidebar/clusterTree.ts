@@ -11,12 +11,12 @@ import {
   type MessageNode,
   type Node,
   type StreamNode,
-  healthParent,
-  listParent,
   parentOf,
+  listOf,
+  listOwner,
 } from './nodes';
 import type { TreeTimeFormat } from './itemText';
-import { nodeId, treeItem, type LogOpener } from './treeItems';
+import { nodeId, treeItem } from './treeItems';
 import { TreeMessage } from './treeMessage';
 import { TreeNodes } from './treeNodes';
 
@@ -50,17 +50,15 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
   private readonly registering = new Map<Node, Promise<void>>();
 
   /**
-   * @param openLog the click command for clusters and streams
+   * @param openLog the click command for clusters and streams, which reads the selection
    * @param report logs an error
-   * @param now Unix ms
    */
   constructor(
     private readonly connections: TreeConnections,
     private readonly showSample: SampleSetting,
-    private readonly openLog: LogOpener,
+    private readonly openLog: vscode.Command,
     report: (error: unknown) => void,
     private readonly time: TreeTimeFormat,
-    now: () => number,
     private readonly favourites: Favourites,
   ) {
     const source = (name: string): LogSource => connections.source(name);
@@ -71,7 +69,7 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
       message: this.message,
       changed: (node) => this.changed(node),
       report,
-      now,
+      now: time.now,
     });
   }
 
@@ -149,7 +147,7 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
 
   /** Fetches the next page of a list. */
   async loadMore(parent: ConnectionNode | ClusterNode): Promise<void> {
-    await (parent.kind === 'connection' ? parent.clusters : parent.streams).more();
+    await listOf(parent).more();
     this.changes.fire(parent);
   }
 
@@ -171,34 +169,26 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
 
   /** Reloads a node's list, or the whole tree. */
   refresh(node?: Node): void {
-    if (node === undefined) {
-      for (const root of this.roots ?? []) this.stop(root);
-      this.roots = undefined;
-      this.message.clear();
-      this.changes.fire(undefined);
-      return;
+    const owner = listOwner(node);
+    switch (owner?.kind) {
+      case undefined:
+        for (const root of this.roots ?? []) this.stop(root);
+        this.roots = undefined;
+        this.message.clear();
+        break;
+      case 'connection':
+        for (const cluster of owner.clusters.loaded) this.stop(cluster);
+        owner.clusters.reset();
+        owner.facts.reset();
+        break;
+      case 'cluster':
+        owner.streams.reset();
+        owner.health?.list.reset();
+        break;
+      case 'health':
+        owner.list.reset();
     }
-    const health = healthParent(node);
-    if (health !== undefined) {
-      health.list.reset();
-      this.changes.fire(health);
-      return;
-    }
-    const list = listParent(node);
-    if (list === undefined) {
-      this.refresh();
-      return;
-    }
-    if (list.kind === 'connection') for (const cluster of list.clusters.loaded) this.stop(cluster);
-    if (list.kind === 'connection') {
-      list.clusters.reset();
-      list.facts.reset();
-      list.endpoints.reset();
-    } else {
-      list.streams.reset();
-      list.health?.list.reset();
-    }
-    this.changes.fire(list);
+    this.changes.fire(owner);
   }
 
   dispose(): void {
@@ -208,8 +198,8 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
 
   /** Aborts the fetches of a discarded node and clears its error message. */
   private stop(node: ConnectionNode | ClusterNode): void {
-    if (node.kind === 'connection') for (const cluster of node.clusters.loaded) this.stop(cluster);
     if (node.kind === 'connection') {
+      for (const cluster of node.clusters.loaded) this.stop(cluster);
       node.clusters.stop();
       node.facts.reset();
     } else {

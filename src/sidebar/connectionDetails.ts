@@ -3,9 +3,9 @@ import {
   clusterId,
   type HealthSource,
 } from '../sources/clusterHealth/healthSource';
-import type { EndpointOverride } from '../sources/connections/connection';
 import { asHumanError, type HumanError } from '../sources/humanError';
-import type { Cluster, LogSource } from '../sources/logSource';
+import type { Cluster } from '../sources/logSource';
+import { everyItem } from './pagedList';
 
 /**
  * A connection's clusters according to the CloudHSM API, cached until reset. This needs a separate
@@ -61,11 +61,11 @@ export class ClusterFactsList {
   }
 
   private async readAll(signal: AbortSignal): Promise<boolean> {
-    const all: ClusterFacts[] = [];
+    let all: readonly ClusterFacts[];
     try {
       const health = await this.open();
       if (health === undefined) return false;
-      for await (const { items } of health.allFacts(signal)) all.push(...items);
+      all = await everyItem(health.allFacts(signal));
     } catch (error) {
       if (signal.aborted) return false;
       this.report(error);
@@ -75,23 +75,5 @@ export class ClusterFactsList {
     if (signal.aborted) return false;
     this.known = all;
     return true;
-  }
-}
-
-/** A connection's endpoint overrides from the environment or a profile, cached until reset. */
-export class EndpointList {
-  private reading: Promise<readonly EndpointOverride[]> | undefined;
-
-  constructor(private readonly source: () => LogSource) {}
-
-  /** Reads local files only. */
-  async read(): Promise<readonly EndpointOverride[]> {
-    this.reading ??= Promise.resolve(this.source().endpoints?.() ?? []);
-    return this.reading;
-  }
-
-  /** Profiles can be edited while VS Code runs. */
-  reset(): void {
-    this.reading = undefined;
   }
 }

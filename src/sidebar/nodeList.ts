@@ -1,6 +1,12 @@
 import type { ListPage } from '../sources/logSource';
-import { NameFilter, type ShownList } from './nameFilter';
 import { PagedList } from './pagedList';
+
+interface ShownList<Item> {
+  readonly items: readonly Item[];
+  readonly hasMore: boolean;
+  /** The error of the last fetch. */
+  readonly error: unknown;
+}
 
 export interface NodeListOptions<Item> {
   /** @param start a name prefix; omit to list everything */
@@ -23,15 +29,16 @@ export interface NodeListOptions<Item> {
  */
 export class NodeList<Item> {
   private readonly whole: PagedList<Item>;
-  private readonly narrowed: NameFilter<Item>;
+  private text: string | undefined;
+  /** The prefix search that "Load more…" continues, if there is one. */
+  private search: PagedList<Item> | undefined;
   /** One lookup per favourite that is not on a loaded page. */
   private readonly lookups = new Map<string, PagedList<Item>>();
 
   constructor(private readonly options: NodeListOptions<Item>) {
-    const { fetch, keyOf, nameOf, filter } = options;
+    const { fetch, keyOf, filter } = options;
     this.whole = new PagedList((signal) => fetch(signal), keyOf);
-    this.narrowed = new NameFilter((start, signal) => fetch(signal, start), nameOf);
-    this.narrowed.set(filter);
+    this.setFilter(filter);
   }
 
   /** The items loaded so far, unfiltered. */
@@ -46,7 +53,7 @@ export class NodeList<Item> {
 
   /** Whether the list as filtered may have more pages. */
   get canLoadMore(): boolean {
-    return (this.narrowed.found ?? this.whole).hasMore;
+    return (this.search ?? this.whole).hasMore;
   }
 
   /** The error of the last fetch. */
@@ -59,23 +66,25 @@ export class NodeList<Item> {
   }
 
   get filter(): string | undefined {
-    return this.narrowed.text;
+    return this.text;
   }
 
   /** @param text empty or undefined clears the filter */
   setFilter(text: string | undefined): void {
-    this.narrowed.set(text);
+    this.search?.stop();
+    this.search = undefined;
+    this.text = text === '' ? undefined : text;
   }
 
   /** Whether a name matches the filter. */
   accepts(name: string): boolean {
-    return this.narrowed.accepts(name);
+    return this.text === undefined || name.toLowerCase().includes(this.text.toLowerCase());
   }
 
   /** Fetches the first page if needed. */
   async shown(): Promise<ShownList<Item>> {
     await this.whole.begin();
-    const { items, hasMore, error } = await this.narrowed.apply(this.whole);
+    const { items, hasMore, error } = await this.filtered();
     const wanted = new Set(this.options.favourites());
     if (wanted.size === 0) return { items, hasMore, error };
     const isFavourite = (item: Item): boolean => wanted.has(this.options.keyOf(item));
@@ -87,21 +96,39 @@ export class NodeList<Item> {
 
   /** Fetches the next page of what is shown. */
   async more(): Promise<void> {
-    await (this.narrowed.found ?? this.whole).more();
+    await (this.search ?? this.whole).more();
   }
 
   /** Clears everything but the filter. */
   reset(): void {
     this.whole.reset();
-    this.narrowed.reset();
+    this.setFilter(this.text);
     this.clearLookups();
   }
 
   /** Aborts pending fetches and prevents new ones. */
   stop(): void {
     this.whole.stop();
-    this.narrowed.found?.stop();
+    this.search?.stop();
     this.clearLookups();
+  }
+
+  /**
+   * Loaded items match by substring, ignoring case. If the list has more pages, the service is also
+   * searched by prefix.
+   */
+  private async filtered(): Promise<ShownList<Item>> {
+    const { text, whole } = this;
+    const { fetch, nameOf } = this.options;
+    const here = whole.loaded.filter((item) => this.accepts(nameOf(item)));
+    if (text === undefined || !whole.hasMore || whole.isStopped) {
+      return { items: here, hasMore: whole.hasMore, error: whole.error };
+    }
+    const search = (this.search ??= new PagedList((signal) => fetch(signal, text), nameOf));
+    await search.begin();
+    const names = new Set(here.map(nameOf));
+    const others = search.loaded.filter((item) => !names.has(nameOf(item)));
+    return { items: [...here, ...others], hasMore: search.hasMore, error: search.error };
   }
 
   /** Looks up the favourites that are not on a loaded page. */

@@ -7,7 +7,7 @@ import type {
   MetricReading,
 } from '../sources/clusterHealth/healthReading';
 import type { HsmFacts, ClusterAlarm } from '../sources/clusterHealth/healthSource';
-import type { ClusterFactsList, EndpointList } from './connectionDetails';
+import type { ClusterFactsList } from './connectionDetails';
 import type { HealthList } from './healthList';
 import type { NodeList } from './nodeList';
 
@@ -19,7 +19,8 @@ export interface ConnectionNode {
   readonly aws: AwsConnection | undefined;
   readonly clusters: NodeList<ClusterNode>;
   readonly facts: ClusterFactsList;
-  readonly endpoints: EndpointList;
+  /** The overrides from the environment or a profile. Reads local files only. */
+  readonly endpoints: () => Promise<readonly EndpointOverride[]>;
 }
 
 export interface ClusterNode {
@@ -156,49 +157,18 @@ export function newestEventTime(node: ClusterNode | StreamNode): number | undefi
   );
 }
 
-/** The health node to reload when `node` is refreshed. */
-export function healthParent(node: Node): HealthNode | undefined {
-  switch (node.kind) {
-    case 'health':
-      return node;
-    case 'metric':
-    case 'alarm':
-      return node.parent;
-    case 'reading':
-      return node.parent.parent;
-    case 'message':
-      return node.parent?.kind === 'health' ? node.parent : undefined;
-    case 'connection':
-    case 'cluster':
-    case 'stream':
-    case 'hsm':
-    case 'noLogs':
-    case 'filter':
-    case 'endpoint':
-    case 'more':
-      return undefined;
-  }
+/** The nearest node that owns a list, which is reloaded when `node` is refreshed. */
+export function listOwner(
+  node: Node | undefined,
+): ConnectionNode | ClusterNode | HealthNode | undefined {
+  if (node === undefined) return undefined;
+  const isOwner = node.kind === 'connection' || node.kind === 'cluster' || node.kind === 'health';
+  return isOwner ? node : listOwner(node.parent);
 }
 
-/** The node whose list to reload when `node` is refreshed. */
-export function listParent(node: Node): ConnectionNode | ClusterNode | undefined {
-  switch (node.kind) {
-    case 'connection':
-    case 'cluster':
-      return node;
-    case 'stream':
-    case 'hsm':
-    case 'noLogs':
-    case 'filter':
-    case 'endpoint':
-    case 'more':
-      return node.parent;
-    case 'message':
-      return node.parent?.kind === 'health' ? undefined : node.parent;
-    case 'health':
-    case 'metric':
-    case 'reading':
-    case 'alarm':
-      return undefined; // see `healthParent`
-  }
+/** A connection's clusters or a cluster's streams. */
+export function listOf(
+  node: ConnectionNode | ClusterNode,
+): NodeList<ClusterNode> | NodeList<StreamNode> {
+  return node.kind === 'connection' ? node.clusters : node.streams;
 }

@@ -5,7 +5,6 @@ import { alarmItem, healthItem, metricItem, readingItem } from './healthItems';
 import { clusterItem, hsmItem, hsmTooltipLines, noLogsItem } from './clusterItem';
 import { streamState } from './resourceState';
 import type {
-  ClusterNode,
   ConnectionNode,
   EndpointNode,
   FilterNode,
@@ -16,17 +15,18 @@ import type {
 } from './nodes';
 import { type TreeTimeFormat, setAccessibleLabel } from './itemText';
 
-/** Returns the click command for a cluster or stream. */
-export type LogOpener = (node: ClusterNode | StreamNode) => vscode.Command;
-
 /** Renders a node. Names are untrusted and always shown as plain text. */
-export function treeItem(node: Node, openLog: LogOpener, time: TreeTimeFormat): vscode.TreeItem {
+export function treeItem(
+  node: Node,
+  openLog: vscode.Command,
+  time: TreeTimeFormat,
+): vscode.TreeItem {
   const item = itemOf(node, openLog, time);
   item.id = nodeId(node);
   return item;
 }
 
-function itemOf(node: Node, openLog: LogOpener, time: TreeTimeFormat): vscode.TreeItem {
+function itemOf(node: Node, openLog: vscode.Command, time: TreeTimeFormat): vscode.TreeItem {
   switch (node.kind) {
     case 'connection':
       return connectionItem(node);
@@ -137,11 +137,15 @@ function endpointItem({ endpoint: { url, setBy, services } }: EndpointNode): vsc
   return item;
 }
 
-function streamItem(node: StreamNode, openLog: LogOpener, time: TreeTimeFormat): vscode.TreeItem {
+function streamItem(
+  node: StreamNode,
+  openLog: vscode.Command,
+  time: TreeTimeFormat,
+): vscode.TreeItem {
   const { stream, parent } = node;
   const item = new vscode.TreeItem(printable(stream.name, 520));
   item.contextValue = stream.arn === undefined ? 'stream' : 'stream.arn';
-  item.command = openLog(node);
+  item.command = openLog;
   const isEnded = streamState(node, time.now()) === 'gone';
   item.iconPath = new vscode.ThemeIcon(
     streamIcon(stream.kind),

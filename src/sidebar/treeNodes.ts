@@ -1,12 +1,18 @@
 import type { AwsConnection } from '../sources/connections/connection';
 import type { ClusterFacts } from '../sources/clusterHealth/healthSource';
 import type { Cluster, ListPage, LogSource, LogStream } from '../sources/logSource';
-import { ClusterFactsList, EndpointList } from './connectionDetails';
+import { ClusterFactsList } from './connectionDetails';
 import { unloggedCluster } from './resourceState';
 import type { Favourites } from './favourites';
 import { HealthList } from './healthList';
 import { NodeList } from './nodeList';
-import type { ClusterNode, ConnectionNode, HealthNode, StreamNode } from './nodes';
+import {
+  type ClusterNode,
+  type ConnectionNode,
+  type HealthNode,
+  type StreamNode,
+  listOf,
+} from './nodes';
 import { nodeId } from './treeItems';
 
 interface TreeNodesOptions {
@@ -25,7 +31,7 @@ export class TreeNodes {
   constructor(private readonly options: TreeNodesOptions) {}
 
   setFilter(node: ConnectionNode | ClusterNode, text: string | undefined): void {
-    const list = node.kind === 'connection' ? node.clusters : node.streams;
+    const list = listOf(node);
     list.setFilter(text);
     if (list.filter === undefined) this.filters.delete(nodeId(node));
     else this.filters.set(nodeId(node), list.filter);
@@ -52,7 +58,7 @@ export class TreeNodes {
         report,
       }),
       facts: new ClusterFactsList(() => source(name).health?.(), report),
-      endpoints: new EndpointList(() => source(name)),
+      endpoints: async () => (await source(name).endpoints?.()) ?? [],
     };
     return node;
   }

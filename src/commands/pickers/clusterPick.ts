@@ -1,11 +1,11 @@
 import * as vscode from 'vscode';
 import { plainLabel } from '../../editor/plainLabel';
 import { unloggedAmong, unloggedCluster } from '../../sidebar/resourceState';
-import type { ClusterFacts } from '../../sources/clusterHealth/healthSource';
 import { sampleConnectionName } from '../../sources/connections/connection';
 import { asHumanError, HumanError } from '../../sources/humanError';
 import type { Cluster } from '../../sources/logSource';
 import type { Context } from '../context';
+import { everyItem } from '../../sidebar/pagedList';
 
 export interface PickedCluster {
   /** The connection's name. */
@@ -122,17 +122,15 @@ export async function clustersWithoutLogs(
   signal: AbortSignal,
 ): Promise<readonly Cluster[]> {
   const aws = connections.all().find(({ name }) => name === connection);
-  const facts: ClusterFacts[] = [];
+  const logGroups = listed.map(({ logGroup }) => logGroup);
   try {
     const health = await sourceOf(connection).health?.();
-    if (health === undefined) return [];
-    for await (const { items } of health.allFacts(signal)) facts.push(...items);
+    const facts = health === undefined ? [] : await everyItem(health.allFacts(signal));
+    return unloggedAmong(facts, logGroups, aws?.logGroupPrefix).map(unloggedCluster);
   } catch (error) {
     if (!signal.aborted) log.warn(asHumanError(error).message);
     return [];
   }
-  const logGroups = listed.map(({ logGroup }) => logGroup);
-  return unloggedAmong(facts, logGroups, aws?.logGroupPrefix).map(unloggedCluster);
 }
 
 function failureItem(connection: string, answer: HumanError): Item {

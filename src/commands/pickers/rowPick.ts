@@ -1,10 +1,11 @@
 import * as vscode from 'vscode';
 import { plainLabel } from '../../editor/plainLabel';
 import type { ClusterNode, ConnectionNode, StreamNode } from '../../sidebar/nodes';
-import type { Cluster, ListPage } from '../../sources/logSource';
+import type { Cluster } from '../../sources/logSource';
 import type { Context } from '../context';
 import { withCancellableProgress } from '../progress';
 import { clustersWithoutLogs, noConnectionError, pickCluster } from './clusterPick';
+import { everyItem } from '../../sidebar/pagedList';
 
 /*
  * Pickers for tree commands run from the Command Palette, which passes no row. All return undefined
@@ -132,12 +133,6 @@ async function streamsOf(
     (signal) => everyItem(sourceOf(connection.name).streams(cluster, signal)),
   );
   return streams.map((stream) => ({ kind: 'stream', parent, stream }));
-}
-
-async function everyItem<Item>(pages: AsyncIterable<ListPage<Item>>): Promise<readonly Item[]> {
-  const found: Item[] = [];
-  for await (const { items } of pages) found.push(...items);
-  return found;
 }
 
 async function pickOne<One extends Row>(

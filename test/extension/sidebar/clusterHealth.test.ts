@@ -19,10 +19,9 @@ function treeOf(source: LogSource) {
       source: () => source,
     },
     { value: false },
-    (node) => ({ command: 'cloudhsm.openStream', title: 'Open', arguments: [node] }),
+    { command: 'cloudhsm.openStream', title: 'Open' },
     (error) => reported.push(error),
     new TreeTimeFormat(() => Date.UTC(2026, 5, 1), 'en'),
-    () => Date.UTC(2026, 5, 1),
     new Favourites(memory()),
   );
   const children = (node?: Node): Promise<Node[]> => tree.getChildren(node);

@@ -25,10 +25,10 @@ describe('the tree of clusters', () => {
     assert.equal(streams.length, 4);
     const times = streams.map(({ node }) => node.kind === 'stream' && node.stream.lastEventTime);
     assert.deepEqual(times, times.toSorted().reverse());
-    for (const { item, node } of streams) {
+    for (const { item } of streams) {
       assert.equal(item.contextValue, 'stream');
       assert.equal(item.collapsibleState, vscode.TreeItemCollapsibleState.None);
-      assert.deepEqual(item.command?.arguments, [node]);
+      assert.equal(item.command?.command, 'cloudhsm.openStream');
       assert.match(item.tooltip as string, /\nLast event: \d{4}-\d\d-\d\d \d\d:\d\d:\d\d UTC$/m);
     }
   });

@@ -56,10 +56,9 @@ export function treeOf(
       },
     },
     { value: showSample },
-    (node) => ({ command: 'cloudhsm.openStream', title: 'Open', arguments: [node] }),
+    { command: 'cloudhsm.openStream', title: 'Open' },
     (error) => reported.push(error),
     new TreeTimeFormat(() => Date.UTC(2026, 5, 1), 'en'),
-    () => Date.UTC(2026, 5, 1),
     new Favourites(memory()),
   );
   tree.onDidChangeTreeData((node) => changed.push(node));

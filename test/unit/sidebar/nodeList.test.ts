@@ -94,3 +94,40 @@ describe('a list of the tree', () => {
     assert.equal(list.canLoadMore, false);
   });
 });
+
+describe('a filter of names', () => {
+  it('shows the list as it is without a text', async () => {
+    const { list, asked } = listOf(['a', 'b', 'c']);
+    const { items, hasMore } = await list.shown();
+    assert.deepEqual([items, hasMore, asked], [['a', 'b'], true, []]);
+  });
+
+  it('looks for a part of the name, in any case, in a list that is whole', async () => {
+    const { list, asked } = listOf(['hsm-ABC', 'hsm-xyz']);
+    list.setFilter('abc');
+    const { items, hasMore } = await list.shown();
+    assert.deepEqual([items, hasMore, asked], [['hsm-ABC'], false, []]);
+  });
+
+  it('asks the service for what begins so where there are more pages, and shows nothing twice', async () => {
+    const { list, asked } = listOf(['y-h', 'h1', 'h2', 'x', 'h3', 'h4']);
+    list.setFilter('h');
+    assert.deepEqual((await list.shown()).items, ['y-h', 'h1', 'h2']);
+    assert.equal((await list.shown()).hasMore, true);
+    await list.more();
+    const { items, hasMore } = await list.shown();
+    assert.deepEqual([items, hasMore, asked], [['y-h', 'h1', 'h2', 'h3', 'h4'], false, ['h']]);
+  });
+
+  it('shows everything again when its text is emptied, and asks again after a reset', async () => {
+    const { list, asked } = listOf(['a', 'b', 'c']);
+    list.setFilter('c');
+    await list.shown();
+    list.reset();
+    await list.shown();
+    assert.deepEqual(asked, ['c', 'c']);
+    list.setFilter('');
+    assert.equal(list.filter, undefined);
+    assert.deepEqual((await list.shown()).items, ['a', 'b']);
+  });
+});
