@@ -1,10 +1,8 @@
 import * as vscode from 'vscode';
-import type { LogEvent, Span } from '../audit/event/auditEvent';
+import type { Span } from '../audit/event/auditEvent';
 import type { AuditLog } from '../audit/table/auditLog';
-import { describeCertificateField } from '../audit/describe/describeCertificateField';
 import { describeField } from '../audit/describe/describeField';
 import { describeWho } from '../audit/describe/describeWho';
-import type { Description } from '../audit/describe/description';
 import type { Locale } from '../audit/time/moments';
 import type { AuditDocuments } from './reading/auditDocuments';
 import { descriptionMarkdown } from './descriptionMarkdown';
@@ -37,7 +35,7 @@ export class AuditHover implements vscode.HoverProvider {
       covers(labelSpan, valueSpan, offset),
     );
     if (field === undefined) return undefined;
-    const descriptions = [describe(event, field, log, row, this.locale)];
+    const descriptions = [describeField(field, log, row, this.locale)];
     if (event.kind === 'audit') descriptions.push(describeWho(log, row));
     return new vscode.Hover(
       descriptions.map((one) => descriptionMarkdown(one, document.uri)),
@@ -53,16 +51,4 @@ function rangeOf(from: Span, to: Span): vscode.Range {
 
 function covers(from: Span, to: Span, offset: number): boolean {
   return offset >= from.offset && offset <= to.offset + to.length;
-}
-
-function describe(
-  event: LogEvent,
-  field: LogEvent['fields'][number],
-  log: AuditLog,
-  row: number,
-  locale: Locale,
-): Description {
-  return event.kind === 'audit'
-    ? describeField(field as (typeof event.fields)[number], log, row, locale)
-    : describeCertificateField(field as (typeof event.fields)[number], log, locale);
 }

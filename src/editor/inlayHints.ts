@@ -59,7 +59,7 @@ function* eventHints(log: AuditLog, row: number, uri: vscode.Uri): Generator<vsc
       if (elapsed !== undefined) yield hint(at, elapsed);
     }
     const meaning = shortMeaning(field);
-    if (meaning !== undefined) yield hint(at, meaning.words);
+    if (meaning !== undefined) yield hint(at, meaning);
     const by = field.id === 'opcode' ? whoHint(log, row, uri) : undefined;
     if (by !== undefined) {
       const shown = new vscode.InlayHint(at, [by]);

@@ -3,6 +3,7 @@ import { none } from '../audit/decoded/decodedCell';
 import { colourLegend } from '../editor/viewportColours';
 import type { ResultDocuments } from './resultDocuments';
 import type { RowEvents } from './rowEvents';
+import { cellsOf } from '../editor/decoded/decodedViews';
 
 /** Far more lines than any viewport shows. */
 const maxLines = 2000;
@@ -22,28 +23,18 @@ export class ResultColours implements vscode.DocumentRangeSemanticTokensProvider
     { start, end }: vscode.Range,
   ): vscode.SemanticTokens {
     const builder = new vscode.SemanticTokensBuilder(colourLegend);
-    const columns = cellsOf(document.lineAt(0).text).map(({ text }) => /response/i.test(text));
+    const titles = document.lineAt(0).text.trim().split(/ {2,}/);
     const last = Math.min(end.line, start.line + maxLines, document.lineCount - 1);
     for (let line = Math.max(1, start.line); line <= last; line++) {
       const { text: row } = document.lineAt(line);
       if (row.startsWith('! ')) continue; // a note
-      for (const [index, { at, text }] of cellsOf(row).entries()) {
-        if (columns[index] !== true || text === none || successes.has(text)) continue;
+      for (const { column, start: at, text } of cellsOf(titles, row)) {
+        if (!/response/i.test(column) || text === none || successes.has(text)) continue;
         builder.push(line, at, text.length, failure);
       }
     }
     return builder.build();
   }
-}
-
-interface ShownCell {
-  readonly at: number;
-  readonly text: string;
-}
-
-/** Cells are separated by two or more spaces, and never contain that many in a row. */
-function cellsOf(line: string): readonly ShownCell[] {
-  return Array.from(line.matchAll(/\S+(?: \S+)*/g), ({ 0: text, index: at }) => ({ at, text }));
 }
 
 /** Go to Definition from a result row to its event. */

@@ -5,6 +5,7 @@ import type {
   NumberField,
   ResponseField,
   TimeField,
+  CertificateField,
 } from '../event/auditEvent';
 import type { AuditLog } from '../table/auditLog';
 import type { Locale } from '../time/moments';
@@ -21,17 +22,19 @@ import {
 import { describeResponse } from './describeResponse';
 import { describeSequence } from './describeSequence';
 import { describeTime } from './describeTime';
+import { describeCertificateField } from './describeCertificateField';
 
 /**
- * Explains a field of an audit event and its value.
+ * Explains a field of an event and its value.
  * @param row the event's row, used to find related events
  */
 export function describeField(
-  field: AuditField,
+  field: AuditField | CertificateField,
   log: AuditLog,
   row: number,
   locale: Locale,
 ): Description {
+  if (!('form' in field)) return describeCertificateField(field, log, locale);
   const value = describeValue(field, log, row, locale);
   const is = factSentences(fieldFacts[field.id]);
   return {

@@ -5,6 +5,7 @@ import { printable, quoted } from '../text/printable';
 import { opcodeByName } from '../reference/opcodes';
 import { loginOfSession } from '../subjects/relations';
 import { type Description, formatEventPlace } from './description';
+import { nearestRows } from '../subjects/subjectRows';
 
 type Words = Omit<Description, 'title' | 'link'>;
 
@@ -66,7 +67,7 @@ export function describeKey(field: NumberField, log: AuditLog, row: number): Wor
   if (others.length === 0) {
     return { sentences: [l10n.t('No other event in this document is on this key.')], facts };
   }
-  for (const other of nearest(others, row))
+  for (const other of nearestRows(Array.from(others), row, maxListed))
     facts.push([formatOpcode(log, other), formatEventPlace(log, other)]);
   const sentence = !log.lookups.hsmStarts().isOfOneHsm(row)
     ? l10n.t(
@@ -83,14 +84,6 @@ export function describeKey(field: NumberField, log: AuditLog, row: number): Wor
           )
         : l10n.t('{0} other events in this document are on this key:', others.length);
   return { sentences: [sentence], facts };
-}
-
-/** The rows nearest to `to`, in log order. */
-function nearest(rows: Uint32Array, to: number): Uint32Array {
-  if (rows.length <= maxListed) return rows;
-  const before = rows.filter((row) => row < to).length;
-  const start = Math.min(Math.max(0, before - maxListed / 2), rows.length - maxListed);
-  return rows.slice(start, start + maxListed);
 }
 
 function formatOpcode(log: AuditLog, row: number): string {

@@ -5,15 +5,8 @@ import { classifyUnknownOpcode, opcodeByName } from '../reference/opcodes';
 import { responseByCode, responseByText } from '../reference/responses';
 import { userTypeByCode, userTypeByName } from '../reference/userTypes';
 
-/** A short hint displayed after a field's value. */
-export interface ShortMeaning {
-  readonly words: string;
-  /** Whether the hint is guessed from the name alone. */
-  readonly guess: boolean;
-}
-
-/** What an opcode does, why a command failed, which role a user type is. */
-export function shortMeaning(field: AuditField | CertificateField): ShortMeaning | undefined {
+/** A hint after a field's value: what an opcode does, why a command failed, which role a user type is. */
+export function shortMeaning(field: AuditField | CertificateField): string | undefined {
   if (!('form' in field)) return undefined;
   switch (field.id) {
     case 'opcode':
@@ -28,29 +21,27 @@ export function shortMeaning(field: AuditField | CertificateField): ShortMeaning
   }
 }
 
-function opcodeHint({ name }: NamedField): ShortMeaning | undefined {
+function opcodeHint({ name }: NamedField): string {
   const known = opcodeByName(name);
-  if (known !== undefined) return { words: l10n.t(known.short), guess: false };
+  if (known !== undefined) return l10n.t(known.short);
   const guess = classifyUnknownOpcode(name);
-  if (guess === undefined) return { words: l10n.t('unknown opcode'), guess: false };
-  return { words: l10n.t('unknown opcode; by its name: {0}', guess.category), guess: true };
+  if (guess === undefined) return l10n.t('unknown opcode');
+  return l10n.t('unknown opcode; by its name: {0}', guess.category);
 }
 
 /** Success needs no hint. */
-function failureHint({ code, text, verdict }: ResponseField): ShortMeaning | undefined {
+function failureHint({ code, text, verdict }: ResponseField): string | undefined {
   if (responseOutcome(code, verdict) !== 'failure') return undefined;
   const known = (code === undefined ? undefined : responseByCode(code)) ?? responseByText(text);
   const words = known === undefined ? l10n.t('failed; unknown code') : l10n.t(known.meaning);
-  return { words: words.replace(/\.$/, ''), guess: false };
+  return words.replace(/\.$/, '');
 }
 
-function roleHint({ name, code }: NamedField): ShortMeaning | undefined {
+function roleHint({ name, code }: NamedField): string | undefined {
   const type = userTypeByName(name) ?? (code === undefined ? undefined : userTypeByCode(code));
   if (type === undefined) return undefined;
   const { cliRole, role } = type;
-  const words =
-    cliRole === undefined || cliRole === role.replaceAll(' ', '-')
-      ? l10n.t(role)
-      : l10n.t('{0} ({1} in CloudHSM CLI)', role, cliRole);
-  return { words, guess: false };
+  return cliRole === undefined || cliRole === role.replaceAll(' ', '-')
+    ? l10n.t(role)
+    : l10n.t('{0} ({1} in CloudHSM CLI)', role, cliRole);
 }

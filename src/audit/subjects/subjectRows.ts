@@ -3,6 +3,7 @@ import type { AuditLog } from '../table/auditLog';
 import { opcodeByName } from '../reference/opcodes';
 import { loginOfSession, sessionOf } from './relations';
 import type { Subject } from './subject';
+import { partitionPoint } from '../ordering/binarySearch';
 
 /**
  * The events about a subject, in log order. A session's events are inferred; if that fails, returns
@@ -95,4 +96,11 @@ function makesKey(opcode: string | undefined): boolean {
 
 function createsUser(opcode: string | undefined): boolean {
   return opcode?.startsWith('CN_CREATE_') === true && opcode !== 'CN_CREATE_OBJECT';
+}
+
+/** At most `count` of these ascending rows, around the row `to`. */
+export function nearestRows(rows: readonly number[], to: number, count: number): readonly number[] {
+  const before = partitionPoint(rows.length, (at) => (rows[at] ?? 0) < to);
+  const start = Math.max(0, Math.min(before - count / 2, rows.length - count));
+  return rows.slice(start, start + count);
 }

@@ -1,22 +1,16 @@
 import * as vscode from 'vscode';
-import {
-  fieldOf,
-  type AuditEvent,
-  type AuditField,
-  type CertificateField,
-} from '../../audit/event/auditEvent';
+import type { LogEvent } from '../../audit/event/auditEvent';
 import type { DecodedColumn } from '../../audit/decoded/decodedColumns';
 import type { DecodedView, ShownEvent } from '../../audit/decoded/decodedView';
 import { describeActor } from '../../audit/describe/describeWho';
 import type { Description } from '../../audit/describe/description';
 import { none } from '../../audit/decoded/decodedCell';
 import { printedActor } from '../../audit/record/actors';
-import { describeCertificateField } from '../../audit/describe/describeCertificateField';
 import { describeField } from '../../audit/describe/describeField';
 import type { Locale } from '../../audit/time/moments';
 import { descriptionMarkdown } from '../descriptionMarkdown';
 import { loginLine } from './decodedNavigation';
-import { cellsOf } from './decodedViews';
+import { cellAt } from './decodedViews';
 
 /** Returns the view behind a decoded document. */
 export type DecodedLookup = (uri: vscode.Uri) => DecodedView | undefined;
@@ -33,24 +27,19 @@ export class DecodedHover implements vscode.HoverProvider {
     const shown = view?.eventAt(position.line);
     const log = shown && view?.logs[shown.log]?.log;
     if (view === undefined || shown === undefined || log === undefined) return undefined;
-    const cell = cellsOf(view.columns, document.lineAt(position.line).text).find(
-      ({ start, text }) => position.character >= start && position.character <= start + text.length,
-    );
+    const cell = cellAt(view.columns, document, position);
     if (cell === undefined) return undefined;
     const { row } = shown;
     const event = log.event(row);
+    const ids = fieldsOf[cell.column];
     const descriptions =
       cell.column === 'copies'
         ? copies(cell.text)
         : cell.column === 'by'
           ? who(view, shown)
-          : event.kind === 'audit'
-            ? auditFields(event, cell.column).map((field) =>
-                describeField(field, log, row, this.locale),
-              )
-            : certificateFields(event.fields, cell.column).map((field) =>
-                describeCertificateField(field, log, this.locale),
-              );
+          : ids
+              .flatMap((wanted) => event.fields.find(({ id }) => id === wanted) ?? [])
+              .map((field) => describeField(field, log, row, this.locale));
     if (descriptions.length === 0) return undefined;
     return new vscode.Hover(
       descriptions.map((one) => descriptionMarkdown(one, document.uri)),
@@ -87,60 +76,28 @@ function copies(text: string): readonly Description[] {
   ];
 }
 
-function auditFields(event: AuditEvent, column: DecodedColumn): readonly AuditField[] {
-  const pick = (...ids: Parameters<typeof fieldOf>[1][]): AuditField[] =>
-    ids.flatMap((id) => fieldOf(event, id) ?? []);
-  switch (column) {
-    case 'time':
-      return pick('time');
-    case 'sequence':
-      return pick('sequence', 'rebootCounter');
-    case 'reboot':
-      return pick('rebootCounter');
-    case 'session':
-      return pick('sessionHandle');
-    case 'opcode':
-    case 'meaning':
-    case 'category':
-      return pick('opcode');
-    case 'subject':
-      return pick(
-        'targetUserName',
-        'targetUserType',
-        'userName',
-        'userType',
-        'privateKey',
-        'publicKey',
-        'key',
-      );
-    case 'outcome':
-    case 'response':
-      return pick('response');
-    case 'hsm':
-    case 'by':
-    case 'copies':
-      return [];
-  }
-}
-
-function certificateFields(
-  fields: readonly CertificateField[],
-  column: DecodedColumn,
-): readonly CertificateField[] {
-  const ids: Readonly<Record<DecodedColumn, CertificateField['id'] | undefined>> = {
-    time: 'timestamp',
-    outcome: 'response',
-    opcode: 'opCode',
-    subject: 'objectHandle',
-    response: 'response',
-    meaning: 'opCode',
-    hsm: undefined,
-    by: undefined,
-    sequence: undefined,
-    reboot: undefined,
-    session: undefined,
-    category: 'opCode',
-    copies: undefined,
-  };
-  return fields.filter(({ id }) => id === ids[column]);
-}
+/** The fields that each column shows, of audit events and then of certificate events. */
+const fieldsOf: Readonly<Record<DecodedColumn, readonly LogEvent['fields'][number]['id'][]>> = {
+  time: ['time', 'timestamp'],
+  outcome: ['response'],
+  opcode: ['opcode', 'opCode'],
+  subject: [
+    'targetUserName',
+    'targetUserType',
+    'userName',
+    'userType',
+    'privateKey',
+    'publicKey',
+    'key',
+    'objectHandle',
+  ],
+  by: [],
+  response: ['response'],
+  meaning: ['opcode', 'opCode'],
+  hsm: [],
+  sequence: ['sequence', 'rebootCounter'],
+  reboot: ['rebootCounter'],
+  session: ['sessionHandle'],
+  category: ['opcode', 'opCode'],
+  copies: [],
+};

@@ -6,7 +6,7 @@ import type { Subject } from '../../audit/subjects/subject';
 import { eventRange } from '../eventRange';
 import { notice } from '../statusBar/notice';
 import type { DecodedLookup } from './decodedHover';
-import { cellsOf } from './decodedViews';
+import { cellAt } from './decodedViews';
 
 /** The login that identifies an event's sender, unless it is the event itself. */
 function loginOf(view: DecodedView, { log, row }: ShownEvent): ShownEvent | undefined {
@@ -84,14 +84,12 @@ export class DecodedNavigation implements vscode.DefinitionProvider, vscode.Refe
   }
 
   /** The event on a line and the subject of the cell at the cursor. */
-  private atCursor(document: vscode.TextDocument, { line, character }: vscode.Position) {
+  private atCursor(document: vscode.TextDocument, position: vscode.Position) {
     const view = this.lookup(document.uri);
-    const event = view?.eventAt(line);
+    const event = view?.eventAt(position.line);
     if (view === undefined || event === undefined) return undefined;
     const events = ShownEvents.ofView(view);
-    const column = cellsOf(view.columns, document.lineAt(line).text).find(
-      ({ start, text }) => character >= start && character <= start + text.length,
-    )?.column;
+    const column = cellAt(view.columns, document, position)?.column;
     const name = view.parts.records?.by(event.log, event.row).name;
     let subject: Subject | undefined;
     if (column === 'by') subject = name === undefined ? undefined : { kind: 'user', name };

@@ -20,21 +20,30 @@ export interface ViewedLogs {
   readonly onDidChangeLog: vscode.Event<vscode.Uri>;
 }
 
-export interface ShownCell {
-  readonly column: DecodedColumn;
+export interface ShownCell<Column = DecodedColumn> {
+  readonly column: Column;
   readonly text: string;
   /** The offset within the line. */
   readonly start: number;
 }
 
-/** Splits a decoded line at runs of two or more spaces, which no cell contains. */
-export function cellsOf(columns: readonly DecodedColumn[], line: string): readonly ShownCell[] {
-  const cells: ShownCell[] = [];
-  let start = 0;
-  for (const [index, text] of line.split(/( {2,})/).entries()) {
-    const column = columns[index / 2]; // odd parts are separators
-    if (column !== undefined) cells.push({ column, text, start });
-    start += text.length;
-  }
-  return cells;
+/** Splits a line of a table at runs of two or more spaces, which no cell contains. */
+export function cellsOf<Column>(
+  columns: readonly Column[],
+  line: string,
+): readonly ShownCell<Column>[] {
+  return [...line.matchAll(/\S+(?: \S+)*/g)].flatMap(({ 0: text, index: start }, at) => {
+    const column = columns[at];
+    return column === undefined ? [] : { column, text, start };
+  });
+}
+
+export function cellAt(
+  columns: readonly DecodedColumn[],
+  document: vscode.TextDocument,
+  { line, character }: vscode.Position,
+): ShownCell | undefined {
+  return cellsOf(columns, document.lineAt(line).text).find(
+    ({ start, text }) => character >= start && character <= start + text.length,
+  );
 }

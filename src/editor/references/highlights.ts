@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { subjectAt } from '../../audit/subjects/subject';
 import { subjectPlaces } from '../../audit/subjects/subjectPlaces';
-import { rowsOf } from '../../audit/subjects/subjectRows';
+import { rowsOf, nearestRows } from '../../audit/subjects/subjectRows';
 import type { AuditDocuments } from '../reading/auditDocuments';
 import { rangeOf } from '../eventRange';
 
@@ -26,7 +26,7 @@ export class Highlights implements vscode.DocumentHighlightProvider {
     if (printed === undefined) return nothing(document, position);
     const { subject } = printed;
     const at = log.rowAt(offset) ?? 0;
-    return nearest(rowsOf(log, subject), at)
+    return nearestRows(rowsOf(log, subject), at, maxHighlights)
       .flatMap((row) => subjectPlaces(log, row, subject))
       .map((span) => new vscode.DocumentHighlight(rangeOf(span)));
   }
@@ -39,12 +39,4 @@ function nothing(
 ): vscode.DocumentHighlight[] {
   const word = document.getWordRangeAtPosition(position);
   return word === undefined ? [] : [new vscode.DocumentHighlight(word)];
-}
-
-function nearest(rows: readonly number[], to: number): readonly number[] {
-  if (rows.length <= maxHighlights) return rows;
-  const after = rows.findIndex((row) => row >= to);
-  const middle = after < 0 ? rows.length : after;
-  const start = Math.min(Math.max(0, middle - maxHighlights / 2), rows.length - maxHighlights);
-  return rows.slice(start, start + maxHighlights);
 }
