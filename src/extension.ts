@@ -14,7 +14,7 @@ import {
   explorerViewTypes,
   exploreSelected,
 } from './documents/schemes';
-import { LanguageDetection, DocumentWatch } from './editor/languageDetection';
+import { LanguageDetection } from './editor/languageDetection';
 import {
   auditLanguage,
   clientConfiguration,
@@ -31,6 +31,7 @@ import { LazyTree } from './sidebar/lazyTree';
 import { selectedRow } from './sidebar/selectedRow';
 import { errorText } from './sources/errorText';
 import type { Workbench } from './workbench';
+import { onEachDocument } from './openTexts';
 
 /** The part of package.json that is read here. */
 interface Manifest {
@@ -110,6 +111,10 @@ export async function activate({
     subscriptions.push(registerClientLanguage({ clusters, isUnwritable }, report));
   });
 
+  const loadFor = (languages: vscode.DocumentSelector, load: () => Promise<void>) =>
+    onEachDocument((document) => {
+      if (vscode.languages.match(languages, document) > 0) load().catch(report);
+    });
   const tree = new LazyTree(async () => (await workbench()).tree);
   const view = vscode.window.createTreeView('cloudhsm.clusters', {
     treeDataProvider: tree,
@@ -120,11 +125,11 @@ export async function activate({
     tree,
     view,
     view.onDidExpandElement(({ element }) => void tree.expanded(element).catch(report)),
-    new DocumentWatch(
+    loadFor(
       [auditLanguage, decodedLanguage, trailLanguage, insightsLanguage, resultLanguage],
-      () => void language().catch(report),
+      language,
     ),
-    new DocumentWatch([clientLanguage, clientConfiguration], () => void clientLogs().catch(report)),
+    loadFor([clientLanguage, clientConfiguration], clientLogs),
     new LanguageDetection(new ConfigValue('detectLogFiles', true), report),
   );
 

@@ -14,6 +14,7 @@ import { selectedLines, selectedRows } from '../editor/selectedEvents';
 import { explorerUri } from '../documents/explorerAddress';
 import type { SourceLog } from '../documents/asText/sourceLogs';
 import { clusterInPath } from '../audit/containers/streamNames';
+import { activeTabUri } from '../openTexts';
 
 /** The events a command acts on. */
 export interface ChosenEvents {
@@ -132,12 +133,6 @@ function inRawLog(editor: vscode.TextEditor, { audit, logs }: LogContext): Activ
     offset,
     show: (row) => reveal(editor, eventStart(log, row)),
   };
-}
-
-/** The active tab's URI, even if VS Code failed to open it and there is no editor. */
-export function activeTabUri(): vscode.Uri | undefined {
-  const input = vscode.window.tabGroups.activeTabGroup.activeTab?.input;
-  return input instanceof vscode.TabInputText ? input.uri : undefined;
 }
 
 /** The active tab's file. Extensions see no editor for a file that is too large for them. */

@@ -9,10 +9,10 @@ import type { AuditDocuments } from '../editor/reading/auditDocuments';
 import { connectionOf, type StreamNode } from '../sidebar/nodes';
 import { HumanError } from '../sources/humanError';
 import type { TimeRange } from '../sources/timeRange';
-import { activeTabUri } from './activeLog';
 import type { Command, CommandFactory, Context } from './context';
 import { withCancellableProgress } from './progress';
 import { pickStreamRow } from './pickers/rowPick';
+import { activeTabUri, allTabs, sameUri, textUris } from '../openTexts';
 
 /** Opens a stream at its newest events, as the text that the HSM wrote. */
 export const openStream: CommandFactory =
@@ -76,9 +76,7 @@ export const reloadStream: CommandFactory =
 /** Shows the text in a tab that VS Code could not open. */
 async function openAgain(uri: vscode.Uri): Promise<void> {
   const document = await vscode.workspace.openTextDocument(uri);
-  const tab = vscode.window.tabGroups.all
-    .flatMap(({ tabs }) => tabs)
-    .find(({ input }) => input instanceof vscode.TabInputText && String(input.uri) === String(uri));
+  const tab = allTabs().find((one) => textUris([one]).some((shown) => sameUri(shown, uri)));
   const viewColumn = tab?.group.viewColumn;
   // If this is the window's first text tab, VS Code would keep showing the error.
   if (tab !== undefined) await vscode.window.tabGroups.close(tab);

@@ -2,6 +2,7 @@ import * as vscode from 'vscode';
 import { looksLikeClientLog } from '../client/lines/looksLikeClientLog';
 import { nextTurn } from '../lazy';
 import { auditLanguage, clientLanguage } from './languages';
+import { onEachDocument } from '../openTexts';
 
 /** The languages that VS Code assigns to `.log` and `.txt` files. */
 const openLanguages: readonly string[] = ['log', 'plaintext'];
@@ -38,13 +39,12 @@ export class LanguageDetection implements vscode.Disposable {
       void this.detect(document).catch(report);
     };
     this.subscription = vscode.Disposable.from(
-      vscode.workspace.onDidOpenTextDocument(look),
+      onEachDocument(look),
       vscode.workspace.onDidCloseTextDocument((document) => {
         // A language change also fires close and open, although the document stays open.
         if (document.isClosed) this.detected.delete(document.uri.toString());
       }),
     );
-    vscode.workspace.textDocuments.forEach(look);
   }
 
   dispose(): void {
@@ -89,26 +89,4 @@ function isAssociated(document: vscode.TextDocument): boolean {
     const pattern = glob.includes('/') ? glob : `**/${glob}`;
     return vscode.languages.match({ pattern }, document) > 0;
   });
-}
-
-/** Calls back for each matching document that is open now or opens later. */
-export class DocumentWatch implements vscode.Disposable {
-  private readonly subscription: vscode.Disposable;
-
-  constructor(
-    private readonly languages: vscode.DocumentSelector,
-    private readonly found: () => void,
-  ) {
-    // A language change fires close and open.
-    this.subscription = vscode.workspace.onDidOpenTextDocument((document) => this.look(document));
-    for (const document of vscode.workspace.textDocuments) this.look(document);
-  }
-
-  dispose(): void {
-    this.subscription.dispose();
-  }
-
-  private look(document: vscode.TextDocument): void {
-    if (vscode.languages.match(this.languages, document) > 0) this.found();
-  }
 }

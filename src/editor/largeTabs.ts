@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { allTabs, openDocument, textUris } from '../openTexts';
 
 /** VS Code hides larger files from extensions. */
 export const maxSyncedBytes = 50 * 1024 * 1024;
@@ -16,7 +17,7 @@ export class LargeTabs implements vscode.Disposable {
     private readonly report: (error: unknown) => void,
   ) {
     this.subscription = vscode.window.tabGroups.onDidChangeTabs(({ opened }) => this.look(opened));
-    for (const { tabs } of vscode.window.tabGroups.all) this.look(tabs);
+    this.look(allTabs());
   }
 
   dispose(): void {
@@ -24,9 +25,7 @@ export class LargeTabs implements vscode.Disposable {
   }
 
   private look(tabs: readonly vscode.Tab[]): void {
-    for (const { input } of tabs) {
-      if (!(input instanceof vscode.TabInputText)) continue;
-      const { uri } = input;
+    for (const uri of textUris(tabs)) {
       if (uri.scheme !== 'file' || !/\.(hsmaudit|log|txt)$/i.test(uri.path)) continue;
       if (this.seen.has(uri.toString())) continue;
       this.seen.add(uri.toString());
@@ -35,8 +34,7 @@ export class LargeTabs implements vscode.Disposable {
   }
 
   private async check(uri: vscode.Uri): Promise<void> {
-    const key = uri.toString();
-    if (vscode.workspace.textDocuments.some((document) => document.uri.toString() === key)) return;
+    if (openDocument(uri) !== undefined) return;
     const { size } = await vscode.workspace.fs.stat(uri);
     if (size > maxSyncedBytes) await this.found(uri);
   }

@@ -9,6 +9,7 @@ import {
   type RunnableQuery,
 } from '../sources/insights/queryDocument';
 import type { FindSource } from '../documents/streams/streamDocuments';
+import { onEachDocument } from '../openTexts';
 
 /** Diagnostics and scan estimates for open query documents. */
 export class QueryDocuments implements vscode.Disposable {
@@ -27,15 +28,13 @@ export class QueryDocuments implements vscode.Disposable {
     this.subscription = vscode.Disposable.from(
       this.mistakes,
       this.changes,
-      // A language change arrives as close and open.
-      vscode.workspace.onDidOpenTextDocument((document) => this.check(document)),
+      onEachDocument((document) => this.check(document)),
       // Saving fires a change too, but must not clear the service's diagnostics.
       vscode.workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
         if (contentChanges.length > 0) this.check(document);
       }),
       vscode.workspace.onDidCloseTextDocument(({ uri }) => this.mistakes.delete(uri)),
     );
-    for (const document of vscode.workspace.textDocuments) this.check(document);
   }
 
   /**

@@ -10,16 +10,12 @@ import { folderOf } from './exportTarget';
 import { withoutLinks } from '../../audit/text/withoutLinks';
 import { withCancellableProgress } from '../progress';
 import { rawSources } from './rawSource';
+import { openDocument } from '../../openTexts';
 
 /** Writes the raw logs, their decoded events, a manifest and checksums to a new folder. */
 export const exportEvidence: CommandFactory = (context) => async () => {
   const chosen = await contiguousEvents(context);
-  const unsaved = vscode.workspace.textDocuments.find(
-    (document) =>
-      document.isDirty &&
-      chosen.logs.some(({ source }) => source.toString() === document.uri.toString()),
-  );
-  if (unsaved !== undefined) {
+  if (chosen.logs.some(({ source }) => openDocument(source)?.isDirty === true)) {
     throw new HumanError(
       vscode.l10n.t(
         'This log has changes that are not saved. Save or undo them first: evidence is taken from the saved file.',

@@ -20,6 +20,7 @@ import type { CommandFactory, Context } from '../context';
 import { pickClusterRow } from '../pickers/rowPick';
 import { activeText, addressOf, askForLogs, type Chosen, explorerTarget } from './explorerTarget';
 import { openText } from './openAsText';
+import { textUris } from '../../openTexts';
 
 // Searches, filters, ranges, merges and tails are explorer states. Each command here sets one.
 
@@ -134,10 +135,9 @@ export const mergeOpenLogs: CommandFactory = (context) => async () => {
       .map(({ uri }) => uri.toString()),
   );
   const { sources } = mergedAddress(
-    vscode.window.tabGroups.all
-      .flatMap(({ tabs }) => tabs)
-      .flatMap(({ input }) => (input instanceof vscode.TabInputText ? input.uri : []))
-      .filter((uri) => /\.hsm(?:audit|decoded)$/.test(uri.path) || audit.has(uri.toString())),
+    textUris().filter(
+      (uri) => /\.hsm(?:audit|decoded)$/.test(uri.path) || audit.has(uri.toString()),
+    ),
   );
   const more = sources.length < 2 ? await askForLogs(context) : [];
   if (sources.length > 1 || more.length > 0) await showLogs(context, [...sources, ...more]);

@@ -15,6 +15,7 @@ import type { SourceLogs, SourceLog } from './sourceLogs';
 import { SourceWatch } from './sourceWatch';
 import { streamAddress } from '../streams/streamAddress';
 import type { StreamDocuments } from '../streams/streamDocuments';
+import { openDocument, sameUri, textUris } from '../../openTexts';
 
 interface DecodedDocument extends FileContent {
   readonly view: DecodedView;
@@ -111,11 +112,11 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
       }),
       vscode.window.tabGroups.onDidChangeTabs(({ opened, closed }) => {
         // A restored tab that was never shown has no document, so no close event comes.
-        for (const uri of closed.flatMap(uriOf)) if (!isOpen(uri)) this.closed(uri);
-        for (const uri of [...opened, ...closed].flatMap(uriOf)) {
+        for (const uri of textUris(closed)) if (openDocument(uri) === undefined) this.closed(uri);
+        for (const uri of textUris([...opened, ...closed])) {
           // VS Code may keep a document for minutes after its tab closes, and a tail would keep
           // polling.
-          if (!tabUris().some((tab) => sameUri(tab, uri))) this.release(uri.toString());
+          if (!textUris().some((tab) => sameUri(tab, uri))) this.release(uri.toString());
           else if (this.documents.has(uri.toString())) this.changes.fire(uri);
           for (const source of decodedAddress(uri)?.sources ?? []) this.logChanges.fire(source);
         }
@@ -133,7 +134,7 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
    */
   logs(): readonly { readonly uri: vscode.Uri; readonly log: AuditLog }[] {
     const logs = new Map<string, { uri: vscode.Uri; log: AuditLog }>();
-    for (const { source, log, rawOffset, isExplored } of tabUris().flatMap((tab) =>
+    for (const { source, log, rawOffset, isExplored } of textUris().flatMap((tab) =>
       this.logsOf(tab),
     )) {
       if (rawOffset === undefined && isExplored !== true)
@@ -156,7 +157,7 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
     const before = this.documents.get(uri.toString());
     const now = await this.read(uri);
     if (now === undefined) return undefined;
-    const document = vscode.workspace.textDocuments.find((open) => sameUri(open.uri, uri));
+    const document = openDocument(uri);
     if (document === undefined) return now.view;
     if (now !== before) this.changes.fire(uri);
     await waitForLineCount(document, now.view.lineCount);
@@ -336,7 +337,7 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
     this.release(uri.toString());
     if (this.documents.delete(uri.toString())) this.watchSources();
     const documents = vscode.workspace.textDocuments.filter(({ isClosed }) => !isClosed);
-    const open = [...documents.map((document) => document.uri), ...tabUris()];
+    const open = [...documents.map((document) => document.uri), ...textUris()];
     const shown = new Set(open.flatMap((one) => sourcesOf(one).map(String)));
     for (const source of sourcesOf(uri)) {
       if (shown.has(source.toString())) continue;
@@ -350,22 +351,6 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
 /** The sources of a decoded view, or else the URI itself. */
 function sourcesOf(uri: vscode.Uri): readonly vscode.Uri[] {
   return decodedAddress(uri)?.sources ?? [uri];
-}
-
-function uriOf({ input }: vscode.Tab): readonly vscode.Uri[] {
-  return input instanceof vscode.TabInputText ? [input.uri] : [];
-}
-
-function tabUris(): readonly vscode.Uri[] {
-  return vscode.window.tabGroups.all.flatMap((group) => group.tabs.flatMap(uriOf));
-}
-
-function isOpen(uri: vscode.Uri): boolean {
-  return vscode.workspace.textDocuments.some((open) => !open.isClosed && sameUri(open.uri, uri));
-}
-
-function sameUri(one: vscode.Uri, other: vscode.Uri): boolean {
-  return one.toString() === other.toString();
 }
 
 /** Whether a view was built from these logs and columns. */

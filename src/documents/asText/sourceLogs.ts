@@ -11,6 +11,7 @@ import { baseName } from '../files/tabName';
 import { streamAddress } from '../streams/streamAddress';
 import type { StreamDocuments } from '../streams/streamDocuments';
 import { rangeAddress } from './legacyAddresses';
+import { openDocument } from '../../openTexts';
 
 export interface SourceLog extends NamedLog {
   readonly source: vscode.Uri;
@@ -85,8 +86,7 @@ export class SourceLogs {
     if (streamAddress(source) !== undefined) {
       return this.indexed(source, (await this.streams.open(source)).text);
     }
-    const key = source.toString();
-    const open = vscode.workspace.textDocuments.find(({ uri }) => uri.toString() === key);
+    const open = openDocument(source);
     const shown = open && (await this.readOpen(open));
     if (shown !== undefined) return shown;
     let document: vscode.TextDocument;

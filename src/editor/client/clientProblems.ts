@@ -5,6 +5,7 @@ import { withoutLinks } from '../../audit/text/withoutLinks';
 import { clientLanguage } from '../languages';
 import { problemSource } from '../problems/problemSource';
 import type { ClientLogs } from './clientLogs';
+import { onEachDocument } from '../../openTexts';
 
 const debounceMs = 400;
 
@@ -23,12 +24,11 @@ export class ClientProblems implements vscode.Disposable {
   ) {
     const { workspace } = vscode;
     this.subscription = vscode.Disposable.from(
-      workspace.onDidOpenTextDocument((document) => this.listIn(document, 0)),
+      onEachDocument((document) => this.listIn(document, 0)),
       workspace.onDidChangeTextDocument(({ document }) => this.listIn(document, debounceMs)),
       // A language change also fires close and open.
       workspace.onDidCloseTextDocument(({ uri }) => this.forget(uri)),
     );
-    for (const document of workspace.textDocuments) this.listIn(document, 0);
   }
 
   dispose(): void {

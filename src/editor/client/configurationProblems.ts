@@ -9,6 +9,7 @@ import {
 } from '../../client/configuration';
 import { clientConfiguration } from '../languages';
 import { problemSource } from '../problems/problemSource';
+import { onEachDocument } from '../../openTexts';
 
 /** The lookups needed to validate a configuration. */
 export interface ConfigurationChecks {
@@ -44,13 +45,12 @@ export class ConfigurationProblems implements vscode.CodeLensProvider, vscode.Di
     const update = (document: vscode.TextDocument): void =>
       void this.update(document).catch(report);
     this.subscription = vscode.Disposable.from(
-      workspace.onDidOpenTextDocument(update),
+      onEachDocument(update),
       workspace.onDidChangeTextDocument(({ document }) => update(document)),
       workspace.onDidCloseTextDocument(({ uri }) => this.collection.delete(uri)),
       vscode.languages.registerCodeLensProvider(clientConfiguration, this),
       vscode.commands.registerCommand(checkCommand, (uri: vscode.Uri) => this.checkAddresses(uri)),
     );
-    workspace.textDocuments.forEach(update);
   }
 
   dispose(): void {

@@ -12,6 +12,7 @@ import { EventNames } from '../symbols/eventName';
 import { FindingDiagnostic } from './findingDiagnostic';
 import type { Problems, Excerpts } from './problems';
 import { findingSource } from './problemSource';
+import { allTabs } from '../../openTexts';
 
 /** The limit per log. The most severe findings win, then the newest. */
 const maxFindings = 200;
@@ -88,7 +89,7 @@ export class FindingProblems implements vscode.Disposable {
     const own = this.logs.get(uri.toString());
     if (own === undefined) return [];
     let largest = [own];
-    for (const merged of this.mergesIn(vscode.window.tabGroups.all.flatMap(({ tabs }) => tabs))) {
+    for (const merged of this.mergesIn(allTabs())) {
       const group = merged.flatMap((source) => this.logs.get(source.toString()) ?? []);
       const clusters = new Set(merged.flatMap(({ path }) => clusterInPath(path) ?? []));
       const isUsable = group.length === merged.length && clusters.size <= 1;

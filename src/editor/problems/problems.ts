@@ -20,6 +20,7 @@ import { EventNames } from '../symbols/eventName';
 import { rangeOf } from '../eventRange';
 import { isAudit } from '../languages';
 import { problemSource } from './problemSource';
+import { openDocument, sameUri } from '../../openTexts';
 
 /**
  * Why a document holds only part of its log, so that Problems does not call the rest a gap.
@@ -96,7 +97,7 @@ export class Problems implements vscode.Disposable {
       vscode.workspace.onDidCloseTextDocument((document) => this.closed(document)),
       views.onDidChangeLog((uri) => {
         // An open document fires its own change event.
-        if (openDocument(uri) === undefined) this.scheduleCheck(uri, 0);
+        if (auditDocument(uri) === undefined) this.scheduleCheck(uri, 0);
       }),
       rules.onDidChange(() => this.checkAll()),
       // Wait for the text change that usually comes with it.
@@ -155,9 +156,9 @@ export class Problems implements vscode.Disposable {
 
   /** The log of the open document, or else of a decoded view. */
   private async read(uri: vscode.Uri): Promise<AuditLog | undefined> {
-    const document = openDocument(uri);
+    const document = auditDocument(uri);
     const log = document && (await this.documents.read(document));
-    return log ?? this.views.logs().find((viewed) => isSame(viewed.uri, uri))?.log;
+    return log ?? this.views.logs().find((viewed) => sameUri(viewed.uri, uri))?.log;
   }
 
   /** VS Code drops documents without a tab, but a decoded view may still show the log. */
@@ -226,12 +227,9 @@ export class Problems implements vscode.Disposable {
   }
 }
 
-function openDocument(uri: vscode.Uri): vscode.TextDocument | undefined {
-  return vscode.workspace.textDocuments.find((one) => isAudit(one) && isSame(one.uri, uri));
-}
-
-function isSame(one: vscode.Uri, other: vscode.Uri): boolean {
-  return one.toString() === other.toString();
+function auditDocument(uri: vscode.Uri): vscode.TextDocument | undefined {
+  const document = openDocument(uri);
+  return document !== undefined && isAudit(document) ? document : undefined;
 }
 
 const severities: Readonly<Record<Level, vscode.DiagnosticSeverity>> = {

@@ -5,6 +5,7 @@ import type { ViewedLog, ViewedLogs } from '../decoded/decodedViews';
 import type { AuditDocuments } from '../reading/auditDocuments';
 import { isAudit } from '../languages';
 import { notice } from '../statusBar/notice';
+import { textUris } from '../../openTexts';
 
 /** A log that is open raw, decoded or both. */
 export interface OpenLog extends ViewedLog {
@@ -133,16 +134,9 @@ async function unseenTabs(
   const seen = [...vscode.workspace.textDocuments, ...views.logs()];
   const known = new Set(seen.map(({ uri }) => uri.toString()));
   const unseen = new Map<string, vscode.Uri>();
-  for (const { tabs } of vscode.window.tabGroups.all) {
-    for (const { input } of tabs) {
-      if (!(input instanceof vscode.TabInputText)) continue;
-      for (const uri of views.sourcesOf(input.uri)) {
-        const mayBeLog = isLog(uri) || (uri.scheme === 'file' && plainFile.test(uri.path));
-        if (mayBeLog && isWanted(uri) && !known.has(uri.toString())) {
-          unseen.set(uri.toString(), uri);
-        }
-      }
-    }
+  for (const uri of textUris().flatMap((tab) => views.sourcesOf(tab))) {
+    const mayBeLog = isLog(uri) || (uri.scheme === 'file' && plainFile.test(uri.path));
+    if (mayBeLog && isWanted(uri) && !known.has(uri.toString())) unseen.set(uri.toString(), uri);
   }
   let unread = 0;
   const opened = await Promise.all(

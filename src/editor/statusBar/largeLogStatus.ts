@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { activeTabUri } from '../../openTexts';
 
 /**
  * Offers the explorer in the status bar while the active log is too large for extensions. A
@@ -41,9 +42,7 @@ export class LargeLogStatus implements vscode.Disposable {
   }
 
   private update(): void {
-    const input = vscode.window.tabGroups.activeTabGroup.activeTab?.input;
-    const isShown = input instanceof vscode.TabInputText && this.logs.has(input.uri.toString());
-    if (isShown) this.item.show();
+    if (this.logs.has(activeTabUri()?.toString() ?? '')) this.item.show();
     else this.item.hide();
   }
 }

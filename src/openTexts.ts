@@ -1,0 +1,31 @@
+import * as vscode from 'vscode';
+
+export function sameUri(one: vscode.Uri, other: vscode.Uri): boolean {
+  return one.toString() === other.toString();
+}
+
+export function allTabs(): readonly vscode.Tab[] {
+  return vscode.window.tabGroups.all.flatMap(({ tabs }) => tabs);
+}
+
+/** The URIs of the text tabs, whether or not VS Code has a document for them. */
+export function textUris(tabs = allTabs()): readonly vscode.Uri[] {
+  return tabs.flatMap(({ input }) => (input instanceof vscode.TabInputText ? input.uri : []));
+}
+
+/** The active tab's URI, even if VS Code failed to open it and there is no editor. */
+export function activeTabUri(): vscode.Uri | undefined {
+  const input = vscode.window.tabGroups.activeTabGroup.activeTab?.input;
+  return input instanceof vscode.TabInputText ? input.uri : undefined;
+}
+
+export function openDocument(uri: vscode.Uri): vscode.TextDocument | undefined {
+  return vscode.workspace.textDocuments.find((open) => !open.isClosed && sameUri(open.uri, uri));
+}
+
+/** Calls back for each document that is open now, opens later or changes its language. */
+export function onEachDocument(look: (document: vscode.TextDocument) => void): vscode.Disposable {
+  const subscription = vscode.workspace.onDidOpenTextDocument(look);
+  for (const document of vscode.workspace.textDocuments) look(document);
+  return subscription;
+}
