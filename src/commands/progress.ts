@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import { withoutLinks } from '../audit/text/withoutLinks';
+import { setTimeout } from 'node:timers/promises';
 
 /** Reports the fraction done (0 to 1) and an optional message. */
 export type ShowProgress = (part: number, message?: string) => void;
@@ -23,7 +24,11 @@ export async function withCancellableProgress<Result>(
     lastMessage = message;
     show?.(part, message);
   });
-  if (await endsWithin(running, notificationDelayMs)) return running;
+  const ended = await Promise.race([
+    Promise.allSettled([running]),
+    setTimeout(notificationDelayMs),
+  ]);
+  if (ended !== undefined) return running;
   return vscode.window.withProgress(
     {
       location: vscode.ProgressLocation.Notification,
@@ -52,21 +57,4 @@ export async function withCancellableProgress<Result>(
       }
     },
   );
-}
-
-/** Whether a promise settles before the timeout. */
-async function endsWithin(running: Promise<unknown>, milliseconds: number): Promise<boolean> {
-  let timer: NodeJS.Timeout | undefined;
-  const late = new Promise<false>((resolve) => {
-    timer = setTimeout(() => resolve(false), milliseconds);
-  });
-  const ended = running.then(
-    () => true,
-    () => true, // the caller sees the error
-  );
-  try {
-    return await Promise.race([ended, late]);
-  } finally {
-    clearTimeout(timer);
-  }
 }

@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import { defaultLogGroupPrefix } from '../sources/connections/connection';
 import { mergedName } from './files/tabName';
 import { explorerScheme } from './schemes';
-import { streamAddress } from './streams/streamAddress';
+import { streamAddress, decodeSegments } from './streams/streamAddress';
 
 /** Marks an address whose fragment lists files, folders or documents. */
 const logsAuthority = 'logs';
@@ -66,7 +66,7 @@ export function explorerAddress(uri: vscode.Uri): ExplorerAddress | undefined {
       ? { kind: 'logs', sources }
       : { ...cluster, clients: sources.filter(({ scheme }) => scheme !== explorerScheme) };
   }
-  const [connection, ...rest] = segmentsOf(uri.path);
+  const [connection, ...rest] = decodeSegments(uri.path.slice(1)) ?? [];
   const [first, ...others] = rest;
   if (connection === undefined || first === undefined) return undefined;
   const logGroup = first === '~' ? others.join('/') : `${defaultLogGroupPrefix}${first}`;
@@ -92,13 +92,5 @@ export function parsedUris(texts: readonly string[]): readonly vscode.Uri[] | un
     return texts.map((text) => vscode.Uri.parse(text, true));
   } catch {
     return undefined;
-  }
-}
-
-function segmentsOf(path: string): readonly string[] {
-  try {
-    return path.slice(1).split('/').map(decodeURIComponent);
-  } catch {
-    return []; // malformed percent-encoding
   }
 }

@@ -1,17 +1,12 @@
 import type * as vscode from 'vscode';
 import type { DecodedView, ShownEvent } from '../audit/decoded/decodedView';
 import type { AuditLog } from '../audit/table/auditLog';
-import type { EventTable } from '../audit/table/eventTable';
-
-export interface SelectedEvent extends ShownEvent {
-  readonly table: EventTable;
-}
 
 /** The events that the selections of a raw log touch, each once. */
 export function* selectedRows(
   log: AuditLog,
   { document, selections }: vscode.TextEditor,
-): Generator<SelectedEvent, void, undefined> {
+): Generator<ShownEvent, void, undefined> {
   const { table } = log;
   let next = 0; // two selections may touch one event
   for (const selection of inOrder(selections)) {
@@ -21,7 +16,7 @@ export function* selectedRows(
     const from = at === undefined ? 0 : table.end(at) > start ? at : at + 1;
     for (let row = Math.max(from, next); row < log.length && table.start(row) < end; row++) {
       next = row + 1;
-      yield { table, log: 0, row };
+      yield { log: 0, row };
     }
   }
 }
@@ -30,14 +25,11 @@ export function* selectedRows(
 export function* selectedLines(
   view: DecodedView,
   { selections }: vscode.TextEditor,
-): Generator<SelectedEvent, void, undefined> {
+): Generator<ShownEvent, void, undefined> {
   let next = 0;
   for (const selection of inOrder(selections)) {
     const [first, last] = touchedLines(selection);
-    for (const { log, row } of view.events(Math.max(first, next), last)) {
-      const table = view.logs[log]?.log.table;
-      if (table !== undefined) yield { table, log, row };
-    }
+    yield* view.events(Math.max(first, next), last);
     next = Math.max(next, last + 1);
   }
 }

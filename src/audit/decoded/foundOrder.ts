@@ -3,7 +3,7 @@ import type { Search } from '../search/search';
 import type { ClusterRecords } from '../record/clusterRecords';
 import { type AuditLog, eventIdentity } from '../table/auditLog';
 import type { NamedLog } from './decodedView';
-import { type EventOrder, logOrder, mergedOrder } from './mergedOrder';
+import { type EventOrder, mergedOrder } from './mergedOrder';
 import { clusterLog } from './viewRecords';
 
 /** The events to show as text or to export. */
@@ -38,7 +38,8 @@ export function foundOrder(
     );
   });
   const [first] = rows;
-  if (rows.length === 1 && first !== undefined && !isExplored) return logOrder(first);
+  if (rows.length === 1 && first !== undefined && !isExplored)
+    return { length: first.length, logs: new Uint16Array(first.length), rows: first };
   const order = mergedOrder(
     logs.map(({ log }) => log.table),
     rows,

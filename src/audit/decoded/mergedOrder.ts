@@ -39,8 +39,3 @@ export function mergedOrder(
     rows: all.rows.map((_, at) => all.rows[order[at] ?? 0] ?? 0),
   };
 }
-
-/** A single log keeps the order of its text. */
-export function logOrder(rows: Int32Array): EventOrder {
-  return { length: rows.length, logs: new Uint16Array(rows.length), rows };
-}

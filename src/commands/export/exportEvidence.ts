@@ -6,8 +6,7 @@ import { writeFolderAtomically } from '../../documents/files/atomicFiles';
 import { HumanError } from '../../sources/humanError';
 import type { CommandFactory } from '../context';
 import { contiguousEvents, exportChoice } from './chosenEvents';
-import { folderOf } from './exportTarget';
-import { withoutLinks } from '../../audit/text/withoutLinks';
+import { folderOf, offerToOpen } from './exportTarget';
 import { withCancellableProgress } from '../progress';
 import { rawSources } from './rawSource';
 import { openDocument } from '../../openTexts';
@@ -46,7 +45,14 @@ export const exportEvidence: CommandFactory = (context) => async () => {
     );
     await writeFolderAtomically(target, files, signal);
   });
-  await offerToShow(target);
+  await offerToOpen(
+    vscode.Uri.joinPath(target, 'manifest.json'),
+    vscode.l10n.t(
+      'The evidence is in {0}. Its README.txt says how to verify it.',
+      baseName(target),
+    ),
+    vscode.l10n.t('Show Manifest'),
+  );
 };
 
 async function askForFolder(sources: readonly vscode.Uri[]): Promise<vscode.Uri | undefined> {
@@ -65,19 +71,4 @@ async function askForFolder(sources: readonly vscode.Uri[]): Promise<vscode.Uri 
 function folderName(now: number): string {
   const moment = new Date(now).toISOString().replace(/\.\d+/, '').replace(/[-:]/g, '');
   return `cloudhsm-evidence-${moment}`;
-}
-
-async function offerToShow(target: vscode.Uri): Promise<void> {
-  const show = vscode.l10n.t('Show Manifest');
-  const chosen = await vscode.window.showInformationMessage(
-    withoutLinks(
-      vscode.l10n.t(
-        'The evidence is in {0}. Its README.txt says how to verify it.',
-        baseName(target),
-      ),
-    ),
-    show,
-  );
-  if (chosen !== show) return;
-  await vscode.commands.executeCommand('vscode.open', vscode.Uri.joinPath(target, 'manifest.json'));
 }

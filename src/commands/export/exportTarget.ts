@@ -29,8 +29,11 @@ export async function askForTarget(
 }
 
 /** Shows a message with a button that opens `target`. */
-export async function offerToOpen(target: vscode.Uri, sentence: string): Promise<void> {
-  const open = vscode.l10n.t('Open');
+export async function offerToOpen(
+  target: vscode.Uri,
+  sentence: string,
+  open = vscode.l10n.t('Open'),
+): Promise<void> {
   const chosen = await vscode.window.showInformationMessage(withoutLinks(sentence), open);
   if (chosen === open) await vscode.commands.executeCommand('vscode.open', target);
 }

@@ -1,6 +1,6 @@
 import type { NamedLog, ShownEvent } from '../../audit/decoded/decodedView';
-import { OutcomeCode } from '../../audit/event/outcome';
 import { isoMicroseconds } from '../../audit/time/moments';
+import { eventTally } from '../../audit/decoded/eventTally';
 
 export interface EventCounts {
   readonly events: number;
@@ -83,20 +83,8 @@ export interface Manifest {
 
 /** Counts events and finds the first and the last time among them. */
 export function eventCounts(logs: readonly NamedLog[], events: Iterable<ShownEvent>): EventCounts {
-  let count = 0;
-  let failures = 0;
-  let first = Infinity;
-  let last = -Infinity;
-  for (const { log, row } of events) {
-    const table = logs[log]?.log.table;
-    if (table === undefined) continue;
-    count++;
-    if (table.ended(row) === OutcomeCode.failure) failures++;
-    const time = table.time(row);
-    if (time < first) first = time;
-    if (time > last) last = time;
-  }
-  return { events: count, failures, ...moment('first', first), ...moment('last', last) };
+  const { first, last, ...counts } = eventTally(logs, events);
+  return { ...counts, ...moment('first', first), ...moment('last', last) };
 }
 
 function moment<Name extends string>(name: Name, usecs: number): Partial<Record<Name, string>> {

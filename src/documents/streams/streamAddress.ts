@@ -68,7 +68,7 @@ function encodeSegment(name: string): string {
   return /^\.+$/.test(name) ? name.replace(/\./g, '%2E') : encodeURIComponent(name);
 }
 
-function decodeSegments(path: string): string[] | undefined {
+export function decodeSegments(path: string): string[] | undefined {
   try {
     return path.split('/').map(decodeURIComponent);
   } catch {

@@ -1,10 +1,10 @@
 import * as vscode from 'vscode';
-import { OutcomeCode } from '../../audit/event/outcome';
 import { formatDuration } from '../../audit/time/moments';
 import type { AuditDocuments } from '../reading/auditDocuments';
 import type { DecodedLookup } from '../decoded/decodedHover';
 import { auditLanguage } from '../languages';
-import { selectedLines, selectedRows, type SelectedEvent } from '../selectedEvents';
+import { selectedLines, selectedRows } from '../selectedEvents';
+import { eventTally, type EventTally } from '../../audit/decoded/eventTally';
 
 const debounceMs = 100;
 
@@ -45,9 +45,9 @@ export class SelectionStatus implements vscode.Disposable {
     const editor = vscode.window.activeTextEditor;
     const timer = this.timer;
     const isSelected = editor?.selections.some(({ isEmpty }) => !isEmpty) === true;
-    const count = counted(isSelected ? await this.rowsOf(editor) : []);
+    const count = isSelected ? await this.tallyOf(editor) : undefined;
     if (this.timer !== timer) return; // the selection has changed
-    if (count.events === 0) {
+    if (count === undefined || count.events === 0) {
       this.item.hide();
       return;
     }
@@ -58,44 +58,23 @@ export class SelectionStatus implements vscode.Disposable {
     this.item.show();
   }
 
-  private async rowsOf(editor: vscode.TextEditor): Promise<Iterable<SelectedEvent>> {
+  private async tallyOf(editor: vscode.TextEditor): Promise<EventTally | undefined> {
     const { document } = editor;
     if (document.languageId === auditLanguage) {
       const log = await this.documents.read(document);
-      return log === undefined ? [] : selectedRows(log, editor);
+      return log && eventTally([{ log }], selectedRows(log, editor));
     }
     const view = this.viewOf(document.uri);
-    return view === undefined ? [] : selectedLines(view, editor);
+    return view && eventTally(view.logs, selectedLines(view, editor));
   }
 }
 
-interface Count {
-  readonly events: number;
-  readonly failures: number;
-  /** From the earliest to the latest event; undefined without two distinct times. */
-  readonly usecs: number | undefined;
-}
-
-function counted(rows: Iterable<SelectedEvent>): Count {
-  let [events, failures] = [0, 0];
-  let [first, last] = [Infinity, -Infinity];
-  for (const { table, row } of rows) {
-    events++;
-    if (table.ended(row) === OutcomeCode.failure) failures++;
-    const time = table.time(row);
-    if (isNaN(time)) continue;
-    first = Math.min(first, time);
-    last = Math.max(last, time);
-  }
-  return { events, failures, usecs: last > first ? last - first : undefined };
-}
-
-function formatStatus({ events, failures, usecs }: Count): string {
+function formatStatus({ events, failures, first, last }: EventTally): string {
   const parts = [
     events === 1 ? vscode.l10n.t('1 event') : vscode.l10n.t('{0} events', events),
-    ...(usecs === undefined
-      ? []
-      : [vscode.l10n.t('over {0}', formatDuration(BigInt(Math.round(usecs))))]),
+    ...(last > first
+      ? [vscode.l10n.t('over {0}', formatDuration(BigInt(Math.round(last - first))))]
+      : []),
     failures === 0
       ? vscode.l10n.t('no failure')
       : failures === 1
