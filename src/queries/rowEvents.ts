@@ -2,7 +2,6 @@ import * as vscode from 'vscode';
 import { eventGone } from '../documents/streams/fetchedLog';
 import { streamUri } from '../documents/streams/streamAddress';
 import type { FindSource, StreamDocuments } from '../documents/streams/streamDocuments';
-import { HumanError } from '../sources/humanError';
 import { rangeAround } from '../sources/timeRange';
 import type { ResultRow } from './resultDocuments';
 
@@ -34,14 +33,9 @@ export class RowEvents {
       stream,
       range: rangeAround(event.timestamp),
     });
-    const log = await this.streams.open(uri, signal);
-    if (!log.text.includes(event.message) && log.missing !== undefined) {
-      await log.loadNewer(signal);
-    }
-    const { text, missing } = log;
+    const { text, missing } = await this.streams.openWith(uri, event.message, signal);
     const at = text.indexOf(event.message);
-    if (at < 0 && missing !== undefined) throw new HumanError(missing);
-    if (at < 0) throw eventGone();
+    if (at < 0) throw eventGone(missing);
     const line = text.slice(0, at).split('\n').length - 1;
     return { uri, position: new vscode.Position(line, 0) };
   }

@@ -61,15 +61,11 @@ export class EventLookups {
     return this.once('record', () => new ClusterRecord([this.recordLog]));
   }
 
-  /**
-   * Builds the record in steps of about 1 ms.
-   * @param before the lookups of a shorter version of the log; its record is consumed
-   */
-  *recordSteps(before?: EventLookups): Generator<undefined, void, undefined> {
+  /** Builds the record in steps of about 1 ms. */
+  *recordSteps(): Generator<undefined, void, undefined> {
     if (this.has('record')) return;
     const { length } = this.table;
-    const known = before?.has('record') === true ? before.record() : undefined;
-    const record = yield* ClusterRecord.inSteps([this.recordLog], known);
+    const record = yield* ClusterRecord.inSteps([this.recordLog]);
     if (length === this.table.length) this.once('record', () => record);
   }
 

@@ -6,6 +6,7 @@ import { formatUtc } from '../../audit/time/moments';
 import { ambiguousTimeMessage } from '../../audit/time/ambiguousTimes';
 import { parseTimeRange, type TimeSpan } from '../../audit/time/timeRange';
 import { placesIn } from '../../documents/export/evidenceRecord';
+import { writeFileAtomically } from '../../documents/files/atomicFiles';
 import { baseName } from '../../documents/files/tabName';
 import type { CommandFactory } from '../context';
 import { withCancellableProgress } from '../progress';
@@ -43,7 +44,7 @@ export const writeAuditReport: CommandFactory = (context) => async () => {
       placeOf: placesIn(logs, (log) => nameOf(sources[log])),
     });
     const text = await inSlices(steps, hostSlicing, signal);
-    await vscode.workspace.fs.writeFile(target, new TextEncoder().encode(text));
+    await writeFileAtomically(target, new TextEncoder().encode(text));
   });
   // The browser can only open local files.
   const isHere = vscode.env.uiKind === vscode.UIKind.Desktop && vscode.env.remoteName === undefined;

@@ -74,20 +74,17 @@ async function showInStream(
   const time = Math.floor(log.table.time(row) / 1000);
   const own = log.eventText(row);
   const around = Number.isNaN(time) ? [] : [streamUri({ ...address, range: rangeAround(time) })];
+  let unread: string | undefined;
   // An event's CloudWatch timestamp can be far from the time it prints.
   for (const uri of [...around, streamUri(address)]) {
-    const text = await withCancellableProgress(
+    const { text, missing } = await withCancellableProgress(
       vscode.l10n.t('Fetching log stream {0}', address.stream),
-      async (signal) => {
-        const stream = await streams.open(uri, signal);
-        if (!stream.text.includes(own) && (await stream.loadNewer(signal)) > 0)
-          streams.announce(uri);
-        return stream.text;
-      },
+      (signal) => streams.openWith(uri, own, signal),
     );
     if (text.includes(own)) return showInText(uri, text, text.indexOf(own));
+    unread ??= missing;
   }
-  throw eventGone();
+  throw eventGone(unread);
 }
 
 /** Goes from the query result row at the cursor to the event in its stream. */

@@ -124,12 +124,16 @@ export function eventTexts(events: readonly StoredEvent[]): string {
     .join('');
 }
 
-/** The error for an event that has disappeared from its stream. */
-export function eventGone(): HumanError {
+/**
+ * The error for an event that was not found in its stream.
+ * @param missing what could not be fetched, if anything
+ */
+export function eventGone(missing?: string): HumanError {
   return new HumanError(
-    l10n.t(
-      'The event is no longer in its stream: it has passed the retention period, or the stream was replaced.',
-    ),
+    missing ??
+      l10n.t(
+        'The event is no longer in its stream: it has passed the retention period, or the stream was replaced.',
+      ),
   );
 }
 

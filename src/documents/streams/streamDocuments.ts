@@ -53,6 +53,13 @@ export class StreamDocuments implements FileContents, vscode.Disposable {
     return stream;
   }
 
+  /** Like `open`, but fetches newer events too if an event's text is not among the loaded ones. */
+  async openWith(uri: vscode.Uri, event: string, signal: AbortSignal): Promise<FetchedLog> {
+    const stream = await this.open(uri, signal);
+    if (!stream.text.includes(event) && (await stream.loadNewer(signal)) > 0) this.announce(uri);
+    return stream;
+  }
+
   /** Notifies editors that a stream's text or fetch state has changed. */
   announce(uri: vscode.Uri): void {
     this.changes.fire(uri);
