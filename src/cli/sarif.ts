@@ -1,6 +1,7 @@
 import * as path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { EventOrigin } from '../audit/export/exportedEvent';
+import { formatHex } from '../audit/text/exactNumber';
 import { printable } from '../audit/text/printable';
 import { withoutLinks } from '../audit/text/withoutLinks';
 import { strayTextMessage, type FileResult } from './inputProblems';
@@ -47,7 +48,7 @@ export function* sarifParts(
             rules: rules.map(({ id, title, link, level }) => ({
               id,
               shortDescription: { text: title },
-              ...(link === undefined ? {} : { helpUri: link }),
+              helpUri: link,
               defaultConfiguration: { level },
             })),
           },
@@ -74,19 +75,15 @@ export function* sarifParts(
       level,
       message: { text: withoutLinks(sentence) },
       locations: locations(origin),
-      ...(sequence === undefined ? {} : { properties: { sequence: `0x${sequence.toString(16)}` } }),
-      ...(related.length === 0
-        ? {}
-        : {
-            relatedLocations: related.flatMap((one, id) =>
-              locations(one).map((location) => ({ id, ...location })),
-            ),
-          }),
-      ...(accepted === undefined
-        ? {}
-        : {
-            suppressions: [{ kind: 'external', justification: withoutLinks(accepted) }],
-          }),
+      properties: sequence === undefined ? undefined : { sequence: formatHex(sequence) },
+      relatedLocations:
+        related.length === 0
+          ? undefined
+          : related.flatMap((one, id) => locations(one).map((location) => ({ id, ...location }))),
+      suppressions:
+        accepted === undefined
+          ? undefined
+          : [{ kind: 'external', justification: withoutLinks(accepted) }],
     };
     yield (parting + JSON.stringify(result, undefined, 2)).replaceAll('\n', '\n        ');
     parting = ',\n';
@@ -111,10 +108,7 @@ function notifications(account: FileResult): readonly object[] {
 function locations({ source, stream }: EventOrigin): readonly object[] {
   if (source === undefined) return [];
   const { file, line, offset, length, record } = source;
-  const region = {
-    ...(line === undefined ? {} : { startLine: line }),
-    ...(offset === undefined ? {} : { byteOffset: offset, byteLength: length }),
-  };
+  const region = { startLine: line, byteOffset: offset, byteLength: length };
   const name = stream === undefined ? undefined : printable(stream);
   // In a compressed file only the record number locates the event.
   const number = record === undefined ? undefined : `record ${record}`;
@@ -123,12 +117,13 @@ function locations({ source, stream }: EventOrigin): readonly object[] {
     {
       physicalLocation: {
         artifactLocation: { uri: fileAddress(file) },
-        ...(Object.keys(region).length === 0 ? {} : { region }),
+        region: (line ?? offset) === undefined ? undefined : region,
       },
-      ...(names.length === 0
-        ? {}
-        : { logicalLocations: [{ name: names.at(-1), fullyQualifiedName: names.join('/') }] }),
-      ...(record === undefined ? {} : { properties: { record } }),
+      logicalLocations:
+        names.length === 0
+          ? undefined
+          : [{ name: names.at(-1), fullyQualifiedName: names.join('/') }],
+      properties: record === undefined ? undefined : { record },
     },
   ];
 }

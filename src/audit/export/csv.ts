@@ -1,4 +1,6 @@
 import type { AuditEvent, AuditField, CertificateEvent, LogEvent } from '../event/auditEvent';
+import { eventTime } from '../event/auditEvent';
+import { formatHex } from '../text/exactNumber';
 import { isoMicroseconds } from '../time/moments';
 import { outcomeOf } from '../event/outcome';
 import { printable } from '../text/printable';
@@ -74,6 +76,10 @@ class Cells {
     if (text !== undefined) this.texts[columnAt[column]] = csvCell(String(text));
   }
 
+  setJson(column: Column, value: object | undefined): void {
+    if (value !== undefined) this.set(column, jsonString(value));
+  }
+
   get text(): string {
     return this.texts.join(',');
   }
@@ -114,6 +120,7 @@ export function csvLine(event: LogEvent, text: string, origin: EventOrigin): str
   cells.set('kind', event.kind);
   cells.set('cluster', cluster);
   cells.set('stream', stream);
+  cells.set('time', isoMicroseconds(eventTime(event)));
   const outcome = outcomeOf(event);
   if (outcome !== 'unknown') cells.set('success', String(outcome === 'success'));
   cells.set('file', source?.file);
@@ -121,8 +128,13 @@ export function csvLine(event: LogEvent, text: string, origin: EventOrigin): str
   cells.set('offset', source?.offset);
   cells.set('length', source?.length);
   cells.set('record', source?.record);
-  if (event.kind === 'audit') setAuditCells(event, text, cells);
-  else setCertificateCells(event, text, cells);
+  const remainder =
+    event.kind === 'audit'
+      ? setAuditCells(event, text, cells)
+      : setCertificateCells(event, text, cells);
+  cells.setJson('other', remainder.other);
+  cells.setJson('unparsed', remainder.unparsed);
+  cells.setJson('warnings', remainder.warnings);
   return `${cells.text}${who === undefined ? '' : whoCells(who)}\r\n`;
 }
 
@@ -141,54 +153,37 @@ export function csvCell(text: string): string {
   return special.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
 }
 
-function setAuditCells(event: AuditEvent, text: string, cells: Cells): void {
+function setAuditCells(event: AuditEvent, text: string, cells: Cells): EventRemainder {
   const seen = new Set<string>();
   const remainder = new EventRemainder(text);
   for (const field of event.fields) {
     const { id } = field;
-    if (!isStandardField(id)) {
-      remainder.addOther(field);
-      continue;
+    if (!isStandardField(id)) remainder.addOther(field);
+    else if (seen.has(id)) remainder.addRepeated(field);
+    else {
+      seen.add(id);
+      remainder.note(field);
+      setPlaced(id, field, cells);
     }
-    if (seen.has(id)) {
-      remainder.addRepeated(field);
-      continue;
-    }
-    seen.add(id);
-    remainder.note(field);
-    setPlaced(id, field, cells);
   }
   remainder.addUnparsed(event);
-  cells.set('other', remainder.other);
-  cells.set('unparsed', remainder.unparsed);
-  cells.set('warnings', remainder.warnings);
+  return remainder;
 }
 
 function setPlaced(id: StandardField, field: AuditField, cells: Cells): void {
-  if (id === 'time') {
-    const usecs = field.form === 'time' ? (field.usecs ?? field.textUsecs) : undefined;
-    cells.set('time', usecs === undefined ? undefined : isoMicroseconds(usecs));
-  } else if (id === 'response') {
-    if (field.form !== 'response') return;
+  if (field.form === 'response') {
     cells.set('responseCode', field.code?.toString());
     cells.set('responseText', field.text);
-  } else {
+  } else if (id !== 'time' && id !== 'response') {
     cells.set(id, field.form === 'named' ? field.name : field.value);
   }
-  if (id === 'opcode' && field.form === 'named' && field.code !== undefined) {
-    cells.set('opcodeCode', `0x${field.code.toString(16)}`);
-  }
+  if (id === 'opcode' && field.form === 'named') cells.set('opcodeCode', formatHex(field.code));
 }
 
-function setCertificateCells(event: CertificateEvent, text: string, cells: Cells): void {
-  const { timestamp, opCode, response, objectHandle, attributes } = event;
-  cells.set('time', timestamp === undefined ? undefined : isoMicroseconds(timestamp * 1000n));
-  cells.set('opcode', opCode);
-  cells.set('responseText', response);
-  cells.set('key', objectHandle?.toString());
-  if (attributes) cells.set('attributes', `[${attributes.map(jsonString).join()}]`);
-  const { other, unparsed, warnings } = certificateRemainder(event, text);
-  cells.set('other', other);
-  cells.set('unparsed', unparsed);
-  cells.set('warnings', warnings);
+function setCertificateCells(event: CertificateEvent, text: string, cells: Cells): EventRemainder {
+  cells.set('opcode', event.opCode);
+  cells.set('responseText', event.response);
+  cells.set('key', event.objectHandle?.toString());
+  cells.setJson('attributes', event.attributes ?? undefined);
+  return certificateRemainder(event, text);
 }

@@ -6,7 +6,6 @@ import type {
   FieldId,
 } from '../event/auditEvent';
 import { opcodeDisagrees } from '../reference/opcodes';
-import { jsonString, JsonMembers } from './jsonText';
 
 /** Stable warning codes for exported events. */
 export type EventWarning =
@@ -27,11 +26,10 @@ type PrintedField = AuditField | CertificateField;
 
 /**
  * Collects warnings and the parts of an event that have no key or column, so that no export loses a
- * line. Each getter returns JSON, or undefined if empty.
+ * line. Each getter returns undefined if it has nothing.
  */
 export class EventRemainder {
-  private readonly members = new JsonMembers();
-  private readonly labels = new Set<string>();
+  private readonly values = new Map<string, string>();
   private readonly lines: string[] = [];
   private readonly known = new Set<EventWarning>();
 
@@ -39,28 +37,22 @@ export class EventRemainder {
   constructor(private readonly text: string) {}
 
   /** Printed values by label. */
-  get other(): string | undefined {
-    return this.members.object;
+  get other(): Readonly<Record<string, string>> | undefined {
+    return this.values.size === 0 ? undefined : Object.fromEntries(this.values);
   }
 
   /** Lines with no label or a duplicate one. */
-  get unparsed(): string | undefined {
-    return jsonList(this.lines);
+  get unparsed(): readonly string[] | undefined {
+    return this.lines.length === 0 ? undefined : this.lines;
   }
 
-  /** Distinct `EventWarning` codes. */
-  get warnings(): string | undefined {
-    return jsonList([...this.known]);
+  get warnings(): readonly EventWarning[] | undefined {
+    return this.known.size === 0 ? undefined : [...this.known];
   }
 
   addOther(field: PrintedField): void {
-    const { label, value } = field;
-    if (this.labels.has(label)) {
-      this.addRepeated(field);
-      return;
-    }
-    this.labels.add(label);
-    this.members.addLabel(label, value);
+    if (this.values.has(field.label)) this.addRepeated(field);
+    else this.values.set(field.label, field.value);
   }
 
   /** Keys must be unique, so a duplicate is kept as a raw line. */
@@ -145,10 +137,6 @@ export function certificateRemainder(event: CertificateEvent, text: string): Eve
   }
   if (!event.complete) remainder.addCut();
   return remainder;
-}
-
-function jsonList(texts: readonly string[]): string | undefined {
-  return texts.length === 0 ? undefined : `[${texts.map(jsonString).join(',')}]`;
 }
 
 /** Whether a `Time` line has an unparsable part or trailing text. */

@@ -21,3 +21,10 @@ export interface EventOrigin {
   /** Present only if requested. */
   readonly who?: Who | undefined;
 }
+
+/** A source with its members in the order of the public JSON formats. */
+export function sourceObject(source: EventSource | undefined): object | undefined {
+  if (source === undefined) return undefined;
+  const { file, line, offset, length, record } = source;
+  return { file, line, offset, length, record };
+}

@@ -4,20 +4,30 @@ import { unprintable } from '../text/printable';
 const plain = /^[ !#-[\]-~]*$/;
 
 /**
- * Encodes a JSON string. Control, bidi and format characters are escaped too, so the text
- * round-trips but cannot drive a terminal or hide anything.
+ * Encodes a value as JSON. Members that are undefined are omitted. Control, bidi and format characters
+ * are escaped too, so the text round-trips but cannot drive a terminal or hide anything.
  */
-export function jsonString(text: string): string {
-  if (plain.test(text)) return `"${text}"`;
-  return JSON.stringify(text).replace(unprintable, escapeUnits);
+export function jsonString(value: unknown): string {
+  if (typeof value === 'string' && plain.test(value)) return `"${value}"`;
+  return escaped(JSON.stringify(value));
+}
+
+/** Like `jsonString`, indented by two spaces per level. */
+export function indentedJson(value: unknown): string {
+  return JSON.stringify(value, undefined, 2).split('\n').map(escaped).join('\n');
+}
+
+function escaped(json: string): string {
+  // Skipping ASCII first is much faster than testing it for Unicode properties.
+  return json.replace(/[^ -~]+/g, (run) => run.replace(unprintable, escapeUnits));
 }
 
 function escapeUnits(character: string): string {
-  let escaped = '';
+  let units = '';
   for (let at = 0; at < character.length; at++) {
-    escaped += `\\u${character.charCodeAt(at).toString(16).padStart(4, '0')}`;
+    units += `\\u${character.charCodeAt(at).toString(16).padStart(4, '0')}`;
   }
-  return escaped;
+  return units;
 }
 
 /** Builds a JSON object from already encoded values, in order. An empty object is undefined. */
@@ -25,7 +35,7 @@ export class JsonMembers {
   private text = '';
 
   /**
-   * @param key letters only; use `addLabel` for arbitrary text
+   * @param key letters only
    * @param json undefined omits the member
    */
   add(key: string, json: string | undefined): this {
@@ -36,12 +46,6 @@ export class JsonMembers {
 
   addString(key: string, text: string | undefined): this {
     return text === undefined ? this : this.add(key, jsonString(text));
-  }
-
-  /** Adds a member whose key comes from a log. */
-  addLabel(label: string, text: string): this {
-    this.text += `${this.text === '' ? '{' : ','}${jsonString(label)}:${jsonString(text)}`;
-    return this;
   }
 
   get object(): string | undefined {

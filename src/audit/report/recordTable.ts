@@ -1,5 +1,5 @@
 import { csvCell } from '../export/csv';
-import { JsonMembers, jsonString } from '../export/jsonText';
+import { jsonString } from '../export/jsonText';
 import { isoMicroseconds } from '../time/moments';
 
 /** Null means unknown. */
@@ -30,31 +30,21 @@ export interface RecordTable {
 /** Formats a value for text and CSV; undefined if it is unknown. */
 export function cellText(value: CellValue | undefined, form: Form): string | undefined {
   if (value === null || value === undefined) return undefined;
-  if (form === 'time') return isoMicroseconds(BigInt(Math.trunc(Number(value))));
+  if (form === 'time') return isoMicroseconds(Number(value));
   if (form === 'hex') return `0x${(value as bigint).toString(16)}`;
   return typeof value === 'object' ? value.join(', ') : String(value);
 }
 
 function json(value: CellValue | undefined, form: Form): string {
-  if (typeof value === 'object' && value !== null) {
-    return `[${value.map((one) => (typeof one === 'number' ? String(one) : jsonString(one))).join()}]`;
-  }
-  if (
-    form === 'plain' &&
-    (typeof value === 'number' || typeof value === 'boolean' || typeof value === 'bigint')
-  ) {
-    return String(value);
-  }
-  const written = cellText(value, form);
-  return written === undefined ? 'null' : jsonString(written);
+  if (form !== 'plain') return jsonString(cellText(value, form) ?? null);
+  return typeof value === 'bigint' ? String(value) : jsonString(value ?? null);
 }
 
 export function rowJson(columns: RecordTable['columns'], row: RecordRow): string {
-  const members = new JsonMembers();
-  for (const [key, { form = 'plain' }] of Object.entries(columns)) {
-    members.add(key, json(row[key], form));
-  }
-  return members.object ?? '{}';
+  const members = Object.entries(columns).map(
+    ([key, { form = 'plain' }]) => `"${key}":${json(row[key], form)}`,
+  );
+  return `{${members.join()}}`;
 }
 
 /** The rows as a JSON array. */

@@ -9,3 +9,8 @@ export function exactNumber(high: number, low: number): ExactNumber {
 export function exactOf(value: bigint): ExactNumber {
   return value < 1n << 53n ? Number(value) : value;
 }
+
+/** `0x1d`, as an HSM prints it. */
+export function formatHex(number: ExactNumber | undefined): string | undefined {
+  return number === undefined ? undefined : `0x${number.toString(16)}`;
+}

@@ -44,7 +44,7 @@ export class Locale {
 /** The range of `Date`, in µs. */
 const lastUsecs = 8_640_000_000_000_000_000n;
 
-function inRange(usecs: bigint): boolean {
+function inRange(usecs: bigint | number): boolean {
   return usecs <= lastUsecs && usecs >= -lastUsecs;
 }
 
@@ -68,21 +68,13 @@ export function formatTimeForFileName(ms: number, to: 'minutes' | 'seconds'): st
   return new Date(ms).toISOString().slice(0, length).replace('T', ' ').replaceAll(':', '.');
 }
 
-/** Formats Unix µs as `2017-12-19T21:01:17.140812Z`; undefined outside the range of `Date`. */
-export function isoMicroseconds(usecs: bigint): string | undefined {
-  // Fast path: numbers are ten times quicker than bigints, and nearly all times fit.
-  const number = Number(usecs);
-  if (number >= 0 && number <= Number.MAX_SAFE_INTEGER) {
-    const fraction = number % 1e6;
-    return isoText((number - fraction) / 1000, fraction);
-  }
-  if (!inRange(usecs)) return undefined;
+/** Formats Unix µs as `2017-12-19T21:01:17.140812Z`; undefined if missing or outside the range of `Date`. */
+export function isoMicroseconds(time: bigint | number | undefined): string | undefined {
+  if (time === undefined || !inRange(time)) return undefined;
+  const usecs = typeof time === 'number' ? BigInt(Math.trunc(time)) : time;
   const fraction = ((usecs % 1_000_000n) + 1_000_000n) % 1_000_000n;
-  return isoText(Number((usecs - fraction) / 1000n), Number(fraction));
-}
-
-function isoText(ms: number, fraction: number): string {
-  return `${new Date(ms).toISOString().slice(0, -5)}.${String(fraction).padStart(6, '0')}Z`;
+  const seconds = new Date(Number((usecs - fraction) / 1000n)).toISOString().slice(0, -5);
+  return `${seconds}.${String(fraction).padStart(6, '0')}Z`;
 }
 
 /** Formats Unix µs in the user's time zone: `Dec 19, 2017, 13:01:17.140 PST`. */

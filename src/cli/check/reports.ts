@@ -1,7 +1,8 @@
 import * as l10n from '@vscode/l10n';
 import { checkByCode, checks, checkTitle, type Severity } from '../../audit/check/checks';
-import type { EventOrigin, EventSource } from '../../audit/export/exportedEvent';
-import { JsonMembers, jsonString } from '../../audit/export/jsonText';
+import { type EventOrigin, sourceObject } from '../../audit/export/exportedEvent';
+import { jsonString } from '../../audit/export/jsonText';
+import { formatHex } from '../../audit/text/exactNumber';
 import { formatInteger } from '../../audit/text/quantities';
 import { printable } from '../../audit/text/printable';
 import { styled } from '../colours';
@@ -66,43 +67,30 @@ export function* reportJson(
   findings: readonly PlacedFinding[],
   files: readonly FileResult[],
 ): Iterable<string> {
-  const json = ({ finding, origin, related, sequence }: PlacedFinding): string | undefined =>
-    new JsonMembers()
-      .addString('code', finding.code)
-      .addString('severity', finding.severity)
-      .addString('field', finding.field)
-      .addString('stream', origin.stream)
-      .addString('sequence', sequence === undefined ? undefined : `0x${sequence.toString(16)}`)
-      .addString('sentence', finding.sentence)
-      .add('source', sourceJson(origin.source))
-      .add('related', sourceJson(related?.source)).object;
-  const accounts = files.map(
-    ({ file, events, places, skipped, unread }) =>
-      new JsonMembers()
-        .addString('file', file)
-        .add('events', String(events))
-        .add('placesInNoEvent', String(places))
-        .add('recordsWithoutEvents', String(skipped))
-        .add('complete', String(unread.length === 0))
-        .add('unread', unread.length === 0 ? undefined : `[${unread.map(jsonString).join()}]`)
-        .object,
-  );
-  const lines = (objects: readonly (string | undefined)[]): string =>
-    objects.map((one) => `\n${one ?? '{}'}`).join();
-  yield `{"v":1,"events":${eventsIn(files)},"files":[${lines(accounts)}],"findings":[`;
-  for (const [index, one] of findings.entries()) yield (index > 0 ? ',' : '') + lines([json(one)]);
+  const accounts = files.map(({ file, events, places, skipped, unread }) => ({
+    file,
+    events,
+    placesInNoEvent: places,
+    recordsWithoutEvents: skipped,
+    complete: unread.length === 0,
+    unread: unread.length === 0 ? undefined : unread,
+  }));
+  const lines = accounts.map((account) => `\n${jsonString(account)}`);
+  yield `{"v":1,"events":${eventsIn(files)},"files":[${lines.join()}],"findings":[`;
+  for (const [index, { finding, origin, related, sequence }] of findings.entries()) {
+    const json = jsonString({
+      code: finding.code,
+      severity: finding.severity,
+      field: finding.field,
+      stream: origin.stream,
+      sequence: formatHex(sequence),
+      sentence: finding.sentence,
+      source: sourceObject(origin.source),
+      related: sourceObject(related?.source),
+    });
+    yield `${index > 0 ? ',' : ''}\n${json}`;
+  }
   yield ']}\n';
-}
-
-function sourceJson(source: EventSource | undefined): string | undefined {
-  if (source === undefined) return undefined;
-  const { file, line, offset, length, record } = source;
-  return new JsonMembers()
-    .addString('file', file)
-    .add('line', line?.toString())
-    .add('offset', offset?.toString())
-    .add('length', length?.toString())
-    .add('record', record?.toString()).object;
 }
 
 const levels: Readonly<Record<Severity, SarifLevel>> = {

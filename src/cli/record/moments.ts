@@ -34,7 +34,7 @@ export function validateMoments(words: CommandArgs, names: readonly string[]): s
 /** Formats Unix µs as UTC or local time. */
 export function formatMoment(usecs: number, isLocal = false): string {
   const local = isLocal ? localClock(usecs) : undefined;
-  return local ?? isoMicroseconds(BigInt(Math.trunc(usecs))) ?? String(usecs);
+  return local ?? isoMicroseconds(usecs) ?? String(usecs);
 }
 
 export function tableText(

@@ -40,7 +40,7 @@ export function* summaryText(
       ? [l10n.t('Without a result  {0}  (success or failure not logged)', number(withoutResult))]
       : []),
     ...(withoutTime > 0 ? [l10n.t('Without a time  {0}', number(withoutTime))] : []),
-    ...timeLines(summary, isLocal ? localClock : iso),
+    ...timeLines(summary, isLocal ? localClock : isoMicroseconds),
   ];
   yield `${lines.join('\n')}\n`;
   const unknown = l10n.t('(not named)');
@@ -93,10 +93,6 @@ function besides({ read: { places, skipped, unread }, unclear }: FileSummary): r
   ];
 }
 
-function iso(usecs: number): string | undefined {
-  return Number.isNaN(usecs) ? undefined : isoMicroseconds(BigInt(usecs));
-}
-
 function timeLines(
   { first, last }: LogSummary,
   words: (usecs: number) => string | undefined,
@@ -135,17 +131,14 @@ export function* summaryJson(summary: LogSummary): Iterable<string> {
         `{"file":${jsonString(file)},"events":${events},"bytes":${bytes},"bytesInNoEvent":${bytesBetween},"placesInNoEvent":${places},"recordsWithoutEvents":${skipped},"eventsNotUnderstood":${unclear},"complete":${unread.length === 0}}`,
     )
     .join();
-  const time = (usecs: number): string => {
-    const text = iso(usecs);
-    return text === undefined ? 'null' : jsonString(text);
-  };
+  const time = (usecs: number): string => jsonString(isoMicroseconds(usecs) ?? null);
   const { events, failures, certificates, withoutTime, withoutResult, first, last } = summary;
   const client = summary.client.isEmpty ? '' : `,"client":${tableJson(summary.client.table)}`;
   yield `{"v":1,"events":${events},"failures":${failures},"certificateEvents":${certificates},"withoutTime":${withoutTime},"withoutResult":${withoutResult},"first":${time(first)},"last":${time(last)},"files":[${files}]`;
   for (const list of ['streams', 'opcodes', 'users', 'responses'] as const) {
     yield `,"${list}":[`;
     for (const [index, [name, count]] of byFrequency<string | undefined>(summary[list]).entries()) {
-      yield `${index > 0 ? ',' : ''}{"name":${name === undefined ? 'null' : jsonString(name)},"events":${count.events},"failures":${count.failures}}`;
+      yield `${index > 0 ? ',' : ''}{"name":${jsonString(name ?? null)},"events":${count.events},"failures":${count.failures}}`;
     }
     yield ']';
   }

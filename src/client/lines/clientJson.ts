@@ -1,8 +1,8 @@
 import * as l10n from '@vscode/l10n';
 import type { EventSource } from '../../audit/export/exportedEvent';
-import { jsonString, JsonMembers } from '../../audit/export/jsonText';
-import { sourceJson } from '../../audit/export/ndjson';
-import type { ClientCode, ClientLine } from './clientLine';
+import { jsonString } from '../../audit/export/jsonText';
+import { formatHex } from '../../audit/text/exactNumber';
+import type { ClientLine } from './clientLine';
 import { explanationOf } from './describeClientLine';
 
 /** The version of the format that `schemas/client-1.schema.json` describes. */
@@ -10,7 +10,7 @@ const clientJsonVersion = 1;
 
 /**
  * Formats a client line as public JSON, without a newline. Keys have a fixed order, and missing
- * values are omitted.
+ * values are omitted. Joined by hand, because encoding an object slows a line by a quarter.
  */
 export function clientJson(line: ClientLine, source?: EventSource): string {
   const time = line.time === undefined ? '' : `"time":"${utcTime(line.time, line.printedTime)}",`;
@@ -35,23 +35,24 @@ export function headerMembers({ level, process, thread }: ClientLine): string {
 /** The members from `module` to `remedy`, without braces. */
 export function messageMembers(line: ClientLine, key: string | undefined): string {
   const fact = explanationOf(line)?.fact;
-  const { codes } = line;
-  const { object = '' } = new JsonMembers()
-    .addString('module', line.module)
-    .addString('message', line.message)
-    .add('codes', codes.length === 0 ? undefined : `[${codes.map(codeJson).join()}]`)
-    .addString('hsm', line.hsm)
-    .addString('key', key)
-    .addString('meaning', fact && l10n.t(fact.meaning))
-    .addString('remedy', fact?.whatToDo && l10n.t(fact.whatToDo));
-  return object.slice(1, -1);
+  const codes = line.codes.map(({ set, code, name }) => ({ set, code: formatHex(code), name }));
+  const members =
+    member('module', line.module) +
+    member('message', line.message) +
+    member('codes', codes.length === 0 ? undefined : codes) +
+    member('hsm', line.hsm) +
+    member('key', key) +
+    member('meaning', fact && l10n.t(fact.meaning)) +
+    member('remedy', fact?.whatToDo && l10n.t(fact.whatToDo));
+  return members.slice(1);
 }
 
-function codeJson({ set, code, name }: ClientCode): string {
-  return (
-    new JsonMembers()
-      .add('set', jsonString(set))
-      .addString('code', code === undefined ? undefined : `0x${code.toString(16)}`)
-      .addString('name', name).object ?? '{}'
-  );
+function sourceJson({ file, line, offset, length }: EventSource): string {
+  return `{"file":${jsonString(file)}${member('line', line)}${member('offset', offset)}${member('length', length)}}`;
+}
+
+/** With a comma before it; empty for a missing value. */
+function member(key: string, value: unknown): string {
+  if (value === undefined) return '';
+  return `,"${key}":${typeof value === 'number' ? value : jsonString(value)}`;
 }

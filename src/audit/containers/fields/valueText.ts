@@ -4,6 +4,7 @@ import { logTypeByName } from '../../reference/logTypes';
 import { opcodeByName } from '../../reference/opcodes';
 import { responseByText } from '../../reference/responses';
 import { userTypeByName } from '../../reference/userTypes';
+import { formatHex } from '../../text/exactNumber';
 import type { Label } from '../../text/labels';
 import { parseTime } from '../../text/values';
 import { timeText } from './eventLines';
@@ -69,9 +70,9 @@ export function restoreOmitted({ id }: Label, value: Value): Value {
   const { value: name = '', code } = value;
   switch (id) {
     case 'opcode':
-      return { ...value, code: code ?? hex(opcodeByName(name)?.code) };
+      return { ...value, code: code ?? formatHex(opcodeByName(name)?.code) };
     case 'commandType':
-      return { ...value, code: code ?? hex(commandTypeByName(name)?.code) };
+      return { ...value, code: code ?? formatHex(commandTypeByName(name)?.code) };
     case 'logType':
       return { ...value, code: code ?? logTypeByName(name)?.code?.toString() };
     case 'userType':
@@ -93,10 +94,6 @@ function withVerdict({ code, text, success: given }: Value): string | undefined 
   const isSuccess =
     code === undefined || code === '0' ? (flag ?? (isNamedSo || isZero)) : isNamedSo;
   return `HSM ${isSuccess ? 'Return' : 'Error'}: ${text}`;
-}
-
-function hex(code: bigint | undefined): string | undefined {
-  return code === undefined ? undefined : `0x${code.toString(16)}`;
 }
 
 const iso = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d(?:\.\d{1,9})?)(Z|[+-]\d\d:?\d\d)$/;

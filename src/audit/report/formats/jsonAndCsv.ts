@@ -20,8 +20,7 @@ export function jsonWriter(report: AuditReport): ReportWriter {
   const tables = tablesOf(report);
   const names = [...new Set([...tables.map(({ name }) => name), ...always])];
   const { columns } = evidenceTable();
-  const time = (usecs: number): string =>
-    jsonString(isoMicroseconds(BigInt(Math.trunc(usecs))) ?? '');
+  const time = (usecs: number): string => jsonString(isoMicroseconds(usecs) ?? '');
   let separator = '\n';
   return {
     events: allEvents(report),
