@@ -63,8 +63,17 @@ export function formatLevel(level: Level): string {
   }[level];
 }
 
+/** Counts the findings, and the known exceptions if there are any. */
+export function findingTotals(findings: readonly Finding[]): readonly string[] {
+  const known = findings.filter(({ exception }) => exception !== undefined).length;
+  return [
+    l10n.t('Findings: {0}.', findingCounts(findings)),
+    ...(known > 0 ? [l10n.t('Findings that are known exceptions: {0}.', known)] : []),
+  ];
+}
+
 /** Counts unsuppressed findings by level: `2 high, 1 low`. */
-export function findingCounts(findings: readonly Finding[]): string {
+function findingCounts(findings: readonly Finding[]): string {
   const counts = levels
     .toReversed()
     .map((level) => {

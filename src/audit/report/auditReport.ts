@@ -1,17 +1,19 @@
 import * as l10n from '@vscode/l10n';
 import { findingsInSteps } from '../findings/findings';
-import { type Finding, findingCounts } from '../findings/finding';
+import { type Finding, findingTotals } from '../findings/finding';
 import { RecordFacts } from '../findings/recordFacts';
 import type { ClusterRecord } from '../record/clusterRecord';
+import { stateAt } from '../record/clusterState';
+import { missingEvents } from '../record/tables/hsms';
 import { changesBetween } from '../record/stateChanges';
-import { controlRows } from './controls';
-import { limitRows } from './limits';
+import { controlTable } from './controls';
+import { limitsSection } from './limits';
 import type { AuditReport, ReportSection } from './report';
 import { completenessSection } from './sections/completeness';
 import { findingsSection } from './sections/findings';
 import { keyMoves, keysSection } from './sections/keys';
 import { scopeSection } from './sections/scope';
-import { type SectionFacts, Citations, periodOf } from './sections/sectionFacts';
+import { type SectionFacts, Citations } from './sections/sectionFacts';
 import { usersSection } from './sections/users';
 
 export interface ReportRequest extends Pick<
@@ -39,17 +41,19 @@ export function* reportInSteps(
     Object.hasOwn(keyMoves, opcode),
   );
   const citations = new Citations();
-  const section: SectionFacts = { ...request, facts, findings, citations };
-  const { begin, end } = periodOf(section);
+  const { end } = facts;
+  const begin = Math.max(from - 1, record.first);
   const changes = changesBetween(record, begin, end);
   yield;
-  const sections: ReportSection[] = [
+  const [before, after] = [stateAt(record, begin), stateAt(record, end)];
+  yield;
+  const section: SectionFacts = { ...request, facts, before, after, changes, findings, citations };
+  const sections = [
     scopeSection(section),
     completenessSection(section),
-    usersSection(section, changes),
+    usersSection(section),
+    keysSection(section),
   ];
-  yield;
-  sections.push(keysSection(section, changes));
   yield;
   sections.push(findingsSection(section), limitsSection(), evidenceSection());
   const evidence = citations.number();
@@ -57,56 +61,16 @@ export function* reportInSteps(
     from: Math.max(from, begin),
     to: end,
     version,
-    summary: summary(section),
-    controls: {
-      name: 'controls',
-      title: l10n.t('Where to find what'),
-      columns: {
-        standard: { title: l10n.t('Standard') },
-        requirement: { title: l10n.t('Requirement') },
-        asks: { title: l10n.t('What it asks for') },
-        sections: { title: l10n.t('Sections of this report') },
-      },
-      rows: controlRows().map((control) => ({ ...control })),
-    },
+    summary: [
+      ...findingTotals(findings),
+      l10n.t('Missing events: {0}.', String(missingEvents(facts.gapsBetween(from, end)))),
+      l10n.t('HSMs at the end: {0}.', facts.membersAt(end).length),
+    ],
+    controls: controlTable(),
     sections,
     evidence,
   };
   return { report, findings };
-}
-
-function summary({ facts, findings }: SectionFacts): readonly string[] {
-  const { record, from, end } = facts;
-  const gaps = record.gaps.filter((gap) => gap.from <= end && gap.to >= from);
-  const missing = gaps.reduce((sum, { first, last }) => sum + (last - first + 1n), 0n);
-  const known = findings.filter(({ exception }) => exception !== undefined).length;
-  return [
-    l10n.t('Findings: {0}.', findingCounts(findings)),
-    ...(known > 0 ? [l10n.t('Findings that are known exceptions: {0}.', known)] : []),
-    l10n.t('Missing events: {0}.', String(missing)),
-    l10n.t('HSMs at the end: {0}.', facts.membersAt(end).length),
-  ];
-}
-
-function limitsSection(): ReportSection {
-  return {
-    id: 'limits',
-    title: l10n.t('What this log cannot show'),
-    parts: [
-      {
-        texts: [l10n.t('No event of this kind is written. Silence here does not mean “no”.')],
-        table: {
-          name: 'limits',
-          title: l10n.t('What this log cannot show'),
-          columns: {
-            unknown: { title: l10n.t('What is not recorded') },
-            ask: { title: l10n.t('Where to ask instead') },
-          },
-          rows: limitRows().map((limit) => ({ ...limit })),
-        },
-      },
-    ],
-  };
 }
 
 function evidenceSection(): ReportSection {

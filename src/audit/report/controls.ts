@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { table } from '../reference/table';
-import type { SectionId } from './report';
+import type { ReportTable, SectionId } from './report';
 
 interface Control {
   readonly standard: string;
@@ -74,6 +74,15 @@ const controls: readonly Control[] = table<Control>([
   },
 ]);
 
-export function controlRows(): readonly Control[] {
-  return controls.map((control) => ({ ...control, asks: l10n.t(control.asks) }));
+export function controlTable(): ReportTable {
+  return {
+    name: 'controls',
+    columns: {
+      standard: { title: l10n.t('Standard') },
+      requirement: { title: l10n.t('Requirement') },
+      asks: { title: l10n.t('What it asks for') },
+      sections: { title: l10n.t('Sections of this report') },
+    },
+    rows: controls.map((control) => ({ ...control, asks: l10n.t(control.asks) })),
+  };
 }

@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { table } from '../reference/table';
+import type { ReportSection } from './report';
 
 interface Limit {
   /** What an audit log cannot show. Both members are displayed through `l10n.t`. */
@@ -51,6 +52,16 @@ const limits: readonly Limit[] = table<Limit>([
   },
 ]);
 
-export function limitRows(): readonly Limit[] {
-  return limits.map(({ unknown, ask }) => ({ unknown: l10n.t(unknown), ask: l10n.t(ask) }));
+export function limitsSection(): ReportSection {
+  const texts = [l10n.t('No event of this kind is written. Silence here does not mean “no”.')];
+  const columns = {
+    unknown: { title: l10n.t('What is not recorded') },
+    ask: { title: l10n.t('Where to ask instead') },
+  };
+  const rows = limits.map(({ unknown, ask }) => ({ unknown: l10n.t(unknown), ask: l10n.t(ask) }));
+  return {
+    id: 'limits',
+    title: l10n.t('What this log cannot show'),
+    parts: [{ texts, table: { name: 'limits', columns, rows } }],
+  };
 }

@@ -35,22 +35,14 @@ export function* logReport({
   const pieces = [...writer.head()];
   for (const event of writer.events) {
     yield;
-    pieces.push(writer.event(evidenceEvent(record, event, report.evidence, logs, placeOf)));
+    const place = report.evidence[event - 1] ?? 0;
+    const [log, row] = [logOf(place), rowOf(place)];
+    const text = logs[log]?.eventText(row) ?? '';
+    pieces.push(
+      writer.event({ event, ...printedFacts(record, place), ...placeOf(log, row), text }),
+    );
   }
   return pieces.join('') + writer.tail();
-}
-
-function evidenceEvent(
-  record: ClusterRecord,
-  event: number,
-  evidence: Float64Array,
-  logs: readonly AuditLog[],
-  placeOf: (log: number, row: number) => EventPlace,
-): EvidenceEvent {
-  const place = evidence[event - 1] ?? 0;
-  const [log, row] = [logOf(place), rowOf(place)];
-  const text = logs[log]?.eventText(row) ?? '';
-  return { event, ...printedFacts(record, place), ...placeOf(log, row), text };
 }
 
 /** The fields that identify an event. */

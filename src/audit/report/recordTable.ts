@@ -52,6 +52,12 @@ export function tableJson({ columns, rows }: Pick<RecordTable, 'columns' | 'rows
   return `[${rows.map((row) => rowJson(columns, row)).join()}]`;
 }
 
+/** One line of JSON: the members of `head`, then each table by its name. */
+export function tablesJson(head: object, tables: readonly RecordTable[]): string {
+  const members = tables.map((table) => `"${table.name}":${tableJson(table)}`);
+  return `${jsonString({ v: 1, ...head }).slice(0, -1)},${members.join()}}\n`;
+}
+
 /** The columns of a CSV that holds all tables. */
 export function csvKeys(tables: readonly Pick<RecordTable, 'columns'>[]): readonly string[] {
   return [...new Set(tables.flatMap(({ columns }) => Object.keys(columns)))];

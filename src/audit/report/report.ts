@@ -1,7 +1,7 @@
 import type { RecordTable } from './recordTable';
 
 /** A report table. Its `evidence` column has the numbers of the events that each row cites. */
-export interface ReportTable extends RecordTable {
+export interface ReportTable extends Omit<RecordTable, 'title'> {
   /** Columns for JSON and CSV only. HTML and Markdown show these values elsewhere. */
   readonly forPrograms?: readonly string[];
 }

@@ -7,23 +7,12 @@ import { markdownWriter } from './formats/markdown';
 export const reportFormats = ['html', 'md', 'json', 'csv'] as const;
 export type ReportFormat = (typeof reportFormats)[number];
 
+const writers = { html: htmlWriter, md: markdownWriter, json: jsonWriter, csv: csvWriter };
+
 export function reportWriter(report: AuditReport, format: ReportFormat): ReportWriter {
-  const writer = formatWriter(report, format);
+  const writer = writers[format](report);
   return {
     ...writer,
     event: (one) => writer.event({ ...one, text: eventWithoutSecrets(one.text) }),
   };
-}
-
-function formatWriter(report: AuditReport, format: ReportFormat): ReportWriter {
-  switch (format) {
-    case 'html':
-      return htmlWriter(report);
-    case 'md':
-      return markdownWriter(report);
-    case 'json':
-      return jsonWriter(report);
-    case 'csv':
-      return csvWriter(report);
-  }
 }

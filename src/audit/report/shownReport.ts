@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../text/printable';
+import { formatInteger } from '../text/quantities';
 import { formatUtc } from '../time/moments';
 import { type RecordTable, type RecordRow, cellText } from './recordTable';
 import {
@@ -7,16 +8,14 @@ import {
   type AuditReport,
   type ReportPart,
   type ReportSection,
+  type ReportTable,
   type EvidenceEvent,
 } from './report';
 
 /** Per table, in HTML and Markdown. */
 const maxRows = 500;
 
-export interface ShownTable {
-  readonly name: string;
-  readonly columns: Required<ReportPart>['table']['columns'];
-  readonly rows: Required<ReportPart>['table']['rows'];
+export interface ShownTable extends ReportTable {
   /** The number of omitted rows. */
   readonly more: number;
 }
@@ -39,19 +38,14 @@ export interface ShownReport extends Omit<AuditReport, 'sections' | 'controls' |
 
 export function shownReport(report: AuditReport): ShownReport {
   const events = new Set<number>();
-  const shown = (table: Required<ReportPart>['table']): ShownTable => {
+  const shown = (table: ReportTable): ShownTable => {
     const { name, columns, forPrograms = [], rows } = table;
     const some = rows.slice(0, maxRows);
     for (const { evidence: numbers } of some) {
       for (const number of (numbers ?? []) as readonly number[]) events.add(number);
     }
     const left = Object.entries(columns).filter(([key]) => !forPrograms.includes(key));
-    return {
-      name,
-      columns: Object.fromEntries(left),
-      rows: some,
-      more: rows.length - some.length,
-    };
+    return { name, columns: Object.fromEntries(left), rows: some, more: rows.length - some.length };
   };
   const sections = report.sections.map((section) => ({
     ...section,
@@ -60,12 +54,7 @@ export function shownReport(report: AuditReport): ShownReport {
       .map(({ table, ...part }) => ({ ...part, ...(table && { table: shown(table) }) })),
   }));
   const controls = shown(report.controls);
-  return {
-    ...report,
-    controls,
-    sections,
-    events: [...events].sort((one, other) => one - other),
-  };
+  return { ...report, controls, sections, events: [...events].sort((one, other) => one - other) };
 }
 
 /** `3. Users` */
@@ -95,7 +84,7 @@ export function reportTitle(): string {
 export function moreRows(count: number): string {
   return l10n.t(
     '{0} more rows are left out here. The JSON and CSV forms of this report have all.',
-    count.toLocaleString('en-US'),
+    formatInteger(count),
   );
 }
 

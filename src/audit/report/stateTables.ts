@@ -1,84 +1,72 @@
 import * as l10n from '@vscode/l10n';
 import type { ClusterState } from '../record/clusterState';
-import type { RecordTable } from './recordTable';
+import type { StateChanges } from '../record/stateChanges';
+import { columns, type Columns } from './columns';
+import type { RecordRow, RecordTable } from './recordTable';
 
-type Columns = RecordTable['columns'];
+/* The names, columns and order of these tables define the JSON output. */
 
-/** The tables of a cluster state. Their names, columns and order define the JSON output. */
 export function stateTables(state: ClusterState): readonly RecordTable[] {
-  const table = (
-    name: keyof ClusterState,
-    title: string,
-    columns: Columns,
-    rows: readonly object[],
-  ): RecordTable => ({ name, title, columns, rows: rows as RecordTable['rows'] });
+  const set = { title: l10n.t('Set'), form: 'time' } as const;
   return [
-    table('users', l10n.t('Users'), userColumns(), state.users),
-    table('keys', l10n.t('Keys'), keyColumns(), state.keys),
-    table('logins', l10n.t('Open logins'), loginColumns(), state.logins),
-    table('hsms', l10n.t('HSMs'), hsmColumns(), state.hsms),
-    table('quorum', l10n.t('Quorum settings'), quorumColumns(), state.quorum),
-    table('gaps', l10n.t('Missing events'), gapColumns(), state.gaps),
+    tableOf(state, 'users', l10n.t('Users'), userColumns()),
+    tableOf(state, 'keys', l10n.t('Keys'), keyColumns()),
+    tableOf(state, 'logins', l10n.t('Open logins'), columns('user', 'role', 'since', 'hsm')),
+    tableOf(state, 'hsms', l10n.t('HSMs'), hsmColumns()),
+    tableOf(state, 'quorum', l10n.t('Quorum settings'), { set, ...columns('by', 'approvedBy') }),
+    tableOf(state, 'gaps', l10n.t('Missing events'), gapColumns()),
   ];
 }
 
+export function changeTables(changes: StateChanges): readonly RecordTable[] {
+  const logins = l10n.t('Logins that are open at one of the two times');
+  return [
+    tableOf(changes, 'users', l10n.t('Users'), changeColumns('users')),
+    tableOf(changes, 'keys', l10n.t('Keys'), changeColumns('keys')),
+    tableOf(changes, 'logins', logins, columns('time', 'change', 'user', 'role', 'hsm')),
+    tableOf(changes, 'hsms', l10n.t('HSMs'), columns('time', 'change', 'name', 'replaces')),
+    tableOf(changes, 'quorum', l10n.t('Quorum settings'), changeColumns('quorum')),
+    tableOf(changes, 'gaps', l10n.t('Missing events'), gapColumns()),
+  ];
+}
+
+function tableOf<Name extends string>(
+  lists: Readonly<Record<NoInfer<Name>, readonly object[]>>,
+  name: Name,
+  title: string,
+  columns: Columns,
+): RecordTable {
+  return { name, title, columns, rows: lists[name] as readonly RecordRow[] };
+}
+
+export function changeColumns(of: 'users' | 'keys' | 'quorum'): Columns {
+  if (of === 'users') return columns('time', 'change', 'name', 'role', 'by', 'approvedBy', 'sure');
+  if (of === 'keys') return columns('time', 'change', 'handle', 'kind', 'by', 'sure');
+  return columns('time', 'by', 'approvedBy', 'sure');
+}
+
 export function userColumns(): Columns {
-  return {
-    name: { title: l10n.t('Name') },
-    role: { title: l10n.t('Role') },
-    made: { title: l10n.t('Made'), form: 'time' },
-    madeBy: { title: l10n.t('By') },
-    approvedBy: { title: l10n.t('Approved by') },
-    lastLogin: { title: l10n.t('Last login'), form: 'time' },
-    on: { title: l10n.t('On') },
-    sure: { title: l10n.t('How sure') },
-  };
+  return columns('name', 'role', 'made', 'madeBy', 'approvedBy', 'lastLogin', 'on', 'sure');
 }
 
 export function keyColumns(): Columns {
-  return {
-    handle: { title: l10n.t('Handle') },
-    kind: { title: l10n.t('Kind') },
-    origin: { title: l10n.t('Origin') },
-    made: { title: l10n.t('Made'), form: 'time' },
-    madeBy: { title: l10n.t('By') },
-    on: { title: l10n.t('On') },
-    sure: { title: l10n.t('How sure') },
-  };
-}
-
-function loginColumns(): Columns {
-  return {
-    user: { title: l10n.t('User') },
-    role: { title: l10n.t('Role') },
-    since: { title: l10n.t('Since'), form: 'time' },
-    hsm: { title: l10n.t('HSM') },
-  };
+  return columns('handle', 'kind', 'origin', 'made', 'madeBy', 'on', 'sure');
 }
 
 export function hsmColumns(): Columns {
   return {
-    name: { title: l10n.t('Name') },
+    ...columns('name'),
     first: { title: l10n.t('First event'), form: 'time' },
     last: { title: l10n.t('Last event'), form: 'time' },
     restarts: { title: l10n.t('Restarts') },
     ended: { title: l10n.t('Ended'), form: 'time' },
-    replaces: { title: l10n.t('Replaces') },
-  };
-}
-
-function quorumColumns(): Columns {
-  return {
-    set: { title: l10n.t('Set'), form: 'time' },
-    by: { title: l10n.t('By') },
-    approvedBy: { title: l10n.t('Approved by') },
+    ...columns('replaces'),
   };
 }
 
 export function gapColumns(): Columns {
   return {
-    hsm: { title: l10n.t('HSM') },
-    rebootCounter: { title: l10n.t('Reboot counter'), form: 'hex' },
+    ...columns('hsm', 'rebootCounter'),
     first: { title: l10n.t('First number'), form: 'hex' },
     last: { title: l10n.t('Last number'), form: 'hex' },
     count: { title: l10n.t('Count') },

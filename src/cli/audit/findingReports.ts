@@ -3,12 +3,13 @@ import {
   type Finding,
   findingsByRule,
   formatLevel,
-  findingCounts,
+  findingTotals,
 } from '../../audit/findings/finding';
 import type { Level, RuleSet } from '../../audit/findings/rule';
 import type { EventOrigin } from '../../audit/export/exportedEvent';
 import type { ClusterRecord } from '../../audit/record/clusterRecord';
 import { rowOf, type Place } from '../../audit/record/recordLog';
+import { missingEvents } from '../../audit/record/tables/hsms';
 import { formatUtc } from '../../audit/time/moments';
 import { styled } from '../colours';
 import type { FileResult } from '../inputProblems';
@@ -50,11 +51,8 @@ export function findingsText(
     }
     lines.push('');
   }
-  const known = findings.filter(({ exception }) => exception !== undefined).length;
-  const gaps = record.gaps.filter((gap) => gap.from <= end && gap.to >= begin);
-  const missing = gaps.reduce((sum, { first, last }) => sum + (last - first + 1n), 0n);
-  lines.push(l10n.t('Findings: {0}.', findingCounts(findings)));
-  if (known > 0) lines.push(l10n.t('Findings that are known exceptions: {0}.', known));
+  const missing = missingEvents(record.gaps.filter((gap) => gap.from <= end && gap.to >= begin));
+  lines.push(...findingTotals(findings));
   if (missing > 0n) lines.push(l10n.t('Missing events: {0}.', String(missing)));
   lines.push(l10n.t('The whole report, with its evidence: --format html'));
   return `${lines.join('\n')}\n`;

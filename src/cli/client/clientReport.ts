@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import type { ClusterRecord } from '../../audit/record/clusterRecord';
+import { columns } from '../../audit/report/columns';
 import { cellText, type RecordRow, type RecordTable } from '../../audit/report/recordTable';
 import { printable } from '../../audit/text/printable';
 import { formatInteger } from '../../audit/text/quantities';
@@ -59,11 +60,10 @@ export class ClientReport {
       name: 'clientLinks',
       title: l10n.t('The client and the audit log'),
       columns: {
-        kind: { title: l10n.t('Kind') },
+        ...columns('kind'),
         subject: { title: l10n.t('Subject') },
         what: { title: l10n.t('What') },
-        file: { title: l10n.t('File') },
-        line: { title: l10n.t('Line') },
+        ...columns('file', 'line'),
       },
       rows: [...this.files].flatMap(([file, { mentions }]) =>
         links
@@ -141,12 +141,11 @@ export class ClientReport {
         count: { title: l10n.t('Times') },
         first: { title: l10n.t('First'), form: 'time' },
         last: { title: l10n.t('Last'), form: 'time' },
-        hsm: { title: l10n.t('HSM') },
+        ...columns('hsm'),
         key: { title: l10n.t('Key') },
         what: { title: l10n.t('What') },
         remedy: { title: l10n.t('What to do') },
-        file: { title: l10n.t('File') },
-        line: { title: l10n.t('Line') },
+        ...columns('file', 'line'),
       },
       rows,
     };

@@ -1,7 +1,6 @@
 import * as l10n from '@vscode/l10n';
-import { jsonString } from '../../audit/export/jsonText';
 import type { LifeSubject } from '../../audit/record/subjectLife';
-import { tableJson, tablesCsv } from '../../audit/report/recordTable';
+import { tablesCsv, tablesJson } from '../../audit/report/recordTable';
 import { logSpanMessage } from '../../audit/report/stateText';
 import { exactOf } from '../../audit/text/exactNumber';
 import { quoted } from '../../audit/text/printable';
@@ -55,9 +54,7 @@ export const life: Command = {
     if (format === 'csv') await io.write(tablesCsv([lives, events, gaps]));
     else if (format === 'json') {
       const kind = subject.user === undefined ? 'key' : 'user';
-      await io.write(
-        `{"v":1,"${kind}":${jsonString(name)},"lives":${tableJson(lives)},"events":${tableJson(events)},"gaps":${tableJson(gaps)}}\n`,
-      );
+      await io.write(tablesJson({ [kind]: name }, [lives, events, gaps]));
     } else {
       const tables = gaps.rows.length > 0 ? [lives, events, gaps] : [lives, events];
       const parts = tables.map((table) => tableText(table, io, isLocal));

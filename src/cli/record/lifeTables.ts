@@ -4,6 +4,7 @@ import { gapState } from '../../audit/record/clusterState';
 import type { Gap } from '../../audit/record/tables/hsms';
 import { rowOf } from '../../audit/record/recordLog';
 import { lifeOf, type LifeEvent, type LifeSubject, livesOf } from '../../audit/record/subjectLife';
+import { columns } from '../../audit/report/columns';
 import type { RecordTable } from '../../audit/report/recordTable';
 import { gapColumns } from '../../audit/report/stateTables';
 
@@ -20,42 +21,33 @@ export function lifeTables(
     lives.length === 0 ||
     lives.some(({ made, deleted }) => to >= (made ?? -Infinity) && from <= (deleted ?? Infinity));
   const isUser = subject.user !== undefined;
-  const approved = { title: l10n.t('Approved by') };
-  const by = { title: l10n.t('By') };
-  const sure = { title: l10n.t('How sure') };
   return [
     {
       name: 'lives',
       title: isUser ? l10n.t('User') : l10n.t('Key'),
-      columns: {
-        ...(isUser
-          ? { role: { title: l10n.t('Role') } }
-          : { kind: { title: l10n.t('Kind') }, origin: { title: l10n.t('Origin') } }),
-        made: { title: l10n.t('Made'), form: 'time' },
-        madeBy: by,
-        ...(isUser && { madeApprovedBy: approved }),
-        deleted: { title: l10n.t('Deleted'), form: 'time' },
-        deletedBy: by,
-        ...(isUser && { deletedApprovedBy: approved }),
-        on: { title: l10n.t('On') },
-        sure,
-      },
+      columns: isUser
+        ? columns(
+            'role',
+            'made',
+            'madeBy',
+            'madeApprovedBy',
+            'deleted',
+            'deletedBy',
+            'deletedApprovedBy',
+            'on',
+            'sure',
+          )
+        : columns('kind', 'origin', 'made', 'madeBy', 'deleted', 'deletedBy', 'on', 'sure'),
       rows: lives as unknown as RecordTable['rows'],
     },
     {
       name: 'events',
       title: l10n.t('Events'),
       columns: {
-        time: { title: l10n.t('Time'), form: 'time' },
+        ...columns('time'),
         opcode: { title: l10n.t('Opcode') },
         success: { title: l10n.t('Succeeded') },
-        by,
-        sure,
-        user: { title: l10n.t('User') },
-        keys: { title: l10n.t('Keys') },
-        on: { title: l10n.t('On') },
-        rebootCounter: { title: l10n.t('Reboot counter'), form: 'hex' },
-        sequence: { title: l10n.t('Sequence'), form: 'hex' },
+        ...columns('by', 'sure', 'user', 'keys', 'on', 'rebootCounter', 'sequence'),
       },
       rows: lifeOf(record, subject).map((event) => eventRow(record, event)),
     },

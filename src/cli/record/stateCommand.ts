@@ -1,24 +1,19 @@
 import * as l10n from '@vscode/l10n';
-import { jsonString } from '../../audit/export/jsonText';
-import { stateAt, type ClusterState } from '../../audit/record/clusterState';
-import { tableJson, tablesCsv } from '../../audit/report/recordTable';
-import { stateTables } from '../../audit/report/stateTables';
+import { stateAt } from '../../audit/record/clusterState';
+import { type RecordTable, tablesCsv, tablesJson } from '../../audit/report/recordTable';
+import { changeTables, stateTables } from '../../audit/report/stateTables';
 import { stateHead } from '../../audit/report/stateText';
-import { parseMoment, type LogTimes } from '../../audit/time/timeInput';
+import { parseMoment } from '../../audit/time/timeInput';
 import { stringValue, type Command, exitCodes } from '../command';
-import type { ClientReport } from '../client/clientReport';
 import { ClientsAt } from '../client/clientsAt';
 import { InputProblems } from '../inputProblems';
 import { validateFiles } from '../inputOptions';
-import type { Io } from '../io';
 import { validateLocal } from '../localClock';
 import { FoundInRecord, validateRecordSearch } from '../where/foundInRecord';
 import { whereOption } from '../where/whereOption';
 import { validateMoments, momentOption, formatMoment, tableText } from './moments';
 import { readRecord, recordOptions, clusterOperands } from './readRecord';
-import type { ClusterRecord } from '../../audit/record/clusterRecord';
 import { changesBetween } from '../../audit/record/stateChanges';
-import { changeTables } from '../../audit/report/changeTables';
 
 export const state: Command = {
   name: 'state',
@@ -75,67 +70,45 @@ export const state: Command = {
       complaints.raise(exitCodes.found);
     }
     const where = FoundInRecord.of(words, record, io);
+    const time = (usecs: number): string => formatMoment(usecs, isLocal);
+    const texts = (tables: readonly RecordTable[]): readonly string[] =>
+      tables.map((table) => tableText(table, io, isLocal));
+    /** @param times the first members in JSON */
+    const print = (
+      times: object,
+      tables: readonly RecordTable[],
+      text: () => readonly string[],
+    ): Promise<void> => {
+      if (format === 'csv') return io.write(tablesCsv(tables));
+      return io.write(format === 'json' ? tablesJson(times, tables) : text().join('\n'));
+    };
     if (other === undefined) {
       const client = await clients.end(log ?? clients.times, complaints);
       if (log !== undefined) await client.link(record, complaints);
       const found = stateAt(record, at);
-      // Without audit events or --at, the time of the state is only that of this command.
-      const head =
-        log === undefined && !client.isEmpty && words.values.at === undefined
-          ? []
-          : [stateHead(found, log, (usecs) => formatMoment(usecs, isLocal))];
-      await io.write(stateText(found, head, log, client, format, io, isLocal, where));
+      const all = stateTables(found);
+      const tables = where?.in(all) ?? all;
+      const isClientOnly = log === undefined && !client.isEmpty;
+      await print(
+        { at: formatMoment(at) },
+        client.isEmpty ? tables : [...tables, ...client.tables],
+        () => [
+          // Without audit events or --at, the time of the state is only that of this command.
+          ...(isClientOnly && words.values.at === undefined ? [] : [stateHead(found, log, time)]),
+          ...(isClientOnly ? [] : texts(tables)),
+          ...(client.isEmpty ? [] : [client.text(io, isLocal)]),
+        ],
+      );
     } else {
       const [from, to] = [Math.min(at, other), Math.max(at, other)];
-      await io.write(changesText(record, from, to, format, io, isLocal, where));
+      const all = changeTables(changesBetween(record, from, to));
+      const tables = where?.in(all) ?? all;
+      await print({ from: formatMoment(from), to: formatMoment(to) }, tables, () => [
+        `${l10n.t('From {0} to {1}', time(from), time(to))}\n`,
+        ...texts(tables),
+      ]);
     }
     complaints.reportIrregularities();
     return complaints.end(false);
   },
 };
-
-function stateText(
-  found: ClusterState,
-  head: readonly string[],
-  log: LogTimes | undefined,
-  client: ClientReport,
-  format: string,
-  io: Pick<Io, 'hasColours' | 'width'>,
-  isLocal: boolean,
-  where: FoundInRecord | undefined,
-): string {
-  const ofClient = client.isEmpty ? [] : client.tables;
-  const all = stateTables(found);
-  const tables = [...(where?.in(all) ?? all), ...ofClient];
-  if (format === 'csv') return tablesCsv(tables);
-  if (format === 'json') {
-    const members = tables.map((table) => `"${table.name}":${tableJson(table)}`);
-    return `{"v":1,"at":${jsonString(formatMoment(found.at))},${members.join()}}\n`;
-  }
-  const ofCluster = log === undefined && !client.isEmpty ? [] : (where?.in(all) ?? all);
-  const texts = ofCluster.map((table) => tableText(table, io, isLocal));
-  if (ofClient.length > 0) texts.push(client.text(io, isLocal));
-  return [...head, ...texts].join('\n');
-}
-
-/** Renders the changes between two times. */
-function changesText(
-  record: ClusterRecord,
-  from: number,
-  to: number,
-  format: string,
-  io: Pick<Io, 'hasColours' | 'width'>,
-  isLocal: boolean,
-  found?: FoundInRecord,
-): string {
-  const all = changeTables(changesBetween(record, from, to));
-  const tables = found?.in(all) ?? all;
-  if (format === 'csv') return tablesCsv(tables);
-  if (format === 'json') {
-    const members = tables.map((table) => `"${table.name}":${tableJson(table)}`);
-    const range = `"from":${jsonString(formatMoment(from))},"to":${jsonString(formatMoment(to))}`;
-    return `{"v":1,${range},${members.join()}}\n`;
-  }
-  const head = l10n.t('From {0} to {1}', formatMoment(from, isLocal), formatMoment(to, isLocal));
-  return `${head}\n\n${tables.map((table) => tableText(table, io, isLocal)).join('\n')}`;
-}

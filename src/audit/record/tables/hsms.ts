@@ -74,3 +74,7 @@ export interface Gap {
   readonly from: number;
   readonly to: number;
 }
+
+export function missingEvents(gaps: readonly Gap[]): bigint {
+  return gaps.reduce((sum, { first, last }) => sum + (last - first + 1n), 0n);
+}

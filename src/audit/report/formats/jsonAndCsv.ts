@@ -1,15 +1,9 @@
 import * as l10n from '@vscode/l10n';
 import { jsonString } from '../../export/jsonText';
 import { isoMicroseconds } from '../../time/moments';
-import {
-  rowJson,
-  csvKeys,
-  csvHead,
-  csvRow,
-  type RecordTable,
-  type RecordRow,
-} from '../recordTable';
-import type { AuditReport, ReportWriter, EvidenceEvent } from '../report';
+import { columns } from '../columns';
+import { rowJson, csvKeys, csvHead, csvRow } from '../recordTable';
+import type { AuditReport, ReportTable, ReportWriter } from '../report';
 
 /** Members that are written even if the report has no such table. */
 const always = ['findings', 'exceptions'];
@@ -19,7 +13,7 @@ export function jsonWriter(report: AuditReport): ReportWriter {
   const { from, to, version } = report;
   const tables = tablesOf(report);
   const names = [...new Set([...tables.map(({ name }) => name), ...always])];
-  const { columns } = evidenceTable();
+  const evidence = evidenceTable();
   const time = (usecs: number): string => jsonString(isoMicroseconds(usecs) ?? '');
   let separator = '\n';
   return {
@@ -40,7 +34,7 @@ export function jsonWriter(report: AuditReport): ReportWriter {
       yield ',\n"evidence":[';
     },
     event(event) {
-      const text = separator + rowJson(columns, evidenceRow(event));
+      const text = separator + rowJson(evidence.columns, { ...event });
       separator = ',\n';
       return text;
     },
@@ -59,31 +53,22 @@ export function csvWriter(report: AuditReport): ReportWriter {
       yield csvHead(keys);
       for (const table of tables) for (const row of table.rows) yield csvRow(keys, table, row);
     },
-    event: (event) => csvRow(keys, evidence, evidenceRow(event)),
+    event: (event) => csvRow(keys, evidence, { ...event }),
     tail: () => '',
   };
 }
 
 /** The evidence table for JSON and CSV. */
-function evidenceTable(): Pick<RecordTable, 'name' | 'columns'> {
+function evidenceTable(): Pick<ReportTable, 'name' | 'columns'> {
   return {
     name: 'evidence',
     columns: {
       event: { title: l10n.t('Event') },
-      time: { title: l10n.t('Time'), form: 'time' },
-      hsm: { title: l10n.t('HSM') },
-      rebootCounter: { title: l10n.t('Reboot counter'), form: 'hex' },
-      sequence: { title: l10n.t('Sequence'), form: 'hex' },
-      file: { title: l10n.t('File') },
-      line: { title: l10n.t('Line') },
+      ...columns('time', 'hsm', 'rebootCounter', 'sequence', 'file', 'line'),
       record: { title: l10n.t('Record') },
       text: { title: l10n.t('As printed') },
     },
   };
-}
-
-function evidenceRow(event: EvidenceEvent): RecordRow {
-  return { ...event };
 }
 
 /** The numbers of all events. */
@@ -92,7 +77,7 @@ function allEvents({ evidence }: AuditReport): Uint32Array {
 }
 
 /** All tables in report order. Several may share a name. */
-function tablesOf({ controls, sections }: AuditReport): readonly RecordTable[] {
+function tablesOf({ controls, sections }: AuditReport): readonly ReportTable[] {
   const tables = sections.flatMap(({ parts }) => parts.flatMap(({ table }) => table ?? []));
   return [controls, ...tables];
 }

@@ -1,17 +1,16 @@
 import * as l10n from '@vscode/l10n';
-import { gapState, stateAt } from '../../record/clusterState';
-import type { Hsm } from '../../record/tables/hsms';
+import { gapState } from '../../record/clusterState';
+import { missingEvents } from '../../record/tables/hsms';
 import type { ReportSection } from '../report';
 import { gapColumns, hsmColumns } from '../stateTables';
 import type { SectionFacts } from './sectionFacts';
 
 /** Reports whether the log is complete, and what cannot be proven. */
-export function completenessSection({ facts, citations }: SectionFacts): ReportSection {
+export function completenessSection({ facts, after, citations }: SectionFacts): ReportSection {
   const { record, from, end } = facts;
-  const gaps = record.gaps.filter((gap) => gap.from <= end && gap.to >= from);
-  const missing = gaps.reduce((sum, { first, last }) => sum + (last - first + 1n), 0n);
+  const gaps = facts.gapsBetween(from, end);
+  const missing = missingEvents(gaps);
   const hsms = record.hsms.filter(({ first, ended = Infinity }) => first <= end && ended >= from);
-  const states = stateAt(record, end).hsms;
   return {
     id: 'completeness',
     title: l10n.t('Is the log complete?'),
@@ -50,9 +49,8 @@ export function completenessSection({ facts, citations }: SectionFacts): ReportS
         title: l10n.t('HSMs'),
         table: {
           name: 'hsms',
-          title: l10n.t('HSMs'),
           columns: { ...hsmColumns(), begins: { title: l10n.t('From its first event on') } },
-          rows: states
+          rows: after.hsms
             .filter(({ name }) => hsms.some((hsm) => hsm.name === name))
             .map((hsm) => ({ ...hsm, begins: beginsWhole(hsm.name, record) })),
         },
@@ -61,7 +59,6 @@ export function completenessSection({ facts, citations }: SectionFacts): ReportS
         title: l10n.t('Missing events'),
         table: {
           name: 'gaps',
-          title: l10n.t('Missing events'),
           columns: { ...gapColumns(), evidence: { title: l10n.t('Events beside it') } },
           rows: gaps.map((gap) => citations.cite(gapState(gap), [gap.after, gap.before])),
         },
@@ -72,7 +69,7 @@ export function completenessSection({ facts, citations }: SectionFacts): ReportS
 
 /** Whether the log includes the HSM's very first event, judging by sequence numbers. */
 function beginsWhole(name: string, record: SectionFacts['facts']['record']): boolean {
-  const hsm: Hsm | undefined = record.hsms.find((one) => one.name === name);
+  const hsm = record.hsms.find((one) => one.name === name);
   return !record.gaps.some(
     (gap) => gap.hsm === name && gap.after === undefined && gap.to === hsm?.first,
   );

@@ -6,9 +6,11 @@ import {
   formatLevel,
 } from '../../findings/finding';
 import type { Gap } from '../../record/tables/hsms';
+import { formatHex } from '../../text/exactNumber';
+import { columns } from '../columns';
 import type { RecordRow } from '../recordTable';
 import type { ReportPart, ReportSection, ReportTable } from '../report';
-import { type SectionFacts, eventColumn } from './sectionFacts';
+import type { SectionFacts } from './sectionFacts';
 
 /** Lists findings by rule, most severe first, followed by known exceptions. */
 export function findingsSection(section: SectionFacts): ReportSection {
@@ -65,17 +67,16 @@ const maxGaps = 5;
 function findingTable({ citations }: SectionFacts, found: readonly Finding[]): ReportTable {
   return {
     name: 'findings',
-    title: l10n.t('Findings'),
     columns: {
-      time: { title: l10n.t('Time'), form: 'time' },
+      ...columns('time'),
       rule: { title: l10n.t('Rule') },
       level: { title: l10n.t('Level') },
       title: { title: l10n.t('Title') },
       sentence: { title: l10n.t('What was found') },
-      sure: { title: l10n.t('How sure') },
+      ...columns('sure'),
       gaps: { title: l10n.t('Missing events that could change it') },
       exception: { title: l10n.t('Exception') },
-      ...eventColumn(),
+      ...columns('evidence'),
     },
     forPrograms: ['rule', 'title', ...(found[0]?.exception === undefined ? ['exception'] : [])],
     rows: found.map((finding): RecordRow => {
@@ -100,7 +101,7 @@ function findingTable({ citations }: SectionFacts, found: readonly Finding[]): R
 }
 
 function formatGap({ hsm, first, last }: Gap): string {
-  const [from, to] = [first, last].map((number) => `0x${number.toString(16)}`);
+  const [from, to] = [first, last].map(formatHex);
   return from === to ? `${hsm} ${from}` : `${hsm} ${from}–${to}`;
 }
 
@@ -110,11 +111,10 @@ function exceptionParts(section: SectionFacts, known: readonly Finding[]): reado
       title: l10n.t('Exceptions'),
       table: {
         name: 'exceptions',
-        title: l10n.t('Exceptions'),
         columns: {
           rule: { title: l10n.t('Rule') },
           reason: { title: l10n.t('Reason') },
-          since: { title: l10n.t('Since'), form: 'time' },
+          ...columns('since'),
           until: { title: l10n.t('Until'), form: 'time' },
           found: { title: l10n.t('Findings') },
         },

@@ -1,18 +1,10 @@
 import * as l10n from '@vscode/l10n';
 import { documentedName } from '../../record/commands';
-import { stateAt } from '../../record/clusterState';
 import { rowOf } from '../../record/recordLog';
-import type { StateChanges } from '../../record/stateChanges';
-import type { ReportPart, ReportSection, ReportTable } from '../report';
+import { columns } from '../columns';
+import type { ReportSection, ReportTable } from '../report';
 import { keyColumns } from '../stateTables';
-import { formatUtc } from '../../time/moments';
-import {
-  type SectionFacts,
-  periodOf,
-  eventColumn,
-  creationEvidence,
-  changePart,
-} from './sectionFacts';
+import { type SectionFacts, changeTable, stateParts } from './sectionFacts';
 
 /** Commands that export, import or share a key. */
 export const keyMoves: Readonly<Record<string, () => string>> = {
@@ -23,24 +15,10 @@ export const keyMoves: Readonly<Record<string, () => string>> = {
 };
 
 /** Lists the keys and their changes. */
-export function keysSection(section: SectionFacts, changes: StateChanges): ReportSection {
-  const { facts, citations } = section;
-  const { begin, end } = periodOf(section);
-  const at = (name: string, title: string, time: number): ReportPart => ({
-    title,
-    table: {
-      name,
-      title,
-      columns: { ...keyColumns(), ...eventColumn() },
-      rows: stateAt(facts.record, time)
-        .keys.filter(({ kind }) => kind !== 'session')
-        .map((key) => citations.cite(key, creationEvidence(facts, key.event))),
-    },
-  });
-  const isOfSession = ({ kind }: { readonly kind: string | null }): boolean => kind === 'session';
-  const ofSessions = changes.keys.filter(isOfSession);
-  const lasting = { ...changes, keys: changes.keys.filter((key) => !isOfSession(key)) };
-  const changed = l10n.t('Changes in this period');
+export function keysSection(section: SectionFacts): ReportSection {
+  const isLasting = ({ kind }: { readonly kind: string | null }): boolean => kind !== 'session';
+  const lasting = section.changes.keys.filter(isLasting);
+  const ofSessions = section.changes.keys.filter((key) => !isLasting(key));
   return {
     id: 'keys',
     title: l10n.t('Keys'),
@@ -53,17 +31,12 @@ export function keysSection(section: SectionFacts, changes: StateChanges): Repor
           ),
         ],
       },
-      at(
-        'keysBefore',
-        l10n.t('At the beginning, {0}', formatUtc(Math.max(facts.from, begin))),
-        begin,
-      ),
-      at('keysAfter', l10n.t('At the end, {0}', formatUtc(end)), end),
-      changePart(section, lasting, 'keys', 'keyChanges', changed),
+      ...stateParts(section, 'keys', keyColumns(), ({ keys }) => keys.filter(isLasting)),
       {
-        ...changePart(section, { ...changes, keys: ofSessions }, 'keys', 'sessionKeys', changed),
-        isForPrograms: true,
+        title: l10n.t('Changes in this period'),
+        table: changeTable(section, 'keys', 'keyChanges', lasting),
       },
+      { table: changeTable(section, 'keys', 'sessionKeys', ofSessions), isForPrograms: true },
       { title: l10n.t('Exported, imported and shared'), table: movesTable(section) },
     ],
   };
@@ -87,15 +60,7 @@ function movesTable({ facts, citations }: SectionFacts): ReportTable {
   }
   return {
     name: 'keyMoves',
-    title: l10n.t('Exported, imported and shared'),
-    columns: {
-      time: { title: l10n.t('Time'), form: 'time' },
-      change: { title: l10n.t('Change') },
-      keys: { title: l10n.t('Keys') },
-      by: { title: l10n.t('By') },
-      sure: { title: l10n.t('How sure') },
-      ...eventColumn(),
-    },
+    columns: columns('time', 'change', 'keys', 'by', 'sure', 'evidence'),
     rows,
   };
 }

@@ -41,7 +41,6 @@ export function scopeSection(section: SectionFacts): ReportSection {
         title: l10n.t('Files'),
         table: {
           name: 'files',
-          title: l10n.t('Files'),
           columns: {
             name: { title: l10n.t('File') },
             events: { title: l10n.t('Events') },

@@ -1,13 +1,16 @@
 import * as l10n from '@vscode/l10n';
-import { lastNotAbove } from '../../ordering/binarySearch';
+import { lastAtOrBefore } from '../../ordering/binarySearch';
 import type { Place } from '../../record/recordLog';
 import type { Finding } from '../../findings/finding';
 import type { RecordFacts } from '../../findings/recordFacts';
-import type { RuleSet } from '../../findings/rule';
+import type { LoadedRules } from '../../findings/rule';
+import type { ClusterState } from '../../record/clusterState';
 import type { StateChanges } from '../../record/stateChanges';
-import { changeTables } from '../changeTables';
+import { formatUtc } from '../../time/moments';
+import { columns, type Columns } from '../columns';
 import type { RecordRow } from '../recordTable';
-import type { ReportTable, ReportPart } from '../report';
+import type { ReportPart, ReportTable } from '../report';
+import { changeColumns } from '../stateTables';
 
 /** An input file of a report. */
 export interface ReportFile {
@@ -22,12 +25,13 @@ export interface ReportFile {
 }
 
 /** The input shared by all sections. */
-export interface SectionFacts {
+export interface SectionFacts extends LoadedRules {
   readonly facts: RecordFacts;
+  /** The states at the two ends of the period, and what changed between them. */
+  readonly before: ClusterState;
+  readonly after: ClusterState;
+  readonly changes: StateChanges;
   readonly findings: readonly Finding[];
-  readonly rules: RuleSet;
-  /** The user's rules file, if any. */
-  readonly rulesFile: { readonly name: string; readonly sha256: string } | undefined;
   readonly files: readonly ReportFile[];
   readonly version: string;
   readonly citations: Citations;
@@ -48,52 +52,47 @@ export class Citations {
   number(): Float64Array {
     const places = Float64Array.from(new Set(this.rows.flatMap(({ evidence }) => evidence))).sort();
     for (const row of this.rows) {
-      const numbers = row.evidence.map(
-        (event) => lastNotAbove(places.length, (index) => places[index] ?? 0, event) + 1,
-      );
+      const numbers = row.evidence.map((event) => lastAtOrBefore(places, event) + 1);
       row.evidence = [...new Set(numbers)].sort((one, other) => one - other);
     }
     return places;
   }
 }
 
-/** The evidence for the creation of a user or key. */
-export function creationEvidence(
-  facts: SectionFacts['facts'],
-  event: Place | undefined,
-): readonly Place[] {
-  return event === undefined ? [] : facts.evidenceOf(event);
-}
-
-/** The two moments whose states a report compares. */
-export function periodOf({ facts }: Pick<SectionFacts, 'facts'>): {
-  readonly begin: number;
-  readonly end: number;
-} {
-  return { begin: Math.max(facts.from - 1, facts.record.first), end: facts.end };
-}
-
-export function eventColumn(): ReportTable['columns'] {
-  return { evidence: { title: l10n.t('Evidence') } };
+/** Tables of the users or keys at both ends of the period, each with the evidence for its creation. */
+export function stateParts(
+  { facts, before, after, citations }: SectionFacts,
+  name: 'users' | 'keys',
+  shown: Columns,
+  rowsOf: (state: ClusterState) => readonly { readonly event: Place | undefined }[],
+): readonly ReportPart[] {
+  const part = (state: ClusterState, end: string, title: string): ReportPart => ({
+    title,
+    table: {
+      name: name + end,
+      columns: { ...shown, ...columns('evidence') },
+      rows: rowsOf(state).map((row) =>
+        citations.cite(row, row.event === undefined ? [] : facts.evidenceOf(row.event)),
+      ),
+    },
+  });
+  const begin = formatUtc(Math.max(facts.from, before.at));
+  return [
+    part(before, 'Before', l10n.t('At the beginning, {0}', begin)),
+    part(after, 'After', l10n.t('At the end, {0}', formatUtc(after.at))),
+  ];
 }
 
 /** A table of changes, each with its evidence. */
-export function changePart(
+export function changeTable(
   { facts, citations }: SectionFacts,
-  changes: StateChanges,
   of: 'users' | 'keys' | 'quorum',
   name: string,
-  title: string,
-): ReportPart {
-  const table = changeTables(changes).find((one) => one.name === of);
-  const rows: readonly { readonly event: number }[] = changes[of];
+  changes: readonly { readonly event: Place }[],
+): ReportTable {
   return {
-    title,
-    table: {
-      name,
-      title,
-      columns: { ...table?.columns, ...eventColumn() },
-      rows: rows.map((row) => citations.cite(row, facts.evidenceOf(row.event))),
-    },
+    name,
+    columns: { ...changeColumns(of), ...columns('evidence') },
+    rows: changes.map((row) => citations.cite(row, facts.evidenceOf(row.event))),
   };
 }

@@ -1,45 +1,24 @@
 import * as l10n from '@vscode/l10n';
-import { roleOf, stateAt } from '../../record/clusterState';
-import type { StateChanges } from '../../record/stateChanges';
+import { roleOf } from '../../record/clusterState';
+import { columns } from '../columns';
 import type { RecordRow } from '../recordTable';
-import type { ReportPart, ReportSection, ReportTable } from '../report';
+import type { ReportSection, ReportTable } from '../report';
 import { userColumns } from '../stateTables';
-import { formatUtc } from '../../time/moments';
-import {
-  type SectionFacts,
-  periodOf,
-  eventColumn,
-  creationEvidence,
-  changePart,
-} from './sectionFacts';
+import { type SectionFacts, changeTable, stateParts } from './sectionFacts';
 
 /** Lists the users, their changes and their logins. */
-export function usersSection(section: SectionFacts, changes: StateChanges): ReportSection {
-  const { facts, citations } = section;
-  const { begin, end } = periodOf(section);
-  const at = (name: string, title: string, time: number): ReportPart => ({
-    title,
-    table: {
-      name,
-      title,
-      columns: { ...userColumns(), ...eventColumn() },
-      rows: stateAt(facts.record, time).users.map((user) =>
-        citations.cite(user, creationEvidence(facts, user.event)),
-      ),
-    },
-  });
+export function usersSection(section: SectionFacts): ReportSection {
+  const { users, quorum } = section.changes;
   return {
     id: 'users',
     title: l10n.t('Users'),
     parts: [
-      at(
-        'usersBefore',
-        l10n.t('At the beginning, {0}', formatUtc(Math.max(facts.from, begin))),
-        begin,
-      ),
-      at('usersAfter', l10n.t('At the end, {0}', formatUtc(end)), end),
-      changePart(section, changes, 'users', 'userChanges', l10n.t('Changes in this period')),
-      changePart(section, changes, 'quorum', 'quorum', l10n.t('Quorum settings')),
+      ...stateParts(section, 'users', userColumns(), (state) => state.users),
+      {
+        title: l10n.t('Changes in this period'),
+        table: changeTable(section, 'users', 'userChanges', users),
+      },
+      { title: l10n.t('Quorum settings'), table: changeTable(section, 'quorum', 'quorum', quorum) },
       { title: l10n.t('Logins'), table: accessTable(section) },
     ],
   };
@@ -74,10 +53,9 @@ function accessTable({ facts }: SectionFacts): ReportTable {
   const rows = [...names.values()].sort((one, other) => (one.user < other.user ? -1 : 1));
   return {
     name: 'logins',
-    title: l10n.t('Logins'),
     columns: {
       user: { title: l10n.t('Name') },
-      role: { title: l10n.t('Role') },
+      ...columns('role'),
       logins: { title: l10n.t('Logins') },
       refused: { title: l10n.t('Refused') },
       last: { title: l10n.t('Last login'), form: 'time' },
