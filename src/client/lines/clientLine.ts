@@ -23,13 +23,6 @@ export type ClientLineKind =
   | 'pkcs11'
   | 'other';
 
-/** The prefix that journalctl adds. Its time is local and has no year. */
-export interface JournalPrefix {
-  readonly time: string;
-  readonly host: string;
-  readonly unit: string;
-}
-
 /**
  * A decoded client log line. All text is untrusted. Passwords are replaced by `****` before
  * decoding, so nothing derived from it can show one.
@@ -55,17 +48,8 @@ export interface ClientLine {
   readonly function?: string | undefined;
   /** The HSM's address; undefined if the line names several. */
   readonly hsm?: string | undefined;
-  readonly port?: number | undefined;
   /** A key handle in decimal, as the audit log prints it. */
   readonly key?: string | undefined;
-  /** An HSM's number in the Client SDK 3 tools. No public source maps it to an HSM id. */
-  readonly node?: number | undefined;
-  readonly server?: number | undefined;
-  readonly component?: string | undefined;
-  readonly sdkVersion?: string | undefined;
-  readonly command?: string | undefined;
-  readonly arguments?: readonly string[];
-  readonly journal?: JournalPrefix | undefined;
   /** Whether it represents all lines of a pattern or kind. */
   readonly isSample?: boolean;
   /** The number of lines it spans: the daemon may print its message on the next line. */

@@ -1,4 +1,4 @@
-import type { ClientLine, JournalPrefix } from './clientLine';
+import type { ClientLine } from './clientLine';
 import { codesIn } from './clientCodes';
 import { withoutSecrets } from '../../audit/text/secrets';
 import { recordsIn } from './wrappedRecords';
@@ -23,7 +23,7 @@ const daemonHeader =
 
 /** The month is localised; `-o short-iso` and rsyslog print an ISO time. */
 const journalPrefix =
-  /^(\S{2,6} [ \d]\d \d\d:\d\d:\d\d(?:\.\d+)?|\d{4}-\d\d-\d\dT[\d:.+Z-]+) (\S+) ([^\s[]+)\[(\d{1,10})\]: (.*)$/;
+  /^(?:\S{2,6} [ \d]\d \d\d:\d\d:\d\d(?:\.\d+)?|\d{4}-\d\d-\d\dT[\d:.+Z-]+) \S+ [^\s[]+\[(\d{1,10})\]: (.*)$/;
 
 /**
  * Decodes the records in a line, in any wrapper. Application output gets the kind `other`.
@@ -56,9 +56,8 @@ export function decodeRecord(text: string, next: string): ClientLine {
   }
   const journal = journalPrefix.exec(plain);
   if (journal === null) return sdk3Line(plain, next);
-  const [, time = '', host = '', unit = '', process, rest = ''] = journal;
-  const prefix: JournalPrefix = { time, host, unit };
-  return { ...sdk3Line(rest, next), process: Number(process), journal: prefix };
+  const [, process, rest = ''] = journal;
+  return { ...sdk3Line(rest, next), process: Number(process) };
 }
 
 function startOf(line: string, mark: number): RegExpExecArray | null {
@@ -76,8 +75,6 @@ function sdk5Record(line: string, mark: number): ClientLine | undefined {
   const text = line.slice(headerEnd.lastIndex);
   const code = /^([A-Z]{2}\d{3}): /.exec(text);
   const message = code === null ? text : text.slice(code[0].length);
-  const about = message.includes('HSM') ? addressIn(message) : undefined;
-  const version = sdkVersion.exec(message);
   return {
     kind: 'record',
     time: timeOf(printedTime),
@@ -90,11 +87,8 @@ function sdk5Record(line: string, mark: number): ClientLine | undefined {
     messageCode: code?.[1],
     message,
     function: /^(C_\w+) failed/.exec(message)?.[1],
-    hsm: about?.hsm,
-    port: about?.port,
+    hsm: message.includes('HSM') ? addressIn(message) : undefined,
     key: keyHandle.exec(message)?.[1],
-    component: version?.[1],
-    sdkVersion: version?.[2],
     codes: codesIn(message),
     lines: 1,
   };
@@ -107,21 +101,14 @@ function timeOf(printedTime: string | undefined): number | undefined {
   return Number.isNaN(time) ? undefined : time;
 }
 
-const hsmAddress = /\bIP: "([^"]+)", Port: (\d+)|\bHSM (\S+):(\d+) is connecting/g;
+const hsmAddress = /\bIP: "([^"]+)", Port: \d|\bHSM (\S+):\d+ is connecting/g;
 /** Other handles may be PKCS #11 sessions or objects, which are not in the audit log. */
 const keyHandle = /\bKey(?::? | created on the HSM with handle: )(\d{1,20})\b/;
-const sdkVersion = /^Reporting sdk version (\w+):([^\s:]+)/;
 
 /** The HSM that a message names; undefined if it names several. */
-function addressIn(message: string): Pick<ClientLine, 'hsm' | 'port'> | undefined {
-  hsmAddress.lastIndex = 0;
-  const first = hsmAddress.exec(message);
-  if (first === null) return undefined;
-  const hsm = first[1] ?? first[3];
-  for (let next = hsmAddress.exec(message); next !== null; next = hsmAddress.exec(message)) {
-    if ((next[1] ?? next[3]) !== hsm) return undefined;
-  }
-  return { hsm, port: Number(first[2] ?? first[4]) };
+function addressIn(message: string): string | undefined {
+  const [first, ...others] = Array.from(message.matchAll(hsmAddress), ([, ip, hsm]) => ip ?? hsm);
+  return others.every((other) => other === first) ? first : undefined;
 }
 
 /** Decodes output of the Client SDK 3 daemon, tools and libraries. */
@@ -132,7 +119,6 @@ function sdk3Line(line: string, next: string): ClientLine {
   const [, printedTime, level, name, text = ''] = daemon;
   const continued = text === '' ? continuation(next) : undefined;
   const message = continued ?? text;
-  const node = /\bon node:(\d+)/.exec(message)?.[1];
   return {
     kind: 'record',
     time: timeOf(printedTime),
@@ -141,7 +127,6 @@ function sdk3Line(line: string, next: string): ClientLine {
     function: name,
     message,
     key: keyHandle.exec(message)?.[1],
-    node: node === undefined ? undefined : Number(node),
     codes: codesIn(message),
     lines: continued === undefined ? 1 : 2,
   };
@@ -161,31 +146,26 @@ const toolForms: readonly (readonly [
   (parts: readonly string[]) => Pick<ClientLine, 'kind'> & Partial<ClientLine>,
 ])[] = [
   [
-    /^\s*(?:Command:\s+|aws-cloudhsm>\s*)(\S+)(.*)$/,
-    ([, command = '', rest = '']) => ({
-      kind: 'command',
-      message: command + rest,
-      command,
-      arguments: rest.split(/\s+/).filter((word) => word !== ''),
-    }),
+    /^\s*(?:Command:\s+|aws-cloudhsm>\s*)(\S.*)$/,
+    ([, message = '']) => ({ kind: 'command', message }),
   ],
   [
     /\b(Cfm\w{1,64})(?:\(\))? returned:? *(?:0x[\da-fA-F]+|\d+)[\s:]*(.*)$/,
     ([, name, message = '']) => ({ kind: 'result', function: name, message }),
   ],
   [
-    /\bNode id (\d+) (?:and err state|status:) *0x[\da-fA-F]+[\s:]*(.*)$/,
-    ([, node, message = '']) => ({ kind: 'node', node: Number(node), message }),
+    /\bNode id \d+ (?:and err state|status:) *0x[\da-fA-F]+[\s:]*(.*)$/,
+    ([, message = '']) => ({ kind: 'node', message }),
   ],
   [
-    /^Connect(?:ing|ed) to server '([^']*)': .*\bport (\d+)/,
-    ([, hsm, port]) => ({ kind: 'connection', hsm, port: Number(port) }),
+    /^Connect(?:ing|ed) to server '([^']*)': .*\bport \d/,
+    ([, hsm]) => ({ kind: 'connection', hsm }),
   ],
   [
-    /^(\S.*) on server (\d+)\(([^()\s]+)\)$/,
-    ([, message = '', server, hsm]) => ({ kind: 'server', message, server: Number(server), hsm }),
+    /^(\S.*) on server \d+\(([^()\s]+)\)$/,
+    ([, message = '', hsm]) => ({ kind: 'server', message, hsm }),
   ],
-  [/^\s*SDK Version: (\S+)/, ([, version]) => ({ kind: 'version', sdkVersion: version })],
+  [/^\s*SDK Version: \S/, () => ({ kind: 'version' })],
   [/\b(C_\w+) failed with error CKR_/, ([, name]) => ({ kind: 'pkcs11', function: name })],
 ];
 
