@@ -14,7 +14,6 @@ import type { UserLife } from './tables/users';
 import { connectionOf } from '../event/sessionHandle';
 import { atOnce } from '../slices';
 import type { EventTable } from '../table/eventTable';
-import type { Token } from './tables/approvals';
 import { tallyOf } from '../table/pieceTally';
 import { hsmOf } from './replay/startEvents';
 
@@ -191,10 +190,6 @@ export class ClusterRecord {
 
   get gaps(): readonly Gap[] {
     return this.tables.gaps;
-  }
-
-  get tokens(): readonly Token[] {
-    return this.tables.approvals.tokens;
   }
 
   /** The commands that set how many approvals are needed. */

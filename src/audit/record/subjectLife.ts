@@ -22,7 +22,6 @@ export interface LifeEvent {
   readonly by: Actor;
   /** The HSMs that recorded it, starting with the original's. */
   readonly hsms: readonly string[];
-  readonly copies: readonly Place[];
 }
 
 export type LifeSubject =
@@ -31,7 +30,8 @@ export type LifeSubject =
 
 /** All events that involve a key or a user (as sender or target), in time order. */
 export function lifeOf(record: ClusterRecord, subject: LifeSubject): readonly LifeEvent[] {
-  const found = new Map<Place, { readonly hsms: string[]; readonly copies: Place[] }>();
+  /** The HSMs that recorded each command. */
+  const found = new Map<Place, string[]>();
   /** Overlapping logs can repeat an event. */
   const seen = new Set<string>();
   const copies: { readonly copy: Place; readonly original: Place; readonly hsm: string }[] = [];
@@ -46,20 +46,17 @@ export function lifeOf(record: ClusterRecord, subject: LifeSubject): readonly Li
       seen.add(id);
       const place = placeOf(number, row);
       const original = record.copyOf(number, row);
-      if (original === undefined) found.set(place, { hsms: [hsm], copies: [] });
+      if (original === undefined) found.set(place, [hsm]);
       else copies.push({ copy: place, original, hsm });
     }
   }
   for (const { copy, original, hsm } of copies) {
-    const first = found.get(original);
-    if (first === undefined) found.set(copy, { hsms: [hsm], copies: [] });
-    else {
-      first.hsms.push(hsm);
-      first.copies.push(copy);
-    }
+    const hsms = found.get(original);
+    if (hsms === undefined) found.set(copy, [hsm]);
+    else hsms.push(hsm);
   }
   return [...found]
-    .map(([event, { hsms, copies }]) => lifeEvent(record, event, hsms, copies))
+    .map(([event, hsms]) => lifeEvent(record, event, hsms))
     .sort((one, other) => one.time - other.time || one.event - other.event);
 }
 
@@ -88,12 +85,7 @@ function keysOf(table: RecordLog['table'], row: number): readonly ExactNumber[] 
   return keys;
 }
 
-function lifeEvent(
-  record: ClusterRecord,
-  event: Place,
-  hsms: readonly string[],
-  copies: readonly Place[],
-): LifeEvent {
+function lifeEvent(record: ClusterRecord, event: Place, hsms: readonly string[]): LifeEvent {
   const table = record.tableOf(event);
   const row = rowOf(event);
   const ended = table.ended(row);
@@ -106,7 +98,6 @@ function lifeEvent(
     keys: keysOf(table, row),
     by: record.actor(event),
     hsms,
-    copies,
   };
 }
 

@@ -30,8 +30,8 @@ const columns = {
 
 type Columns = keyof typeof columns;
 
+/** Each row is a successful command of a client, once for all HSMs. */
 export const actionTable: FactTable<Columns> = {
-  about: 'a successful command of a client, once for all HSMs',
   columns,
   subject: ['by', 'user', 'key'],
   *rows(facts) {

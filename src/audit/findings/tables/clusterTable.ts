@@ -9,8 +9,8 @@ const columns = { officers: 'number', hsms: 'number' } as const;
 
 type Columns = keyof typeof columns;
 
+/** Each row is the cluster at the end of the audited period. */
 export const clusterTable: FactTable<Columns> = {
-  about: 'the cluster at the end of the time that is looked at',
   columns,
   subject: [],
   *rows(facts) {

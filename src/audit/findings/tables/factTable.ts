@@ -21,8 +21,6 @@ export interface FactRow<Column extends string = string> {
 
 /** A table that rules can query. Its columns hold facts derived from several events. */
 export interface FactTable<Column extends string = string> {
-  /** Describes a row, for rule authors. */
-  readonly about: string;
   readonly columns: Readonly<Record<Column, ColumnKind>>;
   /** The columns that identify a row's subject, used to write an exception for a finding. */
   readonly subject: readonly Column[];

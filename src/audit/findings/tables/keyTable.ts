@@ -18,8 +18,8 @@ const columns = {
 
 type Columns = keyof typeof columns;
 
+/** Each row is a key that was made in the audited period. */
 export const keyTable: FactTable<Columns> = {
-  about: 'a key that was made in the time that is looked at',
   columns,
   subject: ['key'],
   *rows(facts) {

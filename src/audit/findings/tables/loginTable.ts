@@ -21,8 +21,8 @@ const columns = {
 
 type Columns = keyof typeof columns;
 
+/** Each row is a successful login, once for all HSMs. */
 export const loginTable: FactTable<Columns> = {
-  about: 'a successful login, once for all HSMs',
   columns,
   subject: ['user'],
   *rows(facts) {

@@ -26,8 +26,8 @@ const columns = {
 
 type Columns = keyof typeof columns;
 
+/** Each row is a user who exists at the end of the audited period. */
 export const userTable: FactTable<Columns> = {
-  about: 'a user who exists at the end of the time that is looked at',
   columns,
   subject: ['user'],
   *rows(facts) {

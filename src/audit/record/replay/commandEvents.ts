@@ -39,10 +39,16 @@ export class CommandEvents {
         this.onUser(event, isCopy);
         return;
       case 'set-quorum':
-      case 'get-token':
+        if (isCopy) return;
+        this.useToken(event);
+        this.tables.quorums.push({ time: event.time, event: event.place });
+        return;
       case 'approve-token':
+        if (!isCopy) this.tables.approvals.approve({ time: event.time, event: event.place });
+        return;
+      case 'get-token':
       case 'delete-token':
-        this.onQuorum(event, isCopy);
+        this.onToken(event);
         return;
       case 'generate-key':
       case 'import-key':
@@ -98,7 +104,7 @@ export class CommandEvents {
     const name = target ?? fields.user;
     if (name === undefined) return;
     const change: Change = { time, event: place };
-    if (!isCopy) this.useToken(event, change);
+    if (!isCopy) this.useToken(event);
     // If a target is printed, the user type is the sender's.
     const isOwn = target === undefined || target === fields.user;
     const printed = isOwn ? event.fields.facts.userType : undefined;
@@ -112,27 +118,16 @@ export class CommandEvents {
     }
   }
 
-  private useToken(event: ReplayEvent, change: Change): void {
+  private useToken(event: ReplayEvent): void {
     const connection = this.tables.connectionOf(event);
-    if (connection !== undefined) this.tables.approvals.use(connection, change);
+    if (connection !== undefined) this.tables.approvals.use(connection, event.place);
   }
 
-  private onQuorum(event: ReplayEvent, isCopy: boolean): void {
-    const { time, place } = event;
-    const { command } = event.fields.facts;
-    const { approvals, quorums } = this.tables;
-    const change: Change = { time, event: place };
+  private onToken(event: ReplayEvent): void {
     const connection = this.tables.connectionOf(event);
-    if (command === 'set-quorum') {
-      if (isCopy) return;
-      this.useToken(event, change);
-      quorums.push(change);
-    } else if (command === 'approve-token') {
-      if (!isCopy) approvals.approve(change);
-    } else if (connection !== undefined) {
-      if (command === 'get-token') approvals.ask(connection, change, isCopy);
-      else approvals.drop(connection);
-    }
+    if (connection === undefined) return;
+    if (event.fields.facts.command === 'get-token') this.tables.approvals.ask(connection);
+    else this.tables.approvals.drop(connection);
   }
 
   private onKey(event: ReplayEvent, handle: ExactNumber, isCopy: boolean): void {

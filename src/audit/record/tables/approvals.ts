@@ -1,35 +1,23 @@
 import type { Change } from './presence';
 import type { Place } from '../recordLog';
 
-/** A quorum token: one user requests it, others approve it, and it then authorises a command. */
-export interface Token {
-  readonly asked: Change;
-  /** The first user or quorum command that used it. */
-  readonly used: Change | undefined;
-}
-
-interface OpenToken extends Token {
-  used: Change | undefined;
-  /** The number of approvals in the cluster before the request. */
-  readonly before: number;
-}
-
 /** An upper bound on the size of a quorum. */
 const maxApprovals = 64;
 
-/** Tracks quorum tokens and their approvals during the replay. */
+/**
+ * Tracks quorum tokens during the replay. One user requests a token, others approve it, and it then
+ * authorises a command.
+ */
 export class Approvals {
-  readonly tokens: Token[] = [];
   private readonly approvals: Change[] = [];
-  private readonly open = new Map<object, OpenToken>();
+  /** By connection, the number of approvals in the cluster before it requested its token. */
+  private readonly open = new Map<object, number>();
   /** For each command that used a token, its range in `approvals`. */
   private readonly approved = new Map<Place, readonly [from: number, to: number]>();
 
   /** @param connection any object that identifies the requesting connection */
-  ask(connection: object, asked: Change, isCopy: boolean): void {
-    const token: OpenToken = { asked, used: undefined, before: this.approvals.length };
-    this.open.set(connection, token);
-    if (!isCopy) this.tokens.push(token);
+  ask(connection: object): void {
+    this.open.set(connection, this.approvals.length);
   }
 
   approve(change: Change): void {
@@ -37,11 +25,9 @@ export class Approvals {
   }
 
   /** Records a command that may require a quorum. */
-  use(connection: object, change: Change): void {
-    const token = this.open.get(connection);
-    if (token === undefined) return;
-    token.used ??= change;
-    this.approved.set(change.event, [token.before, this.approvals.length]);
+  use(connection: object, command: Place): void {
+    const before = this.open.get(connection);
+    if (before !== undefined) this.approved.set(command, [before, this.approvals.length]);
   }
 
   /** Call when the connection ends or its tokens are deleted. */
