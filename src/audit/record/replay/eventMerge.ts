@@ -27,6 +27,11 @@ class Cursor implements ReplayEvent {
     private readonly logs: readonly RecordLog[],
   ) {
     this.next();
+    // A log may be cut within its first event, and then there is no earlier time to use instead.
+    const { table, row } = this.fields;
+    for (let next = row + 1; Number.isNaN(this.time) && next < this.end; next++)
+      this.time = table.time(next);
+    if (!Number.isNaN(this.time)) this.due = this.time;
     this.lookAhead();
   }
 

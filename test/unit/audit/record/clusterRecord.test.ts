@@ -44,6 +44,16 @@ describe('the record of a cluster', () => {
     }
   });
 
+  it('begins with the first time of a log that has lost its first line', () => {
+    const { log, name } = recordLogs(clusterStory().events)[0]!;
+    const text = log.text.slice(log.table.start(0));
+    const { table } = AuditLog.of(text.slice(text.indexOf('\n') + 1));
+    assert.deepEqual(
+      [table.time(0), new ClusterRecord([{ name, table }]).first],
+      [NaN, table.time(1)],
+    );
+  });
+
   it('names nobody wrong where events are missing, and says why it names none', () => {
     let names = 0;
     for (const seed of seeds) {
