@@ -106,26 +106,13 @@ export function parseTime(value: string): TimeValue {
 function unixMicroseconds(parts: RegExpExecArray): bigint | undefined {
   const [, month = '', day = '', year = '', hour = '', minute = '', second = ''] = parts;
   if (+hour > 23 || +minute > 59 || +second > 59) return undefined;
-  const days = dayNumber(2000 + +year, +month, +day);
-  if (days === undefined) return undefined;
-  const seconds = ((days * 24 + +hour) * 60 + +minute) * 60 + +second;
-  return BigInt(seconds * 1e6 + +(parts[7] ?? '').padEnd(6, '0'));
+  if (!isRealDay(2000 + +year, +month, +day)) return undefined;
+  const ms = Date.UTC(2000 + +year, +month - 1, +day, +hour, +minute, +second);
+  return BigInt(ms * 1000 + +(parts[7] ?? '').padEnd(6, '0'));
 }
 
-const monthLengths = [31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31] as const;
-/** Days of a common year before each month. */
-const daysBefore = [0, 31, 59, 90, 120, 151, 181, 212, 243, 273, 304, 334] as const;
-
-/**
- * Days since 1970-01-01, or undefined for an invalid date. Only for 2000 to 2099, when every fourth
- * year is a leap year.
- */
-export function dayNumber(year: number, month: number, day: number): number | undefined {
-  const before = daysBefore[month - 1];
-  if (before === undefined) return undefined;
-  const isLeap = year % 4 === 0;
-  const length = (monthLengths[month - 1] ?? 0) + (isLeap && month === 2 ? 1 : 0);
-  if (!(day >= 1 && day <= length)) return undefined;
-  const leapDays = ((year - 2000 + 3) >> 2) + (isLeap && month > 2 ? 1 : 0);
-  return 10_956 + (year - 2000) * 365 + leapDays + before + day;
+/** @param month 1 to 12 */
+export function isRealDay(year: number, month: number, day: number): boolean {
+  const date = new Date(Date.UTC(year, month - 1, day));
+  return date.getUTCMonth() === month - 1 && date.getUTCDate() === day;
 }

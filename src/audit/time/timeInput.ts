@@ -1,6 +1,7 @@
 import { zoneAbbreviation } from './ambiguousTimes';
 import { addDuration, parseDuration } from './duration';
-import { isRealDay, normaliseTimeText, type TypedDate, typedDate } from './typedDate';
+import { isRealDay } from '../text/values';
+import { normaliseTimeText, type TypedDate, typedDate } from './typedDate';
 
 /** The reference points for parsing a typed or pasted time. */
 export interface TimeContext {

@@ -1,3 +1,4 @@
+import { isRealDay } from '../text/values';
 import { isWeekday, monthOf } from './calendarNames';
 
 /** The parts of a date and time. Those missing from the text are undefined. */
@@ -205,9 +206,4 @@ export function numericDates(text: string): readonly string[] {
       : [],
   );
   return [...new Set(days)];
-}
-
-export function isRealDay(year: number, month: number, day: number): boolean {
-  const date = new Date(Date.UTC(year, month - 1, day));
-  return date.getUTCMonth() === month - 1 && date.getUTCDate() === day;
 }

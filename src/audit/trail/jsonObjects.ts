@@ -14,36 +14,23 @@ export function objectsIn(text: string): {
   readonly objects: readonly JsonObject[];
   readonly isCut: boolean;
 } {
-  // The stack of open objects, each with its complete children.
-  const open: { readonly start: number; inside: [start: number, end: number][] }[] = [];
-  const whole: [start: number, end: number][] = [];
+  const objects: JsonObject[] = [];
+  // The stack of open objects, each with the number of objects found before it.
+  const open: { readonly start: number; readonly before: number }[] = [];
   const tokens = /"[^"\\]*(?:\\.[^"\\]*)*(?:"|$)|[{}]/gs;
   for (let match = tokens.exec(text); match !== null; match = tokens.exec(text)) {
     const { 0: token, index } = match;
-    if (token === '{') open.push({ start: index, inside: [] });
+    if (token === '{') open.push({ start: index, before: objects.length });
     else if (token === '}') {
       const object = open.pop();
-      if (object !== undefined) {
-        const place: [number, number] = [object.start, index + 1];
-        (open.at(-1)?.inside ?? whole).push(place);
-      }
+      if (object === undefined) continue;
+      const { start, before } = object;
+      objects.length = before; // it replaces the objects inside it
+      objects.push({ text: text.slice(start, index + 1), start, isInside: open.length > 0 });
     } else if (open.length === 0) {
       // A quote outside any object does not start a JSON string: resume right after it.
       tokens.lastIndex = index + 1;
     }
   }
-  const objectAt =
-    (isInside: boolean) =>
-    ([start, end]: readonly [number, number]): JsonObject => ({
-      text: text.slice(start, end),
-      start,
-      isInside,
-    });
-  return {
-    objects: [
-      ...whole.map(objectAt(false)),
-      ...open.flatMap(({ inside }) => inside.map(objectAt(true))),
-    ],
-    isCut: open.length > 0,
-  };
+  return { objects, isCut: open.length > 0 };
 }

@@ -1,3 +1,4 @@
+import { LineCount } from '../text/linePlaces';
 import { objectsIn } from './jsonObjects';
 import { isTrailRecord, trailEvent, type TrailEvent } from './trailEvent';
 
@@ -65,15 +66,11 @@ export function trailRecords(text: string): TrailRecords {
  * @param places ascending, in UTF-16 code units
  */
 function linesOf(text: string, places: readonly number[]): readonly number[] {
+  const count = new LineCount(text);
   const lines = new Set<number>();
-  let line = 1;
-  let at = 0;
   for (const place of places) {
-    for (let end = text.indexOf('\n', at); end >= 0 && end < place; end = text.indexOf('\n', at)) {
-      line += 1;
-      at = end + 1;
-    }
-    lines.add(line);
+    count.goTo(place);
+    lines.add(count.line + 1);
   }
   return [...lines];
 }

@@ -1,7 +1,12 @@
 import assert from 'node:assert/strict';
-import { dayNumber } from '../../../../src/audit/text/values';
+import { parseTime } from '../../../../src/audit/text/values';
 
-describe('the number of a day', () => {
+function midnight(year: number, month: number, day: number): bigint | undefined {
+  const date = [month, day, year % 100].map((part) => String(part).padStart(2, '0')).join('/');
+  return parseTime(`${date} 00:00:00.000000`).textUsecs;
+}
+
+describe('the date of an event', () => {
   it('is what the calendar says, for every day of the century', () => {
     for (
       let day = Date.UTC(2000, 0, 1) / 86_400_000;
@@ -10,8 +15,8 @@ describe('the number of a day', () => {
     ) {
       const date = new Date(day * 86_400_000);
       assert.equal(
-        dayNumber(date.getUTCFullYear(), date.getUTCMonth() + 1, date.getUTCDate()),
-        day,
+        midnight(date.getUTCFullYear(), date.getUTCMonth() + 1, date.getUTCDate()),
+        BigInt(day) * 86_400_000_000n,
       );
     }
   });
@@ -26,7 +31,7 @@ describe('the number of a day', () => {
       [2024, 1, 0],
       [2024, NaN, 1],
     ] as const) {
-      assert.equal(dayNumber(year, month, day), undefined);
+      assert.equal(midnight(year, month, day), undefined);
     }
   });
 });
