@@ -1,4 +1,5 @@
 import { prefixEnd, prefixStart } from '../containers/text/linePrefix';
+import type { FieldId } from '../event/auditEvent';
 import { blankClass, isBlank, withAscii } from './blanks';
 import { labelOf, labelPattern, labels, maxLabelLength, type Label } from './labels';
 
@@ -103,6 +104,17 @@ export function readLine(text: string, start: number, end: number, line: FieldLi
   return true;
 }
 
+const scratch = newFieldLine();
+
+/** The id of the label on the line [start, end), if it is a known one. */
+export function knownLabel(
+  text: string,
+  start: number,
+  end = lineEnd(text, start),
+): FieldId | undefined {
+  return readLine(text, start, end, scratch) ? scratch.label?.id : undefined;
+}
+
 /** Markers that people add to highlight a line: `>>> `, `* `, `## `. */
 const marks = /[>*#!=~+•→-]{1,8}[ \t]{0,4}(?=[A-SU-Z])/y;
 const firstLetters: ReadonlySet<string> = new Set(labels.map(({ text }) => text.slice(0, 3)));
@@ -202,9 +214,7 @@ export function joinedEventIn(text: string, start: number, end: number): number 
     const isOfLabel = line.labelEnd > time && trimBlanks(text, start, time) < time;
     if (isOfLabel) return undefined;
   }
-  const next = end + 1;
-  if (!readLine(text, next, lineEnd(text, next), line)) return undefined;
-  return secondLabels.has(line.label?.id) ? prefixStart(text, first, time) : undefined;
+  return secondLabels.has(knownLabel(text, end + 1)) ? prefixStart(text, first, time) : undefined;
 }
 
 /**

@@ -5,9 +5,8 @@ import {
   contentStart,
   isEventStart,
   joinedEventIn,
+  knownLabel,
   lineEnd,
-  newFieldLine,
-  readLine,
   skipBlanks,
   trimBlanks,
 } from './fieldLine';
@@ -122,12 +121,6 @@ function skipListBlanks(text: string, start: number, end: number): number {
     at = skipBlanks(text, at + 1, end);
   }
   return at;
-}
-
-const line = newFieldLine();
-
-function knownLabel(text: string, start: number, end: number): FieldId | undefined {
-  return readLine(text, start, end, line) ? line.label?.id : undefined;
 }
 
 /** A tab between a value and an object. An object right after the colon is the value itself. */

@@ -1,7 +1,5 @@
-import { lineEnd, newFieldLine, readLine } from '../../text/fieldLine';
+import { knownLabel, lineEnd } from '../../text/fieldLine';
 import type { CsvCell, CsvRecord } from './csvRecord';
-
-const line = newFieldLine();
 
 /** An escaped newline after the time indicates a JSON string instead. */
 const eventStart =
@@ -24,10 +22,7 @@ const minLineLength = 12;
 export function isEventTail(cell: string): boolean {
   if (cell.length < minLineLength) return false;
   // Fast path: an event's first labels are capitalised, unlike times and stream names.
-  const mayBeLabel = /^[A-Z]/.test(cell);
-  if (mayBeLabel && readLine(cell, 0, lineEnd(cell, 0), line) && line.label !== undefined) {
-    return true;
-  }
+  if (/^[A-Z]/.test(cell) && knownLabel(cell, 0) !== undefined) return true;
   return /\n|"object_handle"/.test(cell);
 }
 
@@ -40,5 +35,5 @@ export function isLineOfEvent(text: string, at: number): boolean {
   let start = at;
   // Skip control characters left by file damage.
   while (start < end && text.charCodeAt(start) < 0x20) start++;
-  return readLine(text, start, end, line) && line.label !== undefined;
+  return knownLabel(text, start, end) !== undefined;
 }

@@ -1,4 +1,4 @@
-import { findLine, isEventStart, lineEnd, newFieldLine, readLine } from '../../text/fieldLine';
+import { findLine, isEventStart, knownLabel, lineEnd } from '../../text/fieldLine';
 import type { Container } from '../container';
 import { textOfBytes } from '../records/byteText';
 import { RecordReader } from '../records/recordReader';
@@ -188,11 +188,8 @@ function columnsAfter(text: string, start: number): number {
 }
 
 function isField(text: string, at: number): boolean {
-  const isLabelled = at > 0 && readLine(text, at, lineEnd(text, at), line);
-  return isLabelled && line.label !== undefined && line.label.id !== 'time';
+  return at > 0 && (knownLabel(text, at) ?? 'time') !== 'time';
 }
-
-const line = newFieldLine();
 
 /** Offset of the next line that starts a message. */
 function nextMessage(text: string, start: number): number | undefined {
