@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import type { Description } from '../audit/describe/description';
+import { formatHex } from '../audit/text/exactNumber';
 import { printable, quoted } from '../audit/text/printable';
 import { ClientFailures } from '../client/clientFailures';
 import type { ClientPiece } from '../client/indexing/clientPiece';
@@ -183,40 +184,30 @@ function isCode(word: string): boolean {
 function describeCode(word: string, set?: ClientCode['set']): readonly Description[] {
   const number = printedNumber.test(word) ? BigInt(word) : undefined;
   const name = word.toUpperCase();
-  const returned = number === undefined ? pkcs11ByName(name) : pkcs11ByCode(number);
-  const response =
-    number === undefined
-      ? responses.find((one) => one.name.toUpperCase() === name)
-      : responseByCode(number);
-  const named = set && { pkcs11: returned, hsm: response }[set];
-  if (set !== undefined && named !== undefined)
-    return [describeClientCode({ set, ...numbered(named) })];
+  const facts = {
+    pkcs11: number === undefined ? pkcs11ByName(name) : pkcs11ByCode(number),
+    hsm:
+      number === undefined
+        ? responses.find((one) => one.name.toUpperCase() === name)
+        : responseByCode(number),
+  };
+  const describeIn = (set: ClientCode['set']): Description | undefined => {
+    const fact = facts[set];
+    const code = fact?.code === undefined ? undefined : Number(fact.code);
+    return fact && describeClientCode({ set, name: fact.name, code });
+  };
+  const named = set && describeIn(set);
+  if (named !== undefined) return [named];
   const opcode = opcodeByName(opcodeName(word));
-  const message = describeMessageCode(name);
   return [
-    ...(returned === undefined
-      ? []
-      : [describeClientCode({ set: 'pkcs11', ...numbered(returned) })]),
-    ...(response === undefined ? [] : [describeClientCode({ set: 'hsm', ...numbered(response) })]),
-    ...(opcode === undefined ? [] : [describeNamedOpcode(opcode)]),
-    ...(message === undefined ? [] : [message]),
-  ];
+    describeIn('pkcs11'),
+    describeIn('hsm'),
+    opcode && describeNamedOpcode(opcode),
+    describeMessageCode(name),
+  ].filter((one) => one !== undefined);
 }
 
-function numbered({ name, code: value }: { readonly name: string; readonly code?: bigint }): {
-  readonly name: string;
-  readonly code: number | undefined;
-} {
-  return { name, code: value === undefined ? undefined : Number(value) };
-}
-
-function describeNamedOpcode({
-  name,
-  code: value,
-}: {
-  readonly name: string;
-  readonly code?: bigint;
-}): Description {
-  const printed = value === undefined ? name : `${name} (0x${value.toString(16)})`;
-  return { title: l10n.t('Opcode {0}', printed), ...describeOpcode({ name, code: value }) };
+function describeNamedOpcode({ name, code }: { name: string; code?: bigint }): Description {
+  const printed = code === undefined ? name : `${name} (${formatHex(code)})`;
+  return { title: l10n.t('Opcode {0}', printed), ...describeOpcode({ name, code }) };
 }
