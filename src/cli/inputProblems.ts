@@ -12,7 +12,7 @@ import { printable } from '../audit/text/printable';
 import { withoutSecrets } from '../audit/text/secrets';
 import { exitCodes } from './command';
 import { eventlessFileMessage, eventlessFolderMessage, hasClientText } from './eventlessFiles';
-import type { EventBatch, FileBatch } from './input/eventBatch';
+import type { Batch, EventBatch } from './input/eventBatch';
 import type { LogFile } from './input/logFile';
 import type { Io } from './io';
 import { OutOfMemory } from './memory';
@@ -89,7 +89,7 @@ export class InputProblems {
   }
 
   /** Passes on a file's batches. An error, in the file or in `onBatch`, ends only this file. */
-  async readAll(file: LogFile, onBatch: (batch: FileBatch) => void): Promise<void> {
+  async readAll(file: LogFile, onBatch: (batch: Batch) => void): Promise<void> {
     this.begin(file.name);
     try {
       for await (const batch of file.batches()) {
@@ -101,7 +101,7 @@ export class InputProblems {
     }
   }
 
-  read(file: string, { whole: batch }: FileBatch): void {
+  read(file: string, { whole: batch }: Batch): void {
     const state = this.state(file);
     state.events += batch.length;
     state.bytes += batch.size;

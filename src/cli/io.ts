@@ -1,3 +1,4 @@
+import { printable } from '../audit/text/printable';
 import type { LineMatchers } from '../client/indexing/lineMatcher';
 import type { ClientSource } from '../sources/files/clientPieces';
 import type { RawFile } from '../sources/files/indexedFile';
@@ -68,6 +69,11 @@ export interface Io {
    * @returns a function that removes the handler
    */
   onInterrupt(interrupted: () => void): () => void;
+}
+
+/** Prints sentences on standard error. */
+export function tell(io: Pick<Io, 'complain'>, ...sentences: readonly string[]): void {
+  for (const sentence of sentences) io.complain(`cloudhsm-logs: ${printable(sentence, 2048)}\n`);
 }
 
 /** Writes strings in chunks, since together they may exceed the maximum string length. */

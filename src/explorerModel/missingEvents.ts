@@ -7,6 +7,7 @@ import type { Search } from '../audit/search/search';
 import type { SearchedTime } from '../audit/search/searchTimes';
 import { mayFindIn } from '../audit/search/termPredicates';
 import type { Action, GapLine } from './shown';
+import { formatHex } from '../audit/text/exactNumber';
 
 /** A gap in an HSM's sequence numbers. */
 export interface MissingEvents extends Pick<Gap, 'hsm' | 'first' | 'last'> {
@@ -70,7 +71,7 @@ export function gapLine(
 ): GapLine {
   const { hsm, count, first, last, from } = missing;
   const name = shortHsm(hsm);
-  const numbers = [first, last].map((number) => `0x${number.toString(16)}`);
+  const numbers = [first, last].map((number) => formatHex(number));
   const text = !isEnd
     ? l10n.t('Gap starts: events from {1} are missing after {0}', clock.time(from), name)
     : count === 1

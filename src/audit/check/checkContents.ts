@@ -12,6 +12,7 @@ import { LineGroups } from './lineGroups';
 import type { AddedLine } from './optionalLines';
 import { shortEvents } from './shortEvents';
 import type { StreamRows } from './streamRows';
+import { formatHex } from '../text/exactNumber';
 
 /** Checks that each event is complete, self-consistent and in line with the reference tables. */
 export function* checkContents(
@@ -110,13 +111,12 @@ interface Opcode {
 }
 
 function mismatch({ name, code }: Opcode, count: number): string {
-  const hex = (number: bigint): string => `0x${number.toString(16)}`;
   const expected = opcodeByName(name)?.code;
-  const words = [printable(name, 60), hex(code), count] as const;
+  const words = [printable(name, 60), formatHex(code), count] as const;
   if (name === '') {
     return l10n.t(
       'An opcode has no name; its number {0} is published as that of {1} (events affected: {2}). The name was lost or removed.',
-      hex(code),
+      formatHex(code),
       opcodeByCode(code)?.name ?? '',
       count,
     );
@@ -130,7 +130,7 @@ function mismatch({ name, code }: Opcode, count: number): string {
     : l10n.t(
         '{0} is printed with {1}, but is published with {3} (events affected: {2}). Firmware may have changed, or the name or number was edited.',
         ...words,
-        hex(expected),
+        formatHex(expected),
       );
 }
 

@@ -1,15 +1,12 @@
 import * as l10n from '@vscode/l10n';
 import { formatDuration } from '../time/moments';
 import { printable } from '../text/printable';
+import { formatHex } from '../text/exactNumber';
 
 /** Messages for the findings about event order. */
 
-function hex(number: bigint): string {
-  return `0x${number.toString(16)}`;
-}
-
 export function gap(missing: bigint, before: bigint, after: bigint): string {
-  const numbers = [hex(before), hex(after)] as const;
+  const numbers = [formatHex(before), formatHex(after)] as const;
   return missing === 1n
     ? l10n.t(
         '1 event between {0} and {1} is not here. A filter, a query or a time range leaves such gaps by design; in a complete export it means that an event was lost or removed.',
@@ -25,7 +22,7 @@ export function gap(missing: bigint, before: bigint, after: bigint): string {
 export function lateStart(sequence: bigint, missing: bigint): string {
   return l10n.t(
     'The first event here is {0}: {1} earlier ones since the HSM started are not here. That is normal for a part of a stream; in a complete export the beginning was lost or removed.',
-    hex(sequence),
+    formatHex(sequence),
     missing.toString(),
   );
 }
@@ -33,7 +30,7 @@ export function lateStart(sequence: bigint, missing: bigint): string {
 export function knownPart(sequence: bigint): string {
   return l10n.t(
     'This is a part of a stream: it begins at {0}, and what came before is not checked.',
-    hex(sequence),
+    formatHex(sequence),
   );
 }
 
@@ -68,7 +65,7 @@ export function repeated(count: number): string {
 export function conflict(sequence: bigint, other: string | undefined, isSure: boolean): string {
   const words = [
     other === undefined ? l10n.t('without an opcode') : printable(other, 60),
-    hex(sequence),
+    formatHex(sequence),
   ] as const;
   return isSure
     ? l10n.t(
@@ -97,8 +94,8 @@ export function newestFirst(): string {
 export function decrease(sequence: bigint, before: bigint): string {
   return l10n.t(
     'Event {0} comes after {1}. Exports do not promise an order and merged pages lose it; on its own this does not indicate an edit.',
-    hex(sequence),
-    hex(before),
+    formatHex(sequence),
+    formatHex(before),
   );
 }
 
@@ -134,13 +131,13 @@ export function rebootChange(from: bigint, to: bigint): string {
   return to - from === 1n
     ? l10n.t(
         'The HSM restarted: its reboot counter goes from {0} to {1}, and its numbers begin again at 0x0. The log cannot show whether events were lost just before the restart.',
-        hex(from),
-        hex(to),
+        formatHex(from),
+        formatHex(to),
       )
     : l10n.t(
         'The HSM restarted: its reboot counter goes from {0} to {1}, and its numbers begin again at 0x0. There are no events for the counters in between: the HSM may have restarted without writing any, or all their events are missing, as in part of a stream.',
-        hex(from),
-        hex(to),
+        formatHex(from),
+        formatHex(to),
       );
 }
 
@@ -149,12 +146,12 @@ export function rebootDecrease(from: bigint, to: bigint, isOneHsm: boolean): str
   return isOneHsm
     ? l10n.t(
         'Events of reboot counter {1} are earlier than events of {0}, but the counter of an HSM never goes down: a time or a counter was changed, or the clock of the HSM was set back.',
-        hex(from),
-        hex(to),
+        formatHex(from),
+        formatHex(to),
       )
     : l10n.t(
         'Events of reboot counter {1} are earlier than events of {0}, but the counter of an HSM never goes down. Most likely they come from several HSMs: check the log of each by itself.',
-        hex(from),
-        hex(to),
+        formatHex(from),
+        formatHex(to),
       );
 }

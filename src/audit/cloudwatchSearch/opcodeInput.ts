@@ -3,6 +3,7 @@ import { certificateOperations } from '../reference/certificateEvents';
 import { opcodeByCode, opcodes, opcodeDisagrees } from '../reference/opcodes';
 import { editDistance } from '../text/editDistance';
 import { quoted } from '../text/printable';
+import { formatHex } from '../text/exactNumber';
 
 /** Every opcode whose name is known, as logs print it. */
 export const opcodeNames = [...opcodes, ...certificateOperations].map(({ name }) => name);
@@ -27,7 +28,7 @@ export function invalidOpcodeMessage(word: string): string | undefined {
     return l10n.t(
       '{0} is not a known opcode number. Search for it as it is printed: --text "({1})"',
       quoted(word),
-      `0x${code.toString(16)}`,
+      formatHex(code),
     );
   }
   return opcodeDisagrees({ name: opcodeName(word), code })

@@ -8,6 +8,7 @@ import { JoinedTexts } from '../table/joinedLog';
 import { parseSearch } from '../search/parseSearch';
 import { searchOfFilter } from '../search/searchText';
 import { clockOfNow } from '../search/searchTimes';
+import { formatHex } from '../text/exactNumber';
 
 /** Search criteria. All must match. */
 export interface SearchQuery {
@@ -60,7 +61,7 @@ function termsOf(
     (filter.opcodes ?? []).map(term),
     (filter.users ?? []).map(term),
     (filter.keys ?? []).map((key) => term(String(key))),
-    (filter.sessions ?? []).map((session) => term(`0x${session.toString(16)}`)),
+    (filter.sessions ?? []).map((session) => term(formatHex(session))),
     text === undefined ? [] : [term(text)],
   ];
 }

@@ -11,6 +11,7 @@ import { certificateFieldFacts } from '../reference/fields';
 import { parseDecimal } from '../text/values';
 import { factSentences, type Description, adviceFacts } from './description';
 import { momentFacts } from './describeTime';
+import { formatHex } from '../text/exactNumber';
 
 type Value = Pick<Description, 'sentences' | 'facts'>;
 
@@ -57,7 +58,7 @@ function describeValue(field: CertificateField, log: AuditLog, locale: Locale): 
       const count = Math.max(0, log.lookups.onKey(handle).length - 1);
       return {
         sentences: [l10n.t('Other events in this document on this object: {0}.', count)],
-        facts: [[l10n.t('Hex'), `0x${handle.toString(16)}`]],
+        facts: [[l10n.t('Hex'), formatHex(handle)]],
       };
     }
     case 'attributes':

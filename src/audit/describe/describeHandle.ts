@@ -6,6 +6,7 @@ import { opcodeByName } from '../reference/opcodes';
 import { loginOfSession } from '../subjects/relations';
 import { type Description, formatEventPlace } from './description';
 import { nearestRows } from '../subjects/subjectRows';
+import { formatHex } from '../text/exactNumber';
 
 type Words = Omit<Description, 'title' | 'link'>;
 
@@ -62,7 +63,7 @@ export function describeKey(field: NumberField, log: AuditLog, row: number): Wor
   if (number === 0n) {
     return { sentences: [l10n.t('0 means that this field does not apply.')], facts: [] };
   }
-  const facts: [string, string][] = [[l10n.t('Hex'), `0x${number.toString(16)}`]];
+  const facts: [string, string][] = [[l10n.t('Hex'), formatHex(number)]];
   const others = log.lookups.onKey(number).filter((other) => other !== row);
   if (others.length === 0) {
     return { sentences: [l10n.t('No other event in this document is on this key.')], facts };

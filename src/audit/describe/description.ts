@@ -59,7 +59,7 @@ export function adviceFacts({
 /** An event's time and line: `2018-01-16T01:48:49.824999Z, line 12`. */
 export function formatEventPlace({ table }: AuditLog, row: number): string {
   const usecs = table.time(row);
-  const time = isNaN(usecs) ? undefined : isoMicroseconds(BigInt(Math.trunc(usecs)));
+  const time = isoMicroseconds(usecs);
   const line = l10n.t('line {0}', table.line(row) + 1);
   return time === undefined ? line : `${time}, ${line}`;
 }

@@ -38,7 +38,9 @@ export class EventRemainder {
 
   /** Printed values by label. */
   get other(): Readonly<Record<string, string>> | undefined {
-    return this.values.size === 0 ? undefined : Object.fromEntries(this.values);
+    if (this.values.size === 0) return undefined;
+    // The format keeps the printed order. A plain object would list a label such as `12` first.
+    return new Proxy(Object.fromEntries(this.values), { ownKeys: () => [...this.values.keys()] });
   }
 
   /** Lines with no label or a duplicate one. */

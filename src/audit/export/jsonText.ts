@@ -29,26 +29,3 @@ function escapeUnits(character: string): string {
   }
   return units;
 }
-
-/** Builds a JSON object from already encoded values, in order. An empty object is undefined. */
-export class JsonMembers {
-  private text = '';
-
-  /**
-   * @param key letters only
-   * @param json undefined omits the member
-   */
-  add(key: string, json: string | undefined): this {
-    if (json === undefined) return this;
-    this.text += this.text === '' ? `{"${key}":${json}` : `,"${key}":${json}`;
-    return this;
-  }
-
-  addString(key: string, text: string | undefined): this {
-    return text === undefined ? this : this.add(key, jsonString(text));
-  }
-
-  get object(): string | undefined {
-    return this.text === '' ? undefined : `${this.text}}`;
-  }
-}

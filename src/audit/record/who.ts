@@ -1,6 +1,7 @@
 import type { Certainty } from './actors';
 import type { ClusterLog, ClusterRecords } from './clusterRecords';
 import { logOf, rowOf, type Place } from './recordLog';
+import { formatHex } from '../text/exactNumber';
 
 /** Identifies an event. Parts missing from the log are undefined. */
 export interface EventName {
@@ -77,12 +78,8 @@ export class SenderLookup {
     const table = this.logs[log]?.table;
     return {
       stream: this.streamOf(log, row),
-      rebootCounter: hexadecimal(table?.rebootCounter(row)),
-      sequence: hexadecimal(table?.sequence(row)),
+      rebootCounter: formatHex(table?.rebootCounter(row)),
+      sequence: formatHex(table?.sequence(row)),
     };
   }
-}
-
-function hexadecimal(number: bigint | undefined): string | undefined {
-  return number === undefined ? undefined : `0x${number.toString(16)}`;
 }

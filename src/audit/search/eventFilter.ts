@@ -3,6 +3,7 @@ import { isoMicroseconds } from '../time/moments';
 import { type Outcome, OutcomeCode } from '../event/outcome';
 import { quoted } from '../text/printable';
 import { sessionBits } from '../event/sessionHandle';
+import { formatHex } from '../text/exactNumber';
 
 /**
  * Selects events. Values in a list are ORed, and members are ANDed. An omitted or empty list
@@ -128,20 +129,22 @@ export function formatFilter(filter: EventFilter): string {
   add(filter.opcodes?.map(bare), (list) => list);
   add(filter.users?.map(name), (list) => l10n.t('user {0}', list));
   add(filter.keys?.map(String), (list) => l10n.t('key {0}', list));
-  add(filter.sessions?.map(hex), (list) => l10n.t('session {0}', list));
   add(
-    filter.connections?.map((connection) => hex(connection << sessionBits)),
+    filter.sessions?.map((one) => formatHex(one)),
+    (list) => l10n.t('session {0}', list),
+  );
+  add(
+    filter.connections?.map((connection) => formatHex(connection << sessionBits)),
     (list) => l10n.t('connection {0} (inferred)', list),
   );
-  add(filter.reboots?.map(hex), (list) => l10n.t('reboot counter {0}', list));
+  add(
+    filter.reboots?.map((one) => formatHex(one)),
+    (list) => l10n.t('reboot counter {0}', list),
+  );
   add(filter.streams?.map(bare), (list) => list);
   if (filter.from !== undefined) words.push(l10n.t('from {0}', moment(filter.from)));
   if (filter.to !== undefined) words.push(l10n.t('to {0}', moment(filter.to)));
   return words.join(', ');
-}
-
-function hex(number: bigint): string {
-  return `0x${number.toString(16)}`;
 }
 
 /** ISO 8601, omitting a zero fraction or a time of midnight. */

@@ -6,6 +6,7 @@ import { allOf, type Search, withoutTime } from './search';
 import type { SearchField } from './searchFields';
 import { termOf } from './searchTerms';
 import type { SearchedTime } from './searchTimes';
+import { formatHex } from '../text/exactNumber';
 
 /** The values of `is:`. */
 export const outcomeWords: Readonly<Record<Outcome, string>> = {
@@ -17,7 +18,6 @@ export const outcomeWords: Readonly<Record<Outcome, string>> = {
 /** The search equivalent to a filter. */
 export function searchOfFilter(filter: EventFilter): string {
   const { from, to } = filter;
-  const hex = (number: bigint): string => `0x${number.toString(16)}`;
   const terms = [
     several(
       'is',
@@ -27,12 +27,18 @@ export function searchOfFilter(filter: EventFilter): string {
     several('opcode', filter.opcodes),
     several('user', filter.users),
     several('key', filter.keys?.map(String)),
-    several('session', filter.sessions?.map(hex)),
+    several(
+      'session',
+      filter.sessions?.map((one) => formatHex(one)),
+    ),
     several(
       'connection',
-      filter.connections?.map((connection) => hex(connection << sessionBits)),
+      filter.connections?.map((connection) => formatHex(connection << sessionBits)),
     ),
-    several('start', filter.reboots?.map(hex)),
+    several(
+      'start',
+      filter.reboots?.map((one) => formatHex(one)),
+    ),
     several('hsm', filter.streams),
     from === undefined ? undefined : timeTerm('since', from),
     // A filter's end is inclusive.

@@ -11,6 +11,8 @@ export function exactOf(value: bigint): ExactNumber {
 }
 
 /** `0x1d`, as an HSM prints it. */
+export function formatHex(number: ExactNumber): string;
+export function formatHex(number: ExactNumber | undefined): string | undefined;
 export function formatHex(number: ExactNumber | undefined): string | undefined {
   return number === undefined ? undefined : `0x${number.toString(16)}`;
 }

@@ -7,7 +7,7 @@ import { allTime } from '../../sources/timeRange';
 import { sinceOption, validateTimeRange, timeRangeOf, untilOption } from '../cloudwatch/timeOption';
 import { stringValue, type Command, type CommandArgs, exitCodes } from '../command';
 import { InputProblems, shownName } from '../inputProblems';
-import { writeAll, type Io } from '../io';
+import { tell, writeAll, type Io } from '../io';
 import { validateFiles } from '../inputOptions';
 import { validateLocal, localOption } from '../localClock';
 import { watched } from '../progress';
@@ -87,8 +87,7 @@ export const audit: Command = {
     if (record === undefined) return exitCodes.failed;
     const period = periodOf(words);
     if (!(record.first < period.to && record.last >= period.from)) {
-      if (complaints.events > 0)
-        io.complain(`cloudhsm-logs: ${l10n.t('there are no events in this period.')}\n`);
+      if (complaints.events > 0) tell(io, l10n.t('there are no events in this period.'));
       complaints.raise(exitCodes.found);
       return complaints.end(false);
     }
@@ -161,7 +160,7 @@ async function readRulesFile(
       error instanceof RulesError
         ? `${name}:${error.line}:${error.column}: ${error.message}`
         : `${name}: ${readErrorMessage(error, file)}`;
-    io.complain(`cloudhsm-logs: ${l10n.t('these rules cannot be used: {0}', said)}\n`);
+    tell(io, l10n.t('these rules cannot be used: {0}', said));
     return undefined;
   }
 }

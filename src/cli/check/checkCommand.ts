@@ -4,21 +4,20 @@ import { formatInteger } from '../../audit/text/quantities';
 import { LogSeries } from '../../audit/table/indexLog';
 import { systemClock } from '../../sources/clock';
 import { TextSpill } from '../../sources/files/textSpill';
-import { stringValue, type Command, type CommandArgs, exitCodes } from '../command';
+import { stringValue, type Command, exitCodes } from '../command';
 import { InputProblems, type FileResult } from '../inputProblems';
 import { fileStreamOption, validateFiles, sampleOption } from '../inputOptions';
 import type { EventBatch } from '../input/eventBatch';
 import { namedLogs } from '../input/logFile';
+import { TimeSpan } from '../input/timeSpan';
 import { writeAll, type Io } from '../io';
 import { formatEventProgress, Progress, readingProgress } from '../progress';
-import { whereOption } from '../where/whereOption';
-import { CheckedStream, type PlacedFinding } from './checkedStream';
+import { whereInLogs, whereOption } from '../where/whereOption';
+import { CheckedStream, type PlacedFinding, type ReportedRows } from './checkedStream';
 import { reportJson, reportSarif, reportText } from './reports';
 import { matchingRows } from '../../audit/search/matchingRows';
-import { parseSearch } from '../../audit/search/parseSearch';
-import { clockOfNow } from '../../audit/search/searchTimes';
 import { ClusterRecord } from '../../audit/record/clusterRecord';
-import type { AuditLog } from '../../audit/table/auditLog';
+import type { Search } from '../../audit/search/search';
 
 export const check: Command = {
   name: 'check',
@@ -69,17 +68,20 @@ export const check: Command = {
     const progress = await readingProgress(io, logs);
     const spill = new TextSpill();
     const series = new LogSeries();
+    const times = new TimeSpan();
     for (const log of logs) {
       await complaints.readAll(log, (batch) => {
         progress(batch);
         if (batch.client !== undefined) return;
+        if (words.values.where !== undefined) times.add(batch);
         spill.add(batch.log.content);
         for (const stream of addToStreams(batch, (name) => streamOf(name, log.name))) {
           stream.isKnown &&= batch.isNamed || (said !== undefined && stream.name === said);
         }
       });
     }
-    const isReported = reportedRows(words, [...streams.values()], io);
+    const search = whereInLogs(words, times, io);
+    const isReported = search && reportedRows(search);
     const checking = new Progress(io, systemClock, formatEventProgress);
     const { events } = complaints;
     let checked = 0;
@@ -152,22 +154,8 @@ function addToStreams(
   });
 }
 
-/**
- * Selects a stream's rows by `--where`; undefined without it. Relative times count back from the
- * last event of all streams.
- */
-function reportedRows(
-  words: CommandArgs,
-  streams: readonly CheckedStream[],
-  io: Pick<Io, 'complain'>,
-): ((log: AuditLog, stream: string | undefined) => ReadonlySet<number>) | undefined {
-  const text = stringValue(words, 'where');
-  if (text === undefined) return undefined;
-  const now = Date.now() * 1000;
-  const last = streams.reduce((latest, stream) => Math.max(latest, stream.last), -Infinity);
-  const clock = Number.isFinite(last) ? { ...clockOfNow(now), near: last, last } : clockOfNow(now);
-  const search = parseSearch(text, clock);
-  for (const { sentence } of search.faults) io.complain(`cloudhsm-logs: ${sentence}\n`);
+/** Selects a stream's rows by a search. */
+function reportedRows(search: Search): ReportedRows {
   return (log, name) => {
     const { table } = log;
     const record = new ClusterRecord([{ table, name: name ?? '' }]);

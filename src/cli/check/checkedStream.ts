@@ -20,7 +20,7 @@ export interface PlacedFinding {
   readonly sequence: bigint | undefined;
 }
 
-type ReportedRows = (log: AuditLog, stream: string | undefined) => ReadonlySet<number>;
+export type ReportedRows = (log: AuditLog, stream: string | undefined) => ReadonlySet<number>;
 
 /** Watching the check of a shorter stream would take longer than the check. */
 const fewEvents = 10_000;
@@ -55,18 +55,6 @@ export class CheckedStream {
 
   get length(): number {
     return this.pieces.reduce((sum, { batch, rows }) => sum + (rows ?? batch).length, 0);
-  }
-
-  /** The time of the latest event in Unix µs; -Infinity if none has a time. */
-  get last(): number {
-    let latest = -Infinity;
-    for (const { batch, rows } of this.pieces) {
-      for (let at = 0; at < (rows ?? batch).length; at++) {
-        const time = batch.time(rows?.[at] ?? at);
-        if (time > latest) latest = time;
-      }
-    }
-    return latest;
   }
 
   /** @param reported selects the rows whose findings are reported; defaults to all */

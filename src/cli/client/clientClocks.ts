@@ -3,7 +3,7 @@ import { clockSentence, refusedRows } from '../../client/links/auditLinks';
 import { ClientMentions } from '../../client/links/clientMentions';
 import { clockOffset } from '../../client/links/clockOffset';
 import type { InputProblems } from '../inputProblems';
-import type { FileBatch } from '../input/eventBatch';
+import type { Batch } from '../input/eventBatch';
 
 /** Warns when a client's clock skew makes a merge by time misleading. */
 export class ClientClocks {
@@ -11,7 +11,7 @@ export class ClientClocks {
   /** Unix ms. */
   private readonly refused: number[] = [];
 
-  add(file: string, batch: FileBatch): void {
+  add(file: string, batch: Batch): void {
     if (batch.client === undefined) {
       const { table } = batch.log;
       for (const row of refusedRows(table)) this.refused.push(table.time(row) / 1000);

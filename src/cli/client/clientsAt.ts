@@ -1,11 +1,12 @@
 import { parseSearch } from '../../audit/search/parseSearch';
 import type { Search } from '../../audit/search/search';
-import { clockOfNow } from '../../audit/search/searchTimes';
 import { type LogTimes, parseMoment } from '../../audit/time/timeInput';
 import { stringValue, type CommandArgs } from '../command';
 import type { InputProblems } from '../inputProblems';
-import type { FileBatch } from '../input/eventBatch';
+import type { Batch } from '../input/eventBatch';
 import type { LogFile } from '../input/logFile';
+import { TimeSpan } from '../input/timeSpan';
+import { clockOfLogs } from '../where/whereOption';
 import { ClientReport } from './clientReport';
 
 type Selection = Pick<Search, 'terms' | 'time'>;
@@ -19,9 +20,8 @@ export class ClientsAt {
   /** Undefined if it depends on the times of the logs. */
   private readonly known: Selection | undefined;
   /** The files to read again, how many lines they had, and the batches of a pipe. */
-  private readonly later = new Map<LogFile, { lines: number; readonly kept: FileBatch[] }>();
-  private first = Infinity;
-  private last = -Infinity;
+  private readonly later = new Map<LogFile, { lines: number; readonly kept: Batch[] }>();
+  private readonly span = new TimeSpan();
 
   /** @param now Unix ms */
   constructor(
@@ -36,10 +36,10 @@ export class ClientsAt {
 
   /** The time span of the client logs, if the options depend on it. */
   get times(): LogTimes | undefined {
-    return this.first <= this.last ? { first: this.first, last: this.last } : undefined;
+    return Number.isFinite(this.span.last) ? this.span : undefined;
   }
 
-  add(file: LogFile, batch: FileBatch): void {
+  add(file: LogFile, batch: Batch): void {
     if (this.known !== undefined) {
       this.count(batch, this.known);
       return;
@@ -48,11 +48,7 @@ export class ClientsAt {
     this.later.set(file, read);
     read.lines += batch.length;
     if (file.isOnce) read.kept.push(batch);
-    for (let row = 0; row < batch.length; row++) {
-      const time = batch.time(row);
-      if (time < this.first) this.first = time;
-      if (time > this.last) this.last = time;
-    }
+    this.span.add(batch);
   }
 
   addAuditLog(file: LogFile): void {
@@ -78,18 +74,14 @@ export class ClientsAt {
     return this.report;
   }
 
-  private count(batch: FileBatch, selection: Selection): void {
+  private count(batch: Batch, selection: Selection): void {
     if (batch.client !== undefined) this.report.add(batch.file.path, batch.select(selection));
   }
 
   private selection(log: LogTimes | undefined): Selection {
     const at = stringValue(this.words, 'at');
     const until = (at === undefined ? undefined : parseMoment(at, this.now, log)) ?? Infinity;
-    const now = this.now * 1000;
-    const clock =
-      log === undefined
-        ? clockOfNow(now)
-        : { now, near: log.last, first: log.first, last: log.last };
+    const clock = clockOfLogs(log, this.now * 1000);
     const { terms, time } = parseSearch(stringValue(this.words, 'where') ?? '', clock);
     return { terms, time: { ...time, to: Math.min(time.to, until + 1) } };
   }

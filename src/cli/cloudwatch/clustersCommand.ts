@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { JsonMembers } from '../../audit/export/jsonText';
+import { jsonString } from '../../audit/export/jsonText';
 import { printable, quoted } from '../../audit/text/printable';
 import { defaultLogGroupPrefix } from '../../sources/connections/connection';
 import type { Command } from '../command';
@@ -21,12 +21,7 @@ export const clusters: Command = {
       pages: (source) => source.clusters(),
       line: ({ logGroup }) => printable(logGroup),
       json: ({ logGroup, name, arn, retentionDays, storedBytes }) =>
-        new JsonMembers()
-          .addString('name', name)
-          .addString('logGroup', logGroup)
-          .addString('arn', arn)
-          .add('retentionDays', retentionDays?.toString())
-          .add('storedBytes', storedBytes?.toString()).object ?? '',
+        jsonString({ name, logGroup, arn, retentionDays, storedBytes }),
       async none() {
         const { region } = await connectionOf(words);
         return l10n.t(

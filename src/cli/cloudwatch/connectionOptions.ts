@@ -19,7 +19,7 @@ import {
   streamsSince,
 } from '../../sources/logSource';
 import { type CommandArgs, type Option, stringValue, stringValues } from '../command';
-import type { Io } from '../io';
+import { tell, type Io } from '../io';
 
 export const connectionOptions: Readonly<Record<string, Option>> = {
   profile: {
@@ -169,11 +169,6 @@ export function validateGroups({ words }: CommandArgs, most = 1): string | undef
   return odd === undefined
     ? undefined
     : l10n.t('{0} is not a log group: use its name, its ARN or the id of a cluster', quoted(odd));
-}
-
-/** Prints sentences on standard error. */
-export function tell(io: Pick<Io, 'complain'>, ...sentences: readonly string[]): void {
-  for (const sentence of sentences) io.complain(`cloudhsm-logs: ${printable(sentence, 2048)}\n`);
 }
 
 /** Prints a `HumanError`. Anything else is a bug and is rethrown. */

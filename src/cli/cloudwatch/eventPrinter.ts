@@ -6,7 +6,7 @@ import type { Format } from '../decode/format';
 import { FormattedOutput } from '../decode/formattedOutput';
 import { eventFormat, eventLimit, printOptions } from '../decode/printOptions';
 import type { EventBatch } from '../input/eventBatch';
-import type { Io } from '../io';
+import { tell, type Io } from '../io';
 import { WhoLogs } from '../record/whoLogs';
 import { fetchedBatch, type PrintedEvent } from './fetchedBatch';
 import { FetchedClients } from './fetchedClients';
@@ -93,7 +93,7 @@ export class EventPrinter {
             '{0} entries are not audit events and are left out. --format raw shows them.',
             this.leftOut,
           );
-    this.io.complain(`cloudhsm-logs: ${sentence}\n`);
+    tell(this.io, sentence);
   }
 
   private batch(events: readonly PrintedEvent[], needsWho: boolean): EventBatch {

@@ -5,7 +5,7 @@ import { unreadMessages } from '../../sources/fetch/fetchMessages';
 import type { Command, CommandArgs } from '../command';
 import { validatePrintOptions } from '../decode/printOptions';
 import { exitCodeOption } from '../inputOptions';
-import type { Io } from '../io';
+import { tell, type Io } from '../io';
 import { formatEventProgress, Progress } from '../progress';
 import {
   type CommandResult,
@@ -13,7 +13,7 @@ import {
   streamsOption,
   untilInterrupted,
 } from './eventRequest';
-import { connectionOptions, requestedStreams, tell, validateGroups } from './connectionOptions';
+import { connectionOptions, requestedStreams, validateGroups } from './connectionOptions';
 import { fetchedOptions } from './eventPrinter';
 import { printFound } from './searchCommand';
 import { searchWarnings, searchQuery } from './searchOptions';

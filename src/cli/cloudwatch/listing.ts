@@ -1,8 +1,8 @@
 import * as l10n from '@vscode/l10n';
 import type { LogSource } from '../../sources/logSource';
 import { type CommandArgs, type Option, stringValue, exitCodes } from '../command';
-import type { Io } from '../io';
-import { complain, sourceOf, tell } from './connectionOptions';
+import { tell, type Io } from '../io';
+import { complain, sourceOf } from './connectionOptions';
 
 export const listFormatOption: Option = {
   choices: () => ({

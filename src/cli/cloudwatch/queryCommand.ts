@@ -20,7 +20,7 @@ import {
 } from '../../sources/insights/queryCost';
 import { type Command, type CommandArgs, stringValue, type Option } from '../command';
 import { exitCodeOption } from '../inputOptions';
-import type { Io } from '../io';
+import { tell, type Io } from '../io';
 import { validateLocal, localOption, localClock } from '../localClock';
 import { type CommandResult, untilInterrupted } from './eventRequest';
 import {
@@ -29,7 +29,6 @@ import {
   validateGroups,
   sourceOf,
   retryReporter,
-  tell,
 } from './connectionOptions';
 import {
   clockNotes,

@@ -11,7 +11,7 @@ import {
 import type { Command, CommandArgs } from '../command';
 import { validatePrintOptions } from '../decode/printOptions';
 import { exitCodeOption } from '../inputOptions';
-import type { Io } from '../io';
+import { tell, type Io } from '../io';
 import { formatEventProgress, Progress } from '../progress';
 import {
   type CommandResult,
@@ -19,7 +19,7 @@ import {
   streamsOption,
   untilInterrupted,
 } from './eventRequest';
-import { connectionOptions, validateGroups, retryReporter, tell } from './connectionOptions';
+import { connectionOptions, validateGroups, retryReporter } from './connectionOptions';
 import { fetchedOptions } from './eventPrinter';
 import { searchWarnings, validateSearch, searchOptions, searchQuery } from './searchOptions';
 import { clockNotes, printRange, sinceOption, validateTimeRange, untilOption } from './timeOption';

@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { JsonMembers } from '../../audit/export/jsonText';
+import { jsonString } from '../../audit/export/jsonText';
 import { printable } from '../../audit/text/printable';
 import type { Command } from '../command';
 import { localClock, validateLocal, localOption } from '../localClock';
@@ -31,9 +31,7 @@ export const streams: Command = {
       line: ({ name, lastEventTime: last }) =>
         `${printable(name)}\t${last === undefined ? '-' : time(last)}`,
       json: ({ name, lastEventTime: last }) =>
-        new JsonMembers()
-          .addString('name', name)
-          .addString('lastEventTime', last === undefined ? undefined : iso(last)).object ?? '',
+        jsonString({ name, lastEventTime: last === undefined ? undefined : iso(last) }),
       none: () => l10n.t('The log group has no streams yet: each HSM creates one when it starts.'),
     });
   },

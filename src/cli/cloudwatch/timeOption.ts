@@ -4,12 +4,11 @@ import { ambiguousTimeMessage } from '../../audit/time/ambiguousTimes';
 import { allTimes, clockOfNow, readEnd, readTime } from '../../audit/search/searchTimes';
 import { parseWhere } from '../where/whereOption';
 import { type CommandArgs, type Option, stringValue } from '../command';
-import type { Io } from '../io';
+import { tell, type Io } from '../io';
 import { localClock } from '../localClock';
 import { formatIsoRange } from '../../sources/fetch/fetchMessages';
 import type { LogSource } from '../../sources/logSource';
 import { allTime, type TimeRange } from '../../sources/timeRange';
-import { tell } from './connectionOptions';
 
 /**
  * Parses `2h`, `now-3d`, `yesterday`, `2026-03-12T03:12Z`, `12. März 2026` and the like. A time

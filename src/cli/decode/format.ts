@@ -1,7 +1,7 @@
 import type { Irregularity } from '../../audit/event/irregularity';
 import type { EventFormat } from '../../audit/print/eventTemplate';
 import type { PlacedClientLine } from '../client/clientBatch';
-import type { FileBatch } from '../input/eventBatch';
+import type { Batch } from '../input/eventBatch';
 import { csvCell, csvHeader, csvLine, whoCells } from '../../audit/export/csv';
 import { jsonString } from '../../audit/export/jsonText';
 import { ndjsonLine, whoMembers } from '../../audit/export/ndjson';
@@ -11,7 +11,7 @@ import { clientCsv } from '../../client/lines/clientCsv';
 /** An output format for events. A batch's rows are requested in ascending runs. */
 export interface Format extends EventFormat {
   /** The header, given the first events to be printed, or the first client lines if there are none. */
-  head(batch: FileBatch): string;
+  head(batch: Batch): string;
   /** Marks the line of an event that arrived late. */
   late?(line: string): string;
   /** Formats a client line, including the newline. For `ahead`, see `localClock`. */

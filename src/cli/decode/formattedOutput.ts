@@ -1,6 +1,6 @@
 import { EventWriter, originWithWho, printedText, fewRows } from '../../audit/print/eventWriter';
 import { ClientWriter } from '../client/clientWriter';
-import type { EventBatch, FileBatch } from '../input/eventBatch';
+import type { Batch, EventBatch } from '../input/eventBatch';
 import type { Io } from '../io';
 import type { Format } from './format';
 
@@ -23,7 +23,7 @@ export class FormattedOutput {
   }
 
   /** Writes the header once there are events. */
-  begin(batch: FileBatch): void {
+  begin(batch: Batch): void {
     if (this.hasHead || batch.length === 0) return;
     this.writer.add(this.format.head(batch));
     this.hasHead = true;
@@ -35,7 +35,7 @@ export class FormattedOutput {
    * @param reached called with the next row after each flush
    */
   async write(
-    batch: FileBatch,
+    batch: Batch,
     from: number,
     to: number,
     hasBetween: boolean,
@@ -57,7 +57,7 @@ export class FormattedOutput {
    * Writes a short run synchronously, since a merge has millions of them.
    * @returns false if the caller must use `write`
    */
-  tryWrite(batch: FileBatch, from: number, to: number): boolean {
+  tryWrite(batch: Batch, from: number, to: number): boolean {
     if (to - from >= fewRows || this.writer.isFull) return false;
     if (batch.client !== undefined) {
       this.clientWriter?.gather(batch, from, to);

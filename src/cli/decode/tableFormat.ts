@@ -19,7 +19,7 @@ import type { ClientLine } from '../../client/lines/clientLine';
 import { styled } from '../colours';
 import { clientCell, clientMessage, isClientError } from '../client/clientRow';
 import type { PlacedClientLine } from '../client/clientBatch';
-import type { FileBatch } from '../input/eventBatch';
+import type { Batch } from '../input/eventBatch';
 import type { Io } from '../io';
 import { localClock } from '../localClock';
 import type { Format } from './format';
@@ -86,7 +86,7 @@ export class TableFormat implements Format {
     return this.columns.includes('meaning') && this.room === Infinity ? ['other-text'] : [];
   }
 
-  head(batch: FileBatch): string {
+  head(batch: Batch): string {
     this.isClientOnly = batch.client !== undefined && this.choice.columns === undefined;
     const titles = this.isClientOnly ? this.clientLayout() : this.layout(batch);
     return `${styled(this.io, 'bold', this.line(titles))}\n`;
@@ -100,7 +100,7 @@ export class TableFormat implements Format {
   }
 
   /** Sets the columns and their widths, and returns the titles. */
-  private layout(batch: FileBatch): readonly string[] {
+  private layout(batch: Batch): readonly string[] {
     this.widths = this.measured(batch);
     if (this.widths.reduce((sum, width) => sum + width + gap.length, -gap.length) > this.room) {
       this.isNarrow = true;
@@ -202,7 +202,7 @@ export class TableFormat implements Format {
   };
 
   /** Estimates column widths from a sample of rows. */
-  private measured(batch: FileBatch): readonly number[] {
+  private measured(batch: Batch): readonly number[] {
     const lines = [this.titles()];
     for (let row = 0; row < Math.min(batch.length, measuredEvents); row++) {
       lines.push(

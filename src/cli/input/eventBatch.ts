@@ -10,7 +10,7 @@ import { selectedTable } from '../../audit/table/selectedTable';
 import type { ClientBatch } from '../client/clientBatch';
 
 /** What a command reads at a time: audit events, or the lines of a client log. */
-export type FileBatch = EventBatch | ClientBatch;
+export type Batch = EventBatch | ClientBatch;
 
 /** What is known of a part beyond its content. */
 export interface BatchContext {

@@ -8,13 +8,13 @@ import type { Io, RawInput } from '../io';
 import { assertMemory } from '../memory';
 import { changedEncoding, utf16Start } from '../../sources/files/textEncoding';
 import { irregularEvents } from '../../audit/event/irregularity';
-import { EventBatch, type FileBatch } from './eventBatch';
+import { type Batch, EventBatch } from './eventBatch';
 import type { LogPart } from '../../audit/table/logPart';
 
 /** Records of a container are indexed this many at a time, unless they arrive through a pipe. */
 const minBatchEvents = 256;
 
-type Batches = AsyncIterable<FileBatch> | Iterable<FileBatch>;
+type Batches = AsyncIterable<Batch> | Iterable<Batch>;
 
 /** A log that a command reads. */
 export interface LogFile {
@@ -96,7 +96,7 @@ function logFile(
     if (batches.length > 1 && events <= maxKept) kept = { bytes: raw.bytes, batches };
   }
 
-  async function* streamed(): AsyncIterable<FileBatch> {
+  async function* streamed(): AsyncIterable<Batch> {
     const opened = await io.open(file);
     try {
       const lines = await clients?.batches(opened, isOnce);

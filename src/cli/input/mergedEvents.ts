@@ -3,7 +3,7 @@ import { replacedFileError } from '../../sources/files/fileBytes';
 import { TextSpill } from '../../sources/files/textSpill';
 import { OutOfMemory } from '../memory';
 import { Cursor } from './cursor';
-import type { FileBatch } from './eventBatch';
+import type { Batch } from './eventBatch';
 import type { LogFile } from './logFile';
 import {
   beforeAll,
@@ -17,7 +17,7 @@ import {
 
 export interface MergeWatcher {
   /** Called for each batch of the first pass, in file order. */
-  onBatch(file: LogFile, batch: FileBatch): void;
+  onBatch(file: LogFile, batch: Batch): void;
   /** Called if a file could not be read completely. */
   failed(file: LogFile, error: unknown): void;
   /** Called after the last run. The text of the events cannot be read once this resolves. */
@@ -82,8 +82,8 @@ async function firstPass(
   spill: TextSpill,
   maxKept: number,
 ): Promise<FirstPass> {
-  const kept: FileBatch[] = [];
-  const keep = (batch: FileBatch): void => {
+  const kept: Batch[] = [];
+  const keep = (batch: Batch): void => {
     if (batch.client === undefined) spill.add(batch.log.content);
     if (batch.length > 0) kept.push(batch);
   };
@@ -93,7 +93,7 @@ async function firstPass(
   let isBroken = false;
   let length = 0;
   /** The file's batch of events, as long as it has only one. */
-  let only: FileBatch | undefined;
+  let only: Batch | undefined;
   try {
     for await (const batch of file.batches(maxKept)) {
       watcher.onBatch(file, batch);
@@ -113,7 +113,6 @@ async function firstPass(
   }
   // Opening and indexing a small file again would take longer than printing it.
   if (!file.isOnce && only !== undefined && length <= maxKept) keep(only);
-  only = undefined; // the functions below would hold on to it
   const isKept = file.isOnce || kept.length > 0;
   // A damaged file fails again in the second pass, after the events that can be read.
   const isReported = (error: unknown): boolean => isBroken && !(error instanceof OutOfMemory);

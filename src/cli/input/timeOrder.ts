@@ -1,11 +1,11 @@
 import { lastAtOrBefore } from '../../audit/ordering/binarySearch';
 import { orderByTime } from '../../audit/ordering/orderByTime';
 import { atOnce } from '../../audit/slices';
-import type { FileBatch } from './eventBatch';
+import type { Batch } from './eventBatch';
 
 /** Rows [from, to) of a batch. */
 export interface EventRun {
-  readonly batch: FileBatch;
+  readonly batch: Batch;
   readonly from: number;
   readonly to: number;
 }
@@ -24,7 +24,7 @@ export interface OrderKey {
 export const beforeAll: OrderKey = { time: -Infinity, stream: '', sequence: -1n };
 
 /** @param before the previous event's key, which an event without a time inherits */
-export function orderKey(batch: FileBatch, row: number, before: OrderKey): OrderKey {
+export function orderKey(batch: Batch, row: number, before: OrderKey): OrderKey {
   const time = batch.time(row);
   if (Number.isNaN(time)) return before;
   return new RowKey(time, batch, row);
@@ -34,7 +34,7 @@ export function orderKey(batch: FileBatch, row: number, before: OrderKey): Order
 class RowKey implements OrderKey {
   constructor(
     readonly time: number,
-    private readonly batch: FileBatch,
+    private readonly batch: Batch,
     private readonly row: number,
   ) {}
 
@@ -55,10 +55,10 @@ export function compareKeys(one: OrderKey, other: OrderKey): number {
 }
 
 /** The events of a file's batches, stably sorted by key. */
-export function* sortedRuns(batches: readonly FileBatch[]): Generator<readonly EventRun[]> {
+export function* sortedRuns(batches: readonly Batch[]): Generator<readonly EventRun[]> {
   let length = 0;
   const firsts = batches.map((batch) => (length += batch.length) - batch.length);
-  const placeOf = (event: number): { readonly batch: FileBatch; readonly from: number } => {
+  const placeOf = (event: number): { readonly batch: Batch; readonly from: number } => {
     const index = lastAtOrBefore(firsts, event);
     const [batch, from] = [batches[index], event - (firsts[index] ?? 0)];
     if (batch === undefined) throw new RangeError(`no event ${event} of ${length}`);

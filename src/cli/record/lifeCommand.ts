@@ -11,6 +11,7 @@ import { validateLocal } from '../localClock';
 import { lifeTables } from './lifeTables';
 import { formatMoment, tableText } from './moments';
 import { readRecord, recordOptions, clusterOperands } from './readRecord';
+import { tell } from '../io';
 
 /** Decimal as in the log, or hexadecimal like the key references of newer tools. */
 const keyHandle = /^(?:\d{1,20}|0x[0-9a-f]{1,16})$/i;
@@ -46,7 +47,7 @@ export const life: Command = {
     const [lives, events, gaps] = lifeTables(record, subject);
     const name = subject.user ?? String(subject.key);
     if (events.rows.length === 0) {
-      io.complain(`cloudhsm-logs: ${l10n.t('no event involves {0}.', quoted(name))}\n`);
+      tell(io, l10n.t('no event involves {0}.', quoted(name)));
       complaints.raise(exitCodes.found);
     }
     const format = stringValue(words, 'format');

@@ -7,7 +7,7 @@ import { DamagedFile, type InputProblems } from '../inputProblems';
 import type { ClientBatch } from '../client/clientBatch';
 import type { EventBatch } from '../input/eventBatch';
 import { type LogFile, namedLogs } from '../input/logFile';
-import type { Io } from '../io';
+import { tell, type Io } from '../io';
 import { localOption } from '../localClock';
 import { readingProgress, watched } from '../progress';
 import { connectionOptions } from '../cloudwatch/connectionOptions';
@@ -120,7 +120,7 @@ export async function readRecord(
     const sentence = l10n.t(
       'a log is incomplete or mixes events of several HSMs without naming them, so most commands cannot be attributed to a user. Pass the log of each HSM as a separate file.',
     );
-    io.complain(`cloudhsm-logs: ${sentence}\n`);
+    tell(io, sentence);
   }
   return record;
 }

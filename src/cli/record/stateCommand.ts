@@ -14,6 +14,7 @@ import { whereOption } from '../where/whereOption';
 import { validateMoments, momentOption, formatMoment, tableText } from './moments';
 import { readRecord, recordOptions, clusterOperands } from './readRecord';
 import { changesBetween } from '../../audit/record/stateChanges';
+import { tell } from '../io';
 
 export const state: Command = {
   name: 'state',
@@ -66,7 +67,7 @@ export const state: Command = {
         'the log begins at {0}: nothing is known of the time before.',
         formatMoment(log.first, isLocal),
       );
-      io.complain(`cloudhsm-logs: ${sentence}\n`);
+      tell(io, sentence);
       complaints.raise(exitCodes.found);
     }
     const where = FoundInRecord.of(words, record, io);

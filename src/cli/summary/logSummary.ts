@@ -6,7 +6,7 @@ import type { Shape } from '../../audit/scan/shape';
 import type { TablePiece } from '../../audit/scan/tablePiece';
 import { tallyOf } from '../../audit/table/pieceTally';
 import { ClientReport } from '../client/clientReport';
-import type { EventBatch, FileBatch } from '../input/eventBatch';
+import type { Batch, EventBatch } from '../input/eventBatch';
 import type { FileResult } from '../inputProblems';
 
 export interface FileSummary {
@@ -61,7 +61,7 @@ export class LogSummary {
     return summary;
   }
 
-  add(file: FileSummary, batch: FileBatch): void {
+  add(file: FileSummary, batch: Batch): void {
     // Client lines do not count as events.
     if (batch.client !== undefined) {
       this.client.add(file.read.file, batch);

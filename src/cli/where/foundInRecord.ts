@@ -1,15 +1,13 @@
 import * as l10n from '@vscode/l10n';
 import { matchingRows } from '../../audit/search/matchingRows';
-import { parseSearch } from '../../audit/search/parseSearch';
 import { asksFor, type Search } from '../../audit/search/search';
-import { clockOfNow } from '../../audit/search/searchTimes';
 import type { ClusterRecord } from '../../audit/record/clusterRecord';
 import { logOf, rowOf, type Place } from '../../audit/record/recordLog';
 import { hsmOf } from '../../audit/record/replay/startEvents';
 import type { RecordTable } from '../../audit/report/recordTable';
-import { type CommandArgs, stringValue } from '../command';
+import type { CommandArgs } from '../command';
 import type { Io } from '../io';
-import { parseWhere } from './whereOption';
+import { parseWhere, whereInLogs } from './whereOption';
 
 /** Rejects exact-text terms, because the record keeps no text. */
 export function validateRecordSearch(words: CommandArgs): string | undefined {
@@ -52,14 +50,8 @@ export class FoundInRecord {
     record: ClusterRecord,
     io: Pick<Io, 'complain'>,
   ): FoundInRecord | undefined {
-    const text = stringValue(words, 'where');
-    if (text === undefined) return undefined;
-    const now = Date.now() * 1000;
-    const { first, last } = record;
-    const clock = Number.isFinite(last) ? { now, near: last, first, last } : clockOfNow(now);
-    const search = parseSearch(text, clock);
-    for (const { sentence } of search.faults) io.complain(`cloudhsm-logs: ${sentence}\n`);
-    return new FoundInRecord(record, search);
+    const search = whereInLogs(words, record, io);
+    return search && new FoundInRecord(record, search);
   }
 
   has(event: Place): boolean {

@@ -5,17 +5,18 @@ import { parseSearch } from '../../audit/search/parseSearch';
 import type { Search } from '../../audit/search/search';
 import { clockOfNow, type SearchClock } from '../../audit/search/searchTimes';
 import type { SearchedLog } from '../../audit/search/termPredicates';
-import { tallyOf } from '../../audit/table/pieceTally';
 import { printable } from '../../audit/text/printable';
 import { isoTime } from '../../audit/time/moments';
 import { formatIsoRange } from '../../sources/fetch/fetchMessages';
 import { allTime } from '../../sources/timeRange';
 import { type CommandArgs, stringValue } from '../command';
-import type { EventBatch, FileBatch } from '../input/eventBatch';
+import type { Batch, EventBatch } from '../input/eventBatch';
 import type { LogFile } from '../input/logFile';
-import type { Io } from '../io';
+import { TimeSpan } from '../input/timeSpan';
+import { tell, type Io } from '../io';
 import { whoFiles } from '../record/whoLogs';
 import { asksForNames, SearchedNames } from './searchedNames';
+import { clockOfLogs } from './whereOption';
 
 /** The events and client lines that `--where` selects. */
 export class SearchedFiles {
@@ -34,7 +35,7 @@ export class SearchedFiles {
     private readonly showsWho: boolean,
   ) {
     this.nothing = new NothingFound(search);
-    const select = (batch: FileBatch): FileBatch => this.select(batch);
+    const select = (batch: Batch): Batch => this.select(batch);
     this.files = files.map((file) => ({
       ...file,
       async *batches() {
@@ -67,9 +68,9 @@ export class SearchedFiles {
       asksWho || isRelative ? await readBefore(files, now, names, isRelative) : clockOfNow(now);
     if (isRelative) {
       search = parseSearch(text, clock);
-      io.complain(`cloudhsm-logs: ${l10n.t('Time: {0}.', formatSearchRange(search))}\n`);
+      tell(io, l10n.t('Time: {0}.', formatSearchRange(search)));
     }
-    for (const { sentence } of search.faults) io.complain(`cloudhsm-logs: ${sentence}\n`);
+    for (const { sentence } of search.faults) tell(io, sentence);
     // A time term that is invalid for this log is dropped, which would match everything.
     if (search.faults.some(({ isLeftOut }) => isLeftOut)) {
       search = { ...search, time: { from: Infinity, to: -Infinity } };
@@ -77,7 +78,7 @@ export class SearchedFiles {
     return new SearchedFiles(search, files, io, names, showsWho);
   }
 
-  private select(batch: FileBatch): FileBatch {
+  private select(batch: Batch): Batch {
     if (batch.client !== undefined) {
       const selected = batch.select(this.search);
       this.clientLines += batch.length;
@@ -95,10 +96,10 @@ export class SearchedFiles {
   end(): void {
     const { nothing, hasFound, io } = this;
     if (hasFound) return;
-    if (nothing.events > 0) io.complain(`cloudhsm-logs: ${noMatchMessage(nothing)}\n`);
+    if (nothing.events > 0) tell(io, noMatchMessage(nothing));
     if (this.clientLines === 0) return;
     const count = this.clientLines.toLocaleString('en-US');
-    io.complain(`cloudhsm-logs: ${l10n.t('No client line matches. {0} were searched.', count)}\n`);
+    tell(io, l10n.t('No client line matches. {0} were searched.', count));
   }
 }
 
@@ -157,31 +158,17 @@ async function readBefore(
   names: SearchedNames,
   needsTimes: boolean,
 ): Promise<SearchClock> {
-  let [earliest, latest] = [Infinity, -Infinity];
+  const times = new TimeSpan();
   for (const file of files.filter(({ isOnce }) => !isOnce)) {
     try {
       for await (const batch of file.batches()) {
-        if (batch.client !== undefined) {
-          if (!needsTimes) break;
-          for (let row = 0; row < batch.length; row++) {
-            const time = batch.time(row);
-            if (time < earliest) earliest = time;
-            if (time > latest) latest = time;
-          }
-          continue;
-        }
-        names.areIn(batch.table);
-        for (const { piece, rows } of batch.table.parts()) {
-          const { first, last } = tallyOf(piece, rows).times;
-          if (first < earliest) earliest = first;
-          if (last > latest) latest = last;
-        }
+        if (batch.client === undefined) names.areIn(batch.table);
+        else if (!needsTimes) break;
+        times.add(batch);
       }
     } catch {
       // The second pass reports the error.
     }
   }
-  return Number.isFinite(latest) && !files.some(({ isOnce }) => isOnce)
-    ? { now, near: latest, first: earliest, last: latest }
-    : clockOfNow(now);
+  return clockOfLogs(files.some(({ isOnce }) => isOnce) ? undefined : times, now);
 }

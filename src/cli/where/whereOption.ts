@@ -1,8 +1,10 @@
 import * as l10n from '@vscode/l10n';
 import { parseSearch } from '../../audit/search/parseSearch';
 import { isEmptySearch, type Search } from '../../audit/search/search';
-import { clockOfNow } from '../../audit/search/searchTimes';
+import { clockOfNow, type SearchClock } from '../../audit/search/searchTimes';
+import type { LogTimes } from '../../audit/time/timeInput';
 import { type CommandArgs, type Option, stringValue } from '../command';
+import { tell, type Io } from '../io';
 
 /**
  * Parses `--where`, if given, with times relative to now.
@@ -11,6 +13,25 @@ import { type CommandArgs, type Option, stringValue } from '../command';
 export function parseWhere(words: CommandArgs, now: number): Search | undefined {
   const text = stringValue(words, 'where');
   return text === undefined ? undefined : parseSearch(text, clockOfNow(now * 1000));
+}
+
+/** The reference for relative times: the end of the logs, or now if they have no times. */
+export function clockOfLogs(times: LogTimes | undefined, now = Date.now() * 1000): SearchClock {
+  if (times === undefined || !Number.isFinite(times.last)) return clockOfNow(now);
+  return { now, near: times.last, first: times.first, last: times.last };
+}
+
+/** Parses `--where`, if given, for logs that have been read, and prints its faults. */
+export function whereInLogs(
+  words: CommandArgs,
+  times: LogTimes,
+  io: Pick<Io, 'complain'>,
+): Search | undefined {
+  const text = stringValue(words, 'where');
+  if (text === undefined) return undefined;
+  const search = parseSearch(text, clockOfLogs(times));
+  tell(io, ...search.faults.map(({ sentence }) => sentence));
+  return search;
 }
 
 export const whereOption: Option = {

@@ -63,7 +63,7 @@ export async function rawSource(
   if (found !== undefined) return rawFound(context, uri, { address: found, bytes }, signal);
   const span = rangeAddress(uri)?.span;
   if (span === undefined) return { uri, bytes, complete: true };
-  const [from, to] = [span.from, span.to].map((usecs) => isoMicroseconds(BigInt(usecs)));
+  const [from, to] = [span.from, span.to].map((usecs) => isoMicroseconds(usecs));
   return {
     uri,
     bytes,

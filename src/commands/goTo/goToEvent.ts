@@ -212,5 +212,5 @@ async function askForTime(
 }
 
 function isoTime(usecs: number): string {
-  return isoMicroseconds(BigInt(Math.trunc(usecs))) ?? String(usecs);
+  return isoMicroseconds(usecs) ?? String(usecs);
 }

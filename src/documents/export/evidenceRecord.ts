@@ -7,6 +7,7 @@ import { logOf } from '../../audit/record/recordLog';
 import { logReport, type EventPlace } from '../../audit/report/logReport';
 import { isoMicroseconds } from '../../audit/time/moments';
 import type { EvidenceGap, EvidenceSource } from './manifest';
+import { formatHex } from '../../audit/text/exactNumber';
 
 type SourceFacts = Pick<EvidenceSource, 'complete' | 'excerpt' | 'range'>;
 
@@ -45,14 +46,12 @@ export function completeness(
 }
 
 function gapFacts({ hsm, rebootCounter, first, last, from, to }: Gap): EvidenceGap {
-  const time = (usecs: number): string | undefined =>
-    Number.isFinite(usecs) ? isoMicroseconds(BigInt(usecs)) : undefined;
-  const [after, before] = [time(from), time(to)];
+  const [after, before] = [isoMicroseconds(from), isoMicroseconds(to)];
   return {
     hsm,
-    ...(rebootCounter !== undefined && { rebootCounter: `0x${rebootCounter.toString(16)}` }),
-    first: `0x${first.toString(16)}`,
-    last: `0x${last.toString(16)}`,
+    ...(rebootCounter !== undefined && { rebootCounter: formatHex(rebootCounter) }),
+    first: formatHex(first),
+    last: formatHex(last),
     count: Number(last - first + 1n),
     ...(after !== undefined && { after }),
     ...(before !== undefined && { before }),

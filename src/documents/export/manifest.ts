@@ -1,6 +1,7 @@
 import type { NamedLog, ShownEvent } from '../../audit/decoded/decodedView';
 import { isoMicroseconds } from '../../audit/time/moments';
 import { eventTally } from '../../audit/decoded/eventTally';
+import { indentedJson } from '../../audit/export/jsonText';
 
 export interface EventCounts {
   readonly events: number;
@@ -88,7 +89,7 @@ export function eventCounts(logs: readonly NamedLog[], events: Iterable<ShownEve
 }
 
 function moment<Name extends string>(name: Name, usecs: number): Partial<Record<Name, string>> {
-  const iso = Number.isFinite(usecs) ? isoMicroseconds(BigInt(usecs)) : undefined;
+  const iso = isoMicroseconds(usecs);
   return iso === undefined ? {} : ({ [name]: iso } as Record<Name, string>);
 }
 
@@ -97,14 +98,7 @@ function moment<Name extends string>(name: Name, usecs: number): Partial<Record<
  * escaped.
  */
 export function manifestText(manifest: Manifest): string {
-  const json = JSON.stringify(manifest, undefined, 2);
-  return `${json.replace(/(?!\n)[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, escapeUnits)}\n`;
-}
-
-function escapeUnits(character: string): string {
-  return [...Array(character.length).keys()]
-    .map((at) => `\\u${character.charCodeAt(at).toString(16).padStart(4, '0')}`)
-    .join('');
+  return `${indentedJson(manifest)}\n`;
 }
 
 /** Input for `sha256sum -c`. We choose the names, so they contain no space or backslash. */

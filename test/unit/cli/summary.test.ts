@@ -129,8 +129,10 @@ describe('the summary of logs', () => {
     const text = events.map(({ message }) => `${message}\n\n`).join('');
     const records = events.map((event) => `${JSON.stringify(event)}\n`).join('');
     for (const both of [text + records, records + text, text + login(1, 'alice') + records]) {
-      const { code, complaints } = await runCommand(['summary', 'a.log'], { 'a.log': both });
+      const words = ['summary', '--format', 'json', 'a.log'];
+      const { code, output, complaints } = await runCommand(words, { 'a.log': both });
       assert.equal(code, 2);
+      assert.match(output, /"complete":false/);
       assert.match(complaints, /from line \d+ on there are events in another form than before/);
     }
   });

@@ -11,6 +11,7 @@ import { events, raw } from '../../fixtures/containers/readLog';
 import { recordForms } from '../../fixtures/containers/recordForms';
 import { textOf } from '../../fixtures/exploredCluster';
 import { searched } from '../../fixtures/filters';
+import { ClusterRecord } from '../../../src/audit/record/clusterRecord';
 
 describe('files in the explorer', () => {
   let folder: string;
@@ -73,6 +74,27 @@ describe('files in the explorer', () => {
     );
     const [named] = (await read(write('hsm-a4tzqk7wnme.log', raw))).logs;
     assert.equal(named?.name, 'hsm-a4tzqk7wnme');
+  });
+
+  it('give a record without a name to the only HSM of its file', async () => {
+    const own = events.filter(({ stream }) => stream === events[0]!.stream);
+    const records = own.map(({ message, stream }, at) => ({
+      message,
+      ...(at !== 3 && { logStreamName: stream }),
+    }));
+    const { logs } = await read(write('events.json', JSON.stringify({ events: records })));
+    assert.deepEqual(
+      new ClusterRecord(logs.map(exploredLog)).hsms.map(({ name }) => name),
+      [own[0]!.stream],
+    );
+  });
+
+  it('show no password of the text between events', async () => {
+    const { notes } = await read(
+      write('a.log', `login --password s3cretWord\n\n${raw.toString()}`),
+    );
+    assert.match(notes.join(), /not an audit event: login --password/);
+    assert.doesNotMatch(notes.join(), /s3cretWord/);
   });
 
   it('are all that a folder holds, with a note on what is no log', async () => {

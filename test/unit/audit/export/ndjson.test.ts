@@ -161,6 +161,11 @@ describe('an event as a line of JSON', () => {
     assert.equal(odd.time, '2026-03-12T03:12:07.100000Z');
   });
 
+  it('lists other labels in the order in which they are printed, numbers too', () => {
+    const text = `${event.trimEnd()}\nNote : a\n12 : b\n`;
+    assert.match(ndjsonLine(AuditLog.of(text).event(0), text, origin), /"Note":"a","12":"b"\}/);
+  });
+
   it('keeps a Time line of which a part cannot be read', () => {
     for (const rest of [', usecs:abc', ', usecs:1773285127140812 x', ' (host)']) {
       const odd = line(`Time: 03/12/26 03:12:07.140812${rest}\n`);

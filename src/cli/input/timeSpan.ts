@@ -1,0 +1,26 @@
+import { tallyOf } from '../../audit/table/pieceTally';
+import type { LogTimes } from '../../audit/time/timeInput';
+import type { Batch } from './eventBatch';
+
+/** The earliest and latest time in the batches so far, Unix µs. Infinite while none had a time. */
+export class TimeSpan implements LogTimes {
+  first = Infinity;
+  last = -Infinity;
+
+  add(batch: Batch): void {
+    if (batch.client !== undefined) {
+      for (let row = 0; row < batch.length; row++) this.include(batch.time(row));
+      return;
+    }
+    for (const { piece, rows } of batch.table.parts()) {
+      const { first, last } = tallyOf(piece, rows).times;
+      this.include(first);
+      this.include(last);
+    }
+  }
+
+  private include(time: number): void {
+    if (time < this.first) this.first = time;
+    if (time > this.last) this.last = time;
+  }
+}
