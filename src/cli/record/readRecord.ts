@@ -71,7 +71,8 @@ interface OnRead {
 
 /**
  * Reads the operands as the logs of one cluster, keeping only their columns.
- * @returns undefined, after printing an error, if they come from several clusters or too many HSMs
+ * @returns undefined, after printing an error, if they come from several clusters or too many HSMs,
+ * or have no times
  */
 export async function readRecord(
   words: CommandArgs,
@@ -116,6 +117,16 @@ export async function readRecord(
     return undefined;
   }
   const record = watched(ClusterRecord.inSteps(logs), l10n.t('Replaying the events'), io);
+  if (record.hsms.length > 0 && !Number.isFinite(record.last)) {
+    tell(
+      io,
+      l10n.t(
+        'no event has a time, so they cannot be replayed. Get the log again with its Time lines.',
+      ),
+    );
+    complaints.raise(exitCodes.failed);
+    return undefined;
+  }
   if (record.isMixed) {
     const sentence = l10n.t(
       'a log is incomplete or mixes events of several HSMs without naming them, so most commands cannot be attributed to a user. Pass the log of each HSM as a separate file.',

@@ -6,6 +6,8 @@ import { clusterStory, hsmNames } from '../../fixtures/cluster/clusterStory';
 import { hostileLog } from '../../fixtures/hostileTexts';
 import { schemaFaults } from '../../fixtures/reportSchema';
 import { runCommand, type Content } from './fakeIo';
+import { auditLogText } from '../../bench/fixtures/auditLog';
+import { AuditLog } from '../../../src/audit/table/auditLog';
 
 interface Row {
   readonly name: string;
@@ -202,6 +204,25 @@ describe('the state of a cluster', () => {
     };
     assert.match(await stateOf(-1), /^HSMs \(1\)/m);
     for (const unnamed of [0, 10]) assert.equal(await stateOf(unnamed), await stateOf(-1));
+  });
+
+  it('takes a log that is cut within its first event for no restart', async () => {
+    const text = auditLogText(30, 1);
+    const cut = { 'a.log': text.slice(text.indexOf('Opcode')) };
+    const { output } = await runCommand(['state', '--format', 'json', 'a.log'], cut);
+    const { hsms } = JSON.parse(output) as { hsms: { first: string; restarts: number }[] };
+    const second = isoMicroseconds(AuditLog.of(text).table.time(1));
+    assert.deepEqual(
+      hsms.map(({ first, restarts }) => [first, restarts]),
+      [[second, 0]],
+    );
+  });
+
+  it('refuses a log without times', async () => {
+    const timeless = { 'a.log': auditLogText(30, 1).replace(/^Time.*\n/gm, '') };
+    const { code, output, complaints } = await runCommand(['state', 'a.log'], timeless);
+    assert.deepEqual([code, output], [2, '']);
+    assert.match(complaints, /no event has a time/);
   });
 
   it('says that it knows nothing of the time before the log', async () => {

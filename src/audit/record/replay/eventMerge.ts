@@ -90,8 +90,11 @@ export function* visitInOrder(
   before: number,
   visitor: EventVisitor,
 ): Generator<undefined, number, undefined> {
-  const heap = new MergeHeap(starts.map(({ start, rows }) => new Cursor(start, rows, logs)));
-  const last = { usecs: before };
+  const cursors = starts.map(({ start, rows }) => new Cursor(start, rows, logs));
+  const heap = new MergeHeap(cursors);
+  // An event without a time takes that of the one before it, or at the beginning the earliest.
+  const earliest = cursors.reduce((least, { time }) => (time < least ? time : least), Infinity);
+  const last = { usecs: before === -Infinity && earliest < Infinity ? earliest : before };
   while (heap.least !== undefined) {
     visitSome(heap, last, visitor);
     yield;

@@ -20,8 +20,7 @@ export class HsmEvents {
   next(event: ReplayEvent): void {
     const { start, time, sequence } = event;
     const { life } = start;
-    const isFirst = Number.isNaN(life.first);
-    if (!start.isCurrent) this.begin(event, sequence, isFirst);
+    if (!start.isCurrent) this.begin(event, sequence);
     if (life.ended !== undefined && event.fields.facts.command !== 'end') life.ended = undefined;
     if (start.isOneHsm) {
       if (sequence !== start.sequence + 1) this.number(event, sequence);
@@ -33,7 +32,7 @@ export class HsmEvents {
     this.tables.users.check(life, event);
   }
 
-  private begin(event: ReplayEvent, sequence: number, isFirst: boolean): void {
+  private begin(event: ReplayEvent, sequence: number): void {
     const { start, time } = event;
     const { command } = event.fields.facts;
     const { life } = start;
@@ -43,11 +42,13 @@ export class HsmEvents {
       if ((start.rebootCounter ?? 0n) < (before.rebootCounter ?? 0n)) return;
       before.isCurrent = false;
       this.stop(before, event);
-      if (start.isOneHsm && before.isOneHsm) life.restarts.push(time);
+      // A log may be cut within its first event, after the reboot counter.
+      const isRestart = before.rebootCounter !== undefined && start.isOneHsm && before.isOneHsm;
+      if (isRestart) life.restarts.push(time);
     }
     this.current.set(life, start);
     start.isCurrent = true;
-    if (!isFirst) return;
+    if (life.index >= 0) return;
     const isNew = sequence === 0 && command !== 'initialise';
     if (isNew) life.replaces = this.takeReplaced()?.name;
     // An HSM that joins later is restored from a backup, even if its log does not show it.

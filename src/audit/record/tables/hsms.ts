@@ -54,7 +54,7 @@ export class HsmLife implements Hsm {
   constructor(readonly name: string) {}
 
   saw(time: number): void {
-    if (Number.isNaN(time)) return;
+    if (!Number.isFinite(time)) return;
     if (!(time >= this.first)) this.first = time;
     if (!(time <= this.last)) this.last = time;
   }
