@@ -130,7 +130,11 @@ async function askForFormat(): Promise<Format | undefined> {
       extension: 'log',
     },
   ];
-  return vscode.window.showQuickPick(items, { title: vscode.l10n.t('Export as') });
+  // When the palette closes, an explorer takes the focus back, sometimes after this has opened.
+  return vscode.window.showQuickPick(items, {
+    title: vscode.l10n.t('Export as'),
+    ignoreFocusOut: true,
+  });
 }
 
 async function targetOf(
