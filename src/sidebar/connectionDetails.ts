@@ -4,8 +4,7 @@ import {
   type HealthSource,
 } from '../sources/clusterHealth/healthSource';
 import { asHumanError, type HumanError } from '../sources/humanError';
-import type { Cluster } from '../sources/logSource';
-import { everyItem } from './pagedList';
+import { allItems, type Cluster } from '../sources/logSource';
 
 /**
  * A connection's clusters according to the CloudHSM API, cached until reset. This needs a separate
@@ -65,7 +64,7 @@ export class ClusterFactsList {
     try {
       const health = await this.open();
       if (health === undefined) return false;
-      all = await everyItem(health.allFacts(signal));
+      all = await allItems(health.allFacts(signal));
     } catch (error) {
       if (signal.aborted) return false;
       this.report(error);

@@ -105,12 +105,3 @@ function newRun<Item>(): Run<Item> {
     failure: undefined,
   };
 }
-
-/** The items of all pages. */
-export async function everyItem<Item>(
-  pages: AsyncIterable<ListPage<Item>>,
-): Promise<readonly Item[]> {
-  const found: Item[] = [];
-  for await (const { items } of pages) found.push(...items);
-  return found;
-}

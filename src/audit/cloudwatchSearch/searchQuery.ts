@@ -108,6 +108,8 @@ export function matching<Message>(
   const joined = new JoinedTexts(found.map(messageOf));
   const { log } = joined;
   const asked = parseSearch(searchOfFilter(filter), clockOfNow(0));
+  // Without a term that cannot be read, such as an impossible key, too much would match.
+  if (asked.faults.some(({ isLeftOut }) => isLeftOut)) return [];
   const search: Search = {
     ...asked,
     terms: [...asked.terms, ...(where?.terms ?? [])],

@@ -19,6 +19,7 @@ export function termOf(field: SearchField | 'text', value: string | bigint | num
   if (field === 'text') return quotedValueOf(text);
   const isPlain =
     plainValue.test(text) &&
+    !text.startsWith('//') && // `user://x` is read as an address
     text.search(unprintable) < 0 &&
     (field !== 'hsm' || isWholeHsm(text)) &&
     (field !== 'opcode' || opcodeNames.includes(text));

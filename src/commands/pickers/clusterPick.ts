@@ -3,9 +3,8 @@ import { plainLabel } from '../../editor/plainLabel';
 import { unloggedAmong, unloggedCluster } from '../../sidebar/resourceState';
 import { sampleConnectionName } from '../../sources/connections/connection';
 import { asHumanError, HumanError } from '../../sources/humanError';
-import type { Cluster } from '../../sources/logSource';
+import { allItems, type Cluster } from '../../sources/logSource';
 import type { Context } from '../context';
-import { everyItem } from '../../sidebar/pagedList';
 
 export interface PickedCluster {
   /** The connection's name. */
@@ -125,7 +124,7 @@ export async function clustersWithoutLogs(
   const logGroups = listed.map(({ logGroup }) => logGroup);
   try {
     const health = await sourceOf(connection).health?.();
-    const facts = health === undefined ? [] : await everyItem(health.allFacts(signal));
+    const facts = health === undefined ? [] : await allItems(health.allFacts(signal));
     return unloggedAmong(facts, logGroups, aws?.logGroupPrefix).map(unloggedCluster);
   } catch (error) {
     if (!signal.aborted) log.warn(asHumanError(error).message);

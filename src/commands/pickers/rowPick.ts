@@ -1,11 +1,10 @@
 import * as vscode from 'vscode';
 import { plainLabel } from '../../editor/plainLabel';
 import type { ClusterNode, ConnectionNode, StreamNode } from '../../sidebar/nodes';
-import type { Cluster } from '../../sources/logSource';
+import { allItems, type Cluster } from '../../sources/logSource';
 import type { Context } from '../context';
 import { withCancellableProgress } from '../progress';
 import { clustersWithoutLogs, noConnectionError, pickCluster } from './clusterPick';
-import { everyItem } from '../../sidebar/pagedList';
 
 /*
  * Pickers for tree commands run from the Command Palette, which passes no row. All return undefined
@@ -74,7 +73,7 @@ export async function pickListRow(
   const { clusters, unlogged } = await withCancellableProgress(
     vscode.l10n.t('Listing the clusters of {0}', connection.name),
     async (signal) => {
-      const logged = await everyItem(sourceOf(connection.name).clusters(signal));
+      const logged = await allItems(sourceOf(connection.name).clusters(signal));
       return {
         clusters: logged,
         unlogged: withUnlogged
@@ -130,7 +129,7 @@ async function streamsOf(
   const { cluster, connection } = parent;
   const streams = await withCancellableProgress(
     vscode.l10n.t('Listing the log streams of {0}', cluster.name),
-    (signal) => everyItem(sourceOf(connection.name).streams(cluster, signal)),
+    (signal) => allItems(sourceOf(connection.name).streams(cluster, signal)),
   );
   return streams.map((stream) => ({ kind: 'stream', parent, stream }));
 }

@@ -112,6 +112,12 @@ describe('a search', () => {
     assert.deepEqual(found({ filter: {}, text: 'bobb' }, messages), [messages[1]]);
   });
 
+  it('finds a name that looks like an address, and nothing for an impossible key', () => {
+    const messages = [event('//x', 1), event('bob', 1)];
+    assert.deepEqual(found({ filter: { users: ['//x'] } }, messages), [messages[0]]);
+    assert.deepEqual(found({ filter: { keys: [-1n] } }, messages), []);
+  });
+
   it('finds certificate events that failed', () => {
     const query: SearchQuery = { filter: { outcomes: ['failure'] } };
     const certificates = certificateEvents(seededRandom(1)).map(({ message }) => message);

@@ -6,7 +6,7 @@ import {
 } from '@aws-sdk/client-cloudwatch-logs';
 import { RequestRates } from '../../../../src/sources/cloudwatch/calls/requestRates';
 import { CloudWatchSource } from '../../../../src/sources/cloudwatch/cloudWatchSource';
-import type { LogsApi } from '../../../../src/sources/cloudwatch/logsApi';
+import type { LogsApi, openLogsApi } from '../../../../src/sources/cloudwatch/logsApi';
 import { HumanError } from '../../../../src/sources/humanError';
 import { type InsightsProgress, runInsights } from '../../../../src/sources/insights/insightsRun';
 import {
@@ -18,6 +18,7 @@ import { eventBytes } from '../../../endpoint/pageRoom';
 import { type Endpoint, type EndpointOptions, startEndpoint } from '../../../endpoint/server';
 import { EagerClock } from '../../../fixtures/eagerClock';
 import { clientOf } from '../../endpoint/endpointClient';
+import { awsErrorOf, isThrottling } from '../../../../src/sources/cloudwatch/errors/awsErrorKind';
 
 const start = Date.UTC(2026, 2, 12);
 const day = 86_400_000;
@@ -30,14 +31,24 @@ const events = Array.from({ length: 3000 }, (_, index) => ({
 }));
 
 /** An SDK client without retries, whose backoff would take real time. */
-function openImpatient(endpoint: Endpoint): () => Promise<LogsApi> {
+function openImpatient(endpoint: Endpoint, clock: EagerClock): typeof openLogsApi {
   const client = clientOf(endpoint);
-  const calls: Pick<LogsApi, 'StartQuery' | 'GetQueryResults' | 'StopQuery'> = {
-    StartQuery: (request) => client.send(new StartQueryCommand(request)),
-    GetQueryResults: (request) => client.send(new GetQueryResultsCommand(request)),
-    StopQuery: (request) => client.send(new StopQueryCommand(request)),
+  return (_connection, listener) => {
+    const observed = <Answer>(operation: string, answer: Promise<Answer>): Promise<Answer> => {
+      const sentAt = clock.now();
+      return answer.catch((error: unknown) => {
+        if (isThrottling(awsErrorOf(error))) listener.onThrottled(operation, sentAt);
+        throw error;
+      });
+    };
+    const calls: Pick<LogsApi, 'StartQuery' | 'GetQueryResults' | 'StopQuery'> = {
+      StartQuery: (request) => observed('StartQuery', client.send(new StartQueryCommand(request))),
+      GetQueryResults: (request) =>
+        observed('GetQueryResults', client.send(new GetQueryResultsCommand(request))),
+      StopQuery: (request) => client.send(new StopQueryCommand(request)),
+    };
+    return Promise.resolve(calls as LogsApi);
   };
-  return () => Promise.resolve(calls as LogsApi);
 }
 
 describe('Logs Insights of a CloudWatch source', function () {
@@ -61,7 +72,7 @@ describe('Logs Insights of a CloudWatch source', function () {
     const connection = { name: 'local', region: 'us-east-1', endpoint: endpoint.url };
     source = new CloudWatchSource(connection, {
       rates: new RequestRates(clock),
-      ...(!isPatient && { open: openImpatient(endpoint) }),
+      ...(!isPatient && { open: openImpatient(endpoint, clock) }),
     });
   };
   afterEach(() => endpoint.stop());
