@@ -55,7 +55,10 @@ function comparisons(input: CliInputs, folder: string): readonly Comparison[] {
       most: 2,
     },
     ...input.records.map(other),
-    { ours: `summary ${input.small}`, maxMs: 1000 },
+    ...['summary', 'check', 'decode'].map((command) => ({
+      ours: `${command} ${input.small}`,
+      maxMs: 1000,
+    })),
   ];
 }
 

@@ -31,8 +31,8 @@ const maxKeptEvents = 1_000_000;
  * Merges files by time, then stream, then sequence number; ties keep the order of the files. An
  * event without a time stays after its predecessor.
  *
- * A first pass checks whether each file is already sorted. For pipes, unsorted and small files the
- * columns stay in memory, but not the text.
+ * A first pass checks whether each file is already sorted. For pipes and unsorted files the columns
+ * stay in memory, but not the text.
  */
 export async function* mergedEvents(
   files: readonly LogFile[],
@@ -92,12 +92,9 @@ async function firstPass(
   let isOrdered = true;
   let isBroken = false;
   let length = 0;
-  /** The file's batch of events, as long as it has only one. */
-  let only: Batch | undefined;
   try {
     for await (const batch of file.batches(maxKept)) {
       watcher.onBatch(file, batch);
-      if (batch.length > 0) only = length === 0 && batch.client === undefined ? batch : undefined;
       length += batch.length;
       if (file.isOnce) keep(batch);
       for (let row = 0; row < batch.length; row++) {
@@ -111,21 +108,18 @@ async function firstPass(
     isBroken = true;
     watcher.failed(file, error);
   }
-  // Opening and indexing a small file again would take longer than printing it.
-  if (!file.isOnce && only !== undefined && length <= maxKept) keep(only);
-  const isKept = file.isOnce || kept.length > 0;
   // A damaged file fails again in the second pass, after the events that can be read.
   const isReported = (error: unknown): boolean => isBroken && !(error instanceof OutOfMemory);
   async function* sorted(): AsyncGenerator<readonly EventRun[], void, undefined> {
     try {
-      if (!isKept) for await (const batch of file.batches()) keep(batch);
+      if (!file.isOnce) for await (const batch of file.batches()) keep(batch);
     } catch (error) {
       if (!isReported(error)) throw error;
     }
     yield* sortedRuns(kept);
   }
   async function* asWritten(): AsyncGenerator<readonly EventRun[], void, undefined> {
-    for await (const batch of isKept ? kept : file.batches()) {
+    for await (const batch of file.isOnce ? kept : file.batches()) {
       if (batch.length > 0) yield [{ batch, from: 0, to: batch.length }];
     }
   }

@@ -463,17 +463,6 @@ describe('merging files on the command line', () => {
     assert.deepEqual(output.trim().split('\n').slice(1).map(Number), [...numbers, 41]);
   });
 
-  it('opens a small file once', async () => {
-    const opened: string[] = [];
-    const openRaw: Io['openRaw'] = (file) => void opened.push(file);
-    await runCommand(
-      ['decode', 'a.log', 'b.log'],
-      { 'a.log': at(2, 2), 'b.log': at(1, 1) },
-      { openRaw },
-    );
-    assert.deepEqual(opened, ['a.log', 'b.log']);
-  });
-
   it('gives back what was dealt out to several files, in whatever order each has it', async () => {
     await fc.assert(
       fc.asyncProperty(
@@ -510,7 +499,7 @@ describe('merging files on the command line', () => {
   });
 
   it('says that a log was replaced by a shorter one before it was merged', async () => {
-    const files = { 'a.log': auditLogText(3, 1), 'b.log': auditLogText(4000, 1) };
+    const files = { 'a.log': auditLogText(3, 1), 'b.log': auditLogText(3, 1) };
     const openRaw: Io['openRaw'] = (file) => {
       if (file === 'a.log') files['b.log'] = auditLogText(1, 1);
       return undefined;
