@@ -114,7 +114,8 @@ async function print(
     for (const { batch, from, to } of some) {
       // A merge has read all files before it yields, so the total is known.
       if (isMerged) all ??= complaints.events;
-      output.begin(batch.client === undefined ? batch : (firstEvents ?? batch));
+      if (batch.client === undefined || firstEvents === undefined) output.begin(batch, from, to);
+      else output.begin(firstEvents);
       const last = Math.min(to, from + limit - printed);
       if (!isMerged || !output.tryWrite(batch, from, last)) {
         await output.write(batch, from, last, output.hasBegun && !isMerged, (row) => {

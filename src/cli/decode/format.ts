@@ -11,7 +11,7 @@ import { clientCsv } from '../../client/lines/clientCsv';
 /** An output format for events. A batch's rows are requested in ascending runs. */
 export interface Format extends EventFormat {
   /** The header, given the first events to be printed, or the first client lines if there are none. */
-  head(batch: Batch): string;
+  head(batch: Batch, from: number, to: number): string;
   /** Marks the line of an event that arrived late. */
   late?(line: string): string;
   /** Formats a client line, including the newline. For `ahead`, see `localClock`. */

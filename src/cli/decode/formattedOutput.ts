@@ -23,9 +23,9 @@ export class FormattedOutput {
   }
 
   /** Writes the header once there are events. */
-  begin(batch: Batch): void {
-    if (this.hasHead || batch.length === 0) return;
-    this.writer.add(this.format.head(batch));
+  begin(batch: Batch, from = 0, to = batch.length): void {
+    if (this.hasHead || to === from) return;
+    this.writer.add(this.format.head(batch, from, to));
     this.hasHead = true;
   }
 

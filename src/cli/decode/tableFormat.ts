@@ -45,7 +45,7 @@ const gap = '  ';
 const measuredEvents = 500;
 
 /** A column is dropped if it would be cut to fewer characters than this. */
-const minColumnWidth = 16;
+const minColumnWidth = 15;
 
 /** On a narrower terminal, a client's message needs the room more than fractions of a second do. */
 const wideClientTable = 120;
@@ -86,9 +86,9 @@ export class TableFormat implements Format {
     return this.columns.includes('meaning') && this.room === Infinity ? ['other-text'] : [];
   }
 
-  head(batch: Batch): string {
+  head(batch: Batch, from: number, to: number): string {
     this.isClientOnly = batch.client !== undefined && this.choice.columns === undefined;
-    const titles = this.isClientOnly ? this.clientLayout() : this.layout(batch);
+    const titles = this.isClientOnly ? this.clientLayout() : this.layout(batch, from, to);
     return `${styled(this.io, 'bold', this.line(titles))}\n`;
   }
 
@@ -100,11 +100,11 @@ export class TableFormat implements Format {
   }
 
   /** Sets the columns and their widths, and returns the titles. */
-  private layout(batch: Batch): readonly string[] {
-    this.widths = this.measured(batch);
+  private layout(batch: Batch, from: number, to: number): readonly string[] {
+    this.widths = this.measured(batch, from, to);
     if (this.widths.reduce((sum, width) => sum + width + gap.length, -gap.length) > this.room) {
       this.isNarrow = true;
-      this.widths = this.measured(batch);
+      this.widths = this.measured(batch, from, to);
       let left = this.room;
       const count = this.widths.findIndex((width) => {
         const fits = left >= Math.min(width, minColumnWidth);
@@ -202,9 +202,9 @@ export class TableFormat implements Format {
   };
 
   /** Estimates column widths from a sample of rows. */
-  private measured(batch: Batch): readonly number[] {
+  private measured(batch: Batch, from: number, to: number): readonly number[] {
     const lines = [this.titles()];
-    for (let row = 0; row < Math.min(batch.length, measuredEvents); row++) {
+    for (let row = from; row < Math.min(to, from + measuredEvents); row++) {
       lines.push(
         batch.client === undefined
           ? this.texts(batch.event(row), originWithWho(batch, row))

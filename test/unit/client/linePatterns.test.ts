@@ -240,7 +240,7 @@ describe('client lines that are recognised by a pattern', () => {
         return Promise.resolve();
       };
       const output = new FormattedOutput(format, { write });
-      format.head(batch);
+      format.head(batch, 0, batch.length);
       await output.write(batch, 0, batch.length, false);
       await output.flush();
       const printed = written.split(/(?<=\n)/);

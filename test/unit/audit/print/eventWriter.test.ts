@@ -31,7 +31,7 @@ const formats = {
 function measured(table: TableFormat): TableFormat {
   const log = AuditLog.of(auditLogText(1, 15));
   const part = rawPart(log, new TextBytes(log.text), log.text.length, { record: 0 });
-  table.head(new EventBatch(part, { file: 'a.log', stream: 'hsm-abcdefghijk' }));
+  table.head(new EventBatch(part, { file: 'a.log', stream: 'hsm-abcdefghijk' }), 0, 1);
   return table;
 }
 
