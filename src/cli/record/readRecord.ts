@@ -7,6 +7,7 @@ import { DamagedFile, type InputProblems } from '../inputProblems';
 import type { ClientBatch } from '../client/clientBatch';
 import type { EventBatch } from '../input/eventBatch';
 import { type LogFile, namedLogs } from '../input/logFile';
+import { TimeSpan } from '../input/timeSpan';
 import { tell, type Io } from '../io';
 import { localOption } from '../localClock';
 import { readingProgress, watched } from '../progress';
@@ -71,8 +72,7 @@ interface OnRead {
 
 /**
  * Reads the operands as the logs of one cluster, keeping only their columns.
- * @returns undefined, after printing an error, if they come from several clusters or too many HSMs,
- * or have no times
+ * @returns undefined, after printing an error, if they come from several clusters or too many HSMs
  */
 export async function readRecord(
   words: CommandArgs,
@@ -86,6 +86,7 @@ export async function readRecord(
   const clusters = new Set<string>();
   const hsms = new Set<string>();
   for (const file of files) {
+    const times = new TimeSpan();
     await complaints.readAll(file, (batch) => {
       progress(batch);
       if (batch.client !== undefined) onClient?.(file, batch);
@@ -94,6 +95,9 @@ export async function readRecord(
         table,
         context: { stream: name = file.name },
       } = batch;
+      if (times.last === -Infinity) times.add(batch);
+      // One event may have been cut off from its time.
+      if (times.last === -Infinity && batch.length > 1) throw new DamagedFile([withoutTimes()]);
       const { cluster } = batch.origin(0);
       if (cluster !== undefined) clusters.add(cluster);
       for (const stream of streamsOf(table)) hsms.add(stream ?? name);
@@ -117,16 +121,6 @@ export async function readRecord(
     return undefined;
   }
   const record = watched(ClusterRecord.inSteps(logs), l10n.t('Replaying the events'), io);
-  if (record.hsms.length > 0 && !Number.isFinite(record.last)) {
-    tell(
-      io,
-      l10n.t(
-        'no event has a time, so they cannot be replayed. Get the log again with its Time lines.',
-      ),
-    );
-    complaints.raise(exitCodes.failed);
-    return undefined;
-  }
   if (record.isMixed) {
     const sentence = l10n.t(
       'a log is incomplete or mixes events of several HSMs without naming them, so most commands cannot be attributed to a user. Pass the log of each HSM as a separate file.',
@@ -141,4 +135,8 @@ function tooManyHsms(): string {
     'these logs come from more than {0} HSMs, too many for one cluster. A file that names no HSM counts as one: name it with --stream.',
     maxHsms,
   );
+}
+
+function withoutTimes(): string {
+  return l10n.t('its events have no times, so it is left out. Get it again with its Time lines.');
 }

@@ -218,11 +218,17 @@ describe('the state of a cluster', () => {
     );
   });
 
-  it('refuses a log without times', async () => {
-    const timeless = { 'a.log': auditLogText(30, 1).replace(/^Time.*\n/gm, '') };
-    const { code, output, complaints } = await runCommand(['state', 'a.log'], timeless);
-    assert.deepEqual([code, output], [2, '']);
-    assert.match(complaints, /no event has a time/);
+  it('leaves out a file without times, and names it', async () => {
+    const timeless = { 'a.log': auditLogText(30, 1).replace(/^Time.*\n/gm, ''), ...files };
+    const { code, output, complaints } = await runCommand(
+      ['state', ...Object.keys(timeless)],
+      timeless,
+    );
+    assert.deepEqual(
+      [code, output],
+      [2, (await runCommand(['state', ...Object.keys(files)], files)).output],
+    );
+    assert.match(complaints, /a\.log: its events have no times/);
   });
 
   it('says that it knows nothing of the time before the log', async () => {

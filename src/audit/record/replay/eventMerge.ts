@@ -92,14 +92,24 @@ export function* visitInOrder(
 ): Generator<undefined, number, undefined> {
   const cursors = starts.map(({ start, rows }) => new Cursor(start, rows, logs));
   const heap = new MergeHeap(cursors);
-  // An event without a time takes that of the one before it, or at the beginning the earliest.
-  const earliest = cursors.reduce((least, { time }) => (time < least ? time : least), Infinity);
-  const last = { usecs: before === -Infinity && earliest < Infinity ? earliest : before };
+  if (before === -Infinity) lendFirstTimes(cursors);
+  const last = { usecs: before };
   while (heap.least !== undefined) {
     visitSome(heap, last, visitor);
     yield;
   }
   return last.usecs;
+}
+
+/** An event that was cut before its reboot counter is a start of its own. It takes the first time of its HSM. */
+function lendFirstTimes(cursors: readonly Cursor[]): void {
+  const firsts = new Map<ReplayStart['life'], number>();
+  for (const { start, time } of cursors) {
+    if (time < (firsts.get(start.life) ?? Infinity)) firsts.set(start.life, time);
+  }
+  for (const cursor of cursors) {
+    if (Number.isNaN(cursor.time)) cursor.time = firsts.get(cursor.start.life) ?? NaN;
+  }
 }
 
 /** A separate function, because loops run much slower inside generators. */

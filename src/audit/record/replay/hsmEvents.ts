@@ -43,8 +43,8 @@ export class HsmEvents {
       before.isCurrent = false;
       this.stop(before, event);
       // A log may be cut within its first event, after the reboot counter.
-      const isRestart = before.rebootCounter !== undefined && start.isOneHsm && before.isOneHsm;
-      if (isRestart) life.restarts.push(time);
+      const wasCut = before.rebootCounter === undefined && sequence !== 0;
+      if (start.isOneHsm && before.isOneHsm && !wasCut) life.restarts.push(time);
     }
     this.current.set(life, start);
     start.isCurrent = true;
