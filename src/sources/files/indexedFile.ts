@@ -1,7 +1,7 @@
 import { openSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { headLength } from '../../audit/containers/containers';
-import { MemoryBytes, TextBytes } from '../../audit/scan/logBytes';
+import { MemoryBytes } from '../../audit/scan/logBytes';
 import { TablePiece } from '../../audit/scan/tablePiece';
 import { AuditLog } from '../../audit/table/auditLog';
 import { EventTable } from '../../audit/table/eventTable';
@@ -36,11 +36,7 @@ const maxInMemory = 1 << 20;
 /** How many parts may be indexed ahead of the consumer. */
 const partsAhead = 24;
 
-/**
- * A file in the HSM's own format, indexed in place. It is open until `whole` or `parts` ends; later
- * reads reopen it. Offsets are bytes, except in UTF-16 files: those stay in memory and use code
- * units after the byte order mark.
- */
+/** A UTF-8 file, indexed in place. It is open until `whole` or `parts` ends; later reads reopen it. */
 export class RawFile {
   readonly bytes: ReopenedBytes;
   private indexed: LogPart | undefined;
@@ -121,23 +117,18 @@ export class RawFile {
     }
   }
 
-  /** Reads and indexes a small or UTF-16 file. Undefined for any other. */
+  /** Reads and indexes a small file. Undefined for any other. */
   private inMemory(): LogPart | undefined {
     if (this.indexed !== undefined) return this.indexed;
     const { size } = this.bytes;
     const { partSize, series } = this.options;
-    const { name, mark } = textEncoding(this.bytes.head(headLength));
-    if (name === 'utf-8' && (size > maxInMemory || partSize !== undefined)) return undefined;
+    if (size > maxInMemory || partSize !== undefined) return undefined;
+    const { mark } = textEncoding(this.bytes.head(headLength));
     const content = new MemoryBytes(this.bytes.head(size));
     this.bytes.close();
-    const start = { offset: 0, line: 0 };
-    if (name !== 'utf-8') {
-      const log = AuditLog.of(new TextDecoder(name).decode(content.bytes));
-      return (this.indexed = rawPart(log, new TextBytes(log.content), size - mark, start));
-    }
     const text = new FileText(content, size);
     const log = new AuditLog(text, indexBytes(content, size, { offset: mark, series }));
-    return (this.indexed = rawPart(log, text, size - mark, start));
+    return (this.indexed = rawPart(log, text, size - mark, { offset: 0, line: 0 }));
   }
 }
 

@@ -22,9 +22,10 @@ export function isRawLog(
   allowsExport = false,
 ): boolean {
   const { name, mark } = textEncoding(head);
+  if (name !== 'utf-8') return false;
   const text = head.subarray(mark);
   const first = String.fromCharCode(text.find((byte) => byte > 0x20) ?? 0);
-  const mayBeFlawless = name === 'utf-8' && (first === 'T' || (allowsExport && /\d/.test(first)));
+  const mayBeFlawless = first === 'T' || (allowsExport && /\d/.test(first));
   if (mayBeFlawless && isFlawless(indexed?.() ?? wholeEvents(text, head.length < headLength)))
     return true;
   const begin = new ByteText(text).text;

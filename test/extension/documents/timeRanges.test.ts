@@ -31,6 +31,8 @@ describe('a time range of a file', () => {
     const source = await file('ranges/one.log', text);
     assert.equal(await textOf(rangeOf(source, 1, 2)), `${inside}\n\n`);
     assert.equal(await textOf(rangeOf(source, 5, 6)), '');
+    const wide = await file('ranges/wide.log', Buffer.from(`\ufeff${text}`, 'utf16le'));
+    assert.equal(await textOf(rangeOf(wide, 1, 2)), `${inside}\n\n`);
   });
 
   it('has them in the order of the file, wherever they stand', async () => {

@@ -145,16 +145,6 @@ describe('an indexed file', () => {
     assert.throws(() => indexed.eventAlone(2), RangeError);
   });
 
-  it('reads UTF-16', async () => {
-    const text = auditLogText(3, 7);
-    const indexed = await new RawFile(
-      written('utf16.log', Buffer.from(`\ufeff${text}`, 'utf16le')),
-    ).whole();
-    assert.deepEqual(tableRows(indexed.table), tableRows(AuditLog.of(text).table));
-    assert.equal(indexed.eventAlone(2).kind, 'audit');
-    assert.equal(indexed.text, text);
-  });
-
   it('reads its text also when it is closed, but from no other file that has its name by now', async () => {
     const text = auditLogText(3000, 9);
     const file = written('closed.log', text);
