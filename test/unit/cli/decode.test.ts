@@ -1,50 +1,13 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { AuditLog } from '../../../src/audit/table/auditLog';
-import type { Io } from '../../../src/cli/io';
 import { auditLogText } from '../../bench/fixtures/auditLog';
 import { auditLogs } from '../../fixtures/auditLogs';
-import { streamLogs } from '../../fixtures/streamLogs';
-import { runCommand, systemError, type Content } from './fakeIo';
+import { runCommand, systemError } from './fakeIo';
+import { at, decoded, printed } from './decodedFiles';
 
 const event =
   'Time: 03/12/26 03:12:07.140812, usecs:1773285127140812\nSequence No : 0x1d\nOpcode : CN_LOGIN (0xd)\n';
-
-/** An event at the given second, or without a time. */
-function at(second: number | undefined, sequence: number): string {
-  const time =
-    second === undefined
-      ? 'Time: 03/12/26 xx:xx'
-      : `Time: 03/12/26 03:12:${String(second).padStart(2, '0')}.000000, usecs:${1_773_285_120_000_000 + second * 1_000_000}`;
-  return `${time}\nSequence No : 0x${sequence.toString(16)}\nOpcode : CN_LOGIN (0xd)\n\n`;
-}
-
-const decoded = (files: Readonly<Record<string, Content>>, ...options: readonly string[]) =>
-  runCommand(['decode', ...options, ...Object.keys(files)], files);
-
-interface Printed {
-  readonly sequence: string;
-  readonly stream?: string;
-  readonly source: {
-    readonly file: string;
-    readonly line: number;
-    readonly offset?: number;
-    readonly length?: number;
-    readonly record?: number;
-  };
-}
-
-function printed(output: string): readonly Printed[] {
-  return output
-    .split('\n')
-    .filter(Boolean)
-    .map((line) => JSON.parse(line) as Printed);
-}
-
-async function sequences(files: Readonly<Record<string, Content>>): Promise<readonly number[]> {
-  const { output } = await decoded(files, '--format', 'ndjson');
-  return printed(output).map(({ sequence }) => Number(sequence));
-}
 
 function utf16(text: string, bigEndian: boolean): Uint8Array {
   const bytes = Buffer.from(`\ufeff${text}`, 'utf16le');
@@ -415,97 +378,5 @@ describe('decoding files on the command line', () => {
       printed(output).map(({ source }) => source.file),
       ['logs/b.log', 'logs/a.log'],
     );
-  });
-});
-
-describe('merging files on the command line', () => {
-  it('puts their events in the order of time, then of stream, then of sequence', async () => {
-    assert.deepEqual(
-      await sequences({
-        'hsm-bbbbbbbbbbb.log': at(1, 1) + at(5, 0x15) + at(9, 9),
-        'hsm-aaaaaaaaaaa.log': at(2, 2) + at(5, 5) + at(5, 6),
-        'hsm-aaaaaaaaaaa-2.log': at(5, 4) + at(7, 7),
-      }),
-      [1, 2, 4, 5, 6, 0x15, 7, 9],
-    );
-  });
-
-  it('shows the names of files that do not say their HSM', async () => {
-    const { output } = await decoded({ 'hsm-a.log': at(1, 1), 'hsm-b.log': at(2, 2) });
-    assert.match(output, / hsm-a\.log +0x1\n.* hsm-b\.log +0x2\n$/);
-  });
-
-  it('keeps an event without a time behind the one before it', async () => {
-    assert.deepEqual(
-      await sequences({
-        'a.log': at(undefined, 0x10) + at(3, 3) + at(undefined, 4) + at(undefined, 5) + at(8, 8),
-        'b.log': at(1, 1) + at(3, 0x13) + at(6, 6),
-      }),
-      [0x10, 1, 3, 4, 5, 0x13, 6, 8],
-    );
-  });
-
-  it('sorts a file that is in another order, whose newest event comes first for one', async () => {
-    const newestFirst = at(9, 9) + at(5, 5) + at(undefined, 0x15) + at(1, 1);
-    for (const name of ['a.log', '-']) {
-      const files = { [name]: newestFirst, 'b.log': at(3, 3) + at(7, 7) };
-      assert.deepEqual(await sequences(files), [1, 3, 5, 0x15, 7, 9]);
-    }
-  });
-
-  it('sorts a pipe whose events arrive in many batches', async () => {
-    const numbers = Array.from({ length: 40 }, (_, index) => index + 1);
-    // Runs of four in order, the newest run first.
-    const given = numbers.toSorted((one, other) => ((other - 1) >> 2) - ((one - 1) >> 2));
-    const files = { '-': given.map((one) => at(one, one)).join(''), 'b.log': at(41, 41) };
-    const words = ['decode', '--columns', 'sequence', '-', 'b.log'];
-    const { output } = await runCommand(words, files, { chunkBytes: 700 });
-    assert.deepEqual(output.trim().split('\n').slice(1).map(Number), [...numbers, 41]);
-  });
-
-  it('gives back what was dealt out to several files, in whatever order each has it', async () => {
-    await fc.assert(
-      fc.asyncProperty(
-        streamLogs,
-        fc.array(fc.nat({ max: 4 }), { minLength: 60, maxLength: 60 }),
-        fc.array(fc.boolean(), { minLength: 5, maxLength: 5 }),
-        async ({ events, write }, deal, isReversed) => {
-          const parts: string[][] = [[], [], [], [], []];
-          events.forEach((one, index) => parts[deal[index]!]!.push(`${write(one)}\n\n`));
-          const files = Object.fromEntries(
-            parts.map((part, index) => [
-              `${index}.log`,
-              (isReversed[index] ? part.reverse() : part).join(''),
-            ]),
-          );
-          assert.deepEqual(
-            await sequences(files),
-            events.map(({ sequence }) => Number(sequence)),
-          );
-        },
-      ),
-      { numRuns: 40 },
-    );
-  });
-
-  it('prints what could be read of the files when one of them fails', async () => {
-    const { output, code, complaints } = await decoded(
-      { 'a.log': at(2, 2), 'gone.log': systemError('EACCES'), 'b.log': at(1, 1) },
-      '--format',
-      'ndjson',
-    );
-    assert.deepEqual([code, printed(output).length], [2, 2]);
-    assert.equal(complaints.split('\n').length, 2);
-  });
-
-  it('says that a log was replaced by a shorter one before it was merged', async () => {
-    const files = { 'a.log': auditLogText(3, 1), 'b.log': auditLogText(3, 1) };
-    const openRaw: Io['openRaw'] = (file) => {
-      if (file === 'a.log') files['b.log'] = auditLogText(1, 1);
-      return undefined;
-    };
-    const { complaints, code } = await runCommand(['decode', 'b.log', 'a.log'], files, { openRaw });
-    assert.match(complaints, /b\.log: the file was deleted or replaced/);
-    assert.equal(code, 2);
   });
 });
