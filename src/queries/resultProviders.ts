@@ -3,7 +3,7 @@ import { none } from '../audit/decoded/decodedCell';
 import { colourLegend } from '../editor/viewportColours';
 import type { ResultDocuments } from './resultDocuments';
 import type { RowEvents } from './rowEvents';
-import { cellsOf } from '../editor/decoded/decodedViews';
+import { cellsOf } from '../audit/text/tableCells';
 
 /** Far more lines than any viewport shows. */
 const maxLines = 2000;

@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { printable, quoted } from '../text/printable';
+import { cellInLine, type TableCell } from '../text/tableCells';
 import { isoTime } from '../time/moments';
 import { trailEventByName } from '../reference/trailEvents';
 import { isCloudHsmEvent, type TrailEvent } from './trailEvent';
@@ -66,19 +67,8 @@ export function trailPlace(
   return text.split('\n', line).reduce((before, { length }) => before + length + 1, 0);
 }
 
-export function trailCellAt(
-  line: string,
-  character: number,
-): { readonly column: TrailColumn; readonly start: number; readonly end: number } | undefined {
-  let start = 0;
-  for (const [index, part] of line.split(/( {2,})/).entries()) {
-    const end = start + part.length;
-    const column = trailColumns[index / 2]; // odd parts are separators
-    if (column !== undefined && character >= start && character <= end)
-      return { column, start, end };
-    start = end;
-  }
-  return undefined;
+export function trailCellAt(line: string, character: number): TableCell<TrailColumn> | undefined {
+  return cellInLine(trailColumns, line, character);
 }
 
 /** Events without a time come last. */

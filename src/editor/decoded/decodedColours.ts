@@ -3,7 +3,8 @@ import { none } from '../../audit/decoded/decodedCell';
 import { isNoteLine } from '../../audit/decoded/decodedNote';
 import type { DecodedLookup } from './decodedHover';
 import { colourLegend, isTooLarge, type ColourType } from '../viewportColours';
-import { cellsOf, type ShownCell } from './decodedViews';
+import { cellsOf } from '../../audit/text/tableCells';
+import type { ShownCell } from './decodedViews';
 
 /** Far more than any viewport shows. */
 const maxLines = 2000;

@@ -1,6 +1,7 @@
 import type * as vscode from 'vscode';
 import type { AuditLog } from '../../audit/table/auditLog';
 import type { DecodedColumn } from '../../audit/decoded/decodedColumns';
+import { cellInLine, type TableCell } from '../../audit/text/tableCells';
 
 export interface ViewedLog {
   readonly uri: vscode.Uri;
@@ -20,30 +21,12 @@ export interface ViewedLogs {
   readonly onDidChangeLog: vscode.Event<vscode.Uri>;
 }
 
-export interface ShownCell<Column = DecodedColumn> {
-  readonly column: Column;
-  readonly text: string;
-  /** The offset within the line. */
-  readonly start: number;
-}
-
-/** Splits a line of a table at runs of two or more spaces, which no cell contains. */
-export function cellsOf<Column>(
-  columns: readonly Column[],
-  line: string,
-): readonly ShownCell<Column>[] {
-  return [...line.matchAll(/\S+(?: \S+)*/g)].flatMap(({ 0: text, index: start }, at) => {
-    const column = columns[at];
-    return column === undefined ? [] : { column, text, start };
-  });
-}
+export type ShownCell = TableCell<DecodedColumn>;
 
 export function cellAt(
   columns: readonly DecodedColumn[],
   document: vscode.TextDocument,
   { line, character }: vscode.Position,
 ): ShownCell | undefined {
-  return cellsOf(columns, document.lineAt(line).text).find(
-    ({ start, text }) => character >= start && character <= start + text.length,
-  );
+  return cellInLine(columns, document.lineAt(line).text, character);
 }

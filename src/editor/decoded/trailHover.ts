@@ -17,7 +17,7 @@ export class TrailHover implements vscode.HoverProvider {
     if (cell === undefined) return undefined;
     return new vscode.Hover(
       descriptionMarkdown(describeTrail(event, cell.column)),
-      new vscode.Range(position.line, cell.start, position.line, cell.end),
+      new vscode.Range(position.line, cell.start, position.line, cell.start + cell.text.length),
     );
   }
 }
