@@ -52,7 +52,7 @@ export interface StrayText {
   readonly text: string;
 }
 
-/** Characters of stray text to keep. */
+/** How much of a stray text is kept, in UTF-16 code units. */
 export const strayLength = 200;
 const maxStrayTexts = 1000;
 
@@ -78,8 +78,18 @@ export function rawPart(
           length: table.end(row) - table.start(row),
         }
       : { record: start.record + row };
-  const rest = nonEventsOf(log, size, isInPlace ? start.line : undefined);
-  return { log, bytes, placeOf, isInPlace, size, rest };
+  let rest: NonEvents | undefined;
+  return {
+    log,
+    bytes,
+    placeOf,
+    isInPlace,
+    size,
+    // On demand: the explorer looks for stray text in steps, and detecting a form needs none.
+    get rest() {
+      return (rest ??= nonEventsOf(log, size, isInPlace ? start.line : undefined));
+    },
+  };
 }
 
 function nonEventsOf(log: AuditLog, size: number, firstLine: number | undefined): NonEvents {

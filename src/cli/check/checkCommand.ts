@@ -9,7 +9,7 @@ import { InputProblems, type FileResult } from '../inputProblems';
 import { fileStreamOption, validateFiles, sampleOption } from '../inputOptions';
 import type { EventBatch } from '../input/eventBatch';
 import { namedLogs } from '../input/logFile';
-import { TimeSpan } from '../input/timeSpan';
+import { BatchTimes } from '../input/batchTimes';
 import { writeAll, type Io } from '../io';
 import { formatEventProgress, Progress, readingProgress } from '../progress';
 import { whereInLogs, whereOption } from '../where/whereOption';
@@ -68,7 +68,7 @@ export const check: Command = {
     const progress = await readingProgress(io, logs);
     const spill = new TextSpill();
     const series = new LogSeries();
-    const times = new TimeSpan();
+    const times = new BatchTimes();
     for (const log of logs) {
       await complaints.readAll(log, (batch) => {
         progress(batch);

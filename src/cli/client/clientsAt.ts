@@ -5,7 +5,7 @@ import { stringValue, type CommandArgs } from '../command';
 import type { InputProblems } from '../inputProblems';
 import type { Batch } from '../input/eventBatch';
 import type { LogFile } from '../input/logFile';
-import { TimeSpan } from '../input/timeSpan';
+import { BatchTimes } from '../input/batchTimes';
 import { clockOfLogs } from '../where/whereOption';
 import { ClientReport } from './clientReport';
 
@@ -21,7 +21,7 @@ export class ClientsAt {
   private readonly known: Selection | undefined;
   /** The files to read again, how many lines they had, and the batches of a pipe. */
   private readonly later = new Map<LogFile, { lines: number; readonly kept: Batch[] }>();
-  private readonly span = new TimeSpan();
+  private readonly span = new BatchTimes();
 
   /** @param now Unix ms */
   constructor(

@@ -43,14 +43,15 @@ export class EventBatch implements WritableEvents {
   readonly isNamed: boolean;
   readonly isInPlace: boolean;
 
+  /** @param streams those that the events name, and undefined if some name none */
   constructor(
     private readonly part: LogPart,
     readonly context: BatchContext,
+    readonly streams = streamsOf(part.log.table),
   ) {
     ({ log: this.log, bytes: this.bytes, size: this.size, rest: this.rest } = part);
     ({ table: this.table, length: this.length } = part.log);
     this.who = context.who;
-    const streams = streamsOf(this.table);
     this.isOneStream = streams.size < 2;
     this.isNamed = !streams.has(undefined);
     this.isInPlace = part.isInPlace && this.isOneStream;
@@ -90,7 +91,7 @@ export class EventBatch implements WritableEvents {
   }
 
   withWho(who: BatchContext['who']): EventBatch {
-    return new EventBatch(this.part, { ...this.context, who });
+    return new EventBatch(this.part, { ...this.context, who }, this.streams);
   }
 
   /**

@@ -1,13 +1,12 @@
 import * as l10n from '@vscode/l10n';
 import { ClusterRecord } from '../../audit/record/clusterRecord';
 import type { RecordLog } from '../../audit/record/recordLog';
-import { streamsOf } from '../../audit/table/pieceTally';
 import { type CommandArgs, type Option, stringValue, exitCodes } from '../command';
 import { DamagedFile, type InputProblems } from '../inputProblems';
 import type { ClientBatch } from '../client/clientBatch';
 import type { EventBatch } from '../input/eventBatch';
 import { type LogFile, namedLogs } from '../input/logFile';
-import { TimeSpan } from '../input/timeSpan';
+import { BatchTimes } from '../input/batchTimes';
 import { tell, type Io } from '../io';
 import { localOption } from '../localClock';
 import { readingProgress, watched } from '../progress';
@@ -86,7 +85,7 @@ export async function readRecord(
   const clusters = new Set<string>();
   const hsms = new Set<string>();
   for (const file of files) {
-    const times = new TimeSpan();
+    const times = new BatchTimes();
     await complaints.readAll(file, (batch) => {
       progress(batch);
       if (batch.client !== undefined) onClient?.(file, batch);
@@ -100,7 +99,7 @@ export async function readRecord(
       if (times.last === -Infinity && batch.length > 1) throw new DamagedFile([withoutTimes()]);
       const { cluster } = batch.origin(0);
       if (cluster !== undefined) clusters.add(cluster);
-      for (const stream of streamsOf(table)) hsms.add(stream ?? name);
+      for (const stream of batch.streams) hsms.add(stream ?? name);
       if (hsms.size > maxHsms) throw new DamagedFile([tooManyHsms()]);
       logs.push({ table, name });
       onLog?.(file, batch);

@@ -12,7 +12,7 @@ import { allTime } from '../../sources/timeRange';
 import { type CommandArgs, stringValue } from '../command';
 import type { Batch, EventBatch } from '../input/eventBatch';
 import type { LogFile } from '../input/logFile';
-import { TimeSpan } from '../input/timeSpan';
+import { BatchTimes } from '../input/batchTimes';
 import { tell, type Io } from '../io';
 import { whoFiles } from '../record/whoLogs';
 import { asksForNames, SearchedNames } from './searchedNames';
@@ -158,7 +158,7 @@ async function readBefore(
   names: SearchedNames,
   needsTimes: boolean,
 ): Promise<SearchClock> {
-  const times = new TimeSpan();
+  const times = new BatchTimes();
   for (const file of files.filter(({ isOnce }) => !isOnce)) {
     try {
       for await (const batch of file.batches()) {

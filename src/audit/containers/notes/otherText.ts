@@ -1,11 +1,9 @@
+import { strayLength } from '../../table/logPart';
 import { ByteText, joined } from '../records/byteText';
 import type { ContainerNote, PlaceOf, SourcePlace } from '../container';
 
-/** How much foreign text a note keeps, in UTF-16 code units. */
-export const maxNoteLength = 200;
-
 /** UTF-8 needs at most three bytes per UTF-16 code unit. */
-const maxHeadLength = 3 * maxNoteLength;
+const maxHeadLength = 3 * strayLength;
 
 const blank = /[\t-\r ]/;
 
@@ -56,7 +54,7 @@ export class OtherText {
     this.head = new Uint8Array(0);
     this.total = this.shown = 0;
     if (length === 0) return undefined;
-    const text = new ByteText(head.subarray(0, length)).decode().slice(0, maxNoteLength);
+    const text = new ByteText(head.subarray(0, length)).decode().slice(0, strayLength);
     return { kind: 'foreign', place: place && { ...place, length }, bytes: length, text };
   }
 }

@@ -5,7 +5,7 @@ import type { ContainerSink, SourcePlace, ReaderOptions } from '../container';
 import type { Damage } from '../notes/describeDamage';
 import { readPrefix } from '../text/linePrefix';
 import { withDefault, type Origin } from '../fields/recordOrigin';
-import { maxNoteLength } from '../notes/otherText';
+import { strayLength } from '../../table/logPart';
 import { utf8Length } from './byteText';
 import { singleRecords, type EventRun } from './eventRun';
 import { unescapeEvent } from './escapedEvents';
@@ -82,7 +82,7 @@ export class RecordOutput {
       kind: 'foreign',
       place,
       bytes: bytes ?? Math.min(utf8Length(text), most),
-      text: text.slice(0, maxNoteLength),
+      text: text.slice(0, strayLength),
     });
   }
 

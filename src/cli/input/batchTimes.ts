@@ -3,7 +3,7 @@ import type { LogTimes } from '../../audit/time/timeInput';
 import type { Batch } from './eventBatch';
 
 /** The earliest and latest time in the batches so far, Unix µs. Infinite while none had a time. */
-export class TimeSpan implements LogTimes {
+export class BatchTimes implements LogTimes {
   first = Infinity;
   last = -Infinity;
 
