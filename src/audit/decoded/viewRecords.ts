@@ -28,7 +28,10 @@ export function* whoActed(
   logs: readonly NamedLog[],
 ): Generator<undefined, SenderLookup, undefined> {
   const records = yield* viewRecords(logs);
-  return new SenderLookup(records, logs.map(clusterLog), (log, row) => streamOfRow(logs[log], row));
+  return new SenderLookup(
+    records,
+    logs.map(({ log, name }) => ({ table: log.table, stream: name })),
+  );
 }
 
 /** Adapts a log as input for a record. */

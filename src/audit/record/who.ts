@@ -30,6 +30,11 @@ export const nobody: Who = {
   copyOf: undefined,
 };
 
+export interface SenderLog extends Pick<ClusterLog, 'table'> {
+  /** The stream that the log is named after, for events that name none. */
+  readonly stream?: string | undefined;
+}
+
 /** The cache size. */
 const maxRemembered = 4096;
 
@@ -39,14 +44,10 @@ export class SenderLookup {
   private readonly recorded = new Map<Place | string, Who>();
   private readonly inferred = new Map<Place | string, Who>();
 
-  /**
-   * @param logs the logs that the records were built from
-   * @param streamOf an event's log stream, as shown in the output
-   */
+  /** @param logs the logs that the records were built from */
   constructor(
     private readonly records: ClusterRecords,
-    private readonly logs: readonly Pick<ClusterLog, 'table'>[],
-    private readonly streamOf: (log: number, row: number) => string | undefined,
+    private readonly logs: readonly SenderLog[],
   ) {}
 
   of(log: number, row: number): Who {
@@ -75,9 +76,9 @@ export class SenderLookup {
 
   private nameOf(event: Place): EventName {
     const [log, row] = [logOf(event), rowOf(event)];
-    const table = this.logs[log]?.table;
+    const { table, stream } = this.logs[log] ?? {};
     return {
-      stream: this.streamOf(log, row),
+      stream: table?.stream(row) ?? stream,
       rebootCounter: formatHex(table?.rebootCounter(row)),
       sequence: formatHex(table?.sequence(row)),
     };

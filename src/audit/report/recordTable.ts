@@ -1,6 +1,7 @@
 import { csvCell } from '../export/csv';
 import { jsonString } from '../export/jsonText';
 import { isoMicroseconds } from '../time/moments';
+import { formatHex } from '../text/exactNumber';
 
 /** Null means unknown. */
 export type CellValue =
@@ -31,7 +32,7 @@ export interface RecordTable {
 export function cellText(value: CellValue | undefined, form: Form): string | undefined {
   if (value === null || value === undefined) return undefined;
   if (form === 'time') return isoMicroseconds(Number(value));
-  if (form === 'hex') return `0x${(value as bigint).toString(16)}`;
+  if (form === 'hex') return formatHex(value as bigint);
   return typeof value === 'object' ? value.join(', ') : String(value);
 }
 

@@ -62,7 +62,7 @@ export function withFixedTimes(search: Search): string {
 }
 
 /** An absolute UTC term, safe to store. */
-export function timeTerm(field: 'since' | 'until', usecs: bigint): string | undefined {
+function timeTerm(field: 'since' | 'until', usecs: bigint): string | undefined {
   const time = isoMicroseconds(usecs)?.replace(/\.?0+Z$/, 'Z');
   return time === undefined ? undefined : `${field}:${time}`;
 }

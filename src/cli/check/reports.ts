@@ -22,7 +22,7 @@ export function* reportText(
     information: l10n.t('note'),
   };
   for (const { finding, origin, sequence } of findings) {
-    const number = sequence === undefined ? '' : ` (0x${sequence.toString(16)})`;
+    const number = sequence === undefined ? '' : ` (${formatHex(sequence)})`;
     const severity = words[finding.severity];
     const check = checkByCode(finding.code);
     const title = check === undefined ? finding.code : checkTitle(check);

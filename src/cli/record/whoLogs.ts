@@ -1,21 +1,16 @@
 import * as l10n from '@vscode/l10n';
 import { ClusterRecords, type ClusterLog } from '../../audit/record/clusterRecords';
-import { nobody, SenderLookup, type Who } from '../../audit/record/who';
+import { nobody, SenderLookup, type SenderLog, type Who } from '../../audit/record/who';
 import { EventTable } from '../../audit/table/eventTable';
 import type { EventBatch } from '../input/eventBatch';
 import type { LogFile } from '../input/logFile';
 import type { Io } from '../io';
 import { watched } from '../progress';
 
-/** The columns of a file's batches, without their text. */
-interface FileColumns extends ClusterLog {
-  /** The stream that the file is named after. */
-  readonly stream?: string | undefined;
-}
-
 /** Attributes commands to users, based on the events added so far. */
 export class WhoLogs {
-  private readonly logs: FileColumns[];
+  /** The columns of each file's batches, without their text. */
+  private readonly logs: (ClusterLog & SenderLog)[];
   private who: SenderLookup | undefined;
   private records: ClusterRecords | undefined;
 
@@ -63,11 +58,7 @@ export class WhoLogs {
     const logs = [...this.logs];
     const steps = ClusterRecords.inSteps(logs, this.records);
     this.records = watched(steps, l10n.t('Finding who sent each command'), this.io);
-    return new SenderLookup(
-      this.records,
-      logs,
-      (log, row) => logs[log]?.table.stream(row) ?? logs[log]?.stream,
-    );
+    return new SenderLookup(this.records, logs);
   }
 }
 

@@ -6,6 +6,7 @@ import { perSample, type ClientCode, type ClientLine } from './clientLine';
 import type { ClientFact, ClientMessage } from '../reference/clientMessage';
 import { messageIn } from '../reference/messages';
 import { pkcs11ByCode, pkcs11ByName } from '../reference/pkcs11Codes';
+import { formatHex } from '../../audit/text/exactNumber';
 
 /** What explains a line: its message or else its code. */
 export type Explanation =
@@ -97,7 +98,7 @@ export function describeClientCode(code: ClientCode): Description {
 
 /** `PKCS #11 code 0x6: CKR_FUNCTION_FAILED`, `HSM code 187 (0xbb): This operation is already in progress`. */
 function codeName({ set, code, name }: ClientCode): string {
-  const hex = code === undefined ? undefined : `0x${code.toString(16)}`;
+  const hex = formatHex(code);
   const number = set === 'hsm' && code !== undefined ? `${code} (${hex})` : hex;
   const words = [number, name && printable(name)].filter((word) => word !== undefined).join(': ');
   return set === 'pkcs11' ? l10n.t('PKCS #11 code {0}', words) : l10n.t('HSM code {0}', words);

@@ -10,6 +10,7 @@ import { parsePastedTime, type TimeContext } from '../../audit/time/timeInput';
 import { HumanError } from '../../sources/humanError';
 import { activeLog } from '../activeLog';
 import type { CommandFactory } from '../context';
+import { formatHex } from '../../audit/text/exactNumber';
 
 type Kind = Subject['kind'];
 
@@ -128,7 +129,7 @@ function parseSequence(text: string): AskedSequence | undefined {
 function sequenceAt(events: ShownEvents, at: number): string {
   const event = events.at(at);
   const sequence = event?.of.table.sequence(event.row);
-  return sequence === undefined ? '' : `0x${sequence.toString(16)}`;
+  return formatHex(sequence) ?? '';
 }
 
 /** Asks for a time and goes to the first event shown at or after it. */

@@ -3,6 +3,7 @@ import { OutcomeCode } from '../../audit/event/outcome';
 import type { AuditLog } from '../../audit/table/auditLog';
 import { loginOfSession } from '../../audit/subjects/relations';
 import { dayName, timeOfDay, type EventNames } from './eventName';
+import { formatHex } from '../../audit/text/exactNumber';
 
 /** A branch of the outline. Its rows are in text order. */
 export interface OutlineGroup {
@@ -68,7 +69,7 @@ export function* groupsBySession(log: AuditLog, names: EventNames): Steps<readon
     const [first = 0] = rows;
     const day = names.day(first);
     const user = typeof key === 'number' ? names.user(key) : '';
-    const handle = `0x${(table.sessionHandle(first) ?? 0n).toString(16)}`;
+    const handle = formatHex(table.sessionHandle(first) ?? 0n);
     const time = `${day === undefined ? '' : `${dayName(day)} `}${timeOfDay(table.time(first))}`;
     return group(
       `${time}${user === '' ? handle : user}`,

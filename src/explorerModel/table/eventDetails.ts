@@ -31,6 +31,7 @@ import { passwordChange } from '../overview/repeatedFailures';
 import { termOf } from '../../audit/search/searchTerms';
 import { whatHappenedAt, filledWords } from './sentences';
 import { type Details, type Words, type RawLook, textOf } from '../shown';
+import { formatHex } from '../../audit/text/exactNumber';
 
 /** The details of the selected event: what it means, what to do, and how its actor is known. */
 export function eventDetails(
@@ -157,7 +158,7 @@ function actorWords(
   if (actor.login === undefined) return [filledWords(sentence, who, l10n.t('other events'))];
   const [table, login] = [record.tableOf(actor.login), rowOf(actor.login)];
   const time = table.time(login);
-  const sequence = termOf('seq', `0x${(table.exactSequence(login) ?? 0).toString(16)}`);
+  const sequence = termOf('seq', formatHex(table.exactSequence(login) ?? 0));
   const link = {
     text: Number.isNaN(time) ? l10n.t('the login') : l10n.t('the login at {0}', timeOf(time)),
     search: [termOf('user', actor.name), sequence, ...timeTerms(time, time)].join(' '),

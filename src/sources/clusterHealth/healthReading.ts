@@ -243,7 +243,7 @@ function countedWith({ metric, hsm }: MetricSeries, series: readonly MetricSerie
   return series.find((one) => one.metric === other && one.hsm === hsm)?.values.at(-1) ?? 0;
 }
 
-export function isConcerning(concern: Threshold | undefined, value: number): boolean {
+function isConcerning(concern: Threshold | undefined, value: number): boolean {
   if (concern === undefined) return false;
   return concern.side === 'above' ? value >= concern.at : value <= concern.at;
 }

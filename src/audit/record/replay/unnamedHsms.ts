@@ -4,6 +4,7 @@ import { areOfOneHsm } from '../../subjects/hsmStarts';
 import { Kind, type EventTable } from '../../table/eventTable';
 import { tallyOf } from '../../table/pieceTally';
 import type { RecordLog } from '../recordLog';
+import { formatHex } from '../../text/exactNumber';
 
 /** The events of one start whose session handles share their first byte. */
 interface Part {
@@ -19,9 +20,9 @@ interface Part {
  * If all other events of the log name the same stream, it is that one, unless the log is named
  * after an HSM itself.
  *
- * A log without any names may mix HSMs, as does text fetched from a whole cluster. In the known samples, all session handles of an HSM share their first byte (the
- * partition). Partitions count as HSMs if each one's sequence numbers fit a single HSM and their
- * union does not.
+ * A log without any names may mix HSMs, as does text fetched from a whole cluster. In the known
+ * samples, all session handles of an HSM share their first byte (the partition). Partitions count
+ * as HSMs if each one's sequence numbers fit a single HSM and their union does not.
  */
 export class UnnamedHsms {
   /** By row. */
@@ -60,7 +61,7 @@ export class UnnamedHsms {
       this.looked = { rows: this.rows, bytes: this.seen.size, areHsms: areAll };
     }
     if (!this.looked.areHsms) return log;
-    const names = Array.from({ length: 256 }, (_, byte) => `${name} 0x${byte.toString(16)}`);
+    const names = Array.from({ length: 256 }, (_, byte) => `${name} ${formatHex(byte)}`);
     return { table, name, streamOf: (row) => names[this.partitions[row] ?? 0] };
   }
 
