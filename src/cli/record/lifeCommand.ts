@@ -8,7 +8,7 @@ import { stringValue, type Command, type CommandArgs, exitCodes } from '../comma
 import { InputProblems } from '../inputProblems';
 import { validateFiles } from '../inputOptions';
 import { validateLocal } from '../localClock';
-import { lifeTables } from './lifeTables';
+import { lifeTables } from '../../answers/questions/life';
 import { formatMoment, tableText } from './moments';
 import { readCluster, recordOptions, clusterOperands } from './readCluster';
 import { tell } from '../io';
