@@ -23,8 +23,9 @@ export function findingsSarif(
   };
   const located = results.map(({ event, related, ...result }) => ({
     ...result,
-    origin: originOf(event),
-    sequence: logs[logOf(event)]?.log.table.sequence(rowOf(event)),
+    origin: event === undefined ? {} : originOf(event),
+    sequence:
+      event === undefined ? undefined : logs[logOf(event)]?.log.table.sequence(rowOf(event)),
     related: related.map(originOf),
   }));
   return sarifParts(rules, located, files, notices);

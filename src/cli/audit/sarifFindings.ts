@@ -8,7 +8,7 @@ import type { SarifLevel, SarifResult, SarifRule } from '../sarif';
 
 /** A SARIF result whose events are not yet located in their files. */
 export interface SarifFinding extends Omit<SarifResult, 'origin' | 'sequence' | 'related'> {
-  readonly event: Place;
+  readonly event: Place | undefined;
   readonly related: readonly Place[];
 }
 

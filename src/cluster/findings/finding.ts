@@ -11,8 +11,8 @@ export interface Step {
   readonly sentence: string;
   /** The evidence, in time order. */
   readonly events: readonly Place[];
-  /** The event that it is about. */
-  readonly event: Place;
+  /** The event that it is about. What was observed outside the events may have none. */
+  readonly event: Place | undefined;
   readonly sure: 'recorded' | 'inferred';
 }
 

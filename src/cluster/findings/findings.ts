@@ -16,6 +16,7 @@ import { silentHsms } from './detectors/silentHsms';
 import { groupFindings } from './grouping';
 import { MatchFinding, type Match, type Matches } from './match';
 import { notesOn, undecided } from './notTested';
+import { observedMatches, observedNotTested } from './observations';
 import { RecordFacts } from './recordFacts';
 import { routineOf, type TalliedRoutine } from './routine';
 import { usesCondition, type Exception, type Rule, type RuleSet } from './rule';
@@ -31,9 +32,12 @@ import { ranked, type NotTested, type Verdict, type VerdictScope } from './verdi
  */
 export function* verdictInSteps(
   record: ClusterRecord,
-  rules: RuleSet,
-  { from = -Infinity, to = Infinity, isPart = false }: VerdictScope = {},
+  given: RuleSet,
+  { from = -Infinity, to = Infinity, isPart = false, observed = [] }: VerdictScope = {},
 ): Steps<Verdict> {
+  const applies = ({ id, method }: Rule): boolean =>
+    method !== 'observation' || observed.some((one) => one.rules.includes(id));
+  const rules = { ...given, rules: given.rules.filter(applies) };
   const facts = yield* RecordFacts.read(record, from, to, isPart);
   const baseline = new Baseline(facts, rules);
   const history = yield* readHistory(facts);
@@ -49,6 +53,7 @@ export function* verdictInSteps(
     if (mistakes.length === 0 && usesCondition(rule))
       yield* collect(conditionMatches(rule, baseline), byCondition);
   }
+  notTested.push(...observedNotTested(observed, rules.rules));
   const detected: Match[] = [];
   yield* collect(detections(history, routine, baseline), detected);
   const notes = [...notesOn(baseline)];
@@ -59,6 +64,7 @@ export function* verdictInSteps(
       all.push(new MatchFinding(match, rows, exception));
   };
   yield* visitInSteps(withoutOverlap(byCondition, detected), add, 256);
+  yield* visitInSteps(observedMatches(observed, rules.rules, facts, to), add, 256);
   const incidents = yield* groupFindings(all, rules.reviews ?? [], baseline);
   const findings = all
     .filter(({ match, incident }) => match.isContext !== true || incident !== undefined)

@@ -34,9 +34,11 @@ export function* groupFindings(
       -Infinity,
     );
     const extent = { findings: members.length, through: latest };
+    // What is observed without a time moves with the end of the log.
+    const isDated = members[0]?.match.identity?.isDated !== false;
     const review = own.findLast(
       ({ findings: count = Infinity, through = Infinity }) =>
-        members.length <= count && latest < through,
+        members.length <= count && (!isDated || latest < through),
     );
     for (const finding of members) Object.assign(finding, { incident: id, review });
     const lapsedReview = review === undefined ? own.at(-1) : undefined;
@@ -60,8 +62,14 @@ function* linked(findings: readonly MatchFinding[], pause: number): Steps<MatchF
   };
   /** By subject, the findings that a later one would join, each with the time until which it can. */
   const waiting = new Map<string, { readonly index: number; readonly until: number }[]>();
+  const firstObserved = new Map<string, number>();
   const link = (finding: MatchFinding, index: number): void => {
     const { match, time, isState } = finding;
+    if (match.identity !== undefined) {
+      const subject = `${finding.rule.id} ${match.identity.subject}`;
+      parents[index] = firstObserved.get(subject) ?? index;
+      if (!firstObserved.has(subject)) firstObserved.set(subject, index);
+    }
     if (match.joins === 'none' || (isState && match.began === undefined)) return;
     const last = isState ? time : finding.last;
     const join = (subject: string): void => {
@@ -100,6 +108,7 @@ function* linked(findings: readonly MatchFinding[], pause: number): Steps<MatchF
 
 /** When a finding's latest occasion began. A finding about state dates from its evidence. */
 function latestOf(finding: MatchFinding, baseline: Baseline): number {
+  if (finding.match.identity !== undefined) return finding.time;
   if (!finding.isState) return startOf(baseline.occasionsOf(finding.rows).at(-1) ?? []);
   if (finding.match.began !== undefined) return finding.match.began;
   const event = finding.events.at(-1);
@@ -118,17 +127,22 @@ function idOf(members: readonly MatchFinding[], baseline: Baseline): string {
   const first = steady.find(({ isState }) => !isState) ?? steady[0];
   if (first === undefined) return '';
   const { isState, match } = first;
+  if (match.identity !== undefined) return `${first.rule.id}-${hashOf(match.identity.subject)}`;
   const login = first.logins[0]?.time ?? Infinity;
   const isFresh = first.time - login <= baseline.thresholds.occasionPause;
   const time = isState
     ? latestOf(first, baseline)
     : Math.min(first.time, isFresh ? login : Infinity);
   const kind = isState ? `${first.rule.id} ${first.users.join()}` : match.joins === 'hsm';
-  let hash = 0x811c9dc5;
-  for (const letter of `${time} ${kind}`)
-    hash = Math.imul(hash ^ (letter.codePointAt(0) ?? 0), 0x01000193);
   const stamp = formatUtc(time).replace(/[-:]/g, '').replace(' ', '-');
-  return `${stamp}-${(hash >>> 16).toString(16).padStart(4, '0')}`;
+  return `${stamp}-${hashOf(`${time} ${kind}`).slice(0, 4)}`;
+}
+
+/** FNV-1a, as eight hex digits. */
+function hashOf(text: string): string {
+  let hash = 0x811c9dc5;
+  for (const letter of text) hash = Math.imul(hash ^ (letter.codePointAt(0) ?? 0), 0x01000193);
+  return (hash >>> 0).toString(16).padStart(8, '0');
 }
 
 /** Bounds the logins that an incident can tell. */

@@ -8,7 +8,7 @@ import { byTime, distinct } from './series';
 
 /** Findings that belong together. Its sentences contain names from the log, made printable. */
 export interface Incident {
-  /** Stays the same as the log grows: `20260417-183124-9f2c`. */
+  /** Stays the same as the log grows: `20260417-183124-9f2c`, or `log-changed-5d41402a`. */
   readonly id: string;
   /** The highest level of its findings. */
   readonly level: Level;
@@ -133,14 +133,15 @@ export class FindingsIncident implements Incident {
   }
 
   get steps(): readonly Step[] {
-    const steps = new Map<Place, Step>();
+    const steps = new Map<Place | Step, Step>();
     for (const step of this.told.flatMap((finding) => finding.steps)) {
-      if (!steps.has(step.event)) steps.set(step.event, step);
+      if (!steps.has(step.event ?? step)) steps.set(step.event ?? step, step);
     }
     const cited = new Set([...steps.values()].flatMap(({ events }) => events));
     for (const login of this.facts.logins) {
-      const isPart = login.time > this.time && cited.has(login.event);
-      if (isPart && !steps.has(login.event)) steps.set(login.event, login);
+      const { event, time } = login;
+      if (event !== undefined && time > this.time && cited.has(event) && !steps.has(event))
+        steps.set(event, login);
     }
     return [...steps.values()].sort(byTime);
   }

@@ -39,6 +39,8 @@ export interface Match<Row extends FactRow = FactRow> {
   readonly isContext?: boolean | undefined;
   /** `hsm`: it is about the HSM as a whole. `none`: it sums up too long a time to join others. */
   readonly joins?: 'hsm' | 'none' | undefined;
+  /** For an observation: what its incident is named after, and whether it has a time of its own. */
+  readonly identity?: { readonly subject: string; readonly isDated: boolean } | undefined;
 }
 
 /** Yields matches, with undefined between steps of about a millisecond. */
@@ -149,8 +151,9 @@ export class MatchFinding implements Finding {
     return distinct([...this.events, ...this.rows.map(({ event }) => event)]);
   }
 
-  get event(): Place {
-    return this.rows[0]?.event ?? this.events.at(-1) ?? placeOf(0, 0);
+  get event(): Place | undefined {
+    const event = this.rows[0]?.event ?? this.events.at(-1);
+    return event ?? (this.match.identity === undefined ? placeOf(0, 0) : undefined);
   }
 
   get steps(): readonly Step[] {

@@ -124,7 +124,8 @@ function ruleOf(reader: RuleReader, node: Node): Rule {
     );
     reader.fail(member('id'), sentence);
   }
-  const table = reader.word(member('table'), Object.keys(factTables));
+  const tables = Object.keys(factTables).filter((name) => name !== 'observations');
+  const table = reader.word(member('table'), tables);
   const raise = members.get('raise');
   const raised = raise && reader.members(raise, ['level', 'where'], ['level', 'where']);
   return {

@@ -52,15 +52,16 @@ export interface Rule {
    * - `condition`: the rows that match `where`, one finding for each occasion.
    * - `detector`: code in `detectors/`, which uses the thresholds.
    * - `both`: a detector, and also the condition if the rules file sets the level.
+   * - `observation`: what is seen outside the events. See `observations.ts`.
    */
-  readonly method?: 'condition' | 'detector' | 'both' | undefined;
+  readonly method?: 'condition' | 'detector' | 'both' | 'observation' | undefined;
   /** Whether the rules file sets the level, which then applies to every finding. */
   readonly isLevelSet?: boolean | undefined;
 }
 
 /** Whether a rule finds the rows that match its `where`. */
 export function usesCondition({ method, isLevelSet }: Rule): boolean {
-  return method === 'both' ? isLevelSet === true : method !== 'detector';
+  return method === 'both' ? isLevelSet === true : method === undefined || method === 'condition';
 }
 
 /** Suppresses known findings. They stay in the report with the reason, but raise no alert. */

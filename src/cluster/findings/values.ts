@@ -5,7 +5,7 @@ import type { Condition, Where } from './rule';
  * A column's type. `length` is a duration in µs, and `times` counts earlier events. The kinds from
  * `user` on are text that a rule may write in several ways: see `ruleValues.ts`.
  */
-export type ColumnKind = 'number' | 'flag' | 'length' | 'times' | TextKind;
+export type ColumnKind = 'number' | 'flag' | 'length' | 'times' | 'subject' | TextKind;
 export type TextKind = 'user' | 'opcode' | 'key' | 'hsm' | 'role' | 'keyKind' | 'origin';
 
 /** Counts some events before a row: those within a duration in µs, or else all. */

@@ -8,6 +8,7 @@ import {
   type Incident,
   type IncidentFacts,
 } from './incidents';
+import type { Observed } from './observations';
 import type { RecordFacts } from './recordFacts';
 import type { Routine } from './routine';
 import { rankOf, type Level, type Rule, type RuleSet } from './rule';
@@ -19,13 +20,19 @@ export interface VerdictScope {
   readonly to?: number | undefined;
   /** True if only some of the cluster's logs, or only some of their time, were loaded. */
   readonly isPart?: boolean | undefined;
+  /** What was seen outside the events. */
+  readonly observed?: readonly Observed[] | undefined;
 }
 
 /** A rule that could not be applied, wholly or in part. */
 export interface NotTested {
   readonly rule: Rule;
-  /** Whether the rules file must be corrected, or the log cannot decide. */
-  readonly cause: 'rule' | 'log';
+  /**
+   * - `rule`: the rules file must be corrected
+   * - `input`: what was given for this test could not be used
+   * - `log`: the log cannot decide
+   */
+  readonly cause: 'rule' | 'input' | 'log';
   /** Whole sentences, made printable. */
   readonly reason: string;
 }
@@ -75,10 +82,15 @@ export function ranked(
   return { incidents, changes: others.filter(isOpen), findings };
 }
 
-/** Keeps what rests on at least one of the given events. Incidents keep their ids and reviews. */
+/**
+ * Keeps what rests on at least one of the given events, and what was observed about the log as a
+ * whole. Incidents keep their ids and reviews.
+ */
 export function narrowed(verdict: Verdict, hasEvent: (place: Place) => boolean): Verdict {
   const has = (place: Place): boolean => hasEvent(place);
-  const findings = verdict.findings.filter(({ allEvents }) => allEvents.some(has));
+  const findings = verdict.findings.filter(({ event, users, keys, allEvents }) =>
+    event === undefined ? users.length + keys.length === 0 : allEvents.some(has),
+  );
   const facts = verdict.incidents.flatMap((one) =>
     one instanceof FindingsIncident ? one.facts : [],
   );
@@ -87,11 +99,11 @@ export function narrowed(verdict: Verdict, hasEvent: (place: Place) => boolean):
 }
 
 /**
- * Decides `--fail-on`. A rule that is wrongly written outranks a finding, because the run did not
- * test what was asked. A log that is too short for a rule does not.
+ * Decides `--fail-on`. A wrongly written rule or an unusable input outranks a finding, because the
+ * run did not test what was asked. A log that is too short for a rule does not.
  */
 export function gate(verdict: Verdict, level: Level): 'pass' | 'fail' | 'untested' {
-  if (verdict.notTested.some(({ cause }) => cause === 'rule')) return 'untested';
+  if (verdict.notTested.some(({ cause }) => cause !== 'log')) return 'untested';
   const fails = (finding: Finding): boolean =>
     isOpen(finding) && rankOf(finding.level) >= rankOf(level);
   return verdict.findings.some(fails) ? 'fail' : 'pass';

@@ -36,8 +36,8 @@ export function* openIncidents(
   { logs, events }: Pick<Explored, 'logs' | 'events'>,
 ): Steps<readonly OpenIncident[]> {
   const { times, kinds } = events.columns;
-  const placeOf = (event: Place): number | undefined =>
-    placeOfRow(logOf(event), rowOf(event), logs, events);
+  const placeOf = (event: Place | undefined): number | undefined =>
+    event === undefined ? undefined : placeOfRow(logOf(event), rowOf(event), logs, events);
   const open: OpenIncident[] = [];
   for (const incident of incidents) {
     if (incident.review !== undefined) continue;

@@ -1,3 +1,4 @@
+import { observationTable } from '../observations';
 import { actionTable } from './actionTable';
 import { clusterTable } from './clusterTable';
 import type { FactTable } from './factTable';
@@ -12,4 +13,5 @@ export const factTables: Readonly<Record<string, FactTable>> = {
   users: userTable,
   keys: keyTable,
   cluster: clusterTable,
+  observations: observationTable,
 };

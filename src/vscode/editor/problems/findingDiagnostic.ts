@@ -96,17 +96,18 @@ export function* verdictProblems(
       .map((incident, index) => [incident.findings, { incident, rank: index + 1 }] as const),
     [changes, undefined] as const,
   ];
-  const listed: (readonly [Finding, RankedIncident | undefined])[] = [];
+  const listed: (readonly [Finding, number, RankedIncident | undefined])[] = [];
   for (const [own, ranked] of groups) {
     for (const finding of own) {
-      const isHere = group[logOf(finding.event)]?.uri === uri;
-      if (isHere && !off.has(finding.rule.id)) listed.push([finding, ranked]);
+      const { event } = finding;
+      const isHere = event !== undefined && group[logOf(event)]?.uri === uri;
+      if (isHere && !off.has(finding.rule.id)) listed.push([finding, rowOf(event), ranked]);
       yield;
     }
   }
   const problems = listed.length > maxFindings ? [moreRemark(listed.length - maxFindings)] : [];
-  for (const [finding, ranked] of listed.slice(0, maxFindings)) {
-    const range = rangeOf(firstLine(log, rowOf(finding.event)));
+  for (const [finding, row, ranked] of listed.slice(0, maxFindings)) {
+    const range = rangeOf(firstLine(log, row));
     const problem = new FindingDiagnostic(range, finding, ranked);
     problem.relatedInformation = evidenceOf(finding, group);
     problems.push(problem);

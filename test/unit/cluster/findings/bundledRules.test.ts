@@ -244,7 +244,7 @@ function foundBy(id: string, happens: Scenario, rules?: object): readonly string
 describe('the built-in rules', () => {
   it('are tested one by one', () => {
     assert.deepEqual(
-      bundledRules.map(({ id }) => id),
+      bundledRules.filter(({ method }) => method !== 'observation').map(({ id }) => id),
       Object.keys(cases),
     );
   });

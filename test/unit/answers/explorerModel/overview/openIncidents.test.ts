@@ -64,7 +64,7 @@ describe('the incidents in the explorer', () => {
       assert.ok(overview.coverage.shown < 100, headline);
       assert.ok(headlinesOf(overview).includes(headline), headline);
       for (const { event, sentence } of steps) {
-        const id = idOfRow(logs[logOf(event)]!.log.table, rowOf(event));
+        const id = idOfRow(logs[logOf(event!)]!.log.table, rowOf(event!));
         assert.notEqual(model.lineOf(id), undefined, sentence);
       }
     }
