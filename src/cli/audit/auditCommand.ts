@@ -1,13 +1,12 @@
 import * as l10n from '@vscode/l10n';
-import { type Level, type LoadedRules, defaultRules } from '../../cluster/findings/rule';
+import type { Level } from '../../cluster/findings/rule';
 import { gate } from '../../cluster/findings/verdict';
 import { reportFormats, type ReportFormat } from '../../cluster/report/reportWriter';
 import { allTime } from '../../sources/timeRange';
 import { sinceOption, validateTimeRange, timeRangeOf, untilOption } from '../cloudwatch/timeOption';
 import { stringValue, type Command, type CommandArgs, exitCodes } from '../command';
-import { shownName } from '../../answers/note';
 import { InputProblems } from '../inputProblems';
-import { tell, writeAll, type Io } from '../io';
+import { tell, writeAll } from '../io';
 import { validateFiles } from '../inputOptions';
 import { validateLocal, localOption } from '../localClock';
 import { watched, watching } from '../progress';
@@ -16,11 +15,7 @@ import { whereOption, whereInLogs } from '../where/whereOption';
 import { version } from '../version';
 import { findingsText } from './findingReports';
 import { findingsSarif } from './findingsSarif';
-import { createHash } from 'node:crypto';
-import { readRules } from '../../cluster/findings/readRules';
-import { RulesError } from '../../cluster/findings/ruleReader';
-import { readErrorMessage } from '../../sources/files/readErrors';
-import { textEncoding } from '../../sources/files/textEncoding';
+import { readRulesFile, rulesOption } from './rulesOption';
 import { verdictOf } from '../../answers/questions/audit';
 import { reportOf } from '../../answers/questions/report';
 
@@ -41,10 +36,7 @@ export const audit: Command = {
     since: sinceOption(),
     until: untilOption,
     where: whereOption,
-    rules: {
-      value: 'FILE',
-      about: () => l10n.t('a JSON file of extra rules, level overrides and known exceptions'),
-    },
+    rules: rulesOption,
     'fail-on': {
       choices: () => ({
         informational: l10n.t('exit with 1 on any finding'),
@@ -132,31 +124,4 @@ function periodOf(words: CommandArgs): { readonly from: number; readonly to: num
     from: from === allTime.from ? -Infinity : from * 1000,
     to: to === allTime.to ? Infinity : to * 1000,
   };
-}
-
-/**
- * Reads the `--rules` file.
- * @returns the bundled rules if no file is given; undefined after printing an error
- */
-async function readRulesFile(
-  file: string | undefined,
-  io: Pick<Io, 'read' | 'complain'>,
-): Promise<LoadedRules | undefined> {
-  if (file === undefined) return defaultRules;
-  const name = shownName(file);
-  try {
-    const pieces: Uint8Array[] = [];
-    for await (const piece of io.read(file)) pieces.push(Uint8Array.from(piece));
-    const bytes = Buffer.concat(pieces);
-    const sha256 = createHash('sha256').update(bytes).digest('hex');
-    const text = new TextDecoder(textEncoding(bytes).name).decode(bytes);
-    return { rules: readRules(text), rulesFile: { name: file, sha256 } };
-  } catch (error) {
-    const said =
-      error instanceof RulesError
-        ? `${name}:${error.line}:${error.column}: ${error.message}`
-        : `${name}: ${readErrorMessage(error, file)}`;
-    tell(io, l10n.t('these rules cannot be used: {0}', said));
-    return undefined;
-  }
 }

@@ -1,0 +1,42 @@
+import { createHash } from 'node:crypto';
+import * as l10n from '@vscode/l10n';
+import { shownName } from '../../answers/note';
+import { readRules } from '../../cluster/findings/readRules';
+import { defaultRules, type LoadedRules } from '../../cluster/findings/rule';
+import { RulesError } from '../../cluster/findings/ruleReader';
+import { readErrorMessage } from '../../sources/files/readErrors';
+import { textEncoding } from '../../sources/files/textEncoding';
+import type { Option } from '../command';
+import { type Io, tell } from '../io';
+
+export const rulesOption: Option = {
+  value: 'FILE',
+  about: () => l10n.t('a JSON file of extra rules, level overrides and known exceptions'),
+};
+
+/**
+ * Reads the `--rules` file.
+ * @returns the bundled rules if no file is given; undefined after printing an error
+ */
+export async function readRulesFile(
+  file: string | undefined,
+  io: Pick<Io, 'read' | 'complain'>,
+): Promise<LoadedRules | undefined> {
+  if (file === undefined) return defaultRules;
+  const name = shownName(file);
+  try {
+    const pieces: Uint8Array[] = [];
+    for await (const piece of io.read(file)) pieces.push(Uint8Array.from(piece));
+    const bytes = Buffer.concat(pieces);
+    const sha256 = createHash('sha256').update(bytes).digest('hex');
+    const text = new TextDecoder(textEncoding(bytes).name).decode(bytes);
+    return { rules: readRules(text), rulesFile: { name: file, sha256 } };
+  } catch (error) {
+    const said =
+      error instanceof RulesError
+        ? `${name}:${error.line}:${error.column}: ${error.message}`
+        : `${name}: ${readErrorMessage(error, file)}`;
+    tell(io, l10n.t('these rules cannot be used: {0}', said));
+    return undefined;
+  }
+}
