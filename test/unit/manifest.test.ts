@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
+import { checks } from '../../src/cluster/check/checks';
+import { bundledRules } from '../../src/cluster/findings/rule';
 
 interface Entry {
   readonly command?: string;
@@ -14,6 +16,11 @@ interface Manifest {
       readonly title: string;
       readonly category?: string;
     }[];
+    readonly configuration: {
+      readonly properties: Readonly<
+        Record<string, { readonly properties?: object; readonly additionalProperties?: unknown }>
+      >;
+    };
     readonly keybindings: readonly Entry[];
     readonly menus: Readonly<Record<string, readonly Entry[]>>;
     readonly walkthroughs: readonly {
@@ -31,8 +38,9 @@ function json(file: string): unknown {
   return JSON.parse(readFileSync(file, 'utf8'));
 }
 
-const { commands, keybindings, menus, walkthroughs } = (json('package.json') as Manifest)
-  .contributes;
+const { commands, configuration, keybindings, menus, walkthroughs } = (
+  json('package.json') as Manifest
+).contributes;
 const words = json('package.nls.json') as Readonly<Record<string, string>>;
 const hidden = (menus.commandPalette ?? [])
   .filter(({ when }) => when === 'false')
@@ -131,5 +139,18 @@ describe('the walkthrough', () => {
         assert.ok(known.includes(command), command);
       }
     }
+  });
+});
+
+describe('the setting cloudhsm.check.rules', () => {
+  it('offers every check and bundled rule, and accepts the ids of other rules', () => {
+    const { properties = {}, additionalProperties } =
+      configuration.properties['cloudhsm.check.rules'] ?? {};
+    const ids = [...checks.map(({ code }) => code), ...bundledRules.map(({ id }) => id)];
+    assert.deepEqual(
+      ids.filter((id) => !(id in properties)),
+      [],
+    );
+    assert.deepEqual(additionalProperties, Object.values(properties)[0]);
   });
 });
