@@ -12,6 +12,8 @@ export interface Option {
   readonly choices?: () => Readonly<Record<string, string>>;
   /** For a comma-separated list: its items and their descriptions, for completion. */
   readonly items?: () => Readonly<Record<string, string>>;
+  /** How a value can begin, with descriptions, for completion. */
+  readonly prefixes?: () => Readonly<Record<string, string>>;
   readonly short?: string;
   /** For a switch: the file or folder that it stands for. */
   readonly operand?: string;

@@ -1,23 +1,18 @@
 import type { Search } from '../../log/search/search';
 import type { Vocabulary } from '../../log/scan/vocabulary';
 import type { EventTable } from '../../log/table/eventTable';
-import { isSameUser } from '../../log/event/who';
+import { fragmentTest, userTest, wordValue } from '../../log/search/valueMatching';
+import type { TextTest } from '../../log/text/wildcard';
 
 /** Whether a search might match a user name, as any plain word can. */
 export function asksForNames({ terms }: Search): boolean {
   return terms.some(({ wanted: { kind } }) => kind === 'user' || kind === 'by' || kind === 'word');
 }
 
-type NameMatcher = (name: string) => boolean;
-
-function namesIn({ terms }: Search): readonly NameMatcher[] {
-  return terms.flatMap(({ wanted }): readonly NameMatcher[] => {
-    if (wanted.kind === 'user' || wanted.kind === 'by') {
-      return [(name) => wanted.names.some((one) => isSameUser(one, name))];
-    }
-    if (wanted.kind !== 'word') return [];
-    const word = wanted.word.toLowerCase();
-    return [(name) => name.toLowerCase().includes(word)];
+function namesIn({ terms }: Search): readonly TextTest[] {
+  return terms.flatMap(({ wanted }) => {
+    if (wanted.kind === 'user' || wanted.kind === 'by') return userTest(wanted.values);
+    return wanted.kind === 'word' ? fragmentTest(wordValue(wanted.word)) : [];
   });
 }
 
@@ -26,7 +21,7 @@ function namesIn({ terms }: Search): readonly NameMatcher[] {
  * commands, which is the slowest step, can be skipped.
  */
 export class SearchedNames {
-  private readonly asked: readonly NameMatcher[];
+  private readonly asked: readonly TextTest[];
   /** The last seen size of each vocabulary, which grows with later parts of a log. */
   private readonly seen = new WeakMap<Vocabulary, number>();
   private isThere = false;

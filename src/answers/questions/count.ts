@@ -2,13 +2,12 @@ import { hsmOf } from '../../cluster/record/replay/startEvents';
 import type { ClusterRecords } from '../../cluster/record/clusterRecords';
 import { inBatches } from '../../log/batches';
 import { categoryOf } from '../../log/event/category';
-import { OutcomeCode } from '../../log/event/outcome';
 import type { ShapeFacts } from '../../log/scan/shape';
 import type { Search } from '../../log/search/search';
 import type { Steps } from '../../log/slices';
 import type { LogSet } from '../logSet';
 import { keysOf } from '../../cluster/record/commands';
-import { outcomeWords } from '../../log/search/searchText';
+import { outcomeWord } from '../../log/search/searchText';
 
 export const countFields = [
   'who',
@@ -65,7 +64,6 @@ export function* countOf(
   const rows: CountRow[] = [];
   const root: Group = { inside: new Map() };
   const periodOf = periodStarts(per);
-  const spellings = new Map<string, string>();
   const keyField = by.indexOf('key');
   const values: Value[] = [];
   const add = (period: number | undefined, isCopy: boolean): void => {
@@ -80,7 +78,7 @@ export function* countOf(
   };
   for (const [number, { log }] of set.logs.entries()) {
     const { table } = log;
-    const readers = by.map((field) => readerOf(field, number, senders, spellings));
+    const readers = by.map((field) => readerOf(field, number, senders));
     const own = found[number] ?? new Uint32Array(0);
     const count = (from: number, to: number): void => {
       for (let at = from; at < to; at++) {
@@ -112,27 +110,10 @@ function groupIn({ inside }: Group, value: Value): Group {
   return group;
 }
 
-const outcomes: Readonly<Record<number, string>> = {
-  [OutcomeCode.success]: outcomeWords.success,
-  [OutcomeCode.failure]: outcomeWords.failure,
-  [OutcomeCode.unknown]: outcomeWords.unknown,
-};
-
-/** @param spellings maps each user name to its first spelling, since names are not case sensitive */
-function readerOf(
-  field: CountField,
-  number: number,
-  senders: ClusterRecords,
-  spellings: Map<string, string>,
-): Reader {
+function readerOf(field: CountField, number: number, senders: ClusterRecords): Reader {
   const log = senders.logAt(number);
   const { table } = log;
-  const spelled = (name: string | undefined): string | undefined => {
-    if (name === undefined) return undefined;
-    const known = spellings.get(name) ?? spellings.get(name.toLowerCase()) ?? name;
-    if (!spellings.has(name)) spellings.set(name, known).set(name.toLowerCase(), known);
-    return known;
-  };
+  const spelled = (name: string | undefined): string | undefined => name && senders.userName(name);
   const ofShape = (valueOf: (facts: ShapeFacts) => string | undefined): Reader => {
     const known = new Map<ShapeFacts | undefined, string | undefined>();
     return (row) => {
@@ -159,7 +140,7 @@ function readerOf(
         responseCode === undefined ? responseText : `${responseCode}: ${responseText ?? ''}`,
       );
     case 'outcome':
-      return (row) => outcomes[table.ended(row)];
+      return (row) => outcomeWord(table.ended(row));
   }
 }
 

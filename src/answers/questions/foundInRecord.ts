@@ -1,9 +1,11 @@
+import { userKey } from '../../log/event/who';
 import { matchingRows } from '../../log/search/matchingRows';
-import { asksFor, type Search } from '../../log/search/search';
+import type { Search } from '../../log/search/search';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import { logOf, rowOf, type Place } from '../../cluster/record/recordLog';
 import { hsmOf } from '../../cluster/record/replay/startEvents';
 import type { RecordTable } from '../../cluster/report/recordTable';
+import { asksForNames } from '../input/searchedNames';
 import type { LogSet } from '../logSet';
 
 /** The record's events that match a search, and the users, keys and HSMs they involve. */
@@ -16,7 +18,7 @@ export class FoundInRecord {
   };
 
   constructor({ logs }: LogSet, record: ClusterRecord, search: Search) {
-    const asksWho = asksFor(search, 'user', 'by') || search.terms.some(isWord);
+    const asksWho = asksForNames(search);
     this.found = record.logs.map((log, index) => {
       const { table } = log;
       const found = new Uint8Array(table.length);
@@ -25,7 +27,7 @@ export class FoundInRecord {
       for (const row of matchingRows(search, { ...log, textOf, ...(asksWho && { by }) })) {
         found[row] = 1;
         for (const user of [by(row), table.user(row), table.targetUser(row)]) {
-          this.about.users.add(lowerCase(user));
+          if (user !== undefined) this.about.users.add(userKey(user));
         }
         table.visitKeys(row, (key) => this.about.keys.add(String(key)));
         this.about.hsms.add(hsmOf(log, row));
@@ -41,33 +43,26 @@ export class FoundInRecord {
   /** Filters tables to the users, keys and HSMs of the matching events. */
   in(tables: readonly RecordTable[]): readonly RecordTable[] {
     const { users, keys, hsms } = this.about;
+    const hasUser = (name: unknown): boolean =>
+      typeof name === 'string' && users.has(userKey(name));
     return tables.map((table) => ({
       ...table,
       rows: table.rows.filter((row) => {
         switch (table.name) {
           case 'users':
-            return users.has(lowerCase(row.name));
+            return hasUser(row.name);
           case 'keys':
             return keys.has(row.handle);
           case 'logins':
-            return users.has(lowerCase(row.user));
+            return hasUser(row.user);
           case 'hsms':
             return hsms.has(row.name);
           case 'quorum':
-            return users.has(lowerCase(row.by));
+            return hasUser(row.by);
           default:
             return hsms.has(row.hsm);
         }
       }),
     }));
   }
-}
-
-/** User names are not case sensitive. */
-function lowerCase(name: unknown): unknown {
-  return typeof name === 'string' ? name.toLowerCase() : name;
-}
-
-function isWord({ wanted }: Search['terms'][number]): boolean {
-  return wanted.kind === 'word';
 }

@@ -10,9 +10,10 @@ export const scripts: Readonly<Record<string, (lists: readonly WordList[]) => st
   local place="\${COMP_WORDS[1]} $before"
   if [ "$COMP_CWORD" -eq 1 ]; then place=; fi
   case $place in
-${cases(lists, ({ words, takesFiles, isList }) => {
+${cases(lists, ({ words, takesFiles, isList, arePrefixes }) => {
   const names = `words=${quoted(words.map(([word]) => word).join(' '))}`;
   if (isList === true) return `${names} listed=\${word%"\${word##*,}"} word=\${word##*,}`;
+  if (arePrefixes === true) return `${names}; compopt -o nospace 2>/dev/null`;
   return takesFiles ? `case $word in -*) ${names} ;; esac` : names;
 })}
   esac
@@ -28,9 +29,10 @@ _cloudhsm_logs() {
   local place="$words[2] $before"
   if (( CURRENT == 2 )); then place=; fi
   case $place in
-${cases(lists, ({ words, takesFiles, isList }) => {
-  const names = `found=(${words.map(([word, meaning]) => quoted(`${word}:${meaning}`)).join(' ')})`;
+${cases(lists, ({ words, takesFiles, isList, arePrefixes }) => {
+  const names = `found=(${words.map(([word, meaning]) => quoted(`${word.replaceAll(':', '\\:')}:${meaning}`)).join(' ')})`;
   if (isList === true) return `compset -P '*,'; ${names}`;
+  if (arePrefixes === true) return `${names}; _describe word found -S ''; return`;
   return takesFiles ? `if [[ $PREFIX == -* ]]; then ${names}; else _files; fi` : names;
 })}
   esac

@@ -16,6 +16,8 @@ export interface WordList {
   readonly takesFiles: boolean;
   /** Whether several words can be joined by commas. */
   readonly isList?: boolean;
+  /** Whether the words only begin a value, so that no space may follow them. */
+  readonly arePrefixes?: boolean;
 }
 
 /** Derives the completions for every position from the command table. */
@@ -27,18 +29,20 @@ export function wordLists(commands: readonly Command[]): readonly WordList[] {
       // `bash|zsh` are literals; `CODE|TEXT…` are placeholders.
       const choices = /^[a-z|]+$/.test(operands) ? operands.split('|') : [];
       const all = Object.entries({ ...options, ...commonOptions });
-      const values = all.flatMap(([option, { choices, items, value }]): readonly WordList[] =>
-        choices === undefined && value === undefined
-          ? []
-          : [
-              {
-                command: name,
-                option: `--${option}`,
-                words: Object.entries((choices ?? items)?.() ?? {}),
-                takesFiles: value === 'FILE',
-                isList: items !== undefined,
-              },
-            ],
+      const values = all.flatMap(
+        ([option, { choices, items, prefixes, value }]): readonly WordList[] =>
+          choices === undefined && value === undefined
+            ? []
+            : [
+                {
+                  command: name,
+                  option: `--${option}`,
+                  words: Object.entries((choices ?? items ?? prefixes)?.() ?? {}),
+                  takesFiles: value === 'FILE',
+                  isList: items !== undefined,
+                  arePrefixes: prefixes !== undefined,
+                },
+              ],
       );
       return [
         ...values,

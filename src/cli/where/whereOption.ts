@@ -1,6 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { parseSearch } from '../../log/search/parseSearch';
 import { isEmptySearch, type Search } from '../../log/search/search';
+import { fieldsByName, searchFields } from '../../log/search/searchFields';
 import { clockOfNow, type SearchClock } from '../../log/search/searchTimes';
 import type { LogTimes } from '../../log/time/timeInput';
 import { type CommandArgs, type Option, stringValue } from '../command';
@@ -38,7 +39,11 @@ export const whereOption: Option = {
   value: 'SEARCH',
   about: () =>
     l10n.t(
-      'only events that match: words, "exact text", user:, by:, key:, is:failed, what:, hsm:, opcode:, response:, since:, until:; - excludes',
+      'only events that match: words, "exact text", user:, who:, key:, outcome:failed, what:, hsm:, opcode:, response:, since:, until:; * matches any characters, - excludes',
+    ),
+  prefixes: () =>
+    Object.fromEntries(
+      [...fieldsByName].map(([name, field]) => [`${name}:`, searchFields[field]()]),
     ),
   selects: true,
   validate(text) {

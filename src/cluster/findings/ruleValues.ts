@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { opcodeName, opcodeNames } from '../../log/cloudwatchSearch/opcodeInput';
 import { userTypes } from '../../log/reference/userTypes';
-import { exactNumberOf, isHsm } from '../../log/search/valueMatching';
+import { exactNumberOf, hsmTest } from '../../log/search/valueMatching';
 import { editDistance } from '../../log/text/editDistance';
 import { quoted } from '../../log/text/printable';
 import { roleOf } from '../record/clusterState';
@@ -79,10 +79,7 @@ function spellings(
     case 'hsm': {
       const names = facts.record.hsms.map(({ name }) => name);
       if (text.includes('*') || text === '' || names.includes(text)) return undefined;
-      return [
-        text,
-        ...names.filter((name) => isHsm(name, { text, typed: text, isQuoted: false })).map(literal),
-      ];
+      return [text, ...names.filter(hsmTest([{ text, isQuoted: false }])).map(literal)];
     }
     default:
       return undefined;

@@ -1,3 +1,4 @@
+import { wildcardTest, type TextTest } from '../../log/text/wildcard';
 import { parseDuration } from '../../log/time/duration';
 import type { Condition, Where } from './rule';
 
@@ -55,12 +56,12 @@ export function rowTest(where: Where): (row: { value(column: string): Value }) =
 function oneOf(wanted: readonly (string | number | boolean)[]): Test {
   const all = wanted.map((one) => String(one).toLowerCase());
   const texts = new Set(all.filter((text) => !text.includes('*')));
-  const patterns = all.filter((text) => text.includes('*'));
+  const patterns = all.filter((text) => text.includes('*')).map(patternTest);
   const amounts = wanted.map((one) => (typeof one === 'string' ? amount(one) : one));
   return (value) => {
     if (typeof value === 'string') {
       const text = value.toLowerCase();
-      return texts.has(text) || patterns.some((one) => isLike(text, one));
+      return texts.has(text) || patterns.some((isLike) => isLike(text));
     }
     if (typeof value === 'function') return wanted.includes(value());
     return amounts.some((one) => one === value);
@@ -72,22 +73,8 @@ export function literal(text: string): string {
   return text.replaceAll('*', '\\*');
 }
 
-function isLike(value: string, wanted: string): boolean {
-  const [first = '', ...others] = wanted
-    .split(/(?<!\\)\*/)
-    .map((part) => part.replaceAll('\\*', '*'));
-  const last = others.pop();
-  if (last === undefined) return value === first;
-  if (value.length < first.length + last.length) return false;
-  if (!value.startsWith(first) || !value.endsWith(last)) return false;
-  const end = value.length - last.length;
-  let at = first.length;
-  for (const part of others) {
-    const found = value.indexOf(part, at);
-    if (found < 0 || found + part.length > end) return false;
-    at = found + part.length;
-  }
-  return true;
+function patternTest(pattern: string): TextTest {
+  return wildcardTest(pattern.split(/(?<!\\)\*/).map((part) => part.replaceAll('\\*', '*')));
 }
 
 /** Parses a duration such as `90d` to µs, or NaN. Numbers pass through. */

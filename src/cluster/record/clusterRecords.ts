@@ -63,6 +63,11 @@ export class ClusterRecords {
     return { ...actor, login: among(part, actor.login) };
   }
 
+  /** The one spelling of a user name, given in any case, in all of the clusters. */
+  userName(name: string): string {
+    return this.parts.reduce((spelled, { record }) => record.userName(spelled), name);
+  }
+
   /** See `ClusterRecord.copyOf`. */
   copyOf(log: number, row: number): Place | undefined {
     const { part, log: own } = this.placeOf(log);

@@ -1,7 +1,8 @@
 import { inBatches } from '../batches';
-import { isHsm } from '../search/valueMatching';
+import { fragmentTest, hsmTest, wholeNameTest, wordValue } from '../search/valueMatching';
 import type { Search, TermCondition } from '../search/search';
-import type { TypedValue } from '../search/searchTokens';
+import { hasWildcard, type TypedValue } from '../search/searchTokens';
+import type { TextTest } from '../text/wildcard';
 import { clientOutcome } from './lineRoles';
 import type { ClientLine } from './lines/clientLine';
 import type { ClientRows } from './clientLog';
@@ -58,9 +59,12 @@ function kindTest(
       log.isMixed(kind) ? (row) => test(lineOf(row)) : test(sample);
   switch (wanted.kind) {
     case 'word': {
-      const word = wanted.word.toLowerCase();
-      const inText = textTest(log, word, (text) => text.toLowerCase());
-      return (sample) => containsIgnoringCase(explanationOf(sample)?.fact.name, word) || inText;
+      const word = wordValue(wanted.word);
+      const contains = fragmentTest(word);
+      const inText = hasWildcard(word)
+        ? (row: number) => contains(log.text(row))
+        : textTest(log, word.text.toLowerCase(), (text) => text.toLowerCase());
+      return (sample) => contains(explanationOf(sample)?.fact.name ?? '') || inText;
     }
     case 'text': {
       const inText = textTest(log, wanted.text, (text) => text);
@@ -69,20 +73,24 @@ function kindTest(
     case 'is':
       return (sample) => wanted.outcomes.includes(clientOutcome(sample));
     case 'what':
-      return () => wanted.values.some(({ text }) => text.toLowerCase() === 'client');
+      return () => wholeNameTest(wanted.values)('client');
     case 'key':
       return byLine(({ key }) => key !== undefined && wanted.numbers.includes(BigInt(key)));
-    case 'hsm':
-      return byLine(({ hsm }) => hsm !== undefined && isNamed(hsm, hsmAt?.(hsm), wanted.values));
-    case 'response':
+    case 'hsm': {
+      const isNamed = addressTest(wanted.values, hsmAt);
+      return byLine(({ hsm }) => hsm !== undefined && isNamed(hsm));
+    }
+    case 'response': {
+      const tests = wanted.values.map(fragmentTest);
       return byLine(({ codes }) =>
         codes.some(
           ({ set, code, name }) =>
             set === 'hsm' &&
             (wanted.numbers.some((number) => Number(number) === code) ||
-              wanted.values.some(({ text }) => containsIgnoringCase(name, text))),
+              (name !== undefined && tests.some((contains) => contains(name)))),
         ),
       );
+    }
     case 'user':
     case 'by':
     case 'opcode':
@@ -114,11 +122,11 @@ function textTest(log: ClientRows, wanted: string, fold: (text: string) => strin
   };
 }
 
-function containsIgnoringCase(text: string | undefined, word: string): boolean {
-  return text?.toLowerCase().includes(word.toLowerCase()) === true;
-}
-
-/** Addresses must match exactly: 10.0.1.1 is not 10.0.1.10. */
-function isNamed(address: string, id: string | undefined, values: readonly TypedValue[]): boolean {
-  return values.some((value) => value.text === address || (id !== undefined && isHsm(id, value)));
+/** An address must match as a whole: 10.0.1.1 is not 10.0.1.10. */
+function addressTest(values: readonly TypedValue[], hsmAt: HsmAt | undefined): TextTest {
+  const [isAddress, isId] = [wholeNameTest(values), hsmTest(values)];
+  return (address) => {
+    const id = hsmAt?.(address);
+    return isAddress(address) || (id !== undefined && isId(id));
+  };
 }

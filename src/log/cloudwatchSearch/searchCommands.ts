@@ -4,6 +4,7 @@ import { sessionBits } from '../event/sessionHandle';
 import { opcodeByCode } from '../reference/opcodes';
 import type { Term, TermCondition } from '../search/search';
 import type { TypedValue } from '../search/searchTokens';
+import { partsOf } from '../search/valueMatching';
 import { auditParse } from './auditParse';
 import { opcodeNames, wholeOpcodeName } from './opcodeInput';
 
@@ -57,9 +58,9 @@ function alternatives(wanted: TermCondition): readonly string[] | undefined {
     case 'is':
       return wanted.outcomes.map((outcome) => ended[outcome]);
     case 'user':
-      return isOneOf(['userName', 'targetUserName'], wanted.names.map(literal), '(?i)');
+      return isOneOf(['userName', 'targetUserName'], wanted.values.map(expression), '(?i)');
     case 'by':
-      return isOneOf(['userName'], wanted.names.map(literal), '(?i)');
+      return isOneOf(['userName'], wanted.values.map(expression), '(?i)');
     case 'opcode':
       return isOperation(opcodesOf(wanted));
     case 'what':
@@ -84,10 +85,10 @@ function alternatives(wanted: TermCondition): readonly string[] | undefined {
     case 'start':
       return isOneOf(['rebootCounter'], wanted.numbers.map(hex));
     case 'hsm':
-      return wanted.values.map(({ text, isQuoted }) =>
-        isQuoted
-          ? `@logStream like /^${literal(text)}$/`
-          : `@logStream like /(?i)^(hsm-)?${literal(text)}/`,
+      return wanted.values.map((value) =>
+        value.isQuoted
+          ? `@logStream like /^${literal(value.text)}$/`
+          : `@logStream like /(?i)^(hsm-)?${expression(value)}/`,
       );
     // A word is also looked for in descriptions, which the log does not have.
     case 'word':
@@ -145,6 +146,13 @@ function literal(text: string): string {
     /[^\w \u00a0-\uffff-]/g,
     (character) => `\\x${character.charCodeAt(0).toString(16).padStart(2, '0')}`,
   );
+}
+
+/** A regular expression for a value with its wildcards. */
+function expression(value: TypedValue): string {
+  return partsOf(value)
+    .map(literal)
+    .join(String.raw`[\s\S]*`);
 }
 
 function hex(number: bigint): string {

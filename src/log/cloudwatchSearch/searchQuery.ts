@@ -5,6 +5,7 @@ import { matchingRows } from '../search/matchingRows';
 import type { Search, TermCondition } from '../search/search';
 import { parseSearch } from '../search/parseSearch';
 import { clockOfNow } from '../search/searchTimes';
+import { hasWildcard } from '../search/searchTokens';
 import { printable, quoted } from '../text/printable';
 import { JoinedTexts } from '../table/joinedLog';
 import { formatHex } from '../text/exactNumber';
@@ -68,7 +69,13 @@ function termsOf(search: Search | undefined): readonly (readonly (string | undef
     const names = wanted.values.map(wholeOpcodeName);
     return names.every((name) => name !== undefined) && names;
   });
-  const names = first((wanted) => (wanted.kind === 'user' || wanted.kind === 'by') && wanted.names);
+  // The part of a name that a wildcard leaves can be in any case, so no term would find them all.
+  const names = first(
+    (wanted) =>
+      (wanted.kind === 'user' || wanted.kind === 'by') &&
+      !wanted.values.some(hasWildcard) &&
+      wanted.values.map(({ text }) => text),
+  );
   const printed = [
     opcodes,
     // Names have no case, but patterns do. So a name is also sent in lower case, as most are.

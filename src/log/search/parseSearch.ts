@@ -1,23 +1,12 @@
 import * as l10n from '@vscode/l10n';
-import type { Outcome } from '../event/outcome';
 import { quoted } from '../text/printable';
 import { parseHex } from '../text/values';
 import { ambiguousTimeMessage } from '../time/ambiguousTimes';
-import { exactNumberOf } from './valueMatching';
+import { exactNumberOf, outcomeNamed } from './valueMatching';
 import type { Search, SearchFault, Term, TermCondition } from './search';
 import { likelyField, searchFieldOf, type SearchField } from './searchFields';
 import { allTimes, readEnd, readTime, type SearchClock, type SearchedTime } from './searchTimes';
-import { searchTokens, type Token, type TypedValue } from './searchTokens';
-
-const outcomes: Readonly<Record<string, Outcome>> = {
-  failed: 'failure',
-  failure: 'failure',
-  error: 'failure',
-  ok: 'success',
-  succeeded: 'success',
-  success: 'success',
-  unknown: 'unknown',
-};
+import { searchTokens, type Token } from './searchTokens';
 
 /**
  * Parses words, `"exact text"` and `field:value`. All must match, and `-` negates one. Never
@@ -49,7 +38,7 @@ export function parseSearch(text: string, clock: SearchClock): Search {
     if (token.field !== undefined && field === undefined) {
       faults.push({ ...place, isLeftOut: false, sentence: noField(token.field) });
     }
-    const wanted = field === undefined ? wordOf(token) : valuesOf(field, token.values);
+    const wanted = field === undefined ? wordOf(token) : valuesOf(field, token);
     if (wanted === undefined) continue;
     if (typeof wanted === 'string') faults.push({ ...place, isLeftOut: true, sentence: wanted });
     else terms.push({ ...place, isNot, wanted });
@@ -70,26 +59,26 @@ function wordOf({ field, values }: Token): TermCondition | undefined {
 /** Parses a field's values, or returns an error message. */
 function valuesOf(
   field: Exclude<SearchField, 'since' | 'until'>,
-  values: readonly TypedValue[],
+  { field: typed = field, values }: Token,
 ): TermCondition | string {
+  const name = typed.toLowerCase();
   if (values.length === 0) {
-    return l10n.t('{0}: needs a value right after the colon, with no space.', field);
+    return l10n.t('{0}: needs a value right after the colon, with no space.', name);
   }
   switch (field) {
     case 'user':
     case 'by':
-      return { kind: field, names: values.map(({ text }) => text) };
     case 'hsm':
     case 'what':
       return { kind: field, values };
     case 'is': {
-      const odd = values.find(({ text }) => !Object.hasOwn(outcomes, text.toLowerCase()));
+      const odd = values.find(({ text }) => outcomeNamed(text) === undefined);
       if (odd !== undefined) {
-        return l10n.t('is: takes failed, ok or unknown, not {0}.', quoted(odd.text, 32));
+        return l10n.t('{0}: takes failed, ok or unknown, not {1}.', name, quoted(odd.text, 32));
       }
       return {
         kind: field,
-        outcomes: values.flatMap(({ text }) => outcomes[text.toLowerCase()] ?? []),
+        outcomes: values.flatMap(({ text }) => outcomeNamed(text) ?? []),
       };
     }
     case 'opcode':

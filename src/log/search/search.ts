@@ -18,12 +18,11 @@ export interface SearchFault extends Place {
 
 /** A term's condition. Any one of several values may match. */
 export type TermCondition =
-  /** Occurs in the printed values or their descriptions, ignoring case. */
+  /** Occurs in the printed values or their descriptions, ignoring case. May have wildcards. */
   | { readonly kind: 'word'; readonly word: string }
   /** Occurs verbatim in the raw text. */
   | { readonly kind: 'text'; readonly text: string }
-  | { readonly kind: 'user' | 'by'; readonly names: readonly string[] }
-  | { readonly kind: 'hsm' | 'what'; readonly values: readonly TypedValue[] }
+  | { readonly kind: 'user' | 'by' | 'hsm' | 'what'; readonly values: readonly TypedValue[] }
   | {
       readonly kind: 'key' | 'session' | 'connection' | 'seq' | 'start';
       readonly numbers: readonly bigint[];

@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 
 /** The search fields and their descriptions. */
 export const searchFields = {
-  user: () => l10n.t('done by or to this user'),
+  user: () => l10n.t('done by or to this user: alice, led*'),
   by: () => l10n.t('done by this user'),
   key: () => l10n.t('on this key'),
   is: () => l10n.t('outcome: failed, ok or unknown'),
@@ -20,17 +20,24 @@ export const searchFields = {
 
 export type SearchField = keyof typeof searchFields;
 
-export const searchFieldNames = Object.keys(searchFields) as readonly SearchField[];
+/** The headings of the explorer's filters that are not the name of their field. */
+const aliases = { who: 'by', outcome: 'is' } as const satisfies Record<string, SearchField>;
+
+/** Everything that can stand before a colon, each field followed by its alias. */
+export const fieldsByName: ReadonlyMap<string, SearchField> = new Map(
+  (Object.keys(searchFields) as SearchField[]).flatMap((field) => [
+    [field, field] as const,
+    ...Object.entries(aliases).filter(([, meant]) => meant === field),
+  ]),
+);
 
 /** Common wrong guesses at field names. */
 const otherNames: Readonly<Record<string, SearchField>> = {
   actor: 'by',
-  who: 'by',
   name: 'user',
   username: 'user',
   target: 'user',
   handle: 'key',
-  outcome: 'is',
   result: 'is',
   status: 'is',
   category: 'what',
@@ -49,17 +56,16 @@ const otherNames: Readonly<Record<string, SearchField>> = {
 };
 
 export function searchFieldOf(name: string): SearchField | undefined {
-  const lower = name.toLowerCase();
-  return searchFieldNames.find((field) => field === lower);
+  return fieldsByName.get(name.toLowerCase());
 }
 
 /** Suggests a field for an unknown name. */
-export function likelyField(name: string): SearchField | undefined {
+export function likelyField(name: string): string | undefined {
   const lower = name.toLowerCase();
   const other = Object.hasOwn(otherNames, lower) ? otherNames[lower] : undefined;
   return (
     other ??
-    searchFieldNames.find(
+    [...fieldsByName.keys()].find(
       (field) => lower.startsWith(field) || (lower.length > 1 && field.startsWith(lower)),
     )
   );

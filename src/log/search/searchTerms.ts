@@ -1,13 +1,21 @@
 import { opcodeNames } from '../cloudwatchSearch/opcodeInput';
+import { userKey } from '../event/who';
 import { unprintable } from '../text/printable';
 import { searchFieldOf, type SearchField } from './searchFields';
-import { quotedValueOf, searchTokens, type Token } from './searchTokens';
+import {
+  hasWildcard,
+  quotedValueOf,
+  searchTokens,
+  type Token,
+  type TypedValue,
+} from './searchTokens';
+import { outcomeNamed } from './valueMatching';
 
 /** Whether a search requires a term, excludes it or does not have it. */
 export type TermState = 'only' | 'not' | 'none';
 
 /** A value that needs no quotes. */
-const plainValue = /^[^\s,"“”]+$/;
+const plainValue = /^[^\s,*"“”]+$/;
 /** Whether a name is a full HSM id, which cannot be the prefix of another. */
 export function isWholeHsm(name: string): boolean {
   return /^hsm-[0-9a-z]{11}$/.test(name);
@@ -37,7 +45,7 @@ export function withTerm(search: string, term: string, state: TermState): string
   let isPlaced = state === 'none';
   const written = state === 'not' ? `-${term}` : term;
   for (const token of searchTokens(search)) {
-    const left = token.values.filter((value) => !isSame(token, value.text, asked));
+    const left = token.values.filter((value) => !isSame(token, value, asked));
     const isReplaced =
       state === 'only' && !token.isNot && asked.field !== undefined && isSameField(token, asked);
     if (left.length === token.values.length && !isReplaced) {
@@ -58,16 +66,37 @@ export function stateOf(search: string, term: string): TermState {
   const [asked] = searchTokens(term);
   if (asked === undefined) return 'none';
   const found = searchTokens(search).find((token) =>
-    token.values.some(({ text }) => isSame(token, text, asked)),
+    token.values.some((value) => isSame(token, value, asked)),
   );
   return found === undefined ? 'none' : found.isNot ? 'not' : 'only';
 }
 
-function isSame(token: Token, value: string, asked: Token): boolean {
-  const [{ text, isQuoted } = { text: '', isQuoted: false }] = asked.values;
-  if (!isSameField(token, asked) || value !== text) return false;
+function isSame(token: Token, value: TypedValue, asked: Token): boolean {
+  const [other] = asked.values;
+  if (other === undefined || !isSameField(token, asked)) return false;
   // Quoted text and a bare word are different terms.
-  return asked.field !== undefined || token.values[0]?.isQuoted === isQuoted;
+  if (asked.field === undefined)
+    return value.text === other.text && value.isQuoted === other.isQuoted;
+  const field = searchFieldOf(asked.field);
+  return (
+    hasWildcard(value) === hasWildcard(other) &&
+    meaningOf(field, value.text) === meaningOf(field, other.text)
+  );
+}
+
+/** Equal for the ways to write a value, so that `outcome:Succeeded` marks the filter `is:ok`. */
+function meaningOf(field: SearchField | undefined, text: string): string {
+  switch (field) {
+    case 'is':
+      return outcomeNamed(text) ?? text;
+    case 'user':
+    case 'by':
+      return userKey(text);
+    case 'what':
+      return text.toLowerCase();
+    default:
+      return text;
+  }
 }
 
 function isSameField({ field }: Token, { field: other }: Token): boolean {

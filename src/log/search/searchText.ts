@@ -1,4 +1,4 @@
-import type { Outcome } from '../event/outcome';
+import { OutcomeCode, type Outcome } from '../event/outcome';
 import { isoMicroseconds } from '../time/moments';
 import { allOf, type Search, withoutTime } from './search';
 import type { SearchField } from './searchFields';
@@ -11,6 +11,12 @@ export const outcomeWords: Readonly<Record<Outcome, string>> = {
   failure: 'failed',
   unknown: 'unknown',
 };
+
+/** The value of `is:` for an `OutcomeCode`. */
+export function outcomeWord(code: number): string {
+  if (code === OutcomeCode.success) return outcomeWords.success;
+  return code === OutcomeCode.failure ? outcomeWords.failure : outcomeWords.unknown;
+}
 
 /** The search for a time range. An open end is omitted. */
 export function searchOfTime({ from, to }: SearchedTime): string {

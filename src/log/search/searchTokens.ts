@@ -8,6 +8,11 @@ export interface TypedValue {
   readonly typed: string;
 }
 
+/** Whether a value has a `*` that stands for any characters. In quotes it stands for itself. */
+export function hasWildcard({ text, isQuoted }: Pick<TypedValue, 'text' | 'isQuoted'>): boolean {
+  return !isQuoted && text.includes('*');
+}
+
 /** One term as typed, such as `-user:"a b",c`, including a preceding NOT. */
 export interface Token {
   /** Offsets in the text, including a minus or NOT. */

@@ -9,16 +9,16 @@ import type { ShapeFacts } from '../scan/shape';
 
 /**
  * The searchable text of a shape: its printed values and their descriptions, in English and in the
- * user's language. Lower case, one per line.
+ * user's language.
  */
-export function shapeWords(facts: ShapeFacts): string {
+export function shapeWords(facts: ShapeFacts): readonly string[] {
   const { commandType, opcode, logType, userType = '', responseText } = facts;
   const printed = [commandType, opcode, logType, userType, responseText];
   const known = [...operationWords(facts), ...endWords(facts), ...responseWords(facts)]
     .concat(sentence(facts) ?? [], userTypeByName(userType)?.role ?? [])
     .flatMap((words) => [words, l10n.t(words)])
     .map((words) => words.replace('{0}', ''));
-  return [...printed, ...known].join('\n').toLowerCase();
+  return [...printed, ...known].filter((words) => words !== undefined);
 }
 
 /** An operation's category and display name. */

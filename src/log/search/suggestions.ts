@@ -2,9 +2,10 @@ import * as l10n from '@vscode/l10n';
 import { editDistance } from '../text/editDistance';
 import { printable } from '../text/printable';
 import type { Search, TermCondition } from './search';
-import { searchFieldNames, searchFieldOf, searchFields, type SearchField } from './searchFields';
-import { searchTokens } from './searchTokens';
+import { fieldsByName, searchFieldOf, searchFields, type SearchField } from './searchFields';
+import { hasWildcard, searchTokens } from './searchTokens';
 import { termOf } from './searchTerms';
+import { fragmentTest, outcomeNamed, wordValue } from './valueMatching';
 
 /** A value that occurs in the logs. */
 export interface KnownValue {
@@ -36,7 +37,8 @@ export function suggestions(
   if (token === undefined || token.to < caret) return { from: caret, items: fieldsFor('') };
   const from = token.from + (text[token.from] === '-' ? 1 : 0);
   const end = /^\s/.test(text.slice(caret)) ? '' : ' ';
-  const typed = (token.values.at(-1)?.text ?? '').toLowerCase();
+  const last = token.values.at(-1) ?? wordValue('');
+  const typed = last.text.toLowerCase();
   const field = token.field === undefined ? undefined : searchFieldOf(token.field);
   if (field === 'since' || field === 'until') {
     const items = usualTimes
@@ -44,12 +46,15 @@ export function suggestions(
       .map((time) => ({ label: `${field}:${time}`, detail: '', insert: `${field}:${time}${end}` }));
     return { from, items };
   }
+  const contains = fragmentTest(last);
   const fitting = values
     .filter((known) => field === undefined || known.field === field)
-    .filter(({ value }) => value.toLowerCase().includes(typed))
+    .filter((known) => contains(known.value) || (field === 'is' && isOutcome(known, typed)))
     .sort((one, other) => other.count - one.count);
   const items = fitting.slice(0, maxSuggestions).map((known) => {
-    const term = termOf(known.field, known.value);
+    // Keeps the name that was typed: `who:` does not turn into `by:`.
+    const name = (field && token.field?.toLowerCase()) ?? known.field;
+    const term = `${name}${termOf(known.field, known.value).slice(known.field.length)}`;
     return {
       label: printable(term, 80),
       detail: formatCount(known.count),
@@ -61,9 +66,18 @@ export function suggestions(
 }
 
 function fieldsFor(typed: string): readonly Suggestion[] {
-  return searchFieldNames
-    .filter((name) => name.startsWith(typed))
-    .map((name) => ({ label: `${name}:`, detail: searchFields[name](), insert: `${name}:` }));
+  return [...fieldsByName]
+    .filter(([name]) => name.startsWith(typed))
+    .map(([name, field]) => ({
+      label: `${name}:`,
+      detail: searchFields[field](),
+      insert: `${name}:`,
+    }));
+}
+
+/** The filter says Succeeded where the search says `ok`. */
+function isOutcome({ value }: KnownValue, typed: string): boolean {
+  return outcomeNamed(value) === 'success' && 'succeeded'.startsWith(typed);
 }
 
 function formatCount(count: number): string {
@@ -109,17 +123,17 @@ export function correctionOf(
   return undefined;
 }
 
+/** Undefined for a value with a wildcard, which is not a misspelt name. */
 function typedIn(wanted: TermCondition): string | undefined {
   switch (wanted.kind) {
     case 'word':
-      return wanted.word;
+      return hasWildcard(wordValue(wanted.word)) ? undefined : wanted.word;
     case 'user':
     case 'by':
-      return wanted.names[0];
     case 'hsm':
     case 'what':
     case 'opcode':
-      return wanted.values[0]?.text;
+      return wanted.values.some(hasWildcard) ? undefined : wanted.values[0]?.text;
     default:
       return undefined;
   }

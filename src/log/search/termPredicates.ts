@@ -1,13 +1,22 @@
 import { OutcomeCode } from '../event/outcome';
 import { sessionBits } from '../event/sessionHandle';
-import { isSameUser, printedActor } from '../event/who';
+import { printedActor } from '../event/who';
 import { Has, type Shape, type ShapeFacts } from '../scan/shape';
 import type { TablePiece } from '../scan/tablePiece';
 import type { Vocabulary } from '../scan/vocabulary';
 import type { EventTable } from '../table/eventTable';
 import { exactOf, type ExactNumber } from '../text/exactNumber';
 import { parseDecimal } from '../text/values';
-import { isAbout, isHsm, isOpcode, numberIn, matchesResponse } from './valueMatching';
+import {
+  fragmentTest,
+  hsmTest,
+  isAbout,
+  isOpcode,
+  numberIn,
+  matchesResponse,
+  userTest,
+  wordValue,
+} from './valueMatching';
 import type { Term, TermCondition, Search } from './search';
 import { shapeWords } from './shapeWords';
 
@@ -58,21 +67,17 @@ function wantedTest(wanted: TermCondition, log: SearchedLog, vocabulary: Vocabul
       return () => textOf !== undefined && ((_piece, _at, row) => textOf(row).includes(text));
     }
     case 'user': {
-      const isOne = (name: string): boolean => wanted.names.some((one) => isSameUser(one, name));
+      const isOne = userTest(wanted.values);
       const names = nameTest(vocabulary, isOne);
       const actor = byTest(by, isOne);
       return (shape) => either([names(shape), actor]);
     }
     case 'by': {
-      const actor = byTest(by ?? ((row) => printedActor(table, row)), (name) =>
-        wanted.names.some((one) => isSameUser(one, name)),
-      );
+      const actor = byTest(by ?? ((row) => printedActor(table, row)), userTest(wanted.values));
       return () => actor;
     }
     case 'hsm': {
-      const test = streamTest(log, vocabulary, (name) =>
-        wanted.values.some((value) => isHsm(name, value)),
-      );
+      const test = streamTest(log, vocabulary, hsmTest(wanted.values));
       return () => test;
     }
     case 'start': {
@@ -109,7 +114,7 @@ function wantedTest(wanted: TermCondition, log: SearchedLog, vocabulary: Vocabul
     case 'response':
       return ({ facts }) =>
         isResponse(facts, wanted.numbers) ||
-        wanted.values.some(({ text }) => matchesResponse(facts, text));
+        wanted.values.some((value) => matchesResponse(facts, value));
   }
 }
 
@@ -131,12 +136,13 @@ function either(tests: readonly (boolean | RowTest)[]): boolean | RowTest {
 function wordTest(word: string, log: SearchedLog, vocabulary: Vocabulary): TermTest {
   const { table } = log;
   const typed = word.toLowerCase();
-  const containsWord = (name: string): boolean => name.toLowerCase().includes(typed);
+  const containsWord = fragmentTest(wordValue(word));
+  const isDescribed = (facts: ShapeFacts): boolean => shapeWords(facts).some(containsWord);
   const names = nameTest(vocabulary, containsWord);
   const places = [streamTest(log, vocabulary, containsWord), byTest(log.by, containsWord)];
   const number = numberIn(typed);
   if (number === undefined) {
-    return (shape) => shapeWords(shape.facts).includes(typed) || either([names(shape), ...places]);
+    return (shape) => isDescribed(shape.facts) || either([names(shape), ...places]);
   }
   const exact = [exactOf(number)];
   const start = startTest(vocabulary, [number]);
@@ -145,7 +151,7 @@ function wordTest(word: string, log: SearchedLog, vocabulary: Vocabulary): TermT
     const { facts } = shape;
     if (facts.opcodeCode === number || isResponse(facts, [number])) return true;
     return (
-      shapeWords(facts).includes(typed) ||
+      isDescribed(facts) ||
       either([
         names(shape),
         ...places,
@@ -293,7 +299,6 @@ function numberTest(
 /** Whether a stream passes a search's `hsm:` terms. */
 export function mayFindIn({ terms }: Search, stream: string): boolean {
   return terms.every(
-    ({ isNot, wanted }) =>
-      wanted.kind !== 'hsm' || wanted.values.some((value) => isHsm(stream, value)) !== isNot,
+    ({ isNot, wanted }) => wanted.kind !== 'hsm' || hsmTest(wanted.values)(stream) !== isNot,
   );
 }

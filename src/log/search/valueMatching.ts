@@ -1,10 +1,13 @@
 import { categoryOf } from '../event/category';
+import type { Outcome } from '../event/outcome';
+import { userKey } from '../event/who';
 import { opcodeByCode } from '../reference/opcodes';
 import type { ShapeFacts } from '../scan/shape';
 import { opcodeName, opcodeNames } from '../cloudwatchSearch/opcodeInput';
 import { parseDecimal, parseHex } from '../text/values';
+import { wildcardTest, type TextTest } from '../text/wildcard';
 import type { TermCondition } from './search';
-import type { TypedValue } from './searchTokens';
+import { hasWildcard, type TypedValue } from './searchTokens';
 import { operationWords, responseWords } from './shapeWords';
 
 /** Compares the values typed in a search with those of events. */
@@ -19,20 +22,77 @@ export function numberIn(word: string): bigint | undefined {
   return exactNumberOf(word.replace(/^[([]|[)\],;]+$/g, ''));
 }
 
-/** Matches an HSM name: exactly if quoted, otherwise by prefix. */
-export function isHsm(stream: string, { text, isQuoted }: TypedValue): boolean {
-  if (isQuoted) return stream === text;
-  const [name, typed] = [stream.toLowerCase(), text.toLowerCase()];
-  return name.startsWith(typed) || name.startsWith(`hsm-${typed}`);
+const outcomes: ReadonlyMap<string, Outcome> = new Map([
+  ['failed', 'failure'],
+  ['failure', 'failure'],
+  ['error', 'failure'],
+  ['ok', 'success'],
+  ['succeeded', 'success'],
+  ['success', 'success'],
+  ['unknown', 'unknown'],
+]);
+
+/** The outcome that a value of `is:` names. */
+export function outcomeNamed(word: string): Outcome | undefined {
+  return outcomes.get(word.toLowerCase());
+}
+
+type Value = Pick<TypedValue, 'text' | 'isQuoted'>;
+
+const lowerCase = (text: string): string => text.toLowerCase();
+
+/** The text between a value's wildcards. */
+export function partsOf(value: Value): readonly string[] {
+  return hasWildcard(value) ? value.text.split('*') : [value.text];
+}
+
+function anyTest(tests: readonly TextTest[]): TextTest {
+  return (text) => tests.some((test) => test(text));
+}
+
+/**
+ * Matches a whole name against any of the values. Without quotes, `*` stands for any characters.
+ * @param fold makes the spellings of a name equal; by default, case is ignored
+ */
+export function wholeNameTest(values: readonly Value[], fold = lowerCase): TextTest {
+  const test = anyTest(values.map((value) => wildcardTest(partsOf(value).map(fold))));
+  return (name) => test(fold(name));
+}
+
+/** Matches the values of `user:` or `by:`. */
+export function userTest(values: readonly Value[]): TextTest {
+  return wholeNameTest(values, userKey);
+}
+
+/** Matches any part of a text, ignoring case. */
+export function fragmentTest(value: Value): TextTest {
+  const test = wildcardTest(['', ...partsOf(value).map(lowerCase), '']);
+  return (text) => test(text.toLowerCase());
+}
+
+/** A bare word as a value. Asterisks alone stand for themselves: client logs mask text with them. */
+export function wordValue(word: string): Value {
+  return { text: word, isQuoted: !/[^*]/.test(word) };
+}
+
+/** Matches an HSM name: exactly if quoted, otherwise by its start, with or without `hsm-`. */
+export function hsmTest(values: readonly Value[]): TextTest {
+  const exact = values.flatMap(({ text, isQuoted }) => (isQuoted ? text : []));
+  const startsWith = wholeNameTest(
+    values.flatMap(({ text, isQuoted }) =>
+      isQuoted ? [] : [`${text}*`, `hsm-${text}*`].map((start) => ({ text: start, isQuoted })),
+    ),
+  );
+  return (stream) => exact.includes(stream) || startsWith(stream);
 }
 
 const categories: ReadonlySet<string | undefined> = new Set(opcodeNames.map(categoryOf));
 
 /** Matches a category by its full name, otherwise any part of the operation's wording. */
-export function isAbout(facts: ShapeFacts, { text }: TypedValue): boolean {
-  const typed = text.toLowerCase();
+export function isAbout(facts: ShapeFacts, value: Value): boolean {
+  const typed = value.text.toLowerCase();
   if (categories.has(typed)) return categoryOf(facts.opcode ?? '') === typed;
-  return operationWords(facts).some((words) => words.toLowerCase().includes(typed));
+  return operationWords(facts).some(fragmentTest(value));
 }
 
 /**
@@ -49,19 +109,17 @@ export function isOpcode(
   return numbers.some(isNumber) || values.some((value) => isNamed(opcode, value));
 }
 
-function isNamed(opcode: string | undefined, { text, isQuoted }: TypedValue): boolean {
+function isNamed(opcode: string | undefined, value: Value): boolean {
+  const { text, isQuoted } = value;
   if (opcode === undefined || isQuoted || opcode === text) return opcode === text;
+  if (hasWildcard(value)) return [opcode, opcode.replace(/^CN_/, '')].some(wholeNameTest([value]));
   const name = opcodeName(text);
-  return opcodeNames.includes(name)
-    ? opcode === name
-    : opcode.toLowerCase().includes(text.toLowerCase());
+  return opcodeNames.includes(name) ? opcode === name : fragmentTest(value)(opcode);
 }
 
-export function matchesResponse(facts: ShapeFacts, text: string): boolean {
+export function matchesResponse(facts: ShapeFacts, value: Value): boolean {
   const { responseText } = facts;
-  if (responseText === undefined) return false;
-  const typed = text.toLowerCase();
-  return [responseText, ...responseWords(facts)].some((words) =>
-    words.toLowerCase().includes(typed),
+  return (
+    responseText !== undefined && [responseText, ...responseWords(facts)].some(fragmentTest(value))
   );
 }

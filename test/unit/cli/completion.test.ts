@@ -53,6 +53,9 @@ describe('the completion of shells', () => {
       assert.deepEqual(await offered('search', 'cluster-a', '--ex'), ['--exit-code']);
       assert.deepEqual(await offered('query', '--query', 'key-'), ['key-exports', 'key-history']);
       assert.deepEqual(await offered('decode', '--columns', 'se'), ['sequence', 'session']);
+      // The stand-in for zsh's `_describe` cuts a word at its escaped colon.
+      const colon = shell === 'zsh' ? '\\' : ':';
+      assert.deepEqual(await offered('decode', '--where', 'wh'), [`what${colon}`, `who${colon}`]);
       // zsh's line editor removes the start of a list, and bash falls back to files by itself.
       if (shell !== 'zsh')
         assert.deepEqual(await offered('decode', '--columns', 'time,ou'), ['time,outcome']);

@@ -53,6 +53,12 @@ describe('--where', () => {
     assert.equal((await lines(files, '--where', 'by:latecomer')).length, alone.length);
   });
 
+  it('finds the inferred commands of the users that a wildcard matches', async () => {
+    const whole = await lines(merged, '--where', 'by:payments_app is:ok');
+    assert.ok(whole.some((line) => (JSON.parse(line) as Row).user === undefined));
+    assert.deepEqual(await lines(merged, '--where', 'who:PAY*s_app outcome:succeeded'), whole);
+  });
+
   it('prints the events that match as they are printed without it, in files of any form', async () => {
     const [json] = recordForms;
     assert.ok(json);

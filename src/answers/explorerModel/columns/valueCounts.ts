@@ -1,6 +1,6 @@
 import { categoryOf } from '../../../log/event/category';
 import { OutcomeCode } from '../../../log/event/outcome';
-import { outcomeWords } from '../../../log/search/searchText';
+import { outcomeWord } from '../../../log/search/searchText';
 import type { Explored } from '../explored';
 import type { EventColumns } from './eventColumns';
 import type { EventKind } from './eventKinds';
@@ -83,19 +83,13 @@ function addUpAt({ kinds, keys }: KindsAndKeys, columns: KindsAndKeys, places: U
   }
 }
 
-const outcomes: Readonly<Record<number, string>> = {
-  [OutcomeCode.success]: outcomeWords.success,
-  [OutcomeCode.failure]: outcomeWords.failure,
-  [OutcomeCode.unknown]: outcomeWords.unknown,
-};
-
 function valuesIn(
   { facts, who, user, target, hsm }: EventKind,
   field: Exclude<CountedField, 'key'>,
 ): Iterable<string | undefined> {
   switch (field) {
     case 'is':
-      return [outcomes[facts.ended]];
+      return [outcomeWord(facts.ended)];
     case 'by':
       return [who];
     case 'user':

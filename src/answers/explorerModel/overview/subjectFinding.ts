@@ -9,6 +9,7 @@ import type { Clock } from '../clock';
 import type { EventColumns } from '../columns/eventColumns';
 import type { EventKind } from '../columns/eventKinds';
 import type { Search } from '../../../log/search/search';
+import { hasWildcard } from '../../../log/search/searchTokens';
 import { filledWords } from '../table/sentences';
 import type { Finding, Part, Words } from '../shown';
 
@@ -18,9 +19,10 @@ export type Subject =
   | { readonly user: string; readonly key?: never };
 
 export function subjectOf({ terms }: Search): Subject | undefined {
-  const subjects = terms.flatMap(({ wanted, isNot }): Subject[] => {
+  const subjects = terms.flatMap(({ wanted, isNot }): (Subject | undefined)[] => {
     if (isNot) return [];
-    if (wanted.kind === 'user') return wanted.names.map((user) => ({ user }));
+    if (wanted.kind === 'user')
+      return wanted.values.map((value) => (hasWildcard(value) ? undefined : { user: value.text }));
     return wanted.kind === 'key' ? wanted.numbers.map((key) => ({ key: exactOf(key) })) : [];
   });
   return subjects.length === 1 ? subjects[0] : undefined;

@@ -30,6 +30,7 @@ const searches = [
   'failed',
   'is:failed -user:admin',
   'user:payments_app',
+  'user:PAY* outcome:succeeded',
   'what:"key export"',
   'key:262145',
   'CN_LOGIN hsm:bbbb',
@@ -104,6 +105,27 @@ describe('the explorer', () => {
         assert.equal(coverage.count.split(' ')[0], count, term);
         assert.equal(model.withTerm(term), '');
         assert.equal(model.withTerm(term, true), `-${term}`);
+      }
+    }
+  });
+
+  it('takes the heading and the label of each filter as a term', () => {
+    const model = exploredCluster(clusterStory(4));
+    const { facets } = model.overview;
+    assert.equal(facets.length, 5);
+    for (const { title, values } of facets) {
+      for (const { label, count } of values) {
+        const term = `${title}:${label.includes(' ') ? `"${label}"` : label}`;
+        const { coverage, faults, facets: after } = atOnce(model.search(term));
+        assert.deepEqual([coverage.count.split(' ')[0], faults], [count, []], term);
+        // The start of an HSM's name can match several.
+        if (title === 'HSM') continue;
+        const chosen = after.flatMap((one) => one.values).filter(({ state }) => state === 'only');
+        assert.deepEqual(
+          chosen.map((one) => one.label),
+          [label],
+          term,
+        );
       }
     }
   });

@@ -140,6 +140,8 @@ describe('what the alarm of a search counts', () => {
     'failed',
     'is:failed opcode:login -user:payments_app',
     'opcode:login by:payments_app',
+    'outcome:failed user:PAY*_app hsm:h*',
+    'opcode:login -who:*_app',
   ]) {
     it(`is what ${search} finds`, () => {
       const expected = found(search.replace(/^failed/, 'is:failed'));

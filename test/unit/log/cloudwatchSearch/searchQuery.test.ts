@@ -12,7 +12,7 @@ import { certificateEvents } from '../../../fixtures/sample/certificates';
 import { seededRandom } from '../../../fixtures/sample/random';
 import { parseFilterPattern } from '../../../endpoint/filterPattern';
 import { eventFacts, userNames } from '../../../fixtures/auditLogs';
-import { searchedBy } from '../../../fixtures/filters';
+import { searched, searchedBy } from '../../../fixtures/filters';
 
 const found = (query: SearchQuery, messages: readonly string[]): readonly string[] =>
   matching(query, messages, (message) => message);
@@ -41,6 +41,11 @@ describe('the pattern of a search', () => {
       '"CN_LOGIN" "0xc008002"',
     ],
     [{ filter: searchedBy({ connections: [0x1c05n] }) }, ''],
+    [{ where: searched('who:bob outcome:failed opcode:login') }, '"HSM Error" "CN_LOGIN" "bob"'],
+    // "led" would miss Ledger.
+    [{ where: searched('user:bob,led* opcode:*wrap*') }, ''],
+    [{ where: searched('user:led* who:bob') }, '"bob"'],
+    [{ filter: searchedBy({ users: ['led*'] }) }, '"led*"'],
     [{ text: 'exist' }, '"exist"'],
     [{ filter: searchedBy({ opcodes: ['CN_LOGIN'] }), pattern: '{ $.a = 1 }' }, '{ $.a = 1 }'],
   ];
@@ -124,6 +129,23 @@ describe('a search', () => {
       [messages[0]],
     );
     assert.deepEqual(found({ text: 'bobb' }, messages), [messages[1]]);
+  });
+
+  it('takes * for any characters, except in quotes', () => {
+    const names = ['ledger', 'LEDGER_2', 'led', 'sled', 'led*', '***'];
+    const messages = names.map((name) => event(name, 0));
+    const named = (search: string): string =>
+      found({ where: searched(search) }, messages)
+        .map((message) => names[messages.indexOf(message)])
+        .join(' ');
+    assert.equal(named('user:led*'), 'ledger LEDGER_2 led led*');
+    assert.equal(named('who:*led'), 'led sled');
+    assert.equal(named('-user:l*r*,*d'), 'led* ***');
+    assert.equal(named('user:"led*"'), 'led*');
+    assert.equal(named('edg*2'), 'LEDGER_2');
+    assert.equal(named('**'), '***');
+    assert.equal(named('user:sled opcode:log* what:l*n'), 'sled');
+    assert.equal(named('opcode:ogin*'), '');
   });
 
   it('finds a name that looks like an address, and nothing for an impossible key', () => {

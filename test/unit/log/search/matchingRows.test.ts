@@ -109,6 +109,8 @@ describe('a search in a log', () => {
       words,
       userNames.map((name) => termOf('user', name)),
       userNames.map((name) => termOf('text', name)),
+      fc.constantFrom('user:a*', 'user:*_*', 'user:*R', 'user:*', 'user:c*o*r,app*', 'user:"*"'),
+      fc.constantFrom('outcome:Failed', 'outcome:succeeded'),
       fc.constantFrom('is:failed', 'is:ok,unknown', 'what:login', 'opcode:CN_LOGOUT,0xd'),
       fc.constantFrom('since:2010', 'until:2030-02', 'since:2024-05-06', '"HSM Error"', '"\n"'),
     );

@@ -9,6 +9,7 @@ const now = Date.UTC(2026, 2, 12, 12) * 1000;
 const parsed = (text: string) => parseSearch(text, clockOfNow(now));
 const wanted = (text: string): readonly (TermCondition | { readonly not: TermCondition })[] =>
   parsed(text).terms.map((term) => (term.isNot ? { not: term.wanted } : term.wanted));
+const plain = (text: string) => ({ text, isQuoted: false, typed: text });
 const faults = (text: string): readonly string[] =>
   parsed(text).faults.map(({ from, to, sentence }) => `${text.slice(from, to)} | ${sentence}`);
 const time = (text: string): readonly (string | undefined)[] => {
@@ -23,8 +24,17 @@ describe('the language of searches', () => {
     assert.deepEqual(wanted('failed  "HSM Error: RET" user:"a b",c key:1,0x2'), [
       { kind: 'word', word: 'failed' },
       { kind: 'text', text: 'HSM Error: RET' },
-      { kind: 'user', names: ['a b', 'c'] },
+      { kind: 'user', values: [{ text: 'a b', isQuoted: true, typed: '"a b"' }, plain('c')] },
       { kind: 'key', numbers: [1n, 2n] },
+    ]);
+  });
+
+  it('takes the headings of the filters as fields', () => {
+    assert.deepEqual(wanted('Who:bob Outcome:Succeeded'), wanted('by:bob is:ok'));
+    assert.deepEqual(faults('outcome:bad who: outcomes:ok'), [
+      'outcome:bad | outcome: takes failed, ok or unknown, not "bad".',
+      'who: | who: needs a value right after the colon, with no space.',
+      'outcomes:ok | There is no field outcomes:, so this is searched for as a word. Did you mean outcome:?',
     ]);
   });
 
@@ -32,7 +42,7 @@ describe('the language of searches', () => {
     const backup = { not: { kind: 'word', word: 'backup' } };
     assert.deepEqual(wanted('-backup AND NOT user:app_user'), [
       backup,
-      { not: { kind: 'user', names: ['app_user'] } },
+      { not: { kind: 'user', values: [plain('app_user')] } },
     ]);
     assert.deepEqual(wanted('NOT backup'), [backup]);
     assert.deepEqual(wanted('NOT -backup NOT'), [{ kind: 'word', word: 'backup' }]);

@@ -4,8 +4,9 @@ import { parseSearch } from '../../../../src/log/search/parseSearch';
 import { clockOfNow } from '../../../../src/log/search/searchTimes';
 import { stateOf, termOf, withTerm } from '../../../../src/log/search/searchTerms';
 import { userNames } from '../../../fixtures/auditLogs';
+import { partsOf } from '../../../../src/log/search/valueMatching';
 
-const names = fc.oneof(userNames, fc.string({ unit: 'binary', maxLength: 20 }));
+const names = fc.oneof(userNames, fc.constant('a*'), fc.string({ unit: 'binary', maxLength: 20 }));
 
 describe('a term of a search', () => {
   it('finds its value as it is printed, whatever is in it, and shows all of it', () => {
@@ -15,11 +16,8 @@ describe('a term of a search', () => {
         const { terms, faults } = parseSearch(search, clockOfNow(0));
         assert.deepEqual(faults, []);
         assert.deepEqual(
-          terms.map(({ wanted }) => wanted),
-          [
-            { kind: 'user', names: [name] },
-            { kind: 'text', text: `x${other}` },
-          ],
+          terms.map(({ wanted }) => (wanted.kind === 'user' ? wanted.values.map(partsOf) : wanted)),
+          [[[name]], { kind: 'text', text: `x${other}` }],
         );
         assert.doesNotMatch(search, /[\p{Cc}\p{Cf}]/u);
       }),

@@ -8,6 +8,8 @@ const values: readonly KnownValue[] = [
   { field: 'user', value: 'pay \u202eroll', count: 2 },
   { field: 'user', value: 'admin', count: 1 },
   { field: 'what', value: 'key export', count: 100 },
+  { field: 'by', value: 'auditor', count: 1 },
+  { field: 'is', value: 'ok', count: 1 },
 ];
 const offered = (text: string, caret = text.length) => {
   const { from, items } = suggestions(text, caret, values);
@@ -30,6 +32,13 @@ describe('what the search line offers', () => {
     assert.deepEqual(offered('what:'), ['what:"key export" ']);
     assert.deepEqual(offered('since:2'), ['since:24h ']);
   });
+
+  it('is the headings of the filters too, and the names that a wildcard matches', () => {
+    assert.deepEqual(offered('wh'), ['who:', 'what:']);
+    assert.deepEqual(offered('who:au'), ['who:auditor ']);
+    assert.deepEqual(offered('outcome:succ'), ['outcome:ok ']);
+    assert.deepEqual(offered('user:p*app'), ['user:payments_app ']);
+  });
 });
 
 describe('a search that finds nothing', () => {
@@ -38,6 +47,7 @@ describe('a search that finds nothing', () => {
     assert.equal(corrected('paymets_app is:failed'), 'user:payments_app is:failed');
     assert.equal(corrected('user:Admin'), 'user:admin');
     assert.equal(corrected('user:admin'), undefined);
+    assert.equal(corrected('user:admin*'), undefined);
     assert.equal(corrected('something'), undefined);
   });
 });
