@@ -20,10 +20,10 @@ export function button(
   return made;
 }
 
-/** Applies a style sheet. The page's policy allows no style elements. */
-export function adoptStyle(text: string): void {
+/** Applies style sheets. The page's policy allows no style elements. */
+export function adoptStyle(...texts: readonly string[]): void {
   const sheet = new CSSStyleSheet();
-  sheet.replaceSync(text);
+  sheet.replaceSync(texts.join('\n'));
   document.adoptedStyleSheets = [sheet];
 }
 
@@ -65,4 +65,13 @@ export function fillPlaceholders(
 /** Formats a count: `1,234`. */
 export function countText(count: number): string {
   return count.toLocaleString('en-US');
+}
+
+/** Whether any of these parts has changed. Rendering one again loses focus and any click in progress. */
+export function differs<Whole>(
+  before: Whole | undefined,
+  after: Whole,
+  ...parts: readonly (keyof Whole)[]
+): boolean {
+  return parts.some((part) => JSON.stringify(after[part]) !== JSON.stringify(before?.[part]));
 }

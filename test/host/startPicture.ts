@@ -34,7 +34,7 @@ export async function startPicture(scene: StartScene, options: PictureOptions): 
   try {
     const explorer = new ExplorerPage(() => window);
     await explorer.explained();
-    await explorer.page.locator('.findings p').nth(2).waitFor();
+    await explorer.page.locator('.banners p').nth(2).waitFor();
     if (options.decoded) {
       await window.runCommand('CloudHSM: Open as Text');
       await window.editorShown('.hsmdecoded');

@@ -99,6 +99,16 @@ export class ExplorerModel {
     return this.current;
   }
 
+  /** What is known about the logs, regardless of the search. */
+  get facts(): Explored {
+    return this.explored;
+  }
+
+  /** The logs of `facts.record`; undefined while there is none. */
+  get logSet(): LogSet | undefined {
+    return this.explored.record && this.set;
+  }
+
   private withLayout(content: OverviewContent, version = this.current.version + 1): Overview {
     const { length: lines, marks, order, selection } = this.table;
     const hasMoreLines = selection.topLines !== undefined;

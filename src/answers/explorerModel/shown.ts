@@ -54,6 +54,8 @@ export interface MoreIncidents {
 export interface Note {
   readonly words: Words;
   readonly isWarning: boolean;
+  /** Whether it is short enough to stand beside the tabs. */
+  readonly isBrief?: boolean;
   /** For the tooltip. */
   readonly title?: string;
   readonly action?: Action;

@@ -6,34 +6,39 @@ import { explorerScheme } from '../documents/schemes';
 import type { ShownClients } from '../../answers/explorerModel/client/clientSelection';
 import type { ClientRow } from '../../answers/explorerModel/client/clientTimeline';
 import { searchOfAction } from '../../answers/explorerModel/overview/emptyState';
-import { idOfRow } from '../../answers/explorerModel/columns/eventIds';
 import type { ExplorerState } from '../../answers/explorerModel/explored';
 import { ExplorerModel } from '../../answers/explorerModel/explorerModel';
 import { withFixedTimes } from '../../log/search/searchText';
 import type { Search } from '../../log/search/search';
-import { termOf } from '../../log/search/searchTerms';
-import { type Details, type Line, textOf } from '../../answers/explorerModel/shown';
+import { textOf } from '../../answers/explorerModel/shown';
 import type { RuleSet } from '../../cluster/findings/rule';
 import type { ColumnSetting } from '../documents/asText/decodedDocuments';
 import type { SourceLog } from '../documents/asText/sourceLogs';
 import { noLogsUri } from '../documents/cluster/noLogsAddress';
 import { ChangedFile } from '../../sources/files/fileBytes';
 import type { HumanError } from '../../sources/humanError';
-import type { FromPage, PageCommand, PageState, ToPage } from '../../webview/explorer/messages';
+import type {
+  FromPage,
+  PageCommand,
+  PageState,
+  ToPage,
+  ViewId,
+} from '../../webview/explorer/messages';
 import { pageWords } from '../../webview/explorer/pageWords';
 import type { ExplorerDocument } from './explorerEditors';
 import { type LiveMode, LiveSwitch } from './liveSwitch';
 import type { LogReading } from './logReading';
-import { firstLines, ModelWork } from './modelWork';
+import { ModelWork } from './modelWork';
 import { PageOutbox } from './pageOutbox';
 import { ReadAction, warning } from '../../answers/reading/readableLogs';
 import { readingOverview } from './readingOverview';
 import { SearchHistory } from './searchHistory';
+import { TabTable } from './tabTable';
+import type { TabLink } from './tabView';
+import { TabViews } from './tabViews';
 
 /** The debounce delay between typing and a CloudWatch request, in ms. */
 const debounceMs = 500;
-/** More lines than this belong in a file. */
-const maxCopied = 10_000;
 const maxAsText = 100_000;
 
 export interface TabHost {
@@ -65,6 +70,8 @@ export interface TabRequest {
   /** An action id for `ReadableLogs.want`. */
   readonly readAction?: string;
   readonly focus?: PageCommand;
+  /** Defaults to Events if an `event` is given. */
+  readonly view?: ViewId;
 }
 
 /**
@@ -72,6 +79,8 @@ export interface TabRequest {
  * visible lines.
  */
 export class ExplorerTab implements vscode.Disposable {
+  private readonly table: TabTable;
+  private readonly views: TabViews;
   private readonly model: ExplorerModel;
   private readonly work: ModelWork;
   private readonly reading: LogReading;
@@ -89,13 +98,6 @@ export class ExplorerTab implements vscode.Disposable {
   private focus: PageCommand | undefined;
   private covering = new AbortController();
   private debounce: NodeJS.Timeout | undefined;
-  /** The id of the event that the user selected. */
-  private selected: string | undefined;
-  private isRevealDue = false;
-  /** What was revealed in a table whose end was still missing. The user may have moved on since. */
-  private revealedEarly: string | undefined;
-  private top: string | undefined;
-  private details: Details | undefined;
 
   constructor(
     private readonly panel: vscode.WebviewPanel,
@@ -121,11 +123,26 @@ export class ExplorerTab implements vscode.Disposable {
       logs: () => live.logs,
       state,
       rules: () => host.rules.current(),
-      anchors: () => [this.top, this.selected].filter((id) => id !== undefined),
+      anchors: () => this.table.anchors,
       changed: () => this.show(),
       report: (error) => this.handleError(error),
     });
+    const link: TabLink = {
+      model: this.model,
+      send: (message) => this.outbox.send(message),
+      say: (sentence) => this.outbox.send({ type: 'say', sentence }),
+      request: (request) => this.request(request),
+      report: (error) => this.handleError(error),
+    };
+    this.table = new TabTable(link, () => this.show());
+    this.views = new TabViews(link, {
+      document,
+      host,
+      isReady: () => this.isReady,
+      ask: (question) => this.work.ask(question),
+    });
     this.subscriptions = vscode.Disposable.from(
+      this.views,
       this.work,
       this.outbox,
       live,
@@ -139,6 +156,7 @@ export class ExplorerTab implements vscode.Disposable {
       panel.onDidChangeViewState(() => {
         this.isReady &&= panel.visible;
         this.live.showState();
+        if (!panel.visible) this.views.update();
       }),
       reading.onDidChange(() => this.work.update()),
       host.columns.onDidChange(() => this.work.update()),
@@ -175,7 +193,18 @@ export class ExplorerTab implements vscode.Disposable {
 
   /** The events of the table, and which of them is selected. */
   events(): ReturnType<ExplorerModel['events']> {
-    return this.model.events(this.selectedLine());
+    return this.table.events();
+  }
+
+  get selectedClientRow(): ClientRow | undefined {
+    return this.table.selectedClientRow;
+  }
+
+  /** Selects an event that the table shows, by its id. */
+  reveal(event: string): void {
+    this.views.choose('events');
+    this.table.select(event);
+    this.show();
   }
 
   get hasClientLogs(): boolean {
@@ -184,10 +213,6 @@ export class ExplorerTab implements vscode.Disposable {
 
   shownClients(): Promise<ShownClients> {
     return inSlices(this.model.findClients(this.fixedSearch), hostSlicing);
-  }
-
-  get selectedClientRow(): ClientRow | undefined {
-    return this.model.clientRow(this.selectedLine() ?? -1);
   }
 
   /** The table as text, below the warnings about it. */
@@ -210,22 +235,17 @@ export class ExplorerTab implements vscode.Disposable {
     return [...warnings.map((warning) => `! ${warning}`), text].join('\n');
   }
 
-  request({ search, mayKeepSearch, event, live, readAction, focus }: TabRequest): void {
+  request({ search, mayKeepSearch, event, live, readAction, focus, view }: TabRequest): void {
+    if (view !== undefined || event !== undefined) this.views.choose(view ?? 'events');
     if (search !== undefined) this.mayRestore = false;
-    const isKept = mayKeepSearch === true && this.lineOf(event) !== undefined;
+    const isKept = mayKeepSearch === true && this.table.lineOf(event) !== undefined;
     this.setSearch(isKept ? this.text : (search ?? this.text));
-    if (event !== undefined) [this.selected, this.isRevealDue] = [event, true];
+    if (event !== undefined) this.table.select(event);
     if (live !== undefined) this.live.set(live);
     if (readAction !== undefined) this.reading.source.want(readAction, this.search);
     this.focus = focus ?? this.focus;
     this.cover();
     this.work.update();
-  }
-
-  /** Selects an event that the table shows, by its id. */
-  reveal(event: string): void {
-    [this.selected, this.isRevealDue] = [event, true];
-    this.show();
   }
 
   /** Rows read their text from disk, and a file may be rotated without an event from its watcher. */
@@ -241,6 +261,7 @@ export class ExplorerTab implements vscode.Disposable {
       case 'ready':
         [this.isReady, this.isLoading] = [true, false];
         this.outbox.send({ type: 'words', words: pageWords() });
+        this.views.load(message.state);
         if (this.mayRestore && message.state !== undefined) this.restore(message.state);
         else this.show();
         this.mayRestore = false;
@@ -265,39 +286,27 @@ export class ExplorerTab implements vscode.Disposable {
       case 'remember':
         this.history.add(message.text).catch(this.host.report);
         break;
-      case 'lines': {
-        const { version, first, count } = message;
-        this.outbox.send({ type: 'lines', version, first, lines: model.lines(first, count) });
-        break;
-      }
-      case 'top':
-        this.top = message.id;
-        break;
-      case 'select':
-        this.showDetails(message.line);
-        this.selected = this.details?.id ?? this.selected;
-        this.isRevealDue = false;
-        break;
-      case 'fold':
-        model.fold(message.line, message.isOpen);
-        this.show();
-        break;
-      case 'order':
-        model.sort(message.order);
-        this.top = undefined;
-        this.show();
-        break;
-      case 'copy':
-        this.copyLines(message.first, message.end);
-        break;
       case 'live':
         this.request({ live: message.state });
         break;
-      case 'life':
-        this.showLife(message.toOrigin);
+      case 'showView':
+      case 'view':
+        this.views.receive(message);
+        break;
+      case 'showEvents':
+        this.request({ search: message.search, event: message.event });
         break;
       case 'action':
         this.act(message.id).catch(this.host.report);
+        break;
+      case 'lines':
+      case 'top':
+      case 'select':
+      case 'fold':
+      case 'order':
+      case 'copy':
+      case 'life':
+        this.table.receive(message);
     }
   }
 
@@ -314,15 +323,13 @@ export class ExplorerTab implements vscode.Disposable {
       search,
       ...(isLive === true && this.live.state === 'off' && { live: 'restored' }),
     });
-    this.selected ??= selected;
-    this.top = top;
+    this.table.restore(selected, top);
   }
 
   private async act(id: string): Promise<void> {
     const { address, uri } = this.document;
     const { commands } = vscode;
-    const raw = this.details?.raw ?? [];
-    if (id === 'copyText') this.copy(raw.map(textOf).join('\n'));
+    if (id === 'copyText') this.table.copyRawText();
     else if (id === 'openInLog') await commands.executeCommand('cloudhsm.goToRawEvent');
     else if (id === 'addLogs') await commands.executeCommand('cloudhsm.mergeLogs');
     else if (id === 'remedy') await this.remedy?.run();
@@ -333,38 +340,8 @@ export class ExplorerTab implements vscode.Disposable {
     else this.request({ search: searchOfAction(id), readAction: id });
   }
 
-  /** Shows all events for the selected event's key, or else its user. */
-  private showLife(toOrigin: boolean): void {
-    const client = this.selectedClientRow;
-    const key = client?.log.line(client.row).key;
-    if (key !== undefined) {
-      this.request({ search: termOf('key', key) });
-      return;
-    }
-    const { events, at } = this.events();
-    const event = events.at(at);
-    const subject = event && (events.subject(event, 'key') ?? events.subject(event, 'user'));
-    if (event === undefined || subject === undefined) {
-      this.say(vscode.l10n.t('This event has no key or user.'));
-      return;
-    }
-    const target = toOrigin ? events.origin(subject, event) : event;
-    const table = target && this.logs[target.log]?.log.table;
-    if (table === undefined)
-      this.say(vscode.l10n.t('The event that created it is not in these logs.'));
-    this.request({
-      search:
-        subject.kind === 'user' ? termOf('user', subject.name) : termOf('key', subject.handle),
-      event: table && idOfRow(table, target.row),
-    });
-  }
-
   private setSearch(text: string): void {
-    if (text !== this.text) {
-      this.top = undefined;
-      // After a filter is removed, keep the selected event in view.
-      this.isRevealDue = this.text.startsWith(text);
-    }
+    if (text !== this.text) this.table.leave(this.text.startsWith(text));
     this.text = text;
     this.work.search(text);
     clearTimeout(this.debounce);
@@ -391,21 +368,10 @@ export class ExplorerTab implements vscode.Disposable {
         warning(vscode.l10n.t('Only the built-in rules apply. {0}', printable(fault, 512))),
       );
     if (model.overview.search !== this.text) return; // a newer search is running
-    const top = this.lineOf(this.top) ?? 0;
-    const lines = model.lines(top, firstLines);
-    const selected = this.selectedLine(top === 0 ? lines : undefined);
     const overview = readingOverview(model.overview, document, notes, this.remedy?.title ?? '');
-    const { version } = overview;
-    this.outbox.send({ type: 'overview', overview, top, selected });
-    // Sending the first screen saves a round trip.
-    this.outbox.send({ type: 'lines', version, first: top, lines });
-    this.showDetails(selected);
+    this.table.show(overview, this.isReady);
     if (!this.isReady) return;
-    const line = this.isRevealDue ? this.lineOf(this.selected) : undefined;
-    const revealed = `${version} ${line}`;
-    if (line !== undefined && revealed !== this.revealedEarly)
-      this.outbox.send({ type: 'reveal', version, line });
-    this.revealedEarly = overview.hasMoreLines === true ? revealed : undefined;
+    this.views.update();
     if (this.focus !== undefined) this.outbox.send({ type: 'command', command: this.focus });
     this.focus = undefined;
   }
@@ -417,50 +383,5 @@ export class ExplorerTab implements vscode.Disposable {
       this.request({ readAction: ReadAction.reload });
     };
     return error && (this.host.remedy(error, run) ?? { title: vscode.l10n.t('Try Again'), run });
-  }
-
-  private lineOf(id: string | undefined): number | undefined {
-    return id === undefined ? undefined : this.model.lineOf(id);
-  }
-
-  /**
-   * The line that the user selected. Defaults to the first failure near the top, or else the first
-   * event.
-   * @param known the first lines, if they are already built
-   */
-  private selectedLine(known?: readonly Line[]): number | undefined {
-    const chosen = this.lineOf(this.selected);
-    if (chosen !== undefined) return chosen;
-    const lines = known ?? this.model.lines(0, firstLines);
-    const failure = lines.findIndex((line) => line.kind === 'event' && line.isFailed);
-    const first = failure < 0 ? lines.findIndex(({ kind }) => kind === 'event') : failure;
-    return first < 0 ? undefined : first;
-  }
-
-  private showDetails(line: number | undefined): void {
-    const details = line === undefined ? undefined : this.model.details(line);
-    const actions = [
-      { id: 'copyText', label: vscode.l10n.t('Copy') },
-      { id: 'openInLog', label: vscode.l10n.t('Open in the log') },
-    ];
-    this.details = details && { ...details, actions };
-    this.outbox.send({ type: 'details', details: this.details });
-  }
-
-  private copyLines(first: number, end: number): void {
-    if (end - first > maxCopied)
-      this.say(vscode.l10n.t('Too many rows to copy. Use Export Events.'));
-    else
-      this.copy(this.model.copy(Array.from({ length: end - first }, (_, index) => first + index)));
-  }
-
-  private copy(text: string): void {
-    vscode.env.clipboard
-      .writeText(text)
-      .then(() => this.say(vscode.l10n.t('Copied')), this.host.report);
-  }
-
-  private say(sentence: string): void {
-    this.outbox.send({ type: 'say', sentence });
   }
 }

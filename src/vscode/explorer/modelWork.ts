@@ -3,7 +3,7 @@ import type { ExplorerState } from '../../answers/explorerModel/explored';
 import { exploredLog } from '../../answers/explorerModel/exploredLog';
 import type { ExplorerModel } from '../../answers/explorerModel/explorerModel';
 import type { RuleSet } from '../../cluster/findings/rule';
-import { hostSlicing, inSlices, backgroundSlicing } from '../../log/slices';
+import { hostSlicing, inSlices, backgroundSlicing, type Steps } from '../../log/slices';
 import type { ReadLogs } from '../../answers/reading/readableLogs';
 
 export interface ModelInput {
@@ -49,6 +49,7 @@ export class ModelWork {
   /** A search that threw, such as on a rotated file. It is retried after the next update. */
   private failedSearch: string | undefined;
   private readonly due = { update: false, explain: false, judge: false };
+  private readonly questions: (() => Promise<void>)[] = [];
   private working: Promise<void> | undefined;
   /** Aborts a superseded search. */
   private searching = new AbortController();
@@ -81,6 +82,23 @@ export class ModelWork {
     this.proceed();
   }
 
+  /**
+   * Runs steps in the background, between the model's own jobs, so that its record and its logs stay as
+   * they are meanwhile. Never settles once the tab has closed.
+   */
+  ask<Answer>(question: () => Steps<Answer>): Promise<Answer> {
+    return new Promise((resolve, reject: (error: Error) => void) => {
+      this.questions.push(async () => {
+        try {
+          resolve(await this.inBackground(question()));
+        } catch (error) {
+          if (!this.lifetime.signal.aborted) reject(error as Error);
+        }
+      });
+      this.proceed();
+    });
+  }
+
   dispose(): void {
     this.wantedSearch = undefined;
     this.lifetime.abort();
@@ -97,6 +115,11 @@ export class ModelWork {
       await this.slicing.foreground.pause();
       while (!signal.aborted) {
         while (this.wantedSearch !== undefined) await this.runSearch(this.wantedSearch);
+        const question = this.questions.shift();
+        if (question !== undefined) {
+          await question();
+          continue;
+        }
         const job = this.nextJob();
         if (job === undefined) return;
         await this.runJob(job);
@@ -141,7 +164,7 @@ export class ModelWork {
   }
 
   /** Runs steps, with any pending searches between them. */
-  private async inBackground(steps: Generator<undefined, unknown, undefined>): Promise<void> {
+  private async inBackground<Result>(steps: Steps<Result>): Promise<Result> {
     const { background } = this.slicing;
     const events = this.taken?.logs.reduce((sum, { log }) => sum + log.length, 0) ?? 0;
     const isLong = events >= this.rest.events;
@@ -153,7 +176,7 @@ export class ModelWork {
       }
     };
     if (isLong) await this.rest.pause(this.searching.signal);
-    await inSlices(steps, { ...background, pause }, this.lifetime.signal);
+    return inSlices(steps, { ...background, pause }, this.lifetime.signal);
   }
 
   private nextJob(): (() => Promise<void>) | undefined {

@@ -10,6 +10,20 @@ import type { pageWords } from './pageWords';
 /** The page's localised strings. */
 export type PageWords = Readonly<ReturnType<typeof pageWords>>;
 
+/** The views, in the order of their tabs. */
+export const viewIds = ['events', 'findings', 'users', 'keys'] as const;
+export type ViewId = (typeof viewIds)[number];
+/** A view with messages and a state of its own: see `PageView` and `TabView`. */
+export type ModuleViewId = Exclude<ViewId, 'events'>;
+
+/** The count on a view's tab. */
+export interface Badge {
+  readonly count: string;
+  /** For the tooltip and screen readers: `3 incidents to review`. */
+  readonly label: string;
+  readonly isAlert?: boolean;
+}
+
 /** VS Code commands that are forwarded to the page. */
 export type PageCommand = 'focusSearch' | 'focusTable' | 'focusTime';
 
@@ -42,6 +56,9 @@ export type ToPage =
   /** Selects a line and scrolls to it. */
   | { readonly type: 'reveal'; readonly version: number; readonly line: number }
   | { readonly type: 'command'; readonly command: PageCommand }
+  | { readonly type: 'showView'; readonly view: ViewId }
+  | { readonly type: 'badge'; readonly view: ModuleViewId; readonly badge: Badge | undefined }
+  | { readonly type: 'view'; readonly view: ModuleViewId; readonly message: unknown }
   /** Announced to screen readers and shown as a toast. */
   | { readonly type: 'say'; readonly sentence: string };
 
@@ -57,10 +74,17 @@ export interface PageState {
   readonly top: string | undefined;
   readonly order?: Overview['order'];
   readonly isLive?: boolean;
+  readonly view?: ViewId;
+  /** What each view keeps for itself. */
+  readonly views?: Readonly<Partial<Record<ModuleViewId, unknown>>>;
 }
 
 export type FromPage =
   | { readonly type: 'ready'; readonly state: PageState | undefined }
+  | { readonly type: 'showView'; readonly view: ViewId }
+  | { readonly type: 'view'; readonly view: ModuleViewId; readonly message: unknown }
+  /** Shows a search in the Events view, and selects an event by its id. */
+  | { readonly type: 'showEvents'; readonly search: string; readonly event?: string | undefined }
   /** With `caret`, it also asks for suggestions. */
   | { readonly type: 'search'; readonly text: string; readonly caret?: number | undefined }
   /** Adds a search to the history. */

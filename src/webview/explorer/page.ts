@@ -1,16 +1,28 @@
 import { type Overview, textOf } from '../../answers/explorerModel/shown';
-import { button, element, fillPlaceholders, adoptStyle } from '../rendering';
-import { Banners } from './banners';
-import { ChartView } from './chart';
-import { DetailsView } from './details';
+import { adoptStyle, button, differs, element } from '../rendering';
+import { Announcer } from './announcer';
+import { CoverageLine } from './coverageLine';
+import { eventsStyles, EventsView } from './events/eventsView';
 import style from './explorer.css';
-import { FacetsView } from './facets';
-import { icon } from './icon';
-import type { FromPage, PageCommand, PageState, PageWords, PostedToPage, ToPage } from './messages';
+import {
+  type FromPage,
+  type ModuleViewId,
+  type PageCommand,
+  type PageState,
+  type PageWords,
+  type PostedToPage,
+  type ToPage,
+  type ViewId,
+  viewIds,
+} from './messages';
+import type { PageView, ViewHost } from './pageView';
+import { pageViews } from './pageViews';
 import { SearchLine } from './searchLine';
-import { Table } from './table';
+import searchStyle from './searchLine.css';
+import { Tabs } from './tabs';
+import tabsStyle from './tabs.css';
 import { TimeMenu } from './timeMenu';
-import { actionButton, renderWords, type LinkHost } from './wording';
+import type { LinkHost } from './wording';
 
 declare function acquireVsCodeApi(): {
   postMessage(message: FromPage): void;
@@ -18,35 +30,23 @@ declare function acquireVsCodeApi(): {
   setState(state: PageState): void;
 };
 
-/** The minimum interval between announcements of live events. */
-const announcedMs = 5000;
-
-/** The explorer's page. Renders the extension's messages and sends back user input. */
+/** The explorer's page: one search line above the tabs of its views. */
 class Page {
-  private readonly host: LinkHost;
   private readonly search: SearchLine;
   private readonly times: TimeMenu;
   private readonly live: HTMLButtonElement;
-  private readonly banners: Banners;
-  private readonly coverage = element('div', { class: 'coverage' });
-  private readonly chart: ChartView;
-  private readonly facets: FacetsView;
-  private readonly filterButton: HTMLButtonElement;
-  private readonly table: Table;
-  private readonly empty = element('div', { class: 'empty', hidden: '' });
-  private readonly fresh: HTMLButtonElement;
-  private readonly details: DetailsView;
-  private readonly liveRegion = element('div', { class: 'said', 'aria-live': 'polite' });
-  private readonly toast = element('div', { class: 'toast', 'aria-hidden': 'true', hidden: '' });
-  private toasting: ReturnType<typeof setTimeout> | undefined;
-  private announced = { text: '', at: 0 };
-  private announcing: ReturnType<typeof setTimeout> | undefined;
+  private readonly tabs: Tabs;
+  private readonly coverage: CoverageLine;
+  private readonly faults = element('div', { class: 'faults' });
+  private readonly events: EventsView;
+  private readonly views = new Map<ViewId, PageView>();
+  private readonly announcer = new Announcer();
+  private view: ViewId = 'events';
   private overview: Overview | undefined;
-  /** The event count before the new events that `fresh` announces. */
-  private seen = 0;
   private state: PageState;
-  /** The stack of followed links. */
-  private readonly trail: { readonly from: string; readonly to: string }[] = [];
+  /** The stack of followed links, each with the view that it was in. */
+  private readonly trail: { readonly from: string; readonly to: string; readonly view: ViewId }[] =
+    [];
   /** The element that had focus before VS Code took it. */
   private focused: HTMLElement | undefined;
 
@@ -57,9 +57,8 @@ class Page {
     private readonly keep: (state: PageState) => void,
   ) {
     this.state = kept ?? { search: '', selected: undefined, top: undefined };
-    const term = (text: string, not: boolean): void => send({ type: 'term', term: text, not });
-    this.host = {
-      term,
+    const links: LinkHost = {
+      term: (term, not) => send({ type: 'term', term, not }),
       follow: (search) => this.follow(search),
       act: (id) => send({ type: 'action', id }),
     };
@@ -68,7 +67,7 @@ class Page {
       search: (text, caret) => send({ type: 'search', text, caret }),
       suggest: (text, caret) => send({ type: 'suggest', text, caret }),
       remember: (text) => send({ type: 'remember', text }),
-      leave: () => this.table.focus(),
+      leave: () => this.focusView(),
     });
     const beginTerm = (text: string): void => this.search.begin(text);
     this.times = new TimeMenu(
@@ -79,47 +78,30 @@ class Page {
     const toggleLive = (): void =>
       send({ type: 'live', state: this.overview?.live === 'on' ? 'off' : 'on' });
     this.live = button(words.live, toggleLive, { class: 'live' });
-    this.chart = new ChartView({
-      words,
-      choose: (from, to) => send({ type: 'range', from, to }),
-    });
-    this.facets = new FacetsView({ words, term, beginTerm });
-    this.filterButton = button(icon('filter'), () => this.showFilters(), {
-      class: 'filterButton',
-      title: words.filters,
-      'aria-label': words.filters,
-      'aria-expanded': 'false',
-      'aria-controls': 'facets',
-    });
-    this.details = new DetailsView(words, this.host);
-    this.table = new Table({
-      ...this.host,
+    this.coverage = new CoverageLine(links);
+    this.events = new EventsView({
+      ...links,
       words,
       send,
-      placed: (place) => this.setState(place),
-      openText: () => this.details.focusText(),
+      beginTerm,
+      keep: (change) => this.setState(change),
       dropFilter: () => this.dropFilter(),
     });
-    this.fresh = button('', () => {
-      this.fresh.hidden = true;
-      this.table.toTop();
-    });
-    this.fresh.className = 'fresh';
-    this.fresh.hidden = true;
-    this.banners = new Banners(words.matters, this.host);
-    const ask = element('div', { class: 'ask' });
-    ask.append(this.search.root, this.filterButton, this.times.root, this.live);
-    const lines = element('div', { class: 'lines' }, this.table.root, this.empty, this.fresh);
-    const main = element('div', { class: 'main' }, lines, this.details.root);
+    for (const id of viewIds) {
+      const view = id === 'events' ? this.events : pageViews[id]?.create(this.hostOf(id, links));
+      if (view !== undefined) this.views.set(id, view);
+    }
+    this.tabs = new Tabs(words, this.views, (view) => this.choose(view));
+    const views = [...this.views.values()];
+    const tools = views.flatMap((view) => view.tools ?? []);
     document.body.replaceChildren(
-      ask,
-      this.banners.root,
-      this.coverage,
-      this.chart.root,
-      element('div', { class: 'body' }, this.facets.root, main),
-      this.liveRegion,
-      this.toast,
+      element('div', { class: 'ask' }, this.search.root, ...tools, this.times.root, this.live),
+      element('div', { class: 'tabBar' }, this.tabs.root, this.coverage.root),
+      this.faults,
+      ...views.map(({ root }) => root),
+      ...this.announcer.roots,
     );
+    this.showView(this.state.view ?? 'events');
     document.addEventListener('keydown', (event) => this.key(event));
     document.addEventListener('focusin', ({ target }) => {
       this.focused = target as HTMLElement;
@@ -132,53 +114,81 @@ class Page {
       case 'words':
         break;
       case 'overview':
-        this.show(message.overview, message.top, message.selected);
+        this.show(message.overview);
+        this.events.receive(message);
         break;
       case 'lines':
-        this.table.add(message.version, message.first, message.lines);
-        break;
       case 'details':
-        this.details.show(message.details);
+      case 'reveal':
+        this.events.receive(message);
         break;
       case 'suggestions':
         this.search.offer(message.text, message.from, message.items);
         break;
-      case 'reveal':
-        this.table.reveal(message.version, message.line);
+      case 'showView':
+        this.choose(message.view);
+        break;
+      case 'badge':
+        this.tabs.showBadge(message.view, message.badge);
+        break;
+      case 'view':
+        this.views.get(message.view)?.receive(message.message);
         break;
       case 'command':
         this.runCommand(message.command);
         break;
       case 'say':
-        this.say(message.sentence);
-        this.showToast(message.sentence);
+        this.announcer.sayAndShow(message.sentence);
     }
   }
 
-  private show(overview: Overview, top: number, selected: number | undefined): void {
+  private hostOf(view: ModuleViewId, links: LinkHost): ViewHost {
+    return {
+      ...links,
+      words: this.words,
+      kept: this.state.views?.[view],
+      keep: (kept) => this.setState({ views: { ...this.state.views, [view]: kept } }),
+      send: (message) => this.send({ type: 'view', view, message }),
+      showEvents: (search, event) => this.follow(search, event),
+      say: (sentence) => this.announcer.say(sentence),
+    };
+  }
+
+  private choose(view: ViewId): void {
+    if (view === this.view) return;
+    const hadFocus = this.views.get(this.view)?.root.contains(document.activeElement);
+    this.showView(view);
+    this.setState({ view: this.view });
+    this.send({ type: 'showView', view: this.view });
+    if (hadFocus === true) this.focusView();
+  }
+
+  private showView(wanted: ViewId): void {
+    this.view = this.views.has(wanted) ? wanted : 'events';
+    this.tabs.show(this.view);
+    for (const [id, { tools }] of this.views) tools?.toggleAttribute('hidden', id !== this.view);
+    this.times.root.hidden = this.views.get(this.view)?.replacesTime === true;
+  }
+
+  private focusView(): void {
+    this.views.get(this.view)?.focus();
+  }
+
+  private show(overview: Overview): void {
     const before = this.overview;
-    const { search, faults, coverage, chart, facets, live, empty } = overview;
+    const { search, faults, coverage, live, empty } = overview;
     this.overview = overview;
     this.search.show(search, faults);
-    // Re-rendering loses focus and any click in progress.
-    const isNew = (...parts: readonly (keyof Overview)[]): boolean =>
-      parts.some((part) => JSON.stringify(overview[part]) !== JSON.stringify(before?.[part]));
-    if (isNew('times')) this.times.show(overview);
-    if (isNew('live')) this.showLive(live);
-    if (isNew('findings', 'moreIncidents', 'faults', 'search')) this.banners.show(overview);
-    if (isNew('coverage')) this.showCoverage(coverage);
-    if (isNew('chart')) this.chart.show(chart);
-    if (isNew('facets')) this.facets.show(facets);
-    this.table.show({ ...overview, top, selected });
-    if (this.fresh.hidden) this.seen = before?.coverage.shown ?? 0;
-    const count = coverage.shown - this.seen;
-    const isFollowed = live === 'on' && overview.order === 'newest' && before?.search === search;
-    this.fresh.hidden = top === 0 || count <= 0 || !isFollowed;
-    this.fresh.textContent = `↑ ${fillPlaceholders(this.words.newEvents, count)}`;
-    this.showEmpty(empty);
+    if (differs(before, overview, 'times')) this.times.show(overview);
+    if (differs(before, overview, 'live')) this.showLive(live);
+    if (differs(before, overview, 'coverage')) this.coverage.show(coverage);
+    if (differs(before, overview, 'faults'))
+      this.faults.replaceChildren(...faults.map(({ sentence }) => element('p', {}, sentence)));
+    for (const view of this.views.values()) view.showOverview?.(overview);
     this.setState({ search, order: overview.order, isLive: live === 'on' || live === 'paused' });
+    if (this.view !== 'events') return;
     const counts = [coverage.count, ...coverage.notes.map(({ words }) => textOf(words))].join('. ');
-    this.announce(empty === undefined ? counts : textOf(empty.words), live === 'on');
+    this.announcer.announce(empty === undefined ? counts : textOf(empty.words), live === 'on');
   }
 
   private showLive(live: Overview['live']): void {
@@ -190,45 +200,16 @@ class Page {
     );
   }
 
-  private showCoverage({ count, notes, readTo, isReading }: Overview['coverage']): void {
-    this.coverage.classList.toggle('isReading', isReading);
-    this.coverage.replaceChildren(
-      element('strong', {}, count),
-      ...notes.map(({ words, isWarning, title, action }) =>
-        element(
-          'span',
-          { ...(isWarning && { class: 'isWarning' }), ...(title !== undefined && { title }) },
-          ...renderWords(words, this.host),
-          ...(action === undefined ? [] : [' ', actionButton(action, this.host)]),
-        ),
-      ),
-      element('span', { class: 'readTo' }, readTo),
-    );
-  }
-
-  private showEmpty(empty: Overview['empty']): void {
-    this.empty.hidden = empty === undefined;
-    if (empty === undefined) return;
-    this.empty.replaceChildren(
-      element('p', {}, ...renderWords(empty.words, this.host)),
-      element('div', {}, ...empty.actions.map((action) => actionButton(action, this.host))),
-    );
-  }
-
-  private showFilters(isShown = !document.body.classList.contains('showsFilters')): void {
-    document.body.classList.toggle('showsFilters', isShown);
-    this.filterButton.setAttribute('aria-expanded', String(isShown));
-  }
-
   private runCommand(command: PageCommand): void {
     switch (command) {
       case 'focusSearch':
         this.search.focus();
         break;
       case 'focusTable':
-        this.table.focus();
+        this.focusView();
         break;
       case 'focusTime':
+        if (this.times.root.hidden) this.choose('events');
         this.times.open();
     }
   }
@@ -237,21 +218,25 @@ class Page {
     const { key, ctrlKey, metaKey, altKey } = event;
     const isInInput = event.target instanceof HTMLInputElement;
     if (key === 'f' && (ctrlKey || metaKey) && !altKey) this.search.focus();
-    else if (key === 'F12') this.send({ type: 'life', toOrigin: !event.shiftKey });
+    else if (key === 'F12' && this.view === 'events')
+      this.send({ type: 'life', toOrigin: !event.shiftKey });
     else if (key === '/' && !isInInput) this.search.focus();
-    else if (key === 'Escape' && this.details.hasFocus) this.table.focus();
-    else if (key === 'Escape' && document.body.classList.contains('showsFilters')) {
-      this.showFilters(false);
-      this.filterButton.focus();
-    } else return;
+    else return;
     event.preventDefault();
     event.stopPropagation();
   }
 
-  private follow(search: string): void {
-    if (search !== this.search.text) this.trail.push({ from: this.search.text, to: search });
-    this.table.focus();
-    this.send({ type: 'search', text: search });
+  private follow(search: string, event?: string): void {
+    const { view } = this;
+    if (search !== this.search.text || view !== 'events')
+      this.trail.push({ from: this.search.text, to: search, view });
+    this.choose('events');
+    this.events.focus();
+    this.send(
+      event === undefined
+        ? { type: 'search', text: search }
+        : { type: 'showEvents', search, event },
+    );
   }
 
   /** Goes back if a link led to this search; otherwise removes its last term. */
@@ -261,6 +246,7 @@ class Page {
     if (link?.to === text) {
       this.trail.pop();
       this.send({ type: 'search', text: link.from });
+      this.choose(link.view);
       return;
     }
     const words = text.match(/(?:"[^"]*"?|[^\s"])+/g) ?? [];
@@ -272,42 +258,18 @@ class Page {
   /** Clicking the tab focuses the page but no element in it. */
   private refocus(): void {
     if (document.activeElement !== document.body) return;
-    if (this.focused?.isConnected === true) this.focused.focus({ preventScroll: true });
-    else this.table.focus();
+    if (this.focused?.checkVisibility() === true) this.focused.focus({ preventScroll: true });
+    else this.focusView();
   }
 
   private setState(change: Partial<PageState>): void {
     this.state = { ...this.state, ...change };
     this.keep(this.state);
   }
-
-  /** Announces changed counts, throttled while live. */
-  private announce(text: string, isLive: boolean): void {
-    if (text === this.announced.text) return;
-    const wait = isLive ? this.announced.at + announcedMs - performance.now() : 500;
-    clearTimeout(this.announcing);
-    this.announcing = setTimeout(
-      () => {
-        this.announced = { text, at: performance.now() };
-        this.say(text);
-      },
-      Math.max(0, wait),
-    );
-  }
-
-  private say(text: string): void {
-    this.liveRegion.textContent = text;
-  }
-
-  private showToast(text: string): void {
-    this.toast.textContent = text;
-    this.toast.hidden = false;
-    clearTimeout(this.toasting);
-    this.toasting = setTimeout(() => (this.toast.hidden = true), 4000);
-  }
 }
 
-adoptStyle(style);
+const viewStyles = Object.values(pageViews).map((view) => view.style);
+adoptStyle(style, searchStyle, tabsStyle, ...eventsStyles, ...viewStyles);
 const api = acquireVsCodeApi();
 let page: Page | undefined;
 function receive(message: ToPage): void {

@@ -20,7 +20,11 @@ export function pageWords() {
     chartHelp: l10n.t(
       'Left and Right move between bars. Hold Shift to select several, and press Enter to show only those.',
     ),
+    views: l10n.t('Views'),
     events: l10n.t('Events'),
+    findings: l10n.t('Findings'),
+    users: l10n.t('Users'),
+    keys: l10n.t('Keys'),
     who: l10n.t('Who'),
     inferred: l10n.t('Dotted names are inferred'),
     unread: l10n.t('not read'),

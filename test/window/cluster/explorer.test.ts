@@ -14,7 +14,7 @@ describe('the explorer of a cluster', () => {
     await window().showSideBar('CloudHSM');
     await explorer.open(cluster);
     await explorer.explained();
-    const banners = explorer.page.locator('.findings p');
+    const banners = explorer.page.locator('.banners p');
     await banners.getByText('signing_app exported key 262155').waitFor();
     assert.match(await banners.first().innerText(), /^High\s.*payments_app was refused .*ongoing/);
     await picture(window(), 'explorer-cluster');
@@ -28,10 +28,10 @@ describe('the explorer of a cluster', () => {
     await explorer.search.fill('');
     await explorer.search.press('Enter');
     await explorer.page.getByRole('button', { name: /^Show \d+ more incidents$/ }).click();
-    await explorer.page.locator('.findings p', { hasText: 'deleted key 262152' }).waitFor();
+    await explorer.page.locator('.banners p', { hasText: 'deleted key 262152' }).waitFor();
     await picture(window(), 'explorer-incidents');
     await explorer.page.getByRole('button', { name: 'Show fewer incidents' }).click();
-    assert.equal(await explorer.page.locator('.findings p').count(), 3);
+    assert.equal(await explorer.page.locator('.banners p').count(), 3);
   });
 
   it('goes from failure to failure with the keys that do so in a text', async () => {

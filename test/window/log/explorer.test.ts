@@ -50,7 +50,7 @@ describe('the explorer in the window', () => {
     await explorer.explained();
     assert.match(await explorer.page.locator('.coverage').innerText(), /^\d+ events\s+All 3 HSMs/);
     await explorer.page
-      .locator('.findings', { hasText: 'signing_app exported key 262155' })
+      .locator('.banners', { hasText: 'signing_app exported key 262155' })
       .waitFor();
     await picture(window(), 'explorer-folder');
   });

@@ -1,4 +1,5 @@
 import * as assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import type { Line, Overview } from '../../../src/answers/explorerModel/shown';
@@ -254,11 +255,13 @@ describe("the explorer's page in a browser of its own", () => {
     await sent('top', { id: undefined });
   });
 
-  it('gives back search and place after a reload', async () => {
-    const state: PageState = { search: 'failed', selected: 'one', top: 'two' };
+  it('gives back the search and place that an earlier release stored', async () => {
+    const file = path.join(projectRoot, 'test', 'fixtures', 'released', 'explorerState.json');
+    const state = JSON.parse(await readFile(file, 'utf8')) as PageState;
     await open({ state });
     await sent('ready', { state });
     await show({ search: 'is:failed' });
+    assert.equal(await page.getByRole('tab', { selected: true }).textContent(), 'Events');
     await page.getByRole('grid').focus();
     await page.keyboard.press('ArrowDown');
     const kept = await page.evaluate(() => (globalThis as unknown as { kept: PageState }).kept);

@@ -30,8 +30,7 @@ describe('a log that VS Code hands to no extension', () => {
   it('of 1 GB answers what is wrong, what is missing, what happened to a key and who did it', async () => {
     const name = `${busyHsm}.log`;
     const { events, key } = writeBusyYear(path.join(window().folder ?? '', name), 1e9);
-    const said = (text: RegExp) =>
-      explorer.page.locator('.findings p', { hasText: text }).waitFor();
+    const said = (text: RegExp) => explorer.page.locator('.banners p', { hasText: text }).waitFor();
     await rowMenu(window(), name, 'Explore…');
     await explorer.covered(`${events.toLocaleString('en')} events`);
     await explorer.covered('2 missing');

@@ -34,12 +34,16 @@ export function coverageOf(
   const add = (text: string, isWarning = false): void => {
     notes.push({ words: [{ text }], isWarning });
   };
-  if (all > 0) add(formatSpan(explored, search.time));
+  const addBrief = (text: string): void => {
+    notes.push({ words: [{ text }], isWarning: false, isBrief: true });
+  };
+  if (all > 0) addBrief(formatSpan(explored, search.time));
   if (all > 0 && !reading.isReading) {
-    if (record === undefined) add(l10n.t('Looking for missing events…'));
-    else if (!record.isMixed) notes.push(missingNote(missingWithin(missing, search), explored));
+    if (record === undefined) addBrief(l10n.t('Looking for missing events…'));
+    else if (!record.isMixed)
+      notes.push({ ...missingNote(missingWithin(missing, search), explored), isBrief: true });
     const isJudging = record !== undefined && verdict === undefined && !spanSeveralClusters(logs);
-    if (isJudging) add(l10n.t('Checking the rules…'));
+    if (isJudging) addBrief(l10n.t('Checking the rules…'));
   }
   if (all > 0 && verdict !== undefined) notes.push(...verdictNotes(verdict, clock));
   if (record?.isMixed === true) {

@@ -1,8 +1,8 @@
-import type { Chart } from '../../answers/explorerModel/shown';
-import { element, countText, makeSlider, placeTip, setSlider } from '../rendering';
+import type { Chart } from '../../../answers/explorerModel/shown';
+import { element, countText, makeSlider, placeTip, setSlider } from '../../rendering';
 import { hatching, laneParts, lanesHeight, textsInRow } from './chartLanes';
-import { svgElement } from './icon';
-import type { PageWords } from './messages';
+import { svgElement } from '../icon';
+import type { PageWords } from '../messages';
 
 /** In CSS pixels. */
 const barsHeight = 40;

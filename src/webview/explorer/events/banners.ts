@@ -1,8 +1,8 @@
-import { type Finding, type Overview, textOf } from '../../answers/explorerModel/shown';
-import { button, element } from '../rendering';
-import { renderWords, type LinkHost } from './wording';
+import { type Finding, type Overview, textOf } from '../../../answers/explorerModel/shown';
+import { button, element } from '../../rendering';
+import { renderWords, type LinkHost } from '../wording';
 
-/** The sentences at the top of the page: faults in the search, then findings. */
+/** The sentences at the top of the view. */
 export class Banners {
   readonly root: HTMLElement;
   private readonly list = element('div', { class: 'list' });
@@ -14,12 +14,12 @@ export class Banners {
     label: string,
     private readonly host: LinkHost,
   ) {
-    const attributes = { class: 'findings', 'aria-label': label };
+    const attributes = { class: 'banners', 'aria-label': label };
     this.root = element('section', attributes, this.list, this.more);
   }
 
   show(overview: Overview): void {
-    const { findings, moreIncidents, faults, search } = overview;
+    const { findings, moreIncidents, search } = overview;
     if (search !== this.overview?.search) this.showsAll = false;
     this.overview = overview;
     const rest = this.showsAll ? moreIncidents : undefined;
@@ -27,7 +27,6 @@ export class Banners {
     const end = findings.findLastIndex(({ badge }) => badge !== undefined) + 1;
     const shown = findings.toSpliced(end, 0, ...(rest?.findings ?? []));
     this.list.replaceChildren(
-      ...faults.map(({ sentence }) => element('p', { class: 'fault' }, sentence)),
       ...shown.map((finding) => this.banner(finding, search)),
       ...(rest === undefined || rest.remark === '' ? [] : [element('p', {}, rest.remark)]),
     );

@@ -1,7 +1,7 @@
-import type { Details, RawLook } from '../../answers/explorerModel/shown';
-import { element } from '../rendering';
-import type { PageWords } from './messages';
-import { actionButton, renderWords, type LinkHost } from './wording';
+import type { Details, RawLook } from '../../../answers/explorerModel/shown';
+import { element } from '../../rendering';
+import type { PageWords } from '../messages';
+import { actionButton, renderWords, type LinkHost } from '../wording';
 
 /** The details and raw text of the selected event. */
 export class DetailsView {

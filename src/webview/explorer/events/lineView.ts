@@ -3,10 +3,10 @@ import {
   type Line,
   type Overview,
   textOf,
-} from '../../answers/explorerModel/shown';
-import { element } from '../rendering';
-import { icon } from './icon';
-import { actionButton, renderWords, type LinkHost } from './wording';
+} from '../../../answers/explorerModel/shown';
+import { element } from '../../rendering';
+import { icon } from '../icon';
+import { actionButton, renderWords, type LinkHost } from '../wording';
 
 /** A line's display state. */
 export interface LineState {

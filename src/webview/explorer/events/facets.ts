@@ -1,6 +1,6 @@
-import type { Facet } from '../../answers/explorerModel/shown';
-import { element, fillPlaceholders, countText, button } from '../rendering';
-import type { PageWords } from './messages';
+import type { Facet } from '../../../answers/explorerModel/shown';
+import { element, fillPlaceholders, countText, button } from '../../rendering';
+import type { PageWords } from '../messages';
 
 export interface FacetHost {
   readonly words: PageWords;

@@ -1,6 +1,6 @@
-import type { Line } from '../../answers/explorerModel/shown';
+import type { Line } from '../../../answers/explorerModel/shown';
 import { lineView, type LineState } from './lineView';
-import type { LinkHost } from './wording';
+import type { LinkHost } from '../wording';
 
 /** A visible line; `content` is undefined while it loads. */
 export interface ScreenLine extends LineState {

@@ -1,11 +1,11 @@
-import { type Line, type Overview, textOf } from '../../answers/explorerModel/shown';
-import { element } from '../rendering';
+import { type Line, type Overview, textOf } from '../../../answers/explorerModel/shown';
+import { element } from '../../rendering';
 import { DrawnRows, type ScreenLine } from './drawnRows';
-import type { FromPage, PageWords } from './messages';
+import type { FromPage, PageWords } from '../messages';
 import { LineStore } from './lineStore';
 import { lineId, addedCell } from './lineView';
-import { Scroller } from './scroller';
-import type { LinkHost } from './wording';
+import { Scroller } from '../scroller';
+import type { LinkHost } from '../wording';
 
 /** In CSS pixels; must match the style sheet. */
 const lineHeight = 22;

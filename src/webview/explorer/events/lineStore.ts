@@ -1,4 +1,4 @@
-import type { Line } from '../../answers/explorerModel/shown';
+import type { Line } from '../../../answers/explorerModel/shown';
 
 /** Lines per request. */
 const blockLength = 128;

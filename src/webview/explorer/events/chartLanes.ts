@@ -1,5 +1,5 @@
-import type { Chart } from '../../answers/explorerModel/shown';
-import { svgElement } from './icon';
+import type { Chart } from '../../../answers/explorerModel/shown';
+import { svgElement } from '../icon';
 
 type Lane = Chart['lanes'][number];
 /** Maps a time to x, clamped to the chart. */

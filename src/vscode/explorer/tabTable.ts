@@ -1,0 +1,192 @@
+import * as vscode from 'vscode';
+import type { ClientRow } from '../../answers/explorerModel/client/clientTimeline';
+import { idOfRow } from '../../answers/explorerModel/columns/eventIds';
+import type { ExplorerModel } from '../../answers/explorerModel/explorerModel';
+import { type Details, type Line, type Overview, textOf } from '../../answers/explorerModel/shown';
+import { termOf } from '../../log/search/searchTerms';
+import type { FromPage } from '../../webview/explorer/messages';
+import { firstLines } from './modelWork';
+import type { TabLink } from './tabView';
+
+/** More lines than this belong in a file. */
+const maxCopied = 10_000;
+
+type TableMessage = Extract<
+  FromPage,
+  { type: 'lines' | 'top' | 'select' | 'fold' | 'order' | 'copy' | 'life' }
+>;
+
+/** Serves a tab's table of events: its visible lines, its selection and the details. */
+export class TabTable {
+  /** The id of the event that the user selected. */
+  private selected: string | undefined;
+  private isRevealDue = false;
+  /** What was revealed in a table whose end was still missing. The user may have moved on since. */
+  private revealedEarly: string | undefined;
+  private top: string | undefined;
+  private details: Details | undefined;
+
+  /** @param changed called when the model has a new overview */
+  constructor(
+    private readonly tab: TabLink,
+    private readonly changed: () => void,
+  ) {}
+
+  /** The ids of the events whose lines `show` looks up. */
+  get anchors(): readonly string[] {
+    return [this.top, this.selected].filter((id) => id !== undefined);
+  }
+
+  /** The events of the table, and which of them is selected. */
+  events(): ReturnType<ExplorerModel['events']> {
+    return this.tab.model.events(this.selectedLine());
+  }
+
+  get selectedClientRow(): ClientRow | undefined {
+    return this.tab.model.clientRow(this.selectedLine() ?? -1);
+  }
+
+  /** Selects an event by its id. The next `show` that lists it scrolls to it. */
+  select(event: string): void {
+    [this.selected, this.isRevealDue] = [event, true];
+  }
+
+  restore(selected: string | undefined, top: string | undefined): void {
+    this.selected ??= selected;
+    this.top = top;
+  }
+
+  /**
+   * Leaves the place in the table for another search.
+   * @param isWider whether a filter was removed, which keeps the selected event in view
+   */
+  leave(isWider: boolean): void {
+    this.top = undefined;
+    this.isRevealDue = isWider;
+  }
+
+  /** @param isReady whether the page can scroll yet */
+  show(overview: Overview, isReady: boolean): void {
+    const { model, send } = this.tab;
+    const { version } = overview;
+    const top = this.lineOf(this.top) ?? 0;
+    const lines = model.lines(top, firstLines);
+    const selected = this.selectedLine(top === 0 ? lines : undefined);
+    send({ type: 'overview', overview, top, selected });
+    // Sending the first screen saves a round trip.
+    send({ type: 'lines', version, first: top, lines });
+    this.showDetails(selected);
+    if (!isReady) return;
+    const line = this.isRevealDue ? this.lineOf(this.selected) : undefined;
+    const revealed = `${version} ${line}`;
+    if (line !== undefined && revealed !== this.revealedEarly)
+      send({ type: 'reveal', version, line });
+    this.revealedEarly = overview.hasMoreLines === true ? revealed : undefined;
+  }
+
+  copyRawText(): void {
+    this.copy((this.details?.raw ?? []).map(textOf).join('\n'));
+  }
+
+  receive(message: TableMessage): void {
+    const { model } = this.tab;
+    switch (message.type) {
+      case 'lines': {
+        const { version, first, count } = message;
+        this.tab.send({ type: 'lines', version, first, lines: model.lines(first, count) });
+        break;
+      }
+      case 'top':
+        this.top = message.id;
+        break;
+      case 'select':
+        this.showDetails(message.line);
+        this.selected = this.details?.id ?? this.selected;
+        this.isRevealDue = false;
+        break;
+      case 'fold':
+        model.fold(message.line, message.isOpen);
+        this.changed();
+        break;
+      case 'order':
+        model.sort(message.order);
+        this.top = undefined;
+        this.changed();
+        break;
+      case 'copy':
+        this.copyLines(message.first, message.end);
+        break;
+      case 'life':
+        this.showLife(message.toOrigin);
+    }
+  }
+
+  /** Shows all events for the selected event's key, or else its user. */
+  private showLife(toOrigin: boolean): void {
+    const client = this.selectedClientRow;
+    const key = client?.log.line(client.row).key;
+    if (key !== undefined) {
+      this.tab.request({ search: termOf('key', key) });
+      return;
+    }
+    const { events, at } = this.events();
+    const event = events.at(at);
+    const subject = event && (events.subject(event, 'key') ?? events.subject(event, 'user'));
+    if (event === undefined || subject === undefined) {
+      this.tab.say(vscode.l10n.t('This event has no key or user.'));
+      return;
+    }
+    const target = toOrigin ? events.origin(subject, event) : event;
+    const table = target && this.tab.model.facts.logs[target.log]?.table;
+    if (table === undefined)
+      this.tab.say(vscode.l10n.t('The event that created it is not in these logs.'));
+    this.tab.request({
+      search:
+        subject.kind === 'user' ? termOf('user', subject.name) : termOf('key', subject.handle),
+      event: table && idOfRow(table, target.row),
+    });
+  }
+
+  lineOf(id: string | undefined): number | undefined {
+    return id === undefined ? undefined : this.tab.model.lineOf(id);
+  }
+
+  /**
+   * The line that the user selected. Defaults to the first failure near the top, or else the first
+   * event.
+   * @param known the first lines, if they are already built
+   */
+  private selectedLine(known?: readonly Line[]): number | undefined {
+    const chosen = this.lineOf(this.selected);
+    if (chosen !== undefined) return chosen;
+    const lines = known ?? this.tab.model.lines(0, firstLines);
+    const failure = lines.findIndex((line) => line.kind === 'event' && line.isFailed);
+    const first = failure < 0 ? lines.findIndex(({ kind }) => kind === 'event') : failure;
+    return first < 0 ? undefined : first;
+  }
+
+  private showDetails(line: number | undefined): void {
+    const details = line === undefined ? undefined : this.tab.model.details(line);
+    const actions = [
+      { id: 'copyText', label: vscode.l10n.t('Copy') },
+      { id: 'openInLog', label: vscode.l10n.t('Open in the log') },
+    ];
+    this.details = details && { ...details, actions };
+    this.tab.send({ type: 'details', details: this.details });
+  }
+
+  private copyLines(first: number, end: number): void {
+    if (end - first > maxCopied)
+      this.tab.say(vscode.l10n.t('Too many rows to copy. Use Export Events.'));
+    else
+      this.copy(
+        this.tab.model.copy(Array.from({ length: end - first }, (_, index) => first + index)),
+      );
+  }
+
+  private copy(text: string): void {
+    vscode.env.clipboard
+      .writeText(text)
+      .then(() => this.tab.say(vscode.l10n.t('Copied')), this.tab.report);
+  }
+}

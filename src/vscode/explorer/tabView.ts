@@ -1,0 +1,44 @@
+import type { ExplorerModel } from '../../answers/explorerModel/explorerModel';
+import type { Search } from '../../log/search/search';
+import type { Steps } from '../../log/slices';
+import type { Badge, ToPage } from '../../webview/explorer/messages';
+import type { ExplorerDocument } from './explorerEditors';
+import type { TabHost, TabRequest } from './explorerTab';
+
+/** What a tab offers its parts. */
+export interface TabLink {
+  /** Its `facts` have the record, the verdict and the clock; its `logSet` answers questions. */
+  readonly model: ExplorerModel;
+  readonly send: (message: ToPage) => void;
+  /** Shows a toast, which screen readers announce. */
+  readonly say: (sentence: string) => void;
+  readonly request: (request: TabRequest) => void;
+  /** Logs an error. */
+  readonly report: (error: unknown) => void;
+}
+
+/** What a tab offers a view. */
+export interface ViewContext<Posted = unknown> extends Omit<TabLink, 'send'> {
+  readonly document: ExplorerDocument;
+  readonly host: TabHost;
+  /** The search that the page shows. */
+  readonly search: () => Search;
+  /** Whether the view is on screen. A hidden view need only keep its badge up to date. */
+  readonly isVisible: () => boolean;
+  /** Posts a message to the view's `PageView`, unless the page is unloaded. */
+  readonly post: (message: Posted) => void;
+  readonly setBadge: (badge: Badge | undefined) => void;
+  /** Runs long work in slices. Read the model inside `question`: the next replay consumes its record. */
+  readonly ask: <Answer>(question: () => Steps<Answer>) => Promise<Answer>;
+}
+
+/** The extension's half of a view. Errors that its methods throw are logged. */
+export interface TabView<Received = unknown, Kept = unknown> {
+  /** The page has loaded, and shows nothing yet: VS Code unloads it with a hidden tab. `update` follows. */
+  load(kept: Kept | undefined): void;
+  /** The logs, the record, the verdict, the reading's state, the clock, the search or `isVisible` changed. */
+  update(): void;
+  /** Receives what the view's `PageView` sends. */
+  receive(message: Received): void;
+  dispose?(): void;
+}

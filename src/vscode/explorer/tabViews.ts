@@ -1,0 +1,97 @@
+import {
+  type FromPage,
+  type ModuleViewId,
+  type PageState,
+  type ToPage,
+  type ViewId,
+  viewIds,
+} from '../../webview/explorer/messages';
+import type { TabLink, TabView, ViewContext } from './tabView';
+
+/** The views beside Events. The page lists their other halves in `pageViews`. */
+const modules: Readonly<Partial<Record<ModuleViewId, (context: ViewContext) => TabView>>> = {};
+
+export interface ViewsInput extends Pick<ViewContext, 'document' | 'host' | 'ask'> {
+  /** Whether the page is loaded. */
+  readonly isReady: () => boolean;
+}
+
+/** Knows which view a tab shows, and tells each view when what it depends on has changed. */
+export class TabViews {
+  private readonly views = new Map<ModuleViewId, TabView>();
+  /** What each view depended on at its last update. */
+  private readonly known = new Map<ModuleViewId, readonly unknown[]>();
+  private shown: ViewId = 'events';
+  /** The view that a command chose, until the page is told. */
+  private wanted: ViewId | undefined;
+
+  constructor(
+    private readonly tab: TabLink,
+    private readonly input: ViewsInput,
+  ) {
+    const { model } = tab;
+    const send = (message: ToPage): void => {
+      if (input.isReady()) tab.send(message);
+    };
+    for (const view of viewIds) {
+      if (view === 'events') continue;
+      const made = modules[view]?.({
+        ...tab,
+        ...input,
+        search: () => model.parse(model.overview.search),
+        isVisible: () => this.isVisible(view),
+        post: (message) => send({ type: 'view', view, message }),
+        setBadge: (badge) => send({ type: 'badge', view, badge }),
+      });
+      if (made !== undefined) this.views.set(view, made);
+    }
+  }
+
+  dispose(): void {
+    for (const view of this.views.values()) view.dispose?.();
+  }
+
+  /** Switches the page to a view with the next `update`. */
+  choose(view: ViewId): void {
+    this.wanted = view;
+  }
+
+  load(state: PageState | undefined): void {
+    this.shown = state?.view ?? 'events';
+    this.known.clear();
+    for (const [id, view] of this.views) view.load(state?.views?.[id]);
+  }
+
+  receive(message: Extract<FromPage, { type: 'showView' | 'view' }>): void {
+    if (message.type === 'view') {
+      this.views.get(message.view)?.receive(message.message);
+      return;
+    }
+    this.shown = message.view;
+    this.update();
+  }
+
+  update(): void {
+    const { model, send, report } = this.tab;
+    if (this.wanted !== undefined && this.input.isReady()) {
+      send({ type: 'showView', view: this.wanted });
+      [this.shown, this.wanted] = [this.wanted, undefined];
+    }
+    const { logs, record, verdict, incidents, clock, state } = model.facts;
+    const facts = [logs, record, verdict, incidents, clock, JSON.stringify(state)];
+    for (const [id, view] of this.views) {
+      const now = [...facts, model.overview.search, this.isVisible(id)];
+      if (this.known.get(id)?.every((value, at) => value === now[at]) === true) continue;
+      this.known.set(id, now);
+      try {
+        view.update();
+      } catch (error) {
+        report(error); // the other views still follow
+      }
+    }
+  }
+
+  private isVisible(view: ViewId): boolean {
+    return this.input.isReady() && this.shown === view;
+  }
+}

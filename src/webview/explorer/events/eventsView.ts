@@ -1,0 +1,143 @@
+import type { Overview } from '../../../answers/explorerModel/shown';
+import { button, differs, element, fillPlaceholders } from '../../rendering';
+import { icon } from '../icon';
+import type { FromPage, PageState, PageWords, ToPage } from '../messages';
+import type { PageView } from '../pageView';
+import { actionButton, renderWords, type LinkHost } from '../wording';
+import { Banners } from './banners';
+import { ChartView } from './chart';
+import chartStyle from './chart.css';
+import { DetailsView } from './details';
+import detailsStyle from './details.css';
+import style from './events.css';
+import { FacetsView } from './facets';
+import { Table } from './table';
+import tableStyle from './table.css';
+
+export const eventsStyles = [style, chartStyle, tableStyle, detailsStyle];
+
+export interface EventsHost extends LinkHost {
+  readonly words: PageWords;
+  readonly send: (message: FromPage) => void;
+  readonly keep: (change: Partial<PageState>) => void;
+  /** Starts a term in the search box. */
+  readonly beginTerm: (field: string) => void;
+  /** Goes back or removes the last filter. */
+  readonly dropFilter: () => void;
+}
+
+type EventsMessage = Extract<ToPage, { type: 'overview' | 'lines' | 'details' | 'reveal' }>;
+
+/** The Events view: banners, the chart, filters, the table and the details. */
+export class EventsView implements PageView<EventsMessage> {
+  readonly root: HTMLElement;
+  /** Opens the filters where there is no room for them. */
+  readonly tools: HTMLButtonElement;
+  private readonly banners: Banners;
+  private readonly chart: ChartView;
+  private readonly facets: FacetsView;
+  private readonly table: Table;
+  private readonly empty = element('div', { class: 'empty', hidden: '' });
+  private readonly fresh: HTMLButtonElement;
+  private readonly details: DetailsView;
+  private overview: Overview | undefined;
+  /** The event count before the new events that `fresh` announces. */
+  private seen = 0;
+
+  constructor(private readonly host: EventsHost) {
+    const { words, send } = host;
+    this.chart = new ChartView({ words, choose: (from, to) => send({ type: 'range', from, to }) });
+    this.facets = new FacetsView(host);
+    this.tools = button(icon('filter'), () => this.showFilters(), {
+      class: 'filterButton',
+      title: words.filters,
+      'aria-label': words.filters,
+      'aria-expanded': 'false',
+      'aria-controls': 'facets',
+    });
+    this.details = new DetailsView(words, host);
+    this.table = new Table({
+      ...host,
+      placed: host.keep,
+      openText: () => this.details.focusText(),
+    });
+    const toTop = (): void => {
+      this.fresh.hidden = true;
+      this.table.toTop();
+    };
+    this.fresh = button('', toTop, { class: 'fresh', hidden: '' });
+    this.banners = new Banners(words.matters, host);
+    const lines = element('div', { class: 'lines' }, this.table.root, this.empty, this.fresh);
+    const main = element('div', { class: 'main' }, lines, this.details.root);
+    const body = element('div', { class: 'body' }, this.facets.root, main);
+    this.root = element('div', { class: 'events' }, this.banners.root, this.chart.root, body);
+    for (const part of [this.root, this.tools])
+      part.addEventListener('keydown', (event) => this.key(event));
+  }
+
+  focus(): void {
+    this.table.focus();
+  }
+
+  receive(message: EventsMessage): void {
+    switch (message.type) {
+      case 'overview':
+        this.show(message.overview, message.top, message.selected);
+        break;
+      case 'lines':
+        this.table.add(message.version, message.first, message.lines);
+        break;
+      case 'details':
+        this.details.show(message.details);
+        break;
+      case 'reveal':
+        this.table.reveal(message.version, message.line);
+    }
+  }
+
+  private show(overview: Overview, top: number, selected: number | undefined): void {
+    const before = this.overview;
+    const { search, coverage, chart, facets, live, empty } = overview;
+    this.overview = overview;
+    if (differs(before, overview, 'findings', 'moreIncidents', 'search'))
+      this.banners.show(overview);
+    if (differs(before, overview, 'chart')) this.chart.show(chart);
+    if (differs(before, overview, 'facets')) this.facets.show(facets);
+    this.table.show({ ...overview, top, selected });
+    if (this.fresh.hidden) this.seen = before?.coverage.shown ?? 0;
+    const count = coverage.shown - this.seen;
+    const isFollowed = live === 'on' && overview.order === 'newest' && before?.search === search;
+    this.fresh.hidden = top === 0 || count <= 0 || !isFollowed;
+    this.fresh.textContent = `↑ ${fillPlaceholders(this.host.words.newEvents, count)}`;
+    this.showEmpty(empty);
+  }
+
+  private showEmpty(empty: Overview['empty']): void {
+    this.empty.hidden = empty === undefined;
+    if (empty === undefined) return;
+    this.empty.replaceChildren(
+      element('p', {}, ...renderWords(empty.words, this.host)),
+      element('div', {}, ...empty.actions.map((action) => actionButton(action, this.host))),
+    );
+  }
+
+  private get showsFilters(): boolean {
+    return this.root.classList.contains('showsFilters');
+  }
+
+  private showFilters(isShown = !this.showsFilters): void {
+    this.root.classList.toggle('showsFilters', isShown);
+    this.tools.setAttribute('aria-expanded', String(isShown));
+  }
+
+  private key(event: KeyboardEvent): void {
+    if (event.key !== 'Escape') return;
+    if (this.details.hasFocus) this.table.focus();
+    else if (this.showsFilters) {
+      this.showFilters(false);
+      this.tools.focus();
+    } else return;
+    event.preventDefault();
+    event.stopPropagation();
+  }
+}

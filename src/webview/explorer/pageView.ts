@@ -1,0 +1,39 @@
+import type { Overview } from '../../answers/explorerModel/shown';
+import type { PageWords } from './messages';
+import type { LinkHost } from './wording';
+
+/** What the page offers a view. Its `follow` leads to the Events view, and Escape there leads back. */
+export interface ViewHost<Sent = unknown, Kept = unknown> extends LinkHost {
+  readonly words: PageWords;
+  /** What the view kept before the page was last unloaded. */
+  readonly kept: Kept | undefined;
+  keep(state: Kept): void;
+  /** Sends a message to the view's `TabView`. */
+  send(message: Sent): void;
+  /** Like `follow`, and selects an event by its id. */
+  showEvents(search: string, event?: string): void;
+  /** Announces a sentence to screen readers. */
+  say(sentence: string): void;
+}
+
+/** The page's half of a view. */
+export interface PageView<Received = unknown> {
+  /** Becomes the tab panel. It gets the page's remaining height, and is hidden with its tab. */
+  readonly root: HTMLElement;
+  /** Controls beside the search box, shown with the view. */
+  readonly tools?: HTMLElement;
+  /** Whether `tools` stand in for the time menu. */
+  readonly replacesTime?: boolean;
+  /** Receives what the view's `TabView` posts. */
+  receive(message: Received): void;
+  /** Receives every overview, also while the view is hidden. */
+  showOverview?(overview: Overview): void;
+  /** Focuses the view's content. */
+  focus(): void;
+}
+
+export interface PageViewModule {
+  /** The view's style sheet. It applies to the whole page, so scope its rules to `root`. */
+  readonly style: string;
+  create(host: ViewHost): PageView;
+}

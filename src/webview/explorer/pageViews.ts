@@ -1,0 +1,5 @@
+import type { ModuleViewId } from './messages';
+import type { PageViewModule } from './pageView';
+
+/** The views beside Events. Only those listed here have a tab. */
+export const pageViews: Readonly<Partial<Record<ModuleViewId, PageViewModule>>> = {};

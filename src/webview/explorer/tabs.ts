@@ -1,0 +1,61 @@
+import { button, element } from '../rendering';
+import type { Badge, PageWords, ViewId } from './messages';
+
+/** The tabs of the views. They form one tab stop, and the arrow keys choose among them. */
+export class Tabs {
+  readonly root = element('div', { class: 'tabs', role: 'tablist' });
+  private readonly tabs = new Map<ViewId, HTMLButtonElement>();
+
+  /** @param panels the element of each view, in the order of the tabs */
+  constructor(
+    private readonly words: PageWords,
+    private readonly panels: ReadonlyMap<ViewId, { readonly root: HTMLElement }>,
+    private readonly choose: (view: ViewId) => void,
+  ) {
+    this.root.setAttribute('aria-label', words.views);
+    for (const [view, { root }] of panels) {
+      const attributes = { role: 'tab', id: `tab-${view}`, 'aria-controls': `view-${view}` };
+      const tab = button(words[view], () => choose(view), attributes);
+      this.tabs.set(view, tab);
+      this.root.append(tab);
+      root.id = `view-${view}`;
+      root.classList.add('view');
+      root.setAttribute('role', 'tabpanel');
+      root.setAttribute('aria-labelledby', tab.id);
+    }
+    this.root.addEventListener('keydown', (event) => this.key(event));
+  }
+
+  show(chosen: ViewId): void {
+    for (const [view, tab] of this.tabs) {
+      tab.setAttribute('aria-selected', String(view === chosen));
+      tab.tabIndex = view === chosen ? 0 : -1;
+    }
+    for (const [view, { root }] of this.panels) root.hidden = view !== chosen;
+  }
+
+  showBadge(view: ViewId, badge: Badge | undefined): void {
+    const tab = this.tabs.get(view);
+    if (tab === undefined) return;
+    const name = this.words[view];
+    tab.replaceChildren(name);
+    tab.title = badge?.label ?? '';
+    tab.setAttribute('aria-label', badge === undefined ? name : `${name}, ${badge.label}`);
+    if (badge === undefined) return;
+    tab.append(element('span', { class: badge.isAlert ? 'badge isAlert' : 'badge' }, badge.count));
+  }
+
+  private key(event: KeyboardEvent): void {
+    if (event.altKey || event.ctrlKey || event.metaKey) return;
+    const all = [...this.tabs];
+    const at = all.findIndex(([, tab]) => tab === event.target);
+    const to = { ArrowLeft: at - 1, ArrowRight: (at + 1) % all.length, Home: 0, End: -1 }[
+      event.key
+    ];
+    const next = to === undefined ? undefined : all.at(to);
+    if (next === undefined) return;
+    event.preventDefault();
+    next[1].focus();
+    this.choose(next[0]);
+  }
+}
