@@ -14,6 +14,8 @@ export interface NamedLog {
   readonly isPatchy?: boolean;
   /** The cluster named in its URI. */
   readonly cluster?: string | undefined;
+  /** The ARN of the log stream or group that it was fetched from, if it is known. */
+  readonly arn?: string | undefined;
   /** The clusters that its records name. */
   readonly clusters?: ReadonlySet<string>;
   /** Whether it is known to hold only some of its HSM's time. */

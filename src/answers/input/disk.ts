@@ -7,7 +7,7 @@ import { byteChunks } from '../../sources/files/byteChunks';
 import { type ClientSource, openClientFile } from '../../sources/files/clientPieces';
 import { openRawFile, type RawFile } from '../../sources/files/indexedFile';
 import { logFiles } from '../../sources/files/logFiles';
-import { type OpenedLog, openLog } from '../../sources/files/openLog';
+import { type OpenedLog, openLog, type OpenLogOptions } from '../../sources/files/openLog';
 
 export interface FileIdentity {
   /** Equal for all paths and links to one file; undefined if it is not a regular file. */
@@ -51,7 +51,7 @@ export interface Disk {
     known: { isClient: boolean },
   ): ClientSource | undefined;
   /** Opens a file or standard input, in any container. */
-  open(file: string): Promise<OpenedLog>;
+  open(file: string, onBytes?: OpenLogOptions['onBytes']): Promise<OpenedLog>;
   /** The size in bytes; undefined for a pipe or a compressed file. */
   sizeOf?(file: string): Promise<number | undefined>;
 }
@@ -71,7 +71,7 @@ export function nodeDisk({ standardInput, ...abortable }: DiskOptions = {}): Dis
     identify,
     openRaw: (file) => openRawFile(file, { series, ...abortable }),
     openClient: openClientFile,
-    open: (file) => openLog(file, { isOtherLog: beginsClientLog, ...abortable }),
+    open: (file, onBytes) => openLog(file, { isOtherLog: beginsClientLog, onBytes, ...abortable }),
     sizeOf,
   };
 }

@@ -19,6 +19,8 @@ export interface BatchContext {
   /** From the file name or `--stream`, for events that name none. */
   readonly stream?: string | undefined;
   readonly cluster?: string | undefined;
+  /** For fetched events: the ARN of their log stream or group, if it is known. */
+  readonly arn?: string | undefined;
   /** Who sent a row's command, if the output needs it. */
   readonly who?: ((row: number) => Who) | undefined;
   /** Whether a row arrived late, so that newer events may precede it. */

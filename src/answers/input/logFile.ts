@@ -1,8 +1,10 @@
+import { createHash } from 'node:crypto';
 import { basename } from 'node:path';
 import { damageNotes } from '../../log/containers/notes/readingNotes';
 import type { ReopenedBytes } from '../../sources/files/fileBytes';
 import { namesInPath } from '../../sources/files/pathNames';
 import type { ListedHsm } from '../../log/client/links/hsmAddress';
+import type { Checksum } from '../namedLog';
 import { ClientFiles } from './clientFiles';
 import type { InputNotes } from './inputNotes';
 import { DamagedFile } from './inputErrors';
@@ -34,6 +36,8 @@ export interface LogFile {
   readonly isOnce: boolean;
   /** Undefined if it is not a file on a disk. */
   readonly version?: FileVersion;
+  /** For a pipe: hashes it as it is read from now on. The function gives the checksum so far. */
+  readonly beginChecksum?: () => () => Checksum;
   /**
    * For a file that keeps the columns of its events.
    * @throws ChangedFile unless it still holds them
@@ -101,6 +105,7 @@ function logFile(
   // A report may be saved in the folder of an HSM.
   const mayBeReport = isInFolder && hsmIdIn(basename(file)) === undefined;
   const version = new FileVersion(file, identity, disk, () => fromDisk(0));
+  let onBytes: ((bytes: Uint8Array) => void) | undefined;
   let wasOpened = false;
   let kept: { readonly bytes: ReopenedBytes; readonly batches: readonly EventBatch[] } | undefined;
 
@@ -124,7 +129,7 @@ function logFile(
   }
 
   async function* streamed(): AsyncIterable<Batch> {
-    const opened = await disk.open(file);
+    const opened = await disk.open(file, onBytes);
     try {
       if (mayBeReport) skipReport(opened.head);
       const lines = await clients?.batches(opened, isOnce);
@@ -160,7 +165,17 @@ function logFile(
     wasOpened = true;
     return maySkip ? unlessEventless(() => fromDisk(maxKept)) : fromDisk(maxKept);
   }
-  return { name: file, isOnce, batches, ...(!isOnce && { version }) };
+
+  function beginChecksum(): () => Checksum {
+    const hash = createHash('sha256');
+    let bytes = 0;
+    onBytes = (chunk) => {
+      hash.update(chunk);
+      bytes += chunk.length;
+    };
+    return () => ({ bytes, sha256: hash.copy().digest('hex') });
+  }
+  return { name: file, isOnce, batches, ...(isOnce ? { beginChecksum } : { version }) };
 }
 
 function skipRawReport({ bytes }: RawInput): void {

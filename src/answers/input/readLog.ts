@@ -27,12 +27,13 @@ export async function readLog(
 ): Promise<NamedLog | undefined> {
   const { name, version } = file;
   const result = notes.begin(name);
+  const piped = file.beginChecksum?.();
   const read: { parts?: FileParts; log?: NamedLog; isClient?: boolean } = {};
   const inputOf = (table: EventTable, isFile: boolean): LogInput => ({
     name,
     isFile,
     unread: result.unread,
-    checksum: async () => (result.unread.length > 0 ? undefined : version?.checksum()),
+    checksum: async () => piped?.() ?? version?.checksum(),
     // A file that could not be read has been reported.
     assertUnchanged: async () => (table.length > 0 ? version?.assertUnchanged(table) : undefined),
   });
@@ -62,12 +63,13 @@ function namedLog(
   input: LogInput,
 ): NamedLog {
   const { log, clusters, placeOf } = parts;
-  const { stream: name, cluster } = context;
+  const { stream: name, cluster, arn } = context;
   return {
     log,
     name,
     fileName,
     cluster,
+    arn,
     clusters,
     input,
     isOnDisk: true,

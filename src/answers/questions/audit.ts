@@ -1,3 +1,8 @@
+import { createHash } from 'node:crypto';
+import {
+  type CheckpointTest,
+  observedByCheckpoint,
+} from '../../cluster/checkpoints/checkpointTest';
 import { verdictInSteps } from '../../cluster/findings/findings';
 import type { RuleSet } from '../../cluster/findings/rule';
 import { narrowed, type Verdict, type VerdictScope } from '../../cluster/findings/verdict';
@@ -9,6 +14,8 @@ import { FoundInRecord } from './foundInRecord';
 export interface AuditOptions extends VerdictScope {
   /** Keeps only what rests on matching events. The rules still see all events. */
   readonly where?: Search | undefined;
+  /** The comparison of these logs with a checkpoint. */
+  readonly checkpoint?: CheckpointTest | undefined;
 }
 
 /**
@@ -18,10 +25,13 @@ export interface AuditOptions extends VerdictScope {
 export function* verdictOf(
   set: LogSet,
   rules: RuleSet,
-  { where, isPart = false, ...period }: AuditOptions = {},
+  { where, isPart = false, checkpoint, observed = [], ...period }: AuditOptions = {},
 ): Steps<Verdict> {
   const record = yield* set.record();
-  const verdict = yield* verdictInSteps(record, rules, { ...period, isPart: isPart || set.isPart });
+  const compared =
+    checkpoint === undefined ? [] : [observedByCheckpoint(checkpoint, createHash('sha256'))];
+  const scope = { ...period, isPart: isPart || set.isPart, observed: [...compared, ...observed] };
+  const verdict = yield* verdictInSteps(record, rules, scope);
   if (where === undefined) return verdict;
   const found = new FoundInRecord(set, record, where);
   return narrowed(verdict, (event) => found.has(event));

@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { usecsPerDay } from '../../cluster/checkpoints/checkpoint';
+import { type Checkpoint, usecsPerDay } from '../../cluster/checkpoints/checkpoint';
 import { compare } from '../../cluster/checkpoints/comparison';
 import type { Range, Verdict } from '../../cluster/checkpoints/ranges';
 import { atOnce, type Run } from '../../log/slices';
@@ -16,6 +16,7 @@ import {
   type Retention,
   retentionOf,
 } from './filedLogs';
+import type { FiledLogs } from './filing';
 import type { SavedCheckpoint } from './references';
 
 /** Another copy of the logs. It has notes of its own, since it may name the same files. */
@@ -62,49 +63,65 @@ export function startOfDay(time: number): number {
 export async function verificationOf(
   files: readonly ExpiringLog[],
   notes: InputNotes,
-  { against, since: asked, onBatch, run = atOnce }: VerifyRequest,
+  request: VerifyRequest,
 ): Promise<Verification> {
+  const { against, onBatch } = request;
   const spill = new TextSpill();
   try {
     const reference =
       'checkpoint' in against
         ? against.checkpoint
         : await filedLogs(against.files, against.notes, spill, onBatch);
-    if (reference.boots.length === 0)
-      throw new HumanError(l10n.t('Nothing was compared, because the reference has no events.'));
     const logs = await filedLogs(files, notes, spill, onBatch);
-    // A file without events is probably the wrong file. A log group without events was emptied.
-    const isGroup = files.some(({ retention }) => retention !== undefined);
-    if (logs.boots.length === 0 && (logs.hasUnread || !isGroup))
-      throw new HumanError(l10n.t('Nothing was compared, because no events were read.'));
-    assertOneCluster(reference.cluster, logs.cluster);
-    const retention = await retentionOf(files);
-    const since = asked === undefined ? undefined : startOfDay(asked);
-    const ranges = await run(
-      compare(reference.boots, logs.boots, {
-        newHash,
-        since: since === undefined ? undefined : since * 1000,
-        expiry: retention && retention.before * 1000,
-        hasUnread: logs.hasUnread,
-      }),
-      l10n.t('Comparing the events'),
-    );
-    const copy = 'hasUnread' in reference ? reference : undefined;
-    const events = eventsByVerdict(ranges);
-    const isOpen =
-      events.same === 0 ||
-      (copy?.untimed ?? 0) > 0 ||
-      ranges.some(({ verdict, reason }) => verdict === 'not-compared' && reason !== 'before-since');
-    let result: Verification['result'] = isOpen ? 'incomplete' : 'unchanged';
-    if (events.changed + events.missing > 0) result = 'changed';
-    // Damage may look like a change.
-    if (logs.hasUnread || copy?.hasUnread === true) result = 'incomplete';
-    const saved = 'checkpoint' in against ? against : undefined;
-    const cluster = logs.cluster ?? reference.cluster;
-    return { result, cluster, saved, since, retention, events, ranges };
+    return await verificationOfFiled({ reference, logs, files }, request);
   } finally {
     spill.close();
   }
+}
+
+interface Sides {
+  readonly reference: Checkpoint | FiledLogs;
+  readonly logs: FiledLogs;
+  /** What `logs` were read from. */
+  readonly files: readonly ExpiringLog[];
+}
+
+/** Like `verificationOf`, for sides that have been read. */
+export async function verificationOfFiled(
+  { reference, logs, files }: Sides,
+  { against, since: asked, run = atOnce }: VerifyRequest,
+): Promise<Verification> {
+  if (reference.boots.length === 0)
+    throw new HumanError(l10n.t('Nothing was compared, because the reference has no events.'));
+  // A file without events is probably the wrong file. A log group without events was emptied.
+  const isGroup = files.some(({ retention }) => retention !== undefined);
+  if (logs.boots.length === 0 && (logs.hasUnread || !isGroup))
+    throw new HumanError(l10n.t('Nothing was compared, because no events were read.'));
+  assertOneCluster(reference.cluster, logs.cluster);
+  const retention = await retentionOf(files);
+  const since = asked === undefined ? undefined : startOfDay(asked);
+  const ranges = await run(
+    compare(reference.boots, logs.boots, {
+      newHash,
+      since: since === undefined ? undefined : since * 1000,
+      expiry: retention && retention.before * 1000,
+      hasUnread: logs.hasUnread,
+    }),
+    l10n.t('Comparing the events'),
+  );
+  const copy = 'hasUnread' in reference ? reference : undefined;
+  const events = eventsByVerdict(ranges);
+  const isOpen =
+    events.same === 0 ||
+    (copy?.untimed ?? 0) > 0 ||
+    ranges.some(({ verdict, reason }) => verdict === 'not-compared' && reason !== 'before-since');
+  let result: Verification['result'] = isOpen ? 'incomplete' : 'unchanged';
+  if (events.changed + events.missing > 0) result = 'changed';
+  // Damage may look like a change.
+  if (logs.hasUnread || copy?.hasUnread === true) result = 'incomplete';
+  const saved = 'checkpoint' in against ? against : undefined;
+  const cluster = logs.cluster ?? reference.cluster;
+  return { result, cluster, saved, since, retention, events, ranges };
 }
 
 export function eventsByVerdict(ranges: readonly Range[]): Verification['events'] {

@@ -13,6 +13,7 @@ import { watched, watching } from '../progress';
 import { readCluster, clusterOperands, clusterOptions } from '../record/readCluster';
 import { whereOption, whereInLogs } from '../where/whereOption';
 import { version } from '../version';
+import { checkpointExitCode, checkpointOption, readCheckpointOption } from './checkpointOption';
 import { findingsText } from './findingReports';
 import { findingsSarif } from './findingsSarif';
 import { readRulesFile, rulesOption } from './rulesOption';
@@ -37,6 +38,7 @@ export const audit: Command = {
     until: untilOption,
     where: whereOption,
     rules: rulesOption,
+    checkpoint: checkpointOption,
     'fail-on': {
       choices: () => ({
         informational: l10n.t('exit with 1 on any finding'),
@@ -56,8 +58,12 @@ export const audit: Command = {
     ),
   exits: () => [
     l10n.t('all files were read, and no finding reaches the level of --fail-on'),
-    l10n.t('a finding reaches that level, the period has no events, or a file has no audit events'),
-    l10n.t('a file could not be read completely, or the arguments are invalid'),
+    l10n.t(
+      'a finding reaches that level, the log differs from --checkpoint, the period has no events, or a file has no audit events',
+    ),
+    l10n.t(
+      'a file could not be read completely or compared with --checkpoint, or the arguments are invalid',
+    ),
   ],
   isGate: () => true,
   validate: (words) =>
@@ -73,7 +79,11 @@ export const audit: Command = {
     const complaints = new InputProblems(io);
     const given = await readRulesFile(stringValue(words, 'rules'), io);
     if (given === undefined) return exitCodes.failed;
-    const cluster = await readCluster(words, io, complaints);
+    const verifying = await readCheckpointOption(words, io);
+    if (verifying === undefined) return exitCodes.failed;
+    const cluster = await readCluster(verifying.words, io, complaints, {
+      onBatch: (file, batch) => verifying.tester?.add(file, batch),
+    });
     if (cluster === undefined) return exitCodes.failed;
     const { set, record } = cluster;
     const period = periodOf(words);
@@ -85,12 +95,14 @@ export const audit: Command = {
     }
     try {
       const where = whereInLogs(words, record, io);
-      const steps = verdictOf(set, given.rules, { ...period, where });
+      const checkpoint = await verifying.tester?.result(complaints, watching(io));
+      const steps = verdictOf(set, given.rules, { ...period, where, checkpoint });
       const verdict = watched(steps, l10n.t('Applying the rules'), io);
       const least = stringValue(words, 'fail-on') as Level | undefined;
       const result = least === undefined ? 'pass' : gate(verdict, least);
       if (result !== 'pass')
         complaints.raise(result === 'fail' ? exitCodes.found : exitCodes.failed);
+      complaints.raise(checkpointExitCode(checkpoint, verdict, least !== undefined, io));
       const format = stringValue(words, 'format') ?? 'text';
       await set.assertUnchanged();
       if (isReport(format)) {

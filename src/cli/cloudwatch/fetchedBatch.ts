@@ -1,6 +1,7 @@
 import { unwrappedPart } from '../../log/containers/unwrappedPart';
 import { strayLength, type StrayText } from '../../log/table/logPart';
 import type { StreamEvent } from '../../sources/fetch/eventMerge';
+import type { LogStream } from '../../sources/logSource';
 import { EventBatch } from '../../answers/input/eventBatch';
 
 export interface PrintedEvent extends StreamEvent {
@@ -32,8 +33,10 @@ export function fetchedBatch(entries: readonly PrintedEvent[]): EventBatch {
   const isLate = entries.some((one) => one.isLate === true)
     ? (at: number) => entries[entryOf(at)]?.isLate === true
     : undefined;
+  // Only a stream that was listed has an ARN.
+  const stream: Partial<LogStream> | undefined = entries[0]?.stream;
   return new EventBatch(
     { ...part, rest: { bytes, places: texts.length, texts, skipped: 0 } },
-    { isLate },
+    { isLate, arn: stream?.arn ?? stream?.cluster?.arn },
   );
 }

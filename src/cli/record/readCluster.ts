@@ -62,17 +62,21 @@ export const recordOptions: Readonly<Record<string, Option>> = {
   ...clusterOptions,
 };
 
-/**
- * Reads the operands into a log set.
- * @param onBatch receives every batch. With it, client logs are read too.
- */
+interface Reading {
+  /** Receives every batch. */
+  readonly onBatch?: (file: LogFile, batch: Batch) => void;
+  /** Whether client logs are read too. */
+  readonly hasClients?: boolean;
+}
+
+/** Reads the operands into a log set. */
 export async function readLogSet(
   words: CommandArgs,
   io: Io,
   complaints: InputProblems,
-  onBatch?: (file: LogFile, batch: Batch) => void,
+  { onBatch, hasClients }: Reading = {},
 ): Promise<LogSet> {
-  const files = await clusterLogs(words, io, complaints, onBatch !== undefined);
+  const files = await clusterLogs(words, io, complaints, hasClients);
   const progress = await readingProgress(io, files);
   const spill = new TextSpill();
   const logs: NamedLog[] = [];

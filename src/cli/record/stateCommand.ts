@@ -45,9 +45,12 @@ export const state: Command = {
     const complaints = new InputProblems(io);
     const now = Date.now();
     const clients = new ClientsAt(words, now);
-    const cluster = await readCluster(words, io, complaints, (file, batch) => {
-      if (batch.client !== undefined) clients.add(file, batch);
-      else if (batch.length > 0) clients.addAuditLog(file);
+    const cluster = await readCluster(words, io, complaints, {
+      hasClients: true,
+      onBatch(file, batch) {
+        if (batch.client !== undefined) clients.add(file, batch);
+        else if (batch.length > 0) clients.addAuditLog(file);
+      },
     });
     if (cluster === undefined) return exitCodes.failed;
     const { set, record } = cluster;

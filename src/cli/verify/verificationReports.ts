@@ -5,8 +5,10 @@ import { formatDay } from '../../cluster/checkpoints/checkpoint';
 import {
   type Difference,
   type Range,
-  type Reason,
-  type Verdict,
+  type RangeRun,
+  rangeRuns,
+  reasonWords,
+  verdictWord,
   verdicts,
 } from '../../cluster/checkpoints/ranges';
 import { jsonString } from '../../log/export/jsonText';
@@ -59,19 +61,8 @@ function rangeJson({ verdict, reason, boot, day, sequences, events, differences 
   });
 }
 
-/** Ranges that one line describes. */
-interface Line {
-  readonly first: Range;
-  last: Range;
-  events: number;
-  readonly differences: Difference[];
-}
-
-/** The events shown below a line. */
-const maxShown = 5;
-
 export function* verificationText(verification: Verification, name: string): Iterable<string> {
-  const lines = linesOf(verification.ranges);
+  const lines = rangeRuns(verification.ranges);
   const titles = [
     l10n.t('Verdict'),
     l10n.t('HSM'),
@@ -102,30 +93,7 @@ export function* verificationText(verification: Verification, name: string): Ite
   yield `\n${conclusion(verification, shownName(name)).join('\n')}\n`;
 }
 
-/** Joins consecutive days with the same verdict, except changed ones. */
-function linesOf(ranges: readonly Range[]): readonly Line[] {
-  const lines: Line[] = [];
-  for (const range of ranges) {
-    let line = lines.at(-1);
-    if (line === undefined || !continues(line.last, range))
-      lines.push((line = { first: range, last: range, events: 0, differences: [] }));
-    line.last = range;
-    line.events += range.events;
-    line.differences.push(
-      ...(range.differences ?? []).slice(0, maxShown - line.differences.length),
-    );
-  }
-  return lines;
-}
-
-function continues(before: Range, { boot, verdict, reason, sequences }: Range): boolean {
-  if (before.boot !== boot || before.verdict !== verdict || before.reason !== reason) return false;
-  if (verdict === 'changed') return false;
-  if (sequences === undefined || before.sequences === undefined) return true;
-  return sequences[0] === before.sequences[1] + 1;
-}
-
-function cellsOf({ first, last, events }: Line): readonly string[] {
+function cellsOf({ first, last, events }: RangeRun): readonly string[] {
   const { kind, hsm, rebootCounter = '' } = first.boot;
   const span = (from = '', to = ''): string =>
     from === to ? from : l10n.t('{0} to {1}', from, to);
@@ -150,27 +118,6 @@ function differenceLines({ sequence, time, reference, found }: Difference): read
     return text.split('\n').flatMap((line) => (others.has(line) ? [] : `  ${mark} ${line}`));
   };
   return [title, ...only(reference, found, '-'), ...only(found, reference, '+')];
-}
-
-function verdictWord(verdict: Verdict): string {
-  return {
-    same: l10n.t('same'),
-    changed: l10n.t('changed'),
-    missing: l10n.t('missing'),
-    added: l10n.t('added'),
-    expired: l10n.t('expired'),
-    'not-compared': l10n.t('not compared'),
-  }[verdict];
-}
-
-function reasonWords(reason: Reason): string {
-  return {
-    'before-since': l10n.t('before --since'),
-    'partial-block': l10n.t('their hash needs the whole day'),
-    unread: l10n.t('some input could not be read'),
-    unnamed: l10n.t('a log does not name its HSM: rename the file, or use --stream'),
-    masked: l10n.t('values are masked: use an unmasked copy'),
-  }[reason];
 }
 
 function conclusion(

@@ -1,4 +1,5 @@
 /** The result of a comparison: ranges of events, each with a verdict. */
+import * as l10n from '@vscode/l10n';
 import { eventWithoutSecrets } from '../../log/event/decodeEvent';
 import type { BlockHasher } from './canonicalForm';
 import type { BootName, Extent, Run } from './checkpoint';
@@ -100,4 +101,57 @@ export function rangeWithEvents(
     [side]: eventWithoutSecrets(events.text(row)),
   }));
   return { ...range, differences };
+}
+
+/** Ranges that one line describes. */
+export interface RangeRun {
+  readonly first: Range;
+  last: Range;
+  events: number;
+  /** The first few. */
+  readonly differences: Difference[];
+}
+
+const maxShown = 5;
+
+/** Joins consecutive days with the same verdict, except changed ones. */
+export function rangeRuns(ranges: readonly Range[]): readonly RangeRun[] {
+  const runs: RangeRun[] = [];
+  for (const range of ranges) {
+    let run = runs.at(-1);
+    if (run === undefined || !continues(run.last, range))
+      runs.push((run = { first: range, last: range, events: 0, differences: [] }));
+    run.last = range;
+    run.events += range.events;
+    run.differences.push(...(range.differences ?? []).slice(0, maxShown - run.differences.length));
+  }
+  return runs;
+}
+
+function continues(before: Range, { boot, verdict, reason, sequences }: Range): boolean {
+  if (before.boot !== boot || before.verdict !== verdict || before.reason !== reason) return false;
+  if (verdict === 'changed') return false;
+  if (sequences === undefined || before.sequences === undefined) return true;
+  return sequences[0] === before.sequences[1] + 1;
+}
+
+export function verdictWord(verdict: Verdict): string {
+  return {
+    same: l10n.t('same'),
+    changed: l10n.t('changed'),
+    missing: l10n.t('missing'),
+    added: l10n.t('added'),
+    expired: l10n.t('expired'),
+    'not-compared': l10n.t('not compared'),
+  }[verdict];
+}
+
+export function reasonWords(reason: Reason): string {
+  return {
+    'before-since': l10n.t('before --since'),
+    'partial-block': l10n.t('their hash needs the whole day'),
+    unread: l10n.t('some input could not be read'),
+    unnamed: l10n.t('a log does not name its HSM: rename the file, or use --stream'),
+    masked: l10n.t('values are masked: use an unmasked copy'),
+  }[reason];
 }

@@ -56,7 +56,7 @@ export function* verdictInSteps(
   notTested.push(...observedNotTested(observed, rules.rules));
   const detected: Match[] = [];
   yield* collect(detections(history, routine, baseline), detected);
-  const notes = [...notesOn(baseline)];
+  const notes = [...observed.flatMap((one) => one.notes ?? []), ...notesOn(baseline)];
   const excuse = excuser(rules, facts, notes);
   const all: MatchFinding[] = [];
   const add = (match: Match): void => {

@@ -46,6 +46,8 @@ export interface Observed {
     readonly reason: string;
     readonly cause?: NotTested['cause'];
   }[];
+  /** Sentences for the verdict as a whole. */
+  readonly notes?: readonly string[];
 }
 
 const columns = { subject: 'subject', user: 'user', key: 'key', hsm: 'hsm' } as const;

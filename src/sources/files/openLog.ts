@@ -64,6 +64,8 @@ export interface OpenLogOptions {
   readonly signal?: AbortSignal;
   /** Recognises another kind of log by its beginning, so that a pipe is not waited on for events. */
   readonly isOtherLog?: (head: string) => boolean;
+  /** Receives the bytes as they are read, before they are unpacked. */
+  readonly onBytes?: ((bytes: Uint8Array) => void) | undefined;
   /** What `-` reads. */
   readonly standardInput?: AsyncIterable<Uint8Array>;
 }
@@ -84,7 +86,8 @@ export async function openLog(path: string, options: OpenLogOptions = {}): Promi
   // A pipe cannot be reread.
   const isFile = path !== '-' && statSync(path).isFile();
   const again = isFile ? (offset: number) => byteChunks(path, signal, offset) : undefined;
-  const source = path === '-' ? standardInput : byteChunks(path, signal);
+  const bytes = path === '-' ? standardInput : byteChunks(path, signal);
+  const source = options.onBytes === undefined ? bytes : observed(bytes, options.onBytes);
   const { queue, isCompressed } = await unpacked(new ByteQueue(source), reading, options, again);
   await Promise.race([queue.peek(headLength), sleep(headMs, undefined, { ref: false })]);
   const utf8 = await Utf8.of(queue);
@@ -139,6 +142,16 @@ export async function openLog(path: string, options: OpenLogOptions = {}): Promi
       await queue.close();
     },
   };
+}
+
+async function* observed(
+  chunks: AsyncIterable<Uint8Array>,
+  onBytes: (bytes: Uint8Array) => void,
+): AsyncIterable<Uint8Array> {
+  for await (const chunk of chunks) {
+    onBytes(chunk);
+    yield chunk;
+  }
 }
 
 async function* indexed(

@@ -190,7 +190,10 @@ describe('the report of an audit', () => {
     ]);
     const texts = ({ evidence }: Report): readonly string[] => evidence.map(({ text }) => text);
     assert.deepEqual(texts(piped), texts(read));
-    assert.deepEqual([piped.files[0]?.sha256, read.files[0]?.sha256?.length], [null, 64]);
+    assert.deepEqual(
+      [piped.files[0]?.sha256, read.files[0]?.sha256?.length],
+      [read.files[0]?.sha256, 64],
+    );
   });
 
   it('keeps to its schema, also for no more than a few events', async () => {

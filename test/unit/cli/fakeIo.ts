@@ -59,9 +59,11 @@ export async function runCommand(
   try {
     const io: Omit<Io, 'write' | 'complain'> = {
       read,
-      async open(file) {
+      async open(file, onBytes) {
         const opened =
-          file === '-' ? openLog('-', { standardInput: read('-') }) : openLog(written(file));
+          file === '-'
+            ? openLog('-', { standardInput: read('-'), onBytes })
+            : openLog(written(file));
         return { ...(await opened), path: file };
       },
       openRaw: (file) => openRawFile(written(file)),

@@ -1,0 +1,56 @@
+import type { CheckpointTest } from '../../cluster/checkpoints/checkpointTest';
+import type { Run } from '../../log/slices';
+import { ChangedFile } from '../../sources/files/fileBytes';
+import { HumanError } from '../../sources/humanError';
+import type { Batch } from '../input/eventBatch';
+import { DamagedFile } from '../input/inputErrors';
+import type { InputNotes } from '../input/inputNotes';
+import { noteText } from '../note';
+import type { ExpiringLog } from './filedLogs';
+import { Filing } from './filing';
+import type { SavedCheckpoint } from './references';
+import { eventsByVerdict, verificationOfFiled } from './verify';
+
+/** Compares logs with a checkpoint as they are read for an audit, so that both see the same events. */
+export class CheckpointTester {
+  private readonly filing = new Filing();
+  private readonly files = new Set<ExpiringLog>();
+  private refusal: string | undefined;
+
+  /** @param name of the checkpoint's file */
+  constructor(
+    private readonly name: string,
+    private readonly saved: SavedCheckpoint,
+  ) {}
+
+  add(file: ExpiringLog, batch: Batch): void {
+    this.files.add(file);
+    try {
+      this.filing.add(file, batch);
+    } catch (error) {
+      // Such a file can still be audited.
+      if (!(error instanceof DamagedFile)) throw error;
+      this.refusal ??= noteText({ file: file.name, sentence: error.notes.join(' ') });
+    }
+  }
+
+  /** @throws ChangedFile */
+  async result(notes: InputNotes, run: Run): Promise<CheckpointTest> {
+    const { name, saved } = this;
+    const about = { name, sha256: saved.sha256, made: saved.checkpoint.made };
+    try {
+      if (this.refusal !== undefined) throw new HumanError(this.refusal);
+      const sides = {
+        reference: saved.checkpoint,
+        logs: this.filing.result(notes),
+        files: [...this.files],
+      };
+      const { result, events, ranges } = await verificationOfFiled(sides, { against: saved, run });
+      return { ...about, result, events, ranges };
+    } catch (error) {
+      if (!(error instanceof HumanError) || error instanceof ChangedFile) throw error;
+      const events = eventsByVerdict([]);
+      return { ...about, result: 'incomplete', events, ranges: [], refusal: error.message };
+    }
+  }
+}

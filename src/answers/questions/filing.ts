@@ -1,0 +1,97 @@
+import * as l10n from '@vscode/l10n';
+import { isRebuilt } from '../../cluster/checkpoints/canonicalForm';
+import { type FiledBoot, FiledEvents } from '../../cluster/checkpoints/filedEvents';
+import { clusterIn } from '../../log/containers/streamNames';
+import { TextBytes } from '../../log/scan/logBytes';
+import { Kind } from '../../log/table/eventTable';
+import { formatInteger } from '../../log/text/quantities';
+import { FileText } from '../../sources/files/fileText';
+import { HumanError } from '../../sources/humanError';
+import type { Batch, EventBatch } from '../input/eventBatch';
+import { DamagedFile } from '../input/inputErrors';
+import type { InputNotes } from '../input/inputNotes';
+import type { LogFile } from '../input/logFile';
+
+/** One side of a comparison. */
+export interface FiledLogs {
+  readonly boots: readonly FiledBoot[];
+  readonly cluster: string | undefined;
+  /** The number of events that belong to no day. */
+  readonly untimed: number;
+  readonly hasUnread: boolean;
+}
+
+/** Files the events of logs as they are read. */
+export class Filing {
+  private readonly filed = new FiledEvents();
+  private readonly clusters = new Set<string>();
+  private readonly originals = new Set<LogFile>();
+  private readonly untimed = new Map<LogFile, number>();
+
+  /** @throws DamagedFile if the file has lost the text that the HSM wrote */
+  add(file: LogFile, batch: Batch): void {
+    if (batch.client !== undefined || batch.length === 0) return;
+    if (!this.originals.has(file) && hasOriginalText(batch)) this.originals.add(file);
+    for (const cluster of clustersOf(batch)) this.clusters.add(cluster);
+    const { content } = batch.log;
+    const bytes = content instanceof FileText ? content : new TextBytes(content);
+    const untimed = this.filed.add(batch.table, { content, bytes }, batch.context.stream);
+    if (untimed > 0) this.untimed.set(file, (this.untimed.get(file) ?? 0) + untimed);
+  }
+
+  /** @throws HumanError if the logs are of several clusters */
+  result(notes: InputNotes): FiledLogs {
+    let untimed = 0;
+    for (const [{ name }, count] of this.untimed) {
+      untimed += count;
+      notes.add(
+        'irregular',
+        name,
+        l10n.t(
+          'events without a time belong to no day, and are left out: {0}.',
+          formatInteger(count),
+        ),
+      );
+    }
+    const [cluster, other] = this.clusters;
+    if (cluster !== undefined && other !== undefined) {
+      throw new HumanError(
+        l10n.t(
+          'These logs come from several clusters, {0} and {1} among them. Use the logs of one cluster.',
+          cluster,
+          other,
+        ),
+      );
+    }
+    const hasUnread = notes.all.some(({ code }) => code === 'unread');
+    return { boots: this.filed.boots, cluster, untimed, hasUnread };
+  }
+}
+
+/**
+ * Judges a file by its first audit event.
+ * @returns false if the batch has none
+ * @throws DamagedFile if the file has lost the text that the HSM wrote
+ */
+function hasOriginalText(batch: EventBatch): boolean {
+  if (batch.context.file === undefined) return true;
+  for (let row = 0; row < batch.length; row++) {
+    if (batch.table.kind(row) === Kind.certificate) continue;
+    if (!isRebuilt(batch.eventText(row))) return true;
+    throw new DamagedFile([
+      l10n.t(
+        'its events are split into fields or have lost their line breaks, so they cannot be verified. Use the log group, or a copy with the original text.',
+      ),
+    ]);
+  }
+  return false;
+}
+
+/** The length of `cluster-` and 11 characters. A shorter name in a path is a word, not an id. */
+const minIdLength = 19;
+
+function clustersOf({ part, context }: EventBatch): readonly string[] {
+  const named = part.clusters?.flatMap((name) => clusterIn(name) ?? []) ?? [];
+  const { cluster = '' } = context;
+  return named.length === 0 && cluster.length >= minIdLength ? [cluster] : named;
+}

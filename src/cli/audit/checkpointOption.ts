@@ -1,0 +1,67 @@
+import * as l10n from '@vscode/l10n';
+import { readCheckpoint } from '../../answers/questions/references';
+import { CheckpointTester } from '../../answers/questions/checkpointTester';
+import { type CheckpointTest, uncomparedReason } from '../../cluster/checkpoints/checkpointTest';
+import { isOpen } from '../../cluster/findings/finding';
+import type { Verdict } from '../../cluster/findings/verdict';
+import { HumanError } from '../../sources/humanError';
+import { isGroup } from '../cloudwatch/groupLog';
+import { type CommandArgs, exitCodes, type Option, stringValue } from '../command';
+import { type Io, tell } from '../io';
+
+export const checkpointOption: Option = {
+  value: 'FILE',
+  about: () =>
+    l10n.t('also verify the logs against this checkpoint; a change is a critical finding'),
+  selects: true,
+};
+
+interface CheckpointRequest {
+  /** Undefined without `--checkpoint`. */
+  readonly tester: CheckpointTester | undefined;
+  /** The arguments with which to read the logs. */
+  readonly words: CommandArgs;
+}
+
+/** Reads `--checkpoint`. Returns undefined after printing an error. */
+export async function readCheckpointOption(
+  words: CommandArgs,
+  io: Io,
+): Promise<CheckpointRequest | undefined> {
+  const name = stringValue(words, 'checkpoint');
+  if (name === undefined) return { tester: undefined, words };
+  const hasGroup = words.words.some((word) => isGroup(word, io));
+  if (hasGroup && words.values.stream !== undefined) {
+    tell(io, l10n.t('--checkpoint needs all streams of the log group. Leave out --stream.'));
+    return undefined;
+  }
+  try {
+    const tester = new CheckpointTester(name, await readCheckpoint(name, io));
+    if (hasGroup && words.values.cache !== undefined)
+      tell(io, l10n.t('--checkpoint verifies the log group itself, so the cache is not used.'));
+    return { tester, words: { ...words, values: { ...words.values, cache: undefined } } };
+  } catch (error) {
+    if (!(error instanceof HumanError)) throw error;
+    tell(io, error.message);
+    return undefined;
+  }
+}
+
+/**
+ * Whoever asks for a comparison wants to know if it fails, also without `--fail-on`.
+ * @param hasGate whether `--fail-on` decides about findings
+ */
+export function checkpointExitCode(
+  test: CheckpointTest | undefined,
+  { findings }: Verdict,
+  hasGate: boolean,
+  io: Io,
+): number {
+  const reason = test && uncomparedReason(test);
+  if (reason !== undefined) {
+    tell(io, l10n.t('the log could not be verified. {0}', reason));
+    return exitCodes.failed;
+  }
+  const hasChanged = findings.some((one) => one.rule.id === 'log-changed' && isOpen(one));
+  return hasChanged && !hasGate ? exitCodes.found : exitCodes.done;
+}

@@ -1,0 +1,115 @@
+/** What a comparison with a checkpoint means for an audit. */
+import * as l10n from '@vscode/l10n';
+import { formatHex } from '../../log/text/exactNumber';
+import { formatInteger } from '../../log/text/quantities';
+import { isoTime } from '../../log/time/moments';
+import { formatName } from '../findings/names';
+import type { Observed } from '../findings/observations';
+import type { NewHash } from './canonicalForm';
+import { bootKey, formatDay } from './checkpoint';
+import { type Range, type RangeRun, rangeRuns, reasonWords, type Verdict } from './ranges';
+
+const rule = 'log-changed';
+
+/** The audited logs, compared with a checkpoint. */
+export interface CheckpointTest {
+  /** The checkpoint's file as it was given, which is untrusted, and its checksum. */
+  readonly name: string;
+  readonly sha256: string;
+  /** When the checkpoint was made, Unix ms. */
+  readonly made: number;
+  readonly result: 'unchanged' | 'changed' | 'incomplete';
+  readonly events: Readonly<Record<Verdict, number>>;
+  readonly ranges: readonly Range[];
+  /** Why nothing at all was compared, in printable sentences. */
+  readonly refusal?: string | undefined;
+}
+
+/** A change is one incident, which stays the same while the same ranges differ. */
+export function observedByCheckpoint(test: CheckpointTest, hash: ReturnType<NewHash>): Observed {
+  const checkpoint = l10n.t('the checkpoint of {0}', isoTime(test.made).slice(0, 10));
+  const differing = test.result === 'changed' ? test.ranges.filter(differs) : [];
+  for (const { boot, day, verdict, sequences, events } of differing)
+    hash.update(
+      new TextEncoder().encode(
+        `${bootKey(boot)} ${day} ${verdict} ${sequences?.join()} ${events}\n`,
+      ),
+    );
+  const subject = hash.digest('hex').slice(0, 16);
+  const headline =
+    test.events.changed > 0
+      ? l10n.t('The log has changed since {0}', checkpoint)
+      : l10n.t('Events have been removed since {0}', checkpoint);
+  const reason = uncomparedReason(test);
+  const notes = {
+    unchanged: [
+      l10n.t(
+        'Verified: {0} events are unchanged since {1}. This is proof only if somebody else keeps that checkpoint.',
+        formatInteger(test.events.same),
+        checkpoint,
+      ),
+    ],
+    changed: [l10n.t('Not verified: the log differs from {0}.', checkpoint)],
+    incomplete: [l10n.t('Not verified: the log could not be fully compared with {0}.', checkpoint)],
+  }[test.result];
+  if (test.events.expired > 0)
+    notes.push(l10n.t('Expired events are not verified: {0}.', formatInteger(test.events.expired)));
+  return {
+    rules: [rule],
+    observations: rangeRuns(differing).map((run) => {
+      return { rule, subject, headline, sentence: differenceIn(run), hsm: run.first.boot.hsm };
+    }),
+    notTested: reason === undefined ? [] : [{ rule, reason, cause: 'input' }],
+    notes,
+  };
+}
+
+export function differs({ verdict }: Range): boolean {
+  return verdict === 'changed' || verdict === 'missing';
+}
+
+/** Why some or all of the checkpoint was not compared; undefined if all of it was. */
+export function uncomparedReason({
+  refusal,
+  result,
+  ranges,
+  events,
+}: CheckpointTest): string | undefined {
+  if (refusal !== undefined || result === 'unchanged') return refusal;
+  // The rest of a day that has lost events is part of that change.
+  const { reason } =
+    ranges.find(
+      (range) =>
+        range.reason !== undefined && (result !== 'changed' || range.reason !== 'partial-block'),
+    ) ?? {};
+  if (reason !== undefined)
+    return l10n.t('Some events were not compared, because {0}.', reasonWords(reason));
+  if (result === 'changed') return undefined;
+  return events.same === 0 && events.expired > 0
+    ? l10n.t('All events of the checkpoint have expired.')
+    : l10n.t('Some input could not be read, or has lost the text that the HSMs wrote.');
+}
+
+function differenceIn({ first, last, events }: RangeRun): string {
+  const { kind, hsm } = first.boot;
+  const unnamed =
+    kind === 'certificates' ? l10n.t('the certificate log') : l10n.t('an unnamed HSM');
+  const log = hsm === undefined ? unnamed : formatName(hsm);
+  const span = (from = '', to = ''): string =>
+    from === to ? from : l10n.t('{0} to {1}', from, to);
+  const days = span(formatDay(first.day), formatDay(last.day));
+  const numbers = span(formatHex(first.sequences?.[0]), formatHex(last.sequences?.[1]));
+  const where = numbers === '' ? days : l10n.t('{0}, sequence {1}', days, numbers);
+  if (events === 1)
+    return first.verdict === 'changed'
+      ? l10n.t('An event of {0} has changed ({1}).', log, where)
+      : l10n.t('An event of {0} is gone ({1}).', log, where);
+  return first.verdict === 'changed'
+    ? l10n.t(
+        'At least one of {0} events of {1} has changed ({2}).',
+        formatInteger(events),
+        log,
+        where,
+      )
+    : l10n.t('{0} events of {1} are gone ({2}).', formatInteger(events), log, where);
+}
