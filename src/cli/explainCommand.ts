@@ -80,11 +80,14 @@ function complain(io: Io, sentence: string): void {
   io.complain(`cloudhsm-logs: explain: ${sentence}\n`);
 }
 
-function descriptionText({ title, sentences, facts, link }: Description): string {
+function descriptionText({ title, sentences, facts, link, citations = [] }: Description): string {
   const lines = [
     ...sentences,
     ...facts.map(([name, value]) => `${name}: ${value}`),
     ...(link === undefined ? [] : [link]),
+    ...citations
+      .filter(({ url }) => url !== link)
+      .map((one) => l10n.t('Source: {0}, {1}', one.title, one.url)),
   ];
   return [title, ...lines.map((line) => `  ${line}`)]
     .map((line) => `${printable(line, 1024)}\n`)

@@ -13,6 +13,8 @@ export interface Part {
   readonly term?: string;
   /** A click runs this search. For links other than keys and users. */
   readonly search?: string;
+  /** A click opens this page. Only from the reference tables, never from a log. */
+  readonly citation?: { readonly url: string; readonly tooltip: string };
 }
 
 /** A sentence or a cell. */

@@ -297,7 +297,7 @@ function checkEnds(
       findings.add('end-marker', row, sentence, { field: 'opcode' });
     } else {
       const sentence = l10n.t(
-        'Events with a higher number follow this end marker. No public source says when an HSM continues after it; concatenated logs also look like this.',
+        'Events with a higher number follow this end marker. An HSM is not expected to continue after it. Check whether several logs were joined.',
       );
       findings.add('events-after-end', row, sentence, { field: 'opcode', related: last });
     }

@@ -9,11 +9,16 @@ import {
 } from '../../log/reference/certificateEvents';
 import { certificateFieldFacts } from '../../log/reference/fields';
 import { parseDecimal } from '../../log/text/values';
-import { factSentences, type Description, adviceFacts } from '../../log/reference/description';
+import {
+  allCitations,
+  factSentences,
+  type Description,
+  adviceFacts,
+} from '../../log/reference/description';
 import { momentFacts } from './describeTime';
 import { formatHex } from '../../log/text/exactNumber';
 
-type Value = Pick<Description, 'sentences' | 'facts'>;
+type Value = Pick<Description, 'sentences' | 'facts' | 'citations'>;
 
 const nothing: Value = { sentences: [], facts: [] };
 
@@ -34,6 +39,7 @@ export function describeCertificateField(
     sentences: [...value.sentences, ...is.sentences],
     facts: value.facts,
     link: is.link,
+    citations: allCitations(value, is),
   };
 }
 
@@ -74,9 +80,7 @@ function unquoted({ value }: CertificateField): string {
 
 function unknown({ value }: CertificateField): Value {
   return {
-    sentences: [
-      l10n.t('{0} is not in any public list that this extension knows.', printable(value, 96)),
-    ],
+    sentences: [l10n.t('The meaning of {0} is not known.', printable(value, 96))],
     facts: [],
   };
 }

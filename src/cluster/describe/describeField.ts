@@ -11,7 +11,7 @@ import type { AuditLog } from '../../log/table/auditLog';
 import type { Locale } from '../../log/time/moments';
 import { printable, quoted } from '../../log/text/printable';
 import { fieldFacts } from '../../log/reference/fields';
-import { factSentences, type Description } from '../../log/reference/description';
+import { allCitations, factSentences, type Description } from '../../log/reference/description';
 import { describeKey, describeSession } from './describeHandle';
 import {
   describeCommandType,
@@ -42,6 +42,7 @@ export function describeField(
     sentences: [...repetition(field, log, row), ...value.sentences, ...is.sentences],
     facts: value.facts,
     link: value.link ?? is.link,
+    citations: allCitations(value, is),
   };
 }
 

@@ -15,11 +15,11 @@ type Words = Omit<Description, 'title'>;
 export function describeOpcode({ name, code }: Pick<NamedField, 'name' | 'code'>): Words {
   const opcode = opcodeByName(name);
   if (opcode === undefined) return describeUnknownOpcode(name, code);
-  const { sentences, link } = factSentences(opcode);
+  const { sentences, ...links } = factSentences(opcode);
   return {
     sentences: [...sentences, ...disagreement(opcode, code)],
     facts: opcodeFacts(opcode),
-    link,
+    ...links,
   };
 }
 
@@ -41,7 +41,7 @@ function userLines(users: NamedUser): string {
     case 'target':
       return l10n.t('The user it was done to, not the one who did it.');
     case 'unstated':
-      return l10n.t('A user; no source says whether the one who did it or the one it was done to.');
+      return l10n.t('Either the user who did it or the user it was done to.');
   }
 }
 
@@ -57,12 +57,7 @@ function disagreement(known: { readonly code?: bigint }, code: bigint | undefine
 }
 
 function describeUnknownOpcode(name: string, code: bigint | undefined): Words {
-  const sentences = [
-    l10n.t(
-      'Unknown opcode: no public source that this extension knows names {0}.',
-      printable(name),
-    ),
-  ];
+  const sentences = [l10n.t('Unknown opcode: the meaning of {0} is not known.', printable(name))];
   const byCode = code === undefined ? undefined : opcodeByCode(code);
   if (byCode !== undefined) {
     sentences.push(l10n.t('The code is that of {0}: {1}', byCode.name, l10n.t(byCode.meaning)));
@@ -107,9 +102,7 @@ function byCode<Row>(
 function namedFact(name: string, fact: Fact | undefined): Words {
   if (fact === undefined) {
     return {
-      sentences: [
-        l10n.t('{0} is not in any public list that this extension knows.', printable(name)),
-      ],
+      sentences: [l10n.t('The meaning of {0} is not known.', printable(name))],
       facts: [],
       link: undefined,
     };

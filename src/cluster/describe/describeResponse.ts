@@ -16,8 +16,12 @@ export function describeResponse(field: ResponseField): Omit<Description, 'title
   const doubt = disagreement(field);
   const known = (code === undefined ? undefined : responseByCode(code)) ?? responseByText(text);
   if (known !== undefined) {
-    const { sentences, link } = factSentences(known);
-    return { sentences: [...doubt, ...sentences], facts: [...facts, ...adviceFacts(known)], link };
+    const { sentences, ...links } = factSentences(known);
+    return {
+      sentences: [...doubt, ...sentences],
+      facts: [...facts, ...adviceFacts(known)],
+      ...links,
+    };
   }
   const unknown = unknownSentence(responseOutcome(code, verdict));
   return { sentences: [...doubt, unknown], facts, link: undefined };
@@ -40,7 +44,7 @@ function unknownSentence(outcome: ReturnType<typeof responseOutcome>): string {
       return l10n.t('The command succeeded.');
     case 'failure':
       return l10n.t(
-        'The command failed. No public source that this extension knows explains this code; the tool Error2String of key_mgmt_util may.',
+        'The command failed. This code is not known. Try the command Error2String of key_mgmt_util.',
       );
     case 'unknown':
       return l10n.t('The response cannot be read: whether the command succeeded is unknown.');

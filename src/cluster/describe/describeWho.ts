@@ -1,6 +1,8 @@
 import * as l10n from '@vscode/l10n';
 import { ownRecord } from '../subjects/ownRecord';
 import type { Actor, WhyUnknown } from '../record/actors';
+import { categoryOf } from '../../log/event/category';
+import type { OpcodeCategory } from '../../log/reference/opcode';
 import { printedActor } from '../../log/event/who';
 import { rowOf } from '../record/recordLog';
 import type { AuditLog } from '../../log/table/auditLog';
@@ -11,10 +13,29 @@ import {
   formatEventPlace,
 } from '../../log/reference/description';
 
-/** Who sent the command of an event, how that is known, and where the login is. */
-export function describeWho(log: AuditLog, row: number): Description {
+/** Commands that the service and HSMs send by themselves, or that a client sends before it logs in. */
+const withoutLogin: ReadonlySet<OpcodeCategory | undefined> = new Set([
+  'session',
+  'clone',
+  'backup',
+  'restore',
+  'certificate',
+  'initialisation',
+  'hsm',
+  'marker',
+] as const);
+
+/**
+ * Who sent the command of an event, how that is known, and where the login is.
+ * @returns undefined for a command that no user sends
+ */
+export function describeWho(log: AuditLog, row: number): Description | undefined {
   const record = ownRecord(log);
   const actor = record.by(0, row);
+  if (actor.name === undefined) {
+    const needsNoUser = withoutLogin.has(categoryOf(log.table.opcode(row) ?? ''));
+    if (actor.why === 'service' || (actor.why === 'no-login' && needsNoUser)) return undefined;
+  }
   const original = record.copyOf(0, row);
   const login =
     actor.name === undefined || actor.login === undefined ? undefined : rowOf(actor.login);
@@ -45,7 +66,8 @@ export function describeActor(
 ): Description {
   if (actor.name === undefined) {
     const sentences = [whyUnknown(actor.why)];
-    return { title: l10n.t('By: not known'), sentences, facts: [], link: undefined };
+    const title = actor.why === 'service' ? l10n.t('By the service') : l10n.t('By: not known');
+    return { title, sentences, facts: [], link: undefined };
   }
   const name = printable(actor.name, 96);
   const isInferred = actor.sure === 'inferred';

@@ -90,7 +90,7 @@ export function failureCount(failure: ClientFailure, iso?: IsoTime): string | un
 export function describeClientFailure(failure: ClientFailure, iso?: IsoTime): Description {
   const { result } = failure;
   const line = explainedLine(failure);
-  const { title, sentences, facts, link } = describeClientLine(line) ?? nothing;
+  const { title, sentences, facts, ...links } = describeClientLine(line) ?? nothing;
   const count = failureCount(failure, iso);
   const name = failureTitle(failure, iso);
   const isCode = line.codes.length > 0 && explanationOf(line)?.kind !== 'message';
@@ -101,7 +101,7 @@ export function describeClientFailure(failure: ClientFailure, iso?: IsoTime): De
       ...facts,
       ...(result === undefined || result.line === line ? [] : codeFacts(result.line)),
     ],
-    link,
+    ...links,
   };
 }
 

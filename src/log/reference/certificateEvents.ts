@@ -58,16 +58,16 @@ export const certificateResponses: readonly CertificateResponse[] = table<Certif
   { name: 'OK', meaning: 'The operation succeeded.', ...documented },
   {
     name: 'DuplicateAttribute',
-    meaning: 'By its name, an attribute was given twice.',
-    usualCause: 'By its name, the template of the call holds the same attribute twice.',
+    meaning: 'An attribute was probably given twice.',
+    usualCause: 'The template of the call holds the same attribute twice.',
     whatToDo: 'Remove the second entry from the template.',
     ...documented,
     confidence: 'inferred',
   },
   {
     name: 'InvalidAttributeValue',
-    meaning: 'By its name, an attribute had a value that certificate storage does not take.',
-    usualCause: 'By its name, an attribute outside its limits, such as a label that is too long.',
+    meaning: 'An attribute probably had a value that certificate storage does not accept.',
+    usualCause: 'An attribute is outside its limits, such as a label that is too long.',
     whatToDo: 'Compare the template with the attributes that AWS lists and their limits.',
     ...documented,
     link: attributesPage,
@@ -75,8 +75,8 @@ export const certificateResponses: readonly CertificateResponse[] = table<Certif
   },
   {
     name: 'ObjectNotFound',
-    meaning: 'By its name, the cluster stores no certificate of this handle.',
-    usualCause: 'By its name, the certificate was deleted before, or the handle is wrong.',
+    meaning: 'The cluster probably stores no certificate with this handle.',
+    usualCause: 'The certificate was deleted before, or the handle is wrong.',
     whatToDo: 'Look for an earlier DestroyObject with the same handle.',
     ...documented,
     confidence: 'inferred',
@@ -91,8 +91,8 @@ export const certificateResponses: readonly CertificateResponse[] = table<Certif
   },
   {
     name: 'InternalFailure',
-    meaning: 'By its name, certificate storage itself failed.',
-    usualCause: 'Not documented.',
+    meaning: 'Certificate storage itself probably failed.',
+    usualCause: 'Not known.',
     whatToDo:
       'Repeat the operation; if it fails again, ask AWS Support with the time of the event.',
     ...documented,

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { isoMicroseconds } from '../time/moments';
-import type { Fact } from './fact';
+import type { Confidence, Fact } from './fact';
 import { sources } from './sources';
 import type { AuditLog } from '../table/auditLog';
 
@@ -17,8 +17,18 @@ export interface Description {
   readonly facts: readonly (readonly [name: string, value: string])[];
   /** A documentation page. */
   readonly link: string | undefined;
+  /** Where the facts come from, if there is more to say than the documentation page. */
+  readonly citations?: readonly Citation[] | undefined;
   /** A supporting event in the same document. */
   readonly event?: LinkedEvent;
+}
+
+/** What stands behind a Source link. Trusted: all of it is from the reference tables. */
+export interface Citation {
+  readonly title: string;
+  readonly url: string;
+  /** The title, whether AWS documents the fact, and how it is known. */
+  readonly tooltip: string;
 }
 
 export interface LinkedEvent {
@@ -30,16 +40,45 @@ export interface LinkedEvent {
   readonly line: number;
 }
 
-/** The text and link of a reference row. Names the source if AWS does not document the fact. */
-export function factSentences(fact: Fact): Pick<Description, 'sentences' | 'link'> {
-  const sentences = [l10n.t(fact.meaning)];
-  if (fact.note !== undefined) sentences.push(l10n.t(fact.note));
-  const { title } = sources[fact.source];
-  if (fact.confidence === 'standard') sentences.push(l10n.t('Source: {0}.', title));
-  else if (fact.confidence !== 'documented') {
-    sentences.push(l10n.t('Not documented by AWS. Source: {0}.', title));
+/** The text and links of a reference row. How the fact is known stays out of the sentences. */
+export function factSentences(fact: Fact): Pick<Description, 'sentences' | 'link' | 'citations'> {
+  const { meaning, note, link, source, confidence, provenance } = fact;
+  const sentences = [meaning, ...(note === undefined ? [] : [note])].map((text) => l10n.t(text));
+  if (confidence === 'documented' && provenance === undefined && link !== undefined) {
+    return { sentences, link };
   }
-  return { sentences, link: fact.link };
+  const { title, url } = sources[source];
+  const isDocumentation = link?.startsWith('https://docs.aws.amazon.com/') === true;
+  const tooltip = [
+    `${title}.`,
+    ...doubtOf(confidence),
+    ...(provenance ? [l10n.t(provenance)] : []),
+  ];
+  return {
+    sentences,
+    link: isDocumentation ? link : undefined,
+    citations: [{ title, url: isDocumentation ? url : (link ?? url), tooltip: tooltip.join(' ') }],
+  };
+}
+
+function doubtOf(confidence: Confidence): readonly string[] {
+  if (confidence === 'documented' || confidence === 'standard') return [];
+  return confidence === 'inferred'
+    ? [l10n.t('AWS does not document the meaning; it is inferred from the name.')]
+    : [l10n.t('Not documented by AWS.')];
+}
+
+/** The citations of several descriptions that are shown as one, each page once. */
+export function allCitations(
+  ...parts: readonly Pick<Description, 'citations'>[]
+): readonly Citation[] {
+  const byUrl = new Map<string, Citation>();
+  for (const citation of parts.flatMap(({ citations = [] }) => citations)) {
+    const before = byUrl.get(citation.url);
+    const more = citation.tooltip.slice(citation.title.length);
+    byUrl.set(citation.url, before ? { ...before, tooltip: before.tooltip + more } : citation);
+  }
+  return [...byUrl.values()];
 }
 
 /** The usual cause and remedy, if the reference row has them. */

@@ -29,7 +29,7 @@ export type Source =
  * - `standard`: in a specification that CloudHSM follows
  * - `observed`: seen by a third party on a real cluster
  * - `vendor`: from another provider with the same firmware family
- * - `inferred`: the meaning is deduced from the name, and the text says so
+ * - `inferred`: the meaning is deduced from the name, and the text says “probably”
  */
 export type Confidence = 'documented' | 'standard' | 'observed' | 'vendor' | 'inferred';
 
@@ -38,8 +38,10 @@ export interface Fact {
   /** As printed in the log. */
   readonly name: string;
   readonly meaning: string;
-  /** A caveat in a sentence or two, such as a limit or a conflict between sources. */
+  /** A caveat in a sentence or two, such as a limit. */
   readonly note?: string;
+  /** How the fact is known, and where sources differ. Shown only behind the Source link. */
+  readonly provenance?: string;
   /** A documentation page that explains it. */
   readonly link?: string;
   readonly source: Source;

@@ -21,7 +21,7 @@ export const readOpcodes: readonly Opcode[] = table<Opcode>([
     short: 'List quorum tokens',
     done: 'Listed the quorum tokens',
     meaning: 'Lists the quorum tokens.',
-    note: elsewhere('listTokens'),
+    provenance: elsewhere('listTokens'),
     ...azure,
   },
   {
@@ -30,7 +30,7 @@ export const readOpcodes: readonly Opcode[] = table<Opcode>([
     short: 'List users',
     done: 'Listed the users',
     meaning: 'Lists the users of the HSM.',
-    note: elsewhere('listUsers'),
+    provenance: elsewhere('listUsers'),
     ...azure,
   },
   {
@@ -39,7 +39,7 @@ export const readOpcodes: readonly Opcode[] = table<Opcode>([
     short: 'Find one key',
     done: 'Looked for a key',
     meaning: 'Looks for a single key.',
-    note: elsewhere('findSingleKey'),
+    provenance: elsewhere('findSingleKey'),
     ...azure,
   },
   {
@@ -48,7 +48,7 @@ export const readOpcodes: readonly Opcode[] = table<Opcode>([
     short: 'Find keys',
     done: 'Looked for keys',
     meaning: 'Looks for keys.',
-    note: elsewhere('findKey'),
+    provenance: elsewhere('findKey'),
     ...azure,
   },
   {
@@ -57,7 +57,7 @@ export const readOpcodes: readonly Opcode[] = table<Opcode>([
     short: 'Read key info',
     done: 'Read who may use key {0}',
     meaning: 'Reads who may use a key.',
-    note: elsewhere('getKeyInfo'),
+    provenance: elsewhere('getKeyInfo'),
     ...azure,
   },
   {
@@ -65,8 +65,8 @@ export const readOpcodes: readonly Opcode[] = table<Opcode>([
     category: 'read',
     short: 'Read key attribute',
     done: 'Read an attribute of key {0}',
-    meaning: 'Reads from a key; by its name, the value of one attribute.',
-    note: elsewhere('getAttribute'),
+    meaning: 'Reads from a key, probably the value of one attribute.',
+    provenance: elsewhere('getAttribute'),
     ...azure,
   },
   {
@@ -74,8 +74,8 @@ export const readOpcodes: readonly Opcode[] = table<Opcode>([
     category: 'read',
     short: 'Read all key attributes',
     done: 'Read the attributes of key {0}',
-    meaning: 'Reads from a key; by its name, the values of all attributes.',
-    note: elsewhere('getAttribute'),
+    meaning: 'Reads from a key, probably the values of all attributes.',
+    provenance: elsewhere('getAttribute'),
     ...azure,
   },
   {
@@ -83,8 +83,8 @@ export const readOpcodes: readonly Opcode[] = table<Opcode>([
     category: 'read',
     short: 'Read attribute size',
     done: 'Read the size of an attribute of key {0}',
-    meaning: 'Reads from a key; by its name, the size of one attribute.',
-    note: elsewhere('getAttribute'),
+    meaning: 'Reads from a key, probably the size of one attribute.',
+    provenance: elsewhere('getAttribute'),
     ...azure,
   },
   {
@@ -92,8 +92,8 @@ export const readOpcodes: readonly Opcode[] = table<Opcode>([
     category: 'read',
     short: 'Read all attribute sizes',
     done: 'Read the sizes of the attributes of key {0}',
-    meaning: 'Reads from a key; by its name, the sizes of all attributes.',
-    note: elsewhere('getAttribute'),
+    meaning: 'Reads from a key, probably the sizes of all attributes.',
+    provenance: elsewhere('getAttribute'),
     ...azure,
   },
   {
@@ -102,7 +102,7 @@ export const readOpcodes: readonly Opcode[] = table<Opcode>([
     short: 'Read HSM info',
     done: 'Read about the HSM',
     meaning: 'Reads information about the HSM.',
-    note: elsewhere('getHSMInfo'),
+    provenance: elsewhere('getHSMInfo'),
     ...azure,
   },
   {
@@ -111,7 +111,7 @@ export const readOpcodes: readonly Opcode[] = table<Opcode>([
     short: 'Read partition info',
     done: 'Read about the partition of the HSM',
     meaning: 'Reads information about the partition of the HSM.',
-    note: elsewhere('getPartitionInfo'),
+    provenance: elsewhere('getPartitionInfo'),
     ...azure,
   },
   {
@@ -120,7 +120,7 @@ export const readOpcodes: readonly Opcode[] = table<Opcode>([
     short: 'Sign or verify',
     done: 'Made or checked a signature',
     meaning: 'Makes or checks a signature.',
-    note: `${elsewhere('sign and verify')} A measured hsm2m.medium cluster recorded no signing at all.`,
+    provenance: `${elsewhere('sign and verify')} A measured hsm2m.medium cluster recorded no signing at all.`,
     ...azure,
   },
 ]);

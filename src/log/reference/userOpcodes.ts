@@ -12,7 +12,9 @@ export const userOpcodes: readonly Opcode[] = table<Opcode>([
     done: 'Logged in',
     failed: 'Login failed',
     meaning: 'Logs a user in to the HSM.',
-    note: 'The other HSMs of the cluster record the login too, shortly after. Until 2023 the opcode list said that logins of the appliance user are not recorded.',
+    note: 'The other HSMs of the cluster record the login too, shortly after.',
+    provenance:
+      'Until 2023 the opcode list said that logins of the appliance user are not recorded.',
     users: 'actor',
     causedBy: {
       'CloudHSM CLI': ['login'],
@@ -72,8 +74,9 @@ export const userOpcodes: readonly Opcode[] = table<Opcode>([
     category: 'session',
     short: 'Session authorisation',
     done: 'Authorised a session',
-    meaning: 'By its name, authorises a session; AWS does not document it.',
-    note: "Microsoft's sample monitor for the same firmware family treats it as an everyday event.",
+    meaning: 'Probably authorises a session.',
+    provenance:
+      "Microsoft's sample monitor for the same firmware family treats it as an everyday event.",
     source: 'azure-sample',
     confidence: 'inferred',
   },
@@ -84,7 +87,8 @@ export const userOpcodes: readonly Opcode[] = table<Opcode>([
     short: 'Session encryption',
     done: 'Set up an encrypted session',
     meaning: 'Sets up an authenticated session with end-to-end encryption.',
-    note: 'It was the most frequent opcode in the log of a measured hsm2m.medium cluster.',
+    note: 'It is normal to see it very often.',
+    provenance: 'It was the most frequent opcode in the log of a measured hsm2m.medium cluster.',
     link: opcodePage,
     source: 'aws-reference',
     confidence: 'documented',
@@ -129,7 +133,8 @@ export const userOpcodes: readonly Opcode[] = table<Opcode>([
     done: 'Created appliance user {0}',
     meaning:
       'Creates the appliance user (AU), as which the AWS CloudHSM service synchronises the HSMs.',
-    note: "In AWS's example it is part of the initialisation of a cluster's first HSM. The current opcode list leaves it out.",
+    note: "It is part of the initialisation of a cluster's first HSM.",
+    provenance: "It is in AWS's example of a first HSM. The current opcode list leaves it out.",
     users: 'target',
     link: interpretingPage,
     source: 'aws-interpreting',

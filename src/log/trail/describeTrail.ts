@@ -87,7 +87,7 @@ function describeName(event: TrailEvent): Description {
   if (fact === undefined) {
     return plain(kind, l10n.t('This event type is unknown; it is shown as recorded.'));
   }
-  const { sentences, link } = factSentences(fact);
+  const { sentences, ...links } = factSentences(fact);
   const stream = event.stream;
   const where =
     stream === undefined
@@ -97,7 +97,7 @@ function describeName(event: TrailEvent): Description {
             ? l10n.t('Log stream {0} begins after it.', stream.hsm)
             : l10n.t('Log stream {0} ends with it.', stream.hsm),
         ];
-  return { title: kind, sentences: [...sentences, ...where], facts: [], link };
+  return { title: kind, sentences: [...sentences, ...where], facts: [], ...links };
 }
 
 function plain(

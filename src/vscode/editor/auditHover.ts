@@ -35,8 +35,8 @@ export class AuditHover implements vscode.HoverProvider {
       covers(labelSpan, valueSpan, offset),
     );
     if (field === undefined) return undefined;
-    const descriptions = [describeField(field, log, row, this.locale)];
-    if (event.kind === 'audit') descriptions.push(describeWho(log, row));
+    const who = event.kind === 'audit' ? describeWho(log, row) : undefined;
+    const descriptions = [describeField(field, log, row, this.locale), ...(who ? [who] : [])];
     return new vscode.Hover(
       descriptions.map((one) => descriptionMarkdown(one, document.uri)),
       rangeOf(field.labelSpan, field.valueSpan),

@@ -23,7 +23,7 @@ export function descriptionMarkdown(
   description: Description,
   document?: vscode.Uri,
 ): vscode.MarkdownString {
-  const { title, sentences, facts, link, event } = description;
+  const { title, sentences, facts, link, citations = [], event } = description;
   const [first, ...rest] = sentences;
   const blocks = [`**${escapeMarkdown(title)}**`];
   if (first !== undefined) blocks.push(escapeMarkdown(first));
@@ -40,10 +40,15 @@ export function descriptionMarkdown(
     blocks.push(`${escapeMarkdown(event.name)}: ${shown}`);
   }
   blocks.push(...rest.map(escapeMarkdown));
-  if (link !== undefined) {
-    // A trusted URL from the reference tables.
-    blocks.push(`[${escapeMarkdown(vscode.l10n.t('Documentation'))}](${link})`);
-  }
+  // Trusted URLs from the reference tables.
+  const links = [
+    ...(link === undefined ? [] : [`[${escapeMarkdown(vscode.l10n.t('Documentation'))}](${link})`]),
+    ...citations.map(
+      ({ url, tooltip }) =>
+        `[${escapeMarkdown(vscode.l10n.t('Source'))}](${url} "${escapeMarkdown(tooltip)}")`,
+    ),
+  ];
+  if (links.length > 0) blocks.push(links.join(' · '));
   const markdown = new vscode.MarkdownString(blocks.join('\n\n'));
   if (event !== undefined && document !== undefined) {
     markdown.baseUri = document.with({ fragment: `L${event.line + 1}` });

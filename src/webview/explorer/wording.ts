@@ -15,7 +15,10 @@ export interface LinkHost {
  * @param isTabStop whether its links are tab stops
  */
 export function renderWords(words: Words, host: LinkHost, isTabStop = true): readonly Node[] {
-  return words.map(({ text, look, term, search = term }) => {
+  return words.map(({ text, look, term, search = term, citation }) => {
+    if (citation !== undefined) {
+      return element('a', { class: 'link', href: citation.url, title: citation.tooltip }, text);
+    }
     if (search !== undefined) {
       const follow = ({ altKey }: MouseEvent): void =>
         altKey && term !== undefined ? host.term(term, true) : host.follow(search);

@@ -50,7 +50,7 @@ describe('the events that AWS documents', () => {
       assert.deepEqual(hover?.range, range, text);
       assert.ok(hover.words.split('\n').length >= 3, hover.words);
       assert.equal(liveMarkup(hover.markdown), '');
-      assert.doesNotMatch(hover.words, /Unknown|not in any public list/);
+      assert.doesNotMatch(hover.words, /Unknown|The meaning of/);
     }
   });
 

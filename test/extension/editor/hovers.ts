@@ -48,16 +48,20 @@ function words(markdown: string): string {
     .replace(/\\([!-/:-@[-`{-~])/g, '$1');
 }
 
+/** Links to the pages that the reference tables name, on a line of their own. */
+const referenceLink =
+  /^(?:(?:^| · )\[(?:Documentation|Source)\]\(https:\/\/[\w./#?=&-]+(?: "(?:\\.|[^"\\])*")?\))+$/;
+
 /**
  * The punctuation that a renderer could interpret, after removing escapes and the hover's own
- * markup (bold title, list items, one documentation link, one event link).
+ * markup (bold title, list items, the Documentation and Source links, one event link).
  */
 export function liveMarkup(markdown: string): string {
   return markdown
     .split('\n')
     .map((line) =>
       line
-        .replace(/^\[([^\]]*)\]\(https:\/\/[\w./#-]+\)$/, '$1')
+        .replace(referenceLink, '')
         .replace(/^[\w ]+: \[((?:\\.|[^\]\\])*)\]\(\.\/[\w.%-]+(?:#[\w,-]+)?\)$/, '$1')
         .replace(/\\[!-/:-@[-`{-~]/g, '')
         .replace(/&nbsp;/g, '')

@@ -77,7 +77,15 @@ describe('an audit log in the editor', () => {
     const hover = await window().hover('RET_USER_LOGIN_FAILURE');
     assert.match(hover, /the password was wrong/);
     assert.match(hover, /What to do: /);
+    assert.doesNotMatch(hover, /Azure/);
+    const source = window().page.locator('.monaco-hover a', { hasText: 'Source' });
+    assert.match((await source.getAttribute('data-href')) ?? '', /^https:\/\/docs\.aws\./);
     await picture(window(), 'hover-response');
+    await source.hover();
+    await window()
+      .page.locator('.monaco-hover', { hasText: 'Azure gives a second cause' })
+      .waitFor();
+    await picture(window(), 'hover-source');
     await window().page.keyboard.press('Escape');
   });
 

@@ -9,7 +9,7 @@ import { describeClientLine } from '../../../log/client/lines/describeClientLine
 import { hsmAt } from '../../../log/client/links/hsmAddress';
 import { type Details, type EventLine, type Part, type Words, textOf } from '../shown';
 import type { Explored } from '../explored';
-import { shortHsm } from '../table/sentences';
+import { citedWords, shortHsm } from '../table/sentences';
 import { causeOf, clientOutcome } from '../../../log/client/lineRoles';
 import type { ExploredClients } from './clientSelection';
 
@@ -81,7 +81,7 @@ export function clientDetails({ clients, clock }: Explored, place: number): Deta
   const { log, row, name } = clients.rows.at(place);
   const line = log.line(row);
   const cause = causeOf(line, textsAbove(log, row));
-  const { title, sentences = [], facts = [] } = describeClientLine(line, cause) ?? {};
+  const { title, sentences = [], facts = [], citations } = describeClientLine(line, cause) ?? {};
   const [meaning, ...notes] = sentences;
   const { level, process, thread, module } = line;
   const listed = [
@@ -96,7 +96,7 @@ export function clientDetails({ clients, clock }: Explored, place: number): Deta
     id: clients.rows.idOf(place),
     title: title ?? printable(line.message.trim(), 160),
     paragraphs: [
-      ...(meaning === undefined ? [] : [[{ text: meaning }]]),
+      ...(meaning === undefined ? [] : [citedWords(meaning, citations)]),
       ...linkWords(clients, log, cause ?? line),
       ...facts.map(([label, text]): Words => [{ text: `${label}. `, look: 'strong' }, { text }]),
     ],

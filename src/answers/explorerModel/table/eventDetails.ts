@@ -30,7 +30,7 @@ import type { EventKind } from '../columns/eventKinds';
 import { lineEvents } from './lineEvents';
 import { whoWords, type LineContext } from './eventLines';
 import { termOf } from '../../../log/search/searchTerms';
-import { whatHappenedAt, filledWords } from './sentences';
+import { whatHappenedAt, citedWords, filledWords } from './sentences';
 import { type Details, type Words, type RawLook, textOf } from '../shown';
 import { formatHex } from '../../../log/text/exactNumber';
 
@@ -49,7 +49,7 @@ export function eventDetails(
   const row = columns.rows[place] ?? 0;
   const event = log.eventAlone(row);
   const time = folds.events.timeAt(place);
-  const { sentences, facts } = descriptionOf(event);
+  const { sentences, facts, citations } = descriptionOf(event);
   const [meaning, ...notes] = sentences;
   const cause = verdict === undefined ? [] : passwordWords(kind, time, verdict);
   const note = {
@@ -57,7 +57,7 @@ export function eventDetails(
     value: [{ text: notes.join(' '), look: 'quiet' }],
   } as const;
   const paragraphs: Words[] = [
-    ...(meaning === undefined || cause.length > 0 ? [] : [[{ text: meaning }]]),
+    ...(meaning === undefined || cause.length > 0 ? [] : [citedWords(meaning, citations)]),
     ...(locked.has(place) ? [[{ text: lockedSentence() }]] : []),
     ...cause,
     ...(outcomeOf(event) === 'failure' ? adviceOf(facts, cause.length > 0) : []),
@@ -95,7 +95,7 @@ function lockedSentence(): string {
 }
 
 /** Describes the operation, or the response if it failed. */
-function descriptionOf(event: LogEvent): Pick<Description, 'sentences' | 'facts'> {
+function descriptionOf(event: LogEvent): Pick<Description, 'sentences' | 'facts' | 'citations'> {
   const isFailure = outcomeOf(event) === 'failure';
   if (event.kind === 'certificate') {
     const { opCode = '', response = '' } = event;

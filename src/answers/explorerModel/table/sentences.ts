@@ -4,6 +4,7 @@ import { isSameUser } from '../../../log/event/who';
 import { documentedName, type Command } from '../../../cluster/record/commands';
 import type { ShapeFacts } from '../../../log/scan/shape';
 import type { ExactNumber } from '../../../log/text/exactNumber';
+import type { Citation } from '../../../log/reference/description';
 import { printable } from '../../../log/text/printable';
 import type { EventKind } from '../columns/eventKinds';
 import { wrappingKeyOf } from '../../../cluster/record/wrappingKeys';
@@ -185,4 +186,13 @@ export function filledWords(
       return Array.isArray(value) ? (value as Words) : [value as Part];
     })
     .filter(({ text }) => text !== '');
+}
+
+/** A sentence from the reference tables, followed by its Source links. */
+export function citedWords(text: string, citations: readonly Citation[] = []): Words {
+  const links = citations.flatMap((citation) => [
+    { text: ' ' },
+    { text: l10n.t('Source'), citation },
+  ]);
+  return [{ text }, ...links];
 }

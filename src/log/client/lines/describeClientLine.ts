@@ -60,13 +60,13 @@ function factOf({ set, code, name }: ClientCode, call?: string): ClientFact | un
  */
 export function describeClientLine(line: ClientLine, cause?: ClientLine): Description | undefined {
   if (cause !== undefined) {
-    const { title, sentences, facts, link } = describeClientLine(cause) ?? unexplained(cause);
+    const { facts, ...description } = describeClientLine(cause) ?? unexplained(cause);
     const shown = [
       [l10n.t('Cause'), printable(cause.message)],
       ...facts,
       ...codeFacts(line),
     ] as const;
-    return { title, sentences, facts: shown, link };
+    return { ...description, facts: shown };
   }
   const explanation = explanationOf(line);
   if (explanation === undefined) {
@@ -76,13 +76,11 @@ export function describeClientLine(line: ClientLine, cause?: ClientLine): Descri
   }
   if (explanation.kind === 'code') {
     const { code } = explanation;
-    const { title, sentences, facts, link } = describeClientCode(code, explanation.fact);
+    const { facts, ...description } = describeClientCode(code, explanation.fact);
     const others = line.codes.filter((other) => other !== code);
     return {
-      title,
-      sentences,
+      ...description,
       facts: [...facts, ...markFacts(line), ...others.map(codeFact)],
-      link,
     };
   }
   const description = describeClientMessage(explanation.fact);
@@ -115,9 +113,7 @@ function describeClientCode(code: ClientCode, fact = factOf(code)): Description 
   const unknown =
     code.set === 'pkcs11'
       ? l10n.t('The standard has no return value of this number.')
-      : l10n.t(
-          'No public source that this extension knows explains this code; the tool Error2String of key_mgmt_util may.',
-        );
+      : l10n.t('This code is not known. Try the command Error2String of key_mgmt_util.');
   return { title, sentences: [unknown], facts: [], link: undefined };
 }
 
@@ -181,7 +177,7 @@ export function reportsFailure({ kind, level, message, codes }: ClientLine): boo
 function unexplained(line: ClientLine): Description {
   return {
     title: l10n.t('Unknown message'),
-    sentences: [l10n.t('No public source that this extension knows explains this message.')],
+    sentences: [l10n.t('The meaning of this message is not known.')],
     facts: markFacts(line),
     link: undefined,
   };

@@ -6,7 +6,8 @@ export const callMessages: readonly ClientMessage[] = [
     name: 'ReadOnly cannot be created by Hsm1 provider',
     tells: 'failure',
     meaning: 'The PKCS #11 library does not open read-only sessions.',
-    note: 'A public report says that 5.5.0 and later do.',
+    note: 'Client SDK 5.5.0 and later probably open them.',
+    provenance: 'A public report says that 5.5.0 and later do.',
     usualCause: 'The application opens its session without CKF_RW_SESSION.',
     whatToDo: 'Open the session with CKF_RW_SESSION, or update the client SDK.',
     ...documented('ki-pkcs11-sdk'),
@@ -22,7 +23,7 @@ export const callMessages: readonly ClientMessage[] = [
   {
     name: 'could not find token with label cavium',
     tells: 'failure',
-    meaning: 'The application appears to look for the token by its Client SDK 3 label.',
+    meaning: 'The application probably looks for the token by its Client SDK 3 label.',
     usualCause: 'Client SDK 5 calls its token hsm1.',
     whatToDo: 'Change the label in the configuration of the application to hsm1.',
     link: 'https://github.com/hyperledger/fabric/issues/2972',

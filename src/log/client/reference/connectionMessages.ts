@@ -72,7 +72,8 @@ export const connectionMessages: readonly ClientMessage[] = [
     name: 'HSM … is connecting',
     tells: 'connecting',
     meaning: 'The client SDK tries to connect to this HSM.',
-    note: 'One attempt is normal at startup. That it retries forever without an answer is inferred from a public report.',
+    note: 'One attempt is normal at startup. Without an answer, the client probably retries forever.',
+    provenance: 'That it retries forever is inferred from a public report.',
     usualCause:
       'If it repeats: no route to the HSM, a closed port, or an HSM that no longer exists.',
     whatToDo:
@@ -83,7 +84,7 @@ export const connectionMessages: readonly ClientMessage[] = [
     name: 'Discarding HSM response because it does not match a pending request',
     tells: 'failure',
     meaning: 'An HSM sent an answer that no request waits for any more.',
-    note: 'No public source gives a cause or a remedy.',
+    provenance: 'No public source gives a cause or a remedy.',
     ...reported('hyperledger/fabric-ca#259'),
   },
   {
@@ -175,7 +176,7 @@ export const connectionMessages: readonly ClientMessage[] = [
     name: 'Enter PEM pass phrase',
     tells: 'common',
     meaning: 'OpenSSL asks for the passphrase of a private key.',
-    note: 'AWS describes the prompt, but not its words.',
+    provenance: 'AWS describes the prompt, but not its words.',
     usualCause:
       'If an application stops at this prompt, its mTLS key is encrypted, which CloudHSM does not support.',
     whatToDo: 'Remove the passphrase from the client’s mTLS key.',

@@ -51,7 +51,8 @@ export const infoMessages: readonly ClientMessage[] = [
     name: 'Key created on the HSM with handle',
     tells: 'news',
     meaning: 'A key was created.',
-    note: 'The audit log seems to name it by the same handle: this is inferred from the form of the numbers.',
+    note: 'The audit log probably names it by the same handle.',
+    provenance: 'This is inferred from the form of the numbers.',
     ...reported('aws-samples/aws-cloudhsm-jce-examples#75'),
   },
   {

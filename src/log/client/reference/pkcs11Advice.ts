@@ -97,7 +97,9 @@ export const pkcs11Advice: readonly Pkcs11Advice[] = table([
     ...knownIssues,
   }),
   advice('DEVICE_MEMORY', '', {
-    note: 'One public report saw it intermittently, right after a start, without a known remedy.',
+    note: 'It can occur intermittently, right after a start.',
+    provenance:
+      'One public report saw it intermittently, right after a start, without a known remedy.',
     ...reported('miekg/pkcs11#112'),
   }),
   advice('MECHANISM_INVALID', 'EncryptUpdate DecryptUpdate', {
@@ -112,7 +114,8 @@ export const pkcs11Advice: readonly Pkcs11Advice[] = table([
     ...documented('ki-all'),
   }),
   advice('OBJECT_HANDLE_INVALID', '', {
-    note: 'A public report suggests that handles belong to a session.',
+    note: 'A handle may be valid only in the session that found it.',
+    provenance: 'A public report suggests that handles belong to a session.',
     usualCause: 'Perhaps the handle was found in another PKCS #11 session.',
     whatToDo: inferred('Search for the key in the session that uses it.'),
     ...reported('miekg/pkcs11#112'),

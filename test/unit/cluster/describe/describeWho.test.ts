@@ -13,7 +13,7 @@ function describing(log: AuditLog, opcode: string, text = '') {
     (one) => log.table.opcode(one) === opcode && log.eventText(one).includes(text),
   );
   assert.ok(row !== undefined);
-  return { row, ...describeWho(log, row) };
+  return { row, title: undefined, sentences: [], event: undefined, ...describeWho(log, row) };
 }
 
 describe('who did it, in words', () => {
@@ -39,9 +39,15 @@ describe('who did it, in words', () => {
     assert.equal(event, undefined);
   });
 
+  it('is left out for commands that no user sends', () => {
+    for (const opcode of ['CN_INIT_TOKEN', 'CN_BACKUP_BEGIN']) {
+      assert.equal(describing(written(), opcode).title, undefined, opcode);
+    }
+  });
+
   it('says why nobody can be named', () => {
     assert.match(
-      describing(written(), 'CN_INIT_TOKEN').sentences.join(' '),
+      describing(written(), 'CN_CREATE_APPLIANCE_USER').sentences.join(' '),
       /shows no login that the command belongs to/,
     );
     const both = [...(first ?? []).slice(0, 60), ...(second ?? []).slice(0, 60)];

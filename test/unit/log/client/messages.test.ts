@@ -24,7 +24,10 @@ const lines: Readonly<Record<string, readonly (readonly [line: string, words: Re
     ['Error: Underlying connection to provider was lost', /did not make a new one/],
     ['hostname has invalid value %%HSM_IP_ADDRESS%%', /never told the address of an HSM/],
     ['No credentials in the property bag', /found no AWS credentials/],
-    [inRecord('HSM 10.0.9.9:2223 is connecting', 'INFO'), /tries to connect to this HSM.*inferred/],
+    [
+      inRecord('HSM 10.0.9.9:2223 is connecting', 'INFO'),
+      /tries to connect to this HSM.*probably retries/,
+    ],
     [
       inRecord('UX000: Discarding HSM response because it does not match a pending request.'),
       /no request waits for any more.*perhaps something unexpected/,
@@ -54,7 +57,7 @@ const lines: Readonly<Record<string, readonly (readonly [line: string, words: Re
     ['SSL error: Certificate signature failure', /Probably customerCA\.crt is that of another/],
     [
       '2020-01-02T03:04:05Z liquidSecurity INF: shutdown_ssl_socket: SSL_shutdown sent close_notify alert',
-      /Azure.*probably customerCA\.crt is that of another/,
+      /probably customerCA\.crt is that of another/,
     ],
   ],
   'busy HSMs': [
@@ -130,7 +133,7 @@ const lines: Readonly<Record<string, readonly (readonly [line: string, words: Re
     [returning('C_SignInit', '70'), /hash is weaker/],
     [returning('C_VerifyInit', '02'), /secp256k1/],
     ['C_OpenSession failed with error CKR_CRYPTOKI_NOT_INITIALIZED : 0x190', /C_Initialize failed/],
-    ['could not find token with label cavium', /appears to look.*calls its token hsm1/],
+    ['could not find token with label cavium', /probably looks.*calls its token hsm1/],
     ['WARNING: An illegal reflective access operation has occurred', /everything works/],
     ['Could not verify certificate public key against private key', /SignTool/],
     ['Container name inconsistent', /5\.16\.1/],
@@ -250,7 +253,7 @@ const lines: Readonly<Record<string, readonly (readonly [line: string, words: Re
     [inRecord('HSMs to be removed: {}', 'INFO'), /no longer in the list/],
     [
       inRecord('Key created on the HSM with handle: 7(0x00000007)', 'INFO'),
-      /same handle: this is inferred/,
+      /probably names it by the same handle/,
     ],
     [inRecord('C_OpenSession invoked', 'INFO'), /called this function/],
     [inRecord('Retrieved slot with id 7', 'INFO'), /found the slot/],
@@ -297,7 +300,7 @@ describe('the explanation of a client log', () => {
   });
 
   it('says that a failure is unknown, and nothing of other text', () => {
-    assert.match(explained(inRecord('Something new')), /No public source/);
+    assert.match(explained(inRecord('Something new')), /meaning of this message is not known/);
     assert.equal(explained(inRecord('Something new', 'INFO')), '');
     assert.equal(explained('INFO the application has started'), '');
   });

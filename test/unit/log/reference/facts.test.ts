@@ -4,6 +4,7 @@ import {
   certificateResponses,
 } from '../../../../src/log/reference/certificateEvents';
 import { commandTypes } from '../../../../src/log/reference/commandTypes';
+import { factSentences } from '../../../../src/log/reference/description';
 import type { Confidence, Fact } from '../../../../src/log/reference/fact';
 import { certificateFieldFacts, fieldFacts } from '../../../../src/log/reference/fields';
 import { logTypes } from '../../../../src/log/reference/logTypes';
@@ -14,6 +15,7 @@ import { responses } from '../../../../src/log/reference/responses';
 import { sources } from '../../../../src/log/reference/sources';
 import { userTypes } from '../../../../src/log/reference/userTypes';
 import { clientMessages } from '../../../../src/log/client/reference/messages';
+import { pkcs11Advice } from '../../../../src/log/client/reference/pkcs11Advice';
 import { pkcs11Codes } from '../../../../src/log/client/reference/pkcs11Codes';
 
 const tables: Record<string, readonly (Fact & { readonly code?: bigint })[]> = {
@@ -44,6 +46,10 @@ const maxSentenceLength = 220;
 
 /** The members of a row that hold sentences. */
 const prose = ['meaning', 'note', 'keys', 'usualCause', 'whatToDo'];
+
+/** Words that belong in `provenance`. */
+const researchNotes =
+  /Azure|Microsoft|\bsamples?\b|\bby its (name|text|label)|opcode list|until 20|captured|measured|no source|public (report|source|test|code)|loader|firmware family/i;
 
 function sentencesOf(row: Fact): string[] {
   return Object.entries(row)
@@ -94,7 +100,24 @@ for (const [name, rows] of Object.entries(tables)) {
 
     it('should say of an inferred meaning that it is one', () => {
       for (const { meaning, confidence } of rows) {
-        if (confidence === 'inferred') assert.match(meaning, /\bby (its|AWS's)\b/i);
+        if (confidence === 'inferred') assert.match(meaning, /\bprobably\b/i);
+      }
+    });
+
+    it('should keep research notes out of what users read', () => {
+      assert.deepEqual(
+        rows.flatMap(sentencesOf).filter((sentence) => researchNotes.test(sentence)),
+        [],
+      );
+    });
+
+    it('should cite the source of whatever AWS does not document, and its provenance', () => {
+      for (const row of rows) {
+        if (row.confidence === 'documented' && row.provenance === undefined) continue;
+        const { citations: [citation] = [] } = factSentences(row);
+        assert.ok(citation, row.name);
+        assert.ok(citation.tooltip.startsWith(sources[row.source].title), row.name);
+        assert.ok(citation.tooltip.endsWith(row.provenance ?? ''), row.name);
       }
     });
 
@@ -103,6 +126,15 @@ for (const [name, rows] of Object.entries(tables)) {
     });
   });
 }
+
+describe('the advice on PKCS #11 codes', () => {
+  it('should keep research notes out of what users read', () => {
+    assert.deepEqual(
+      pkcs11Advice.flatMap(sentencesOf).filter((sentence) => researchNotes.test(sentence)),
+      [],
+    );
+  });
+});
 
 describe('the sources of the reference tables', () => {
   it('should have a title and a secure address each', () => {
