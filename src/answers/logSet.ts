@@ -2,6 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { ClusterRecord } from '../cluster/record/clusterRecord';
 import { ClusterRecords, type ClusterLog } from '../cluster/record/clusterRecords';
 import { SenderLookup } from '../cluster/record/senderLookup';
+import type { NamedListing } from '../log/listings/listing';
 import { atOnce, type Steps } from '../log/slices';
 import { EventTable } from '../log/table/eventTable';
 import { streamsOf } from '../log/table/pieceTally';
@@ -44,6 +45,11 @@ export class LogSet {
   /** Whether the logs are known to hold only some of their time. */
   get isPart(): boolean {
     return this.logs.some(({ isPart, missing }) => isPart === true || missing !== undefined);
+  }
+
+  /** The lists of keys and users that came with the logs. The `names` of the record joins them to it. */
+  get listings(): readonly NamedListing[] {
+    return [...new Set(this.logs.flatMap(({ listings }) => listings ?? []))];
   }
 
   /** The earliest and the latest time of an event. */
@@ -108,7 +114,9 @@ export class LogSet {
     const logs = yield* this.recordLogs();
     const { replayed } = this.before;
     this.before.replayed = undefined;
-    return (this.replayed = yield* ClusterRecord.inSteps(logs, replayed));
+    // A listing is of one cluster, and does not say which.
+    const listings = clustersOf(this.logs).length > 1 ? [] : this.listings;
+    return (this.replayed = yield* ClusterRecord.inSteps(logs, replayed, 'all', listings));
   }
 
   /**
@@ -122,17 +130,19 @@ export class LogSet {
     const logs = (yield* this.recordLogs()).map((log, number) =>
       isUntimed(this.logs[number]) ? { ...log, table: new EventTable() } : log,
     );
-    return (this.timed ??= yield* ClusterRecord.inSteps(logs));
+    return (this.timed ??= yield* ClusterRecord.inSteps(logs, undefined, 'all', this.listings));
   }
 
-  /** What an answer from the record lacks. */
+  /** What an answer from the record lacks, and how the listings fit it. */
   *recordNotes(): Steps<readonly Note[]> {
     const notes = this.logs.filter(isUntimed).map((log): Note => ({
       code: 'unread',
       file: log.fileName ?? log.name,
       sentence: untimedMessage(),
     }));
-    if (!(yield* this.record()).isMixed) return notes;
+    const { isMixed, names } = yield* this.record();
+    for (const { file, sentence } of names.notes) notes.push({ code: 'listing', file, sentence });
+    if (!isMixed) return notes;
     const sentence = l10n.t(
       'a log is incomplete or mixes events of several HSMs without naming them, so missing events cannot be counted and most commands cannot be attributed to a user. Pass the log of each HSM as a separate file.',
     );

@@ -1,4 +1,5 @@
 import type { ClusterLog } from '../cluster/record/clusterRecords';
+import type { NamedListing } from '../log/listings/listing';
 import type { AuditLog } from '../log/table/auditLog';
 import type { EventPlace } from '../log/table/logPart';
 
@@ -30,6 +31,17 @@ export interface NamedLog {
   readonly missing?: string | undefined;
   /** For a log extracted from JSON or CSV: notes on content other than events. */
   readonly notes?: readonly string[];
+  /** The lists of its cluster's keys and users. They go wherever the log goes: see `withListings`. */
+  readonly listings?: readonly NamedListing[];
+}
+
+/** Adds listings to a log, so that every `LogSet` with that log has them. */
+export function withListings<Log extends NamedLog>(
+  log: Log,
+  listings: readonly NamedListing[],
+): Log {
+  if (listings.length === 0) return log;
+  return { ...log, listings: log.listings ? [...log.listings, ...listings] : listings };
 }
 
 /** Identifies an event by log index and row. */

@@ -9,6 +9,7 @@ import { printable } from '../log/text/printable';
  * - `mixed`: HSMs cannot be told apart
  * - `skipped`: files or records that are not logs were left out
  * - `repeated`: files or events that occur twice count once
+ * - `listing`: what a list of keys or users adds or lacks; the logs are not affected
  */
 export type NoteCode =
   | 'unread'
@@ -17,7 +18,8 @@ export type NoteCode =
   | 'irregular'
   | 'mixed'
   | 'skipped'
-  | 'repeated';
+  | 'repeated'
+  | 'listing';
 
 /** Something to know about the input of an answer. Every front end shows all notes. */
 export interface Note {

@@ -1,3 +1,4 @@
+import type { NamedListing } from '../log/listings/listing';
 import type { HealthSource } from './clusterHealth/healthSource';
 import type { EndpointOverride } from './connections/connection';
 import type { InsightsSource } from './insights/insightsSource';
@@ -149,6 +150,8 @@ export interface ReadingPace {
  * can fix.
  */
 export interface LogSource {
+  /** The lists of keys and users that come with the logs. Only the sample has any. */
+  listings?(): readonly NamedListing[];
   /** Returns the same instance each time. Omitted if the source has only logs. */
   health?(): Promise<HealthSource>;
   /**

@@ -2,10 +2,12 @@ import { statSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { beginsClientLog } from '../../log/client/indexing/clientIndex';
 import type { LineMatchers } from '../../log/client/indexing/lineMatcher';
+import type { Listing } from '../../log/listings/listing';
 import { LogSeries } from '../../log/table/indexLog';
 import { byteChunks } from '../../sources/files/byteChunks';
 import { type ClientSource, openClientFile } from '../../sources/files/clientPieces';
 import { openRawFile, type RawFile } from '../../sources/files/indexedFile';
+import { readListingFile } from '../../sources/files/listingFile';
 import { logFiles } from '../../sources/files/logFiles';
 import { type OpenedLog, openLog, type OpenLogOptions } from '../../sources/files/openLog';
 
@@ -50,6 +52,8 @@ export interface Disk {
     matchers: LineMatchers,
     known: { isClient: boolean },
   ): ClientSource | undefined;
+  /** Reads a regular file that lists keys or users; undefined for any other. */
+  readListing?(file: string): Listing | undefined;
   /** Opens a file or standard input, in any container. */
   open(file: string, onBytes?: OpenLogOptions['onBytes']): Promise<OpenedLog>;
   /** The size in bytes; undefined for a pipe or a compressed file. */
@@ -71,6 +75,7 @@ export function nodeDisk({ standardInput, ...abortable }: DiskOptions = {}): Dis
     identify,
     openRaw: (file) => openRawFile(file, { series, ...abortable }),
     openClient: openClientFile,
+    readListing: readListingFile,
     open: (file, onBytes) => openLog(file, { isOtherLog: beginsClientLog, onBytes, ...abortable }),
     sizeOf,
   };

@@ -13,6 +13,9 @@ export class DamagedFile extends Error {
   }
 }
 
+/** A pipe has turned out to be a listing, which has been noted. */
+export class ListingPipe extends Error {}
+
 /** A file in a folder has turned out to be no log. The message says why. */
 export class SkippedFile extends Error {
   constructor(

@@ -6,6 +6,8 @@ import {
   irregularityMessage,
   type Irregularity,
 } from '../../log/event/irregularity';
+import { dayInName, type Listing, type NamedListing } from '../../log/listings/listing';
+import { isEmptyListing } from '../../log/listings/readListing';
 import { isInUtf16, isOtherEncoding, otherEncodingMessage } from '../../log/text/otherEncoding';
 import { countLineEnds } from '../../log/text/linePlaces';
 import { printable } from '../../log/text/printable';
@@ -20,7 +22,7 @@ import { ChangedFile } from '../../sources/files/fileBytes';
 import { readErrorMessage } from '../../sources/files/readErrors';
 import { SkippedFiles } from './skippedFiles';
 import { formatInteger } from '../../log/text/quantities';
-import { DamagedFile, SkippedFile } from './inputErrors';
+import { DamagedFile, ListingPipe, SkippedFile } from './inputErrors';
 
 /** The start of a raw event, or of a JSON record that holds one. */
 const ofOtherForm = /Time\s*:\s*\d\d\/\d\d\/\d\d|^\s*\{.*"(?:opcode|message|@message)"\s*:/;
@@ -66,6 +68,11 @@ export type FileResult = Readonly<Omit<FileState, 'hasClientText' | 'named' | 'd
 export class InputNotes {
   /** In the order in which they came up. */
   readonly all: Note[] = [];
+  /** The lists of keys and users among the files. */
+  readonly listings: NamedListing[] = [];
+  /** Includes those that list nothing. */
+  private readonly listingFiles: string[] = [];
+  private hasAuditEvents = false;
   private readonly files = new Map<string, FileState>();
   /** Maps a file to the folder operand in which it was found. */
   private readonly folders = new Map<string, string>();
@@ -110,7 +117,15 @@ export class InputNotes {
     this.clientStems.add(stemOf(file));
   }
 
+  /** Takes a file that lists keys or users. */
+  listed(file: string, listing: Listing): void {
+    this.listingFiles.push(file);
+    if (!isEmptyListing(listing)) this.listings.push({ ...listing, file, time: dayInName(file) });
+    for (const sentence of listing.problems) this.add('listing', file, sentence);
+  }
+
   private readEvents(file: string, state: FileState, batch: EventBatch): void {
+    this.hasAuditEvents ||= batch.length > 0;
     if (state.events === 0) state.hasClientText ||= hasClientText(batch);
     const { texts, places, bytes, skipped } = batch.rest;
     const [first] = texts;
@@ -171,6 +186,10 @@ export class InputNotes {
    */
   failed(file: string, error: unknown): void {
     if (error instanceof OutOfMemory) throw error;
+    if (error instanceof ListingPipe) {
+      this.files.delete(file);
+      return;
+    }
     if (error instanceof SkippedFile) {
       this.files.delete(file);
       this.skipped.add(this.folders.get(file) ?? file, file, error.message, error.records);
@@ -273,8 +292,9 @@ export class InputNotes {
   /**
    * Reports files with no events or with stray text.
    * @param saysBetween whether the output already shows stray text
+   * @param hasOthers whether audit logs are read elsewhere, to which the listings apply
    */
-  end(saysBetween: boolean): void {
+  end(saysBetween: boolean, hasOthers = false): void {
     const hasEvents = this.events > 0;
     for (const [file, state] of this.files) {
       const folder = this.folders.get(file);
@@ -290,7 +310,13 @@ export class InputNotes {
         this.add('eventless', file, eventlessFileMessage(state, isPipe));
       }
     }
-    const read = new Set([...this.files.keys()].map((file) => this.folders.get(file)));
+    const sentence = l10n.t(
+      'there are no audit events in it. It is a listing of keys or users: pass it together with the audit logs.',
+    );
+    for (const file of this.hasAuditEvents || hasOthers ? [] : this.listingFiles)
+      if (!this.files.has(file)) this.add(hasEvents ? 'listing' : 'eventless', file, sentence);
+    const used = [...this.files.keys(), ...this.listingFiles];
+    const read = new Set(used.map((file) => this.folders.get(file)));
     for (const { code, file, sentence } of this.skipped.notes(read)) this.add(code, file, sentence);
   }
 

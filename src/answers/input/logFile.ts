@@ -7,7 +7,10 @@ import type { ListedHsm } from '../../log/client/links/hsmAddress';
 import type { Checksum } from '../namedLog';
 import { ClientFiles } from './clientFiles';
 import type { InputNotes } from './inputNotes';
-import { DamagedFile } from './inputErrors';
+import { DamagedFile, ListingPipe } from './inputErrors';
+import { pipedListing } from './pipedListing';
+import type { Listing } from '../../log/listings/listing';
+import type { OpenedLog } from '../../sources/files/openLog';
 import type { Disk, RawInput, FileIdentity } from './disk';
 import { assertMemory } from './memory';
 import { changedEncoding, utf16Start } from '../../sources/files/textEncoding';
@@ -47,10 +50,18 @@ export interface LogFile {
   readonly hsms?: () => Promise<readonly ListedHsm[] | undefined>;
 }
 
+interface OtherInputs {
+  /** For a caller that reads client logs by itself. */
+  readonly showsClients?: boolean;
+  /** Whether there are logs besides the operands, such as a log group. */
+  readonly hasOthers?: boolean;
+}
+
 /**
  * Resolves operands to logs. A folder expands to its files, or to itself if empty. A file reached
  * by several paths is read once. A file in a folder is skipped when it is read, if it turns out to
- * be no log. One that is given itself, or is named after an HSM, never is.
+ * be no log. One that is given itself, or is named after an HSM, never is. A listing of keys or users
+ * goes to the notes, and is returned too only if it is also a client log.
  * @param otherwise the stream name to use if neither the content nor the file name gives one
  * @param hasClients whether to read client logs; otherwise they count as files without events
  * @param notes is notified of duplicates, and of files found or skipped in folders
@@ -59,13 +70,19 @@ export async function namedLogs(
   words: readonly string[],
   disk: Disk,
   otherwise: string | undefined,
-  notes: Pick<InputNotes, 'again' | 'foundIn' | 'leftOut'>,
+  notes: Pick<InputNotes, 'again' | 'foundIn' | 'leftOut' | 'listed'>,
   hasClients = false,
+  { showsClients = hasClients, hasOthers = false }: OtherInputs = {},
 ): Promise<readonly LogFile[]> {
   const logs: LogFile[] = [];
   const clients = hasClients ? new ClientFiles(disk) : undefined;
   const seen = new Set<string>();
   const given = new Set(words);
+  const listings = new Map<LogFile, Listing>();
+  const onPiped = (file: string) =>
+    hasClients && !hasOthers && words.length === 1
+      ? undefined
+      : (listing: Listing) => notes.listed(file, listing);
   for (const word of words) {
     const skipped: string[] = [];
     for (const file of await disk.filesOf(word, (one) => skipped.push(one), words)) {
@@ -77,13 +94,23 @@ export async function namedLogs(
       }
       if (id !== undefined) seen.add(id);
       if (file !== word) notes.foundIn(word, file);
-      logs.push(
-        logFile(file, disk, { otherwise, identity, clients, isInFolder: !given.has(file) }),
-      );
+      const isInFolder = !given.has(file);
+      const options = { otherwise, identity, clients, isInFolder, onPiped: onPiped(file) };
+      const log = logFile(file, disk, options);
+      logs.push(log);
+      const listing = identity?.id === undefined ? undefined : disk.readListing?.(file);
+      if (listing !== undefined) listings.set(log, listing);
     }
     if (skipped.length > 0) notes.leftOut(word, skipped);
   }
-  return logs;
+  // With no log to apply it to, the output of the CloudHSM CLI is only a client log.
+  const isAlone = showsClients && !hasOthers && listings.size === logs.length;
+  return logs.filter((log) => {
+    const listing = listings.get(log);
+    if (listing === undefined || (isAlone && listing.looksLikeClientLog)) return true;
+    notes.listed(log.name, listing);
+    return showsClients && listing.isClientLog;
+  });
 }
 
 interface FileOptions {
@@ -91,12 +118,14 @@ interface FileOptions {
   readonly identity: FileIdentity | undefined;
   readonly clients: ClientFiles | undefined;
   readonly isInFolder: boolean;
+  /** Takes a listing that arrives through a pipe; undefined if there is no log to apply it to. */
+  readonly onPiped: ((listing: Listing) => void) | undefined;
 }
 
 function logFile(
   file: string,
   disk: Disk,
-  { otherwise, identity, clients, isInFolder }: FileOptions,
+  { otherwise, identity, clients, isInFolder, onPiped }: FileOptions,
 ): LogFile {
   const { stream, cluster } = namesInPath(file);
   const context = { file, stream: stream ?? otherwise, cluster };
@@ -128,8 +157,17 @@ function logFile(
     if (batches.length > 1 && events <= maxKept) kept = { bytes: raw.bytes, batches };
   }
 
+  /** @throws ListingPipe for a listing that is no client log to this command */
+  async function unlessListing(opened: OpenedLog): Promise<OpenedLog> {
+    const piped = isOnce && onPiped !== undefined ? await pipedListing(opened) : undefined;
+    if (piped === undefined) return opened;
+    onPiped?.(piped.listing);
+    if (clients === undefined || !piped.listing.isClientLog) throw new ListingPipe();
+    return piped.again;
+  }
+
   async function* streamed(): AsyncIterable<Batch> {
-    const opened = await disk.open(file, onBytes);
+    const opened = await unlessListing(await disk.open(file, onBytes));
     try {
       if (mayBeReport) skipReport(opened.head);
       const lines = await clients?.batches(opened, isOnce);

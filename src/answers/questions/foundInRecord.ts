@@ -59,6 +59,8 @@ export class FoundInRecord {
             return hsms.has(row.name);
           case 'quorum':
             return hasUser(row.by);
+          case 'listings':
+            return true;
           default:
             return hsms.has(row.hsm);
         }

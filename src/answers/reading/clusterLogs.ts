@@ -1,5 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { gapsOfAction } from '../explorerModel/missingEvents';
+import type { NamedListing } from '../../log/listings/listing';
+import { withListings } from '../namedLog';
 import { type Search, withoutTime, asksFor } from '../../log/search/search';
 import { allTimes } from '../../log/search/searchTimes';
 import { mayFindIn } from '../../log/search/termPredicates';
@@ -72,6 +74,8 @@ export interface ClusterMemory {
 
 export interface ClusterLogsHost {
   readonly cluster: Cluster;
+  /** The lists of the cluster's keys and users. */
+  readonly listings?: readonly NamedListing[] | undefined;
   readonly source: () => LogSource;
   /** Reads ranges through the disk cache. */
   readonly read: (options: Omit<RangeReadOptions, 'key'>) => Promise<RangeRead>;
@@ -433,7 +437,9 @@ export class ClusterLogs implements ReadableLogs {
   }
 
   private soFar(readTo = this.progressMessage): ReadLogs {
-    return { ...this.logs.indexed, readTo, unread: this.unread().map(inUsecs) };
+    const { indexed } = this.logs;
+    const logs = indexed.logs.map((log) => withListings(log, this.host.listings ?? []));
+    return { ...indexed, logs, readTo, unread: this.unread().map(inUsecs) };
   }
 
   private get progressMessage(): string {

@@ -2,6 +2,7 @@ import * as l10n from '@vscode/l10n';
 import type { Search } from '../../log/search/search';
 import { printable } from '../../log/text/printable';
 import type { ListedHsm } from '../../log/client/links/hsmAddress';
+import { withListings } from '../namedLog';
 import type { Note } from '../explorerModel/shown';
 import { asHumanError } from '../../sources/humanError';
 import {
@@ -92,6 +93,7 @@ export class ClusterWithClients implements ReadableLogs {
 
   private get soFar(): ReadLogs {
     const clients = [this.ofFiles, this.ofCluster].flatMap((read) => read.clients ?? []);
-    return { ...this.ofCluster, clients, hsms: this.hsms };
+    const logs = this.ofCluster.logs.map((log) => withListings(log, this.ofFiles.listings ?? []));
+    return { ...this.ofCluster, logs, clients, hsms: this.hsms };
   }
 }

@@ -14,7 +14,11 @@ export class FileLogs implements ReadableLogs {
   private edition = 0;
   private shown: readonly ShownNote[] = [];
 
-  constructor(private readonly inputs: () => readonly FileInput[]) {}
+  /** @param isBesideCluster whether the audit logs come from CloudWatch */
+  constructor(
+    private readonly inputs: () => readonly FileInput[],
+    private readonly isBesideCluster = false,
+  ) {}
 
   needs(): boolean {
     return this.isStale;
@@ -38,6 +42,7 @@ export class FileLogs implements ReadableLogs {
     const reading = new FileReading(
       signal,
       (read) => edition === 0 && onRead({ ...read, edition }),
+      this.isBesideCluster,
     );
     try {
       await reading.read(this.inputs());
@@ -46,8 +51,8 @@ export class FileLogs implements ReadableLogs {
       if (edition > 0 && !signal.aborted) onRead({ logs: [], edition, readTo: '' });
       throw error;
     }
-    const { logs, clients, readTo } = reading;
+    const { logs, clients, listings, readTo } = reading;
     this.shown = reading.shownNotes;
-    onRead({ logs, clients, edition, readTo });
+    onRead({ logs, clients, listings, edition, readTo });
   }
 }

@@ -19,6 +19,8 @@ import { DamagedFile } from '../input/inputErrors';
 import { InputNotes } from '../input/inputNotes';
 import { type LogFile, namedLogs } from '../input/logFile';
 import { readLog } from '../input/readLog';
+import type { NamedListing } from '../../log/listings/listing';
+import { withListings } from '../namedLog';
 import type { Note } from '../note';
 import { type ReadLog, remark, warning, isClientText } from './readableLogs';
 
@@ -49,9 +51,15 @@ export class FileReading {
   constructor(
     private readonly signal: AbortSignal,
     private readonly onProgress?: (read: Pick<FileReading, 'logs' | 'clients' | 'readTo'>) => void,
+    private readonly isBesideCluster = false,
   ) {
     this.disk = nodeDisk({ signal });
     this.notes = new InputNotes(this.disk);
+  }
+
+  /** The lists of keys and users among the files. Each of the `logs` has them too. */
+  get listings(): readonly NamedListing[] {
+    return this.notes.listings;
   }
 
   /** @throws HumanError if there is only one file, and none of it can be read */
@@ -61,8 +69,11 @@ export class FileReading {
     const documents = await Promise.all(
       inputs.filter((input) => typeof input !== 'string').map((open) => open()),
     );
-    const files = await namedLogs(paths, disk, undefined, notes);
-    this.isAlone = documents.length + files.length === 1;
+    const files = await namedLogs(paths, disk, undefined, notes, false, {
+      showsClients: true,
+      hasOthers: this.isBesideCluster || documents.length > 0,
+    });
+    this.isAlone = documents.length + files.length === 1 && notes.listings.length === 0;
     this.folder = commonFolder(files.map(({ name }) => name));
     for (const document of documents) await this.addDocument(document);
     const sizes = files.map(({ name }) => disk.identify?.(name)?.size ?? 0);
@@ -79,7 +90,7 @@ export class FileReading {
       before += size;
     }
     notes.reportIrregularities();
-    notes.end(false);
+    notes.end(false, this.isBesideCluster);
     this.readTo = files.length === 0 ? '' : formatBytes(whole);
     this.attachNotes();
   }
@@ -103,7 +114,7 @@ export class FileReading {
       this.clients.push({ log: client, name: fileName, origin });
       return;
     }
-    this.logs.push(document);
+    this.logs.push(withListings(document, this.listings));
     const own = [missing ?? [], document.notes ?? []].flat();
     if (placeOf !== undefined) own.push(...unclearParts(document).map(({ sentence }) => sentence));
     for (const sentence of own) this.notes.add('unread', fileName, sentence);
@@ -137,14 +148,17 @@ export class FileReading {
     const log = await readLog(file, notes, {
       spill,
       onBatch: ({ size }, growing) =>
-        progress((bytes += size), growing && { ...growing, origin, fileName }),
+        progress(
+          (bytes += size),
+          growing && withListings({ ...growing, origin, fileName }, this.listings),
+        ),
     });
     signal.throwIfAborted();
     if (log === undefined) return;
     const [reason] = log.input?.unread ?? [];
     if (this.isAlone && bytes === 0 && reason !== undefined && log.isOnDisk !== true)
       throw new HumanError(`${printable(file.name)}: ${reason}`, 'retry');
-    this.logs.push({ ...log, origin, fileName });
+    this.logs.push(withListings({ ...log, origin, fileName }, this.listings));
   }
 
   /** Views of a log as text show its notes. They mark stray text themselves, if the log has it. */

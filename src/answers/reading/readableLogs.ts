@@ -1,4 +1,5 @@
 import type { NamedLog } from '../namedLog';
+import type { NamedListing } from '../../log/listings/listing';
 import type { Search } from '../../log/search/search';
 import type { SearchedTime } from '../../log/search/searchTimes';
 import type { AuditLog } from '../../log/table/auditLog';
@@ -14,6 +15,8 @@ export interface ReadLog extends NamedLog {
 /** The logs read so far. */
 export interface ReadLogs extends ClientInput {
   readonly logs: readonly ReadLog[];
+  /** The lists of keys and users among files, for logs that come from elsewhere. */
+  readonly listings?: readonly NamedListing[];
   /** Within one edition, logs and rows are only appended. */
   readonly edition: number;
   /** The progress as text: `1.0 GB`, `Read up to 03:14:20`. */

@@ -1,6 +1,8 @@
 import * as l10n from '@vscode/l10n';
-import { stateAt } from '../../cluster/record/clusterState';
-import { type RecordTable, tablesCsv, tablesJson } from '../../cluster/report/recordTable';
+import { stateOf } from '../../answers/questions/state';
+import { forReading } from '../../cluster/names/namedTables';
+import { atOnce } from '../../log/slices';
+import { csvKeys, type RecordTable, tablesCsv, tablesJson } from '../../cluster/report/recordTable';
 import { changeTables, stateTables } from '../../cluster/report/stateTables';
 import { stateHead } from '../../cluster/report/stateText';
 import { parseMoment } from '../../log/time/timeInput';
@@ -32,7 +34,7 @@ export const state: Command = {
   summary: () => l10n.t('list the users, keys, logins and HSMs of a cluster at a time'),
   about: () =>
     l10n.t(
-      'Replays the audit logs of all HSMs of a cluster, and lists the users, keys, open logins and HSMs at a given time, who created them, and how certain that is. Pass the complete logs.',
+      'Replays the audit logs of all HSMs of a cluster, and lists the users, keys, open logins and HSMs at a given time, who created them, and how certain that is. Pass the complete logs. Add the output of “key list” or “user list” of the CloudHSM CLI for labels, owners and MFA.',
     ),
   exits: () => [
     l10n.t('all files were read'),
@@ -72,7 +74,6 @@ export const state: Command = {
       complaints.raise(exitCodes.found);
     }
     const search = whereInLogs(words, record, io);
-    const where = search && new FoundInRecord(set, record, search);
     const time = (usecs: number): string => formatMoment(usecs, isLocal);
     const texts = (tables: readonly RecordTable[]): readonly string[] =>
       tables.map((table) => tableText(table, io, isLocal));
@@ -81,31 +82,32 @@ export const state: Command = {
       times: object,
       tables: readonly RecordTable[],
       text: () => readonly string[],
+      firstInCsv?: readonly string[],
     ): Promise<void> => {
-      if (format === 'csv') return io.write(tablesCsv(tables));
+      if (format === 'csv') return io.write(tablesCsv(tables, firstInCsv));
       return io.write(format === 'json' ? tablesJson(times, tables) : text().join('\n'));
     };
     if (other === undefined) {
       const client = await clients.end(log ?? clients.times, complaints);
       if (log !== undefined) await client.link(record, complaints);
-      const found = stateAt(record, at);
-      const all = stateTables(found);
-      const tables = where?.in(all) ?? all;
+      const { state: found, version, tables } = atOnce(stateOf(set, { at, where: search }));
+      const ofClients = client.isEmpty ? [] : client.tables;
       const isClientOnly = log === undefined && !client.isEmpty;
       await print(
-        { at: formatMoment(at) },
-        client.isEmpty ? tables : [...tables, ...client.tables],
+        { v: version, at: formatMoment(at) },
+        [...tables, ...ofClients],
         () => [
           // Without audit events or --at, the time of the state is only that of this command.
           ...(isClientOnly && words.values.at === undefined ? [] : [stateHead(found, log, time)]),
-          ...(isClientOnly ? [] : texts(tables)),
+          ...(isClientOnly ? [] : texts(version === 1 ? tables : tables.map(forReading))),
           ...(client.isEmpty ? [] : [client.text(io, isLocal)]),
         ],
+        csvKeys([...stateTables(found), ...ofClients]),
       );
     } else {
       const [from, to] = [Math.min(at, other), Math.max(at, other)];
       const all = changeTables(changesBetween(record, from, to));
-      const tables = where?.in(all) ?? all;
+      const tables = search === undefined ? all : new FoundInRecord(set, record, search).in(all);
       await print({ from: formatMoment(from), to: formatMoment(to) }, tables, () => [
         `${l10n.t('From {0} to {1}', time(from), time(to))}\n`,
         ...texts(tables),

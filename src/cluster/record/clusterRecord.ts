@@ -1,3 +1,5 @@
+import type { NamedListing } from '../../log/listings/listing';
+import { ClusterNames } from '../names/clusterNames';
 import { actorOf, hsmLoginOf, type Actor } from './actors';
 import type { Gap, Hsm } from './tables/hsms';
 import type { ConnectionSession, LoginStart } from './tables/connections';
@@ -37,6 +39,7 @@ export class ClusterRecord {
   readonly answers: object;
   readonly logins: LoginList;
   readonly keys: KeyLives;
+  private joined: ClusterNames | undefined;
 
   /**
    * Replays all events synchronously.
@@ -45,12 +48,21 @@ export class ClusterRecord {
   constructor(
     logs: readonly RecordLog[],
     private readonly replay = atOnce(replayOf(logs, 'all')),
+    private readonly listings: readonly NamedListing[] = [],
   ) {
     this.tables = replay.tables;
     this.answers = replay.answers;
     const { logins, keys } = replay.tables;
     this.logins = new LoginList(logins.all);
     this.keys = new KeyLives(keys.all);
+  }
+
+  /** The labels and other facts that listings give its keys and users. */
+  get names(): ClusterNames {
+    return (this.joined ??= new ClusterNames(
+      this,
+      Number.isFinite(this.last) ? this.listings : [],
+    ));
   }
 
   /** The logs, with generated names for unnamed HSMs that can be distinguished. */
@@ -67,13 +79,19 @@ export class ClusterRecord {
     logs: readonly RecordLog[],
     before?: ClusterRecord,
     scope: ReplayScope = 'all',
+    listings: readonly NamedListing[] = [],
   ): Generator<undefined, ClusterRecord, undefined> {
-    return new ClusterRecord(logs, yield* replayOf(logs, scope, before?.replay));
+    return new ClusterRecord(logs, yield* replayOf(logs, scope, before?.replay), listings);
   }
 
   /** Whether a log mixes HSMs that cannot be distinguished. If so, few senders are known. */
   get isMixed(): boolean {
     return this.replay.isMixed;
+  }
+
+  /** Whether the log starts at the cluster's initialisation, so that no key or user predates it. */
+  get isFromStart(): boolean {
+    return this.tables.keys.isFromStart;
   }
 
   /** The time of the first event, Unix µs; Infinity if no event has a time. */

@@ -82,9 +82,12 @@ export function csvRow(
   return `${[name, ...cells].join()}\r\n`;
 }
 
-/** Formats all tables as one CSV. The `table` column identifies each row's table. */
-export function tablesCsv(tables: readonly RecordTable[]): string {
-  const keys = csvKeys(tables);
+/**
+ * Formats all tables as one CSV. The `table` column identifies each row's table.
+ * @param first the columns that keep their places
+ */
+export function tablesCsv(tables: readonly RecordTable[], first: readonly string[] = []): string {
+  const keys = [...new Set([...first, ...csvKeys(tables)])];
   const lines = tables.flatMap((table) => table.rows.map((row) => csvRow(keys, table, row)));
   return csvHead(keys) + lines.join('');
 }

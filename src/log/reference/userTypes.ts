@@ -104,6 +104,11 @@ export function userTypeByName(name: string): UserType | undefined {
   return byName.get(name);
 }
 
+/** The traditional name of a role that CloudHSM CLI prints. */
+export function roleOfCliName(name: string): string | undefined {
+  return userTypes.find(({ cliRole }) => cliRole === name)?.role;
+}
+
 export function userTypeByCode(code: bigint): UserType | undefined {
   return byCode.get(code);
 }

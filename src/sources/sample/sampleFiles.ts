@@ -2,6 +2,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import * as l10n from '@vscode/l10n';
+import { readCliOutput } from '../../log/listings/cliOutput';
+import { dayInName, type NamedListing } from '../../log/listings/listing';
 import type { MetricName } from '../../log/reference/metrics';
 import { AuditLog } from '../../log/table/auditLog';
 import { HumanError } from '../humanError';
@@ -16,9 +18,11 @@ export const sampleFolder = path.join(
   process.env.CLOUDHSM_SAMPLE_FOLDER ?? '../../../../sample',
 );
 
-/** Holds one file for each log stream. */
+/** Holds one file for each log stream, and the listings. */
 export const sampleLogFolder = path.join(sampleFolder, clusterName);
 export const logExtension = '.log.gz';
+export const keyListFile = path.join(sampleLogFolder, 'key-list-2026-04-17.json.gz');
+export const userListFile = path.join(sampleLogFolder, 'user-list-2026-04-17.json.gz');
 export const metricsFile = path.join(sampleFolder, 'metrics.json.gz');
 export const trailFile = path.join(sampleFolder, 'cloudtrail.json.gz');
 
@@ -53,6 +57,14 @@ export function readStreams(): readonly SampleStream[] {
       }));
       return { name, kind: name === clusterName ? 'certificates' : 'hsm', events };
     });
+}
+
+export function readListings(): readonly NamedListing[] {
+  return [keyListFile, userListFile].map((file) => ({
+    ...readCliOutput(unpacked(file)),
+    file: path.basename(file),
+    time: dayInName(file),
+  }));
 }
 
 export function readSeries(): readonly StoredSeries[] {

@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import type { NamedListing } from '../../log/listings/listing';
 import { defaultLogGroupPrefix } from '../connections/connection';
 import { HumanError } from '../humanError';
 import type {
@@ -11,7 +12,7 @@ import type {
   StreamName,
 } from '../logSource';
 import { allTime } from '../timeRange';
-import { clusterName, readStreams, type SampleStream } from './sampleFiles';
+import { clusterName, readListings, readStreams, type SampleStream } from './sampleFiles';
 import { SampleHealth } from './sampleHealth';
 
 export interface SampleOptions {
@@ -34,10 +35,15 @@ const cluster: Cluster = {
 export class SampleSource implements LogSource {
   private readonly pageSize: number;
   private loaded: readonly SampleStream[] | undefined;
+  private listed: readonly NamedListing[] | undefined;
   private readonly healthSource = new SampleHealth();
 
   constructor({ pageSize = defaultPageSize }: SampleOptions = {}) {
     this.pageSize = pageSize;
+  }
+
+  listings(): readonly NamedListing[] {
+    return (this.listed ??= readListings());
   }
 
   // oxlint-disable-next-line typescript/require-await -- the contract is asynchronous, the sample is at hand

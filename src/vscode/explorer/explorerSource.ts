@@ -73,6 +73,7 @@ async function exploredCluster(
   const listed = { logGroup, name: cluster, arn: undefined };
   const logs = new ClusterLogs({
     cluster: listed,
+    listings: sample && sourceOf(connection).listings?.(),
     source: () => {
       // Events of two accounts must not mix.
       if ((first ??= sourceOf(connection)) === sourceOf(connection)) return first;
@@ -86,7 +87,7 @@ async function exploredCluster(
     isActive: () => vscode.window.state.active,
   });
   const lifetime = new AbortController();
-  const files = new FileLogs(() => clients.map((source) => inputOf(source, host)));
+  const files = new FileLogs(() => clients.map((source) => inputOf(source, host)), true);
   const listHsms = async (signal: AbortSignal) => {
     const health = await sourceOf(connection).health?.();
     return (await health?.facts(listed, signal))?.hsms;

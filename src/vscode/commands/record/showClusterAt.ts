@@ -82,7 +82,9 @@ function warningsOf(set: LogSet): string {
   const unread = set.logs.flatMap((log) =>
     unreadOf(log).map((sentence) => noteText({ file: log.fileName ?? log.name, sentence })),
   );
-  const notes = atOnce(set.recordNotes()).map(noteText);
+  const notes = atOnce(set.recordNotes())
+    .filter(({ code }) => code !== 'listing')
+    .map(noteText);
   return Array.from(new Set([...unread, ...notes]), (text) => `! ${text}\n`).join('');
 }
 

@@ -1,0 +1,37 @@
+import * as l10n from '@vscode/l10n';
+import type { Listing } from '../../log/listings/listing';
+import { readListing } from '../../log/listings/readListing';
+import { listingText, maxListingBytes, tooLarge } from '../../sources/files/listingFile';
+import type { OpenedLog } from '../../sources/files/openLog';
+import { DamagedFile } from './inputErrors';
+
+/**
+ * Reads a pipe to its end if it begins like a listing.
+ * @returns the listing, and the pipe with the text that was taken from it
+ */
+export async function pipedListing(
+  opened: OpenedLog,
+): Promise<{ readonly listing: Listing; readonly again: OpenedLog } | undefined> {
+  if (readListing(listingText(Buffer.from(opened.head))) === undefined) return undefined;
+  const chunks: Uint8Array[] = [];
+  const source = opened.text()[Symbol.asyncIterator]();
+  let size = 0;
+  while (size <= maxListingBytes) {
+    const next = await source.next();
+    if (next.done === true) break;
+    chunks.push(Buffer.from(next.value));
+    size += next.value.length;
+  }
+  async function* text(): AsyncIterable<Uint8Array> {
+    yield* chunks;
+    yield* { [Symbol.asyncIterator]: () => source };
+  }
+  const listing =
+    size > maxListingBytes ? tooLarge() : readListing(listingText(Buffer.concat(chunks)));
+  if (listing === undefined) throw new DamagedFile([mixedMessage()]);
+  return { listing, again: { ...opened, text } };
+}
+
+function mixedMessage(): string {
+  return l10n.t('it holds both a listing and audit events. Pass each as a file of its own.');
+}

@@ -1,0 +1,165 @@
+import { userKey } from '../../log/event/who';
+import { kmsKeyId, labelledHandle, shownIdLength } from '../../log/listings/keyLabel';
+import type { KeyFacts, ListedUser, NamedListing } from '../../log/listings/listing';
+import type { ExactNumber } from '../../log/text/exactNumber';
+import type { ClusterRecord } from '../record/clusterRecord';
+import type { KeyLife } from '../record/tables/keys';
+import { type ComparedListing, compareListings, isSameUser } from './comparedListings';
+import { type ComparedKey, creatorOf } from './listedLives';
+import { type ListingNote, listingNotes } from './listingNotes';
+
+/** One life of a handle, with all that the listings say about it. Its text is untrusted. */
+export interface NamedKey extends KeyFacts, Omit<ComparedKey, 'facts'> {
+  /** `owner` if the listed owner also created the key in the log; `handle` if only the number agrees. */
+  readonly match: 'handle' | 'owner';
+  /** The listing that is nearest in time. */
+  readonly listing: ComparedListing;
+}
+
+export interface NamedUser extends ListedUser {
+  readonly listing: ComparedListing;
+}
+
+interface Mention {
+  readonly key: ComparedKey;
+  readonly listing: ComparedListing;
+}
+
+/**
+ * What listings add to the record of a cluster: `record.names`. Without listings every answer is
+ * empty, so callers need no special case. Times are Unix µs.
+ */
+export class ClusterNames {
+  /** As they were given, each held against the log. */
+  readonly listings: readonly ComparedListing[];
+  /** Oldest listing first. */
+  private readonly mentions = new Map<ExactNumber, Mention[]>();
+  private readonly listedUsers = new Map<string, NamedUser[]>();
+  private knownNotes: readonly ListingNote[] | undefined;
+
+  constructor(
+    private readonly record: ClusterRecord,
+    listings: readonly NamedListing[],
+  ) {
+    this.listings = compareListings(record, listings);
+    for (const listing of this.listings.toSorted((one, other) => one.time.at - other.time.at)) {
+      for (const key of listing.isApplied ? listing.keys : [])
+        append(this.mentions, key.handle, { key, listing });
+      for (const user of listing.users)
+        append(this.listedUsers, userKey(user.name), { ...user, listing });
+    }
+  }
+
+  /** How well each listing fits the log, its time, and what it lacks. */
+  get notes(): readonly ListingNote[] {
+    return (this.knownNotes ??= listingNotes(this.record, this.listings));
+  }
+
+  /** The raw label of the key that has a handle at a time. Cheap enough for every row of a table. */
+  label(handle: ExactNumber, time: number): string | undefined {
+    return this.mentionsAt(handle, time).findLast(({ key }) => key.facts.label !== undefined)?.key
+      .facts.label;
+  }
+
+  /** `payments-root 262152`, or `262152` without a label. See `labelledHandle`. */
+  text(handle: ExactNumber, time: number): string {
+    return labelledHandle(handle, this.label(handle, time));
+  }
+
+  /** The listed facts of the key that has a handle at a time. */
+  key(handle: ExactNumber, time: number): NamedKey | undefined {
+    const mentions = this.mentionsAt(handle, time);
+    const nearest = mentions.at(-1);
+    if (nearest === undefined) return undefined;
+    const { inLog, life, source, from, to } = nearest.key;
+    const facts: KeyFacts = {};
+    for (const { key } of mentions) Object.assign(facts, key.facts);
+    const isOwn =
+      facts.owner !== undefined && isSameUser(facts.owner, creatorOf(this.record, life));
+    const match = isOwn ? 'owner' : 'handle';
+    return { handle, inLog, life, source, from, to, match, listing: nearest.listing, ...facts };
+  }
+
+  /** Like `key`, for a key of the record. @param time by default, as it was last listed */
+  keyOf(life: KeyLife, time = Infinity): NamedKey | undefined {
+    const first = life.marks[0]?.time ?? -Infinity;
+    const own = this.mentions.get(life.handle)?.find(({ key }) => isWithin(key, first));
+    if (own === undefined) return undefined;
+    return this.key(life.handle, Math.min(Math.max(time, first), own.key.to - 1, Number.MAX_VALUE));
+  }
+
+  /** Every listed key that has its handle at a time, whether it exists then or not. */
+  keysAt(time: number): readonly NamedKey[] {
+    return [...this.mentions.keys()].flatMap((handle) => this.key(handle, time) ?? []);
+  }
+
+  /**
+   * The keys that have or had a whole label, which need not be unique. Case matters only if a label
+   * matches exactly. The id of a KMS key, or its first eight characters or more, finds that key.
+   */
+  withLabel(wanted: string): readonly NamedKey[] {
+    const lower = wanted.toLowerCase();
+    const id = lower.replace(/^kms key |…$/g, '');
+    const exact = this.whose((label) => label === wanted);
+    if (exact.length > 0) return exact;
+    return this.whose(
+      (label) =>
+        label.toLowerCase() === lower ||
+        (id.length >= shownIdLength && kmsKeyId(label)?.startsWith(id) === true),
+    );
+  }
+
+  /** The listed facts of the user who has a name at a time. */
+  user(name: string, time: number): NamedUser | undefined {
+    const listed = this.listedUsers.get(userKey(name));
+    if (listed === undefined) return undefined;
+    const made = this.record.users.flatMap((user) =>
+      isSameUser(user.name, name) ? (user.made?.time ?? []) : [],
+    );
+    // A creation between the listing and the time means another user of that name.
+    const own = listed.filter(
+      ({ listing }) => !made.some((at) => at <= time !== at <= listing.time.at),
+    );
+    return nearestLast(own, time).at(-1);
+  }
+
+  /** Every listed user who has their name at a time, whether they exist then or not. */
+  usersAt(time: number): readonly NamedUser[] {
+    return [...this.listedUsers.keys()].flatMap((name) => this.user(name, time) ?? []);
+  }
+
+  private whose(isWanted: (label: string) => boolean): readonly NamedKey[] {
+    return [...this.mentions].flatMap(([handle, mentions]) => {
+      const found = mentions.filter(({ key }) => key.facts.label && isWanted(key.facts.label));
+      const ends = new Set(found.map(({ key }) => Math.min(key.to - 1, Number.MAX_VALUE)));
+      return [...ends].flatMap((time) => this.key(handle, time) ?? []);
+    });
+  }
+
+  private mentionsAt(handle: ExactNumber, time: number): readonly Mention[] {
+    const own = this.mentions.get(handle)?.filter(({ key }) => isWithin(key, time)) ?? [];
+    return own.length < 2 ? own : nearestLast(own, time);
+  }
+}
+
+function isWithin({ from, to }: ComparedKey, time: number): boolean {
+  return from <= time && (time < to || to === Infinity);
+}
+
+/** Labels and attributes can change. The last listing before a time counts most, then the next after it. */
+function nearestLast<Item extends { readonly listing: ComparedListing }>(
+  oldestFirst: readonly Item[],
+  time: number,
+): readonly Item[] {
+  const later = oldestFirst.filter(({ listing }) => listing.time.from > time);
+  return [
+    ...later.sort((one, other) => other.listing.time.at - one.listing.time.at),
+    ...oldestFirst.filter(({ listing }) => listing.time.from <= time),
+  ];
+}
+
+function append<Key, Item>(lists: Map<Key, Item[]>, key: Key, item: Item): void {
+  const list = lists.get(key);
+  if (list === undefined) lists.set(key, [item]);
+  else list.push(item);
+}

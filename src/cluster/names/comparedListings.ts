@@ -1,0 +1,136 @@
+import { userKey } from '../../log/event/who';
+import type { KeyPage, ListedKey, ListingTime, NamedListing } from '../../log/listings/listing';
+import type { ExactNumber } from '../../log/text/exactNumber';
+import type { ClusterRecord } from '../record/clusterRecord';
+import type { KeyLife } from '../record/tables/keys';
+import { type ComparedKey, compareKey, creatorOf, livingKeys } from './listedLives';
+
+/** The pages of one run of `key list`, which may be in several files. */
+export interface KeyList {
+  readonly keys: ReadonlyMap<ExactNumber, ListedKey>;
+  /** The number of keys that the CLI found; undefined if the list is cut. */
+  readonly total: number | undefined;
+  /** Whether it has every page, and shows no `--filter`. Outside a transcript, a filter leaves no trace. */
+  readonly isWhole: boolean;
+  readonly isFiltered: boolean;
+  /** Whose keys it has all of if it is whole, as the record spells them. Empty if that is unknown. */
+  readonly owners: readonly string[];
+}
+
+/** A listing, held against the log. */
+export interface ComparedListing extends Omit<NamedListing, 'time' | 'keys'> {
+  readonly time: ListingTime;
+  readonly keys: readonly ComparedKey[];
+  readonly lists: readonly KeyList[];
+  /** The number of the log's living keys at its time, and how many of them it has. */
+  readonly living: number;
+  readonly matched: number;
+  /** The other living keys. */
+  readonly unlisted: readonly KeyLife[];
+  /** False if nothing ties its keys to the log. They then give no label and no finding. */
+  readonly isApplied: boolean;
+}
+
+interface PageRun extends Omit<KeyPage, 'keys'> {
+  readonly keys: Map<ExactNumber, ListedKey>;
+  readonly listings: Set<NamedListing>;
+}
+
+export function compareListings(
+  record: ClusterRecord,
+  listings: readonly NamedListing[],
+): readonly ComparedListing[] {
+  const end: ListingTime = { from: record.last, at: record.last, source: 'assumed' };
+  const livingAt = new Map<number, readonly KeyLife[]>();
+  const living = (at: number): readonly KeyLife[] => {
+    const keys = livingAt.get(at) ?? livingKeys(record, at);
+    livingAt.set(at, keys);
+    return keys;
+  };
+  const lists = new Map<NamedListing, KeyList[]>(listings.map((listing) => [listing, []]));
+  for (const run of pageRuns(listings)) {
+    const [first] = run.listings;
+    const { keys, total, isFiltered } = run;
+    const owners = ownersOf(record, run, living((first?.time ?? end).at));
+    const list = { keys, total, isFiltered, owners, isWhole: !isFiltered && keys.size === total };
+    for (const listing of run.listings) lists.get(listing)?.push(list);
+  }
+  const compared = listings.map((listing) => {
+    const { time = end } = listing;
+    const keys = listing.keys.map((key) => compareKey(record, key, time));
+    const found = new Set(keys.flatMap((key) => (key.inLog === 'living' ? [key.handle] : [])));
+    const unlisted = living(time.at).filter(({ handle }) => !found.has(handle));
+    // A ceremony's transcript and a table are there to name keys that are gone.
+    const namesDeleted = keys.some(({ inLog, source }) => inLog === 'deleted' && source !== 'list');
+    return {
+      ...listing,
+      time,
+      keys,
+      lists: lists.get(listing) ?? [],
+      living: found.size + unlisted.length,
+      matched: found.size,
+      unlisted,
+      isApplied: found.size > 0 || namesDeleted,
+    };
+  });
+  const applied = new Set(compared.flatMap((one) => (one.isApplied ? one.lists : [])));
+  return compared.map((one) =>
+    one.lists.some((list) => applied.has(list)) ? { ...one, isApplied: true } : one,
+  );
+}
+
+/** A page continues the unfinished list that has its time, its user and its total. */
+function pageRuns(listings: readonly NamedListing[]): readonly PageRun[] {
+  const runs: PageRun[] = [];
+  const unfinished = new Map<string, PageRun>();
+  for (const listing of listings) {
+    for (const page of listing.pages) {
+      const id = JSON.stringify([listing.time?.at, page.user, page.total, page.isFiltered]);
+      let run = unfinished.get(id);
+      if (run === undefined) runs.push((run = { ...page, keys: new Map(), listings: new Set() }));
+      for (const key of page.keys) run.keys.set(key.handle, key);
+      run.listings.add(listing);
+      if (run.keys.size < (page.total ?? 0)) unfinished.set(id, run);
+      else unfinished.delete(id);
+    }
+  }
+  return runs;
+}
+
+/** A crypto user sees the keys that they own, those shared with them, and all public keys. */
+function ownersOf(
+  record: ClusterRecord,
+  { keys, user }: PageRun,
+  living: readonly KeyLife[],
+): readonly string[] {
+  if (user !== undefined) return [record.userName(user)];
+  const secrets = [...keys.values()].flatMap(({ facts }) =>
+    facts.isPublic === false ? facts : [],
+  );
+  const owners = [...new Set(secrets.flatMap(({ owner }) => owner ?? []))];
+  if (owners.length === 0) return mainCreator(record, keys, living);
+  const [first] = secrets;
+  const viewers = [first?.owner ?? [], first?.sharedWith ?? []]
+    .flat()
+    .filter((name) => secrets.every((key) => key.owner === name || key.sharedWith?.includes(name)));
+  const viewing = viewers.filter((name) => owners.includes(name));
+  if (viewing.length > 1) return [];
+  return (viewers.length === 0 ? owners : viewing).map((name) => record.userName(name));
+}
+
+/** For a list without owners: the user who created all its keys, if it has most of that user's. */
+function mainCreator(
+  record: ClusterRecord,
+  keys: PageRun['keys'],
+  living: readonly KeyLife[],
+): readonly string[] {
+  const listed = living.filter(({ handle }) => keys.has(handle));
+  const [only, other] = new Set(listed.flatMap((key) => creatorOf(record, key) ?? []));
+  if (only === undefined || other !== undefined) return [];
+  const own = living.filter((key) => isSameUser(creatorOf(record, key), only));
+  return listed.length * 2 > own.length ? [only] : [];
+}
+
+export function isSameUser(one: string | undefined, other: string | undefined): boolean {
+  return one !== undefined && other !== undefined && userKey(one) === userKey(other);
+}

@@ -1,0 +1,68 @@
+import type { ListedKey, ListingTime } from '../../log/listings/listing';
+import { lastNotAbove } from '../../log/ordering/binarySearch';
+import type { ClusterRecord } from '../record/clusterRecord';
+import { creationOf } from '../record/clusterState';
+import type { KeyLife } from '../record/tables/keys';
+import { hsmsHolding } from '../record/tables/presence';
+
+/** A listed key, and what the log knows of its handle at the time of the listing. */
+export interface ComparedKey extends ListedKey {
+  /**
+   * - `living`: the log has the key at that time, or at some time of the listing's day
+   * - `deleted`: the log deleted it before
+   * - `unseen`: no event up to that time names it; it is older than the log, or its events are missing
+   */
+  readonly inLog: 'living' | 'deleted' | 'unseen';
+  /** Undefined if it is unseen. */
+  readonly life: KeyLife | undefined;
+  /** When the handle means this key: Unix µs, `to` exclusive. Both may be infinite. */
+  readonly from: number;
+  readonly to: number;
+}
+
+function firstSeen({ marks }: KeyLife): number {
+  return marks[0]?.time ?? -Infinity;
+}
+
+/** Finds the life of a handle that a listing means. */
+export function compareKey(record: ClusterRecord, key: ListedKey, time: ListingTime): ComparedKey {
+  const { handle, source, facts } = key;
+  const lives = record.keys.withHandle(handle);
+  const startOf = (index: number): number =>
+    index < lives.length ? firstSeen(lives.at(index)) : Infinity;
+  const compared = (
+    inLog: ComparedKey['inLog'],
+    life: KeyLife | undefined,
+    from: number,
+    to: number,
+  ): ComparedKey => ({ handle, source, facts, inLog, life, from, to });
+  const index = Math.max(0, lastNotAbove(lives.length, startOf, time.at));
+  const life = lives.length === 0 ? undefined : lives.at(index);
+  if (life === undefined || (life.made?.time ?? -Infinity) > time.at)
+    return compared('unseen', undefined, -Infinity, startOf(0));
+  const from = index === 0 ? (life.made?.time ?? -Infinity) : startOf(index);
+  const to = startOf(index + 1);
+  const end = life.ended?.time ?? Infinity;
+  // That a key ended with its connection is a guess, which a listing refutes.
+  const hasSurvived = life.wentUnseen && source === 'list' && facts.isToken !== false;
+  if (end >= time.from || hasSurvived || hsmsHolding(life, record.hsms, time.at) !== undefined)
+    return compared('living', life, from, to);
+  // No backup brings a session key back, so a token key with its handle is another key.
+  if (life.kind === 'session' && !life.wentUnseen && facts.isToken === true)
+    return compared('unseen', undefined, end + 1, to);
+  return compared('deleted', life, from, to);
+}
+
+/** The keys that the log has at a time, except session keys, which no other client can list. */
+export function livingKeys(record: ClusterRecord, at: number): readonly KeyLife[] {
+  return record.keys
+    .candidatesAt(at)
+    .flatMap((key) =>
+      key.kind === 'session' || hsmsHolding(key, record.hsms, at) === undefined ? [] : [key],
+    );
+}
+
+/** The user who created a key, and so owns it. */
+export function creatorOf(record: ClusterRecord, life: KeyLife | undefined): string | undefined {
+  return creationOf(record, life?.made).madeBy ?? undefined;
+}

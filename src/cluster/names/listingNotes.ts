@@ -1,0 +1,119 @@
+import * as l10n from '@vscode/l10n';
+import { formatInteger } from '../../log/text/quantities';
+import { formatUtc } from '../../log/time/moments';
+import { formatNames } from '../findings/names';
+import type { ClusterRecord } from '../record/clusterRecord';
+import type { ComparedListing, KeyList } from './comparedListings';
+import { creatorOf } from './listedLives';
+
+export interface ListingNote {
+  /**
+   * - `matched`: how many of the log's living keys it has
+   * - `unmatched`: why its labels are not used
+   * - `partial`: what it lacks, and how to get that
+   * - `assumed`: its time is not known
+   */
+  readonly kind: 'matched' | 'unmatched' | 'partial' | 'assumed';
+  readonly file: string;
+  /** Follows the file's name and a colon. */
+  readonly sentence: string;
+}
+
+/** The most keys that a cluster can hold. */
+const maxKeys = 16_666;
+
+function listCommand(total = 0): string {
+  return `cloudhsm-cli key list --verbose --max-items ${Math.max(maxKeys, total)}`;
+}
+
+export function listingNotes(
+  record: ClusterRecord,
+  listings: readonly ComparedListing[],
+): readonly ListingNote[] {
+  return listings.flatMap((listing) => {
+    const notes = (kind: ListingNote['kind'], ...sentences: readonly string[]): ListingNote[] =>
+      [...new Set(sentences)].map((sentence) => ({ kind, file: listing.file, sentence }));
+    const { keys, lists, isApplied, time } = listing;
+    const hasKeys = keys.length + lists.length > 0;
+    const fit = isApplied ? matchedMessage(listing) : unmatchedMessage(listing);
+    return [
+      ...(hasKeys ? notes(isApplied ? 'matched' : 'unmatched', fit) : []),
+      ...notes('partial', ...lists.flatMap(partialMessages)),
+      ...notes('partial', ...otherOwnersMessages(record, listing, listings)),
+      ...(time.source === 'assumed' ? notes('assumed', assumedMessage(time.at)) : []),
+    ];
+  });
+}
+
+function matchedMessage({ matched, living, keys }: ComparedListing): string {
+  const deleted = new Set(keys.flatMap((key) => (key.inLog === 'deleted' ? [key.handle] : [])));
+  const counts = [formatInteger(matched), formatInteger(living), formatInteger(deleted.size)];
+  return deleted.size === 0
+    ? l10n.t('it matches {0} of {1} living keys in the log.', ...counts)
+    : l10n.t(
+        'it matches {0} of {1} living keys in the log, and {2} that the log deleted.',
+        ...counts,
+      );
+}
+
+function unmatchedMessage({ living, keys }: ComparedListing): string {
+  if (keys.length === 0) return l10n.t('it lists no keys. Run the command as their owner.');
+  return living === 0
+    ? l10n.t(
+        'no label is applied: the log has no living key at the time of this listing, so none can match. Check its date, or read a longer log.',
+      )
+    : l10n.t(
+        'no label is applied: it matches none of the living keys in the log ({0}). It may be from another cluster or time, or its key references may not be the handles of this log.',
+        formatInteger(living),
+      );
+}
+
+function assumedMessage(at: number): string {
+  return l10n.t(
+    'its time is assumed to be the end of the log, {0} UTC. Put its date in the file name, or use --listed-at.',
+    formatUtc(at).replace(/\.\d+$/, ''),
+  );
+}
+
+function partialMessages({ keys, total, isWhole, isFiltered }: KeyList): readonly string[] {
+  if (isWhole) return [];
+  const command = listCommand(total);
+  if (isFiltered)
+    return [l10n.t('it is partial: it was made with --filter. “{0}” lists all keys.', command)];
+  if (total === undefined || total < keys.size)
+    return [
+      l10n.t('it may be partial: its total is missing or wrong. “{0}” lists all keys.', command),
+    ];
+  return [
+    l10n.t(
+      'it is partial: it has {0} of the {1} keys that the CLI found. “{2}” lists them all.',
+      formatInteger(keys.size),
+      formatInteger(total),
+      command,
+    ),
+  ];
+}
+
+/** Names the users whose keys no listing of the same time has. */
+function otherOwnersMessages(
+  record: ClusterRecord,
+  { lists, unlisted, time, isApplied }: ComparedListing,
+  all: readonly ComparedListing[],
+): readonly string[] {
+  if (!isApplied || unlisted.length === 0 || !lists.some(({ isWhole }) => isWhole)) return [];
+  const others = all.filter((one) => one.time.at === time.at).flatMap((one) => one.lists);
+  const owners = new Set(others.flatMap((list) => list.owners));
+  const listed = new Set(others.flatMap(({ keys }) => [...keys.keys()]));
+  const creators = unlisted
+    .flatMap((key) => (listed.has(key.handle) ? [] : (creatorOf(record, key) ?? [])))
+    .filter((name) => !owners.has(name));
+  if (creators.length === 0) return [];
+  return [
+    l10n.t(
+      'it is partial: a crypto user lists only their own, shared and public keys. For the other {0}, run “{1}” as {2}.',
+      formatInteger(creators.length),
+      listCommand(),
+      formatNames([...new Set(creators)]),
+    ),
+  ];
+}

@@ -1,0 +1,159 @@
+import { userKey } from '../../log/event/who';
+import type { ListingTime } from '../../log/listings/listing';
+import { roleOfCliName } from '../../log/reference/userTypes';
+import type { ClusterRecord } from '../record/clusterRecord';
+import {
+  type ClusterState,
+  creationOf,
+  type KeyState,
+  stateAt,
+  type UserState,
+} from '../record/clusterState';
+import type { NamedKey, NamedUser } from './clusterNames';
+import { type ComparedListing, isSameUser } from './comparedListings';
+
+/* The state of a cluster with what its listings add. Unknown values are null. */
+
+export interface NamedKeyState extends KeyState {
+  /** As it is listed. See `shownLabel`. */
+  readonly label: string | null;
+  readonly owner: string | null;
+  readonly sharedWith: readonly string[] | null;
+  readonly type: string | null;
+  readonly extractable: boolean | null;
+}
+
+export interface NamedUserState extends UserState {
+  readonly mfa: boolean | null;
+  readonly locked: boolean | null;
+}
+
+export interface ListingState {
+  readonly file: string;
+  readonly at: number;
+  readonly timeFrom: ListingTime['source'];
+  readonly keys: number;
+  readonly users: number;
+  readonly matched: number;
+  readonly living: number;
+  readonly applied: boolean;
+  readonly partial: boolean;
+}
+
+export interface NamedState extends ClusterState {
+  readonly keys: readonly NamedKeyState[];
+  readonly users: readonly NamedUserState[];
+  readonly listings: readonly ListingState[];
+}
+
+/** Like `stateAt`, and with the keys and users that only a listing has. @param at Unix µs, inclusive */
+export function namedStateAt(record: ClusterRecord, at: number): NamedState {
+  const { names } = record;
+  const state = stateAt(record, at);
+  const partial = new Set(
+    names.notes.flatMap(({ kind, file }) => (kind === 'partial' ? file : [])),
+  );
+  const listings = names.listings.map((one) => listingState(one, partial.has(one.file)));
+  if (!(record.first <= at)) return { ...state, keys: [], users: [], listings };
+  const listedKeys = new Map(names.keysAt(at).map((key) => [String(key.handle), key]));
+  const handles = new Set(state.keys.map(({ handle }) => handle));
+  const users = new Set(state.users.map(({ name }) => userKey(name)));
+  const otherKeys = [...listedKeys].filter(
+    ([handle, key]) => !handles.has(handle) && isThere(record, key, at),
+  );
+  const otherUsers = names
+    .usersAt(at)
+    .filter((user) => !users.has(userKey(user.name)) && isUnseen(record, user, at));
+  return {
+    ...state,
+    keys: [
+      ...otherKeys.map(([, key]) => namedKey(listedKeyState(record, key), key)),
+      ...state.keys.map((key) => namedKey(key, listedKeys.get(key.handle))),
+    ],
+    users: [...otherUsers.map(listedUserState), ...state.users].map((user) => {
+      const listed = names.user(user.name, at);
+      const role = user.role ?? listedRole(listed);
+      return { ...user, role, mfa: listed?.hasMfa ?? null, locked: listed?.isLocked ?? null };
+    }),
+    listings,
+  };
+}
+
+/** Whether a key that the log does not have at a time exists then all the same. */
+function isThere(record: ClusterRecord, key: NamedKey, at: number): boolean {
+  if (key.source !== 'list' || key.inLog === 'deleted') return false;
+  if (key.life !== undefined) return key.life.wentUnseen && key.isToken !== false;
+  return mayBeOlder(record, key.listing, at);
+}
+
+/** Whether no event names a listed user, at least until the listing. */
+function isUnseen(record: ClusterRecord, { name, listing }: NamedUser, at: number): boolean {
+  const isKnown = record.users.some(
+    (user) => isSameUser(user.name, name) && (user.made?.time ?? -Infinity) <= listing.time.at,
+  );
+  return !isKnown && mayBeOlder(record, listing, at);
+}
+
+/** What is listed but in no event counts as older than the log, unless the log has the cluster's beginning. */
+function mayBeOlder(record: ClusterRecord, { time }: ComparedListing, at: number): boolean {
+  return !record.isFromStart || at >= Math.min(time.from, record.last);
+}
+
+function listedKeyState(record: ClusterRecord, { handle, life }: NamedKey): KeyState {
+  const [origin, event] = [life?.origin ?? null, life?.made?.event];
+  return {
+    handle: String(handle),
+    kind: null,
+    origin,
+    ...creationOf(record, life?.made),
+    on: [],
+    event,
+  };
+}
+
+function namedKey(key: KeyState, listed: NamedKey | undefined): NamedKeyState {
+  const { label = null, owner = null, sharedWith = null, type = null, isToken } = listed ?? {};
+  const kind = isToken === undefined ? key.kind : isToken ? 'token' : 'session';
+  return {
+    ...key,
+    kind,
+    label,
+    owner,
+    sharedWith,
+    type,
+    extractable: listed?.isExtractable ?? null,
+  };
+}
+
+function listedUserState(user: NamedUser): UserState {
+  return {
+    name: user.name,
+    role: listedRole(user),
+    made: null,
+    madeBy: null,
+    approvedBy: [],
+    lastLogin: null,
+    on: [],
+    sure: 'unknown',
+    event: undefined,
+  };
+}
+
+function listedRole(user: NamedUser | undefined): string | null {
+  return user?.role === undefined ? null : (roleOfCliName(user.role) ?? user.role);
+}
+
+function listingState(listing: ComparedListing, partial: boolean): ListingState {
+  const { file, time, matched, living } = listing;
+  return {
+    file,
+    at: time.at,
+    timeFrom: time.source,
+    keys: new Set(listing.keys.map(({ handle }) => handle)).size,
+    users: new Set(listing.users.map(({ name }) => name)).size,
+    matched,
+    living,
+    applied: listing.isApplied || listing.keys.length === 0,
+    partial,
+  };
+}

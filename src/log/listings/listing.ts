@@ -1,0 +1,108 @@
+import type { ExactNumber } from '../text/exactNumber';
+
+/*
+ * What the CloudHSM CLI prints about keys and users, or a table of labels. All text is untrusted.
+ * A member is missing if the listing does not give it, or gives it as "inconsistent".
+ */
+
+export interface KeyFacts {
+  /** Never empty. */
+  readonly label?: string;
+  readonly owner?: string;
+  readonly sharedWith?: readonly string[];
+  /** Such as `AES-256`, `RSA-2048 private` or `EC public`. */
+  readonly type?: string;
+  readonly isPublic?: boolean;
+  readonly isToken?: boolean;
+  readonly isExtractable?: boolean;
+  /** The attribute `wrap-with-trusted`. */
+  readonly needsTrustedWrap?: boolean;
+  /** The attributes that differ between HSMs, by the CLI's names; `cluster-coverage` if an HSM lacks the key. */
+  readonly inconsistent?: readonly string[];
+}
+
+/**
+ * - `list`: the key existed when `key list` ran
+ * - `answer`: another command printed it, such as `key generate-symmetric`; it may be long deleted
+ * - `table`: someone wrote its label down; it may be long deleted
+ */
+export type KeySource = 'list' | 'answer' | 'table';
+
+export interface ListedKey {
+  readonly handle: ExactNumber;
+  readonly source: KeySource;
+  readonly facts: KeyFacts;
+}
+
+export interface ListedUser {
+  readonly name: string;
+  /** As the CLI prints it: `admin`, `crypto-user`. */
+  readonly role: string | undefined;
+  readonly hasMfa: boolean | undefined;
+  readonly isLocked: boolean | undefined;
+  /** The members that differ between HSMs; `cluster-coverage` if an HSM lacks the user. */
+  readonly inconsistent: readonly string[];
+}
+
+/** One answer of `key list`. */
+export interface KeyPage {
+  readonly keys: readonly ListedKey[];
+  /** The number of keys on all pages; undefined if the answer is cut or was edited. */
+  readonly total: number | undefined;
+  /** Who was logged in, and whether the command had `--filter`. Only a transcript shows these. */
+  readonly user: string | undefined;
+  readonly isFiltered: boolean;
+}
+
+/** The content of one file. */
+export interface Listing {
+  /** Includes those of the pages. */
+  readonly keys: readonly ListedKey[];
+  readonly pages: readonly KeyPage[];
+  readonly users: readonly ListedUser[];
+  /** What could not be read, as sentences that follow the file's name and a colon. */
+  readonly problems: readonly string[];
+  /** Whether it also holds lines or failures of a client. */
+  readonly isClientLog: boolean;
+  /** Whether it can be read as a client log at all, if only for its prompts. */
+  readonly looksLikeClientLog: boolean;
+}
+
+/** When a listing was made: at some moment of this range, Unix µs, inclusive. */
+export interface ListingTime {
+  readonly from: number;
+  readonly at: number;
+  /** From the file's name, from the user, or else assumed to be the end of the log. */
+  readonly source: 'name' | 'given' | 'assumed';
+}
+
+export interface NamedListing extends Listing {
+  /** As it was given. */
+  readonly file: string;
+  /** Undefined if it is unknown. */
+  readonly time: ListingTime | undefined;
+}
+
+const usecsPerDay = 86_400_000_000;
+
+/** The UTC day of a date in a file's own name: `keys-2026-04-17.json`, `keys_20260417.txt`. */
+export function dayInName(file: string): ListingTime | undefined {
+  const name = file.slice(Math.max(file.lastIndexOf('/'), file.lastIndexOf('\\')) + 1);
+  const dates = /(?<!\d)(20\d\d)([-_.]?)(\d\d)\2(\d\d)(?:\d{4}|\d{6})?(?!\d)/g;
+  for (const [, year, , month, day] of name.matchAll(dates)) {
+    const date = `${year ?? ''}-${month ?? ''}-${day ?? ''}`;
+    const ms = Date.parse(date);
+    if (Number.isNaN(ms) || !new Date(ms).toISOString().startsWith(date)) continue;
+    return { from: ms * 1000, at: ms * 1000 + usecsPerDay - 1, source: 'name' };
+  }
+  return undefined;
+}
+
+/** Gives a time to the listings that have none, or to all if each has one. */
+export function listedAt(
+  listings: readonly NamedListing[],
+  time: ListingTime,
+): readonly NamedListing[] {
+  const areDated = listings.every((one) => one.time !== undefined);
+  return listings.map((one) => (areDated || one.time === undefined ? { ...one, time } : one));
+}

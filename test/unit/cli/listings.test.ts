@@ -1,0 +1,137 @@
+import assert from 'node:assert/strict';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import * as path from 'node:path';
+import { LogSet } from '../../../src/answers/logSet';
+import { FileReading } from '../../../src/answers/reading/fileReading';
+import { atOnce } from '../../../src/log/slices';
+import { scriptedTexts } from '../../fixtures/cluster/scriptedLog';
+import { cliAnswer, keyList, userList, verboseKey } from '../../fixtures/listings';
+import { schemaFaults } from '../../fixtures/reportSchema';
+import { temporaryFolder, type TemporaryFolder } from '../../host/temporaryFolder';
+import { runCommand, runOnDisk } from './fakeIo';
+
+const [events = ''] = scriptedTexts([
+  '1 a 1.1 LOGIN bob',
+  '2 a 1.1 GENERATE_KEY 7',
+  '3 a 1.1 LOGOUT bob',
+]).values();
+const keys = keyList([
+  verboseKey(7, '=root', 'bob', { sharedWith: ['eve'] }),
+  verboseKey(5, 'older', 'bob'),
+]);
+
+type Rows = readonly Readonly<Record<string, unknown>>[];
+const stateIn = (output: string) =>
+  JSON.parse(output) as Record<'keys' | 'users' | 'listings', Rows>;
+
+describe('a listing among the inputs', () => {
+  let scratch: TemporaryFolder;
+  let log: string;
+  let folder: string;
+
+  function write(name: string, content: string): string {
+    const file = path.join(scratch.path, name);
+    mkdirSync(path.dirname(file), { recursive: true });
+    writeFileSync(file, content);
+    return file;
+  }
+
+  before(async () => {
+    scratch = await temporaryFolder('cloudhsm-listings');
+    log = write('logs/hsm-aaaaaaaaaaa.log', events);
+    folder = path.dirname(log);
+    write('logs/keys.json', keys);
+    write(
+      'logs/users-2026-03-02.json',
+      userList({ username: 'bob' }, { username: 'eve', locked: 'true' }),
+    );
+  });
+  after(() => scratch.remove());
+
+  it('changes nothing for a command that needs no labels', async () => {
+    for (const command of ['check', 'summary', 'decode'])
+      assert.deepEqual(await runOnDisk([command, folder]), await runOnDisk([command, log]));
+  });
+
+  it('adds labels, facts, and older keys and users to the state', async () => {
+    const { output, complaints, code } = await runOnDisk(['state', folder, '--format', 'json']);
+    assert.deepEqual([code, schemaFaults('state', output, 2)], [0, []]);
+    const state = stateIn(output);
+    assert.deepEqual(
+      state.keys.map((key) => [key.handle, key.label, key.kind, key.madeBy, key.sharedWith]),
+      [
+        ['5', 'older', 'token', null, []],
+        ['7', '=root', 'token', 'bob', ['eve']],
+      ],
+    );
+    assert.deepEqual(
+      state.users.map(({ name, role, mfa, locked }) => [name, role, mfa, locked]),
+      [
+        ['eve', 'crypto user', false, true],
+        ['bob', 'crypto user', false, false],
+      ],
+    );
+    assert.match(complaints, /keys.json: it matches 1 of 1 [^]*keys.json: its time is assumed/);
+  });
+
+  it('leaves the columns of CSV in their places', async () => {
+    const csv = async (input: string) =>
+      (await runOnDisk(['state', input, '--format', 'csv'])).output;
+    const [head = ''] = (await csv(log)).split('\r\n');
+    assert.ok((await csv(folder)).startsWith(`${head},mfa,locked,label,`));
+  });
+
+  it('takes --listed-at for its time unless its name has a date', async () => {
+    const words = ['state', folder, '--format', 'json', '--listed-at', '2026-03-05'];
+    assert.deepEqual(
+      stateIn((await runOnDisk(words)).output).listings.map(({ at, timeFrom }) => [at, timeFrom]),
+      [
+        ['2026-03-05T23:59:59.999999Z', 'given'],
+        ['2026-03-02T23:59:59.999999Z', 'name'],
+      ],
+    );
+  });
+
+  it('is read from a pipe', async () => {
+    const { output, code } = await runCommand(['state', 'a.log', '-'], {
+      'a.log': events,
+      '-': keys,
+    });
+    assert.equal(code, 0);
+    assert.match(output, /7 +=root +AES-256 +bob +eve +yes/);
+  });
+
+  it('stays a client log if it holds a failure', async () => {
+    const failure = cliAnswer('Incorrect authentication credentials.', 1);
+    const file = write(
+      'terminal.txt',
+      `aws-cloudhsm > login\n${failure}aws-cloudhsm > key list\n${keys}`,
+    );
+    const { output } = await runOnDisk(['state', log, file]);
+    assert.match(output, /=root[^]*Incorrect authentication/);
+    assert.equal((await runOnDisk(['check', log, file])).code, 0);
+  });
+
+  it('is no log to check', async () => {
+    const { code, complaints } = await runOnDisk(['check', path.join(folder, 'keys.json')]);
+    assert.equal(code, 1);
+    assert.match(complaints, /pass it together with the audit logs/);
+  });
+
+  it('reaches the record of a folder in the explorer', async () => {
+    const reading = new FileReading(new AbortController().signal);
+    await reading.read([folder]);
+    const record = atOnce(new LogSet(reading.logs).record());
+    assert.deepEqual(
+      [record.names.text(7, record.last), reading.clients, reading.shownNotes],
+      ['=root 7', [], []],
+    );
+  });
+
+  it('labels every key of the sample', async () => {
+    const state = stateIn((await runOnDisk(['state', '--sample', '--format', 'json'])).output);
+    assert.ok(state.keys.length > 0);
+    for (const { label, owner, madeBy } of state.keys)
+      assert.deepEqual([typeof label, owner], ['string', madeBy]);
+  });
+});

@@ -1,0 +1,103 @@
+import assert from 'node:assert/strict';
+import { ClusterNames } from '../../../../src/cluster/names/clusterNames';
+import { dayInName } from '../../../../src/log/listings/listing';
+import { readListing } from '../../../../src/log/listings/readListing';
+import { scriptedRecord, scriptStart } from '../../../fixtures/cluster/scriptedLog';
+import { cliAnswer, keyList, plainKey, userList, verboseKey } from '../../../fixtures/listings';
+
+const day = 86_400;
+const at = (second: number): number => scriptStart + second * 1e6;
+
+/** Handle 7 has a life on 2 March and another from 4 March. Key 6 is deleted on 2 March. */
+const record = scriptedRecord(
+  '1 a 1.1 LOGIN bob',
+  '2 a 1.1 GENERATE_KEY 7',
+  '3 a 1.1 GENERATE_KEY 8',
+  '4 a 1.1 GENERATE_KEY 6',
+  '5 a 2.1 LOGIN eve',
+  '6 a 2.1 GENERATE_KEY 9',
+  '7 a 1.1 TOMBSTONE_OBJECT 6',
+  `${day} a 1.1 TOMBSTONE_OBJECT 7`,
+  `${2 * day} a 1.1 GENERATE_KEY 7`,
+);
+
+function namesOf(files: Readonly<Record<string, string>>): ClusterNames {
+  const listings = Object.entries(files).map(([file, text]) => ({
+    ...readListing(text)!,
+    file,
+    time: dayInName(file),
+  }));
+  return new ClusterNames(record, listings);
+}
+const said = ({ notes }: ClusterNames): string => notes.map(({ sentence }) => sentence).join('\n');
+
+describe('the names of a cluster', () => {
+  it('give each life of a handle the label of its own time', () => {
+    const old = { 'a-2026-03-02': keyList([plainKey(7, 'old')]) };
+    const texts = (names: ClusterNames) => [2, 2 * day].map((second) => names.text(7, at(second)));
+    assert.deepEqual(texts(namesOf(old)), ['old 7', '7']);
+    assert.deepEqual(texts(namesOf({ b: keyList([plainKey(7, 'new')]) })), ['7', 'new 7']);
+    const names = namesOf({ ...old, b: keyList([plainKey(7, 'new')]) });
+    assert.deepEqual(
+      Array.from(record.keys.withHandle(7), (life) => names.keyOf(life)?.label),
+      ['old', 'new'],
+    );
+  });
+
+  it('follow a key that was renamed, and keep the facts of other listings', () => {
+    const names = namesOf({
+      'b-2026-03-04': 'handle,label\n8,after',
+      'a-2026-03-02': keyList([verboseKey(8, 'before', 'bob')]),
+    });
+    assert.equal(names.label(8, at(3)), 'before');
+    const key = names.key(8, at(2 * day));
+    assert.deepEqual([key?.label, key?.type, key?.match], ['after', 'AES-256', 'owner']);
+    assert.equal(names.withLabel('before')[0]?.handle, 8);
+  });
+
+  it('tell living, deleted and unseen keys apart', () => {
+    const keys = [8, 6, 5].map((handle) => verboseKey(handle, 'same', 'eve'));
+    const names = namesOf({ 'a-2026-03-04': keyList(keys) });
+    assert.deepEqual(
+      names.withLabel('SAME').map(({ inLog, match }) => `${inLog} ${match}`),
+      ['living handle', 'deleted handle', 'unseen handle'],
+    );
+    assert.deepEqual(names.withLabel('sam'), []);
+    assert.match(said(names), /matches 1 of 3 living keys in the log, and 1 that the log deleted/);
+  });
+
+  it('apply no label of a list that matches no living key', () => {
+    const names = namesOf({ a: keyList([plainKey(5, 'x'), plainKey(6, 'y')]) });
+    assert.deepEqual([names.keysAt(at(5)), names.listings[0]?.isApplied], [[], false]);
+    assert.match(said(names), /no label is applied[^]*assumed to be the end of the log/);
+  });
+
+  it('name a deleted key from the transcript of its ceremony', () => {
+    assert.equal(namesOf({ a: cliAnswer({ key: plainKey(6, 'gone') }) }).label(6, at(4)), 'gone');
+  });
+
+  it('join pages from several files, and say what a list lacks', () => {
+    const first = keyList([verboseKey(7, 'a', 'bob'), verboseKey(8, 'b', 'bob')], 3);
+    assert.match(said(namesOf({ first })), /has 2 of the 3 keys.*--max-items/);
+    const names = namesOf({ first, second: keyList([verboseKey(5, 'c', 'bob')], 3) });
+    const [list] = names.listings[1]?.lists ?? [];
+    assert.deepEqual([list?.isWhole, list?.owners, names.label(5, at(1))], [true, ['bob'], 'c']);
+    assert.match(said(names), /For the other 1, run “cloudhsm-cli key list .*” as eve/);
+    const filtered = `aws-cloudhsm > key list --filter attr.label=b\n${keyList([plainKey(8, 'b')])}`;
+    assert.match(said(namesOf({ filtered })), /made with --filter/);
+  });
+
+  it('show and find a KMS key by its id', () => {
+    const id = '7d1f0c52-0000-4000-8000-00000000000a';
+    const arn = `arn:aws:kms:eu-central-1:111122223333:key/${id}`;
+    const names = namesOf({ a: keyList([plainKey(8, arn), plainKey(9, 'a\n\u202eb')]) });
+    assert.equal(names.text(8, at(9)), 'KMS key 7d1f0c52… 8');
+    assert.equal(names.text(9, at(9)), 'a\\n\\u202eb 9');
+    for (const wanted of [arn, id, '7d1f0c52']) assert.equal(names.withLabel(wanted).length, 1);
+  });
+
+  it('find a user in any case', () => {
+    const names = namesOf({ a: userList({ username: 'bob', locked: 'true' }) });
+    assert.equal(names.user('BOB', at(1))?.isLocked, true);
+  });
+});

@@ -1,0 +1,108 @@
+import assert from 'node:assert/strict';
+import { dayInName } from '../../../../src/log/listings/listing';
+import { readListing } from '../../../../src/log/listings/readListing';
+import { listingText } from '../../../../src/sources/files/listingFile';
+import { scriptedTexts } from '../../../fixtures/cluster/scriptedLog';
+import { hostileTexts } from '../../../fixtures/hostileTexts';
+import { cliAnswer, keyList, plainKey, userList, verboseKey } from '../../../fixtures/listings';
+
+const [one, two] = [verboseKey(262152, 'clé', 'bob'), verboseKey(262153, 'a "b", {c}', 'bob')];
+const both = [
+  [262152, 'clé'],
+  [262153, 'a "b", {c}'],
+];
+const list = keyList([one, two]);
+const labelsIn = (text: string) =>
+  readListing(text)?.keys.map(({ handle, facts }) => [handle, facts.label]);
+
+describe('a listing', () => {
+  const forms: Readonly<Record<string, string>> = {
+    'a verbose list': list,
+    'a list on one line': JSON.stringify(JSON.parse(list)),
+    'pages that follow each other': keyList([one], 2) + keyList([two], 2),
+    'a terminal': `\u001b[32maws-cloudhsm > \u001b[0mkey list\n${keyList([one], 2)}bob@cluster-a > key list --starting-token 1\n${keyList([two], 2)}aws-cloudhsm > `,
+    'a Windows terminal':
+      `PS C:\\{x}> .\\cloudhsm-cli.exe key list\n${list}PS C:\\{x}> `.replaceAll('\n', '\r\n'),
+    'a terminal that breaks lines': list.replace('0x1c44', '0x1c\n44'),
+    'a ceremony': `aws-cloudhsm > key generate-asymmetric-pair ec\n${cliAnswer({ public_key: one, private_key: two })}`,
+    'the answers of key replicate':
+      cliAnswer({ key: one }) + cliAnswer({ key: two, message: 'ok' }),
+    'a table': 'handle,label\n262152,clé\n0x40009,"a ""b"", {c}"\n',
+    'a spreadsheet':
+      'Our keys;;\r\n;;\r\nLabel;Team;Key Handle\r\nclé;x;262.152\r\n;;\r\n"a ""b"", {c}";y;262153,00\r\n',
+  };
+  for (const [name, text] of Object.entries(forms)) {
+    it(`is read from ${name}`, () => {
+      assert.deepEqual(labelsIn(text), both);
+      assert.deepEqual([readListing(text)?.problems, readListing(text)?.isClientLog], [[], false]);
+    });
+  }
+
+  it('is read in the encodings of Windows', () => {
+    const wide = (text: string) => Buffer.from(text, 'utf16le');
+    for (const bytes of [
+      Buffer.from(`\ufeff${list}`),
+      wide(`\ufeff${list}`),
+      wide(`\ufeff${list}`).swap16(),
+      Buffer.from(list, 'latin1'),
+      Buffer.concat([Buffer.from(keyList([one], 2)), wide(keyList([two], 2))]),
+    ])
+      assert.deepEqual(labelsIn(listingText(bytes)), both);
+  });
+
+  it('keeps every digit of a reference, and every character of a label', () => {
+    const labels = [
+      ...hostileTexts.map(({ text }) => text),
+      'Opcode : CN_LOGIN',
+      '{"error_code":1}',
+    ];
+    const keys = labels.map((label, index) => [2n ** 63n + BigInt(index), label] as const);
+    assert.deepEqual(labelsIn(keyList(keys.map((key) => plainKey(...key)))), keys);
+  });
+
+  it('does not take "inconsistent" for a value', () => {
+    const key = verboseKey(7, 'x', 'bob', { extractable: 'inconsistent' });
+    const users = userList(
+      { username: 'a', locked: 'true', mfa: [{ status: 'enabled' }] },
+      { username: 'b', locked: 'inconsistent', mfa: [{ status: 'inconsistent' }] },
+    );
+    const listing = readListing(keyList([key]) + users);
+    const facts = listing?.keys[0]?.facts;
+    assert.deepEqual([facts?.isExtractable, facts?.inconsistent], [undefined, ['extractable']]);
+    assert.deepEqual(
+      listing?.users.map(({ hasMfa, isLocked, inconsistent }) => [hasMfa, isLocked, inconsistent]),
+      [
+        [true, true, []],
+        [undefined, undefined, ['locked', 'mfa']],
+      ],
+    );
+  });
+
+  const faults: readonly (readonly [string, string, RegExp])[] = [
+    ['a cut answer', list.slice(0, list.indexOf('a \\"b')), /cut off or damaged/],
+    ['a failed command', cliAnswer('Not logged in', 1) + keyList([one]), /failed.*“Not logged in”/],
+    ['an unknown member', keyList([{ ...one, colour: 1 }]), /unknown members are ignored: colour/],
+    ['a wrong reference', keyList([one, { 'key-reference': 'x' }]), /left out: 1/],
+    ['a wrong handle', 'handle,label\n262152,clé\n2.6E+05,x\n', /row 3, with “2.6E\+05”/],
+  ];
+  for (const [name, text, sentence] of faults) {
+    it(`reports ${name}, and keeps the rest`, () => {
+      assert.deepEqual(labelsIn(text), both.slice(0, 1));
+      assert.match(readListing(text)?.problems.join() ?? '', sentence);
+    });
+  }
+
+  it('is not seen in an audit log, or in our own tables', () => {
+    const [log = ''] = scriptedTexts(['1 a 1.1 LOGIN "key-reference":']).values();
+    assert.equal(readListing(log), undefined);
+    assert.equal(readListing('table,handle,label\r\nkeys,7,x\r\n'), undefined);
+  });
+
+  it('takes its day from the name of its file, not of its folder', () => {
+    const at = Date.parse('2026-04-18') * 1000 - 1;
+    for (const file of ['keys-2026-04-17.json', 'k_20260417T1200.txt', '2026_04_17.csv'])
+      assert.equal(dayInName(file)?.at, at);
+    for (const file of ['2026-04-17/keys.json', 'keys-2026-02-30.json'])
+      assert.equal(dayInName(file), undefined);
+  });
+});
