@@ -67,6 +67,8 @@ describe('cloudhsm-logs, installed outside of the checkout', () => {
     await runNpm(projectRoot, args);
     const [packed = ''] = (await readdir(scratch.path)).filter((file) => file.endsWith('.tgz'));
     await assertWorks(await installed('packed', path.join(scratch.path, packed)));
+    const job = path.join(scratch.path, 'packed/node_modules/cloudhsm-log-explorer/examples');
+    assert.deepEqual(await readdir(job), ['nightly.sh']);
   });
 
   it('reads a file that is worth threads where the program was copied alone', async () => {

@@ -8,11 +8,14 @@ import type { Batch } from '../input/eventBatch';
 import type { InputNotes } from '../input/inputNotes';
 import { assertOneCluster, type ExpiringLog, filedLogs, newHash, retentionOf } from './filedLogs';
 import type { SavedCheckpoint } from './references';
+import { startOfDay } from './verify';
 
 export interface CheckpointRequest {
   /** Unix ms. */
   readonly now: number;
   readonly previous?: SavedCheckpoint | undefined;
+  /** Days before the UTC day of this time are carried forward without a look at them. Unix ms. */
+  readonly since?: number | undefined;
   readonly onBatch?: (batch: Batch) => void;
   readonly run?: Run;
 }
@@ -30,7 +33,7 @@ export interface NewCheckpoint extends Pick<Recorded, 'ranges' | 'conflicts'> {
 export async function checkpointOf(
   files: readonly ExpiringLog[],
   notes: InputNotes,
-  { now, previous, onBatch, run = atOnce }: CheckpointRequest,
+  { now, previous, since, onBatch, run = atOnce }: CheckpointRequest,
 ): Promise<NewCheckpoint> {
   const spill = new TextSpill();
   try {
@@ -48,6 +51,7 @@ export async function checkpointOf(
     const { boots, ...recorded } = await run(
       record(before?.boots ?? [], logs.boots, {
         newHash,
+        since: since === undefined ? undefined : startOfDay(since) * 1000,
         expiry: retention && retention.before * 1000,
       }),
       l10n.t('Hashing the events'),

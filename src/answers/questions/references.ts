@@ -8,11 +8,11 @@ import {
   parseCheckpoint,
 } from '../../cluster/checkpoints/checkpointFile';
 import { readErrorMessage } from '../../sources/files/readErrors';
-import { textEncoding } from '../../sources/files/textEncoding';
 import { HumanError } from '../../sources/humanError';
 import type { Disk } from '../input/disk';
 import { DamagedFile } from '../input/inputErrors';
 import type { InputNotes } from '../input/inputNotes';
+import { headBytes, readWhole, textOf } from '../input/wholeFile';
 import { noteText } from '../note';
 import { newHash } from './filedLogs';
 
@@ -22,36 +22,13 @@ export interface SavedCheckpoint {
   readonly sha256: string;
 }
 
-const headBytes = 1024;
-
-/** Reads a whole file, or only its beginning if that is not as expected. */
-async function readIf(
-  file: string,
-  disk: Pick<Disk, 'read'>,
-  isExpected: (head: string) => boolean,
-): Promise<Buffer> {
-  const chunks: Buffer[] = [];
-  let length = 0;
-  for await (const chunk of disk.read(file)) {
-    chunks.push(Buffer.from(chunk));
-    const endsHead = length < headBytes && (length += chunk.length) >= headBytes;
-    if (endsHead && !isExpected(textOf(Buffer.concat(chunks).subarray(0, headBytes)))) break;
-  }
-  return Buffer.concat(chunks);
-}
-
-/** Windows PowerShell saves redirected output as UTF-16. */
-function textOf(bytes: Uint8Array): string {
-  return new TextDecoder(textEncoding(bytes).name).decode(bytes);
-}
-
 /** Whether a reference is to be read as a checkpoint. A pipe is, since it cannot be read twice. */
 export async function isCheckpoint(
   file: string,
   disk: Pick<Disk, 'read' | 'identify'>,
 ): Promise<boolean> {
   if (file === '-' || disk.identify?.(file)?.isPipe === true) return true;
-  return readIf(file, disk, () => false).then(
+  return readWhole(file, disk, () => false).then(
     (head) => beginsCheckpoint(textOf(head.subarray(0, headBytes))),
     () => false, // reading it as a log reports the error
   );
@@ -63,7 +40,7 @@ export async function readCheckpoint(
   disk: Pick<Disk, 'read'>,
 ): Promise<SavedCheckpoint> {
   try {
-    const bytes = await readIf(file, disk, beginsCheckpoint);
+    const bytes = await readWhole(file, disk, beginsCheckpoint);
     const hash = newHash();
     hash.update(bytes);
     return { checkpoint: parseCheckpoint(textOf(bytes)), sha256: hash.digest('hex') };
@@ -85,7 +62,7 @@ export async function checkEvidence(
 ): Promise<void> {
   const isManifest = (head: string): boolean => head.includes('"cloudhsm-evidence/');
   const manifest = path.join(folder, 'manifest.json');
-  const text = await readIf(manifest, disk, isManifest).then(textOf, () => '');
+  const text = await readWhole(manifest, disk, isManifest).then(textOf, () => '');
   if (!isManifest(text)) return;
   const sources = sourcesIn(text);
   const damaged = (file: string, sentence: string): void =>

@@ -17,6 +17,7 @@ import { checkpointExitCode, checkpointOption, readCheckpointOption } from './ch
 import { findingsText } from './findingReports';
 import { findingsSarif } from './findingsSarif';
 import { readRulesFile, rulesOption } from './rulesOption';
+import { newsOf, readBaseline } from './sarifBaseline';
 import { verdictOf } from '../../answers/questions/audit';
 import { reportOf } from '../../answers/questions/report';
 
@@ -47,6 +48,12 @@ export const audit: Command = {
         high: l10n.t('exit with 1 on high or higher'),
         critical: l10n.t('exit with 1 on critical only'),
       }),
+    },
+    baseline: {
+      value: 'FILE',
+      about: () =>
+        l10n.t('the SARIF of an earlier audit: only findings that are new since then count'),
+      selects: true,
     },
     local: localOption,
     ...clusterOptions,
@@ -79,6 +86,9 @@ export const audit: Command = {
     const complaints = new InputProblems(io);
     const given = await readRulesFile(stringValue(words, 'rules'), io);
     if (given === undefined) return exitCodes.failed;
+    const earlier = stringValue(words, 'baseline');
+    const baseline = earlier === undefined ? undefined : await readBaseline(earlier, io);
+    if (baseline === null) return exitCodes.failed;
     const verifying = await readCheckpointOption(words, io);
     if (verifying === undefined) return exitCodes.failed;
     const cluster = await readCluster(verifying.words, io, complaints, {
@@ -98,8 +108,9 @@ export const audit: Command = {
       const checkpoint = await verifying.tester?.result(complaints, watching(io));
       const steps = verdictOf(set, given.rules, { ...period, where, checkpoint });
       const verdict = watched(steps, l10n.t('Applying the rules'), io);
+      const news = newsOf(verdict, baseline);
       const least = stringValue(words, 'fail-on') as Level | undefined;
-      const result = least === undefined ? 'pass' : gate(verdict, least);
+      const result = least === undefined ? 'pass' : gate(news, least);
       if (result !== 'pass')
         complaints.raise(result === 'fail' ? exitCodes.found : exitCodes.failed);
       complaints.raise(checkpointExitCode(checkpoint, verdict, least !== undefined, io));
@@ -113,8 +124,8 @@ export const audit: Command = {
         const options = { verdict, format, nameOf, rulesFile: given.rulesFile, version };
         await writeAll(io, reportOf(set, options, watching(io)));
       } else if (format === 'sarif') {
-        await writeAll(io, findingsSarif(verdict, set, complaints.fileResults));
-      } else await io.write(findingsText(verdict, record, io, words.values.local === true));
+        await writeAll(io, findingsSarif(verdict, baseline, set, complaints.fileResults, io));
+      } else await io.write(findingsText(news, record, io, words.values.local === true));
       await set.assertUnchanged();
     } catch (error) {
       complaints.changed(error);

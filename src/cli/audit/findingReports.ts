@@ -51,9 +51,10 @@ export function findingsText(
   const open = verdict.incidents.filter(({ review }) => review === undefined);
   const isWhole = !record.isMixed && missingEvents(verdict.facts.gapsBetween(begin, end)) === 0n;
   const totals = findingTotals(verdict.findings);
+  const none = verdict.isNews === true ? l10n.t('No new incidents.') : l10n.t('No open incidents.');
   const blocks = [
     [l10n.t('From {0} to {1}', clock(begin), clock(end)), ...verdict.notes],
-    ...(open.length === 0 ? [[l10n.t('No open incidents.')]] : incidentBlocks(open, style)),
+    ...(open.length === 0 ? [[none]] : incidentBlocks(open, style)),
     reviewLines(verdict, style),
     changeLines(verdict, style),
     routineLines(verdict, style),

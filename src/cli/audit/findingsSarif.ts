@@ -2,31 +2,39 @@ import type { Verdict } from '../../cluster/findings/verdict';
 import { rowOf, type Place, logOf } from '../../cluster/record/recordLog';
 import type { EventOrigin } from '../../log/export/exportedEvent';
 import type { FileResult } from '../../answers/input/inputNotes';
-import { sarifParts } from '../sarif';
+import type { Disk } from '../../answers/input/disk';
+import { sarifParts } from '../sarif/sarifLog';
+import { alertsOf, type Baseline } from './sarifBaseline';
 import { sarifFindings } from './sarifFindings';
 import type { LogSet } from '../../answers/logSet';
-import { placeIn, streamOfRow } from '../../answers/namedLog';
+import { clustersOf, placeIn, streamOfRow } from '../../answers/namedLog';
 import { sourceOf } from '../../answers/input/eventBatch';
 
 /** Renders a verdict as SARIF, each result located at its event. */
 export function findingsSarif(
   verdict: Verdict,
+  baseline: Baseline | undefined,
   { logs }: LogSet,
   files: readonly FileResult[],
-): Iterable<string> {
-  const { rules, results, notices } = sarifFindings(verdict);
+  disk: Disk,
+): AsyncIterable<string> {
+  const { results, ...run } = sarifFindings(verdict, alertsOf(verdict, baseline));
+  const [cluster] = clustersOf(logs);
+  const { input } = logs[0] ?? {};
+  /** The place of a finding without an event. */
+  const whole = input?.isFile === true ? { source: { file: input.name } } : { cluster };
   const originOf = (event: Place): EventOrigin => {
     const [named, row] = [logs[logOf(event)], rowOf(event)];
-    if (named?.input?.isFile !== true) return {};
-    const source = sourceOf(named.input.name, placeIn(named, row));
-    return { stream: streamOfRow(named, row), source };
+    const stream = streamOfRow(named, row);
+    if (named?.input?.isFile !== true) return { cluster, stream };
+    return { stream, source: sourceOf(named.input.name, placeIn(named, row)) };
   };
   const located = results.map(({ event, related, ...result }) => ({
     ...result,
-    origin: event === undefined ? {} : originOf(event),
+    origin: event === undefined ? whole : originOf(event),
     sequence:
       event === undefined ? undefined : logs[logOf(event)]?.log.table.sequence(rowOf(event)),
     related: related.map(originOf),
   }));
-  return sarifParts(rules, located, files, notices);
+  return sarifParts({ ...run, results: located, files }, disk);
 }

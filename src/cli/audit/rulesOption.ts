@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto';
 import * as l10n from '@vscode/l10n';
+import { readWhole, textOf } from '../../answers/input/wholeFile';
 import { shownName } from '../../answers/note';
 import { readRules } from '../../cluster/findings/readRules';
 import { defaultRules, type LoadedRules } from '../../cluster/findings/rule';
 import { RulesError } from '../../cluster/findings/ruleReader';
 import { readErrorMessage } from '../../sources/files/readErrors';
-import { textEncoding } from '../../sources/files/textEncoding';
 import type { Option } from '../command';
 import { type Io, tell } from '../io';
 
@@ -25,12 +25,9 @@ export async function readRulesFile(
   if (file === undefined) return defaultRules;
   const name = shownName(file);
   try {
-    const pieces: Uint8Array[] = [];
-    for await (const piece of io.read(file)) pieces.push(Uint8Array.from(piece));
-    const bytes = Buffer.concat(pieces);
+    const bytes = await readWhole(file, io);
     const sha256 = createHash('sha256').update(bytes).digest('hex');
-    const text = new TextDecoder(textEncoding(bytes).name).decode(bytes);
-    return { rules: readRules(text), rulesFile: { name: file, sha256 } };
+    return { rules: readRules(textOf(bytes)), rulesFile: { name: file, sha256 } };
   } catch (error) {
     const said =
       error instanceof RulesError

@@ -1,10 +1,13 @@
 import * as l10n from '@vscode/l10n';
 import type { Finding } from '../../cluster/findings/finding';
 import { ruleText } from '../../cluster/findings/match';
-import type { Level } from '../../cluster/findings/rule';
+import type { Level, Rule } from '../../cluster/findings/rule';
+import { groupedBy } from '../../cluster/findings/series';
 import type { Verdict } from '../../cluster/findings/verdict';
 import type { Place } from '../../cluster/record/recordLog';
-import type { SarifLevel, SarifResult, SarifRule } from '../sarif';
+import { formatInteger } from '../../log/text/quantities';
+import type { SarifLevel, SarifResult, SarifRule, SarifRun } from '../sarif/sarifLog';
+import { type Alert, reportedProperties } from './sarifBaseline';
 
 /** A SARIF result whose events are not yet located in their files. */
 export interface SarifFinding extends Omit<SarifResult, 'origin' | 'sequence' | 'related'> {
@@ -12,11 +15,8 @@ export interface SarifFinding extends Omit<SarifResult, 'origin' | 'sequence' | 
   readonly related: readonly Place[];
 }
 
-export interface SarifFindings {
-  readonly rules: readonly SarifRule[];
+export interface SarifFindings extends Omit<SarifRun, 'results' | 'files'> {
   readonly results: readonly SarifFinding[];
-  /** About the run as a whole: what was not tested, and the routine. */
-  readonly notices: readonly string[];
 }
 
 const sarifLevels: Readonly<Record<Level, SarifLevel>> = {
@@ -29,15 +29,12 @@ const sarifLevels: Readonly<Record<Level, SarifLevel>> = {
 
 const maxRoutine = 50;
 
-/** What SARIF says of a verdict. Results are in rank order, and each names its incident. */
-export function sarifFindings({
-  findings,
-  rules,
-  notTested,
-  notes,
-  incidents,
-  routine,
-}: Verdict): SarifFindings {
+/**
+ * What SARIF says of a verdict. Results are in rank order, and each names its incident. Code scanning
+ * ignores `suppressions`, so what is excepted or reviewed is a notice and no result.
+ */
+export function sarifFindings(verdict: Verdict, alerts: readonly Alert[]): SarifFindings {
+  const { rules, notTested, notes, incidents } = verdict;
   const headlines = new Map(incidents.map(({ id, headline }) => [id, headline]));
   const messageOf = ({ sentence, why, incident }: Finding): string => {
     const headline = headlines.get(incident ?? '');
@@ -45,34 +42,73 @@ export function sarifFindings({
       headline === undefined ? '' : l10n.t('Incident {0}: {1}.', incident ?? '', headline);
     return [sentence, why, part].filter((text) => text !== '').join(' ');
   };
-  const usual = routine
-    .slice(0, maxRoutine)
-    .map(({ who, what, howOften }) => `${who} ${what}, ${howOften}`);
-  if (routine.length > maxRoutine) usual.push(l10n.t('and {0} more', routine.length - maxRoutine));
+  const warnings = [
+    ...notTested.map(({ rule, reason }) => l10n.t('Not tested: {0}. {1}', rule.id, reason)),
+    ...notes,
+    ...routineNotice(verdict),
+  ];
   return {
-    rules: rules.rules.map(({ id, title, references, level }) => ({
-      id,
-      title: ruleText(title),
-      link: references.find((one) => one.startsWith('https://')),
-      level: sarifLevels[level],
-    })),
-    results: findings.map((finding) => {
-      const { rule, level, event, events, exception, review } = finding;
+    rules: rules.rules.map(sarifRule),
+    results: alerts.map((alert) => {
+      const { finding, fingerprint, novelty } = alert;
+      const { rule, level, event, events } = finding;
       return {
         rule: rule.id,
         level: sarifLevels[level],
         sentence: messageOf(finding),
+        fingerprint,
+        baselineState: novelty,
+        properties: reportedProperties(alert),
         event,
         related: events.filter((one) => one !== event),
-        accepted: (exception ?? review)?.reason,
       };
     }),
     notices: [
-      ...notTested.map(({ rule, reason }) => l10n.t('Not tested: {0}. {1}', rule.id, reason)),
-      ...notes,
-      ...(usual.length === 0
-        ? []
-        : [l10n.t('Routine, which is not counted as a finding: {0}.', usual.join('; '))]),
+      ...warnings.map((text) => ({ level: 'warning', text }) as const),
+      ...closedNotices(verdict).map((text) => ({ level: 'note', text }) as const),
     ],
   };
+}
+
+function sarifRule(rule: Rule): SarifRule {
+  const { id, title, description, advice = '', falsepositives, references, level } = rule;
+  const causes = falsepositives.map((cause) => ruleText(cause).replace(/\.?$/, '.'));
+  const innocent = causes.length === 0 ? [] : [l10n.t('Could be innocent:'), ...causes];
+  return {
+    id,
+    title: ruleText(title),
+    description: ruleText(description),
+    help: [ruleText(advice), ...innocent].join(' ').trim(),
+    link: references.find((one) => one.startsWith('https://')),
+    level: sarifLevels[level],
+  };
+}
+
+function routineNotice({ routine }: Verdict): readonly string[] {
+  if (routine.length === 0) return [];
+  const usual = routine
+    .slice(0, maxRoutine)
+    .map(({ who, what, howOften }) => `${who} ${what}, ${howOften}`);
+  if (routine.length > maxRoutine) usual.push(l10n.t('and {0} more', routine.length - maxRoutine));
+  return [l10n.t('Routine, which is not counted as a finding: {0}.', usual.join('; '))];
+}
+
+function closedNotices({ incidents, findings }: Verdict): readonly string[] {
+  const reviewed = incidents.flatMap(({ id, headline, review }) =>
+    review === undefined
+      ? []
+      : l10n.t('Reviewed: incident {0}. {1}. Reason: {2}', id, headline, ruleText(review.reason)),
+  );
+  const excepted = [...groupedBy(findings, ({ exception }) => exception)].flatMap(
+    ([exception, { length }]) =>
+      exception === undefined
+        ? []
+        : l10n.t(
+            'Known exceptions to {0}: {1}. Reason: {2}',
+            exception.rule,
+            formatInteger(length),
+            ruleText(exception.reason),
+          ),
+  );
+  return [...reviewed, ...excepted];
 }

@@ -74,29 +74,31 @@ export const check: Command = {
   },
 };
 
+type Parts = Iterable<string> | AsyncIterable<string>;
+
 function report(
   format: string | undefined,
   checked: Checked,
   files: readonly FileResult[],
-  io: Pick<Io, 'hasColours'>,
-): Iterable<string> {
+  io: Io,
+): Parts {
   switch (format) {
     case 'json':
       return reportJson(checked, files);
     case 'sarif':
-      return reportSarif(checked.findings, files);
+      return reportSarif(checked.findings, files, io);
     default:
       return reportText(checked, files, io);
   }
 }
 
 /** @param parts about one for each finding */
-function* withProgress(parts: Iterable<string>, findings: number, io: Io): Iterable<string> {
+async function* withProgress(parts: Parts, findings: number, io: Io): AsyncIterable<string> {
   const progress = new Progress(io, systemClock, (count) =>
     l10n.t('{0} findings', formatInteger(count)),
   );
   let done = 0;
-  for (const part of parts) {
+  for await (const part of parts) {
     progress.reached(done, done++ / findings);
     yield part;
   }

@@ -9,7 +9,7 @@ import { styled } from '../colours';
 import type { FileResult } from '../../answers/input/inputNotes';
 import { shownName } from '../../answers/note';
 import type { Io } from '../io';
-import { sarifParts, type SarifLevel } from '../sarif';
+import { fingerprinter, sarifParts, type SarifLevel } from '../sarif/sarifLog';
 import type { PlacedFinding } from '../../answers/questions/checkedStream';
 import type { Checked } from '../../answers/questions/check';
 
@@ -100,10 +100,17 @@ const levels: Readonly<Record<Severity, SarifLevel>> = {
 export function reportSarif(
   findings: readonly PlacedFinding[],
   files: readonly FileResult[],
-): Iterable<string> {
+  io: Pick<Io, 'read' | 'identify'>,
+): AsyncIterable<string> {
+  const fingerprintOf = fingerprinter();
+  const help = l10n.t(
+    'Get the log again from its source, and check that copy. If the finding remains, compare the log with an earlier copy or a checkpoint: “cloudhsm-logs verify”.',
+  );
   const rules = checks.map((check) => ({
     id: check.code,
     title: checkTitle(check),
+    description: l10n.t('A check of the integrity of an audit log: {0}.', checkTitle(check)),
+    help: check.severity === 'information' ? l10n.t('This is no reason to doubt the log.') : help,
     link: check.link,
     level: levels[check.severity],
   }));
@@ -111,9 +118,10 @@ export function reportSarif(
     rule: finding.code,
     level: levels[finding.severity],
     sentence: finding.sentence,
+    fingerprint: fingerprintOf([finding.code, finding.field, origin.stream, sequence].join()),
     origin,
     sequence,
     related: related === undefined ? [] : [related],
   }));
-  return sarifParts(rules, results, files);
+  return sarifParts({ rules, results, files }, io);
 }

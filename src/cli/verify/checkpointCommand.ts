@@ -8,7 +8,7 @@ import { type Command, exitCodes, stringValue } from '../command';
 import { InputProblems } from '../inputProblems';
 import { type Io, tell } from '../io';
 import { readingProgress, watching } from '../progress';
-import { comparedLogs, comparedOptions, failure, validateInputs } from './comparedLogs';
+import { comparedLogs, comparedOptions, failure, sinceOf, validateInputs } from './comparedLogs';
 
 export const checkpoint: Command = {
   name: 'checkpoint',
@@ -18,6 +18,11 @@ export const checkpoint: Command = {
       value: 'FILE',
       about: () => l10n.t('the last checkpoint, whose hashes are carried forward'),
       selects: true,
+    },
+    since: {
+      value: 'TIME',
+      about: () =>
+        l10n.t('with --previous, read only from the UTC day of this time on: 7d, 2026-03-12'),
     },
     ...comparedOptions,
   },
@@ -33,16 +38,22 @@ export const checkpoint: Command = {
     ),
     l10n.t('it was not written: input could not be read completely, or the arguments are invalid'),
   ],
-  validate: (words) => validateInputs(words, 'previous'),
+  validate: (words) =>
+    validateInputs(words, 'previous') ??
+    (words.values.since !== undefined && words.values.previous === undefined
+      ? l10n.t('--since needs --previous, which has the hashes of the earlier days')
+      : undefined),
   async run(words, io) {
     const complaints = new InputProblems(io);
     try {
       const file = stringValue(words, 'previous');
       const previous = file === undefined ? undefined : await readCheckpoint(file, io);
-      const logs = await comparedLogs(words.words, words, io, complaints);
+      const since = sinceOf(words);
+      const logs = await comparedLogs(words.words, words, io, complaints, since);
       const made = await checkpointOf(logs, complaints, {
         now: Date.now(),
         previous,
+        since,
         onBatch: await readingProgress(io, logs),
         run: watching(io),
       }).finally(() => complaints.end(false));

@@ -1,9 +1,11 @@
 import * as l10n from '@vscode/l10n';
 import { namedLogs } from '../../answers/input/logFile';
 import type { ExpiringLog } from '../../answers/questions/filedLogs';
+import { startOfDay } from '../../answers/questions/verify';
 import { ChangedFile } from '../../sources/files/fileBytes';
 import { complain, connectionOptions } from '../cloudwatch/connectionOptions';
 import { groupLog, isGroup } from '../cloudwatch/groupLog';
+import { parseTimeOption, validateTimeRange } from '../cloudwatch/timeOption';
 import { type CommandArgs, exitCodes, type Option, stringValue } from '../command';
 import { fileStreamOption, sampleOption, validateFiles } from '../inputOptions';
 import type { InputProblems } from '../inputProblems';
@@ -19,12 +21,24 @@ export const comparedOptions: Readonly<Record<string, Option>> = {
 /** @param option names a further input */
 export function validateInputs(words: CommandArgs, option: string): string | undefined {
   if (words.words.length === 0) return l10n.t('specify a file or a log group');
-  return validateFiles({ ...words, words: [...words.words, stringValue(words, option) ?? ''] });
+  return (
+    validateTimeRange(words) ??
+    validateFiles({ ...words, words: [...words.words, stringValue(words, option) ?? ''] })
+  );
 }
+
+/** `--since`, in Unix ms. */
+export function sinceOf(words: CommandArgs): number | undefined {
+  const time = stringValue(words, 'since');
+  return time === undefined ? undefined : parseTimeOption(time, Date.now());
+}
+
+/** CloudWatch's timestamp of an event is not the HSM's own, so fetching starts this much earlier. */
+const marginMs = 86_400_000;
 
 /**
  * Resolves operands to logs. A log group is read with all its streams.
- * @param since where to start reading a log group, in Unix ms
+ * @param since a time in the first UTC day that is needed of a log group, in Unix ms
  */
 export async function comparedLogs(
   operands: readonly string[],
@@ -35,9 +49,10 @@ export async function comparedLogs(
 ): Promise<readonly ExpiringLog[]> {
   const groups = new Set(operands.filter((word) => isGroup(word, io)));
   const files = operands.filter((word) => !groups.has(word));
+  const from = since === undefined ? undefined : Math.max(0, startOfDay(since) - marginMs);
   const allStreams = { ...words, values: { ...words.values, stream: undefined } };
   return [
-    ...Array.from(groups, (group) => groupLog(group, allStreams, io, false, since)),
+    ...Array.from(groups, (group) => groupLog(group, allStreams, io, false, from)),
     ...(await namedLogs(files, io, stringValue(words, 'stream'), complaints)),
   ];
 }

@@ -1,16 +1,12 @@
 import * as l10n from '@vscode/l10n';
 import { checkEvidence, isCheckpoint, readCheckpoint } from '../../answers/questions/references';
-import { startOfDay, verificationOf } from '../../answers/questions/verify';
-import { parseTimeOption, validateTimeRange } from '../cloudwatch/timeOption';
+import { verificationOf } from '../../answers/questions/verify';
 import { type Command, exitCodes, stringValue } from '../command';
 import { InputProblems } from '../inputProblems';
 import { writeAll } from '../io';
 import { readingProgress, watching } from '../progress';
-import { comparedLogs, comparedOptions, failure, validateInputs } from './comparedLogs';
+import { comparedLogs, comparedOptions, failure, sinceOf, validateInputs } from './comparedLogs';
 import { verificationJson, verificationText } from './verificationReports';
-
-/** CloudWatch's timestamp of an event is not the HSM's own, so fetching starts this much earlier. */
-const marginMs = 86_400_000;
 
 const exitCodeOf = {
   unchanged: exitCodes.done,
@@ -54,18 +50,16 @@ export const verify: Command = {
     validateInputs(words, 'against') ??
     (stringValue(words, 'against') === undefined
       ? l10n.t('specify a checkpoint or a copy with --against')
-      : validateTimeRange(words)),
+      : undefined),
   async run(words, io) {
     const [complaints, ofCopy] = [new InputProblems(io), new InputProblems(io)];
     const name = stringValue(words, 'against') ?? '';
-    const time = stringValue(words, 'since');
-    const since = time === undefined ? undefined : parseTimeOption(time, Date.now());
-    const from = since === undefined ? undefined : Math.max(0, startOfDay(since) - marginMs);
+    const since = sinceOf(words);
     try {
       const saved = (await isCheckpoint(name, io)) ? await readCheckpoint(name, io) : undefined;
-      const copies = saved ? [] : await comparedLogs([name], words, io, ofCopy, from);
+      const copies = saved ? [] : await comparedLogs([name], words, io, ofCopy, since);
       if (saved === undefined) await checkEvidence(name, io, ofCopy);
-      const logs = await comparedLogs(words.words, words, io, complaints, from);
+      const logs = await comparedLogs(words.words, words, io, complaints, since);
       const verification = await verificationOf(logs, complaints, {
         against: saved ?? { files: copies, notes: ofCopy },
         since,

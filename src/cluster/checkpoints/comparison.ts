@@ -59,7 +59,7 @@ export interface Recorded {
 export function* record(
   previous: readonly Boot[],
   found: readonly FiledBoot[],
-  options: Pick<ComparisonOptions, 'newHash' | 'expiry'>,
+  options: Pick<ComparisonOptions, 'newHash' | 'since' | 'expiry'>,
 ): Steps<Recorded> {
   const hasher = new BlockHasher(options.newHash);
   const boots: Boot[] = [];
@@ -77,10 +77,11 @@ export function* record(
       else blocks.push(...known, ...(rest.length > 0 ? [events.block(rest, hasher)] : []));
       if (pair.name.kind === 'numbered' && events.conflicts > 0)
         conflicts += rest.length - new Set(rest.map((row) => events.key(row))).size;
-      for (const range of ranges) all.push({ ...range, boot: pair.name });
+      for (const range of ranges)
+        if (range.reason !== 'before-since') all.push({ ...range, boot: pair.name });
       yield;
     }
-    boots.push({ ...pair.name, blocks });
+    if (blocks.length > 0) boots.push({ ...pair.name, blocks });
   }
   return { boots, ranges: all, conflicts };
 }

@@ -20,6 +20,8 @@ export interface Step {
 export interface Finding extends Step {
   readonly rule: Rule;
   readonly level: Level;
+  /** Tells it from other findings. Stays the same as the log grows, and whatever the period. */
+  readonly identity: string;
   /** A short form of the sentence, without a full stop. */
   readonly headline: string;
   /** The headline for use after that of the change to a user that led up to it. */
@@ -31,6 +33,8 @@ export interface Finding extends Step {
   readonly last: number;
   /** How many commands, logins or gaps it covers. */
   readonly count: number;
+  /** Whether it is about how things stand at the end of the period. */
+  readonly isState: boolean;
   /** Whether it was still going on at the end of the period. */
   readonly isOngoing: boolean;
   /** The evidence for its first and last command, in time order. */

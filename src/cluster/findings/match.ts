@@ -75,13 +75,15 @@ export class MatchFinding implements Finding {
     readonly match: Match,
     readonly rows: readonly FactRow[],
     readonly exception: Exception | undefined,
+    /** The finding that this is the later part of. */
+    private readonly whole?: MatchFinding,
   ) {}
 
   /** The part from a time on; undefined if it was over by then. */
   since(from: number): MatchFinding | undefined {
     const first = this.rows.findIndex(({ time, last = time }) => last >= from);
     if (first <= 0) return first === 0 ? this : undefined;
-    const part = new MatchFinding(this.match, this.rows.slice(first), this.exception);
+    const part = new MatchFinding(this.match, this.rows.slice(first), this.exception, this);
     return Object.assign(part, { incident: this.incident, review: this.review });
   }
 
@@ -89,11 +91,18 @@ export class MatchFinding implements Finding {
     return this.match.rule;
   }
 
+  /** Names are left out of it where there is an event, because later events can reveal them. */
+  get identity(): string {
+    if (this.whole !== undefined) return this.whole.identity;
+    const isDated = this.match.identity?.isDated ?? !this.isState;
+    const subject = this.isState ? this.subject : undefined;
+    return JSON.stringify([this.rule.id, isDated ? this.rows[0]?.time : undefined, subject]);
+  }
+
   get level(): Level {
     return this.rule.isLevelSet === true ? this.rule.level : this.match.level;
   }
 
-  /** Whether it is about how things stand at the end of the period. */
   get isState(): boolean {
     return this.rows[0]?.event === undefined;
   }

@@ -56,6 +56,8 @@ export interface Verdict {
   readonly notTested: readonly NotTested[];
   /** What limits the verdict as a whole, in sentences. */
   readonly notes: readonly string[];
+  /** Whether findings that were reported before are left out. */
+  readonly isNews?: boolean;
   /** What it was derived from. Only the reports read this. */
   readonly facts: RecordFacts;
 }

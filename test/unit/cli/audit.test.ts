@@ -6,7 +6,7 @@ import { auditLog, auditText } from '../../extension/auditTexts';
 import { clusterStory, hsmNames } from '../../fixtures/cluster/clusterStory';
 import { hostileTexts, inLine } from '../../fixtures/hostileTexts';
 import { schemaFaults } from '../../fixtures/reportSchema';
-import { sarifFaults, type Sarif } from '../../fixtures/sarif';
+import { sarifFaults } from '../../fixtures/sarif';
 import { daily, exportKeys, play, times, visit } from '../cluster/findings/scenarios';
 import { runCommand, type Content } from './fakeIo';
 
@@ -250,23 +250,6 @@ describe('the findings of an audit', () => {
     assert.ok(findings.some(({ exception }) => exception === 'An exercise'));
   });
 
-  it('are in SARIF at their events, with exceptions as suppressions', async () => {
-    const rules = { exceptions: [{ rule: 'key-exported', reason: 'Backup', until: '2026-12-31' }] };
-    const text = await audit(['--format', 'sarif', '--rules', 'rules.json'], {
-      ...files,
-      'rules.json': JSON.stringify(rules),
-    });
-    const log = JSON.parse(text) as Sarif;
-    assert.deepEqual(sarifFaults(log), []);
-    const results = log.runs[0]?.results ?? [];
-    for (const { locations, ruleId, ...result } of results) {
-      const { artifactLocation, region } = locations[0]?.physicalLocation ?? assert.fail();
-      const lines = String(files[artifactLocation.uri]).split('\n');
-      assert.match(lines[(region?.startLine ?? 0) - 1] ?? '', /^Time/);
-      assert.equal('suppressions' in result, ruleId === 'key-exported');
-    }
-  });
-
   it('are refused with the place of a fault in the rules', async () => {
     const input = { ...files, 'rules.json': '{\n  "levels": { "none": "low" }\n}' };
     const words = ['audit', '--rules', 'rules.json', ...Object.keys(files)];
@@ -314,7 +297,13 @@ describe('the incidents of an audit', () => {
     for (const format of ['text', 'html', 'md', 'json', 'csv', 'sarif']) {
       const text = await audit(['--format', format, '--rules', 'rules.json'], reviewed);
       const order = new Set(text.match(/(?:exported|deleted) key [789]/g));
-      assert.deepEqual([...order], ['exported key 7', 'deleted key 8', 'exported key 9'], format);
+      const open = ['exported key 7', 'deleted key 8'];
+      // SARIF's notices, which tell of reviews, precede its results.
+      assert.deepEqual(
+        [...order],
+        open.toSpliced(format === 'sarif' ? 0 : 2, 0, 'exported key 9'),
+        format,
+      );
       for (const part of ['Ticket 4711', 'exports session keys', 'It needs 90 days'])
         assert.ok(text.includes(part), `${format}: ${part}`);
       if (format === 'json') assert.deepEqual(schemaFaults('audit', text), []);

@@ -9,7 +9,7 @@ import type { Io } from '../../../src/cli/io';
 import { version } from '../../../src/cli/version';
 import { openRawFile } from '../../../src/sources/files/indexedFile';
 import { auditLogText } from '../../bench/fixtures/auditLog';
-import { sarifFaults, type Sarif } from '../../fixtures/sarif';
+import { alertFaults, sarifFaults, type Sarif } from '../../fixtures/sarif';
 import { streamLogs } from '../../fixtures/streamLogs';
 import { temporaryFolder, type TemporaryFolder } from '../../host/temporaryFolder';
 import { runCommand, runOnDisk, systemError } from './fakeIo';
@@ -40,7 +40,7 @@ describe('the findings of a check as SARIF', () => {
             if (change === 'move') texts.push(text);
             if (change === 'cut') texts.splice(at, 0, `${text.slice(0, text.length / 2)}\n`);
           }
-          assert.deepEqual(sarifFaults(await sarif({ 'logs/a b#1%.log': texts.join('') })), []);
+          assert.deepEqual(alertFaults(await sarif({ 'logs/a b#1%.log': texts.join('') })), []);
         },
       ),
       { numRuns: 40 },
@@ -76,6 +76,34 @@ describe('the findings of a check as SARIF', () => {
     } = results[0]?.locations[0]?.physicalLocation.region ?? {};
     assert.equal(text.slice(byteOffset, byteOffset + byteLength), event(5).trimEnd());
     assert.equal(startLine, 19);
+  });
+
+  it('give the same text by lines and columns as by bytes, in any form', async () => {
+    const records = [0, 5, 9].map((number) => ({
+      note: 'é😀',
+      timestamp: 1,
+      message: event(number),
+    }));
+    const forms = {
+      'raw.log': `\ufeff${event(3)}${event(5)}`.replaceAll('\n', '\r\n'),
+      'line.json': JSON.stringify({ events: records }),
+      'indented.json': JSON.stringify({ events: records }, undefined, 2),
+    };
+    for (const [file, text] of Object.entries(forms)) {
+      const words = ['check', '--format', 'sarif', file];
+      const { output } = await runCommand(words, { [file]: text }, { chunkBytes: 7 });
+      const { results } = (JSON.parse(output) as Sarif).runs[0]!;
+      assert.equal(results.length, 2, file);
+      const lines = text.replace('\ufeff', '').split('\n');
+      for (const { locations } of results) {
+        const { region } = locations[0]!.physicalLocation;
+        const { startLine, startColumn, endLine, endColumn, byteOffset, byteLength } = region!;
+        const own = lines.slice(startLine! - 1, endLine);
+        const byLines = own.with(-1, own.at(-1)!.slice(0, endColumn! - 1)).join('\n');
+        const byBytes = Buffer.from(text).toString('utf8', byteOffset, byteOffset! + byteLength!);
+        assert.equal(byLines.slice(startColumn! - 1), byBytes, file);
+      }
+    }
   });
 
   it('name the version of the command that found them', async () => {
@@ -266,9 +294,10 @@ describe('the check of what was not all read', () => {
     const [run] = (JSON.parse(output) as Sarif).runs;
     const [{ locations, properties } = { locations: [], properties: undefined }] =
       run?.results ?? [];
-    assert.deepEqual(Object.keys(locations[0]?.physicalLocation ?? {}), ['artifactLocation']);
+    const start = { startLine: 1, startColumn: 1, endLine: 1, endColumn: 1 };
+    assert.deepEqual(locations[0]?.physicalLocation.region, start);
     assert.equal(
-      locations[0]?.logicalLocations?.[0]?.fullyQualifiedName,
+      locations[0].logicalLocations?.[0]?.fullyQualifiedName,
       'hsm-aaaaaaaaaaa/record 1',
     );
     assert.equal(properties?.sequence, '0x3');

@@ -103,6 +103,23 @@ describe('checkpoint and verify of a log group', () => {
     assert.deepEqual((await verdicts('saved')).slice(0, 2), [2, 'expired 0x0 0x1']);
   });
 
+  it('continues a checkpoint from recent days alone, with the same hashes', async () => {
+    store(events.slice(0, 7));
+    files = { ...files, earlier: (await run('checkpoint', logGroup)).output };
+    endpoint.store.deleteStream(logGroup, hsmA);
+    store(events.slice(4));
+    const since = ['--since', String(events[6]!.timestamp)];
+    const { code, output, complaints } = await run(
+      'checkpoint',
+      logGroup,
+      '--previous',
+      'earlier',
+      ...since,
+    );
+    assert.deepEqual([code, complaints], [0, '']);
+    assert.deepEqual(bootsIn(output), bootsIn(files.saved as string));
+  });
+
   it('fetches only recent days with --since', async () => {
     store(events);
     const [code, ...ranges] = await verdicts('saved', '--since', String(events[9]!.timestamp));

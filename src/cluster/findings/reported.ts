@@ -1,0 +1,44 @@
+import * as l10n from '@vscode/l10n';
+import { formatInteger } from '../../log/text/quantities';
+import type { Finding } from './finding';
+import { rankOf, type Level } from './rule';
+import type { Verdict } from './verdict';
+
+/** How far a finding had come when it was reported. */
+export interface Reported {
+  readonly level: Level;
+  /** The time of its last event, Unix µs. */
+  readonly last: number;
+  /** When the latest occasion of its incident began, Unix µs; undefined for a state or a mere change. */
+  readonly through: number | undefined;
+}
+
+export type Novelty = 'new' | 'updated' | 'unchanged';
+
+/**
+ * Compares a finding with an earlier report of it. One that merely goes on is unchanged. As after a
+ * review, it takes a further occasion, or else a higher level, to call for attention again.
+ */
+export function noveltyOf(now: Reported, before: Reported | undefined): Novelty {
+  if (before === undefined) return 'new';
+  const hasRecurred = now.last > before.last && (now.through ?? 0) > (before.through ?? Infinity);
+  return hasRecurred || rankOf(now.level) > rankOf(before.level) ? 'updated' : 'unchanged';
+}
+
+/** Leaves out findings that were reported before. An incident with any other finding stays whole. */
+export function withoutReported(verdict: Verdict, reported: ReadonlySet<Finding>): Verdict {
+  if (reported.size === 0) return verdict;
+  const isNews = (finding: Finding): boolean => !reported.has(finding);
+  const note = l10n.t(
+    'Findings that the baseline has already reported, and that do not count here: {0}.',
+    formatInteger(reported.size),
+  );
+  return {
+    ...verdict,
+    isNews: true,
+    incidents: verdict.incidents.filter(({ findings }) => findings.some(isNews)),
+    changes: verdict.changes.filter(isNews),
+    findings: verdict.findings.filter(isNews),
+    notes: [...verdict.notes, note],
+  };
+}

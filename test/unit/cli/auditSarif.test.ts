@@ -1,0 +1,140 @@
+import assert from 'node:assert/strict';
+import { clusterStory } from '../../fixtures/cluster/clusterStory';
+import type { SimulatedCluster } from '../../fixtures/cluster/simulatedCluster';
+import { alertFaults, type Sarif, type SarifResult } from '../../fixtures/sarif';
+import { aDay, guess, play, times, visit } from '../cluster/findings/scenarios';
+import { type Content, type Outcome, runCommand } from './fakeIo';
+
+type Files = Record<string, Content>;
+
+function filesOf({ hsms }: SimulatedCluster): Files {
+  return Object.fromEntries(
+    hsms.map(({ name, events }) => [
+      `logs/${name}.log`,
+      events.map(({ text }) => `${text}\n\n`).join(''),
+    ]),
+  );
+}
+
+const audit = (files: Files, ...words: readonly string[]): Promise<Outcome> =>
+  runCommand(['audit', 'logs', ...words], files);
+
+async function sarif(files: Files, ...words: readonly string[]): Promise<Sarif['runs'][number]> {
+  const log = JSON.parse((await audit(files, '--format', 'sarif', ...words)).output) as Sarif;
+  assert.deepEqual(alertFaults(log), []);
+  return log.runs[0]!;
+}
+
+const hashOf = ({ partialFingerprints }: SarifResult): string | undefined =>
+  partialFingerprints?.primaryLocationLineHash;
+
+describe('an audit as SARIF', () => {
+  let files: Files;
+  before(() => void (files = filesOf(clusterStory())));
+
+  it('puts each finding at its event, also for a rule without any text of its own', async () => {
+    const rule = { id: 'logins', level: 'low', title: 'A login', table: 'logins', where: {} };
+    const input = { ...files, rules: JSON.stringify({ rules: [rule] }) };
+    const { results } = await sarif(input, '--rules', 'rules');
+    assert.ok(results.some(({ ruleId }) => ruleId === 'logins'));
+    for (const { locations } of results) {
+      const { artifactLocation, region } = locations[0]!.physicalLocation;
+      const lines = String(files[artifactLocation.uri]).split('\n');
+      assert.match(lines[region!.startLine! - 1]!, /^Time/);
+      assert.equal(lines[region!.endLine!], '');
+    }
+  });
+
+  it('has no result for what is excepted or reviewed, and says why', async () => {
+    const { results } = await sarif(files);
+    const of = (rule: string): SarifResult => results.find(({ ruleId }) => ruleId === rule)!;
+    const [, incident] = /Incident (\S+):/.exec(of('login-after-failures').message.text)!;
+    const exceptions = [{ rule: 'user-changed', reason: 'Onboarding', until: '2026-12-31' }];
+    const reviews = [{ incident, findings: 99, reason: 'Ticket 4711' }];
+    for (const [rule, rules, notice] of [
+      [
+        'user-changed',
+        { exceptions },
+        /Known exceptions to user-changed: \d+\. Reason: Onboarding/,
+      ],
+      ['login-after-failures', { reviews }, /Reviewed: incident [^"]*Reason: Ticket 4711/],
+    ] as const) {
+      const run = await sarif({ ...files, rules: JSON.stringify(rules) }, '--rules', 'rules');
+      assert.ok(!run.results.map(hashOf).includes(hashOf(of(rule))), rule);
+      assert.match(JSON.stringify(run.invocations), notice);
+    }
+  });
+
+  it('keeps a fingerprint as the log grows, in another period and from a pipe', async () => {
+    const cluster = play((one) => guess(one, 'signing_app', 6));
+    const refusals = async (logs: Files, ...words: readonly string[]) =>
+      (await sarif(logs, ...words)).results
+        .filter(({ ruleId }) => ruleId === 'refused-logins')
+        .map(hashOf);
+    const first = await refusals(filesOf(cluster));
+    assert.equal(first.length, 1);
+    const since = new Date(Number(cluster.now / 1000n)).toISOString();
+    guess(cluster, 'signing_app', 6);
+    const grown = filesOf(cluster);
+    assert.deepEqual(await refusals(grown), first);
+    assert.deepEqual(await refusals(grown, '--since', since), first);
+    const piped = await runCommand(['audit', '-', '--format', 'sarif'], {
+      '-': Object.values(grown)[0]!,
+    });
+    const log = JSON.parse(piped.output) as Sarif;
+    assert.deepEqual(alertFaults(log), []);
+    assert.ok(log.runs[0]!.results.some((one) => hashOf(one) === first[0]));
+  });
+});
+
+describe('an audit with a baseline', () => {
+  /** Returns a function that audits against its last answer, and says whether that failed. */
+  function nights(cluster: SimulatedCluster): () => Promise<number> {
+    let baseline: string | undefined;
+    return async () => {
+      const earlier = baseline === undefined ? [] : ['--baseline', 'last'];
+      const files = { ...filesOf(cluster), last: baseline ?? '' };
+      const outcome = await audit(files, '--format', 'sarif', '--fail-on', 'medium', ...earlier);
+      baseline = outcome.output;
+      return outcome.code;
+    };
+  }
+
+  it('does not fail again while an incident goes on, but when it comes back', async () => {
+    const cluster = play(() => undefined);
+    const night = nights(cluster);
+    const codes = [await night()];
+    for (const pause of [0, 60, aDay]) {
+      cluster.pass(pause);
+      guess(cluster, 'signing_app', 6);
+      codes.push(await night());
+    }
+    assert.deepEqual([...codes.slice(1), await night()], [1, 0, 1, 0]);
+  });
+
+  it('fails for a further occasion that joins a reported finding', async () => {
+    const cluster = play(() => undefined);
+    const night = nights(cluster);
+    for (const key of times(8, (index) => 7 + index)) {
+      visit(cluster, 'signing_app', (client) => client.exportKey(key, 77));
+      cluster.pass(aDay / 4);
+      assert.equal(await night(), 1, `key ${key}`);
+    }
+    assert.equal(await night(), 0);
+  });
+
+  it('says in the text how much it leaves out', async () => {
+    const files = filesOf(clusterStory());
+    const last = (await audit(files, '--format', 'sarif')).output;
+    const { output } = await audit({ ...files, last }, '--baseline', 'last');
+    assert.match(output, /the baseline has already reported[^\n]*: \d+\.\n\nNo new incidents\./);
+  });
+
+  it('refuses a file that is none, before it reads the logs', async () => {
+    for (const last of ['', '{"runs":[]}', '{"runs":[{"tool":{"driver":{}},"results":[]}]}']) {
+      const { code, complaints } = await audit({ last }, '--baseline', 'last');
+      assert.equal(code, 2);
+      assert.match(complaints, /^cloudhsm-logs: last: it is not a baseline\.[^\n]*\n$/);
+    }
+  });
+});
