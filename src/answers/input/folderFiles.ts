@@ -1,5 +1,6 @@
 /** A folder holds other things than logs. This decides which of its files are skipped. */
 import * as l10n from '@vscode/l10n';
+import { beginsCheckpoint } from '../../cluster/checkpoints/checkpointFile';
 import type { Damage } from '../../log/containers/notes/describeDamage';
 import { Has } from '../../log/scan/shape';
 import { tallyOf } from '../../log/table/pieceTally';
@@ -7,12 +8,13 @@ import type { Batch } from './eventBatch';
 import { hasClientText } from './eventlessFiles';
 import { DamagedFile, SkippedFile } from './inputErrors';
 
-/** How `audit` begins its HTML, Markdown and JSON, which quote whole events. */
+/** How `audit` begins its reports, which quote events, and its SARIF. */
 const reportStarts = [
   /^<!doctype html>\s*<html[^]{0,600}<title>[^<]*(?:audit report[^<]*CloudHSM|CloudHSM[^<]*audit report)/i,
   /^# .*(?:audit report.*CloudHSM|CloudHSM.*audit report)/i,
   /^\{\s*"v":\s*\d+,\s*"version":\s*"[^"]*",\s*"from":/,
   /^table,standard,requirement,/,
+  /^\{\s*"\$schema":\s*"[^"]*sarif[^]{0,200}"name":\s*"cloudhsm-logs"/,
 ];
 
 /** How `life` begins its JSON and CSV, whose rows could be taken for events. */
@@ -28,6 +30,14 @@ export function skipReport(head: Uint8Array): void {
     throw new SkippedFile(l10n.t('it is an audit report, not a log.'));
   if (historyStarts.some((start) => start.test(text)))
     throw new SkippedFile(l10n.t('it is the history of a key or user, not a log.'));
+}
+
+/** @throws SkippedFile if this is the beginning of a checkpoint, which a pattern such as `logs/*` names too */
+export function skipCheckpoint(head: Uint8Array): void {
+  const text = new TextDecoder().decode(head.subarray(0, 1024));
+  // A user name in a log could spell the format.
+  if (/^\s*\{\s*"(?:format|boots)"/.test(text) && beginsCheckpoint(text))
+    throw new SkippedFile(l10n.t('it is a checkpoint, not a log.'));
 }
 
 /** Damage that shows a file to be a log, or that hides whether it is one. */

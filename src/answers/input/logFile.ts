@@ -18,7 +18,7 @@ import { irregularEvents } from '../../log/event/irregularity';
 import { type Batch, EventBatch } from './eventBatch';
 import type { LogPart } from '../../log/table/logPart';
 import { FileVersion } from './fileVersion';
-import { skipReport, unlessEventless } from './folderFiles';
+import { skipCheckpoint, skipReport, unlessEventless } from './folderFiles';
 import { hsmIdIn } from '../../log/event/hsmId';
 import { headLength } from '../../log/containers/containers';
 
@@ -60,8 +60,8 @@ interface OtherInputs {
 /**
  * Resolves operands to logs. A folder expands to its files, or to itself if empty. A file reached
  * by several paths is read once. A file in a folder is skipped when it is read, if it turns out to
- * be no log. One that is given itself, or is named after an HSM, never is. A listing of keys or users
- * goes to the notes, and is returned too only if it is also a client log.
+ * be no log. One that is given itself, or is named after an HSM, is skipped only if it is a checkpoint.
+ * A listing of keys or users goes to the notes, and is returned too only if it is also a client log.
  * @param otherwise the stream name to use if neither the content nor the file name gives one
  * @param hasClients whether to read client logs; otherwise they count as files without events
  * @param notes is notified of duplicates, and of files found or skipped in folders
@@ -169,6 +169,7 @@ function logFile(
   async function* streamed(): AsyncIterable<Batch> {
     const opened = await unlessListing(await disk.open(file, onBytes));
     try {
+      skipCheckpoint(opened.head);
       if (mayBeReport) skipReport(opened.head);
       const lines = await clients?.batches(opened, isOnce);
       if (lines !== undefined) {

@@ -55,8 +55,13 @@ export class SkippedFiles {
           ),
         );
       }
-      if (read.has(folder)) continue;
-      const sentence = l10n.t('there are no audit events in this folder.');
+      const isFile = reasons.has(folder);
+      if (isFile ? read.size > 0 : read.has(folder)) continue;
+      const sentence = isFile
+        ? l10n.t(
+            'there are no audit events in it. To use a checkpoint, pass it to “verify --against”.',
+          )
+        : l10n.t('there are no audit events in this folder.');
       yield { code: 'eventless', file: folder, sentence };
     }
   }

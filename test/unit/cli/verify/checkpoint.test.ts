@@ -109,6 +109,17 @@ describe('checkpoint', () => {
     }
   });
 
+  it('is skipped with a note if it is named among the logs, but is no log by itself', async () => {
+    const logs = rawFiles(events);
+    const files = { ...logs, 'saved.json': await checkpointOf(logs) };
+    for (const command of ['check', 'summary', 'decode', 'audit', 'checkpoint']) {
+      const { code, complaints } = await runCommand([command, ...Object.keys(files)], files);
+      assert.equal(code, (await runCommand([command, 'logs'], logs)).code, command);
+      assert.match(complaints, /saved\.json: skipped: it is a checkpoint, not a log\./);
+    }
+    assert.equal((await runCommand(['check', 'saved.json'], files)).code, 1);
+  });
+
   it('can be saved in the folder of the logs', async () => {
     const files = rawFiles(events);
     const beside = { ...files, 'logs/checkpoint.json': await checkpointOf(files) };
