@@ -23,10 +23,7 @@ describe('a command that runs out of memory', () => {
       ['--max-old-space-size=32', program, 'check', '-'],
       { input: records.repeat(60_000_000 / records.length), encoding: 'utf8' },
     );
-    assert.match(
-      stderr,
-      /^(?:.*: it matches .*\n)?cloudhsm-logs: these logs need more than .*max-old-space-size=\d+\.\n$/,
-    );
+    assert.match(stderr, /^cloudhsm-logs: these logs need more than .*max-old-space-size=\d+\.\n$/);
     assert.equal(status, 2);
   });
 });
@@ -77,7 +74,10 @@ describe('a command under a limit', () => {
     const { stderr, status } = run(
       ...['--max-old-space-size=32', '--import', preload, program, 'state', '--sample'],
     );
-    assert.match(stderr, /^cloudhsm-logs: these logs need more than .*max-old-space-size=\d+\.\n$/);
+    assert.match(
+      stderr,
+      /^.*: it matches .*\ncloudhsm-logs: these logs need more than .*max-old-space-size=\d+\.\n$/,
+    );
     assert.equal(status, 2);
   });
 

@@ -1,4 +1,7 @@
 import assert from 'node:assert/strict';
+import { LogSet } from '../../../../src/answers/logSet';
+import { clusterName } from '../../../../src/sources/sample/sampleFiles';
+import { SampleSource } from '../../../../src/sources/sample/sampleSource';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import { ClusterWithClients } from '../../../../src/answers/reading/clusterWithClients';
 import { FileLogs } from '../../../../src/answers/reading/fileLogs';
@@ -85,6 +88,19 @@ describe('the logs of a cluster in the explorer', () => {
       ...more,
     });
   }
+
+  it('passes on the listings of the sample with its logs', async () => {
+    const source = new SampleSource();
+    const cluster = { ...stream.cluster, logGroup: `/aws/cloudhsm/${clusterName}` };
+    let set = new LogSet([]);
+    await logsOf(source, { cluster, listings: source.listings() }).read(
+      all,
+      ({ logs }) => (set = new LogSet(logs)),
+      new AbortController().signal,
+    );
+    const { names, last } = atOnce(set.record());
+    assert.equal(names.text(262155, last), 'release-signing 262155');
+  });
 
   function longLogs(): ClusterLogs {
     memory = { allowance: little };
