@@ -72,12 +72,12 @@ export class ClusterNames {
     const nearest = mentions.at(-1);
     if (nearest === undefined) return undefined;
     const { inLog, life, source, from, to } = nearest.key;
-    const facts: KeyFacts = {};
-    for (const { key } of mentions) Object.assign(facts, key.facts);
+    const facts = mentions.map(({ key }) => key.facts).reduce((all, one) => ({ ...all, ...one }));
     const isOwn =
       facts.owner !== undefined && isSameUser(facts.owner, creatorOf(this.record, life));
     const match = isOwn ? 'owner' : 'handle';
-    return { handle, inLog, life, source, from, to, match, listing: nearest.listing, ...facts };
+    const { listing } = nearest;
+    return Object.assign({ handle, inLog, life, source, from, to, match, listing } as const, facts);
   }
 
   /** Like `key`, for a key of the record. @param time by default, as it was last listed */

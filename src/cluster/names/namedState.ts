@@ -100,27 +100,28 @@ function mayBeOlder(record: ClusterRecord, { time }: ComparedListing, at: number
 }
 
 function listedKeyState(record: ClusterRecord, { handle, life }: NamedKey): KeyState {
+  const { made, madeBy, sure } = creationOf(record, life?.made);
   const [origin, event] = [life?.origin ?? null, life?.made?.event];
-  return {
-    handle: String(handle),
-    kind: null,
-    origin,
-    ...creationOf(record, life?.made),
-    on: [],
-    event,
-  };
+  return { handle: String(handle), kind: null, origin, made, madeBy, on: [], sure, event };
 }
 
+/** Names each member, because spreading takes ten times as long. */
 function namedKey(key: KeyState, listed: NamedKey | undefined): NamedKeyState {
-  const { label = null, owner = null, sharedWith = null, type = null, isToken } = listed ?? {};
-  const kind = isToken === undefined ? key.kind : isToken ? 'token' : 'session';
+  const { handle, origin, made, madeBy, on, sure, event } = key;
+  const isToken = listed?.isToken;
   return {
-    ...key,
-    kind,
-    label,
-    owner,
-    sharedWith,
-    type,
+    handle,
+    kind: isToken === undefined ? key.kind : isToken ? 'token' : 'session',
+    origin,
+    made,
+    madeBy,
+    on,
+    sure,
+    event,
+    label: listed?.label ?? null,
+    owner: listed?.owner ?? null,
+    sharedWith: listed?.sharedWith ?? null,
+    type: listed?.type ?? null,
     extractable: listed?.isExtractable ?? null,
   };
 }

@@ -42,9 +42,9 @@ function json(value: CellValue | undefined, form: Form): string {
 }
 
 export function rowJson(columns: RecordTable['columns'], row: RecordRow): string {
-  const members = Object.entries(columns).map(
-    ([key, { form = 'plain' }]) => `"${key}":${json(row[key], form)}`,
-  );
+  const members: string[] = [];
+  for (const key in columns)
+    members.push(`"${key}":${json(row[key], columns[key]?.form ?? 'plain')}`);
   return `{${members.join()}}`;
 }
 

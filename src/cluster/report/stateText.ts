@@ -1,5 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { formatNames } from '../findings/names';
+import type { NamedState } from '../names/namedState';
+import { forReading, namedStateTables } from '../names/namedTables';
 import type { ClusterState } from '../record/clusterState';
 import { formatUtc } from '../../log/time/moments';
 import type { LogTimes } from '../../log/time/timeInput';
@@ -55,15 +57,19 @@ export function stateHead(
  * Renders a cluster state for the editor.
  * @param other the state to diff against
  */
-export function stateDocument(state: ClusterState, log: LogTimes, other?: ClusterState): string {
-  const others = other && stateTables(other);
-  const tables = stateTables(state).map((table, index) =>
+export function stateDocument(state: NamedState, log: LogTimes, other?: NamedState): string {
+  const others = other && shownTables(other);
+  const tables = shownTables(state).map((table, index) =>
     alignedTable(other === undefined ? table : withoutLastSeen(table), {
       time: formatUtc,
       alignWith: others?.[index]?.rows,
     }),
   );
   return [stateHead(state, log, (usecs) => `${formatUtc(usecs)} UTC`), ...tables].join('\n');
+}
+
+function shownTables(state: NamedState): readonly RecordTable[] {
+  return state.listings.length === 0 ? stateTables(state) : namedStateTables(state).map(forReading);
 }
 
 /** The last login and the last event would mark every active user and HSM as changed. */

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { stateAt, type ClusterState } from '../../../cluster/record/clusterState';
+import { type NamedState, namedStateAt } from '../../../cluster/names/namedState';
 import { stateDocument } from '../../../cluster/report/stateText';
 import { formatUtc } from '../../../log/time/moments';
 import { ambiguousTimeMessage } from '../../../log/time/ambiguousTimes';
@@ -58,17 +58,17 @@ async function showStates(context: Context, question: Question): Promise<void> {
   const moments = await askForMoments(question, record);
   if (moments === undefined) return;
   const warnings = warningsOf(set);
-  const write = (state: ClusterState, other?: ClusterState): Promise<vscode.Uri> =>
+  const write = (state: NamedState, other?: NamedState): Promise<vscode.Uri> =>
     scratchText(
       `${vscode.l10n.t('Cluster at {0}', formatUtc(state.at).replaceAll(':', '.'))}.txt`,
       warnings + stateDocument(state, record, other),
       (error) => context.log.error(error),
     );
-  const after = stateAt(record, moments.to);
+  const after = namedStateAt(record, moments.to);
   if (moments.from === undefined) {
     await vscode.window.showTextDocument(await write(after), { preview: false });
   } else {
-    const before = stateAt(record, moments.from);
+    const before = namedStateAt(record, moments.from);
     const sides = await Promise.all([write(before, after), write(after, before)]);
     const title = `${formatUtc(before.at)} ↔ ${formatUtc(after.at)}`;
     await vscode.commands.executeCommand('vscode.diff', ...sides, title, { preview: false });
@@ -77,14 +77,12 @@ async function showStates(context: Context, question: Question): Promise<void> {
   await vscode.commands.executeCommand('workbench.action.files.setActiveEditorReadonlyInSession');
 }
 
-/** What the state lacks, as lines that begin with `!`. */
+/** What the state lacks and how its listings fit, as lines that begin with `!`. */
 function warningsOf(set: LogSet): string {
   const unread = set.logs.flatMap((log) =>
     unreadOf(log).map((sentence) => noteText({ file: log.fileName ?? log.name, sentence })),
   );
-  const notes = atOnce(set.recordNotes())
-    .filter(({ code }) => code !== 'listing')
-    .map(noteText);
+  const notes = atOnce(set.recordNotes()).map(noteText);
   return Array.from(new Set([...unread, ...notes]), (text) => `! ${text}\n`).join('');
 }
 
