@@ -31,8 +31,16 @@ export function* verdictOf(
   const compared =
     checkpoint === undefined ? [] : [observedByCheckpoint(checkpoint, createHash('sha256'))];
   const scope = { ...period, isPart: isPart || set.isPart, observed: [...compared, ...observed] };
-  const verdict = yield* verdictInSteps(record, rules, scope);
+  return yield* verdictWhere(set, yield* verdictInSteps(record, rules, scope), where);
+}
+
+/** Narrows the verdict on a set to what rests on matching events, without applying the rules again. */
+export function* verdictWhere(
+  set: LogSet,
+  verdict: Verdict,
+  where: Search | undefined,
+): Steps<Verdict> {
   if (where === undefined) return verdict;
-  const found = new FoundInRecord(set, record, where);
+  const found = new FoundInRecord(set, yield* set.record(), where);
   return narrowed(verdict, (event) => found.has(event));
 }

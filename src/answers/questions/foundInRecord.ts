@@ -11,27 +11,19 @@ import type { LogSet } from '../logSet';
 /** The record's events that match a search, and the users, keys and HSMs they involve. */
 export class FoundInRecord {
   private readonly found: readonly Uint8Array[];
-  private readonly about = {
-    users: new Set<unknown>(),
-    keys: new Set<unknown>(),
-    hsms: new Set<unknown>(),
-  };
 
-  constructor({ logs }: LogSet, record: ClusterRecord, search: Search) {
+  constructor(
+    { logs }: LogSet,
+    private readonly record: ClusterRecord,
+    search: Search,
+  ) {
     const asksWho = asksForNames(search);
     this.found = record.logs.map((log, index) => {
-      const { table } = log;
-      const found = new Uint8Array(table.length);
-      const by = (row: number): string | undefined => record.by(index, row).name;
+      const found = new Uint8Array(log.table.length);
+      const by = (row: number): string | undefined => record.by(index, row, false).name;
       const textOf = (row: number): string => logs[index]?.log.eventText(row) ?? '';
-      for (const row of matchingRows(search, { ...log, textOf, ...(asksWho && { by }) })) {
+      for (const row of matchingRows(search, { ...log, textOf, ...(asksWho && { by }) }))
         found[row] = 1;
-        for (const user of [by(row), table.user(row), table.targetUser(row)]) {
-          if (user !== undefined) this.about.users.add(userKey(user));
-        }
-        table.visitKeys(row, (key) => this.about.keys.add(String(key)));
-        this.about.hsms.add(hsmOf(log, row));
-      }
       return found;
     });
   }
@@ -42,7 +34,7 @@ export class FoundInRecord {
 
   /** Filters tables to the users, keys and HSMs of the matching events. */
   in(tables: readonly RecordTable[]): readonly RecordTable[] {
-    const { users, keys, hsms } = this.about;
+    const { users, keys, hsms } = this.involved();
     const hasUser = (name: unknown): boolean =>
       typeof name === 'string' && users.has(userKey(name));
     return tables.map((table) => ({
@@ -66,5 +58,23 @@ export class FoundInRecord {
         }
       }),
     }));
+  }
+
+  private involved(): Readonly<Record<'users' | 'keys' | 'hsms', ReadonlySet<unknown>>> {
+    const { record, found } = this;
+    const [users, keys, hsms] = [new Set(), new Set(), new Set()];
+    for (const [index, log] of record.logs.entries()) {
+      const { table } = log;
+      for (let row = 0; row < table.length; row++) {
+        if (found[index]?.[row] !== 1) continue;
+        const { name } = record.by(index, row, false);
+        for (const user of [name, table.user(row), table.targetUser(row)]) {
+          if (user !== undefined) users.add(userKey(user));
+        }
+        table.visitKeys(row, (key) => keys.add(String(key)));
+        hsms.add(hsmOf(log, row));
+      }
+    }
+    return { users, keys, hsms };
   }
 }

@@ -2,19 +2,18 @@ import * as l10n from '@vscode/l10n';
 import type { LifeSubject } from '../../cluster/record/subjectLife';
 import { tablesCsv, tablesJson } from '../../cluster/report/recordTable';
 import { logSpanMessage } from '../../cluster/report/stateText';
+import { allItems } from '../../log/lazyList';
+import { atOnce } from '../../log/slices';
 import { exactOf } from '../../log/text/exactNumber';
 import { quoted } from '../../log/text/printable';
 import { stringValue, type Command, type CommandArgs, exitCodes } from '../command';
 import { InputProblems } from '../inputProblems';
 import { validateFiles } from '../inputOptions';
 import { validateLocal } from '../localClock';
-import { lifeTables } from '../../answers/questions/life';
+import { historyOf, keyHandle } from '../../answers/questions/life';
 import { formatMoment, tableText } from './moments';
 import { readCluster, recordOptions, clusterOperands } from './readCluster';
 import { tell } from '../io';
-
-/** Decimal as in the log, or hexadecimal like the key references of newer tools. */
-const keyHandle = /^(?:\d{1,20}|0x[0-9a-f]{1,16})$/i;
 
 export const life: Command = {
   name: 'life',
@@ -41,10 +40,13 @@ export const life: Command = {
   validate: (words) => validateSubject(words) ?? validateLocal(words) ?? validateFiles(words),
   async run(words, io) {
     const complaints = new InputProblems(io);
-    const { record } = (await readCluster(words, io, complaints)) ?? {};
-    if (record === undefined) return exitCodes.failed;
+    const cluster = await readCluster(words, io, complaints);
+    if (cluster === undefined) return exitCodes.failed;
+    const { set, record } = cluster;
     const subject = subjectOf(words);
-    const [lives, events, gaps] = lifeTables(record, subject);
+    const history = atOnce(historyOf(set, subject));
+    const { lives, gaps } = history;
+    const events = { ...history.events, rows: allItems(history.events.rows) };
     const name = subject.user ?? String(subject.key);
     if (events.rows.length === 0) {
       tell(io, l10n.t('no event involves {0}.', quoted(name)));

@@ -1,9 +1,8 @@
-import { OutcomeCode } from '../../log/event/outcome';
+import { rowsWithout } from '../../log/ordering/distinctEvents';
 import type { ExactNumber } from '../../log/text/exactNumber';
-import type { Actor } from './actors';
 import { isSameUser, type Certainty } from '../../log/event/who';
 import type { ClusterRecord } from './clusterRecord';
-import { placeOf, rowOf, type Place, type RecordLog } from './recordLog';
+import { placeOf, type Place, type RecordLog } from './recordLog';
 import { hsmOf } from './replay/startEvents';
 import { creationOf, roleOf } from './clusterState';
 import type { KeyLife, KeyOrigin } from './tables/keys';
@@ -14,13 +13,6 @@ export interface LifeEvent {
   readonly event: Place;
   /** Unix µs; NaN if missing. */
   readonly time: number;
-  readonly opcode: string | undefined;
-  /** Undefined if the event has no result. */
-  readonly success: boolean | undefined;
-  /** The user and the keys that it names. */
-  readonly user: string | undefined;
-  readonly keys: readonly ExactNumber[];
-  readonly by: Actor;
   /** The HSMs that recorded it, starting with the original's. */
   readonly hsms: readonly string[];
 }
@@ -29,35 +21,33 @@ export type LifeSubject =
   | { readonly key: ExactNumber; readonly user?: never }
   | { readonly user: string; readonly key?: never };
 
-/** All events that involve a key or a user (as sender or target), in time order. */
-export function lifeOf(record: ClusterRecord, subject: LifeSubject): readonly LifeEvent[] {
-  /** The HSMs that recorded each command. */
-  const found = new Map<Place, string[]>();
-  /** Overlapping logs can repeat an event. */
-  const seen = new Set<string>();
-  const copies: { readonly copy: Place; readonly original: Place; readonly hsm: string }[] = [];
+/**
+ * All events that involve a key or a user (as sender or target), in time order.
+ * @param distinct the rows of each log that are no duplicates. Defaults to all.
+ */
+export function lifeOf(
+  record: ClusterRecord,
+  subject: LifeSubject,
+  distinct?: readonly Uint32Array[],
+): readonly LifeEvent[] {
+  const found: (LifeEvent & { readonly hsms: string[] })[] = [];
+  const copies = new Map<Place, typeof found>();
   for (const [number, log] of record.logs.entries()) {
     const { table } = log;
-    for (let row = 0; row < table.length; row++) {
-      if (!isOn(record, log, number, row, subject)) continue;
-      const hsm = hsmOf(log, row);
-      const sequence = table.exactSequence(row);
-      const id = `${table.rebootCounter(row)} ${hsm} ${sequence} ${table.time(row)} ${table.opcode(row)}`;
-      if (sequence !== undefined && seen.has(id)) continue;
-      seen.add(id);
-      const place = placeOf(number, row);
+    for (const row of distinct?.[number] ?? rowsWithout(table.length, [])) {
+      if (row >= table.length || !isOn(record, log, number, row, subject)) continue;
+      const one = { event: placeOf(number, row), time: table.time(row), hsms: [hsmOf(log, row)] };
       const original = record.copyOf(number, row);
-      if (original === undefined) found.set(place, [hsm]);
-      else copies.push({ copy: place, original, hsm });
+      if (original === undefined) found.push(one);
+      else copies.set(original, [...(copies.get(original) ?? []), one]);
     }
   }
-  for (const { copy, original, hsm } of copies) {
-    const hsms = found.get(original);
-    if (hsms === undefined) found.set(copy, [hsm]);
-    else hsms.push(hsm);
+  for (const { event, hsms } of found) {
+    for (const copy of copies.get(event) ?? []) hsms.push(...copy.hsms);
+    copies.delete(event);
   }
-  return [...found]
-    .map(([event, hsms]) => lifeEvent(record, event, hsms))
+  return found
+    .concat([...copies.values()].flat())
     .sort((one, other) => one.time - other.time || one.event - other.event);
 }
 
@@ -75,31 +65,16 @@ function isOn(
       isSameUser(record.by(log, row, false).name, user)
     );
   }
-  return keysOf(table, row).includes(key);
+  return namedKeysOf(table, row).includes(key);
 }
 
-function keysOf(table: RecordLog['table'], row: number): readonly ExactNumber[] {
+/** Every key handle that an event prints. */
+export function namedKeysOf(table: RecordLog['table'], row: number): readonly ExactNumber[] {
   const keys: ExactNumber[] = [];
   table.visitKeys(row, (handle) => {
     if (handle !== 0) keys.push(handle);
   });
   return keys;
-}
-
-function lifeEvent(record: ClusterRecord, event: Place, hsms: readonly string[]): LifeEvent {
-  const table = record.tableOf(event);
-  const row = rowOf(event);
-  const ended = table.ended(row);
-  return {
-    event,
-    time: table.time(row),
-    opcode: table.opcode(row),
-    success: ended === OutcomeCode.unknown ? undefined : ended === OutcomeCode.success,
-    user: table.targetUser(row) ?? table.user(row),
-    keys: keysOf(table, row),
-    by: record.actor(event),
-    hsms,
-  };
 }
 
 /**

@@ -1,5 +1,6 @@
 import { csvCell } from '../../log/export/csv';
 import { jsonString } from '../../log/export/jsonText';
+import type { LazyList } from '../../log/lazyList';
 import { isoMicroseconds } from '../../log/time/moments';
 import { formatHex } from '../../log/text/exactNumber';
 
@@ -27,6 +28,9 @@ export interface RecordTable {
   readonly columns: Readonly<Record<string, { readonly title: string; readonly form?: Form }>>;
   readonly rows: readonly RecordRow[];
 }
+
+/** A table that may be too long to make all its rows for one screen. */
+export type LazyTable = Omit<RecordTable, 'rows'> & { readonly rows: LazyList<RecordRow> };
 
 /** Formats a value for text and CSV; undefined if it is unknown. */
 export function cellText(value: CellValue | undefined, form: Form): string | undefined {

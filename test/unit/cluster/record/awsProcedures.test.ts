@@ -162,7 +162,10 @@ describe('a user name in another case', () => {
     );
     assert.equal(stateAt(record, record.last).logins.length, 1);
     assert.deepEqual(
-      lifeOf(record, { user: 'lEDGER' }).map(({ user }) => user),
+      lifeOf(record, { user: 'lEDGER' }).map(({ event }) => {
+        const table = record.tableOf(event);
+        return table.targetUser(rowOf(event)) ?? table.user(rowOf(event));
+      }),
       ['LEDGER', 'Ledger', undefined, 'ledger', 'ledger'],
     );
   });
