@@ -10,6 +10,7 @@ import type { Command } from './command';
 import { decode } from './decode/decodeCommand';
 import { completion } from './completion/completionCommand';
 import { explain } from './explainCommand';
+import { mcp } from './mcp/mcpCommand';
 import { life } from './record/lifeCommand';
 import { state } from './record/stateCommand';
 import { summary } from './summary/summaryCommand';
@@ -35,5 +36,6 @@ export const commands: readonly Command[] = [
   tail,
   search,
   query,
+  mcp,
   completion(() => commands),
 ];

@@ -27,6 +27,7 @@ import {
 import { LargeTabs } from './editor/largeTabs';
 import type { ExplorerDocument } from './explorer/explorerEditors';
 import { lazy, nextTurn } from './lazy';
+import { registerServers } from './serverProvider';
 import { LazyTree } from './sidebar/lazyTree';
 import { selectedRow } from './sidebar/selectedRow';
 import { errorText } from '../sources/errorText';
@@ -68,6 +69,7 @@ export async function activate({
   const log = vscode.window.createOutputChannel('CloudHSM', { log: true });
   const report = (error: unknown): void => log.error(errorText(error));
 
+  const sharing = new vscode.EventEmitter<void>();
   const workbench = lazy(async () => {
     await nextTurn();
     // Compiling all bundles in one turn would block for longer than a frame.
@@ -86,6 +88,7 @@ export async function activate({
       showTreeMessage: (message) => {
         view.message = message ?? '';
       },
+      onSharingChanged: () => sharing.fire(),
     });
     subscriptions.push(opened);
     onDeactivate = () => opened.shutDown();
@@ -176,6 +179,10 @@ export async function activate({
     new LargeTabs(async (uri) => {
       await (await workbench()).run('offerExplorer', [uri]);
     }, report),
+    sharing,
+    registerServers(workspaceState, sharing.event, async () =>
+      (await workbench()).assistants.launches(),
+    ),
   );
 
   const explorers: vscode.CustomReadonlyEditorProvider<ExplorerDocument> = {

@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
 import { chosenColumns } from '../log/export/decodedColumns';
 import { Locale } from '../log/time/moments';
+import { Assistants } from './assistants';
 import { askForMfaCode } from './commands/credentialPrompts';
 import type { Command, Context } from './commands/context';
 import { TeamRules, defaultRulesFile } from './commands/record/teamRules';
@@ -56,6 +57,8 @@ export interface WorkbenchHost {
   readonly globalState: vscode.Memento;
   /** Shows a message above the cluster tree; undefined clears it. */
   readonly showTreeMessage: (message: string | undefined) => void;
+  /** Makes VS Code ask again which servers there are for assistants. */
+  readonly onSharingChanged: () => void;
 }
 
 /** The window's state: connections, streams, decoded views and the tree. */
@@ -217,7 +220,9 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     connections.onDidChange(() => {
       streams.connectionsChanged();
       tree.refresh();
+      host.onSharingChanged();
     }),
+    teamRules.onDidChange(host.onSharingChanged),
     sample.onDidChange(() => tree.refresh()),
     tree.message.onDidChange(showTreeMessage),
   ];
@@ -250,6 +255,7 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     audit,
     hiddenProblems,
     teamRules,
+    assistants: new Assistants(host, connections, teamRules),
     largeLogs,
     log,
     profiles,

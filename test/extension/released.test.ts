@@ -72,6 +72,7 @@ describe('what version 0.1.0 stored', () => {
       globalState: memento(state.globalState),
       storage: vscode.Uri.file(storage.path),
       showTreeMessage: () => undefined,
+      onSharingChanged: () => undefined,
     });
   });
   after(async () => {

@@ -5,8 +5,12 @@ import { copyFile, mkdir, readdir, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
+import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
+import { SampleSource } from '../../src/sources/sample/sampleSource';
 import { auditLogText } from '../bench/fixtures/auditLog';
+import { fillWithSample } from '../endpoint/sampleData';
 import { startEndpoint } from '../endpoint/server';
+import { assertAnswersAsCommandLine, Assistant, revisions } from '../fixtures/assistant';
 import { hermeticAws } from '../host/hermeticAws';
 import { installVsix } from '../host/installVsix';
 import { runNpm } from '../host/npmInstall';
@@ -20,6 +24,7 @@ const logGroup = '/aws/cloudhsm/cluster-likphkxygsn';
 describe('cloudhsm-logs, installed outside of the checkout', () => {
   let scratch: TemporaryFolder;
   let log: string;
+  let command: string;
 
   before(async () => {
     scratch = await temporaryFolder('cloudhsm-install');
@@ -32,11 +37,11 @@ describe('cloudhsm-logs, installed outside of the checkout', () => {
    * Decodes a file, reads the sample and lists clusters. The last two need the package's other
    * files.
    */
-  async function assertWorks(command: string, ...args: readonly string[]): Promise<void> {
+  async function assertWorks(program: string, ...args: readonly string[]): Promise<void> {
     const endpoint = await startEndpoint();
     endpoint.store.seed(logGroup, 'hsm-a', [{ timestamp: Date.now(), message: events }]);
     const run = async (...words: readonly string[]): Promise<string> => {
-      const { stdout } = await promisify(execFile)(command, [...args, ...words], {
+      const { stdout } = await promisify(execFile)(program, [...args, ...words], {
         cwd: scratch.path,
         env: { ...process.env, ...hermeticAws },
         shell: process.platform === 'win32',
@@ -66,9 +71,35 @@ describe('cloudhsm-logs, installed outside of the checkout', () => {
     const args = ['pack', '--ignore-scripts', '--pack-destination', scratch.path];
     await runNpm(projectRoot, args);
     const [packed = ''] = (await readdir(scratch.path)).filter((file) => file.endsWith('.tgz'));
-    await assertWorks(await installed('packed', path.join(scratch.path, packed)));
+    command = await installed('packed', path.join(scratch.path, packed));
+    await assertWorks(command);
     const job = path.join(scratch.path, 'packed/node_modules/cloudhsm-log-explorer/examples');
     assert.deepEqual(await readdir(job), ['nightly.sh']);
+  });
+
+  it('gives an assistant the answers of the command line, from that package', async () => {
+    const endpoint = await startEndpoint();
+    await fillWithSample(endpoint, new SampleSource());
+    const env = { ...process.env, ...hermeticAws };
+    try {
+      for (const [options, ...logs] of [
+        [revisions.current, '--sample'],
+        [revisions['2025'], 'cluster-sampledemo2', '--endpoint', endpoint.url],
+      ] as const) {
+        const server = new StdioClientTransport({
+          command,
+          args: ['mcp', ...logs],
+          env: hermeticAws,
+        });
+        const assistant = await Assistant.connect(server, options);
+        const shell = process.platform === 'win32';
+        const run = async (...words: readonly string[]): Promise<string> =>
+          (await promisify(execFile)(command, [...words, ...logs], { env, shell })).stdout;
+        await assertAnswersAsCommandLine(assistant, run).finally(() => assistant.client.close());
+      }
+    } finally {
+      await endpoint.stop();
+    }
   });
 
   it('reads a file that is worth threads where the program was copied alone', async () => {

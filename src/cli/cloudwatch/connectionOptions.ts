@@ -20,6 +20,7 @@ import {
 } from '../../sources/logSource';
 import { type CommandArgs, type Option, stringValue, stringValues } from '../command';
 import { tell, type Io } from '../io';
+import { explainMissingChunk } from '../missingChunk';
 import { arnsAmong } from './groupOperands';
 
 export const connectionOptions: Readonly<Record<string, Option>> = {
@@ -71,7 +72,7 @@ export async function connectionOf(words: CommandArgs): Promise<AwsConnection> {
     ...(endpoint !== undefined && { endpoint }),
     ...(words.values['linked-accounts'] === true && { linkedAccounts: true as const }),
   } as const;
-  const inUse = await profileInUse(profile).catch(explainMissingSdk);
+  const inUse = await profileInUse(profile).catch(explainMissingChunk);
   const region = stringValue(words, 'region') ?? (await impliedRegion(words.words, profile));
   if (region === undefined) {
     // A misspelt profile has no region either, so report the real cause.
@@ -109,17 +110,6 @@ async function impliedRegion(
       named,
       printable(usual),
     ),
-  );
-}
-
-/** The AWS SDK is loaded on first use, from files beside cli.js. */
-function explainMissingSdk(cause: unknown): never {
-  const { code } = Object(cause) as { readonly code?: unknown };
-  if (code !== 'MODULE_NOT_FOUND' && code !== 'ERR_MODULE_NOT_FOUND') throw cause;
-  throw new HumanError(
-    l10n.t('To read from CloudWatch, cli.js needs the rest of dist/. Copy the whole folder.'),
-    undefined,
-    { cause },
   );
 }
 

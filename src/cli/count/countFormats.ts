@@ -14,8 +14,8 @@ interface Counted extends Pick<CountOptions, 'by' | 'per'> {
 }
 
 /** A row as JSON and CSV have it. */
-function membersOf(
-  { by, per }: Counted,
+export function membersOf(
+  { by, per }: Pick<CountOptions, 'by' | 'per'>,
   row: CountRow,
 ): Readonly<Record<string, string | number | null>> {
   const { values, period, events, commands } = row;

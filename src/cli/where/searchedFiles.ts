@@ -5,8 +5,6 @@ import { parseSearch } from '../../log/search/parseSearch';
 import type { Search } from '../../log/search/search';
 import { clockOfNow, type SearchClock } from '../../log/search/searchTimes';
 import type { SearchedLog } from '../../log/search/termPredicates';
-import { printable } from '../../log/text/printable';
-import { isoTime } from '../../log/time/moments';
 import { formatIsoRange } from '../../sources/fetch/fetchMessages';
 import { allTime } from '../../sources/timeRange';
 import { type CommandArgs, stringValue } from '../command';
@@ -97,31 +95,11 @@ export class SearchedFiles {
   end(): void {
     const { nothing, hasFound, io } = this;
     if (hasFound) return;
-    if (nothing.events > 0) tell(io, noMatchMessage(nothing));
+    if (nothing.events > 0) tell(io, nothing.message);
     if (this.clientLines === 0) return;
     const count = this.clientLines.toLocaleString('en-US');
     tell(io, l10n.t('No client line matches. {0} were searched.', count));
   }
-}
-
-function noMatchMessage({ events, correction, atOtherTimes, last }: NothingFound): string {
-  if (correction !== undefined) {
-    const { typed, known } = correction;
-    return l10n.t(
-      'No event matches {0}. Did you mean {1} ({2})?',
-      printable(typed, 64),
-      printable(known.value, 64),
-      known.count.toLocaleString('en-US'),
-    );
-  }
-  if (atOtherTimes > 0 && !Number.isNaN(last)) {
-    return l10n.t(
-      'No event in that time range matches. At other times {0} do, the last one at {1}.',
-      atOtherTimes.toLocaleString('en-US'),
-      isoTime(Math.floor(last / 1000)),
-    );
-  }
-  return l10n.t('No event matches. {0} were searched.', events.toLocaleString('en-US'));
 }
 
 /** @param asksWho whether the sender can affect the result */

@@ -1,3 +1,6 @@
+import * as l10n from '@vscode/l10n';
+import { printable } from '../text/printable';
+import { isoTime } from '../time/moments';
 import { OutcomeCode } from '../event/outcome';
 import { tallyOf } from '../table/pieceTally';
 import { categoryOf } from '../event/category';
@@ -45,6 +48,28 @@ export class NothingFound {
     );
     const terms = this.search.terms.filter((term) => this.unmatched.has(term));
     return correctionOf({ ...this.search, terms }, values);
+  }
+
+  /** Says that nothing matches, and what to try. */
+  get message(): string {
+    const { events, correction, atOtherTimes, last } = this;
+    if (correction !== undefined) {
+      const { typed, known } = correction;
+      return l10n.t(
+        'No event matches {0}. Did you mean {1} ({2})?',
+        printable(typed, 64),
+        printable(known.value, 64),
+        known.count.toLocaleString('en-US'),
+      );
+    }
+    if (atOtherTimes > 0 && !Number.isNaN(last)) {
+      return l10n.t(
+        'No event in that time range matches. At other times {0} do, the last one at {1}.',
+        atOtherTimes.toLocaleString('en-US'),
+        isoTime(Math.floor(last / 1000)),
+      );
+    }
+    return l10n.t('No event matches. {0} were searched.', events.toLocaleString('en-US'));
   }
 
   private count({ table, name }: SearchedLog): void {

@@ -69,6 +69,7 @@ import {
   showHiddenProblems,
   unfoldSuccessfulEvents,
 } from './views/foldAndHide';
+import { shareWithAssistants, stopSharing } from './shareWithAssistants';
 import { openAsText } from './views/openAsText';
 
 /** The commands by their id in package.json, without `cloudhsm.`. */
@@ -142,12 +143,14 @@ export const commands: Readonly<Record<string, CommandFactory>> = {
   runQuery,
   searchAgain,
   searchEvents,
+  shareWithAssistants,
   showClusterAt,
   showHiddenProblems,
   showHealth,
   showLog,
   showSample,
   signIn,
+  stopSharing,
   unfoldSuccessfulEvents,
   writeAlarms,
   writeAuditReport,

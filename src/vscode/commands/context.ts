@@ -1,4 +1,5 @@
 import type * as vscode from 'vscode';
+import type { Assistants } from '../assistants';
 import type { DecodedDocuments } from '../documents/asText/decodedDocuments';
 import type { LegacyDocuments } from '../documents/asText/legacyDocuments';
 import type { SourceLogs } from '../documents/asText/sourceLogs';
@@ -61,6 +62,7 @@ export interface Context {
   readonly audit: AuditDocuments;
   readonly hiddenProblems: HiddenProblems;
   readonly teamRules: TeamRules;
+  readonly assistants: Assistants;
   /** Tracks logs that are too large for extensions. */
   readonly largeLogs: Pick<LargeLogStatus, 'add'>;
   readonly log: vscode.LogOutputChannel;

@@ -121,6 +121,38 @@ describe('the sample cluster in the window', () => {
     await window().line('CN_');
   });
 
+  it('is shared with assistants on request, after saying where answers go', async () => {
+    const { page } = window();
+    await rowMenu(window(), cluster, 'Share with Assistants…');
+    const dialog = page.locator('.monaco-dialog-box', { hasText: 'sent to the provider' });
+    await dialog.waitFor();
+    await picture(window(), 'share-with-assistants');
+    await dialog.getByRole('button', { name: 'Share' }).click();
+    const message = await window().notification(/can now ask|mcp\.json/);
+    if (message.includes('mcp.json')) {
+      await page.getByRole('button', { name: 'Copy Configuration' }).click();
+      await window().runCommand('File: New Untitled Text File');
+      await window().editorShown('Untitled');
+      await page.keyboard.press('Control+V');
+      await window().line('"--sample"');
+      await window().runCommand('View: Revert and Close Editor');
+      return;
+    }
+    await window().runCommand('MCP: List Servers');
+    await window().pick(`CloudHSM ${cluster}`);
+    await window().pick('Start Server');
+    await window().runCommand('MCP: List Servers');
+    await window().pick(`CloudHSM ${cluster}`);
+    await window().pick('Show Output');
+    await page.locator('.part.panel').getByText('Discovered 7 tools').waitFor();
+    await picture(window(), 'assistant-server');
+    await window().runCommand('View: Toggle Panel Visibility');
+    await window().runCommand('CloudHSM: Stop Sharing with Assistants…');
+    await window().pick(cluster);
+    await window().runCommand('CloudHSM: Stop Sharing with Assistants…');
+    await window().notification('No logs are shared');
+  });
+
   it('leaves a view that says how to begin when it is not shown and there is no connection', async () => {
     await window().showSideBar('CloudHSM');
     const welcome = window().page.locator('.part.sidebar .welcome-view-content');

@@ -1,0 +1,85 @@
+import { keysOf } from '../../cluster/record/commands';
+import { logOf, placeOf, rowOf, type Place } from '../../cluster/record/recordLog';
+import { OutcomeCode } from '../../log/event/outcome';
+import type { LazyList } from '../../log/lazyList';
+import { NothingFound } from '../../log/search/nothingFound';
+import { allOf, type Search } from '../../log/search/search';
+import { termOf } from '../../log/search/searchTerms';
+import type { Steps } from '../../log/slices';
+import { formatHex } from '../../log/text/exactNumber';
+import { isoMicroseconds } from '../../log/time/moments';
+import type { LogSet } from '../logSet';
+import { clusterLog, streamOfRow } from '../namedLog';
+
+/** The facts of one event. Null means unknown; names are untrusted. */
+export interface BriefEvent {
+  /** See `eventName`. */
+  readonly event: string;
+  readonly time: string | null;
+  readonly opcode: string | null;
+  readonly success: boolean | null;
+  /** Only for a failure. */
+  readonly response?: string | undefined;
+  readonly by: string | null;
+  readonly sure: string;
+  readonly user?: string | undefined;
+  readonly keys?: readonly string[] | undefined;
+  /** The event of the same command on the HSM that received it first. */
+  readonly copyOf?: string | undefined;
+}
+
+/** The matching events, newest first and each duplicate once. They are described on demand. */
+export function* eventsOf(set: LogSet, search: Search | undefined): Steps<LazyList<BriefEvent>> {
+  const { length, logs, rows } = yield* set.timeline({ search, duplicates: 'drop' });
+  const senders = yield* set.senders();
+  const at = (index: number): BriefEvent => {
+    const [log = 0, row = 0] = [logs[length - 1 - index], rows[length - 1 - index]];
+    const { table } = senders.logAt(log);
+    const [ended, keys] = [table.ended(row), keysOf(table, row)];
+    const { name = null, sure } = senders.by(log, row, false);
+    const original = senders.copyOf(log, row);
+    const time = table.time(row);
+    return {
+      event: eventName(set, placeOf(log, row)),
+      time: Number.isNaN(time) ? null : (isoMicroseconds(time) ?? null),
+      opcode: table.opcode(row) ?? null,
+      success: ended === OutcomeCode.unknown ? null : ended === OutcomeCode.success,
+      response: ended === OutcomeCode.failure ? table.facts(row)?.responseText : undefined,
+      by: name,
+      sure,
+      user: table.targetUser(row) ?? table.user(row),
+      keys: keys.length > 0 ? keys.map(String) : undefined,
+      copyOf: original === undefined ? undefined : eventName(set, original),
+    };
+  };
+  return { length, at };
+}
+
+/** Names an event by the search that finds it: `hsm:hsm-a4tzqk7wnme start:0x107 seq:0x1b`. */
+export function eventName({ logs }: LogSet, event: Place): string {
+  const [named, row] = [logs[logOf(event)], rowOf(event)];
+  const table = named?.log.table;
+  const values = [
+    ['hsm', streamOfRow(named, row)],
+    ['start', formatHex(table?.rebootCounter(row))],
+    ['seq', formatHex(table?.sequence(row))],
+  ] as const;
+  return allOf(...values.flatMap(([field, value]) => (value ? termOf(field, value) : [])));
+}
+
+/** Why a search matches no event, with a correction if there is one; undefined if it matches some. */
+export function* whyNoEvents(set: LogSet, search: Search): Steps<string | undefined> {
+  const found = yield* set.found({ search, duplicates: 'keep' });
+  if (found.some(({ length }) => length > 0)) return undefined;
+  const senders = yield* set.senders();
+  const nothing = new NothingFound(search);
+  for (const [number, named] of set.logs.entries()) {
+    nothing.add({
+      ...clusterLog(named, number),
+      textOf: (row) => named.log.eventText(row),
+      by: (row) => senders.by(number, row, false).name,
+    });
+    yield;
+  }
+  return nothing.message;
+}

@@ -1,0 +1,42 @@
+import * as l10n from '@vscode/l10n';
+import { rulesOption } from '../audit/rulesOption';
+import { explainMissingChunk } from '../missingChunk';
+import { complain } from '../cloudwatch/connectionOptions';
+import { type Command, exitCodes } from '../command';
+import { validateFiles } from '../inputOptions';
+import { clusterOptions } from '../record/readCluster';
+
+export const mcp: Command = {
+  name: 'mcp',
+  operands: 'FILE…|GROUP…',
+  options: { rules: rulesOption, ...clusterOptions },
+  summary: () => l10n.t('answer the questions of an AI assistant about these logs'),
+  about: () =>
+    l10n.t(
+      'Serves the Model Context Protocol on standard input and output. An assistant starts this command, and can then read findings, events, counts, users and keys from the given logs, and nothing else. The answers go to the provider of the assistant.',
+    ),
+  exits: () => [
+    l10n.t('the assistant closed the input'),
+    l10n.t('not used; a question that cannot be answered gets an error'),
+    l10n.t('the arguments are invalid'),
+  ],
+  validate: (words) =>
+    words.words.includes('-')
+      ? l10n.t('standard input carries the questions, so save the log to a file first')
+      : validateFiles(words),
+  async run(words, io) {
+    // Only a handler that is set at once keeps signals from ending the process before it tidies up.
+    const stopping = new AbortController();
+    io.onInterrupt(() => stopping.abort());
+    try {
+      const { serve } = await import(/* webpackChunkName: "mcp" */ './server.js').catch(
+        explainMissingChunk,
+      );
+      await serve(words, io, stopping);
+      return exitCodes.done;
+    } catch (error) {
+      complain(io, error);
+      return exitCodes.failed;
+    }
+  },
+};

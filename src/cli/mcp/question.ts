@@ -1,0 +1,64 @@
+import * as l10n from '@vscode/l10n';
+import { noteText } from '../../answers/note';
+import { whyNoEvents } from '../../answers/questions/events';
+import { missingEvents } from '../../cluster/record/tables/hsms';
+import { parseSearch } from '../../log/search/parseSearch';
+import type { Search } from '../../log/search/search';
+import { atOnce, type Steps } from '../../log/slices';
+import { isoMicroseconds } from '../../log/time/moments';
+import { HumanError } from '../../sources/humanError';
+import { clockOfLogs } from '../where/whereOption';
+import type { Answer } from './pages';
+import type { Reading, ServedLogs } from './servedLogs';
+
+export interface Question extends Reading {
+  readonly search: Search | undefined;
+}
+
+export type Found = Pick<Answer, 'lists'> & Partial<Pick<Answer, 'notes'>>;
+
+/**
+ * Puts a question to the logs as they are now, and adds what the answer covers.
+ * @throws HumanError with the correction if the search is not understood
+ */
+export async function ask(
+  logs: ServedLogs,
+  where: string | undefined,
+  find: (question: Question) => Steps<Found>,
+): Promise<Answer> {
+  const reading = await logs.current();
+  const { set } = reading;
+  const search = where === undefined ? undefined : parseSearch(where, clockOfLogs(set.times));
+  const faults = search?.faults.map(({ sentence }) => sentence) ?? [];
+  if (faults.length > 0)
+    throw new HumanError([l10n.t('The search is not understood.'), ...faults].join('\n'));
+  const { lists, notes = [] } = atOnce(find({ ...reading, search }));
+  const why = search && atOnce(whyNoEvents(set, search));
+  const { covers, notes: onInput } = atOnce(coverageOf(reading));
+  return { covers, lists, notes: [why ?? [], notes, onInput].flat() };
+}
+
+function* coverageOf({ set, notes, client, time }: Reading): Steps<Omit<Answer, 'lists'>> {
+  const { refusal, times, logs } = set;
+  const record = refusal === undefined ? yield* set.record() : undefined;
+  const all = [...notes, ...(record === undefined ? [] : yield* set.recordNotes())];
+  const remarks = [
+    refusal,
+    record?.gaps.some(({ isBeginning }) => isBeginning) &&
+      l10n.t('The logs begin after the cluster was created, so earlier events are not covered.'),
+    !client.isEmpty && l10n.t('Lines of client logs are only in the answer of overview.'),
+  ];
+  const iso = (usecs: number): string | null =>
+    (Number.isFinite(usecs) ? isoMicroseconds(usecs) : undefined) ?? null;
+  return {
+    covers: {
+      from: iso(times.first),
+      to: iso(times.last),
+      events: logs.reduce((sum, { log }) => sum + log.length, 0) - (yield* set.repeats()),
+      missingEvents: record?.isMixed === false ? String(missingEvents(record.gaps)) : null,
+      isFullyRead: !all.some(({ code }) => code === 'unread' || code === 'eventless'),
+      readAt: new Date(time).toISOString(),
+    },
+    notes: [...all.map(noteText), ...remarks.filter((remark) => typeof remark === 'string')],
+  };
+}

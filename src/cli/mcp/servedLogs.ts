@@ -1,0 +1,114 @@
+import * as l10n from '@vscode/l10n';
+import type { LogSet } from '../../answers/logSet';
+import { type Note, noteText } from '../../answers/note';
+import { verdictOf } from '../../answers/questions/audit';
+import type { Verdict } from '../../cluster/findings/verdict';
+import { atOnce } from '../../log/slices';
+import type { Clock } from '../../sources/clock';
+import { HumanError } from '../../sources/humanError';
+import { readRulesFile } from '../audit/rulesOption';
+import { ClientReport } from '../client/clientReport';
+import { isGroup } from '../cloudwatch/groupLog';
+import { type CommandArgs, stringValue } from '../command';
+import { InputProblems } from '../inputProblems';
+import type { Io } from '../io';
+import { readLogSet } from '../record/readCluster';
+
+/** AWS does not say promptly that a log group has changed, so it is asked for new events this often. */
+const groupAgeMs = 60_000;
+/** Clients give up on a request after about a minute. */
+const patienceMs = 25_000;
+
+/** The logs as they were at one time. */
+export interface Reading {
+  readonly set: LogSet;
+  /** @throws HumanError if the logs are not those of one cluster */
+  readonly verdict: () => Verdict;
+  readonly client: ClientReport;
+  readonly notes: readonly Note[];
+  /** When the reading began, Unix ms. */
+  readonly time: number;
+  /** Of the files, at that time. */
+  readonly version: string;
+}
+
+/** The logs that the server was started on. They are read on demand, and again when they change. */
+export class ServedLogs {
+  private last: Reading | undefined;
+  private refreshing: Promise<Reading> | undefined;
+  /** What the latest reading has printed on standard error. */
+  private said: string[] = [];
+  private readonly io: Io;
+
+  constructor(
+    private readonly words: CommandArgs,
+    io: Io,
+    private readonly clock: Clock,
+    stopping: AbortSignal,
+  ) {
+    this.io = {
+      ...io,
+      // Standard input belongs to the protocol.
+      ask: undefined,
+      complain: (text) => {
+        this.said.push(text.replace(/^cloudhsm-logs: /, '').trim());
+        io.complain(text);
+      },
+      onInterrupt(interrupted) {
+        stopping.addEventListener('abort', interrupted);
+        return () => stopping.removeEventListener('abort', interrupted);
+      },
+    };
+  }
+
+  /** @throws HumanError if nothing can be read, or not yet. The reading then goes on. */
+  async current(): Promise<Reading> {
+    this.refreshing ??= this.refreshed().finally(() => (this.refreshing = undefined));
+    const answered = new AbortController();
+    const tooLong = this.clock.sleep(patienceMs, answered.signal).then(() => {
+      throw this.failure(l10n.t('The logs are still being read. Ask again in a moment.'));
+    });
+    return Promise.race([this.refreshing, tooLong]).finally(() => answered.abort());
+  }
+
+  private async refreshed(): Promise<Reading> {
+    const { words, io, last } = this;
+    const [time, version] = [this.clock.now(), await this.fileVersions()];
+    const hasGroup = words.words.some((word) => isGroup(word, io));
+    if (last?.version === version && !(hasGroup && time > last.time + groupAgeMs)) return last;
+    [this.last, this.said] = [undefined, []];
+    const rules = (await readRulesFile(stringValue(words, 'rules'), io))?.rules;
+    if (rules === undefined) throw this.failure(l10n.t('The rules file must be corrected.'));
+    const notes = new InputProblems(io);
+    const client = new ClientReport();
+    const set = await readLogSet(words, io, notes, {
+      hasClients: true,
+      onBatch({ name }, batch) {
+        if (batch.client !== undefined) client.add(name, batch);
+      },
+    });
+    notes.reportIrregularities();
+    notes.end(false);
+    if (notes.events === 0) throw this.failure(l10n.t('No events could be read.'));
+    let judged: Verdict | undefined;
+    const verdict = (): Verdict => (judged ??= atOnce(verdictOf(set, rules)));
+    return (this.last = { set, verdict, client, notes: notes.all, time, version });
+  }
+
+  /** Differs whenever a file was added, removed or written. */
+  private async fileVersions(): Promise<string> {
+    const { words, io } = this;
+    const operands = [...words.words, stringValue(words, 'rules') ?? []].flat();
+    const files = await Promise.all(operands.map((word) => io.filesOf(word)));
+    const versions = files.flat().map((file) => {
+      const { id, size, touched } = io.identify?.(file) ?? {};
+      return id === undefined ? file : [file, id, size, touched].join(' ');
+    });
+    return versions.join('\n');
+  }
+
+  private failure(sentence: string): HumanError {
+    const said = this.said.slice(0, 5).map((one) => noteText({ file: undefined, sentence: one }));
+    return new HumanError([sentence, ...said].join('\n'));
+  }
+}

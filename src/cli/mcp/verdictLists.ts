@@ -1,0 +1,38 @@
+import type { LogSet } from '../../answers/logSet';
+import { eventName } from '../../answers/questions/events';
+import type { Step } from '../../cluster/findings/finding';
+import type { Verdict } from '../../cluster/findings/verdict';
+import { lazyList, type LazyList } from '../../log/lazyList';
+import { formatMoment } from '../record/moments';
+
+export const verdictParts = ['incidents', 'notTested', 'changes', 'routine'] as const;
+
+/** A verdict as lists, with the member names of `audit --format json`. */
+export function verdictLists(
+  { incidents, notTested, changes, routine }: Verdict,
+  set: LogSet,
+): Readonly<Record<(typeof verdictParts)[number], LazyList<object>>> {
+  const stepOf = ({ time, sentence, sure, event }: Step): object => ({
+    time: formatMoment(time),
+    sentence,
+    sure,
+    event: event === undefined ? null : eventName(set, event),
+  });
+  return {
+    incidents: lazyList(incidents, (incident) => {
+      const { id, level, headline, moreFindings, why, innocent, advice, review } = incident;
+      return {
+        ...{ id, level, headline, ongoing: incident.isOngoing, review: review?.reason ?? null },
+        steps: incident.steps.map(stepOf),
+        ...{ moreFindings, why, innocent, advice },
+      };
+    }),
+    notTested: lazyList(notTested, ({ rule, reason }) => ({ rule: rule.id, reason })),
+    changes: lazyList(changes, (change) => ({ rule: change.rule.id, ...stepOf(change) })),
+    routine: lazyList(routine, ({ who, what, howOften, count, first, last }) => ({
+      ...{ who, what, howOften, count },
+      since: formatMoment(first),
+      last: formatMoment(last),
+    })),
+  };
+}

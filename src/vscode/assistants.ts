@@ -1,0 +1,90 @@
+import * as vscode from 'vscode';
+import { sampleConnectionName } from '../sources/connections/connection';
+import type { Connections } from '../sources/connections/connections';
+import type { TeamRules } from './commands/record/teamRules';
+import { ConfigValue } from './configValue';
+import { sharedKey } from './serverProvider';
+
+const consentKey = 'cloudhsm.assistants.isAgreed';
+
+/** Files and folders, or a cluster. */
+export type SharedLogs = { readonly label: string } & (
+  | { readonly paths: readonly string[] }
+  | { readonly connection: string; readonly logGroup: string }
+);
+
+/** How to start `cloudhsm-logs mcp`. */
+export interface ServerLaunch {
+  readonly label: string;
+  readonly command: string;
+  readonly args: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
+}
+
+interface AssistantsHost {
+  readonly extensionUri: vscode.Uri;
+  readonly state: vscode.Memento;
+  readonly globalState: vscode.Memento;
+  readonly onSharingChanged: () => void;
+}
+
+/** The logs that the user has shared with assistants in this workspace. */
+export class Assistants {
+  constructor(
+    private readonly host: AssistantsHost,
+    private readonly connections: Pick<Connections, 'byName'>,
+    private readonly rules: Pick<TeamRules, 'uri'>,
+  ) {}
+
+  get shared(): readonly SharedLogs[] {
+    return this.host.state.get<readonly SharedLogs[]>(sharedKey, []);
+  }
+
+  async setShared(shared: readonly SharedLogs[]): Promise<void> {
+    await this.host.state.update(sharedKey, shared);
+    this.host.onSharingChanged();
+  }
+
+  /** Whether the user has been told where answers go, and has agreed. */
+  get isAgreed(): boolean {
+    return this.host.globalState.get(consentKey, false);
+  }
+
+  async agree(): Promise<void> {
+    await this.host.globalState.update(consentKey, true);
+  }
+
+  /** Leaves out the clusters of connections that were removed. */
+  async launches(shared = this.shared): Promise<readonly ServerLaunch[]> {
+    const program = vscode.Uri.joinPath(this.host.extensionUri, 'dist/cli.js').fsPath;
+    const rules = await this.rulesOption();
+    const proxy = new ConfigValue('proxy', '', 'http').value;
+    const env = { ELECTRON_RUN_AS_NODE: '1', ...(proxy !== '' && { HTTPS_PROXY: proxy }) };
+    return shared.flatMap((logs) => {
+      const operands = this.operandsOf(logs);
+      if (operands === undefined) return [];
+      const args = [program, 'mcp', ...rules, ...operands];
+      return { label: `CloudHSM ${logs.label}`, command: process.execPath, args, env };
+    });
+  }
+
+  private operandsOf(logs: SharedLogs): readonly string[] | undefined {
+    if ('paths' in logs) return logs.paths;
+    if (logs.connection === sampleConnectionName) return ['--sample'];
+    const connection = this.connections.byName(logs.connection);
+    if (connection === undefined) return undefined;
+    const options = (['region', 'profile', 'endpoint'] as const).flatMap((name) =>
+      connection[name] === undefined ? [] : `--${name}=${connection[name]}`,
+    );
+    return [...options, logs.logGroup];
+  }
+
+  private async rulesOption(): Promise<readonly string[]> {
+    const { uri } = this.rules;
+    if (uri?.scheme !== 'file') return [];
+    return vscode.workspace.fs.stat(uri).then(
+      () => ['--rules', uri.fsPath],
+      () => [], // the default file need not exist
+    );
+  }
+}

@@ -1,0 +1,101 @@
+import * as vscode from 'vscode';
+import { HumanError } from '../../sources/humanError';
+import { printable } from '../../log/text/printable';
+import type { SharedLogs } from '../assistants';
+import { mergedName } from '../documents/files/tabName';
+import { canRegisterServers } from '../serverProvider';
+import { connectionOf } from '../sidebar/nodes';
+import type { CommandFactory, Context } from './context';
+import { askForLogs, type Chosen } from './views/explorerTarget';
+
+export const shareWithAssistants: CommandFactory = (context) => async (chosen?: Chosen) => {
+  if (!vscode.workspace.isTrusted) {
+    throw new HumanError(
+      vscode.l10n.t('Logs cannot be shared in Restricted Mode. Trust this workspace first.'),
+    );
+  }
+  const logs = sharedLogs(chosen ? [chosen] : await askForLogs(context, { offersActive: false }));
+  if (logs === undefined || !(await isAgreed(context))) return;
+  if (!canRegisterServers()) {
+    await offerConfiguration(context, logs);
+    return;
+  }
+  const { assistants } = context;
+  await assistants.setShared([...assistants.shared.filter((one) => !isSame(one, logs)), logs]);
+  const undo = vscode.l10n.t('Stop Sharing');
+  const message = vscode.l10n.t('Assistants in this workspace can now ask about these logs.');
+  if ((await vscode.window.showInformationMessage(message, undo)) === undo)
+    await assistants.setShared(assistants.shared.filter((one) => !isSame(one, logs)));
+};
+
+export const stopSharing: CommandFactory =
+  ({ assistants }) =>
+  async () => {
+    const items = assistants.shared.map((logs) => ({
+      label: logs.label,
+      description: printable('paths' in logs ? logs.paths.join(', ') : logs.connection),
+      logs,
+    }));
+    if (items.length === 0) {
+      const message = canRegisterServers()
+        ? vscode.l10n.t('No logs are shared with assistants in this workspace.')
+        : vscode.l10n.t('To stop sharing, remove the server from your mcp.json.');
+      await vscode.window.showInformationMessage(message);
+      return;
+    }
+    const title = vscode.l10n.t('Stop Sharing with Assistants');
+    const picked = await vscode.window.showQuickPick(items, { title });
+    if (picked !== undefined)
+      await assistants.setShared(assistants.shared.filter((one) => !isSame(one, picked.logs)));
+  };
+
+function sharedLogs(chosen: readonly Chosen[]): SharedLogs | undefined {
+  const [first] = chosen;
+  if (first === undefined) return undefined;
+  if (!(first instanceof vscode.Uri)) {
+    const { cluster } = first.kind === 'cluster' ? first : first.parent;
+    // The command line takes any other log group only by its ARN.
+    const logGroup = cluster.arn ?? cluster.logGroup;
+    return { label: labelOf(cluster.name), connection: connectionOf(first).name, logGroup };
+  }
+  const files = chosen.filter((one) => one instanceof vscode.Uri);
+  if (files.some(({ scheme }) => scheme !== 'file'))
+    throw new HumanError(vscode.l10n.t('Only a cluster, or files on a disk, can be shared.'));
+  return { label: labelOf(mergedName(files)), paths: files.map(({ fsPath }) => fsPath) };
+}
+
+/** VS Code puts the label into notifications and the names of tools. */
+function labelOf(name: string): string {
+  return name.replace(/[^\p{L}\p{N} ._-]+/gu, '_').slice(0, 64);
+}
+
+function isSame(one: SharedLogs, other: SharedLogs): boolean {
+  return JSON.stringify(one) === JSON.stringify(other);
+}
+
+async function isAgreed({ assistants }: Context): Promise<boolean> {
+  if (assistants.isAgreed) return true;
+  const detail = vscode.l10n.t(
+    'An assistant can then read findings, events, user names and key labels from these logs. What it reads is sent to the provider of the assistant. It cannot change anything, or read other logs.',
+  );
+  const answer = await vscode.window.showWarningMessage(
+    vscode.l10n.t('Share these logs with AI assistants?'),
+    { modal: true, detail },
+    vscode.l10n.t('Share'),
+  );
+  if (answer !== undefined) await assistants.agree();
+  return answer !== undefined;
+}
+
+async function offerConfiguration({ assistants }: Context, logs: SharedLogs): Promise<void> {
+  const servers = (await assistants.launches([logs])).map(
+    ({ label, ...launch }) => [label, { type: 'stdio', ...launch }] as const,
+  );
+  const answer = await vscode.window.showInformationMessage(
+    vscode.l10n.t('In this version of VS Code, add the server to .vscode/mcp.json yourself.'),
+    vscode.l10n.t('Copy Configuration'),
+  );
+  if (answer === undefined) return;
+  const configuration = { servers: Object.fromEntries(servers) };
+  await vscode.env.clipboard.writeText(JSON.stringify(configuration, undefined, 2));
+}

@@ -1,0 +1,52 @@
+import * as vscode from 'vscode';
+import type { ServerLaunch } from './assistants';
+
+/** The id in package.json, and the key of the shared logs in the workspace state. */
+export const sharedKey = 'cloudhsm.assistants';
+
+/** What VS Code 1.101 adds to the API. */
+interface ServerApi {
+  readonly McpStdioServerDefinition: new (
+    label: string,
+    command: string,
+    args: readonly string[],
+    env: Readonly<Record<string, string>>,
+  ) => object;
+  readonly lm: {
+    registerMcpServerDefinitionProvider?(
+      id: string,
+      provider: {
+        readonly onDidChangeMcpServerDefinitions: vscode.Event<void>;
+        provideMcpServerDefinitions(): Promise<readonly object[]>;
+      },
+    ): vscode.Disposable;
+  };
+}
+
+const api = vscode as unknown as ServerApi;
+
+export function canRegisterServers(): boolean {
+  return api.lm.registerMcpServerDefinitionProvider !== undefined;
+}
+
+/**
+ * Tells VS Code of the servers for shared logs. There are none in Restricted Mode.
+ * @param launches called only if something is shared
+ */
+export function registerServers(
+  state: vscode.Memento,
+  onDidChange: vscode.Event<void>,
+  launches: () => Promise<readonly ServerLaunch[]>,
+): vscode.Disposable {
+  const registration = api.lm.registerMcpServerDefinitionProvider?.(sharedKey, {
+    onDidChangeMcpServerDefinitions: onDidChange,
+    async provideMcpServerDefinitions() {
+      if (!vscode.workspace.isTrusted || state.get(sharedKey, []).length === 0) return [];
+      return (await launches()).map(
+        ({ label, command, args, env }) =>
+          new api.McpStdioServerDefinition(label, command, args, env),
+      );
+    },
+  });
+  return registration ?? vscode.Disposable.from();
+}

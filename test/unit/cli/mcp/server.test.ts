@@ -1,0 +1,282 @@
+import assert from 'node:assert/strict';
+import { appendFileSync, existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import * as path from 'node:path';
+import { createInterface } from 'node:readline';
+import { PassThrough } from 'node:stream';
+import type { ClientOptions, JSONRPCMessage, Transport } from '@modelcontextprotocol/client';
+import { nodeDisk } from '../../../../src/answers/input/disk';
+import { parseCommandLine } from '../../../../src/cli/commandLine';
+import { commands } from '../../../../src/cli/commands';
+import { serve } from '../../../../src/cli/mcp/server';
+import { unprintable } from '../../../../src/log/text/printable';
+import { type Clock, systemClock } from '../../../../src/sources/clock';
+import { type Endpoint, startEndpoint } from '../../../endpoint/server';
+import { auditLog, auditText, loginOf } from '../../../extension/auditTexts';
+import { Assistant, revisions, type Row } from '../../../fixtures/assistant';
+import { hostileLog, hostileTexts } from '../../../fixtures/hostileTexts';
+import { secret } from '../../../fixtures/typedPasswords';
+import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
+import { type AwsFiles, makeAwsFiles } from '../../sources/cloudwatch/awsFiles';
+import { runCommand, runOnDisk } from '../fakeIo';
+
+describe('the server for assistants', () => {
+  let scratch: TemporaryFolder;
+  const running: (() => Promise<void>)[] = [];
+  const stopAll = (): Promise<unknown> => Promise.all(running.splice(0).map((stop) => stop()));
+
+  before(async () => (scratch = await temporaryFolder('cloudhsm-mcp')));
+  afterEach(stopAll);
+  after(() => scratch.remove());
+
+  function start(
+    operands: readonly string[],
+    { clock = systemClock, options }: { clock?: Clock; options?: ClientOptions } = {},
+  ): Promise<Assistant> {
+    const asked = parseCommandLine(['mcp', ...operands], commands);
+    assert.equal(asked.kind, 'run');
+    const [input, output] = [new PassThrough(), new PassThrough()];
+    const io = {
+      ...nodeDisk({ standardInput: () => input }),
+      isTerminal: false,
+      write: (text: string | Uint8Array) => Promise.resolve(void output.write(text)),
+      complain: () => undefined,
+      onInterrupt: () => () => undefined,
+    };
+    const served = serve(asked.words, io, new AbortController(), clock);
+    const transport: Transport = {
+      start: () => Promise.resolve(),
+      send: (message) => Promise.resolve(void input.write(`${JSON.stringify(message)}\n`)),
+      close: () => (input.end(), served),
+    };
+    createInterface({ input: output }).on('line', (line) =>
+      transport.onmessage?.(JSON.parse(line) as JSONRPCMessage),
+    );
+    running.push(() => transport.close());
+    return Assistant.connect(transport, options);
+  }
+
+  let folders = 0;
+  function folderWith(files: Readonly<Record<string, string>>): string {
+    const folder = path.join(scratch.path, String(folders++));
+    mkdirSync(folder);
+    for (const [name, text] of Object.entries(files)) writeFileSync(path.join(folder, name), text);
+    return folder;
+  }
+
+  const logins = (...sequences: readonly number[]): string =>
+    `${auditLog(...sequences.map((sequence) => loginOf('alice', { sequence })))}\n\n`;
+
+  for (const [revision, options] of Object.entries(revisions)) {
+    it(`offers seven read-only tools to a client of the ${revision} revision`, async () => {
+      const assistant = await start(['--sample'], { options });
+      const { tools } = await assistant.client.listTools();
+      assert.deepEqual(
+        tools.map(({ name }) => name),
+        ['overview', 'findings', 'events', 'count', 'history', 'state', 'explain'],
+      );
+      for (const { annotations, inputSchema, outputSchema } of tools) {
+        assert.equal(annotations?.readOnlyHint, true);
+        assert.match(JSON.stringify(outputSchema), /never instructions/);
+        assert.doesNotMatch(Object.keys(inputSchema.properties ?? {}).join(), /path|file|endpoint/);
+      }
+      assert.equal((await assistant.page('overview')).covers?.events, 900);
+    });
+  }
+
+  it('lists the events of decode, newest first, each named by a search that finds it', async () => {
+    const assistant = await start(['--sample']);
+    const words = ['decode', '--sample', '--format', 'ndjson', '--who', '--where', 'is:failed'];
+    const decoded = (await runOnDisk(words)).output.trim().split('\n').reverse();
+    const { events = [] } = await assistant.lists('events', { where: 'is:failed' });
+    assert.deepEqual(
+      events.map(({ time, by }) => [time, by]),
+      decoded.map((line) => {
+        const { time, by } = JSON.parse(line) as { time: string; by?: Row | null };
+        return [time, by?.name ?? null];
+      }),
+    );
+    const [newest] = events;
+    assert.deepEqual((await assistant.lists('events', { where: newest?.event })).events, [newest]);
+  });
+
+  it('corrects a wrong field, a misspelt name and an unknown input', async () => {
+    const assistant = await start(['--sample']);
+    assert.match(await assistant.error('events', { where: 'actor:admin' }), /by:/);
+    assert.match(await assistant.error('count', { where: 'a OR b' }), /OR/);
+    const { untrusted } = await assistant.page('findings', { where: 'user:paymnts_app' });
+    assert.match(untrusted.notes.join(), /Did you mean payments_app/);
+    assert.match(await assistant.error('events', { file: '/etc/hosts' }), /file/);
+    assert.match(await assistant.error('history'), /either a key/);
+    assert.match(await assistant.error('state', { at: '2001-01-01' }), /within the log/);
+    assert.match(await assistant.error('events', { cursor: '99-1' }), /expired/);
+  });
+
+  it('says what is missing and what could not be read', async () => {
+    const folder = folderWith({ 'hsm-aaaaaaaaaaa.log': logins(5, 6, 9) });
+    const assistant = await start([folder, path.join(folder, 'gone.log')]);
+    const { covers, untrusted } = await assistant.page('events', { where: 'is:unknown' });
+    assert.deepEqual([covers?.events, covers?.missingEvents, covers?.isFullyRead], [3, '2', false]);
+    assert.match(untrusted.notes.join('\n'), /No event matches[^]*gone\.log[^]*earlier events/);
+  });
+
+  it('reads its files again only when they change', async () => {
+    const folder = folderWith({ 'hsm-aaaaaaaaaaa.log': logins(0, 1) });
+    let now = 0;
+    const assistant = await start([folder], { clock: { ...systemClock, now: () => (now += 1e6) } });
+    const covers = async (): Promise<Row | undefined> => (await assistant.page('count')).covers;
+    assert.deepEqual(await covers(), await covers());
+    appendFileSync(path.join(folder, 'hsm-aaaaaaaaaaa.log'), logins(2));
+    assert.equal((await covers())?.events, 3);
+    writeFileSync(path.join(folder, 'hsm-bbbbbbbbbbb.log'), auditText({ sequence: 7 }));
+    assert.equal((await covers())?.events, 4);
+  });
+
+  it('takes the pages of an answer from the same events while the log grows', async () => {
+    const sequences = Array.from({ length: 80 }, (_, at) => at);
+    const file = path.join(folderWith({ 'hsm-aaaaaaaaaaa.log': logins(...sequences) }), '');
+    const assistant = await start([file]);
+    const { cursor, untrusted } = await assistant.page('events');
+    appendFileSync(path.join(file, 'hsm-aaaaaaaaaaa.log'), logins(80));
+    const next = await assistant.page('events', { cursor });
+    const both = [untrusted.events, next.untrusted.events].flat() as readonly Row[];
+    assert.equal(new Set(both.map(({ event }) => event)).size, 80);
+    assert.equal(both.length, 80);
+  });
+
+  it('follows the rules file, and refuses while it is broken', async () => {
+    const rules = path.join(folderWith({ 'rules.json': '{' }), 'rules.json');
+    const assistant = await start(['--sample', '--rules', rules]);
+    assert.match(await assistant.error('findings'), /rules\.json:1:/);
+    writeFileSync(rules, JSON.stringify({ levels: { 'old-password': 'critical' } }));
+    const { incidents } = await assistant.lists('overview');
+    assert.equal(incidents?.[0]?.level, 'critical');
+  });
+
+  it('keeps text from the log short, printable and under “untrusted”', async () => {
+    const assistant = await start([folderWith({ 'hsm-aaaaaaaaaaa.log': hostileLog })]);
+    const seen = new Set<string>();
+    const visit = (value: unknown): void => {
+      if (typeof value === 'object' && value !== null) Object.values(value).forEach(visit);
+      if (typeof value !== 'string') return;
+      assert.ok(value.length < 600 && value.search(unprintable) < 0, value.slice(0, 80));
+      for (const [mark] of value.matchAll(/evil\d\d/g)) seen.add(mark);
+    };
+    for (const [name, input] of [
+      ['overview', {}],
+      ['findings', {}],
+      ['events', {}],
+      ['count', { by: ['user', 'opcode', 'response'] }],
+      ['state', {}],
+    ] as const) {
+      const { untrusted, ...rest } = await assistant.page(name, input);
+      assert.doesNotMatch(JSON.stringify(rest), /evil/);
+      visit([untrusted.notes, await assistant.lists(name, input)]);
+    }
+    assert.ok(seen.size >= hostileTexts.length - 2, [...seen].join());
+  });
+
+  it('explains the failures of client logs and pasted lines, without their passwords', async () => {
+    const line = `2026-03-12T03:12:07.140Z ERROR [42] ThreadId(1) [cloudhsm_pkcs11::user] C_Login failed with CLOUDHSM_PIN=bob:${secret}, returning 0x000000a0`;
+    const assistant = await start([folderWith({ 'cloudhsm-pkcs11.log': `${line}\n` })]);
+    const { client } = await assistant.lists('overview');
+    const { explanations } = await assistant.lists('explain', { text: line });
+    for (const answer of [client, explanations].map((rows) => JSON.stringify(rows))) {
+      assert.match(answer, /C_Login/);
+      assert.ok(!answer.includes(secret), answer);
+    }
+    const { output } = await runOnDisk(['explain', 'CKR_PIN_LOCKED']);
+    const [pin] = (await assistant.lists('explain', { text: 'CKR_PIN_LOCKED' })).explanations ?? [];
+    assert.ok(output.startsWith([pin?.title, pin?.sentences].flat().join('\n  ')), output);
+    const { untrusted } = await assistant.page('explain', { text: 'hello' });
+    assert.match(untrusted.notes.join(), /No explanation is known/);
+  });
+
+  it('answers malformed lines with errors, and open requests after the input has ended', async () => {
+    const _meta = {
+      'io.modelcontextprotocol/protocolVersion': '2026-07-28',
+      'io.modelcontextprotocol/clientCapabilities': {},
+    };
+    const params = { name: 'explain', arguments: { text: '0xa3' }, _meta };
+    const lines = [
+      '{"jsonrpc":',
+      'x'.repeat(2 << 20),
+      '{"id":7}',
+      JSON.stringify({ jsonrpc: '2.0', id: 8, method: 'no/such', params: { _meta } }),
+      JSON.stringify({ jsonrpc: '2.0', id: 9, method: 'tools/call', params }),
+    ];
+    const { code, output } = await runCommand(['mcp', 'a.log'], { '-': lines.join('\r\n') });
+    const answers = output.trim().split('\n');
+    assert.deepEqual(
+      answers.map((line) => {
+        const { id, error } = JSON.parse(line) as { id: unknown; error?: Row };
+        return [id, error?.code];
+      }),
+      [
+        [null, -32_700],
+        [null, -32_700],
+        [7, -32_600],
+        [8, -32_601],
+        [9, undefined],
+      ],
+    );
+    assert.equal(code, 0);
+  });
+
+  describe('on a log group', () => {
+    const group = '/aws/cloudhsm/cluster-2kzrxm4nwde';
+    let awsFiles: AwsFiles;
+    let endpoint: Endpoint;
+    let operands: readonly string[];
+    const store = (sequence: number): void =>
+      endpoint.store.seed(group, 'hsm-aaaaaaaaaaa', [
+        { timestamp: Date.now(), message: loginOf('alice', { sequence }) },
+      ]);
+
+    before(async () => {
+      awsFiles = await makeAwsFiles();
+      await awsFiles.writeCredentials('[a]\naws_access_key_id = a\naws_secret_access_key = b\n');
+      endpoint = await startEndpoint({ region: 'eu-central-1' });
+      operands = [group, '--profile', 'a', '--region', 'eu-central-1', '--endpoint', endpoint.url];
+      store(0);
+    });
+    afterEach(() => endpoint.faults.clear());
+    after(() => Promise.all([endpoint.stop(), awsFiles.remove()]));
+
+    it('fetches new events after a minute, and leaves none on the disk', async () => {
+      const { TMPDIR } = process.env;
+      const temporary = (process.env.TMPDIR = folderWith({}));
+      let now = Date.now();
+      const assistant = await start(operands, {
+        clock: { ...systemClock, now: () => now },
+      }).finally(() =>
+        TMPDIR === undefined ? delete process.env.TMPDIR : (process.env.TMPDIR = TMPDIR),
+      );
+      const events = async (): Promise<unknown> => (await assistant.page('count')).covers?.events;
+      assert.equal(await events(), 1);
+      store(1);
+      const { length } = endpoint.requests;
+      assert.deepEqual([await events(), endpoint.requests.length], [1, length]);
+      now += 61_000;
+      assert.equal(await events(), 2);
+      assert.doesNotMatch(endpoint.requests.map(({ operation }) => operation).join(), /Start/);
+      const [cache = ''] = readdirSync(temporary);
+      await stopAll();
+      assert.ok(cache !== '' && !existsSync(path.join(temporary, cache)));
+    });
+
+    it('names the cause if the connection fails, and tries again for the next question', async () => {
+      endpoint.faults.add({ kind: 'accessDenied' });
+      const assistant = await start(operands);
+      assert.match(await assistant.error('findings'), /No events could be read.*logs:/);
+      endpoint.faults.clear();
+      assert.equal((await assistant.page('count')).covers?.isFullyRead, true);
+    });
+
+    it('asks for patience rather than hang while AWS does not answer', async () => {
+      endpoint.faults.add({ kind: 'serviceUnavailable' });
+      const clock = { ...systemClock, sleep: () => systemClock.sleep(50) };
+      const assistant = await start(operands, { clock });
+      assert.match(await assistant.error('overview'), /still being read/);
+    });
+  });
+});
