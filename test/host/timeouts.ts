@@ -2,7 +2,7 @@
 // passing test nothing. The whole run has one more, in `scripts/test.mjs`.
 
 /** For one thing that should happen: a server starts, an element appears. */
-export const waitMs = 120_000;
+export const waitMs = Number(process.env.CLOUDHSM_TEST_WAIT_MS ?? 120_000);
 
 /** For one test or hook. `scripts/parts.mjs` gives mocha's command line the same. */
 export const testMs = 300_000;
