@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../log/text/quantities';
+import { formatKeys } from './keyWords';
 import { formatLength, formatName, formatNames, formatSender, formatTimes } from './names';
 import { distinct, lengthOf } from './series';
 import type { ActionRow } from './tables/actionTable';
@@ -52,19 +53,10 @@ export function actionSentence(rows: readonly ActionRow[]): string {
         ? l10n.t('{0} in {1}', clause, length)
         : l10n.t('{0}, {1} in {2}', clause, formatTimes(rows.length), length);
   }
-  const wrapping = distinct(rows.map(({ wrappingKey }) => wrappingKey?.toString()));
+  const wrapping = rows.flatMap(({ labelledWrappingKey }) => labelledWrappingKey ?? []);
   return wrapping.length === 0
     ? `${clause}.`
     : l10n.t('{0}, wrapped with {1}.', clause, formatKeys(wrapping));
-}
-
-/** `key 7`, `keys 7, 8`, `12 keys (7, 8, …)` */
-export function formatKeys(handles: readonly string[], isShort = false): string {
-  if (handles.length === 0) return l10n.t('a key');
-  if (handles.length === 1) return l10n.t('key {0}', formatNames(handles));
-  if (handles.length === maxInHeadline) return l10n.t('keys {0} and {1}', ...handles);
-  const count = l10n.t('{0} keys', formatInteger(handles.length));
-  return isShort ? count : `${count} (${formatNames(handles)})`;
 }
 
 /** `a`, `a and b`, `12 users (a, b, …)` */
@@ -82,7 +74,10 @@ function clauseOf(rows: readonly ActionRow[], isShort: boolean): string {
   const { opcode } = first;
   // A name is given only if it is known for every command.
   const by = formatSender(rows.every((row) => row.by === first.by) ? first.by : undefined);
-  const keys = formatKeys(distinct(rows.flatMap(({ handles }) => handles)), isShort);
+  const keys = formatKeys(
+    rows.flatMap(({ labelledKeys }) => labelledKeys),
+    isShort,
+  );
   const whom = formatUsers(distinct(rows.map(({ user }) => user)), isShort);
   const hsm = formatName(first.hsm);
   switch (verbOf(opcode) ?? opcode) {

@@ -154,7 +154,7 @@ class VerbReader {
 function objectOf(row: ActionRow, verb: Verb, facts: RecordFacts): ObjectClass {
   if (verb === 'changeQuorum') return 'quorum';
   if (verb !== 'createUser' && verb !== 'deleteUser' && verb !== 'resetPassword')
-    return row.key?.kind === 'session' ? 'session keys' : 'persistent keys';
+    return row.keyKind === 'session' ? 'session keys' : 'persistent keys';
   if (row.isOwnAccount === true) return 'own password';
   if (verb === 'createUser') return row.opcode === 'CN_CREATE_CO' ? 'admins' : 'users';
   const type = facts.userAt(row.user ?? '', row.time)?.type;

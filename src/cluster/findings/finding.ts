@@ -26,6 +26,8 @@ export interface Finding extends Step {
   readonly headline: string;
   /** The headline for use after that of the change to a user that led up to it. */
   readonly briefHeadline: string;
+  /** How the headline names its keys, if it does: `key tls-root 7`. */
+  readonly keyPhrase?: string | undefined;
   /** Why it stands out, in numbers where there are any. */
   readonly why: string;
   /** The time of its first event, Unix µs. For a state without a known start, the end of the period. */

@@ -1,5 +1,4 @@
 import * as l10n from '@vscode/l10n';
-import { formatKeys } from './actionWords';
 import type { Finding } from './finding';
 import { formatName } from './names';
 
@@ -9,8 +8,8 @@ export function joinHeadlines(first: Finding, second: Finding): string {
   if (first.rule.method !== undefined && second.rule.method !== undefined) {
     const actor = second.users.map(formatName).find((name) => hasSubject(then, name));
     if (actor !== undefined && isDoneBy(first, actor)) then = then.slice(actor.length + 1);
-    const key = ` ${formatKeys(second.keys.slice(0, 1))}`;
-    if (second.keys.length > 0 && first.headline.endsWith(key) && then.endsWith(key))
+    const key = ` ${second.keyPhrase ?? ''}`;
+    if (second.keyPhrase !== undefined && first.headline.endsWith(key) && then.endsWith(key))
       then = l10n.t('{0} it', then.slice(0, -key.length));
   }
   then = then.replace(/^(?:An?|The|Someone) /, (word) => word.toLowerCase());

@@ -13,6 +13,7 @@ import { literal } from './values';
 export interface Telling {
   readonly headline: string;
   readonly briefHeadline?: string;
+  readonly keyPhrase?: string | undefined;
   readonly sentence: string;
   readonly events?: readonly Place[];
   readonly steps?: readonly Step[];
@@ -134,6 +135,10 @@ export class MatchFinding implements Finding {
 
   get briefHeadline(): string {
     return this.telling.briefHeadline ?? this.headline;
+  }
+
+  get keyPhrase(): string | undefined {
+    return this.telling.keyPhrase;
   }
 
   get sentence(): string {

@@ -16,9 +16,14 @@ const maxNamed = 5;
 
 /** `a, b and 3 more` */
 export function formatNames(names: readonly string[]): string {
-  const some = names.slice(0, maxNamed).map(formatName).join(', ');
-  return names.length > maxNamed
-    ? l10n.t('{0} and {1} more', some, formatInteger(names.length - maxNamed))
+  return formatSome(names, formatName);
+}
+
+/** Like `formatNames`, for anything. */
+export function formatSome<Item>(items: readonly Item[], format: (item: Item) => string): string {
+  const some = items.slice(0, maxNamed).map(format).join(', ');
+  return items.length > maxNamed
+    ? l10n.t('{0} and {1} more', some, formatInteger(items.length - maxNamed))
     : some;
 }
 

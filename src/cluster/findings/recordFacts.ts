@@ -10,6 +10,7 @@ import { hsmOf } from '../record/replay/startEvents';
 import type { UserLife } from '../record/tables/users';
 import type { ExactNumber } from '../../log/text/exactNumber';
 import { EventScan } from './eventScan';
+import type { LabelledKey } from './keyWords';
 import { eachInSteps, groupedBy } from './series';
 import { WrongPasswords } from './wrongPasswords';
 
@@ -90,9 +91,10 @@ export class RecordFacts {
   }
 
   private readKeys(from: number, to: number): void {
+    const { names } = this.record;
     for (let at = from; at < to; at++) {
       const key = this.record.keys.at(at);
-      if (key.kind !== 'session') this.lastingKeys.push(key);
+      if (names.kindOf(key) !== 'session') this.lastingKeys.push(key);
       else if (this.isInTime(key.made?.time ?? NaN)) this.sessionKeys++;
     }
   }
@@ -281,6 +283,11 @@ export class RecordFacts {
   lacksOtherHsms(time: number): boolean {
     if (this.membersAt(time).length > 1) return false;
     return this.isPart || this.areOthersUnseen;
+  }
+
+  /** A handle, with its label at a time. */
+  labelled(handle: ExactNumber, time: number): LabelledKey {
+    return { handle: String(handle), label: this.record.names.label(handle, time) };
   }
 
   keysOf(event: Place): readonly ExactNumber[] {

@@ -88,6 +88,15 @@ export class ClusterNames {
     return this.key(life.handle, Math.min(Math.max(time, first), own.key.to - 1, Number.MAX_VALUE));
   }
 
+  /** The kind of a key of the record. A listed `token` settles it, unless the log shows that the key persists. */
+  kindOf(life: KeyLife): KeyLife['kind'] {
+    const { kind } = life;
+    if (kind === 'token' || this.mentions.size === 0 || !this.mentions.has(life.handle))
+      return kind;
+    const isToken = this.keyOf(life)?.isToken;
+    return isToken === undefined ? kind : isToken ? 'token' : 'session';
+  }
+
   /** Every listed key that has its handle at a time, whether it exists then or not. */
   keysAt(time: number): readonly NamedKey[] {
     return [...this.mentions.keys()].flatMap((handle) => this.key(handle, time) ?? []);

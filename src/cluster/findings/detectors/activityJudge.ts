@@ -5,12 +5,14 @@ import { actionHeadline, actionSentence, type Verb } from '../actionWords';
 import type { Activity } from '../activities';
 import { formatActivity, formatPastActivity } from '../activityWords';
 import type { Baseline } from '../baseline';
+import { formatKeys } from '../keyWords';
 import type { Match, Matches, Telling } from '../match';
 import { formatLength, formatName, formatTimes } from '../names';
 import { formatRate, type Routine } from '../routine';
 import { atMost, type Level, type Rule } from '../rule';
 import { day, daysOf, endOf, runsOf, startOf, visitInSteps } from '../series';
 import type { ActionRow } from '../tables/actionTable';
+import { withExposure } from './exposure';
 import { identityOf, newWrappingKeys, oddHours, olderKeys, otherKeys } from './patterns';
 import type { RefusalsBefore } from './refusedLogins';
 import { surgesOf } from './surges';
@@ -45,7 +47,9 @@ const maxOccasions = 5;
 const creationFactor = 10;
 
 export function tellActions(rows: readonly ActionRow[]): Telling {
-  return { headline: actionHeadline(rows), sentence: actionSentence(rows) };
+  const keys = rows[0]?.labelledKeys.slice(0, 1) ?? [];
+  const keyPhrase = keys.length === 0 ? undefined : formatKeys(keys);
+  return { headline: actionHeadline(rows), keyPhrase, sentence: actionSentence(rows) };
 }
 
 /** Judges one activity. Each command goes to the first finding that claims it, so it is told once. */
@@ -111,7 +115,8 @@ export class ActivityJudge {
       ...match,
       rows,
     };
-    if (this.activity.verb === 'export' || !this.baseline.isSetUp(rows)) return found;
+    if (this.activity.verb === 'export') return withExposure(found, this.baseline.facts);
+    if (!this.baseline.isSetUp(rows)) return found;
     return {
       ...found,
       level: atMost(found.level, 'low'),

@@ -53,8 +53,11 @@ export function* activityMatches(
  * Whether a key of unknown kind is plainly a session key whose creation is just outside the log: it
  * is destroyed as one, soon after a gap or the log's start.
  */
-function isStraySessionKey({ key, hsm }: ActionRow, { facts, thresholds }: Baseline): boolean {
-  if (key?.ended === undefined || key.kind !== undefined || key.made !== undefined) return false;
+function isStraySessionKey(
+  { key, keyKind, hsm }: ActionRow,
+  { facts, thresholds }: Baseline,
+): boolean {
+  if (key?.ended === undefined || keyKind !== undefined || key.made !== undefined) return false;
   const { time } = key.ended;
   const since = time - thresholds.occasionPause;
   if (time >= facts.to || (key.marks[0]?.time ?? time) < since) return false;

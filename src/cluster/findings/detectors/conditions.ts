@@ -72,7 +72,7 @@ function subjectOf(row: FactRow): string {
   if (!(row instanceof ActionRow)) return row.involved.users?.[0] ?? '';
   const { by, opcode } = row;
   const verb = verbOf(opcode);
-  return JSON.stringify([by, verb ?? `${opcode} ${row.hsm}`, row.key?.kind === 'session']);
+  return JSON.stringify([by, verb ?? `${opcode} ${row.hsm}`, row.keyKind === 'session']);
 }
 
 function tellRows(rule: Rule, rows: readonly FactRow[]): Telling {

@@ -2,9 +2,10 @@ import * as l10n from '@vscode/l10n';
 import { responseByCode } from '../../../log/reference/responses';
 import { printable } from '../../../log/text/printable';
 import { rowOf } from '../../record/recordLog';
-import { formatKeys, verbOf } from '../actionWords';
+import { verbOf } from '../actionWords';
 import type { Baseline } from '../baseline';
 import { busyResponses } from '../eventScan';
+import { formatKeys } from '../keyWords';
 import type { Match, Matches, Telling } from '../match';
 import { formatLength, formatName, formatNames, formatTimes } from '../names';
 import { atMost, type Level } from '../rule';
@@ -82,9 +83,9 @@ function tellFailures(rows: readonly ActionRow[], reason: string): Telling {
     by === undefined
       ? l10n.t('{0} failed {1}', command, times)
       : l10n.t('{0} from {1} failed {2}', command, formatName(by), times);
-  const handles = distinct(rows.flatMap((row) => row.handles));
+  const keys = rows.flatMap((row) => row.labelledKeys);
   const timed =
     rows.length === 1 ? headline : l10n.t('{0} in {1}', headline, formatLength(lengthOf(rows)));
-  const whole = handles.length === 0 ? timed : l10n.t('{0}, on {1}', timed, formatKeys(handles));
+  const whole = keys.length === 0 ? timed : l10n.t('{0}, on {1}', timed, formatKeys(keys));
   return { headline, sentence: `${whole}. ${reason}` };
 }

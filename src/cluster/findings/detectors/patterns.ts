@@ -4,21 +4,11 @@ import type { Steps } from '../../../log/slices';
 import { formatInteger } from '../../../log/text/quantities';
 import { formatUtc } from '../../../log/time/moments';
 import type { KeyLife } from '../../record/tables/keys';
-import { formatKeys } from '../actionWords';
 import type { Baseline } from '../baseline';
+import { formatKeys } from '../keyWords';
 import { formatLength } from '../names';
 import type { Level } from '../rule';
-import {
-  addTo,
-  day,
-  dayOf,
-  daysOf,
-  distinct,
-  hour,
-  startOf,
-  visitInSteps,
-  type Timed,
-} from '../series';
+import { addTo, day, dayOf, daysOf, hour, startOf, visitInSteps, type Timed } from '../series';
 import type { ActionRow } from '../tables/actionTable';
 
 /** Finds the commands of a routine that break with how it always goes. */
@@ -112,9 +102,9 @@ export function* newWrappingKeys(
     return isAtEdge || facts.gapsBetween(time, time + wrapDelay).length > 0 ? undefined : 'none';
   };
   return (yield* novelties(rows, valueOf, false, baseline)).map(({ usual, earlier, ...found }) => {
-    const handles = distinct(usual.map(({ wrappingKey }) => wrappingKey?.toString()));
+    const keys = usual.flatMap(({ labelledWrappingKey }) => labelledWrappingKey ?? []);
     const why =
-      handles.length === 0
+      keys.length === 0
         ? l10n.t(
             'The log names no wrapping key for the earlier exports, {0} in all.',
             formatInteger(earlier),
@@ -122,7 +112,7 @@ export function* newWrappingKeys(
         : l10n.t(
             'The earlier exports, {0} in all, were wrapped with {1}. This one was not.',
             formatInteger(earlier),
-            formatKeys(handles),
+            formatKeys(keys),
           );
     return { ...found, why };
   });
@@ -145,7 +135,7 @@ export function* otherKeys(
     const why = l10n.t(
       'The earlier commands of this routine, {0} in all, were only on {1}.',
       formatInteger(earlier),
-      formatKeys(distinct(usual.flatMap(({ handles }) => handles))),
+      formatKeys(usual.flatMap(({ labelledKeys }) => labelledKeys)),
     );
     return { ...own, why };
   });

@@ -7,6 +7,7 @@ import { logOf, rowOf, type Place } from '../../record/recordLog';
 import type { KeyLife } from '../../record/tables/keys';
 import { wrappingKeyOf } from '../../record/wrappingKeys';
 import { actionSentence } from '../actionWords';
+import type { LabelledKey } from '../keyWords';
 import type { RecordFacts } from '../recordFacts';
 import { distinct } from '../series';
 import { testOf, type Value } from '../values';
@@ -89,6 +90,20 @@ export class ActionRow implements FactRow<Columns> {
 
   get handles(): readonly string[] {
     return this.facts.keysOf(this.event).map(String);
+  }
+
+  get labelledKeys(): readonly LabelledKey[] {
+    return this.facts.keysOf(this.event).map((handle) => this.facts.labelled(handle, this.time));
+  }
+
+  get labelledWrappingKey(): LabelledKey | undefined {
+    const { wrappingKey } = this;
+    return wrappingKey === undefined ? undefined : this.facts.labelled(wrappingKey, this.time);
+  }
+
+  get keyKind(): KeyLife['kind'] {
+    const { key } = this;
+    return key && this.facts.record.names.kindOf(key);
   }
 
   get key(): KeyLife | undefined {
@@ -189,6 +204,7 @@ export class ActionRow implements FactRow<Columns> {
       case 'hsm':
       case 'user':
       case 'approvals':
+      case 'keyKind':
       case 'keyAge':
         return this[column];
       case 'hsmAge': {
@@ -202,8 +218,6 @@ export class ActionRow implements FactRow<Columns> {
         return facts.quorumAge(time);
       case 'key':
         return this.handles[0];
-      case 'keyKind':
-        return this.key?.kind;
       case 'wrappingKey':
         return this.wrappingKey?.toString();
       case 'takenIn':

@@ -3,6 +3,7 @@ import type { Gap, Hsm } from '../../record/tables/hsms';
 import type { KeyLife } from '../../record/tables/keys';
 import type { Change } from '../../record/tables/presence';
 import type { Place } from '../../record/recordLog';
+import { formatKeys } from '../keyWords';
 import { formatNames, formatSender } from '../names';
 import { settled, type RecordFacts } from '../recordFacts';
 import { eachInSteps } from '../series';
@@ -58,6 +59,10 @@ function missingOn(facts: RecordFacts, key: KeyLife, made: Change): readonly Hsm
     members.length > 1 &&
     !(key.ended !== undefined && key.ended.time < done);
   if (!canTell) return undefined;
+  // Only a listing shows that this key is persistent, and it also shows whether every HSM has it.
+  const listed = key.kind === 'token' ? undefined : facts.record.names.keyOf(key);
+  if (listed?.isToken === true && listed.inconsistent?.includes('cluster-coverage') !== true)
+    return [];
   const { marks } = key;
   const unseen = members.filter(
     (hsm) =>
@@ -108,8 +113,9 @@ class KeyRow implements FactRow<Columns> {
       case 'key':
         return String(key.handle);
       case 'kind':
+        return facts.record.names.kindOf(key);
       case 'origin':
-        return key[column];
+        return key.origin;
       case 'by':
         return this.by;
       case 'missingOn':
@@ -126,7 +132,11 @@ class KeyRow implements FactRow<Columns> {
   get sentence(): string {
     const { by, key, facts, made } = this;
     const missing = missingOn(facts, key, made) ?? [];
-    const summary = l10n.t('{0} created key {1}.', formatSender(by), String(key.handle));
+    const summary = l10n.t(
+      '{0} created {1}.',
+      formatSender(by),
+      formatKeys([facts.labelled(key.handle, made.time)]),
+    );
     if (missing.length === 0) return summary;
     return `${summary} ${l10n.t('It was not seen on {0}.', formatNames(missing.map(({ name }) => name)))}`;
   }

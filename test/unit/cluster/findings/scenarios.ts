@@ -7,6 +7,7 @@ import { recordLogs, smallCluster } from '../../../fixtures/cluster/clusterStory
 import type { SimulatedClient } from '../../../fixtures/cluster/simulatedClient';
 import type { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
 import type { KnownEvent } from '../../../fixtures/cluster/simulatedHsm';
+import { namedListings } from '../../../fixtures/listings';
 import type { Coded } from '../../../fixtures/sample/eventText';
 
 /** In seconds, as the simulator counts. */
@@ -36,6 +37,18 @@ export function verdictOn(
 
 export function judge(happens: Scenario, rules?: object | string, scope?: VerdictScope): Verdict {
   return verdictOn(play(happens).events, rules, scope);
+}
+
+/** @param files the text of each listing, by the name of its file */
+export function judgeListed(
+  { events }: Pick<SimulatedCluster, 'events'>,
+  files: Readonly<Record<string, string>>,
+  rules: object = {},
+  scope?: VerdictScope,
+): Verdict {
+  const listings = namedListings(files);
+  const record = atOnce(ClusterRecord.inSteps(recordLogs(events), undefined, 'all', listings));
+  return atOnce(verdictInSteps(record, readRules(JSON.stringify(rules)), scope));
 }
 
 /** The open findings of level medium or higher, in rank order: `high key-exported`. */

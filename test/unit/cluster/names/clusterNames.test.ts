@@ -1,9 +1,14 @@
 import assert from 'node:assert/strict';
 import { ClusterNames } from '../../../../src/cluster/names/clusterNames';
-import { dayInName } from '../../../../src/log/listings/listing';
-import { readListing } from '../../../../src/log/listings/readListing';
 import { scriptedRecord, scriptStart } from '../../../fixtures/cluster/scriptedLog';
-import { cliAnswer, keyList, plainKey, userList, verboseKey } from '../../../fixtures/listings';
+import {
+  cliAnswer,
+  keyList,
+  namedListings,
+  plainKey,
+  userList,
+  verboseKey,
+} from '../../../fixtures/listings';
 
 const day = 86_400;
 const at = (second: number): number => scriptStart + second * 1e6;
@@ -22,12 +27,7 @@ const record = scriptedRecord(
 );
 
 function namesOf(files: Readonly<Record<string, string>>): ClusterNames {
-  const listings = Object.entries(files).map(([file, text]) => ({
-    ...readListing(text)!,
-    file,
-    time: dayInName(file),
-  }));
-  return new ClusterNames(record, listings);
+  return new ClusterNames(record, namedListings(files));
 }
 const said = ({ notes }: ClusterNames): string => notes.map(({ sentence }) => sentence).join('\n');
 

@@ -1,0 +1,27 @@
+import * as l10n from '@vscode/l10n';
+import { formatKeys } from '../keyWords';
+import { ruleText, type Match } from '../match';
+import type { RecordFacts } from '../recordFacts';
+import type { ActionRow } from '../tables/actionTable';
+
+/**
+ * Adds to the reason for an export that a listing shows its keys to be open to any wrapping key.
+ * That is the default for a new key, so it is no finding by itself.
+ * Source: AWS CloudHSM User Guide, cloudhsm_cli-key-attributes-table.
+ */
+export function withExposure(match: Match<ActionRow>, { record }: RecordFacts): Match<ActionRow> {
+  if (record.names.listings.length === 0) return match;
+  const exposed = match.rows.filter(({ key, time }) => {
+    const listed = key && record.names.key(key.handle, time);
+    return listed?.isExtractable === true && listed.needsTrustedWrap === false;
+  });
+  if (exposed.length === 0) return match;
+  const reason = l10n.t(
+    'The listing shows that any wrapping key can export {0}: wrap-with-trusted is not set.',
+    formatKeys(
+      exposed.flatMap(({ labelledKeys }) => labelledKeys),
+      true,
+    ),
+  );
+  return { ...match, why: `${match.why ?? ruleText(match.rule.description)} ${reason}` };
+}

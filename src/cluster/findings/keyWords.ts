@@ -1,0 +1,55 @@
+import * as l10n from '@vscode/l10n';
+import { kmsKeyId, labelledHandle } from '../../log/listings/keyLabel';
+import { quoted } from '../../log/text/printable';
+import { formatInteger } from '../../log/text/quantities';
+import { formatSome } from './names';
+
+/** A key as a sentence names it. */
+export interface LabelledKey {
+  /** In decimal. */
+  readonly handle: string;
+  /** Untrusted. */
+  readonly label: string | undefined;
+}
+
+/** A label that needs no quotes: one word, which cannot pass for a handle or end a sentence. */
+const plainLabel = /^(?!0x)(?=.*[a-z])\w(?:[\w./@:-]{0,62}\w)?$/i;
+
+function isKmsKey({ label }: LabelledKey): boolean {
+  return label !== undefined && kmsKeyId(label) !== undefined;
+}
+
+/** `7`, `tls-root 7`, `"ledger master" 7` */
+function nameOf(key: LabelledKey): string {
+  const { handle, label } = key;
+  return label === undefined || isKmsKey(key) || plainLabel.test(label)
+    ? labelledHandle(handle, label)
+    : `${quoted(label, 64)} ${handle}`;
+}
+
+function formatKey(key: LabelledKey): string {
+  return isKmsKey(key) ? nameOf(key) : l10n.t('key {0}', nameOf(key));
+}
+
+/**
+ * `key tls-root 7`, `keys 7 and 8`, `12 keys (7, 8, …)`. A handle counts once.
+ * @param isShort whether more than two keys are only counted
+ */
+export function formatKeys(all: readonly LabelledKey[], isShort = false): string {
+  const handles = new Set<string>();
+  const keys = all.filter(({ handle }) => handles.size < handles.add(handle).size);
+  const [first, second] = keys;
+  if (first === undefined) return l10n.t('a key');
+  if (second === undefined) return formatKey(first);
+  if (keys.length === 2)
+    return keys.some(isKmsKey)
+      ? l10n.t('{0} and {1}', formatKey(first), formatKey(second))
+      : l10n.t('keys {0} and {1}', nameOf(first), nameOf(second));
+  const count = l10n.t('{0} keys', formatInteger(keys.length));
+  if (isShort) return count;
+  // Those with a label say more.
+  const named = keys.sort(
+    (one, other) => Number(one.label === undefined) - Number(other.label === undefined),
+  );
+  return `${count} (${formatSome(named, nameOf)})`;
+}
