@@ -15,7 +15,7 @@ describe('the explorer of a cluster', () => {
     await explorer.open(cluster);
     await explorer.explained();
     const banners = explorer.page.locator('.banners p');
-    await banners.getByText('signing_app exported key 262155').waitFor();
+    await banners.getByText('signing_app exported key release-signing 262155').waitFor();
     assert.match(await banners.first().innerText(), /^High\s.*payments_app was refused .*ongoing/);
     await picture(window(), 'explorer-cluster');
     await explorer.page.getByRole('button', { name: 'Show events' }).first().click();
