@@ -1,15 +1,11 @@
 import * as l10n from '@vscode/l10n';
-import {
-  findingTotals,
-  formatLevel,
-  type Finding,
-  type Step,
-} from '../../cluster/findings/finding';
+import { findingTotals, formatLevel, type Step } from '../../cluster/findings/finding';
 import { writtenReview, type Incident } from '../../cluster/findings/incidents';
 import { ruleText } from '../../cluster/findings/match';
 import type { Routine } from '../../cluster/findings/routine';
 import { rankOf } from '../../cluster/findings/rule';
 import { distinct, groupedBy } from '../../cluster/findings/series';
+import { latestChanges } from '../../cluster/findings/summaries';
 import type { Verdict } from '../../cluster/findings/verdict';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import { missingEvents } from '../../cluster/record/tables/hsms';
@@ -25,8 +21,6 @@ import { localClock } from '../localClock';
 const minTold = 3;
 const maxTold = 5;
 const maxIncidents = 20;
-/** With more changes than this, each rule gets one line. */
-const maxChanges = 8;
 const maxRoutine = 10;
 const maxReviews = 5;
 
@@ -138,15 +132,9 @@ function reviewLines({ incidents }: Verdict, style: Style): readonly string[] {
 }
 
 function changeLines({ changes }: Verdict, style: Style): readonly string[] {
-  const groupOf = (finding: Finding): unknown =>
-    changes.length > maxChanges ? finding.rule.id : finding;
-  const lines = [...groupedBy(changes, groupOf).values()].flatMap(([latest, ...earlier]) => {
-    if (latest === undefined) return [];
+  const lines = latestChanges(changes).map(({ latest, count }) => {
     const { id } = latest.rule;
-    const rule =
-      earlier.length === 0
-        ? id
-        : l10n.t('{0}, the latest of {1}', id, formatInteger(earlier.length + 1));
+    const rule = count === 1 ? id : l10n.t('{0}, the latest of {1}', id, formatInteger(count));
     return `  ${style.clock(latest.time)}  ${sentenceOf(latest)} [${rule}]`;
   });
   return section(l10n.t('Changes'), changes.length, lines, style);

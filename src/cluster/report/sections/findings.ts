@@ -3,6 +3,7 @@ import { formatHex } from '../../../log/text/exactNumber';
 import { isOpen, type Finding } from '../../findings/finding';
 import type { Rule } from '../../findings/rule';
 import { distinct, groupedBy } from '../../findings/series';
+import { silentRules } from '../../findings/summaries';
 import type { Gap } from '../../record/tables/hsms';
 import { columns } from '../columns';
 import type { RecordRow } from '../recordTable';
@@ -12,12 +13,11 @@ import type { SectionFacts } from './sectionFacts';
 
 /** Lists the incidents, every finding, the routine, and what was and was not tested. */
 export function findingsSection(section: SectionFacts): ReportSection {
-  const { findings, rules, notTested, notes } = section.verdict;
+  const { findings, rules, notes } = section.verdict;
   const known = findings.filter(({ exception }) => exception !== undefined);
   const others = findings.filter(({ exception }) => exception === undefined);
   const firing = distinct(findings.map(({ rule }) => rule.id));
-  const untested = notTested.map(({ rule }) => rule.id);
-  const silent = rules.rules.filter(({ id }) => !firing.includes(id) && !untested.includes(id));
+  const silent = silentRules(section.verdict);
   return {
     id: 'findings',
     title: l10n.t('Findings'),
