@@ -112,6 +112,8 @@ export class ClusterLogs implements ReadableLogs {
   private readonly gaps: (TimeRange & { readonly hsm: string })[] = [];
   private isGapEmpty = false;
   private isReloadWanted = false;
+  /** Lifts the allowance. It is not remembered, so the cluster opens as quickly the next time. */
+  private isRestWanted = false;
   private following: TailStatus | undefined;
 
   constructor(private readonly host: ClusterLogsHost) {
@@ -150,6 +152,7 @@ export class ClusterLogs implements ReadableLogs {
     const terms = withoutTime(search);
     this.gaps.push(...gapsOfAction(action));
     if (action === ReadAction.reload) this.isReloadWanted = true;
+    else if (action === ReadAction.rest) this.isRestWanted = true;
     else if (action === ReadAction.search) this.searched.set(terms, this.searched.get(terms) ?? []);
     else if (action === ReadAction.more) {
       this.allowance = Math.max(
@@ -242,7 +245,8 @@ export class ClusterLogs implements ReadableLogs {
   private nextPart({ time }: Search): TimeRange | undefined {
     for (const range of [searchedRange(time), allTime]) {
       const part = this.unread(range).at(-1);
-      if (part !== undefined && this.logs.charactersIn(range) < this.allowance) return part;
+      if (part === undefined) continue;
+      if (this.isRestWanted || this.logs.charactersIn(range) < this.allowance) return part;
     }
     return undefined;
   }

@@ -62,6 +62,7 @@ export const ReadAction = {
   reload: 'reload',
   reloadFiles: 'reloadFiles',
   more: 'more',
+  rest: 'rest',
   search: 'searchUnread',
   live: 'live',
 } as const;

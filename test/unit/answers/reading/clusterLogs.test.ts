@@ -157,6 +157,15 @@ describe('the logs of a cluster in the explorer', () => {
     assert.equal(storedText(now), eventTexts(stored));
   });
 
+  it('read the rest when asked, whatever time is searched', async () => {
+    const logs = longLogs();
+    const search = searched('since:2026-04-17');
+    await read(logs, search);
+    assert.notDeepEqual(logs.unread(), []);
+    logs.want(ReadAction.rest, search);
+    assert.equal(storedText(await read(logs, search)), eventTexts(stored));
+  });
+
   it('read the time of a search, and what lies between is not called missing', async () => {
     const logs = longLogs();
     await read(logs);
