@@ -16,6 +16,11 @@ export class ExplorerPage {
     return this.page.getByRole('combobox');
   }
 
+  /** The Findings view, while it is shown. */
+  get findings(): Locator {
+    return this.page.getByRole('tabpanel', { name: /^Findings/ });
+  }
+
   /** The table row that contains the text. */
   row(text: string | RegExp): Locator {
     return this.page.locator('.rows .row', { hasText: text }).first();

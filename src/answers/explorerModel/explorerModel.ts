@@ -104,6 +104,11 @@ export class ExplorerModel {
     return this.explored;
   }
 
+  /** The current search, and the events that it finds. */
+  get selection(): Pick<Selection, 'search' | 'found'> {
+    return this.table.selection;
+  }
+
   /** The logs of `facts.record`; undefined while there is none. */
   get logSet(): LogSet | undefined {
     return this.explored.record && this.set;

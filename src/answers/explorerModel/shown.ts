@@ -58,6 +58,8 @@ export interface Note {
   readonly isWarning: boolean;
   /** Whether it is short enough to stand beside the tabs. */
   readonly isBrief?: boolean;
+  /** Whether the Findings view says this itself, in place of the coverage line. */
+  readonly isOnFindings?: boolean;
   /** For the tooltip. */
   readonly title?: string;
   readonly action?: Action;

@@ -8,6 +8,7 @@ import type { ClientRow } from '../../answers/explorerModel/client/clientTimelin
 import { searchOfAction } from '../../answers/explorerModel/overview/emptyState';
 import type { ExplorerState } from '../../answers/explorerModel/explored';
 import { ExplorerModel } from '../../answers/explorerModel/explorerModel';
+import { openRulesAction, rulesFaultNote } from '../../answers/explorerModel/findings/findingNotes';
 import { withFixedTimes } from '../../log/search/searchText';
 import type { Search } from '../../log/search/search';
 import { textOf } from '../../answers/explorerModel/shown';
@@ -30,7 +31,7 @@ import { type LiveMode, LiveSwitch } from './liveSwitch';
 import type { LogReading } from './logReading';
 import { ModelWork } from './modelWork';
 import { PageOutbox } from './pageOutbox';
-import { ReadAction, warning } from '../../answers/reading/readableLogs';
+import { ReadAction } from '../../answers/reading/readableLogs';
 import { readingOverview } from './readingOverview';
 import { SearchHistory } from './searchHistory';
 import { TabTable } from './tabTable';
@@ -46,6 +47,7 @@ export interface TabHost {
   readonly columns: ColumnSetting;
   readonly rules: {
     readonly current: () => Promise<RuleSet>;
+    readonly uri?: vscode.Uri | undefined;
     /** Why the team's rules could not be used. */
     readonly fault?: string | undefined;
     readonly onDidChange: vscode.Event<unknown>;
@@ -332,6 +334,8 @@ export class ExplorerTab implements vscode.Disposable {
     if (id === 'copyText') this.table.copyRawText();
     else if (id === 'openInLog') await commands.executeCommand('cloudhsm.goToRawEvent');
     else if (id === 'addLogs') await commands.executeCommand('cloudhsm.mergeLogs');
+    else if (id === openRulesAction)
+      await commands.executeCommand('vscode.open', this.host.rules.uri);
     else if (id === 'remedy') await this.remedy?.run();
     else if (id === 'plainText') await commands.executeCommand('vscode.openWith', uri, 'default');
     else if (id === 'noLogs' && address.kind === 'cluster')
@@ -363,10 +367,7 @@ export class ExplorerTab implements vscode.Disposable {
     const { document, live, model, reading } = this;
     const notes = [...reading.source.notes(this.search), ...live.notes];
     const { fault } = this.host.rules;
-    if (fault !== undefined)
-      notes.push(
-        warning(vscode.l10n.t('Only the built-in rules apply. {0}', printable(fault, 512))),
-      );
+    if (fault !== undefined) notes.push(rulesFaultNote(fault));
     if (model.overview.search !== this.text) return; // a newer search is running
     const overview = readingOverview(model.overview, document, notes, this.remedy?.title ?? '');
     this.table.show(overview, this.isReady);

@@ -6,10 +6,13 @@ import {
   type ViewId,
   viewIds,
 } from '../../webview/explorer/messages';
+import { FindingsTab } from './findingsTab';
 import type { TabLink, TabView, ViewContext } from './tabView';
 
 /** The views beside Events. The page lists their other halves in `pageViews`. */
-const modules: Readonly<Partial<Record<ModuleViewId, (context: ViewContext) => TabView>>> = {};
+const modules: Readonly<Partial<Record<ModuleViewId, (context: ViewContext) => TabView>>> = {
+  findings: (context) => new FindingsTab(context),
+};
 
 export interface ViewsInput extends Pick<ViewContext, 'document' | 'host' | 'ask'> {
   /** Whether the page is loaded. */

@@ -20,10 +20,14 @@ export class CoverageLine {
     );
   }
 
-  private note({ words, isWarning, title, action }: Note): HTMLElement {
+  private note({ words, isWarning, isOnFindings, title, action }: Note): HTMLElement {
     return element(
       'span',
-      { ...(isWarning && { class: 'isWarning' }), ...(title !== undefined && { title }) },
+      {
+        ...(isWarning && { class: 'isWarning' }),
+        ...(isOnFindings && { 'data-findings': '' }),
+        ...(title !== undefined && { title }),
+      },
       ...renderWords(words, this.host),
       ...(action === undefined ? [] : [' ', actionButton(action, this.host)]),
     );

@@ -3,6 +3,7 @@ import { defaultColumns } from '../../../src/log/export/decodedColumns';
 import { decodedSteps } from '../../../src/answers/decoded/decodedSteps';
 import { clientLogOf } from '../../../src/log/client/indexing/clientIndex';
 import { ExplorerModel } from '../../../src/answers/explorerModel/explorerModel';
+import { bundledRules } from '../../../src/cluster/findings/rule';
 import { formatSearchQuery } from '../../../src/log/cloudwatchSearch/searchQuery';
 import { atOnce } from '../../../src/log/slices';
 import { AuditLog } from '../../../src/log/table/auditLog';
@@ -22,6 +23,7 @@ import { pageOf, sessionAlarm, sessionsOf } from '../../fixtures/healthPages';
 import { isTextIn, stringsIn, type Surface } from '../../fixtures/hostileSurfaces';
 import { hostileLog, hostileTexts, inLine } from '../../fixtures/hostileTexts';
 import { queryResult } from '../../fixtures/queryResults';
+import { shownFindings } from '../../fixtures/shownFindings';
 
 /** A result whose names and cells are all of the table. */
 const texts = hostileTexts.map(({ text }) => text);
@@ -67,6 +69,25 @@ const surfaces: Readonly<Record<string, Surface>> = {
         ...wordsIn([model.overview, lines, details]),
         ...model.copy([...lines.keys()]).split(/[\t\n]/),
       ];
+    },
+  },
+  'the Findings view, with a finding for every login': {
+    holds: 'all',
+    shown: () => {
+      const model = new ExplorerModel({ now: () => Date.UTC(2026, 2, 12), locale: 'en-GB' });
+      const log = AuditLog.of(hostileLog);
+      atOnce(model.setLogs([{ log, table: log.table, name: 'hsm-a' }]));
+      atOnce(model.explain());
+      const rules = texts.map((text, index) => ({
+        ...bundledRules[0]!,
+        ...{ id: `own-${index}`, title: text, description: text, advice: text, method: undefined },
+        ...({ table: 'logins', where: {}, level: index === 0 ? 'high' : 'low' } as const),
+      }));
+      const rulesFault = texts.join();
+      return [bundledRules, rules, ...rules.map((rule) => [rule])].flatMap((own) => {
+        atOnce(model.checkRules({ rules: own, exceptions: [] }));
+        return wordsIn(shownFindings(model, { rulesFault }));
+      });
     },
   },
   'a view of several logs': {

@@ -1,8 +1,10 @@
 import * as assert from 'node:assert/strict';
+import { themeSetting } from '../../host/themeSetting';
 import { ExplorerPage } from '../explorerPage';
 import { picture } from '../pictures';
 import { editorAction } from '../treeActions';
 import { useWindow } from '../useWindow';
+import { changeSettings } from '../userSettings';
 
 const cluster = 'cluster-sampledemo2';
 
@@ -32,6 +34,44 @@ describe('the explorer of a cluster', () => {
     await picture(window(), 'explorer-incidents');
     await explorer.page.getByRole('button', { name: 'Show fewer incidents' }).click();
     assert.equal(await explorer.page.locator('.banners p').count(), 3);
+  });
+
+  it('answers what needs attention and what is usual with one click on Findings', async () => {
+    const { findings, page } = explorer;
+    await page.getByRole('tab', { name: 'Findings, 10 incidents to review' }).click();
+    const first = findings.locator('.incident').first();
+    await first.getByText('Give the application the new password').waitFor();
+    assert.match(await first.innerText(), /^High\s.*payments_app was refused 68 times\sOngoing/);
+    await findings
+      .getByRole('row', { name: /payments_app Exports session keys About 2/ })
+      .waitFor();
+    await findings.getByText('It needs 90 days of log').waitFor();
+    await picture(window(), 'findings-dark');
+    await changeSettings(window(), { 'workbench.colorTheme': themeSetting('Light Modern') });
+    await page.locator('body.vscode-light .incident').first().waitFor();
+    await picture(window(), 'findings-light');
+    await changeSettings(window(), {});
+  });
+
+  it('leads by keyboard from an incident to its events and back, and keeps it expanded', async () => {
+    const { findings, page } = explorer;
+    const { keyboard } = window().page;
+    const stolen = findings.locator('.incident', { hasText: 'exported key 262155' });
+    await findings.locator('.disclosure').first().focus();
+    await keyboard.press('ArrowDown');
+    await keyboard.press('ArrowRight');
+    await stolen.getByRole('button', { name: 'Show events' }).press('Enter');
+    await explorer.row('Exported').waitFor();
+    await keyboard.press('Escape');
+    await stolen.getByRole('button', { name: '262155', exact: true }).click();
+    await explorer.row('Exported').waitFor();
+    assert.equal(await explorer.search.inputValue(), 'key:262155');
+    await page.getByRole('tab', { name: 'Findings, 1 of 10 incidents to review' }).click();
+    await findings.getByText('The search hides open incidents: 3 high, 6 medium.').waitFor();
+    await findings.getByRole('button', { name: 'Clear the search' }).click();
+    await findings.getByText('payments_app deleted key 262152').waitFor();
+    await stolen.getByText('logged in at an unusual hour').waitFor();
+    await page.getByRole('tab', { name: 'Events' }).click();
   });
 
   it('goes from failure to failure with the keys that do so in a text', async () => {

@@ -1,6 +1,6 @@
 import * as path from 'node:path';
 import * as assert from 'node:assert/strict';
-import { appendFile } from 'node:fs/promises';
+import { appendFile, readFile, rm, writeFile } from 'node:fs/promises';
 import { loginOf } from '../../extension/auditTexts';
 import { tellStory } from '../../fixtures/sample/story';
 import { ExplorerPage } from '../explorerPage';
@@ -53,6 +53,33 @@ describe('the explorer in the window', () => {
       .locator('.banners', { hasText: 'signing_app exported key 262155' })
       .waitFor();
     await picture(window(), 'explorer-folder');
+  });
+
+  it('marks an incident as reviewed, and says if the rules file is broken', async () => {
+    const { findings, page } = explorer;
+    const rules = path.join(window().folder ?? '', 'cloudhsm-rules.json');
+    const rulesTab = window().page.locator('.tab', { hasText: 'cloudhsm-rules.json' });
+    await page.getByRole('tab', { name: /^Findings/ }).click();
+    await findings.getByRole('button', { name: /logged in after 7 refusals/ }).click();
+    const guessed = findings.locator('.incident', { hasText: 'logged in after 7 refusals' });
+    await guessed.getByRole('button', { name: 'Mark as reviewed…' }).click();
+    await window().enter('Ticket 4711');
+    await findings.getByRole('button', { name: /^Reviewed\s*1 incident/ }).click();
+    await findings.locator('.reviewed dd', { hasText: 'Ticket 4711' }).waitFor();
+    assert.match(await readFile(rules, 'utf8'), /"incident": "20260312-031207-\w+"/);
+    await picture(window(), 'findings-reviewed');
+    await rulesTab.click({ button: 'middle' });
+    await writeFile(rules, '{\n  "rules": 5\n}\n');
+    await findings.getByText(/Only the built-in rules apply.* Correct line 2/).waitFor();
+    await picture(window(), 'findings-broken-rules');
+    await findings.getByRole('button', { name: 'Open the rules file' }).click();
+    await window().editorShown('cloudhsm-rules.json');
+    await rulesTab.click({ button: 'middle' });
+    await rm(rules);
+    // The page was unloaded while the file covered it.
+    await guessed.getByText('19 minutes after the last refusal').waitFor();
+    await findings.getByText('Only the built-in rules apply').waitFor({ state: 'detached' });
+    await page.getByRole('tab', { name: 'Events' }).click();
   });
 
   it('adds the columns that the settings choose', async () => {

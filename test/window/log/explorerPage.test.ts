@@ -2,7 +2,9 @@ import * as assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import type { Browser, Page } from 'playwright-core';
-import type { Line, Overview } from '../../../src/answers/explorerModel/shown';
+import type { Line, Overview, Words } from '../../../src/answers/explorerModel/shown';
+import type { ToFindings } from '../../../src/webview/explorer/findings/findingsMessages';
+import { findingsWords } from '../../../src/webview/explorer/findings/findingsWords';
 import { pageWords } from '../../../src/webview/explorer/pageWords';
 import type { FromPage, PageState, ToPage } from '../../../src/webview/explorer/messages';
 import { eventLine, incident, incidentDetails, incidentLines } from '../../fixtures/explorerPages';
@@ -312,5 +314,55 @@ describe("the explorer's page in a browser of its own", () => {
     }
     const made = await page.locator('img, script:not(:first-of-type), iframe, a, b').count();
     assert.equal(made, 0);
+  });
+
+  it('expands every incident of a wide Findings view, and shows hostile text there as text', async () => {
+    await open({ size: { width: 1400, height: 710 }, state: { search: '', view: 'findings' } });
+    const list = <Item>(make: (text: string, words: Words) => Item) => ({
+      total: '',
+      items: hostileTexts.map(({ text }) => make(text, [{ text }, { text, term: text }])),
+      more: undefined,
+    });
+    const incidents = list((text, words) => ({
+      ...{ id: text, levelName: 'High', headline: text, reason: undefined, when: '', size: '' },
+      ...({ level: 'high', search: text, remarks: [text] } as const),
+      steps: [
+        {
+          ...{ time: '', day: '', fullTime: '', isInferred: false, isMain: true },
+          ...{ words, hsms: [{ name: text, title: text }] },
+        },
+      ],
+      explanations: [{ label: '', words }],
+    }));
+    const changes = list((search, words) => ({
+      ...{ day: '', fullTime: '', isInferred: true, search, words },
+    }));
+    const verdict = {
+      ...{ allClear: undefined, incidents, reviewed: incidents, changes, excepted: changes },
+      routine: list((what, who) => ({
+        who,
+        what: '',
+        howOften: '',
+        since: '',
+        perDay: [1],
+        perDayText: what,
+      })),
+      notTested: list((reason) => ({ titles: [reason], reason, isWarning: true })),
+      lookedFor: list((text) => text),
+    };
+    const notes = list((_, words) => ({ words, isWarning: true })).items;
+    const message: ToFindings = { words: findingsWords(), findings: { notes, verdict } };
+    await view.send({ type: 'view', view: 'findings', message });
+    const expanded = page.locator('.incident [aria-expanded="true"]');
+    assert.equal(await expanded.count(), hostileTexts.length);
+    const [urgent, rest] = await Promise.all(
+      ['.urgent', '.rest'].map((part) => page.locator(part).boundingBox()),
+    );
+    assert.ok(rest!.x >= urgent!.x + urgent!.width, 'the other sections are on the right');
+    assert.equal(await page.locator('img, script:not(:first-of-type), iframe, a, b').count(), 0);
+    await page.setViewportSize({ width: 700, height: 710 });
+    await expanded.nth(1).waitFor({ state: 'detached' });
+    const overflow = "document.querySelector('.findingsView').scrollWidth - innerWidth";
+    assert.ok(Number(await page.evaluate(overflow)) <= 0, 'no text widens the view');
   });
 });

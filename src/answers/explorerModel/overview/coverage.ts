@@ -75,6 +75,7 @@ function verdictNotes({ isPart, notTested }: Verdict, clock: Clock): readonly No
   const note = (text: string, rules: readonly NotTested[]): Note => ({
     words: [{ text }],
     isWarning: true,
+    isOnFindings: true,
     title: rules.map(({ rule, reason }) => `${printable(rule.id, 64)}: ${reason}`).join('\n'),
   });
   const own = notTested.filter(({ rule }) => rule.method === undefined);

@@ -37,7 +37,7 @@ export function emptyState(
 }
 
 /** An action that runs another search. `searchOfAction` parses its id. */
-function searchAction(search: string, label: string): Action {
+export function searchAction(search: string, label: string): Action {
   return { id: `search ${search}`, label };
 }
 

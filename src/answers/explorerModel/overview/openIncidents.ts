@@ -5,7 +5,7 @@ import { inBatches } from '../../../log/batches';
 import { OutcomeCode } from '../../../log/event/outcome';
 import { userKey } from '../../../log/event/who';
 import type { Search } from '../../../log/search/search';
-import { termOf } from '../../../log/search/searchTerms';
+import { stateOf, termOf } from '../../../log/search/searchTerms';
 import { timeTerms } from '../../../log/search/searchText';
 import type { Steps } from '../../../log/slices';
 import { placeOfRow } from '../columns/eventIds';
@@ -31,8 +31,17 @@ const eventsPerStep = 2048;
 const maxUsers = 4;
 
 /** Looks up the events of the open incidents, once for all searches. Keeps the verdict's order. */
-export function* openIncidents(
+export function openIncidents(
   { incidents }: Verdict,
+  explored: Pick<Explored, 'logs' | 'events'>,
+): Steps<readonly OpenIncident[]> {
+  const open = incidents.filter(({ review }) => review === undefined);
+  return locateIncidents(open, explored);
+}
+
+/** Looks up the events of incidents, and makes the search that shows each. */
+export function* locateIncidents(
+  incidents: readonly Incident[],
   { logs, events }: Pick<Explored, 'logs' | 'events'>,
 ): Steps<readonly OpenIncident[]> {
   const { times, kinds } = events.columns;
@@ -40,7 +49,6 @@ export function* openIncidents(
     event === undefined ? undefined : placeOfRow(logOf(event), rowOf(event), logs, events);
   const open: OpenIncident[] = [];
   for (const incident of incidents) {
-    if (incident.review !== undefined) continue;
     // A finding about state is dated at the end of the log, long after its event.
     const from = incident.steps
       .flatMap(({ event }) => times[placeOf(event) ?? -1] ?? [])
@@ -68,14 +76,28 @@ export function* openIncidents(
   return open;
 }
 
-/** Whether a search finds one of an incident's events or, if it has only times, overlaps it. */
+/** What a search needs to know of an incident or a finding. */
+export interface Located extends Pick<OpenIncident, 'places' | 'from' | 'to'> {
+  readonly incident: Pick<Incident, 'users' | 'keys'>;
+}
+
+/**
+ * Whether a search finds one of an incident's events or, if it has only times, overlaps it. An
+ * incident without events is found by its users and keys, and always if it has neither.
+ */
 export function touches(
-  { terms, time }: Search,
+  { text, terms, time }: Search,
   found: EventMarks,
-  { places, from, to }: OpenIncident,
+  { incident, places, from, to }: Located,
 ): boolean {
-  if (terms.length === 0) return to >= time.from && from < time.to;
-  return places.some((place) => found.has(place));
+  const isInTime = to >= time.from && from < time.to;
+  if (terms.length === 0) return isInTime;
+  if (places.length > 0) return places.some((place) => found.has(place));
+  const named = [
+    ...incident.users.map((name) => termOf('user', name)),
+    ...incident.keys.map((handle) => termOf('key', handle)),
+  ];
+  return isInTime && (named.length === 0 || named.some((term) => stateOf(text, term) === 'only'));
 }
 
 /** Search terms that every one of these kinds of event satisfies. */

@@ -1,0 +1,88 @@
+/** What the Findings view says above its incidents. */
+import * as l10n from '@vscode/l10n';
+import { levelCounts } from '../../../cluster/findings/finding';
+import type { Verdict } from '../../../cluster/findings/verdict';
+import { printable } from '../../../log/text/printable';
+import { ReadAction, remark, warning } from '../../reading/readableLogs';
+import type { Explored } from '../explored';
+import { spanSeveralClusters } from '../exploredLog';
+import { searchAction } from '../overview/emptyState';
+import type { OpenIncident } from '../overview/openIncidents';
+import type { Action, Note } from '../shown';
+
+/** Opens the rules file. */
+export const openRulesAction = 'openRules';
+const maxUntested = 3;
+
+function openRules(): Action {
+  return { id: openRulesAction, label: l10n.t('Open the rules file') };
+}
+
+/** Says why there is no verdict, so that an empty view is never taken for a clean one. */
+export function whyNoVerdict({ logs, events, state }: Explored): Note | undefined {
+  if (spanSeveralClusters(logs))
+    return warning(
+      l10n.t('These logs are from several clusters. Explore one to see its findings.'),
+    );
+  if (events.length > 0) return undefined;
+  return remark(
+    state.isReading
+      ? l10n.t('Reading the logs…')
+      : l10n.t('Nothing was tested, because there are no audit events.'),
+  );
+}
+
+export function waitingNote({ state }: Explored): Note {
+  return remark(
+    state.isReading
+      ? l10n.t('Reading the logs. The rules are checked after that…')
+      : l10n.t('Checking the rules…'),
+  );
+}
+
+/** @param fault why the rules file could not be used */
+export function rulesFaultNote(fault: string): Note {
+  const text = l10n.t(
+    'Only the built-in rules apply, without your exceptions and reviews. {0}',
+    printable(fault, 512),
+  );
+  return { ...warning(text, openRules()), isOnFindings: true };
+}
+
+/** The verdict's own notes. The first one of a partial verdict offers the rest of the logs. */
+export function limitNotes({ isPart, notes }: Verdict, { state }: Explored): readonly Note[] {
+  const [first = '', ...others] = notes;
+  if (!isPart) return notes.map((note) => remark(note));
+  const meaning = l10n.t('An unusual export, for example, would not be listed.');
+  const canRead = state.canFetch && !state.isReading && (state.unread ?? []).length > 0;
+  const rest = { id: ReadAction.rest, label: l10n.t('Read the rest') };
+  return [
+    warning(`${first} ${meaning}`, canRead ? rest : undefined),
+    ...others.map((note) => remark(note)),
+  ];
+}
+
+/** Points out mistakes in the team's rules. The section on what was not tested has all of them. */
+export function untestedNotes({ notTested }: Verdict): readonly Note[] {
+  return notTested
+    .filter(({ cause }) => cause === 'rule')
+    .slice(0, maxUntested)
+    .map(({ rule, reason }) =>
+      warning(
+        l10n.t('Your rule {0} was not tested. {1}', printable(rule.id, 64), reason),
+        openRules(),
+      ),
+    );
+}
+
+/** Counts the open incidents that the search hides, and offers them. */
+export function hiddenNotes(shown: readonly OpenIncident[], { incidents }: Explored): Note[] {
+  const kept = new Set(shown);
+  const hidden = incidents.filter((one) => !kept.has(one)).map(({ incident }) => incident);
+  if (hidden.length === 0) return [];
+  const text =
+    hidden.length === 1
+      ? l10n.t('The search hides an open incident: {0}.', levelCounts(hidden))
+      : l10n.t('The search hides open incidents: {0}.', levelCounts(hidden));
+  return [remark(text, searchAction('', l10n.t('Clear the search')))];
+}

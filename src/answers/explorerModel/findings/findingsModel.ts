@@ -1,0 +1,182 @@
+import * as l10n from '@vscode/l10n';
+import type { Finding } from '../../../cluster/findings/finding';
+import { ruleText } from '../../../cluster/findings/match';
+import { latestChanges, silentRules } from '../../../cluster/findings/summaries';
+import type { Verdict } from '../../../cluster/findings/verdict';
+import { isEmptySearch } from '../../../log/search/search';
+import type { Steps } from '../../../log/slices';
+import type { Clock } from '../clock';
+import type { Explored } from '../explored';
+import { touches, type OpenIncident } from '../overview/openIncidents';
+import type { Selection } from '../selection';
+import {
+  hiddenNotes,
+  limitNotes,
+  rulesFaultNote,
+  untestedNotes,
+  waitingNote,
+  whyNoVerdict,
+} from './findingNotes';
+import { incidentStory } from './incidentStory';
+import { LocatedVerdict } from './locatedVerdict';
+import { changeRow, routineRow, untestedRows } from './quietSections';
+import type { Listed, ListLengths, ShownFindings, ShownVerdict } from './shownFindings';
+
+/** How many items a list has at first, and how many each request adds. */
+const pageLength = 50;
+
+export interface FindingsRequest {
+  readonly lengths?: ListLengths | undefined;
+  /** Why the team's rules could not be used. */
+  readonly rulesFault?: string | undefined;
+}
+
+/** Presents the verdict for the Findings view. Only the listed findings are put into words. */
+export class FindingsModel {
+  private located: LocatedVerdict | undefined;
+
+  *show(
+    explored: Explored,
+    selection: Pick<Selection, 'search' | 'found'>,
+    { lengths = {}, rulesFault }: FindingsRequest = {},
+  ): Steps<ShownFindings> {
+    const { verdict, clock } = explored;
+    const faults = rulesFault === undefined ? [] : [rulesFaultNote(rulesFault)];
+    const obstacle = whyNoVerdict(explored);
+    if (verdict === undefined || obstacle !== undefined)
+      return { notes: [...faults, obstacle ?? waitingNote(explored)], verdict: undefined };
+    // The incidents are looked up again whenever the verdict changes or events move.
+    if (this.located?.explored.incidents !== explored.incidents)
+      this.located = new LocatedVerdict(verdict, explored);
+    const { located } = this;
+    const { open, reviewed, changes, excepted, routine } = yield* located.searched(selection);
+    const story = (one: OpenIncident) => incidentStory(one, located, clock);
+    const lookedFor = silentRules(verdict).map(({ title }) => ruleText(title));
+    const count = counter(clock);
+    return {
+      notes: [
+        ...faults,
+        ...untestedNotes(verdict),
+        ...limitNotes(verdict, explored),
+        ...hiddenNotes(open, explored),
+      ],
+      verdict: {
+        allClear:
+          open.length > 0
+            ? undefined
+            : allClear(verdict, explored, isEmptySearch(selection.search)),
+        incidents: listed(open, story, lengths.incidents, count.incidents, clock),
+        reviewed: listed(reviewed, story, lengths.reviewed, count.incidents, clock),
+        changes: changeList(changes, lengths.changes, clock),
+        excepted: listed(
+          excepted,
+          (one) => changeRow(one, 1, clock),
+          lengths.excepted ?? 5,
+          count.findings,
+          clock,
+        ),
+        routine: listed(
+          routine,
+          (one) => routineRow(one, verdict.facts.record, clock),
+          lengths.routine,
+          count.activities,
+          clock,
+        ),
+        notTested: {
+          total: count.rules(verdict.notTested.length),
+          items: untestedRows(verdict.notTested),
+          more: undefined,
+        },
+        lookedFor: { total: count.rules(lookedFor.length), items: lookedFor, more: undefined },
+      },
+    };
+  }
+}
+
+/** Counts the unreviewed incidents that the search finds; undefined until the rules are checked. */
+export function findingsBadge(
+  { verdict, incidents, events, clock }: Explored,
+  { search, found }: Pick<Selection, 'search' | 'found'>,
+): { readonly count: string; readonly label: string; readonly isAlert: boolean } | undefined {
+  if (verdict === undefined || events.length === 0) return undefined;
+  const { length } = incidents.filter((one) => touches(search, found, one));
+  const [count, all] = [clock.count(length), counter(clock).incidents(incidents.length)];
+  const label =
+    length === incidents.length
+      ? l10n.t('{0} to review', all)
+      : l10n.t('{0} of {1} to review', count, all);
+  return { count, label, isAlert: length > 0 };
+}
+
+function counter(clock: Clock) {
+  const counted =
+    (one: string, many: string) =>
+    (count: number): string =>
+      count === 1 ? one : many.replace('{0}', clock.count(count));
+  return {
+    incidents: counted(l10n.t('1 incident'), l10n.t('{0} incidents', '{0}')),
+    findings: counted(l10n.t('1 finding'), l10n.t('{0} findings', '{0}')),
+    changes: counted(l10n.t('1 low finding'), l10n.t('{0} low findings', '{0}')),
+    activities: counted(l10n.t('1 activity'), l10n.t('{0} activities', '{0}')),
+    rules: counted(l10n.t('1 rule'), l10n.t('{0} rules', '{0}')),
+  };
+}
+
+function listed<Item, Shown>(
+  all: readonly Item[],
+  show: (item: Item) => Shown,
+  length = pageLength,
+  total: (count: number) => string,
+  clock: Clock,
+): Listed<Shown> {
+  return {
+    total: total(all.length),
+    items: all.slice(0, length).map(show),
+    more: moreOf(all.length, length, clock),
+  };
+}
+
+function moreOf(total: number, length: number, clock: Clock): Listed<unknown>['more'] {
+  const rest = total - length;
+  if (rest <= 0) return undefined;
+  const label =
+    rest <= pageLength
+      ? l10n.t('Show all')
+      : l10n.t('Show {0} more of {1}', pageLength, clock.count(rest));
+  return { label, length: length + pageLength };
+}
+
+/** Begins as `audit` does, with the latest change of each rule. */
+function changeList(
+  changes: readonly Finding[],
+  length: number | undefined,
+  clock: Clock,
+): ShownVerdict['changes'] {
+  const total = counter(clock).changes;
+  if (length !== undefined)
+    return listed(changes, (one) => changeRow(one, 1, clock), length, total, clock);
+  const items = latestChanges(changes).map(({ latest, count }) => changeRow(latest, count, clock));
+  const label =
+    changes.length <= pageLength ? l10n.t('Show all') : l10n.t('Show the latest {0}', pageLength);
+  const more = items.length < changes.length ? { label, length: pageLength } : undefined;
+  return { total: total(changes.length), items, more };
+}
+
+function allClear(
+  { rules, notTested, isPart, facts: { record } }: Verdict,
+  { incidents, clock }: Explored,
+  isUnsearched: boolean,
+): ShownVerdict['allClear'] {
+  const title =
+    !isUnsearched && incidents.length > 0
+      ? l10n.t('No open incident matches the search')
+      : isPart
+        ? l10n.t('No open incidents in the loaded part')
+        : l10n.t('No open incidents');
+  const [all, span] = [rules.rules.length, clock.span(record.first, record.last)];
+  const tested = all - new Set(notTested.map(({ rule }) => rule.id)).size;
+  return {
+    title,
+    text: l10n.t('Rules tested: {0} of {1}. Period: {2}.', tested, all, span),
+  };
+}

@@ -1,0 +1,93 @@
+import type { Finding } from '../../../cluster/findings/finding';
+import type { Routine } from '../../../cluster/findings/routine';
+import { visitInSteps } from '../../../cluster/findings/series';
+import type { Verdict } from '../../../cluster/findings/verdict';
+import { logOf, rowOf, type Place } from '../../../cluster/record/recordLog';
+import { inBatches } from '../../../log/batches';
+import { isEmptySearch } from '../../../log/search/search';
+import type { Steps } from '../../../log/slices';
+import { placeOfRow } from '../columns/eventIds';
+import type { Explored } from '../explored';
+import { locateIncidents, touches, type OpenIncident } from '../overview/openIncidents';
+import type { Selection } from '../selection';
+
+/** The parts of a verdict that a search touches, in the verdict's order. */
+export interface SearchedVerdict {
+  readonly open: readonly OpenIncident[];
+  readonly reviewed: readonly OpenIncident[];
+  readonly changes: readonly Finding[];
+  readonly excepted: readonly Finding[];
+  readonly routine: readonly Routine[];
+}
+
+/** About a millisecond of work. */
+const eventsPerStep = 2048;
+
+/**
+ * Narrows a verdict to a search as `audit --where` does, except that an incident stays whole: a
+ * review closes all of it. Looks up the events of each finding once for all searches.
+ */
+export class LocatedVerdict {
+  private reviewed: readonly OpenIncident[] | undefined;
+  private readonly places = new Map<Finding | Routine, readonly number[]>();
+
+  constructor(
+    readonly verdict: Verdict,
+    readonly explored: Pick<Explored, 'logs' | 'events' | 'incidents'>,
+  ) {}
+
+  *searched({ search, found }: Pick<Selection, 'search' | 'found'>): Steps<SearchedVerdict> {
+    const { verdict, explored } = this;
+    const closed = verdict.incidents.filter(({ review }) => review !== undefined);
+    const whole = {
+      open: explored.incidents,
+      reviewed: (this.reviewed ??= yield* locateIncidents(closed, explored)),
+      changes: verdict.changes,
+      excepted: verdict.findings.filter(({ exception }) => exception !== undefined),
+      routine: verdict.routine,
+    };
+    if (isEmptySearch(search)) return whole;
+    const needsEvents = search.terms.length > 0;
+    if (needsEvents) {
+      const locate = (finding: Finding): void => {
+        if (!this.places.has(finding)) this.places.set(finding, this.placesOf(finding.allEvents));
+      };
+      yield* visitInSteps([...whole.changes, ...whole.excepted], locate, 256);
+    }
+    for (const routine of whole.routine) yield* this.locateRoutine(routine);
+    const isTouched = (one: OpenIncident): boolean => touches(search, found, one);
+    const isFound = (finding: Finding): boolean =>
+      touches(search, found, {
+        incident: finding,
+        places: this.places.get(finding) ?? [],
+        from: finding.time,
+        to: finding.last,
+      });
+    return {
+      open: whole.open.filter(isTouched),
+      reviewed: whole.reviewed.filter(isTouched),
+      changes: whole.changes.filter(isFound),
+      excepted: whole.excepted.filter(isFound),
+      routine: whole.routine.filter((one) =>
+        this.places.get(one)?.some((place) => found.has(place)),
+      ),
+    };
+  }
+
+  /** The places of a record's events among the explorer's. */
+  placesOf(events: Iterable<Place>): readonly number[] {
+    const { logs, events: columns } = this.explored;
+    return [...events].flatMap(
+      (event) => placeOfRow(logOf(event), rowOf(event), logs, columns) ?? [],
+    );
+  }
+
+  private *locateRoutine(routine: Routine): Steps<void> {
+    if (this.places.has(routine)) return;
+    const places: number[] = [];
+    const locate = (first: number, end: number): void =>
+      void places.push(...this.placesOf(routine.events.subarray(first, end)));
+    yield* inBatches(0, routine.events.length, locate, eventsPerStep);
+    this.places.set(routine, places);
+  }
+}

@@ -1,0 +1,74 @@
+/** The rows of the sections below the incidents. */
+import * as l10n from '@vscode/l10n';
+import type { Finding } from '../../../cluster/findings/finding';
+import { ruleText } from '../../../cluster/findings/match';
+import type { Routine } from '../../../cluster/findings/routine';
+import { dayOf, groupedBy } from '../../../cluster/findings/series';
+import type { NotTested } from '../../../cluster/findings/verdict';
+import { termOf } from '../../../log/search/searchTerms';
+import { timeTerms } from '../../../log/search/searchText';
+import type { Clock } from '../clock';
+import { capitalised } from './incidentStory';
+import { linker } from './linkedSentence';
+import type { ShownChange, ShownRoutine, ShownUntested } from './shownFindings';
+
+/** The most bars in a routine's chart. */
+const maxBars = 120;
+
+/** @param count how many changes of its rule it stands for */
+export function changeRow(finding: Finding, count: number, clock: Clock): ShownChange {
+  const { time, last, sentence, sure, exception, events } = finding;
+  const remark =
+    exception === undefined
+      ? count > 1 && l10n.t('The latest of {0} like it.', clock.count(count))
+      : l10n.t('Reason: {0}', ruleText(exception.reason));
+  return {
+    day: clock.date(time),
+    fullTime: clock.full(time),
+    search: events.length === 0 ? undefined : timeTerms(time, last).join(' '),
+    words: [
+      ...linker(finding)(sentence, sure === 'inferred'),
+      ...(remark === false ? [] : [{ text: ` ${remark}`, look: 'quiet' } as const]),
+    ],
+    isInferred: sure === 'inferred',
+  };
+}
+
+/** @param log the times of the log's first and last event, Unix µs, so that all charts share an axis */
+export function routineRow(
+  { user, who, what, howOften, count, first, last, perDay }: Routine,
+  log: { readonly first: number; readonly last: number },
+  clock: Clock,
+): ShownRoutine {
+  const start = dayOf(Math.min(log.first, first));
+  const days = dayOf(Math.max(log.last, last)) - start + 1;
+  const daysPerBar = Math.ceil(days / maxBars);
+  const bars = Array.from({ length: Math.ceil(days / daysPerBar) }, () => 0);
+  for (const one of perDay) {
+    const bar = Math.floor((dayOf(one.day) - start) / daysPerBar);
+    bars[bar] = (bars[bar] ?? 0) + one.count;
+  }
+  return {
+    who: [{ text: who, ...(user !== undefined && { term: termOf('user', user) }) }],
+    what: capitalised(what),
+    howOften: capitalised(howOften),
+    since: clock.date(first),
+    perDay: bars,
+    perDayText: l10n.t(
+      '{0} times on {1} days, at most {2} a day, last on {3}',
+      clock.count(count),
+      clock.count(perDay.length),
+      clock.count(perDay.reduce((most, one) => Math.max(most, one.count), 0)),
+      clock.date(last),
+    ),
+  };
+}
+
+export function untestedRows(notTested: readonly NotTested[]): readonly ShownUntested[] {
+  const byReason = groupedBy(notTested, ({ reason }) => reason);
+  return Array.from(byReason, ([reason, own]) => ({
+    titles: own.map(({ rule }) => ruleText(rule.title)),
+    reason,
+    isWarning: own.some(({ cause }) => cause !== 'log'),
+  }));
+}

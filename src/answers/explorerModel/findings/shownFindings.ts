@@ -1,0 +1,101 @@
+/** What the Findings view is sent. As in `../shown.ts`, all text is untrusted, and imports are types. */
+import type { Level } from '../../../cluster/findings/rule';
+import type { Note, Words } from '../shown';
+
+/** The lists that can be long. */
+export type ListName = 'incidents' | 'reviewed' | 'changes' | 'excepted' | 'routine';
+
+/** How many items the user has asked for, where that is more than a list shows at first. */
+export type ListLengths = Readonly<Partial<Record<ListName, number>>>;
+
+/** The beginning of a list. */
+export interface Listed<Item> {
+  /** The size of the whole list: `11 low findings`. */
+  readonly total: string;
+  readonly items: readonly Item[];
+  /** The link that lengthens the list, and the length that it asks for. */
+  readonly more: { readonly label: string; readonly length: number } | undefined;
+}
+
+export interface ShownStep {
+  /** `18:31:24`, and the day if the incident spans several and this step begins one. */
+  readonly time: string;
+  readonly day: string;
+  readonly fullTime: string;
+  readonly words: Words;
+  readonly isInferred: boolean;
+  /** Whether it belongs to a finding of the incident's own level. */
+  readonly isMain: boolean;
+  readonly hsms: readonly { readonly name: string; readonly title: string }[];
+}
+
+export interface ShownIncident {
+  readonly id: string;
+  readonly level: Level;
+  /** `High` */
+  readonly levelName: string;
+  readonly headline: string;
+  /** The reason of its review; undefined while it is open. */
+  readonly reason: string | undefined;
+  /** `12 April, 03:12 – 03:20` */
+  readonly when: string;
+  readonly steps: readonly ShownStep[];
+  /** What the steps leave out, or what could change them. */
+  readonly remarks: readonly string[];
+  /** Why it stands out, what else could explain it, and what to do. */
+  readonly explanations: readonly { readonly label: string; readonly words: Words }[];
+  /** `3 findings · 6 events` */
+  readonly size: string;
+  /** The search that shows its events; undefined if it has none. */
+  readonly search: string | undefined;
+}
+
+/** A finding that belongs to no incident. */
+export interface ShownChange {
+  readonly day: string;
+  readonly fullTime: string;
+  /** The search that shows its events; undefined if it has none. */
+  readonly search: string | undefined;
+  readonly words: Words;
+  readonly isInferred: boolean;
+}
+
+export interface ShownRoutine {
+  readonly who: Words;
+  readonly what: string;
+  readonly howOften: string;
+  readonly since: string;
+  /** Commands by day, from the first day of the log to its last. A long log has several days in a bar. */
+  readonly perDay: readonly number[];
+  /** The chart in words. */
+  readonly perDayText: string;
+}
+
+/** Rules that could not be tested for the same reason. */
+export interface ShownUntested {
+  readonly titles: readonly string[];
+  readonly reason: string;
+  /** Whether the user can do something about it. */
+  readonly isWarning: boolean;
+}
+
+export interface ShownVerdict {
+  /** Stands in for the incidents if none is open. */
+  readonly allClear: { readonly title: string; readonly text: string } | undefined;
+  /** In rank order. */
+  readonly incidents: Listed<ShownIncident>;
+  readonly reviewed: Listed<ShownIncident>;
+  readonly changes: Listed<ShownChange>;
+  /** Findings that the rules file excepts. */
+  readonly excepted: Listed<ShownChange>;
+  readonly routine: Listed<ShownRoutine>;
+  readonly notTested: Listed<ShownUntested>;
+  /** The titles of the rules that found nothing. */
+  readonly lookedFor: Listed<string>;
+}
+
+export interface ShownFindings {
+  /** What limits the verdict, or why there is none. */
+  readonly notes: readonly Note[];
+  readonly verdict: ShownVerdict | undefined;
+}

@@ -1,0 +1,58 @@
+import * as vscode from 'vscode';
+import { FindingsModel, findingsBadge } from '../../answers/explorerModel/findings/findingsModel';
+import type { ListLengths } from '../../answers/explorerModel/findings/shownFindings';
+import { atOnce } from '../../log/slices';
+import type {
+  FindingsState,
+  FromFindings,
+  ToFindings,
+} from '../../webview/explorer/findings/findingsMessages';
+import { findingsWords } from '../../webview/explorer/findings/findingsWords';
+import type { TabView, ViewContext } from './tabView';
+
+/** The extension's half of the Findings view. */
+export class FindingsTab implements TabView<FromFindings, FindingsState> {
+  private readonly findings = new FindingsModel();
+  private lengths: ListLengths | undefined;
+  /** Whether a question is waiting its turn. It will see the latest search and verdict. */
+  private isAsked = false;
+
+  constructor(private readonly context: ViewContext<ToFindings>) {}
+
+  load(kept: FindingsState | undefined): void {
+    this.lengths = kept?.lengths;
+  }
+
+  update(): void {
+    const { model, host, isVisible, setBadge, post, ask, report } = this.context;
+    setBadge(findingsBadge(model.facts, model.selection));
+    if (!isVisible()) return;
+    const show = () =>
+      this.findings.show(model.facts, model.selection, {
+        lengths: this.lengths,
+        rulesFault: host.rules.fault,
+      });
+    // A question would wait for the very work that this note is about.
+    if (model.facts.verdict === undefined)
+      post({ words: findingsWords(), findings: atOnce(show()) });
+    else if (!this.isAsked) {
+      this.isAsked = true;
+      ask(() => {
+        this.isAsked = false;
+        return show();
+      }).then((findings) => post({ words: findingsWords(), findings }), report);
+    }
+  }
+
+  receive(message: FromFindings): void {
+    const { model, report } = this.context;
+    if (message.type === 'lengths') {
+      this.lengths = message.lengths;
+      this.update();
+      return;
+    }
+    const incident = model.facts.verdict?.incidents.find(({ id }) => id === message.incident);
+    if (incident !== undefined)
+      vscode.commands.executeCommand('cloudhsm.addException', { incident }).then(undefined, report);
+  }
+}

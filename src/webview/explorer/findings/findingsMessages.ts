@@ -1,0 +1,25 @@
+/** What the two halves of the Findings view tell each other. */
+import type {
+  ListLengths,
+  ShownFindings,
+} from '../../../answers/explorerModel/findings/shownFindings';
+import type { findingsWords } from './findingsWords';
+
+export type FindingsWords = Readonly<ReturnType<typeof findingsWords>>;
+
+export interface ToFindings {
+  readonly words: FindingsWords;
+  readonly findings: ShownFindings;
+}
+
+export type FromFindings =
+  | { readonly type: 'lengths'; readonly lengths: ListLengths }
+  | { readonly type: 'review'; readonly incident: string };
+
+/** The state that survives a reload. */
+export interface FindingsState {
+  /** What the user has expanded or collapsed, oldest first: incidents by id, sections by name. */
+  readonly toggled?: readonly (readonly [key: string, isExpanded: boolean])[];
+  readonly lengths?: ListLengths;
+  readonly scrollTop?: number;
+}

@@ -1,0 +1,190 @@
+import type { ShownVerdict } from '../../../answers/explorerModel/findings/shownFindings';
+import { type Note, textOf } from '../../../answers/explorerModel/shown';
+import { element } from '../../rendering';
+import type { PageView, PageViewModule, ViewHost } from '../pageView';
+import { actionButton, renderWords } from '../wording';
+import { disclosure, lengthLinks, type Drawing } from './drawing';
+import style from './findings.css';
+import type { FindingsState, FromFindings, ToFindings } from './findingsMessages';
+import { incidentCard, shape } from './incidentCard';
+import { quietSections } from './sections';
+import sectionsStyle from './sections.css';
+
+/** From this width on, every incident is expanded. Must match the style sheets. */
+const wideQuery = '(width >= 1400px)';
+/** How many expanded or collapsed incidents are remembered. */
+const maxToggled = 500;
+
+/** The incidents in rank order, then the changes, the routine and what was not tested. */
+class FindingsView implements PageView<ToFindings> {
+  readonly root = element('div', { class: 'findingsView', tabindex: '-1' });
+  private readonly wide = matchMedia(wideQuery);
+  private state: FindingsState;
+  private shown: ToFindings | undefined;
+  private announced = '';
+
+  constructor(private readonly host: ViewHost<FromFindings, FindingsState>) {
+    this.state = host.kept ?? {};
+    this.wide.addEventListener('change', () => this.draw());
+    this.root.addEventListener('keydown', (event) => this.key(event));
+    this.root.addEventListener('scrollend', () => this.keep({ scrollTop: this.root.scrollTop }));
+  }
+
+  receive(message: ToFindings): void {
+    if (JSON.stringify(message) === JSON.stringify(this.shown)) return;
+    const isFirst = this.shown?.findings.verdict === undefined;
+    this.shown = message;
+    this.draw();
+    if (isFirst) this.root.scrollTop = this.state.scrollTop ?? 0;
+    this.announce(message);
+  }
+
+  focus(): void {
+    (this.toggles()[0] ?? this.root).focus({ preventScroll: true });
+  }
+
+  private draw(): void {
+    if (this.shown === undefined) return;
+    const { notes, verdict } = this.shown.findings;
+    const drawing = this.drawing(this.shown);
+    const refocus = this.rememberFocus();
+    const first = [
+      element('div', { class: 'notices' }, ...notes.map((note) => this.note(note))),
+      ...(verdict === undefined ? [] : this.incidents(drawing, verdict)),
+    ];
+    this.root.replaceChildren(
+      element('div', { class: 'urgent' }, ...first),
+      element('div', { class: 'rest' }, ...(verdict ? quietSections(drawing, verdict) : [])),
+    );
+    refocus();
+  }
+
+  private drawing({ words }: ToFindings): Drawing {
+    const { host } = this;
+    return {
+      words,
+      links: host,
+      isExpanded: (key, byDefault) =>
+        this.state.toggled?.find(([one]) => one === key)?.[1] ?? byDefault,
+      setExpanded: (key, isExpanded) => {
+        const others = (this.state.toggled ?? []).filter(([one]) => one !== key);
+        this.keep({ toggled: [...others.slice(1 - maxToggled), [key, isExpanded]] });
+      },
+      isLengthened: (list) => this.state.lengths?.[list] !== undefined,
+      setLength: (list, length) => {
+        const { [list]: _before, ...others } = this.state.lengths ?? {};
+        const lengths = length === undefined ? others : { ...others, [list]: length };
+        this.keep({ lengths });
+        host.send({ type: 'lengths', lengths });
+        this.draw();
+      },
+      review: (incident) => host.send({ type: 'review', incident }),
+    };
+  }
+
+  private note({ words, isWarning, action }: Note): HTMLElement {
+    return element(
+      'p',
+      { class: isWarning ? 'notice isWarning' : 'notice', 'data-key': action?.id ?? '' },
+      ...renderWords(words, this.host),
+      ...(action === undefined ? [] : [' ', actionButton(action, this.host)]),
+    );
+  }
+
+  private incidents(drawing: Drawing, verdict: ShownVerdict): readonly HTMLElement[] {
+    const { words } = drawing;
+    const { allClear, incidents, reviewed } = verdict;
+    const cards = incidents.items.map((one, rank) =>
+      incidentCard(drawing, one, rank === 0 || this.wide.matches),
+    );
+    const open =
+      allClear === undefined
+        ? element(
+            'section',
+            { 'aria-label': words.incidents },
+            element('h2', { class: 'said' }, `${words.incidents}: ${incidents.total}`),
+            element('div', { class: 'cards' }, ...cards),
+            ...lengthLinks(drawing, 'incidents', incidents),
+          )
+        : element(
+            'section',
+            { class: 'allClear' },
+            element('h2', {}, allClear.title),
+            element('p', {}, allClear.text),
+          );
+    if (reviewed.items.length === 0) return [open];
+    const title = [
+      element('span', { class: 'level' }, shape('tick'), words.reviewed),
+      element('span', {}, reviewed.total),
+    ];
+    const list = () => [
+      element(
+        'div',
+        { class: 'cards' },
+        ...reviewed.items.map((one) => incidentCard(drawing, one, false)),
+      ),
+      ...lengthLinks(drawing, 'reviewed', reviewed),
+    ];
+    const options = { class: 'reviewed', isExpanded: false, heading: 'h2' } as const;
+    return [open, disclosure(drawing, 'reviewed', options, title, list)];
+  }
+
+  /** Returns a function that focuses the same button after a redraw, or else the nearest heading. */
+  private rememberFocus(): () => void {
+    const { root } = this;
+    const { activeElement: focused } = document;
+    if (!(focused instanceof HTMLButtonElement) || !root.contains(focused)) return () => undefined;
+    const part = focused.closest<HTMLElement>('[data-key]');
+    const at = [...(part?.querySelectorAll('button') ?? [])].indexOf(focused);
+    const heading = this.toggles().findLastIndex(
+      (toggle) => !(toggle.compareDocumentPosition(focused) & Node.DOCUMENT_POSITION_PRECEDING),
+    );
+    return () => {
+      const parts = [...root.querySelectorAll<HTMLElement>('[data-key]')];
+      const same = parts.find(({ dataset }) => dataset.key === part?.dataset.key);
+      const buttons = same?.querySelectorAll('button');
+      const toggles = this.toggles();
+      const next = buttons?.[at] ?? buttons?.[0] ?? toggles[heading] ?? toggles[0] ?? root;
+      next.focus({ preventScroll: true });
+    };
+  }
+
+  private toggles(): readonly HTMLElement[] {
+    const all = this.root.querySelectorAll<HTMLElement>('.disclosure');
+    return [...all].filter((toggle) => toggle.closest('.disclosed[hidden]') === null);
+  }
+
+  /** The arrow keys move among the headings, and expand and collapse them, as in a tree. */
+  private key(event: KeyboardEvent): void {
+    const toggles = this.toggles();
+    const at = toggles.findIndex((toggle) => toggle === event.target);
+    const toggle = toggles[at];
+    if (toggle === undefined || event.altKey || event.ctrlKey || event.metaKey) return;
+    const to = { ArrowUp: at - 1, ArrowDown: at + 1, Home: 0, End: toggles.length - 1 }[event.key];
+    const expanded = { ArrowRight: 'true', ArrowLeft: 'false' }[event.key];
+    const next = toggles[to ?? -1];
+    if (next !== undefined) next.focus();
+    else if (expanded === undefined) return;
+    else if (toggle.getAttribute('aria-expanded') !== expanded) toggle.click();
+    event.preventDefault();
+  }
+
+  private announce({ words, findings: { notes, verdict } }: ToFindings): void {
+    const count =
+      verdict && (verdict.allClear?.title ?? `${words.incidents}: ${verdict.incidents.total}`);
+    const sentences = notes.map((note) => textOf(note.words));
+    const text = [...(count === undefined ? [] : [`${count}.`]), ...sentences].join(' ');
+    if (text !== this.announced) this.host.say(text);
+    this.announced = text;
+  }
+
+  private keep(change: FindingsState): void {
+    this.state = { ...this.state, ...change };
+    this.host.keep(this.state);
+  }
+}
+
+export const findingsView: PageViewModule = {
+  style: `${style}\n${sectionsStyle}`,
+  create: (host) => new FindingsView(host as ViewHost<FromFindings, FindingsState>),
+};

@@ -1,0 +1,29 @@
+import * as l10n from '@vscode/l10n';
+
+/** The labels of the Findings view. The extension sends them, as it does `pageWords`. */
+export function findingsWords() {
+  return {
+    incidents: l10n.t('Open incidents'),
+    steps: l10n.t('Steps'),
+    showEvents: l10n.t('Show events'),
+    review: l10n.t('Mark as reviewed…'),
+    inferred: l10n.t('(inferred)'),
+    inferredHelp: l10n.t('Dotted names are inferred'),
+    reviewed: l10n.t('Reviewed'),
+    changes: l10n.t('Changes'),
+    excepted: l10n.t('Exceptions'),
+    routine: l10n.t('Routine'),
+    routineHelp: l10n.t(
+      'Check each row: someone who was there from the first day looks routine too.',
+    ),
+    who: l10n.t('Who'),
+    what: l10n.t('Does what'),
+    howOften: l10n.t('How often'),
+    since: l10n.t('Since'),
+    perDay: l10n.t('Per day'),
+    notTested: l10n.t('Not tested'),
+    lookedFor: l10n.t('Looked for'),
+    notFound: l10n.t('{0} found nothing', '{0}'),
+    fewer: l10n.t('Show fewer'),
+  };
+}

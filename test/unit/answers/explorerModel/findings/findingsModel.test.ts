@@ -1,0 +1,254 @@
+import assert from 'node:assert/strict';
+import { exploredLog } from '../../../../../src/answers/explorerModel/exploredLog';
+import { ExplorerModel } from '../../../../../src/answers/explorerModel/explorerModel';
+import {
+  findingsBadge,
+  FindingsModel,
+} from '../../../../../src/answers/explorerModel/findings/findingsModel';
+import type { ShownFindings } from '../../../../../src/answers/explorerModel/findings/shownFindings';
+import { textOf } from '../../../../../src/answers/explorerModel/shown';
+import { LogSet } from '../../../../../src/answers/logSet';
+import type { NamedLog } from '../../../../../src/answers/namedLog';
+import { verdictOf, type AuditOptions } from '../../../../../src/answers/questions/audit';
+import { ReadAction } from '../../../../../src/answers/reading/readableLogs';
+import { verdictInSteps } from '../../../../../src/cluster/findings/findings';
+import { openIncidents } from '../../../../../src/answers/explorerModel/overview/openIncidents';
+import {
+  readRules,
+  withException,
+  withReview,
+} from '../../../../../src/cluster/findings/readRules';
+import { atOnce } from '../../../../../src/log/slices';
+import { AuditLog } from '../../../../../src/log/table/auditLog';
+import { smallCluster } from '../../../../fixtures/cluster/clusterStory';
+import { emptyExplorer, exploredCluster } from '../../../../fixtures/exploredCluster';
+import { tellStory } from '../../../../fixtures/sample/story';
+import { shownFindings } from '../../../../fixtures/shownFindings';
+
+const lengths = { incidents: 1000, changes: 1000, excepted: 1000 };
+const notesOf = ({ notes }: ShownFindings) =>
+  notes.map(({ words, action }) => `${textOf(words)} [${action?.label ?? ''}]`).join('\n');
+const badgeOf = (model: ExplorerModel) => findingsBadge(model.facts, model.selection);
+
+describe('the Findings view', () => {
+  let logs: readonly NamedLog[];
+  const audit = (options?: AuditOptions) =>
+    atOnce(verdictOf(new LogSet(logs), readRules('{}'), options));
+
+  function explore(rules = '{}'): ExplorerModel {
+    const model = new ExplorerModel({ now: () => Date.UTC(2026, 3, 18), locale: 'en-GB' });
+    atOnce(model.setLogs(logs.map(exploredLog)));
+    atOnce(model.explain());
+    atOnce(model.checkRules(readRules(rules)));
+    return model;
+  }
+
+  before(() => {
+    logs = tellStory(1).map(({ name, events }) => ({
+      name,
+      log: AuditLog.of(events.map(({ message }) => `${message}\n\n`).join('')),
+    }));
+  });
+
+  it('tells the verdict of the audit, in its order and its words', () => {
+    const { incidents, changes, routine, notTested } = audit();
+    const shown = shownFindings(explore(), { lengths }).verdict!;
+    assert.ok([incidents, changes, routine, notTested].every(({ length }) => length > 0));
+    assert.deepEqual(
+      shown.incidents.items.map(({ id, level, headline, steps, explanations }) => [
+        [id, level, headline],
+        steps.map(({ words }) => textOf(words)),
+        explanations.map(({ words }) => textOf(words)),
+      ]),
+      incidents.map(({ id, level, headline, steps, why, innocent, advice }) => [
+        [id, level, headline],
+        steps.map(({ sentence }) => sentence),
+        [why, innocent, advice],
+      ]),
+    );
+    assert.deepEqual(
+      shown.changes.items.map(({ words }) => textOf(words)),
+      changes.map(({ sentence }) => sentence),
+    );
+    assert.deepEqual(
+      shown.routine.items.map(({ who, what, howOften, perDay }) => [
+        `${textOf(who)} ${what} ${howOften}`.toLowerCase(),
+        perDay.reduce((sum, count) => sum + count),
+        perDay.length,
+      ]),
+      routine.map(({ who, what, howOften, count }) => [
+        `${who} ${what} ${howOften}`.toLowerCase(),
+        count,
+        47,
+      ]),
+    );
+    assert.deepEqual(
+      shown.notTested.items.map(({ titles, reason }) => [titles, reason]),
+      notTested.map(({ rule, reason }) => [[rule.title], reason]),
+    );
+  });
+
+  it('keeps what audit --where keeps, but every incident whole', () => {
+    const [model, view, whole] = [explore(), new FindingsModel(), audit()];
+    for (const search of ['key:262155', 'by:backup_officer', 'is:failed', 'user:signing_app']) {
+      atOnce(model.search(search));
+      const shown = shownFindings(model, { lengths }, view).verdict!;
+      const { findings, routine } = audit({ where: model.parse(search) });
+      const kept = whole.incidents.filter(({ id }) => findings.some((one) => one.incident === id));
+      assert.ok(kept.length > 0 && kept.length < whole.incidents.length, search);
+      assert.deepEqual(
+        shown.incidents.items.map(({ headline }) => headline),
+        kept.map(({ headline }) => headline),
+      );
+      assert.equal(badgeOf(model)?.count, String(kept.length));
+      assert.deepEqual(
+        shown.changes.items.map(({ words }) => textOf(words)).sort(),
+        findings
+          .flatMap(({ incident, sentence }) =>
+            kept.some(({ id }) => id === incident) ? [] : sentence,
+          )
+          .sort(),
+      );
+      assert.equal(shown.routine.items.length, routine.length, search);
+    }
+  });
+
+  it('obeys the time range, and counts the incidents that the search hides', () => {
+    const model = explore();
+    assert.equal(notesOf(shownFindings(model)), '');
+    atOnce(model.search('since:2026-04-16'));
+    const shown = shownFindings(model);
+    assert.equal(shown.verdict?.incidents.total, '2 incidents');
+    assert.deepEqual(shown.verdict.changes.items, []);
+    assert.equal(
+      notesOf(shown),
+      'The search hides open incidents: 2 high, 6 medium. [Clear the search]',
+    );
+    assert.equal(badgeOf(model)?.label, '2 of 10 incidents to review');
+    atOnce(model.search('opcode:CN_BACKUP_END'));
+    assert.equal(
+      shownFindings(model).verdict?.allClear?.title,
+      'No open incident matches the search',
+    );
+  });
+
+  it('lists reviewed incidents and exceptions with their reasons, and does not count them', () => {
+    const [first, ...rest] = audit().incidents;
+    const model = explore(
+      withException(withReview('{}', first!, 'Ticket 4711'), {
+        rule: 'key-imported',
+        where: {},
+        reason: 'A migration',
+        since: '2026-03-01',
+        until: '2026-04-30',
+      }),
+    );
+    const { reviewed, excepted, incidents } = shownFindings(model).verdict!;
+    assert.deepEqual(
+      reviewed.items.map(({ id, reason }) => [id, reason]),
+      [[first?.id, 'Ticket 4711']],
+    );
+    assert.match(textOf(excepted.items[0]!.words), /imported .* Reason: A migration$/);
+    assert.equal(incidents.items.length, rest.length - 2);
+    assert.equal(badgeOf(model)?.label, `${rest.length - 2} incidents to review`);
+  });
+
+  it('says what a part of a cluster cannot show, and offers the rest', () => {
+    const model = explore();
+    const unread = [{ from: -Infinity, to: Date.UTC(2026, 2, 1) * 1000 }];
+    model.setState({ isReading: false, readTo: '', canFetch: true, live: 'off', unread });
+    atOnce(model.checkRules());
+    const shown = shownFindings(model);
+    assert.match(notesOf(shown), /^Only a part .* left out\. .* \[Read the rest\]$/);
+    assert.equal(shown.notes[0]?.action?.id, ReadAction.rest);
+    assert.ok(
+      shown.verdict?.notTested.items.some(({ titles }) => titles.includes('A key was exported')),
+    );
+  });
+
+  it('says why the rules file, or one of its rules, was not used', () => {
+    const rule = { id: 'own', title: 'Own', level: 'high', table: 'actions' };
+    const rules = JSON.stringify({ rules: [{ ...rule, where: { opcode: 'CN_WARP_KEY' } }] });
+    assert.match(
+      notesOf(shownFindings(explore(rules))),
+      /^Your rule own was not tested\..*CN_WRAP_KEY/,
+    );
+    assert.match(
+      notesOf(shownFindings(explore(), { rulesFault: 'Correct line 3.' })),
+      /^Only the built-in rules apply.* Correct line 3\. \[Open the rules file\]$/,
+    );
+  });
+
+  it('says what was looked for if there is nothing to report, and never before it has looked', () => {
+    const cluster = smallCluster();
+    const model = emptyExplorer(cluster);
+    assert.match(notesOf(shownFindings(model)), /^Nothing was tested/);
+    atOnce(model.setLogs(logs.map(exploredLog)));
+    assert.equal(shownFindings(model).verdict, undefined);
+    assert.match(notesOf(shownFindings(model)), /^Checking the rules/);
+    assert.equal(badgeOf(model), undefined);
+
+    const quiet = exploredCluster(cluster);
+    const reviews = quiet.facts.verdict!.incidents.reduce(
+      (rules, incident) => withReview(rules, incident, 'Set-up'),
+      '{}',
+    );
+    atOnce(quiet.checkRules(readRules(reviews)));
+    const { allClear, lookedFor, notTested } = shownFindings(quiet).verdict!;
+    assert.equal(allClear?.title, 'No open incidents');
+    assert.ok(lookedFor.items.includes('A key was exported'));
+    const untested = notTested.items.flatMap(({ titles }) => titles);
+    assert.ok(untested.length > 0 && !untested.some((title) => lookedFor.items.includes(title)));
+    assert.deepEqual(badgeOf(quiet), {
+      count: '0',
+      label: '0 incidents to review',
+      isAlert: false,
+    });
+  });
+
+  it('puts only the first of very many incidents into words, and the others on request', () => {
+    const cluster = smallCluster();
+    for (let attempt = 0; attempt < 120; attempt++) {
+      cluster.pass(2 * 3600);
+      cluster.connect(cluster.hsms[0]).logIn('payments_app').leave();
+    }
+    const model = exploredCluster(cluster);
+    const rule = { id: 'all', title: 'Login', level: 'high', table: 'logins', where: {} };
+    atOnce(model.checkRules(readRules(JSON.stringify({ rules: [rule] }))));
+    const { length } = model.facts.incidents;
+    const page = (incidents?: number) =>
+      shownFindings(model, { lengths: incidents ? { incidents } : {} }).verdict!.incidents;
+    assert.ok(length > 100 && length <= 150, String(length));
+    assert.equal(page().items.length, 50);
+    assert.deepEqual(page().more, { label: `Show 50 more of ${length - 50}`, length: 100 });
+    assert.deepEqual(page(100).more, { label: 'Show all', length: 150 });
+    assert.deepEqual([page(150).items.length, page(150).more], [length, undefined]);
+  });
+
+  it('shows an incident that has no events, also in a search for its key', () => {
+    const model = explore();
+    const defaults = readRules('{}');
+    const rule = { ...defaults.rules[0]!, id: 'seen', method: 'observation' } as const;
+    const observation = { rule: 'seen', subject: 'x', key: '9999', headline: 'Seen' };
+    const observed = [
+      { rules: ['seen'], observations: [{ ...observation, sentence: 'It lacks key 9999.' }] },
+    ];
+    const rules = { ...defaults, rules: [rule] };
+    const verdict = atOnce(verdictInSteps(model.facts.record!, rules, { observed }));
+    const facts = {
+      ...model.facts,
+      verdict,
+      incidents: atOnce(openIncidents(verdict, model.facts)),
+    };
+    const found = (search: string) => {
+      atOnce(model.search(search));
+      return atOnce(new FindingsModel().show(facts, model.selection)).verdict!.incidents.items;
+    };
+    const [shown] = found('key:9999');
+    assert.deepEqual(
+      [shown?.headline, shown?.search, shown?.size],
+      ['Seen', undefined, '1 finding'],
+    );
+    assert.deepEqual(found('key:262155'), []);
+  });
+});

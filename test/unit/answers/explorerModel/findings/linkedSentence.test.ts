@@ -1,0 +1,32 @@
+import assert from 'node:assert/strict';
+import { linker } from '../../../../../src/answers/explorerModel/findings/linkedSentence';
+import { textOf } from '../../../../../src/answers/explorerModel/shown';
+
+describe('the links in the sentence of a finding', () => {
+  const linked = linker({
+    users: ['admin', 'app', 'a "b"'],
+    keys: ['7', '8', '262152'],
+    hsms: ['hsm-a4tzqk7wnme'],
+  });
+  const cases = {
+    'app exported key 262152.': 'user:app key:262152',
+    'app_2 and my-app logged in to hsm-a4tzqk7wnme.': 'hsm:hsm-a4tzqk7wnme',
+    'admin created "a \\"b\\"" with the admin role.': 'user:admin user:"a \\"b\\""',
+    'app deleted keys 7 and 8, 7 times in 8 minutes.': 'user:app key:7 key:8',
+    'Someone shared 8 keys (7, 8, 9 and 7 more).': 'key:7 key:8',
+  };
+  for (const [sentence, terms] of Object.entries(cases)) {
+    it(`are only its users, keys and HSMs: ${sentence}`, () => {
+      const words = linked(sentence);
+      assert.equal(textOf(words), sentence);
+      assert.equal(words.flatMap(({ term }) => term ?? []).join(' '), terms);
+    });
+  }
+
+  it('dot only the sender of an inferred step', () => {
+    const dotted = (sentence: string) =>
+      linked(sentence, true).flatMap(({ text, look }) => (look === 'inferred' ? text : []));
+    assert.deepEqual(dotted('admin reset the password of app.'), ['admin']);
+    assert.deepEqual(dotted('Someone changed the password of app.'), []);
+  });
+});
