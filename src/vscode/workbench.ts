@@ -7,6 +7,7 @@ import type { Command, Context } from './commands/context';
 import { TeamRules, defaultRulesFile } from './commands/record/teamRules';
 import { withErrorReporting, remedyButton } from './commands/errorReporting';
 import { ConfigValue } from './configValue';
+import { AddedListings } from './documents/addedListings';
 import { DecodedDocuments, type ExploredSources } from './documents/asText/decodedDocuments';
 import { LegacyDocuments } from './documents/asText/legacyDocuments';
 import { SourceLogs } from './documents/asText/sourceLogs';
@@ -82,6 +83,7 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
   const audit = new AuditDocuments(openSavedText);
   const hiddenProblems = new HiddenProblems(state);
   const teamRules = new TeamRules(new ConfigValue<unknown>('rulesFile', defaultRulesFile));
+  const listings = new AddedListings(globalState);
   const clock = (): number => Date.now();
   const connectionSetting = new ConfigValue<unknown>('connections', []);
   const sample = new ConfigValue('showSample', true);
@@ -200,6 +202,7 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
       documents: logs,
       streams,
       globalState,
+      listings,
       columns,
       rules: teamRules,
       remedy: remedyButton,
@@ -217,6 +220,7 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     tree,
     hiddenProblems,
     teamRules,
+    listings,
     connections.onDidChange(() => {
       streams.connectionsChanged();
       tree.refresh();
@@ -256,6 +260,7 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     hiddenProblems,
     teamRules,
     assistants: new Assistants(host, connections, teamRules),
+    listings,
     largeLogs,
     log,
     profiles,

@@ -22,6 +22,7 @@ import {
 } from './goTo/goToEvent';
 import { chooseQueryRange, estimateQuery, queryInsights, runQuery } from './queries';
 import { addException } from './record/addException';
+import { addListing } from './record/addListing';
 import { compareTwoTimes, showClusterAt } from './record/showClusterAt';
 import { checkLogs } from './cluster/checkLogs';
 import { copyEventAsJson, copyEventAsLine, copyEventAsMarkdown } from './export/copyEvent';
@@ -76,6 +77,7 @@ import { openAsText } from './views/openAsText';
 export const commands: Readonly<Record<string, CommandFactory>> = {
   addConnection,
   addException,
+  addListing,
   clearTail,
   openTailed,
   pauseTail,

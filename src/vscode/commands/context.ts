@@ -1,5 +1,6 @@
 import type * as vscode from 'vscode';
 import type { Assistants } from '../assistants';
+import type { AddedListings } from '../documents/addedListings';
 import type { DecodedDocuments } from '../documents/asText/decodedDocuments';
 import type { LegacyDocuments } from '../documents/asText/legacyDocuments';
 import type { SourceLogs } from '../documents/asText/sourceLogs';
@@ -62,6 +63,7 @@ export interface Context {
   readonly audit: AuditDocuments;
   readonly hiddenProblems: HiddenProblems;
   readonly teamRules: TeamRules;
+  readonly listings: AddedListings;
   readonly assistants: Assistants;
   /** Tracks logs that are too large for extensions. */
   readonly largeLogs: Pick<LargeLogStatus, 'add'>;

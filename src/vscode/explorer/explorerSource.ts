@@ -22,8 +22,10 @@ import { ClusterLogs, type ClusterMemory } from '../../answers/reading/clusterLo
 import { unreadSentence } from '../../answers/reading/clusterNotes';
 import { ClusterWithClients } from '../../answers/reading/clusterWithClients';
 import { FileLogs } from '../../answers/reading/fileLogs';
+import { ListedLogs } from '../../answers/reading/listedLogs';
+import type { AddedListings } from '../documents/addedListings';
 import { LogReading } from './logReading';
-import { type ReadLog, ReadAction } from '../../answers/reading/readableLogs';
+import { type ReadableLogs, type ReadLog, ReadAction } from '../../answers/reading/readableLogs';
 import type { FileInput } from '../../answers/reading/fileReading';
 
 /** The logs opened for an explorer address. */
@@ -43,6 +45,7 @@ export interface ExplorerSourceHost {
   readonly documents: Pick<SourceLogs, 'open'>;
   readonly streams: Pick<StreamDocuments, 'get'>;
   readonly globalState: vscode.Memento;
+  readonly listings: AddedListings;
   /** Logs an error. */
   readonly report: (error: unknown) => void;
 }
@@ -92,11 +95,11 @@ async function exploredCluster(
     const health = await sourceOf(connection).health?.();
     return (await health?.facts(listed, signal))?.hsms;
   };
-  const reading = new LogReading(
+  const { reading, watch } = watchedReading(
     clients.length === 0 ? logs : new ClusterWithClients(logs, files, listHsms, lifetime.signal),
-    report,
+    { files: clients, listed: [clusterUri(connection, logGroup)] },
+    host,
   );
-  const watch = reloadOnChange(clients, reading);
   return {
     reading,
     now,
@@ -132,14 +135,28 @@ async function exploredCluster(
 
 function exploredLogs(sources: readonly vscode.Uri[], host: ExplorerSourceHost): ExplorerSource {
   const logs = new FileLogs(() => sources.map((source) => inputOf(source, host)));
-  const reading = new LogReading(logs, host.report);
-  const watch = reloadOnChange(sources, reading);
+  const { reading, watch } = watchedReading(logs, { files: sources, listed: sources }, host);
   return {
     reading,
     now: () => systemClock.now(),
     sourceLog: (log) => ({ ...log, source: vscode.Uri.parse(log.origin), isExplored: true }),
     dispose: () => void vscode.Disposable.from(watch, reading).dispose(),
   };
+}
+
+/** Reads logs, and follows their files and the listings that were added to them. */
+function watchedReading(
+  logs: ReadableLogs,
+  { files, listed }: Readonly<Record<'files' | 'listed', readonly vscode.Uri[]>>,
+  { listings, report }: ExplorerSourceHost,
+): { readonly reading: LogReading; readonly watch: vscode.Disposable } {
+  const withListings = new ListedLogs(logs, listings.of(...listed));
+  const reading = new LogReading(withListings, report);
+  const watch = vscode.Disposable.from(
+    reloadOnChange(files, reading),
+    listings.onDidChange(() => withListings.setListings(listings.of(...listed))),
+  );
+  return { reading, watch };
 }
 
 /** A file is read from disk unless it has unsaved changes. */

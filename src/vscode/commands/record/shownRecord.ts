@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
 import { LogSet } from '../../../answers/logSet';
 import { readLogs } from '../../../answers/reading/fileReading';
+import { withAdded } from '../../../answers/reading/listedLogs';
 import type { ClusterRecord } from '../../../cluster/record/clusterRecord';
 import { hostSlicing, inSlices } from '../../../log/slices';
 import { HumanError } from '../../../sources/humanError';
@@ -45,13 +46,14 @@ export async function shownRecord(context: Context): Promise<ShownRecord> {
 /** Reads documents as the explorer would: a saved one from its file, whose checksum a report gives. */
 async function asExplored(
   logs: readonly SourceLog[],
-  { logs: documents, streams }: Context,
+  { logs: documents, streams, listings }: Context,
   signal: AbortSignal,
 ): Promise<readonly SourceLog[]> {
   if (logs.some(({ isExplored }) => isExplored === true)) return logs;
   const inputs = logs.map(({ source }) => inputOf(source, { documents, streams }));
+  const added = listings.of(...logs.map(({ source }) => source));
   return (await readLogs(inputs, signal)).map((log) => ({
-    ...log,
+    ...withAdded(log, added),
     source: vscode.Uri.parse(log.origin),
   }));
 }

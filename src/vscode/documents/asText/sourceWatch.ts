@@ -36,12 +36,21 @@ export class SourceWatch implements vscode.Disposable {
 }
 
 /** Calls back when a file is written to or replaced. */
-export function watchFile(file: vscode.Uri, changed: () => void): vscode.Disposable {
+export function watchFile(
+  file: vscode.Uri,
+  changed: () => void,
+  { orDeleted = false } = {},
+): vscode.Disposable {
   // Watch the whole folder: the file name may contain glob characters.
   const pattern = new vscode.RelativePattern(vscode.Uri.joinPath(file, '..'), '*');
-  const watcher = vscode.workspace.createFileSystemWatcher(pattern, false, false, true);
+  const watcher = vscode.workspace.createFileSystemWatcher(pattern, false, false, !orDeleted);
   const look = (uri: vscode.Uri): void => {
     if (uri.toString() === file.toString()) changed();
   };
-  return vscode.Disposable.from(watcher, watcher.onDidChange(look), watcher.onDidCreate(look));
+  return vscode.Disposable.from(
+    watcher,
+    watcher.onDidChange(look),
+    watcher.onDidCreate(look),
+    watcher.onDidDelete(look),
+  );
 }
