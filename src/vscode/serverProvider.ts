@@ -13,7 +13,7 @@ interface ServerApi {
     env: Readonly<Record<string, string>>,
   ) => object;
   readonly lm: {
-    registerMcpServerDefinitionProvider?(
+    registerMcpServerDefinitionProvider(
       id: string,
       provider: {
         readonly onDidChangeMcpServerDefinitions: vscode.Event<void>;
@@ -25,8 +25,9 @@ interface ServerApi {
 
 const api = vscode as unknown as ServerApi;
 
+/** VS Code 1.100 has the function too, but as a proposal, which throws. */
 export function canRegisterServers(): boolean {
-  return api.lm.registerMcpServerDefinitionProvider !== undefined;
+  return !vscode.version.startsWith('1.100.');
 }
 
 /**
@@ -38,7 +39,8 @@ export function registerServers(
   onDidChange: vscode.Event<void>,
   launches: () => Promise<readonly ServerLaunch[]>,
 ): vscode.Disposable {
-  const registration = api.lm.registerMcpServerDefinitionProvider?.(sharedKey, {
+  if (!canRegisterServers()) return vscode.Disposable.from();
+  return api.lm.registerMcpServerDefinitionProvider(sharedKey, {
     onDidChangeMcpServerDefinitions: onDidChange,
     async provideMcpServerDefinitions() {
       if (!vscode.workspace.isTrusted || state.get(sharedKey, []).length === 0) return [];
@@ -48,5 +50,4 @@ export function registerServers(
       );
     },
   });
-  return registration ?? vscode.Disposable.from();
 }
