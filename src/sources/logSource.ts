@@ -22,6 +22,15 @@ export interface Cluster {
   readonly storedBytes?: number;
 }
 
+/** How a log group keeps its events. */
+export interface GroupSettings {
+  /** Undefined if events never expire. */
+  readonly retentionDays: number | undefined;
+  readonly hasDeletionProtection: boolean;
+  /** Whether it may belong to another account than the caller's. */
+  readonly mayBeLinked: boolean;
+}
+
 /** A log stream of a cluster: an HSM's audit log, or the cluster's certificate-storage log. */
 export interface LogStream {
   readonly cluster: Cluster;
@@ -176,6 +185,8 @@ export interface LogSource {
    * Service clock minus local clock at the last response, in ms. Omitted or 0 if unknown or small.
    */
   readonly clockAhead?: number;
+  /** Resolves to undefined if the log group does not exist. Omitted if the source does not call AWS. */
+  settings?(cluster: Cluster, signal?: AbortSignal): Promise<GroupSettings | undefined>;
   /** The current rate limit of `read`, if any. */
   readonly pace?: ReadingPace;
   read(stream: StreamName, options: ReadOptions): AsyncIterable<EventPage>;

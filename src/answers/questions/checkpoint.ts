@@ -1,12 +1,18 @@
 import * as l10n from '@vscode/l10n';
+import { isRebuilt } from '../../cluster/checkpoints/canonicalForm';
 import type { Checkpoint } from '../../cluster/checkpoints/checkpoint';
 import { record, type Recorded } from '../../cluster/checkpoints/comparison';
-import { atOnce, type Run } from '../../log/slices';
+import { FiledEvents } from '../../cluster/checkpoints/filedEvents';
+import { clusterIn } from '../../log/containers/streamNames';
+import { atOnce, type Run, type Steps } from '../../log/slices';
 import { TextSpill } from '../../sources/files/textSpill';
 import { HumanError } from '../../sources/humanError';
 import type { Batch } from '../input/eventBatch';
 import type { InputNotes } from '../input/inputNotes';
+import type { LogSet } from '../logSet';
+import { clustersOf } from '../namedLog';
 import { assertOneCluster, type ExpiringLog, filedLogs, newHash, retentionOf } from './filedLogs';
+import { fileLog, firstAuditText, minIdLength } from './filing';
 import type { SavedCheckpoint } from './references';
 import { startOfDay } from './verify';
 
@@ -65,4 +71,23 @@ export async function checkpointOf(
   } finally {
     spill.close();
   }
+}
+
+/**
+ * Hashes logs that are already open.
+ * @param now Unix ms
+ * @returns undefined if they have no events with a time, have lost their original text, or are of several clusters
+ */
+export function* checkpointOfSet({ logs }: LogSet, now: number): Steps<Checkpoint | undefined> {
+  const clusters = clustersOf(logs).flatMap((name) => clusterIn(name) ?? []);
+  const [cluster, other] = new Set(clusters.filter(({ length }) => length >= minIdLength));
+  const filed = new FiledEvents();
+  for (const { log, name } of logs) {
+    const text = firstAuditText(log);
+    if (other !== undefined || (text !== undefined && isRebuilt(text))) return undefined;
+    fileLog(filed, log, name);
+    yield;
+  }
+  const { boots } = yield* record([], filed.boots, { newHash });
+  return boots.length === 0 ? undefined : { cluster, made: now, previous: undefined, boots };
 }

@@ -3,6 +3,7 @@ import { isRebuilt } from '../../cluster/checkpoints/canonicalForm';
 import { type FiledBoot, FiledEvents } from '../../cluster/checkpoints/filedEvents';
 import { clusterIn } from '../../log/containers/streamNames';
 import { TextBytes } from '../../log/scan/logBytes';
+import type { AuditLog } from '../../log/table/auditLog';
 import { Kind } from '../../log/table/eventTable';
 import { formatInteger } from '../../log/text/quantities';
 import { FileText } from '../../sources/files/fileText';
@@ -33,9 +34,7 @@ export class Filing {
     if (batch.client !== undefined || batch.length === 0) return;
     if (!this.originals.has(file) && hasOriginalText(batch)) this.originals.add(file);
     for (const cluster of clustersOf(batch)) this.clusters.add(cluster);
-    const { content } = batch.log;
-    const bytes = content instanceof FileText ? content : new TextBytes(content);
-    const untimed = this.filed.add(batch.table, { content, bytes }, batch.context.stream);
+    const untimed = fileLog(this.filed, batch.log, batch.context.stream);
     if (untimed > 0) this.untimed.set(file, (this.untimed.get(file) ?? 0) + untimed);
   }
 
@@ -68,6 +67,23 @@ export class Filing {
   }
 }
 
+/** @returns the number of events without a time */
+export function fileLog(
+  filed: FiledEvents,
+  { content, table }: AuditLog,
+  stream: string | undefined,
+): number {
+  const bytes = content instanceof FileText ? content : new TextBytes(content);
+  return filed.add(table, { content, bytes }, stream);
+}
+
+/** The text of the first audit event, by which a log is judged. */
+export function firstAuditText(log: AuditLog): string | undefined {
+  for (let row = 0; row < log.length; row++)
+    if (log.table.kind(row) !== Kind.certificate) return log.eventText(row);
+  return undefined;
+}
+
 /**
  * Judges a file by its first audit event.
  * @returns false if the batch has none
@@ -75,20 +91,17 @@ export class Filing {
  */
 function hasOriginalText(batch: EventBatch): boolean {
   if (batch.context.file === undefined) return true;
-  for (let row = 0; row < batch.length; row++) {
-    if (batch.table.kind(row) === Kind.certificate) continue;
-    if (!isRebuilt(batch.eventText(row))) return true;
-    throw new DamagedFile([
-      l10n.t(
-        'its events are split into fields or have lost their line breaks, so they cannot be verified. Use the log group, or a copy with the original text.',
-      ),
-    ]);
-  }
-  return false;
+  const text = firstAuditText(batch.log);
+  if (text === undefined || !isRebuilt(text)) return text !== undefined;
+  throw new DamagedFile([
+    l10n.t(
+      'its events are split into fields or have lost their line breaks, so they cannot be verified. Use the log group, or a copy with the original text.',
+    ),
+  ]);
 }
 
 /** The length of `cluster-` and 11 characters. A shorter name in a path is a word, not an id. */
-const minIdLength = 19;
+export const minIdLength = 19;
 
 function clustersOf({ part, context }: EventBatch): readonly string[] {
   const named = part.clusters?.flatMap((name) => clusterIn(name) ?? []) ?? [];

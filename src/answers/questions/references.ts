@@ -12,6 +12,7 @@ import { HumanError } from '../../sources/humanError';
 import type { Disk } from '../input/disk';
 import { DamagedFile } from '../input/inputErrors';
 import type { InputNotes } from '../input/inputNotes';
+import type { LogFile } from '../input/logFile';
 import { headBytes, readWhole, textOf } from '../input/wholeFile';
 import { noteText } from '../note';
 import { newHash } from './filedLogs';
@@ -22,11 +23,31 @@ export interface SavedCheckpoint {
   readonly sha256: string;
 }
 
-/** Whether a reference is to be read as a checkpoint. A pipe is, since it cannot be read twice. */
-export async function isCheckpoint(
-  file: string,
+/** Another copy of the logs. It has notes of its own, since it may name the same files. */
+export interface Copy {
+  readonly files: readonly LogFile[];
+  readonly notes: InputNotes;
+}
+
+/**
+ * Opens a checkpoint, or else a copy of the logs.
+ * @param notes those of a copy
+ * @param copies resolves the name to logs
+ */
+export async function referenceOf(
+  name: string,
   disk: Pick<Disk, 'read' | 'identify'>,
-): Promise<boolean> {
+  notes: InputNotes,
+  copies: () => Promise<readonly LogFile[]>,
+): Promise<SavedCheckpoint | Copy> {
+  if (await isCheckpoint(name, disk)) return readCheckpoint(name, disk);
+  const files = await copies();
+  await checkEvidence(name, disk, notes);
+  return { files, notes };
+}
+
+/** Whether a reference is to be read as a checkpoint. A pipe is, since it cannot be read twice. */
+async function isCheckpoint(file: string, disk: Pick<Disk, 'read' | 'identify'>): Promise<boolean> {
   if (file === '-' || disk.identify?.(file)?.isPipe === true) return true;
   return readWhole(file, disk, () => false).then(
     (head) => beginsCheckpoint(textOf(head.subarray(0, headBytes))),
@@ -55,7 +76,7 @@ export async function readCheckpoint(
  * If a folder is an evidence export, notes each of its logs that is gone or no longer as exported.
  * Logs that have lost the same events would otherwise pass.
  */
-export async function checkEvidence(
+async function checkEvidence(
   folder: string,
   disk: Pick<Disk, 'read'>,
   notes: InputNotes,

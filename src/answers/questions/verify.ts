@@ -7,7 +7,6 @@ import { TextSpill } from '../../sources/files/textSpill';
 import { HumanError } from '../../sources/humanError';
 import type { Batch } from '../input/eventBatch';
 import type { InputNotes } from '../input/inputNotes';
-import type { LogFile } from '../input/logFile';
 import {
   assertOneCluster,
   type ExpiringLog,
@@ -17,13 +16,7 @@ import {
   retentionOf,
 } from './filedLogs';
 import type { FiledLogs } from './filing';
-import type { SavedCheckpoint } from './references';
-
-/** Another copy of the logs. It has notes of its own, since it may name the same files. */
-export interface Copy {
-  readonly files: readonly LogFile[];
-  readonly notes: InputNotes;
-}
+import type { Copy, SavedCheckpoint } from './references';
 
 export interface VerifyRequest {
   readonly against: SavedCheckpoint | Copy;

@@ -8,7 +8,7 @@ import { eventFormat, eventLimit, printOptions } from '../decode/printOptions';
 import type { EventBatch } from '../../answers/input/eventBatch';
 import { tell, type Io } from '../io';
 import { WhoLogs } from '../../answers/input/whoLogs';
-import { fetchedBatch, type PrintedEvent } from './fetchedBatch';
+import { fetchedBatch, type PrintedEvent } from '../../answers/input/fetchedBatch';
 import { FetchedClients } from './fetchedClients';
 import { watching } from '../progress';
 

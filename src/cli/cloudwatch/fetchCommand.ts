@@ -13,13 +13,13 @@ import {
   streamsOption,
   untilInterrupted,
 } from './eventRequest';
-import { connectionOptions, requestedStreams } from './connectionOptions';
+import { connectionOptions, requestedStreams, retryReporter } from './connectionOptions';
 import { validateGroups } from './groupOperands';
 import { fetchedOptions } from './eventPrinter';
 import { printFound } from './searchCommand';
 import { searchWarnings, searchQuery } from './searchOptions';
 import { whereOption } from '../where/whereOption';
-import { FetchedRange } from './fetchedRange';
+import { FetchedRange } from '../../sources/fetch/fetchedRange';
 import { clockNotes, printRange, sinceOption, validateTimeRange, untilOption } from './timeOption';
 
 export const fetch: Command = {
@@ -65,17 +65,15 @@ async function run(words: CommandArgs, io: Io, signal: AbortSignal): Promise<Com
   const streams = await progress.during(() =>
     requestedStreams(words, source, cluster, range.from, signal),
   );
-  const fetched = new FetchedRange(
-    {
-      source,
-      streams,
-      range,
-      signal,
-      onProgress: ({ events, pages, pagesLeft }) =>
-        progress.reached(events, pagesLeft === undefined ? undefined : pages / (pages + pagesLeft)),
-    },
-    io,
-  );
+  const fetched = new FetchedRange({
+    source,
+    streams,
+    range,
+    signal,
+    onTrouble: retryReporter(io),
+    onProgress: ({ events, pages, pagesLeft }) =>
+      progress.reached(events, pagesLeft === undefined ? undefined : pages / (pages + pagesLeft)),
+  });
   await progress.during(async () => {
     for await (const events of fetched.events()) {
       await printer.print(

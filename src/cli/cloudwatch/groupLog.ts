@@ -7,6 +7,7 @@ import { type LogSource, streamsSince } from '../../sources/logSource';
 import { allTime } from '../../sources/timeRange';
 import { ClientBatch } from '../../answers/input/clientBatch';
 import type { ExpiringLog } from '../../answers/questions/filedLogs';
+import { groupRetention } from '../../answers/input/groupLog';
 import { DamagedFile } from '../../answers/input/inputErrors';
 import { type CommandArgs, stringValue } from '../command';
 import { type Io, tell } from '../io';
@@ -18,9 +19,9 @@ import {
   sourceOf,
 } from './connectionOptions';
 import { clusterOf, validateGroups } from './groupOperands';
-import { fetchedBatch } from './fetchedBatch';
+import { fetchedBatch } from '../../answers/input/fetchedBatch';
 import { FetchedClients } from './fetchedClients';
-import { FetchedRange } from './fetchedRange';
+import { FetchedRange } from '../../sources/fetch/fetchedRange';
 
 const groupName = /^(?:cluster-[\w-]+|\/(?:aws|ecs)\/.+|arn:.+)$/;
 
@@ -53,23 +54,8 @@ export function groupLog(
       const health = await source?.health?.();
       return (await health?.facts(clusterOf(name)))?.hsms;
     },
-    async retention() {
-      try {
-        const days = (await source?.insights?.stored(clusterOf(name).logGroup))?.retentionDays;
-        if (days === undefined) return undefined;
-        return { days, before: Date.now() + (source?.clockAhead ?? 0) - days * 86_400_000 };
-      } catch (error) {
-        if (!(error instanceof HumanError)) throw error;
-        tell(
-          io,
-          l10n.t(
-            'The retention period is unknown, so expired events count as missing. {0}',
-            error.message,
-          ),
-        );
-        return undefined;
-      }
-    },
+    retention: async () =>
+      source && groupRetention(source, clusterOf(name), (sentence) => tell(io, sentence)),
     async *batches() {
       const stopping = new AbortController();
       const { signal } = stopping;
@@ -111,7 +97,13 @@ async function wholeGroup(
   const folder = stringValue(words, 'cache');
   if (folder === undefined) {
     const streams = await requestedStreams(words, source, cluster, allTime.from, signal);
-    return new FetchedRange({ source, streams, range: { ...allTime, from: since }, signal }, io);
+    return new FetchedRange({
+      source,
+      streams,
+      range: { ...allTime, from: since },
+      signal,
+      onTrouble: retryReporter(io),
+    });
   }
   // Only the list says whose a stream is and when it last changed.
   const listed = await streamsSince(source, cluster, allTime.from, signal);

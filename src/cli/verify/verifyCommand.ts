@@ -1,12 +1,12 @@
 import * as l10n from '@vscode/l10n';
-import { checkEvidence, isCheckpoint, readCheckpoint } from '../../answers/questions/references';
+import { referenceOf } from '../../answers/questions/references';
 import { verificationOf } from '../../answers/questions/verify';
 import { type Command, exitCodes, stringValue } from '../command';
 import { InputProblems } from '../inputProblems';
 import { writeAll } from '../io';
 import { readingProgress, watching } from '../progress';
 import { comparedLogs, comparedOptions, failure, sinceOf, validateInputs } from './comparedLogs';
-import { verificationJson, verificationText } from './verificationReports';
+import { verificationJson, verificationText } from '../../answers/questions/verificationReports';
 
 const exitCodeOf = {
   unchanged: exitCodes.done,
@@ -56,12 +56,13 @@ export const verify: Command = {
     const name = stringValue(words, 'against') ?? '';
     const since = sinceOf(words);
     try {
-      const saved = (await isCheckpoint(name, io)) ? await readCheckpoint(name, io) : undefined;
-      const copies = saved ? [] : await comparedLogs([name], words, io, ofCopy, since);
-      if (saved === undefined) await checkEvidence(name, io, ofCopy);
+      const against = await referenceOf(name, io, ofCopy, () =>
+        comparedLogs([name], words, io, ofCopy, since),
+      );
+      const copies = 'files' in against ? against.files : [];
       const logs = await comparedLogs(words.words, words, io, complaints, since);
       const verification = await verificationOf(logs, complaints, {
-        against: saved ?? { files: copies, notes: ofCopy },
+        against,
         since,
         onBatch: await readingProgress(io, [...copies, ...logs]),
         run: watching(io),

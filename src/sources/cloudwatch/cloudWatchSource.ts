@@ -4,6 +4,7 @@ import {
   type Cluster,
   type EventPage,
   type FoundPage,
+  type GroupSettings,
   type ListPage,
   type LiveOptions,
   type LiveUpdate,
@@ -105,6 +106,16 @@ export class CloudWatchSource implements LogSource {
     const operation = 'GetLogEvents';
     const { isThrottled, isAwaited } = this.rates.of(operation);
     return { operation, region: this.connection.region, isThrottled, isAwaited };
+  }
+
+  async settings({ logGroup }: Cluster, signal?: AbortSignal): Promise<GroupSettings | undefined> {
+    const group = await this.lists.group(logGroup, signal);
+    if (group === undefined) return undefined;
+    return {
+      retentionDays: group.retentionInDays,
+      hasDeletionProtection: group.deletionProtectionEnabled === true,
+      mayBeLinked: this.connection.linkedAccounts === true,
+    };
   }
 
   clusters(signal?: AbortSignal, start?: string): AsyncIterable<ListPage<Cluster>> {

@@ -9,7 +9,7 @@ const writeTest = 'aws-logs-write-test';
 /** Files that every evidence export has besides the logs. Reading them would duplicate events. */
 const alwaysBeside = ['events.ndjson', 'manifest.json', 'README.txt', 'SHA256SUMS'];
 /** Includes the optional files. */
-const besidesEvidence = [...alwaysBeside, 'events.csv', 'report.html'];
+const besidesEvidence = [...alwaysBeside, 'events.csv', 'report.html', 'checkpoint.json'];
 
 /** The top-level members of schemas/rules-1.schema.json. */
 const rulesMembers: ReadonlySet<unknown> = new Set([

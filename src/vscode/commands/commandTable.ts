@@ -24,6 +24,7 @@ import { chooseQueryRange, estimateQuery, queryInsights, runQuery } from './quer
 import { addException } from './record/addException';
 import { addListing } from './record/addListing';
 import { compareTwoTimes, showClusterAt } from './record/showClusterAt';
+import { verify } from './record/verify';
 import { checkLogs } from './cluster/checkLogs';
 import { copyEventAsJson, copyEventAsLine, copyEventAsMarkdown } from './export/copyEvent';
 import { showLog } from './errorReporting';
@@ -154,6 +155,7 @@ export const commands: Readonly<Record<string, CommandFactory>> = {
   signIn,
   stopSharing,
   unfoldSuccessfulEvents,
+  verify,
   writeAlarms,
   writeAuditReport,
   writeSearchAlarm,

@@ -14,6 +14,8 @@ import {
   type EvidenceSource,
   type Manifest,
 } from './manifest';
+import { checkpointOfSet } from '../../../answers/questions/checkpoint';
+import { checkpointText } from '../../../cluster/checkpoints/checkpointFile';
 import { LogSet } from '../../../answers/logSet';
 
 type SourceOrigin = Pick<
@@ -52,6 +54,7 @@ const names = {
   decoded: 'events.ndjson',
   table: 'events.csv',
   report: 'report.html',
+  checkpoint: 'checkpoint.json',
   manifest: 'manifest.json',
   checksums: 'SHA256SUMS',
   instructions: 'README.txt',
@@ -59,7 +62,7 @@ const names = {
 
 /**
  * Builds the files of an evidence export, by name: the raw logs, the decoded events, a report, a
- * manifest and checksums.
+ * checkpoint, a manifest and checksums.
  */
 export async function evidenceFiles(
   request: EvidenceRequest,
@@ -114,6 +117,9 @@ export async function evidenceFiles(
   const run: Run = (steps) => inSlices(steps, slicing, signal);
   const report =
     record && (await add(names.report, await reportOn(set, ofLogs, rules, version, run)));
+  const hashes = record && (await inSlices(checkpointOfSet(set, now), slicing, signal));
+  const checkpoint =
+    hashes && (await add(names.checkpoint, encoder.encode(checkpointText(hashes))));
   const manifest: Manifest = {
     format: 'cloudhsm-evidence/1',
     made: new Date(now).toISOString(),
@@ -121,21 +127,22 @@ export async function evidenceFiles(
     sources,
     decoded: { ...decoded, ...eventCounts(list.logs, list.events) },
     ...(report && { report }),
+    ...(checkpoint && { checkpoint }),
     ...(search !== '' && { filter: search }),
     selection: isSelection,
     verify: `sha256sum -c ${names.checksums}`,
   };
   const others = [
     table,
-    ...(report === undefined ? [] : [report]),
+    ...[report, checkpoint].filter((file) => file !== undefined),
     await add(names.manifest, encoder.encode(manifestText(manifest))),
-    await add(names.instructions, encoder.encode(instructions())),
+    await add(names.instructions, encoder.encode(instructions(checkpoint !== undefined))),
   ];
   files.set(names.checksums, encoder.encode(checksumText([...sources, decoded, ...others])));
   return files;
 }
 
-function instructions(): string {
+function instructions(hasCheckpoint: boolean): string {
   return [
     l10n.t('Evidence from AWS CloudHSM audit logs.'),
     '',
@@ -148,6 +155,11 @@ function instructions(): string {
     l10n.t(
       'report.html: who did what, which users and keys there were, and what to ask about, for a browser.',
     ),
+    hasCheckpoint
+      ? l10n.t('checkpoint.json: hashes of the events by HSM and day, without their text.')
+      : l10n.t(
+          'There is no checkpoint: that needs the original text of one cluster’s logs, not the results of a search.',
+        ),
     l10n.t('manifest.json: where the logs are from, how many events, what was left out, and when.'),
     '',
     l10n.t('To see that no file was changed, run in this folder:'),
@@ -159,6 +171,12 @@ function instructions(): string {
     l10n.t(
       'This shows that the files are as they were exported. Who could change them also could make new checksums: keep SHA256SUMS, or its own checksum, in another place.',
     ),
+    '',
+    l10n.t(
+      'To see that the log itself has not changed since, use “CloudHSM: Verify…” in VS Code, or run in this folder:',
+    ),
+    '',
+    '  cloudhsm-logs verify CLUSTER_OR_FILES --against .',
     '',
   ].join('\n');
 }

@@ -75,6 +75,8 @@ export interface Manifest {
   readonly decoded: EvidenceFile & EventCounts;
   /** The report on the full logs; absent for search results or several clusters. */
   readonly report?: EvidenceFile;
+  /** Absent where the report is, and for logs that have lost their original text. */
+  readonly checkpoint?: EvidenceFile;
   /** The search; absent if the export is unfiltered. */
   readonly filter?: string;
   /** Whether only selected events were exported. */

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { EventPrinter } from '../../../../src/cli/cloudwatch/eventPrinter';
-import type { PrintedEvent } from '../../../../src/cli/cloudwatch/fetchedBatch';
+import type { PrintedEvent } from '../../../../src/answers/input/fetchedBatch';
 import type { Io } from '../../../../src/cli/io';
 import { startEndpoint, type Endpoint } from '../../../endpoint/server';
 import { clientRecord, connecting } from '../../../fixtures/clientLines';

@@ -1,23 +1,23 @@
-import { systemClock } from '../../sources/clock';
-import { type StreamEvent, orderedFetch } from '../../sources/fetch/eventMerge';
-import { RangeFetch, type FetchProgress, type Unread } from '../../sources/fetch/rangeFetch';
-import type { LogSource, StreamName } from '../../sources/logSource';
-import type { TimeRange } from '../../sources/timeRange';
-import type { Io } from '../io';
+import { systemClock } from '../clock';
+import { type StreamEvent, orderedFetch } from './eventMerge';
+import { RangeFetch, type FetchProgress, type Unread } from './rangeFetch';
+import type { LogSource, StreamName } from '../logSource';
+import type { TimeRange } from '../timeRange';
 import { rmSync } from 'node:fs';
 import { mkdtemp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import * as l10n from '@vscode/l10n';
-import { HumanError } from '../../sources/humanError';
-import { diskSpool } from '../../sources/spool/spool';
-import { retryReporter } from './connectionOptions';
+import { HumanError } from '../humanError';
+import { diskSpool } from '../spool/spool';
+import type { OnTrouble } from './retries';
 
 export interface RangeRequest {
   readonly source: LogSource;
   readonly streams: readonly StreamName[];
   readonly range: TimeRange;
   readonly signal: AbortSignal;
+  readonly onTrouble?: OnTrouble;
   readonly onProgress?: (progress: FetchProgress) => void;
 }
 
@@ -28,10 +28,7 @@ export interface RangeRequest {
 export class FetchedRange {
   private left: readonly Unread[] = [];
 
-  constructor(
-    private readonly asked: RangeRequest,
-    private readonly io: Io,
-  ) {}
+  constructor(private readonly asked: RangeRequest) {}
 
   /** What could not be read. Valid once `events` has finished. */
   get unread(): readonly Unread[] {
@@ -39,7 +36,7 @@ export class FetchedRange {
   }
 
   async *events(): AsyncGenerator<readonly StreamEvent[], void, undefined> {
-    const { source, streams, range, signal, onProgress } = this.asked;
+    const { source, streams, range, signal, onTrouble, onProgress } = this.asked;
     if (streams.length === 0) return;
     const folder = await scratchFolder();
     const remove = (): void => rmSync(folder, { recursive: true, force: true });
@@ -57,7 +54,7 @@ export class FetchedRange {
         clock: systemClock,
         random: () => Math.random(),
         signal,
-        onTrouble: retryReporter(this.io),
+        ...(onTrouble && { onTrouble }),
       });
       yield* orderedFetch(fetching, into, range, onProgress);
       this.left = fetching.unread;

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
-import { type Note, shownName } from '../../answers/note';
-import type { Verification } from '../../answers/questions/verify';
+import { type Note, shownName } from '../note';
+import type { Verification } from './verify';
 import { formatDay } from '../../cluster/checkpoints/checkpoint';
 import {
   type Difference,
@@ -90,7 +90,7 @@ export function* verificationText(verification: Verification, name: string): Ite
     if (differences.length > 0 && events > differences.length)
       yield `  ${l10n.t('and {0} more', formatInteger(events - differences.length))}\n`;
   }
-  yield `\n${conclusion(verification, shownName(name)).join('\n')}\n`;
+  yield `\n${conclusion(verification, name).join('\n')}\n`;
 }
 
 function cellsOf({ first, last, events }: RangeRun): readonly string[] {
@@ -120,17 +120,11 @@ function differenceLines({ sequence, time, reference, found }: Difference): read
   return [title, ...only(reference, found, '-'), ...only(found, reference, '+')];
 }
 
-function conclusion(
-  { result, events, saved, since, retention }: Verification,
-  name: string,
-): readonly string[] {
+function conclusion(verification: Verification, name: string): readonly string[] {
+  const { events, saved, since, retention } = verification;
   const counts = verdicts
     .filter((verdict) => events[verdict] > 0)
     .map((verdict) => `${formatInteger(events[verdict])} ${verdictWord(verdict)}`);
-  const reference =
-    saved === undefined
-      ? name
-      : l10n.t('the checkpoint of {0}', isoTime(saved.checkpoint.made).replace(/\.\d+/, ''));
   const sentences = [
     l10n.t('Events: {0}.', counts.join(', ')),
     saved !== undefined &&
@@ -144,14 +138,23 @@ function conclusion(
         'The log group has a retention period of {0}. Expired events are not verified.',
         retention.days === 1 ? l10n.t('1 day') : l10n.t('{0} days', retention.days),
       ),
-    {
-      unchanged: l10n.t(
-        'Verified against {0}. This is proof only if those who can change the log could not change that too.',
-        reference,
-      ),
-      changed: l10n.t('Not verified: the log differs from {0}.', reference),
-      incomplete: l10n.t('Not verified: the log could not be fully compared with {0}.', reference),
-    }[result],
+    resultSentence(verification, name),
   ];
   return sentences.filter((sentence) => sentence !== false);
+}
+
+/** @param name of the reference */
+export function resultSentence({ result, saved }: Verification, name: string): string {
+  const reference =
+    saved === undefined
+      ? shownName(name)
+      : l10n.t('the checkpoint of {0}', isoTime(saved.checkpoint.made).replace(/\.\d+/, ''));
+  return {
+    unchanged: l10n.t(
+      'Verified against {0}. This is proof only if those who can change the log could not change that too.',
+      reference,
+    ),
+    changed: l10n.t('Not verified: the log differs from {0}.', reference),
+    incomplete: l10n.t('Not verified: the log could not be fully compared with {0}.', reference),
+  }[result];
 }

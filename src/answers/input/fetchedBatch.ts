@@ -2,7 +2,7 @@ import { unwrappedPart } from '../../log/containers/unwrappedPart';
 import { strayLength, type StrayText } from '../../log/table/logPart';
 import type { StreamEvent } from '../../sources/fetch/eventMerge';
 import type { LogStream } from '../../sources/logSource';
-import { EventBatch } from '../../answers/input/eventBatch';
+import { EventBatch } from './eventBatch';
 
 export interface PrintedEvent extends StreamEvent {
   /** The event arrived late, so newer ones may have been printed already. */

@@ -1,0 +1,54 @@
+import * as l10n from '@vscode/l10n';
+import { FetchedRange } from '../../sources/fetch/fetchedRange';
+import { unreadMessages } from '../../sources/fetch/fetchMessages';
+import { HumanError } from '../../sources/humanError';
+import { type Cluster, type LogSource, streamsSince } from '../../sources/logSource';
+import { allTime } from '../../sources/timeRange';
+import type { ExpiringLog, Retention } from '../questions/filedLogs';
+import { fetchedBatch } from './fetchedBatch';
+import { DamagedFile } from './inputErrors';
+
+/**
+ * Presents all streams of a log group as a file that can be read once. Nothing comes from a cache.
+ * @param tell receives what is wrong, but does not end the reading
+ */
+export function uncachedGroup(
+  source: LogSource,
+  cluster: Cluster,
+  signal: AbortSignal,
+  tell: (sentence: string) => void,
+): ExpiringLog {
+  return {
+    name: cluster.name,
+    isOnce: true,
+    retention: () => groupRetention(source, cluster, tell),
+    async *batches() {
+      const streams = await streamsSince(source, cluster, allTime.from, signal);
+      const fetched = new FetchedRange({ source, streams, range: allTime, signal });
+      for await (const events of fetched.events()) yield fetchedBatch(events);
+      if (fetched.unread.length > 0) throw new DamagedFile(unreadMessages(fetched.unread));
+    },
+  };
+}
+
+/** Undefined if events never expire, or if that is unknown, which it tells. */
+export async function groupRetention(
+  source: LogSource,
+  cluster: Cluster,
+  tell: (sentence: string) => void,
+): Promise<Retention | undefined> {
+  try {
+    const days = (await source.settings?.(cluster))?.retentionDays;
+    if (days === undefined) return undefined;
+    return { days, before: Date.now() + (source.clockAhead ?? 0) - days * 86_400_000 };
+  } catch (error) {
+    if (!(error instanceof HumanError)) throw error;
+    tell(
+      l10n.t(
+        'The retention period is unknown, so expired events count as missing. {0}',
+        error.message,
+      ),
+    );
+    return undefined;
+  }
+}

@@ -1,0 +1,81 @@
+import * as vscode from 'vscode';
+import { HumanError } from '../../../sources/humanError';
+import { decodedAddress } from '../../documents/asText/decodedAddress';
+import { rangeAddress, searchAddress } from '../../documents/asText/legacyAddresses';
+import { type ClusterAddress, explorerAddress, explorerUri } from '../../documents/explorerAddress';
+import { baseName, mergedName } from '../../documents/files/tabName';
+import { explorerScheme } from '../../documents/schemes';
+import { streamAddress } from '../../documents/streams/streamAddress';
+import { isAudit } from '../../editor/languages';
+import { openDocument } from '../../openTexts';
+import type { ClusterNode } from '../../sidebar/nodes';
+import type { Context } from '../context';
+import { pickCluster } from '../pickers/clusterPick';
+
+/** Where logs are stored. What a tab shows of them may come from a cache, and is never verified. */
+export interface VerifiedLogs {
+  readonly name: string;
+  /** Files and folders. */
+  readonly files: readonly vscode.Uri[];
+  readonly clusters: readonly ClusterAddress[];
+}
+
+/**
+ * The clicked cluster, or else what the active tab shows, or else a cluster that the user picks.
+ * @returns undefined on Escape
+ * @throws HumanError for a log that is not saved
+ */
+export async function verifiedLogs(
+  context: Context,
+  clicked: ClusterNode | undefined,
+): Promise<VerifiedLogs | undefined> {
+  if (clicked !== undefined)
+    return ofCluster({ connection: clicked.connection.name, logGroup: clicked.cluster.logGroup });
+  const shown = shownUri(context);
+  if (shown === undefined) {
+    const title = vscode.l10n.t('Verify which cluster?');
+    const picked = await pickCluster(context, { title, withSample: context.sample.value });
+    return picked && ofCluster({ ...picked, logGroup: picked.cluster.logGroup });
+  }
+  const origins = originsOf(shown);
+  const files = origins.filter((origin) => origin instanceof vscode.Uri);
+  if (files.some((file) => file.scheme !== 'file' || openDocument(file)?.isDirty === true)) {
+    throw new HumanError(
+      vscode.l10n.t(
+        'Only a stored log can be verified. Save this log to a file, or undo its changes.',
+      ),
+    );
+  }
+  const groups = origins.flatMap((origin) => (origin instanceof vscode.Uri ? [] : origin));
+  const clusters = [
+    ...new Map(groups.map((one) => [JSON.stringify([one.connection, one.logGroup]), one])).values(),
+  ];
+  const [cluster] = clusters;
+  return {
+    name: cluster === undefined ? mergedName(files) : ofCluster(cluster).name,
+    files,
+    clusters,
+  };
+}
+
+function ofCluster(cluster: ClusterAddress): VerifiedLogs {
+  return { name: baseName({ path: cluster.logGroup }), files: [], clusters: [cluster] };
+}
+
+function shownUri(context: Context): vscode.Uri | undefined {
+  const tab = context.activeExplorer();
+  if (tab !== undefined) return explorerUri(tab.document.address);
+  const document = vscode.window.activeTextEditor?.document;
+  if (document === undefined) return undefined;
+  return isAudit(document) || decodedAddress(document.uri) !== undefined ? document.uri : undefined;
+}
+
+/** A stream, a time range or a search stands for its whole cluster or file. */
+function originsOf(uri: vscode.Uri): readonly (vscode.Uri | ClusterAddress)[] {
+  const explored = uri.scheme === explorerScheme ? explorerAddress(uri) : undefined;
+  if (explored !== undefined)
+    return explored.kind === 'cluster' ? [explored] : explored.sources.flatMap(originsOf);
+  const whole = rangeAddress(uri)?.source;
+  const sources = whole === undefined ? decodedAddress(uri)?.sources : [whole];
+  return sources?.flatMap(originsOf) ?? [streamAddress(uri) ?? searchAddress(uri) ?? uri];
+}
