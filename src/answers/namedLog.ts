@@ -2,6 +2,7 @@ import type { ClusterLog } from '../cluster/record/clusterRecords';
 import type { NamedListing } from '../log/listings/listing';
 import type { AuditLog } from '../log/table/auditLog';
 import type { EventPlace } from '../log/table/logPart';
+import type { GroupSafety } from '../sources/clusterHealth/groupSafety';
 
 /** A log and the name of its HSM, if known. */
 export interface NamedLog {
@@ -63,6 +64,8 @@ export interface LogInput {
   readonly isFile: boolean;
   /** Why parts of it could not be read. */
   readonly unread: readonly string[];
+  /** For a log group that was read: asks AWS how well it keeps its events. */
+  readonly safety?: (() => Promise<GroupSafety | undefined>) | undefined;
   /** Of the bytes that were read; undefined if they cannot be read again. */
   checksum(): Promise<Checksum | undefined>;
   /** @throws ChangedFile unless it still holds the events that were read */

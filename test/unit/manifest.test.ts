@@ -146,7 +146,9 @@ describe('the setting cloudhsm.check.rules', () => {
   it('offers every check and bundled rule, and accepts the ids of other rules', () => {
     const { properties = {}, additionalProperties } =
       configuration.properties['cloudhsm.check.rules'] ?? {};
-    const ids = [...checks.map(({ code }) => code), ...bundledRules.map(({ id }) => id)];
+    // What is observed outside the events has no place in a log, and so none in Problems.
+    const rules = bundledRules.filter(({ method }) => method !== 'observation');
+    const ids = [...checks.map(({ code }) => code), ...rules.map(({ id }) => id)];
     assert.deepEqual(
       ids.filter((id) => !(id in properties)),
       [],

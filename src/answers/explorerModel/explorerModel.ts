@@ -32,6 +32,7 @@ import type { Details, Line, Overview } from './shown';
 import { countKinds } from './columns/valueCounts';
 import type { FoldOptions } from './table/eventFolds';
 import { LogSet } from '../logSet';
+import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 import { verdictOf } from '../questions/audit';
 
 /** The size of the selection cache. Each entry takes up to about 8 bytes per event. */
@@ -204,11 +205,15 @@ export class ExplorerModel {
   /** Call after `explain`. On a large log this is the slowest step. */
   *checkRules(
     rules: RuleSet = { rules: bundledRules, exceptions: [] },
+    safety?: GroupSafety,
   ): Generator<undefined, Overview, undefined> {
     const { set } = this;
     const { record, state } = this.explored;
     if (set === undefined || record === undefined || set.refusal !== undefined) return this.current;
-    const verdict = yield* verdictOf(set, rules, { isPart: (state.unread ?? []).length > 0 });
+    const verdict = yield* verdictOf(set, rules, {
+      isPart: (state.unread ?? []).length > 0,
+      safety,
+    });
     const incidents = yield* openIncidents(verdict, this.explored);
     this.explored = { ...this.explored, verdict, incidents };
     return yield* this.search(this.current.search);

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { basename } from 'node:path';
 import { damageNotes } from '../../log/containers/notes/readingNotes';
+import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 import type { ReopenedBytes } from '../../sources/files/fileBytes';
 import { namesInPath } from '../../sources/files/pathNames';
 import type { ListedHsm } from '../../log/client/links/hsmAddress';
@@ -46,6 +47,8 @@ export interface LogFile {
    * @throws ChangedFile unless it still holds them
    */
   readonly assertUnchanged?: () => Promise<void>;
+  /** For a log group that was read: asks AWS how well it keeps its events. */
+  readonly safety?: (() => Promise<GroupSafety | undefined>) | undefined;
   /** For a log group that was read: asks AWS for the HSMs of its cluster; undefined if there is no such cluster. */
   readonly hsms?: () => Promise<readonly ListedHsm[] | undefined>;
 }

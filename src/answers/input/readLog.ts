@@ -33,6 +33,7 @@ export async function readLog(
     name,
     isFile,
     unread: result.unread,
+    safety: file.safety,
     checksum: async () => piped?.() ?? version?.checksum(),
     // A file that could not be read has been reported.
     assertUnchanged: async () => (table.length > 0 ? version?.assertUnchanged(table) : undefined),

@@ -8,14 +8,18 @@ import type { RuleSet } from '../../cluster/findings/rule';
 import { narrowed, type Verdict, type VerdictScope } from '../../cluster/findings/verdict';
 import type { Search } from '../../log/search/search';
 import type { Steps } from '../../log/slices';
+import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 import type { LogSet } from '../logSet';
 import { FoundInRecord } from './foundInRecord';
+import { observedSafety } from './logSafety';
 
 export interface AuditOptions extends VerdictScope {
   /** Keeps only what rests on matching events. The rules still see all events. */
   readonly where?: Search | undefined;
   /** The comparison of these logs with a checkpoint. */
   readonly checkpoint?: CheckpointTest | undefined;
+  /** What is known of the log group that the logs were fetched from. */
+  readonly safety?: GroupSafety | undefined;
 }
 
 /**
@@ -25,12 +29,14 @@ export interface AuditOptions extends VerdictScope {
 export function* verdictOf(
   set: LogSet,
   rules: RuleSet,
-  { where, isPart = false, checkpoint, observed = [], ...period }: AuditOptions = {},
+  { where, isPart = false, checkpoint, safety, observed = [], ...period }: AuditOptions = {},
 ): Steps<Verdict> {
   const record = yield* set.record();
   const compared =
     checkpoint === undefined ? [] : [observedByCheckpoint(checkpoint, createHash('sha256'))];
-  const scope = { ...period, isPart: isPart || set.isPart, observed: [...compared, ...observed] };
+  const isSome = isPart || set.isPart;
+  const kept = safety === undefined ? [] : [observedSafety(safety, record, isSome)];
+  const scope = { ...period, isPart: isSome, observed: [...compared, ...kept, ...observed] };
   return yield* verdictWhere(set, yield* verdictInSteps(record, rules, scope), where);
 }
 
@@ -43,4 +49,9 @@ export function* verdictWhere(
   if (where === undefined) return verdict;
   const found = new FoundInRecord(set, yield* set.record(), where);
   return narrowed(verdict, (event) => found.has(event));
+}
+
+/** Asks AWS about the log group among the logs; undefined if they are all files. */
+export async function safetyOf({ logs }: LogSet): Promise<GroupSafety | undefined> {
+  return logs.find(({ input }) => input?.safety !== undefined)?.input?.safety?.();
 }

@@ -18,7 +18,7 @@ import { findingsText } from './findingReports';
 import { findingsSarif } from './findingsSarif';
 import { readRulesFile, rulesOption } from './rulesOption';
 import { newsOf, readBaseline } from './sarifBaseline';
-import { verdictOf } from '../../answers/questions/audit';
+import { safetyOf, verdictOf } from '../../answers/questions/audit';
 import { reportOf } from '../../answers/questions/report';
 
 export const audit: Command = {
@@ -106,7 +106,8 @@ export const audit: Command = {
     try {
       const where = whereInLogs(words, record, io);
       const checkpoint = await verifying.tester?.result(complaints, watching(io));
-      const steps = verdictOf(set, given.rules, { ...period, where, checkpoint });
+      const safety = await safetyOf(set);
+      const steps = verdictOf(set, given.rules, { ...period, where, checkpoint, safety });
       const verdict = watched(steps, l10n.t('Applying the rules'), io);
       const news = newsOf(verdict, baseline);
       const least = stringValue(words, 'fail-on') as Level | undefined;

@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { systemClock } from '../../sources/clock';
+import { readGroupSafety } from '../../sources/clusterHealth/groupSafety';
 import { CachedStreams } from '../../sources/fetch/cachedStreams';
 import { unreadMessages } from '../../sources/fetch/fetchMessages';
 import { HumanError } from '../../sources/humanError';
@@ -54,6 +55,7 @@ export function groupLog(
       const health = await source?.health?.();
       return (await health?.facts(clusterOf(name)))?.hsms;
     },
+    safety: async () => source && readGroupSafety(source, clusterOf(name)),
     retention: async () =>
       source && groupRetention(source, clusterOf(name), (sentence) => tell(io, sentence)),
     async *batches() {

@@ -14,6 +14,7 @@ import { streamUri } from '../documents/streams/streamAddress';
 import type { FindSource, StreamDocuments } from '../documents/streams/streamDocuments';
 import type { ReadRange } from '../documents/streams/streamStore';
 import { systemClock } from '../../sources/clock';
+import { readGroupSafety } from '../../sources/clusterHealth/groupSafety';
 import { sampleConnectionName } from '../../sources/connections/connection';
 import { HumanError } from '../../sources/humanError';
 import type { LogSource } from '../../sources/logSource';
@@ -26,6 +27,7 @@ import { ListedLogs } from '../../answers/reading/listedLogs';
 import type { AddedListings } from '../documents/addedListings';
 import { LogReading } from './logReading';
 import { type ReadableLogs, type ReadLog, ReadAction } from '../../answers/reading/readableLogs';
+import { WatchedSafety } from './watchedSafety';
 import type { FileInput } from '../../answers/reading/fileReading';
 
 /** The logs opened for an explorer address. */
@@ -33,6 +35,8 @@ export interface ExplorerSource {
   readonly reading: LogReading;
   /** The current time, Unix ms. It is fixed for the sample cluster. */
   readonly now: () => number;
+  /** Only for a cluster. */
+  readonly safety?: WatchedSafety;
   /** Adds a log's document URI, for exports and text views. */
   readonly sourceLog: (log: ReadLog, search: Search) => SourceLog;
   dispose(): void;
@@ -100,8 +104,12 @@ async function exploredCluster(
     { files: clients, listed: [clusterUri(connection, logGroup)] },
     host,
   );
+  const readSafety = async (signal: AbortSignal) =>
+    readGroupSafety(sourceOf(connection), listed, signal);
+  const safety = new WatchedSafety(readSafety, now, report);
   return {
     reading,
+    safety,
     now,
     sourceLog: (log, { time }) => {
       const isPatchy = logs.unread().length > 0;
@@ -127,7 +135,7 @@ async function exploredCluster(
     },
     dispose: () => {
       remember({ streams: remembered().streams ?? [] });
-      vscode.Disposable.from(watch, reading).dispose();
+      vscode.Disposable.from(watch, reading, safety).dispose();
       lifetime.abort();
     },
   };

@@ -125,6 +125,7 @@ export class ExplorerTab implements vscode.Disposable {
       logs: () => live.logs,
       state,
       rules: () => host.rules.current(),
+      safety: () => explored.safety?.current(),
       anchors: () => this.table.anchors,
       changed: () => this.show(),
       report: (error) => this.handleError(error),
@@ -163,6 +164,7 @@ export class ExplorerTab implements vscode.Disposable {
       reading.onDidChange(() => this.work.update()),
       host.columns.onDidChange(() => this.work.update()),
       host.rules.onDidChange(() => this.work.judge()),
+      ...(explored.safety ? [explored.safety.onDidChange(() => this.work.judge())] : []),
     );
   }
 

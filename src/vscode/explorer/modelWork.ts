@@ -4,12 +4,14 @@ import { exploredLog } from '../../answers/explorerModel/exploredLog';
 import type { ExplorerModel } from '../../answers/explorerModel/explorerModel';
 import type { RuleSet } from '../../cluster/findings/rule';
 import { hostSlicing, inSlices, backgroundSlicing, type Steps } from '../../log/slices';
+import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 import type { ReadLogs } from '../../answers/reading/readableLogs';
 
 export interface ModelInput {
   readonly logs: () => ReadLogs;
   readonly state: () => ExplorerState;
   readonly rules: () => Promise<RuleSet>;
+  readonly safety?: () => GroupSafety | undefined;
   /** The ids of the events whose lines `changed` looks up. */
   readonly anchors?: () => readonly string[];
   /** Called when the model has a new overview. */
@@ -193,7 +195,7 @@ export class ModelWork {
     if (due.judge && !due.explain && !isReading) {
       return async () => {
         due.judge = false;
-        await this.inBackground(model.checkRules(await input.rules()));
+        await this.inBackground(model.checkRules(await input.rules(), input.safety?.()));
       };
     }
     const isEarly =

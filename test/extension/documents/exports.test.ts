@@ -265,7 +265,7 @@ describe('evidence', () => {
       await writeFolderAtomically(target, await evidence(name), new AbortController().signal);
       const check = () =>
         execFileSync('sha256sum', ['-c', 'SHA256SUMS'], { cwd: target.fsPath, encoding: 'utf8' });
-      assert.equal(check().match(/: OK$/gm)?.length, 6);
+      assert.equal(check().match(/: OK$/gm)?.length, 7);
       assert.doesNotMatch(await readFile(`${target.fsPath}/manifest.json`, 'utf8'), /\u202e/);
       await vscode.workspace.fs.writeFile(
         vscode.Uri.joinPath(target, 'events.ndjson'),

@@ -44,6 +44,8 @@ describe('the nightly job', () => {
       AWS_EC2_METADATA_DISABLED: 'true',
     });
     endpoint = await startEndpoint();
+    // Lookups are half a second apart. A missing permission must not fail a night.
+    endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'LookupEvents' });
     folder = await temporaryFolder('nightly');
     const program = (name: string, text: string) =>
       writeFile(path.join(folder.path, name), text, { mode: 0o755 });

@@ -8,6 +8,7 @@ import type { CommandFactory } from '../context';
 import { contiguousEvents, exportChoice } from './chosenEvents';
 import { folderOf, offerToOpen } from './exportTarget';
 import { withCancellableProgress } from '../progress';
+import { shownSafety } from '../record/shownSafety';
 import { rawSources } from './rawSource';
 import { openDocument } from '../../openTexts';
 
@@ -40,6 +41,7 @@ export const exportEvidence: CommandFactory = (context) => async () => {
         now,
         version: context.version,
         rules,
+        safety: await shownSafety(context, sources, signal),
       },
       { slicing: hostSlicing, signal, progress },
     );

@@ -9,6 +9,7 @@ import { baseName } from '../../documents/files/tabName';
 import type { CommandFactory } from '../context';
 import { withCancellableProgress } from '../progress';
 import { shownRecord } from '../record/shownRecord';
+import { shownSafety } from '../record/shownSafety';
 import { askForTarget, folderOf, offerToOpen } from './exportTarget';
 import { verdictOf } from '../../../answers/questions/audit';
 import { reportBytes, type ReportOptions } from '../../../answers/questions/report';
@@ -32,8 +33,9 @@ export const writeAuditReport: CommandFactory = (context) => async () => {
       span.from <= record.first && span.to >= record.last
         ? {}
         : { from: span.from, to: span.to + 1 };
+    const safety = await shownSafety(context, sources, signal);
     const options: ReportOptions = {
-      verdict: await inSlices(verdictOf(set, rules, period), hostSlicing, signal),
+      verdict: await inSlices(verdictOf(set, rules, { ...period, safety }), hostSlicing, signal),
       format: 'html',
       nameOf: (log) => nameOf(sources[log]),
       rulesFile,

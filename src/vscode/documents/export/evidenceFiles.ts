@@ -16,6 +16,7 @@ import {
 } from './manifest';
 import { checkpointOfSet } from '../../../answers/questions/checkpoint';
 import { checkpointText } from '../../../cluster/checkpoints/checkpointFile';
+import type { GroupSafety } from '../../../sources/clusterHealth/groupSafety';
 import { LogSet } from '../../../answers/logSet';
 
 type SourceOrigin = Pick<
@@ -41,6 +42,8 @@ export interface EvidenceRequest {
   readonly version: string;
   /** The rules for the report. Defaults to the bundled rules. */
   readonly rules?: LoadedRules;
+  /** For the report on a log group. */
+  readonly safety?: GroupSafety | undefined;
 }
 
 export interface EvidenceRun {
@@ -113,10 +116,11 @@ export async function evidenceFiles(
     );
   const decoded = await add(names.decoded, await exported('ndjson', 0));
   const table = await add(names.table, await exported('csv', 0.5));
-  const { rules = defaultRules } = request;
+  const { rules = defaultRules, safety } = request;
   const run: Run = (steps) => inSlices(steps, slicing, signal);
   const report =
-    record && (await add(names.report, await reportOn(set, ofLogs, rules, version, run)));
+    record &&
+    (await add(names.report, await reportOn(set, ofLogs, { ...rules, safety }, version, run)));
   const hashes = record && (await inSlices(checkpointOfSet(set, now), slicing, signal));
   const checkpoint =
     hashes && (await add(names.checkpoint, encoder.encode(checkpointText(hashes))));

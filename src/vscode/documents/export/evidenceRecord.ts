@@ -5,7 +5,7 @@ import { logOf } from '../../../cluster/record/recordLog';
 import { isoMicroseconds } from '../../../log/time/moments';
 import type { EvidenceGap, EvidenceSource } from './manifest';
 import { formatHex } from '../../../log/text/exactNumber';
-import { verdictOf } from '../../../answers/questions/audit';
+import { type AuditOptions, verdictOf } from '../../../answers/questions/audit';
 import { reportBytes } from '../../../answers/questions/report';
 import type { Run, Steps } from '../../../log/slices';
 import { type LogSet, unreadOf } from '../../../answers/logSet';
@@ -64,7 +64,7 @@ function gapFacts({ hsm, rebootCounter, first, last, from, to }: Gap): EvidenceG
 export async function reportOn(
   set: LogSet,
   sources: readonly EvidenceSource[],
-  { rules, rulesFile }: LoadedRules,
+  { rules, rulesFile, safety }: LoadedRules & Pick<AuditOptions, 'safety'>,
   version: string,
   run: Run,
 ): Promise<Uint8Array> {
@@ -74,7 +74,7 @@ export async function reportOn(
     const unread = [...new Set([log === undefined ? [] : unreadOf(log), missing ?? []].flat())];
     return { name: file, events, bytes, sha256, unread };
   });
-  const verdict = await run(verdictOf(set, rules), '');
+  const verdict = await run(verdictOf(set, rules, { safety }), '');
   const nameOf = (log: number): string | null => sources[log]?.file ?? null;
   return reportBytes(set, { verdict, format: 'html', nameOf, files, rulesFile, version }, run);
 }

@@ -1,0 +1,122 @@
+import * as l10n from '@vscode/l10n';
+import { isoTime } from '../../log/time/moments';
+import type { TrailEvent } from '../../log/trail/trailEvent';
+import { trailRecords } from '../../log/trail/trailRecords';
+import { HumanError } from '../humanError';
+import {
+  type Cluster,
+  type GroupSettings,
+  type LogSource,
+  type LogStream,
+  streamsSince,
+} from '../logSource';
+import type { HealthSource } from './healthSource';
+
+/** An answer, or as much of it as there is. */
+interface Asked<Value> {
+  readonly value: Value;
+  /** Why it is incomplete, in printable sentences. */
+  readonly unread?: string;
+}
+
+/** What shows whether a log group keeps its events. */
+export interface GroupSafety {
+  readonly logGroup: string;
+  readonly settings: Asked<GroupSettings | undefined>;
+  readonly streams: Asked<readonly LogStream[]>;
+  /** Calls on this log group in CloudTrail's event history. */
+  readonly deletions: Asked<readonly TrailEvent[]>;
+  readonly retentionChanges: Asked<readonly TrailEvent[]>;
+}
+
+/** The history has the calls on all log groups of a region, 50 to a page and two pages a second. */
+const maxPages = 10;
+
+/**
+ * Asks about a log group. A call that fails leaves only its own part unread.
+ * @returns undefined if the source does not call AWS
+ */
+export async function readGroupSafety(
+  source: LogSource,
+  cluster: Cluster,
+  signal?: AbortSignal,
+): Promise<GroupSafety | undefined> {
+  const health = await source.health?.();
+  if (source.settings === undefined || health === undefined) return undefined;
+  const { logGroup } = cluster;
+  const [settings, streams, [deletions, retentionChanges]] = await Promise.all([
+    asked(source.settings(cluster, signal), undefined),
+    asked(streamsSince(source, cluster, 0, signal), []),
+    callsOn(logGroup, health, signal),
+  ]);
+  signal?.throwIfAborted();
+  const linked = settings.value?.mayBeLinked === true && {
+    unread: l10n.t(
+      'CloudTrail does not show calls in linked accounts. Use a connection to the cluster’s own account.',
+    ),
+  };
+  return {
+    logGroup,
+    settings,
+    streams,
+    // The caller's own account may have a log group of the same name.
+    deletions: linked ? { value: [], ...linked } : deletions,
+    retentionChanges: linked ? { value: [], ...linked } : retentionChanges,
+  };
+}
+
+async function asked<Value>(answer: Promise<Value>, otherwise: Value): Promise<Asked<Value>> {
+  try {
+    return { value: await answer };
+  } catch (error) {
+    if (!(error instanceof HumanError)) throw error;
+    return { value: otherwise, unread: error.message };
+  }
+}
+
+/**
+ * Source of the names: https://docs.aws.amazon.com/AmazonCloudWatch/latest/logs/logging_cw_api_calls_cwl.html
+ * @returns the deletions and the changes of retention
+ */
+async function callsOn(
+  logGroup: string,
+  health: Pick<HealthSource, 'trail'>,
+  signal: AbortSignal | undefined,
+): Promise<readonly [Asked<readonly TrailEvent[]>, Asked<readonly TrailEvent[]>]> {
+  const isOwn = ({ source, parameters }: TrailEvent): boolean =>
+    source === 'logs.amazonaws.com' &&
+    parameters.some(([name, value]) => name === 'logGroupName' && value === logGroup);
+  /** @returns why it stopped early */
+  const collect = async (name: string, into: TrailEvent[]): Promise<string | undefined> => {
+    let [pages, oldest] = [0, Date.now()];
+    for await (const { records, hasMore } of health.trail({ name, ...(signal && { signal }) })) {
+      const events = records.flatMap((record) => trailRecords(record).events);
+      into.push(...events.filter(isOwn));
+      oldest = events.at(-1)?.time || oldest;
+      if (hasMore && ++pages >= maxPages)
+        return l10n.t(
+          'CloudTrail has too many {0} calls on other log groups. Those before {1} were not read.',
+          name,
+          isoTime(oldest),
+        );
+    }
+    return undefined;
+  };
+  /** After a refusal, further lookups would only be refused too. */
+  let failure: string | undefined;
+  const lookUp = async (...names: readonly string[]): Promise<Asked<readonly TrailEvent[]>> => {
+    const value: TrailEvent[] = [];
+    let cut: string | undefined;
+    for (const name of names) {
+      if (failure !== undefined) break;
+      const answer = await asked(collect(name, value), undefined);
+      [cut, failure] = [cut ?? answer.value, answer.unread];
+    }
+    const unread = failure ?? cut;
+    return { value, ...(unread !== undefined && { unread }) };
+  };
+  return [
+    await lookUp('DeleteLogStream', 'DeleteLogGroup'),
+    await lookUp('PutRetentionPolicy', 'DeleteRetentionPolicy'),
+  ];
+}

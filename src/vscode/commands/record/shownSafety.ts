@@ -1,0 +1,18 @@
+import type * as vscode from 'vscode';
+import { type GroupSafety, readGroupSafety } from '../../../sources/clusterHealth/groupSafety';
+import { baseName } from '../../documents/files/tabName';
+import { streamAddress } from '../../documents/streams/streamAddress';
+import type { Context } from '../context';
+
+/** Asks about the log group that logs were fetched from; undefined for files. */
+export async function shownSafety(
+  { sourceOf }: Pick<Context, 'sourceOf'>,
+  sources: readonly vscode.Uri[],
+  signal: AbortSignal,
+): Promise<GroupSafety | undefined> {
+  const [stream] = sources.flatMap((source) => streamAddress(source) ?? []);
+  if (stream === undefined) return undefined;
+  const { connection, logGroup } = stream;
+  const cluster = { logGroup, name: baseName({ path: logGroup }), arn: undefined };
+  return readGroupSafety(sourceOf(connection), cluster, signal);
+}

@@ -1,0 +1,44 @@
+import * as vscode from 'vscode';
+import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
+
+/** An older answer is asked for again, in ms. */
+const freshMs = 10 * 60_000;
+
+/** The safety of an explored log group. It takes seconds to read, so the rules do not wait for it. */
+export class WatchedSafety implements vscode.Disposable {
+  private readonly changes = new vscode.EventEmitter<void>();
+  readonly onDidChange = this.changes.event;
+  private readonly lifetime = new AbortController();
+  private known: GroupSafety | undefined;
+  private askedAt = -Infinity;
+
+  constructor(
+    private readonly read: (signal: AbortSignal) => Promise<GroupSafety | undefined>,
+    private readonly now: () => number,
+    private readonly report: (error: unknown) => void,
+  ) {}
+
+  /** The last answer. Asks again in the background if that is old. */
+  current(): GroupSafety | undefined {
+    if (this.now() - this.askedAt > freshMs) {
+      this.askedAt = this.now();
+      void this.refresh();
+    }
+    return this.known;
+  }
+
+  dispose(): void {
+    this.lifetime.abort();
+    this.changes.dispose();
+  }
+
+  private async refresh(): Promise<void> {
+    const { signal } = this.lifetime;
+    try {
+      this.known = await this.read(signal);
+      if (this.known !== undefined) this.changes.fire();
+    } catch (error) {
+      if (!signal.aborted) this.report(error);
+    }
+  }
+}

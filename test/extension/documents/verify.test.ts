@@ -1,0 +1,115 @@
+import * as assert from 'node:assert/strict';
+import { readdir, readFile } from 'node:fs/promises';
+import * as path from 'node:path';
+import * as vscode from 'vscode';
+import { clusterUri } from '../../../src/vscode/documents/explorerAddress';
+import { streamUri } from '../../../src/vscode/documents/streams/streamAddress';
+import { type Endpoint, startEndpoint } from '../../endpoint/server';
+import { projectRoot } from '../../host/projectPaths';
+import { runOnDisk } from '../../unit/cli/fakeIo';
+import { answer, stopAnswering } from '../answers';
+import { auditLog, loginOf, someTime } from '../auditTexts';
+import { activated, activeEditor, closeEditors, file, opened, resetSettings, set } from '../openDocuments';
+
+const connection = 'verified';
+const logGroup = '/aws/cloudhsm/cluster-verifiedlog';
+const stream = 'hsm-aaaaaaaaaaa';
+
+const eventsOf = (...users: readonly string[]) =>
+  users.map((user, sequence) => ({
+    timestamp: Number(someTime / 1000n) + sequence * 1000,
+    message: loginOf(user, { sequence, usecs: someTime + BigInt(sequence) * 1_000_000n }),
+  }));
+
+describe('Verify…', () => {
+  let endpoint: Endpoint;
+  let said: string[];
+
+  before(async () => {
+    await activated();
+    endpoint = await startEndpoint();
+    endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'LookupEvents' });
+    await set('cloudhsm.connections', [{ name: connection, region: 'us-east-1', endpoint: endpoint.url }]);
+  });
+  beforeEach(() => {
+    said = [];
+    for (const name of ['showInformationMessage', 'showWarningMessage', 'showErrorMessage'] as const)
+      answer(name, (message: string) => void said.push(`${name.slice(4, -7)}: ${message}`));
+  });
+  afterEach(async () => {
+    stopAnswering();
+    await closeEditors();
+  });
+  after(async () => {
+    await resetSettings();
+    await endpoint.stop();
+  });
+
+  /** @returns the text that the command shows */
+  async function verified(shown: vscode.Uri, reference: string): Promise<string> {
+    await vscode.commands.executeCommand('vscode.open', shown);
+    const isFolder = !reference.endsWith('.json');
+    answer('showQuickPick', (items: readonly unknown[]) => items[isFolder ? 0 : 1]);
+    answer('showOpenDialog', ({ canSelectFolders }: vscode.OpenDialogOptions) =>
+      canSelectFolders === isFolder ? [vscode.Uri.file(reference)] : undefined,
+    );
+    await vscode.commands.executeCommand('cloudhsm.verify');
+    return activeEditor().document.getText();
+  }
+
+  async function exported(shown: vscode.Uri, name: string): Promise<string> {
+    const parent = vscode.Uri.joinPath(await file(`verify/${name}/.keep`, ''), '..');
+    await vscode.window.showTextDocument(shown);
+    answer('showOpenDialog', () => [parent]);
+    await vscode.commands.executeCommand('cloudhsm.exportEvidence');
+    return path.join(parent.fsPath, (await readdir(parent.fsPath)).sort().at(-1)!);
+  }
+
+  it('gives the answer of the command line, against evidence and against its checkpoint', async () => {
+    const textOf = (...users: readonly string[]): string => auditLog(...eventsOf(...users).map(({ message }) => message));
+    const { uri } = await opened(`verify/a/${stream}.hsmaudit`, textOf('alice', 'bob'));
+    const evidence = await exported(uri, 'of-file');
+    const changed = await file(`verify/b/${stream}.hsmaudit`, textOf('alice', 'eve', 'bob'));
+    for (const reference of [evidence, path.join(evidence, 'checkpoint.json')]) {
+      for (const [log, message] of [[uri, /^Information: Verified/], [changed, /^Warning: Not verified/]] as const) {
+        const { output, complaints } = await runOnDisk(['verify', log.fsPath, '--against', reference]);
+        assert.equal(await verified(log, reference), output.replace(evidence, path.basename(evidence)));
+        assert.match(said.at(-1)!, message);
+        assert.equal(complaints, '');
+      }
+    }
+  });
+
+  it('reads a cluster again, although its tab and the cache have the old events', async () => {
+    endpoint.store.seed(logGroup, stream, eventsOf('alice', 'bob'));
+    const uri = streamUri({ connection, logGroup, stream });
+    const evidence = await exported(uri, 'of-stream');
+    const checkpoint = path.join(evidence, 'checkpoint.json');
+    assert.match(await readFile(checkpoint, 'utf8'), /"cluster": "cluster-verifiedlog"/);
+    assert.match(await readFile(path.join(evidence, 'report.html'), 'utf8'), /has no deletion protection/);
+    const explorer = clusterUri(connection, logGroup);
+    assert.match(await verified(explorer, checkpoint), /^Events: 2 same\.$/m);
+    endpoint.store.deleteStream(logGroup, stream);
+    endpoint.store.seed(logGroup, stream, eventsOf('alice', 'eve'));
+    assert.match(await verified(uri, evidence), /- User Name : bob\n +\+ User Name : eve\n/);
+    assert.match(await verified(explorer, checkpoint), /^Events: 2 changed\.$/m);
+  });
+
+  it('takes the evidence of earlier versions', async () => {
+    const released = path.join(projectRoot, 'test/fixtures/released');
+    const log = vscode.Uri.file(path.join(released, `hsm-a4tzqk7wnme.hsmaudit`));
+    assert.match(await verified(log, path.join(released, 'evidence')), /^Events: 4 same\.\nVerified/m);
+    const sample = clusterUri('Sample cluster', '/aws/cloudhsm/cluster-sampledemo2');
+    assert.ok(sample);
+  });
+
+  it('refuses a log with unsaved changes, and says why a reference is of no use', async () => {
+    const { uri } = await opened(`verify/c/${stream}.hsmaudit`, auditLog(loginOf('alice')));
+    await verified(uri, (await file('verify/other.json', '{"format":"cloudhsm-checkpoint/9"}')).fsPath);
+    assert.match(said.at(-1)!, /^Error: .*other\.json/);
+    await activeEditor().edit((edit) => edit.insert(new vscode.Position(0, 0), ' '));
+    await verified(uri, 'unused');
+    assert.match(said.at(-1)!, /^Error: Only a stored log can be verified/);
+    await vscode.commands.executeCommand('workbench.action.files.revert');
+  });
+});

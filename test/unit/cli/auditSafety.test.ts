@@ -1,0 +1,150 @@
+import assert from 'node:assert/strict';
+import { type Endpoint, startEndpoint } from '../../endpoint/server';
+import { schemaFaults } from '../../fixtures/reportSchema';
+import { alertFaults, type Sarif } from '../../fixtures/sarif';
+import { aDay, play, times, visit } from '../cluster/findings/scenarios';
+import { type AwsFiles, makeAwsFiles } from '../sources/cloudwatch/awsFiles';
+import { type Content, runCommand } from './fakeIo';
+
+const logGroup = '/aws/cloudhsm/cluster-safetytest2';
+const rules = /retention|deletion-protection|created-late|log-deleted/;
+
+describe('the safety of an audited log group', () => {
+  let awsFiles: AwsFiles;
+  let endpoint: Endpoint;
+  const cluster = play((one) => visit(one, 'payments_app'));
+  const [first, ...others] = cluster.hsms;
+
+  before(async () => {
+    awsFiles = await makeAwsFiles();
+    awsFiles.setEnvironment({
+      AWS_ACCESS_KEY_ID: 'AKIAEXAMPLE',
+      AWS_SECRET_ACCESS_KEY: 'secret',
+      AWS_EC2_METADATA_DISABLED: 'true',
+    });
+  });
+  after(() => awsFiles.remove());
+  beforeEach(async () => {
+    endpoint = await startEndpoint();
+    for (const hsm of [first!, ...others]) seed(hsm);
+  });
+  afterEach(() => endpoint.stop());
+
+  const seed = ({ name, events }: (typeof cluster.hsms)[number]): void =>
+    endpoint.store.seed(
+      logGroup,
+      name,
+      events.map(({ usecs, text }) => ({ timestamp: Number(usecs / 1000n), message: text })),
+    );
+  const call = (eventName: string, parameters: object, more?: object): void => {
+    const { trail } = endpoint.surroundings;
+    trail.push({
+      eventID: `id-${trail.length}`,
+      eventName,
+      eventSource: 'logs.amazonaws.com',
+      eventTime: new Date(Date.now() - (trail.length + 1) * 60_000).toISOString(),
+      userIdentity: { userName: 'mallory' },
+      sourceIPAddress: '192.0.2.1',
+      requestParameters: { logGroupName: logGroup, ...parameters },
+      ...more,
+    });
+  };
+  const audit = (words: readonly string[], files: Record<string, Content> = {}) =>
+    runCommand(
+      ['audit', logGroup, '--region', 'us-east-1', '--endpoint', endpoint.url, ...words],
+      files,
+      {
+        identify: () => undefined,
+      },
+    );
+  async function judged(...words: readonly string[]) {
+    const { code, output } = await audit(['--format', 'json', '--fail-on', 'medium', ...words]);
+    assert.deepEqual(schemaFaults('audit', output), []);
+    const report = JSON.parse(output) as Record<
+      'findings' | 'notTested',
+      readonly Record<'rule' | 'level' | 'sentence' | 'reason', string>[]
+    >;
+    const [findings, notTested] = [report.findings, report.notTested].map((rows) =>
+      rows.filter(({ rule }) => rules.test(rule)),
+    );
+    return {
+      code,
+      findings: findings!.map(({ level, sentence }) => `${level}: ${sentence}`).sort(),
+      notTested: notTested!.map(({ rule, reason }) => `${rule}: ${reason}`),
+    };
+  }
+
+  it('has no finding if it is protected, whatever happens to other log groups', async () => {
+    const group = endpoint.store.group(logGroup);
+    Object.assign(group, { retentionInDays: 365, deletionProtectionEnabled: true });
+    call('DeleteLogGroup', { logGroupName: `${logGroup}-old` });
+    assert.deepEqual(await judged(), { code: 0, findings: [], notTested: [] });
+  });
+
+  it('is put in doubt by its settings, a stream written again, and calls in CloudTrail', async () => {
+    const group = endpoint.store.group(logGroup);
+    group.retentionInDays = 30;
+    endpoint.store.deleteStream(logGroup, first!.name);
+    endpoint.store.createStream(
+      group,
+      first!.name,
+      Number(first!.events[0]!.usecs / 1000n) + 3 * aDay * 1000,
+    );
+    seed(first!);
+    call('DeleteLogStream', { logStreamName: 'hsm-\u001b[2J' });
+    call('DeleteLogGroup', {}, { errorCode: 'AccessDenied' });
+    call('PutRetentionPolicy', { retentionInDays: 1 });
+    call('DeleteRetentionPolicy', {});
+    const { code, findings } = await judged();
+    assert.deepEqual(findings, [
+      'high: mallory deleted the log stream "hsm-\\u001b[2J" (DeleteLogStream from 192.0.2.1).',
+      'low: The log group has no deletion protection.',
+      'low: The log group keeps events for only 30 days.',
+      'low: mallory set the log group’s retention to never expire (DeleteRetentionPolicy from 192.0.2.1).',
+      'medium: The log stream hsm-aaaaaaaaaaa was created 3 days after its first event, which is from 2026-03-02 07:59:59.',
+      'medium: mallory set the log group’s retention to 1 day (PutRetentionPolicy from 192.0.2.1).',
+      'medium: mallory tried to delete the log group (DeleteLogGroup from 192.0.2.1: AccessDenied).',
+    ]);
+    assert.equal(code, 1);
+  });
+
+  it('fails a nightly gate once, although the log grows', async () => {
+    call('DeleteLogStream', { logStreamName: 'hsm-gone' });
+    const gate = ['--format', 'sarif', '--fail-on', 'low'];
+    const last = (await audit(gate)).output;
+    assert.match(last, /deleted the log stream hsm-gone/);
+    assert.deepEqual(alertFaults(JSON.parse(last) as Sarif), []);
+    const known = first!.events.length;
+    cluster.pass(3600);
+    cluster.backUp(first!);
+    seed({ name: first!.name, events: first!.events.slice(known) } as typeof first & object);
+    assert.equal((await audit([...gate, '--baseline', 'last'], { last })).code, 0);
+  });
+
+  it('is not tested where a permission is missing, which fails no gate', async () => {
+    for (const operation of ['DescribeLogGroups', 'LookupEvents'])
+      endpoint.faults.add({ kind: 'accessDenied' }, { operation });
+    const { code, findings, notTested } = await judged();
+    assert.deepEqual([code, findings], [0, []]);
+    assert.deepEqual(
+      notTested.map((line) => line.replace(/ .*(logs:\w+|cloudtrail:\w+).*/, ' $1')),
+      [
+        'short-retention: logs:DescribeLogGroups',
+        'no-deletion-protection: logs:DescribeLogGroups',
+        'log-deleted: cloudtrail:LookupEvents',
+        'retention-changed: cloudtrail:LookupEvents',
+      ],
+    );
+  });
+
+  it('says how far back it has read a busy history, and keeps what it found', async () => {
+    call('DeleteLogStream', { logStreamName: 'hsm-gone' });
+    times(500, () => call('DeleteLogStream', { logGroupName: '/aws/lambda/busy' }));
+    const { findings, notTested } = await judged();
+    assert.match(findings[0]!, /^high: mallory deleted the log stream hsm-gone/);
+    assert.match(
+      notTested.join('\n'),
+      /^log-deleted: .*too many DeleteLogStream calls.* before 20[^\n]*$/,
+    );
+  });
+});
