@@ -75,6 +75,6 @@ function fully(account: Account, group: StoredGroup): LogGroup {
     metricFilterCount: 0,
     storedBytes: group.storedBytes,
     retentionInDays: group.retentionInDays,
-    deletionProtectionEnabled: group.deletionProtectionEnabled ?? false,
+    deletionProtectionEnabled: group.deletionProtectionEnabled,
   };
 }
