@@ -57,6 +57,8 @@ describe('exporting', () => {
     await activated();
     endpoint = await startEndpoint();
     endpoint.store.seed(logGroup, stream, storedEvents);
+    // Each report would wait for four lookups, half a second apart.
+    endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'LookupEvents' });
     await set('cloudhsm.connections', [
       { name: connection, region: 'us-east-1', endpoint: endpoint.url },
     ]);

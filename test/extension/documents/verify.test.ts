@@ -2,14 +2,23 @@ import * as assert from 'node:assert/strict';
 import { readdir, readFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
-import { clusterUri } from '../../../src/vscode/documents/explorerAddress';
+import { sampleConnectionName } from '../../../src/sources/connections/connection';
+import { clusterUri, logsUri } from '../../../src/vscode/documents/explorerAddress';
 import { streamUri } from '../../../src/vscode/documents/streams/streamAddress';
 import { type Endpoint, startEndpoint } from '../../endpoint/server';
 import { projectRoot } from '../../host/projectPaths';
 import { runOnDisk } from '../../unit/cli/fakeIo';
 import { answer, stopAnswering } from '../answers';
 import { auditLog, loginOf, someTime } from '../auditTexts';
-import { activated, activeEditor, closeEditors, file, opened, resetSettings, set } from '../openDocuments';
+import {
+  activated,
+  activeEditor,
+  closeEditors,
+  file,
+  opened,
+  resetSettings,
+  set,
+} from '../openDocuments';
 
 const connection = 'verified';
 const logGroup = '/aws/cloudhsm/cluster-verifiedlog';
@@ -29,11 +38,17 @@ describe('Verify…', () => {
     await activated();
     endpoint = await startEndpoint();
     endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'LookupEvents' });
-    await set('cloudhsm.connections', [{ name: connection, region: 'us-east-1', endpoint: endpoint.url }]);
+    await set('cloudhsm.connections', [
+      { name: connection, region: 'us-east-1', endpoint: endpoint.url },
+    ]);
   });
   beforeEach(() => {
     said = [];
-    for (const name of ['showInformationMessage', 'showWarningMessage', 'showErrorMessage'] as const)
+    for (const name of [
+      'showInformationMessage',
+      'showWarningMessage',
+      'showErrorMessage',
+    ] as const)
       answer(name, (message: string) => void said.push(`${name.slice(4, -7)}: ${message}`));
   });
   afterEach(async () => {
@@ -66,14 +81,26 @@ describe('Verify…', () => {
   }
 
   it('gives the answer of the command line, against evidence and against its checkpoint', async () => {
-    const textOf = (...users: readonly string[]): string => auditLog(...eventsOf(...users).map(({ message }) => message));
+    const textOf = (...users: readonly string[]): string =>
+      auditLog(...eventsOf(...users).map(({ message }) => message));
     const { uri } = await opened(`verify/a/${stream}.hsmaudit`, textOf('alice', 'bob'));
     const evidence = await exported(uri, 'of-file');
     const changed = await file(`verify/b/${stream}.hsmaudit`, textOf('alice', 'eve', 'bob'));
     for (const reference of [evidence, path.join(evidence, 'checkpoint.json')]) {
-      for (const [log, message] of [[uri, /^Information: Verified/], [changed, /^Warning: Not verified/]] as const) {
-        const { output, complaints } = await runOnDisk(['verify', log.fsPath, '--against', reference]);
-        assert.equal(await verified(log, reference), output.replace(evidence, path.basename(evidence)));
+      for (const [log, message] of [
+        [uri, /^Information: Verified/],
+        [changed, /^Warning: Not verified/],
+      ] as const) {
+        const { output, complaints } = await runOnDisk([
+          'verify',
+          log.fsPath,
+          '--against',
+          reference,
+        ]);
+        assert.equal(
+          await verified(log, reference),
+          output.replace(evidence, path.basename(evidence)),
+        );
         assert.match(said.at(-1)!, message);
         assert.equal(complaints, '');
       }
@@ -86,7 +113,10 @@ describe('Verify…', () => {
     const evidence = await exported(uri, 'of-stream');
     const checkpoint = path.join(evidence, 'checkpoint.json');
     assert.match(await readFile(checkpoint, 'utf8'), /"cluster": "cluster-verifiedlog"/);
-    assert.match(await readFile(path.join(evidence, 'report.html'), 'utf8'), /has no deletion protection/);
+    assert.match(
+      await readFile(path.join(evidence, 'report.html'), 'utf8'),
+      /has no deletion protection/,
+    );
     const explorer = clusterUri(connection, logGroup);
     assert.match(await verified(explorer, checkpoint), /^Events: 2 same\.$/m);
     endpoint.store.deleteStream(logGroup, stream);
@@ -97,15 +127,28 @@ describe('Verify…', () => {
 
   it('takes the evidence of earlier versions', async () => {
     const released = path.join(projectRoot, 'test/fixtures/released');
-    const log = vscode.Uri.file(path.join(released, `hsm-a4tzqk7wnme.hsmaudit`));
-    assert.match(await verified(log, path.join(released, 'evidence')), /^Events: 4 same\.\nVerified/m);
-    const sample = clusterUri('Sample cluster', '/aws/cloudhsm/cluster-sampledemo2');
-    assert.ok(sample);
+    const log = vscode.Uri.file(path.join(released, 'hsm-a4tzqk7wnme.hsmaudit'));
+    assert.match(
+      await verified(log, path.join(released, 'evidence')),
+      /^Events: 4 same\.\nVerified/m,
+    );
+    const both = logsUri([log, vscode.Uri.file(path.join(released, 'export.json'))]);
+    const withReport = path.join(released, 'evidenceWithReport');
+    assert.match(await verified(both, withReport), /^Events: 6 same\.\nVerified/m);
+  });
+
+  it('verifies the sample cluster against a folder of its logs', async () => {
+    const sample = clusterUri(sampleConnectionName, '/aws/cloudhsm/cluster-sampledemo2');
+    const folder = path.join(projectRoot, 'sample/cluster-sampledemo2');
+    assert.match(await verified(sample, folder), /^Events: \d+ same\.\nVerified/m);
   });
 
   it('refuses a log with unsaved changes, and says why a reference is of no use', async () => {
     const { uri } = await opened(`verify/c/${stream}.hsmaudit`, auditLog(loginOf('alice')));
-    await verified(uri, (await file('verify/other.json', '{"format":"cloudhsm-checkpoint/9"}')).fsPath);
+    await verified(
+      uri,
+      (await file('verify/other.json', '{"format":"cloudhsm-checkpoint/9"}')).fsPath,
+    );
     assert.match(said.at(-1)!, /^Error: .*other\.json/);
     await activeEditor().edit((edit) => edit.insert(new vscode.Position(0, 0), ' '));
     await verified(uri, 'unused');

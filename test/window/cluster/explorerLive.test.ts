@@ -18,6 +18,14 @@ describe('the explorer of a cluster in CloudWatch', () => {
     endpoint = await startEndpoint();
     // Two events arrive late, after the log has been read.
     for (let number = 0; number < 40; number++) if (number !== 20 && number !== 21) send(number);
+    endpoint.surroundings.trail.push({
+      eventID: 'deletion',
+      eventName: 'DeleteLogStream',
+      eventSource: 'logs.amazonaws.com',
+      eventTime: new Date(begin + 600_000).toISOString(),
+      userIdentity: { userName: 'mallory' },
+      requestParameters: { logGroupName: logGroup, logStreamName: 'hsm-b6jx3rfdhyu' },
+    });
   });
   after(() => endpoint.stop());
 
@@ -58,6 +66,10 @@ describe('the explorer of a cluster in CloudWatch', () => {
     await explorer.page.locator('.coverage').getByRole('button', { name: 'Fetch again' }).click();
     await explorer.covered('40 events');
     await explorer.covered('None missing');
+    await explorer.page
+      .locator('.banners', { hasText: 'mallory deleted the log stream' })
+      .waitFor();
+    await picture(window(), 'explorer-deleted-stream');
   });
 
   const sessions = async (count: number): Promise<void> => {

@@ -193,6 +193,18 @@ describe('verify', () => {
       }
     });
 
+    it('verifies against evidence with a report, whose logs are in two forms', async () => {
+      const against = ['--against', `${evidence}WithReport`];
+      const both = await runOnDisk([
+        'verify',
+        log,
+        'test/fixtures/released/export.json',
+        ...against,
+      ]);
+      assert.deepEqual([both.code, both.complaints], [0, '']);
+      assert.match((await runOnDisk(['verify', log, ...against])).output, /4 same, 2 missing/);
+    });
+
     it('does not pass if the evidence was cut along with the log', async () => {
       const folder = await temporaryFolder('cloudhsm-verify');
       try {
