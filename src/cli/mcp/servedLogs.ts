@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import type { LogSet } from '../../answers/logSet';
 import { type Note, noteText } from '../../answers/note';
-import { verdictOf } from '../../answers/questions/audit';
+import { safetyOf, verdictOf } from '../../answers/questions/audit';
 import type { Verdict } from '../../cluster/findings/verdict';
 import { atOnce } from '../../log/slices';
 import type { Clock } from '../../sources/clock';
@@ -90,8 +90,9 @@ export class ServedLogs {
     notes.reportIrregularities();
     notes.end(false);
     if (notes.events === 0) throw this.failure(l10n.t('No events could be read.'));
+    const safety = await safetyOf(set);
     let judged: Verdict | undefined;
-    const verdict = (): Verdict => (judged ??= atOnce(verdictOf(set, rules)));
+    const verdict = (): Verdict => (judged ??= atOnce(verdictOf(set, rules, { safety })));
     return (this.last = { set, verdict, client, notes: notes.all, time, version });
   }
 

@@ -92,7 +92,7 @@ async function callsOn(
     for await (const { records, hasMore } of health.trail({ name, ...(signal && { signal }) })) {
       const events = records.flatMap((record) => trailRecords(record).events);
       into.push(...events.filter(isOwn));
-      oldest = events.at(-1)?.time || oldest;
+      oldest = events.findLast(({ time }) => time > 0)?.time ?? oldest;
       if (hasMore && ++pages >= maxPages)
         return l10n.t(
           'CloudTrail has too many {0} calls on other log groups. Those before {1} were not read.',

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { type Endpoint, startEndpoint } from '../../endpoint/server';
+import type { SimulatedHsm } from '../../fixtures/cluster/simulatedHsm';
 import { schemaFaults } from '../../fixtures/reportSchema';
 import { alertFaults, type Sarif } from '../../fixtures/sarif';
 import { aDay, play, times, visit } from '../cluster/findings/scenarios';
@@ -30,7 +31,7 @@ describe('the safety of an audited log group', () => {
   });
   afterEach(() => endpoint.stop());
 
-  const seed = ({ name, events }: (typeof cluster.hsms)[number]): void =>
+  const seed = ({ name, events }: Pick<SimulatedHsm, 'name' | 'events'>): void =>
     endpoint.store.seed(
       logGroup,
       name,
@@ -117,7 +118,7 @@ describe('the safety of an audited log group', () => {
     const known = first!.events.length;
     cluster.pass(3600);
     cluster.backUp(first!);
-    seed({ name: first!.name, events: first!.events.slice(known) } as typeof first & object);
+    seed({ name: first!.name, events: first!.events.slice(known) });
     assert.equal((await audit([...gate, '--baseline', 'last'], { last })).code, 0);
   });
 

@@ -29,6 +29,8 @@ export interface OpenIncident {
 const eventsPerStep = 2048;
 /** A search names at most this many users. */
 const maxUsers = 4;
+/** An incident without events, such as a call in CloudTrail, shows those around its time. */
+const aroundUsecs = 3_600_000_000;
 
 /** Looks up the events of the open incidents, once for all searches. Keeps the verdict's order. */
 export function openIncidents(
@@ -67,9 +69,10 @@ export function* locateIncidents(
       yield* inBatches(0, allEvents.length, locate, eventsPerStep);
     }
     const own = [...inTime].flatMap((kind) => events.kinds.all[kind] ?? []);
+    const margin = places.length === 0 ? aroundUsecs : 0;
     const search = [
       ...(incident.users.length === 0 ? [] : commonTerms(own)),
-      ...timeTerms(from, incident.isOngoing ? Infinity : incident.last),
+      ...timeTerms(from - margin, incident.isOngoing ? Infinity : incident.last + margin),
     ].join(' ');
     open.push({ incident, places, from, to: incident.last, search });
   }
