@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import { defaultLogGroupPrefix } from '../../sources/connections/connection';
 import { mergedName } from './files/tabName';
 import { explorerScheme } from './schemes';
-import { streamAddress, decodeSegments } from './streams/streamAddress';
+import { streamAddress, decodeSegments, encodeSegment } from './streams/streamAddress';
 
 /** Marks an address whose fragment lists files, folders or documents. */
 const logsAuthority = 'logs';
@@ -18,7 +18,7 @@ export type ExplorerAddress =
   | { readonly kind: 'logs'; readonly sources: readonly vscode.Uri[] }
   | ({ readonly kind: 'cluster'; readonly clients?: readonly vscode.Uri[] } & ClusterAddress);
 
-/** The address of a cluster: `cloudhsm:/Sample%20cluster/cluster-sampledemo2`. */
+/** The address of a cluster: `cloudhsm:/sample/cluster-sampledemo2`. */
 export function clusterUri(connection: string, logGroup: string, search = ''): vscode.Uri {
   const isUsual = logGroup.startsWith(defaultLogGroupPrefix);
   const name = isUsual ? logGroup.slice(defaultLogGroupPrefix.length) : logGroup;
@@ -26,7 +26,7 @@ export function clusterUri(connection: string, logGroup: string, search = ''): v
   const segments = isUsual && !name.includes('/') ? [name] : ['~', ...logGroup.split('/')];
   return vscode.Uri.from({
     scheme: explorerScheme,
-    path: `/${[connection, ...segments].map(encodeURIComponent).join('/')}`,
+    path: `/${[connection, ...segments].map(encodeSegment).join('/')}`,
     query: search,
   });
 }

@@ -10,7 +10,7 @@ import type { SourceLog, SourceLogs } from '../documents/asText/sourceLogs';
 import { watchFile } from '../documents/asText/sourceWatch';
 import { type ExplorerAddress, clusterUri } from '../documents/explorerAddress';
 import { baseName } from '../documents/files/tabName';
-import { streamUri } from '../documents/streams/streamAddress';
+import { fullyEncoded, streamUri } from '../documents/streams/streamAddress';
 import type { FindSource, StreamDocuments } from '../documents/streams/streamDocuments';
 import type { ReadRange } from '../documents/streams/streamStore';
 import { systemClock } from '../../sources/clock';
@@ -71,7 +71,7 @@ async function exploredCluster(
   const sample =
     connection === sampleConnectionName ? await sourceOf(connection).health?.() : undefined;
   const now = (): number => (sample ?? systemClock).now();
-  const key = `cluster ${clusterUri(connection, logGroup).path}`;
+  const key = `cluster ${fullyEncoded(clusterUri(connection, logGroup).path)}`;
   const cluster = baseName({ path: logGroup });
   const remembered = (): ClusterMemory => globalState.get(key, {});
   const remember = (memory: ClusterMemory): void =>

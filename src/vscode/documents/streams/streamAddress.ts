@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { unprintable } from '../../../log/text/printable';
 import { formatTimeForFileName } from '../../../log/time/moments';
 import { endOfTime, type TimeRange } from '../../../sources/timeRange';
 import type { LogSource } from '../../../sources/logSource';
@@ -20,13 +21,16 @@ export interface StreamAddress {
 
 /** Marks a log group name that has no leading slash. */
 const noSlash = '~';
+/** Stands for a space in a stream's name, where a plain one begins the range. */
+const noBreakSpace = '\u00a0';
 
 /**
  * The path reads connection › log group › stream. Names are encoded, so even `a/b%2F` round-trips.
  */
 export function streamUri({ connection, logGroup, stream, range }: StreamAddress): vscode.Uri {
   const group = logGroup.startsWith('/') ? logGroup.slice(1) : `${noSlash}/${logGroup}`;
-  const segments = [connection, ...group.split('/'), stream].map(encodeSegment);
+  const name = encodeSegment(stream).replaceAll(' ', noBreakSpace);
+  const segments = [...[connection, ...group.split('/')].map(encodeSegment), name];
   return vscode.Uri.from({
     scheme: streamScheme,
     path: `/${segments.join('/')}${range === undefined ? '' : ` ${rangeName(range)}`}${extension}`,
@@ -35,8 +39,8 @@ export function streamUri({ connection, logGroup, stream, range }: StreamAddress
 }
 
 /**
- * Formats a range for the tab, without repeating the day. It follows a space, which no encoded name
- * contains.
+ * Formats a range for the tab, without repeating the day. It follows a space, which no encoded
+ * stream name contains.
  */
 function rangeName({ from, to }: TimeRange): string {
   const first = from === 0 ? '' : formatTimeForFileName(from, 'minutes');
@@ -54,8 +58,11 @@ function rangeOf(query: string): TimeRange | undefined {
 export function streamAddress(uri: vscode.Uri): StreamAddress | undefined {
   if (uri.scheme !== streamScheme || !uri.path.endsWith(extension)) return undefined;
   const range = rangeOf(uri.query);
-  const [path = ''] = uri.path.slice(1, -extension.length).split(' ');
-  const segments = decodeSegments(path);
+  const path = uri.path.slice(1, -extension.length);
+  const space = path.indexOf(' ', path.lastIndexOf('/'));
+  const segments = decodeSegments(
+    (space < 0 ? path : path.slice(0, space)).replaceAll(noBreakSpace, ' '),
+  );
   if (segments === undefined || segments.length < 3) return undefined;
   const [connection = '', ...rest] = segments;
   const stream = rest.pop() ?? '';
@@ -63,9 +70,26 @@ export function streamAddress(uri: vscode.Uri): StreamAddress | undefined {
   return { connection, logGroup, stream, ...(range !== undefined && { range }) };
 }
 
-function encodeSegment(name: string): string {
+/** Tabs show the path, so letters, spaces and harmless signs stay as they are. */
+export function encodeSegment(name: string): string {
   // A segment of only dots would be read as a relative path.
-  return /^\.+$/.test(name) ? name.replace(/\./g, '%2E') : encodeURIComponent(name);
+  if (/^\.+$/.test(name)) return name.replace(/\./g, '%2E');
+  return name
+    .replace(/[^\p{L}\p{M}\p{N} @+,=&#[\]]/gu, encodeURIComponent)
+    .replace(unprintable, encodeURIComponent);
+}
+
+/** The key under which something is stored for a document. In it, a stream's names are fully encoded. */
+export function storageKeyOf(uri: vscode.Uri): string {
+  if (streamAddress(uri) === undefined) return uri.toString();
+  const space = uri.path.indexOf(' ', uri.path.lastIndexOf('/'));
+  const end = space < 0 ? uri.path.length : space;
+  return uri.with({ path: fullyEncoded(uri.path.slice(0, end)) + uri.path.slice(end) }).toString();
+}
+
+/** Encodes what `encodeSegment` leaves readable in a path. */
+export function fullyEncoded(path: string): string {
+  return path.replaceAll(noBreakSpace, ' ').replace(/[^%/]+/g, encodeURIComponent);
 }
 
 export function decodeSegments(path: string): string[] | undefined {

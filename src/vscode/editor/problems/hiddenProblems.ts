@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { storageKeyOf } from '../../documents/streams/streamAddress';
 
 const stateKey = 'cloudhsm.hiddenProblems';
 
@@ -32,7 +33,7 @@ export class HiddenProblems implements vscode.Disposable {
   }
 
   private codes(uri: vscode.Uri): readonly string[] {
-    return this.all()[uri.toString()] ?? [];
+    return this.all()[storageKeyOf(uri)] ?? [];
   }
 
   private all(): Readonly<Record<string, readonly string[]>> {
@@ -41,8 +42,8 @@ export class HiddenProblems implements vscode.Disposable {
 
   private async write(uri: vscode.Uri, codes: readonly string[]): Promise<void> {
     const all = new Map(Object.entries(this.all()));
-    all.delete(uri.toString());
-    if (codes.length > 0) all.set(uri.toString(), codes);
+    all.delete(storageKeyOf(uri));
+    if (codes.length > 0) all.set(storageKeyOf(uri), codes);
     await this.state.update(stateKey, Object.fromEntries(all));
     this.changes.fire();
   }

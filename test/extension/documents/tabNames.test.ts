@@ -1,0 +1,54 @@
+import * as assert from 'node:assert/strict';
+import * as vscode from 'vscode';
+import { clusterUri, explorerAddress } from '../../../src/vscode/documents/explorerAddress';
+import {
+  storageKeyOf,
+  streamAddress,
+  streamUri,
+} from '../../../src/vscode/documents/streams/streamAddress';
+
+describe('the names in the address of a tab', () => {
+  const logGroup = '/aws/cloudhsm/cluster-a';
+  const range = { from: Date.UTC(2026, 2, 12), to: Date.UTC(2026, 2, 13) };
+  const restored = (uri: vscode.Uri): vscode.Uri => vscode.Uri.parse(uri.toString());
+
+  it('read as they are written', () => {
+    for (const connection of ['local endpoint', 'default@eu-west-1', 'Zürich #2']) {
+      assert.equal(clusterUri(connection, logGroup).path, `/${connection}/cluster-a`);
+      const { path } = streamUri({ connection, logGroup, stream: 'my hsm' });
+      assert.equal(path, `/${connection}${logGroup}/my\u00a0hsm.hsmaudit`);
+    }
+  });
+
+  it('come back whole, and keep the keys under which fully encoded addresses are stored', () => {
+    for (const name of [
+      'a b',
+      'a\u00a0b',
+      'a%20b',
+      'a/b c',
+      '$(zap)',
+      'a\u3164\u202e',
+      'C:',
+      'é@?',
+    ]) {
+      const place = { connection: name, logGroup: `/my logs/${name.replace('/', '')}` };
+      const cluster = restored(clusterUri(place.connection, place.logGroup));
+      assert.deepEqual(explorerAddress(cluster), { kind: 'cluster', ...place });
+      assert.doesNotMatch(cluster.path, /[$\u3164\u202e]/);
+      for (const address of [
+        { ...place, stream: name },
+        { ...place, stream: name, range },
+      ]) {
+        const uri = restored(streamUri(address));
+        assert.deepEqual(streamAddress(uri), address);
+        const segments = [name, ...place.logGroup.split('/').slice(1), name].map(
+          encodeURIComponent,
+        );
+        const end = /(?: 2026.*)?\.hsmaudit$/.exec(uri.path)?.[0] ?? '';
+        const encoded = uri.with({ path: `/${segments.join('/')}${end}` });
+        assert.deepEqual(streamAddress(encoded), address);
+        assert.deepEqual([uri, encoded].map(storageKeyOf), [encoded, encoded].map(String));
+      }
+    }
+  });
+});
