@@ -5,6 +5,7 @@ export type Remedy =
   | 'retry'
   | 'signIn'
   | 'editConnection'
+  | 'changeRegion'
   | 'addConnection'
   | 'showLog'
   | 'openLargeLog'
@@ -21,6 +22,7 @@ export type ErrorNature = 'passing' | 'placeLost' | 'signIn' | 'unavailable';
 
 interface HumanErrorOptions extends ErrorOptions {
   readonly terminal?: string | undefined;
+  readonly connection?: string | undefined;
   readonly nature?: ErrorNature | undefined;
 }
 
@@ -32,6 +34,8 @@ export class HumanError extends Error {
   override readonly name: string = 'HumanError';
   /** The command to run for the `signIn` remedy. */
   readonly terminal: string | undefined;
+  /** The name of the connection, for the `changeRegion` remedy. */
+  readonly connection: string | undefined;
   /** Undefined if the caller cannot recover. */
   readonly nature: ErrorNature | undefined;
 
@@ -46,6 +50,7 @@ export class HumanError extends Error {
   ) {
     super(message, options);
     this.terminal = options?.terminal;
+    this.connection = options?.connection;
     this.nature = options?.nature;
   }
 }

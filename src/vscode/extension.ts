@@ -127,6 +127,7 @@ export async function activate({
     log,
     tree,
     view,
+    view.onDidChangeSelection(({ selection }) => void tree.select(selection[0]).catch(report)),
     view.onDidExpandElement(({ element }) => void tree.expanded(element).catch(report)),
     loadFor(
       [auditLanguage, decodedLanguage, trailLanguage, insightsLanguage, resultLanguage],

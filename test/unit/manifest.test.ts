@@ -46,9 +46,9 @@ const hidden = (menus.commandPalette ?? [])
   .filter(({ when }) => when === 'false')
   .map(({ command }) => command);
 
-/** Quick fixes, and ids of version 0.1.0 for which the explorer has a control. */
+/** Quick fixes, rows of the sidebar, and ids of version 0.1.0 for which the explorer has a control. */
 const controls =
-  /\.(?:openStreamDecoded|openLargeLog|mergeLogs|openTimeRange|searchEvents|openTailed|fetchGap|addException)$/;
+  /\.(?:openStreamDecoded|openLargeLog|mergeLogs|openTimeRange|searchEvents|openTailed|fetchGap|loadMore|addException)$/;
 
 /** What a hand does again and again while it reads. */
 const reading = commands

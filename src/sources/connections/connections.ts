@@ -75,8 +75,13 @@ export class Connections implements Disposable {
 
   /** Preserves invalid entries, which the user may still want to fix. */
   remove(name: string): Promise<void> {
+    return this.change((entries) => entries.filter((entry) => !isNamed(entry, name)));
+  }
+
+  /** Keeps the connection's other settings, and its place in the list. */
+  setRegion(name: string, region: string): Promise<void> {
     return this.change((entries) =>
-      entries.filter((entry) => (Object(entry) as { readonly name?: unknown }).name !== name),
+      entries.map((entry) => (isNamed(entry, name) ? { ...entry, region } : entry)),
     );
   }
 
@@ -121,4 +126,8 @@ export class Connections implements Disposable {
     this.changes = changed.catch(() => undefined); // only the caller sees the error
     return changed;
   }
+}
+
+function isNamed(entry: unknown, name: string): entry is object {
+  return (Object(entry) as { readonly name?: unknown }).name === name;
 }

@@ -3,6 +3,7 @@ import { writeAlarms, writeSearchAlarm } from './cluster/alarms';
 import { openTrail, openTrailFile, openTrailStream } from './cluster/cloudTrail';
 import {
   addConnection,
+  changeRegion,
   editConnections,
   removeConnection,
   showSample,
@@ -89,6 +90,7 @@ export const commands: Readonly<Record<string, CommandFactory>> = {
   removeFavourite,
   clearNameFilter,
   filterNames,
+  changeRegion,
   checkLogs,
   chooseQueryRange,
   compareTwoTimes,

@@ -1,8 +1,9 @@
 import * as vscode from 'vscode';
+import { printable } from '../../log/text/printable';
 import { withoutLinks } from '../../log/text/withoutLinks';
 import { clusterUri } from '../documents/explorerAddress';
 import { plainLabel } from '../editor/plainLabel';
-import type { ConnectionNode, MessageNode } from '../sidebar/nodes';
+import { connectionOf, type ConnectionNode, type MessageNode } from '../sidebar/nodes';
 import { type AwsProfile, defaultRegion } from '../../sources/cloudwatch/profiles';
 import { regions } from '../../sources/cloudwatch/regions';
 import { type AwsConnection, sampleConnectionName } from '../../sources/connections/connection';
@@ -13,6 +14,7 @@ import type { Command, CommandFactory, Context } from './context';
 import { pickOrType } from './pickers/pickOrType';
 import { withCancellableProgress } from './progress';
 import { pickConnectionRow } from './pickers/rowPick';
+import { tryConnection } from './tryConnection';
 
 const steps = 3;
 
@@ -21,29 +23,51 @@ function stepTitle(step: number): string {
 }
 
 /**
- * Asks for profile, region and name, then adds the connection to the user settings. Endpoint and
- * prefix are rarely needed, so they can only be set in the settings.
+ * Asks for profile, region and name, then adds the connection to the user settings and tries it.
+ * Endpoint and prefix are rarely needed, so they can only be set in the settings.
  */
-export const addConnection: CommandFactory =
-  ({ connections, profiles }) =>
-  async () => {
-    const profile = await askForProfile(await profiles());
-    if (profile === undefined) return;
-    const region = await askForRegion(profile.name);
+export const addConnection: CommandFactory = (context) => async () => {
+  const { connections, profiles } = context;
+  const profile = await askForProfile(await profiles());
+  if (profile === undefined) return;
+  const region = await askForRegion(stepTitle(2), await defaultRegion(profile.name));
+  if (region === undefined) return;
+  const name = await askForName(defaultName(profile.name, region), (text) => {
+    const others = connections.all();
+    const [problem] = checkConnections([...others, { name: text, region }]).problems;
+    return problem === undefined ? undefined : withoutLinks(problem);
+  });
+  if (name === undefined) return;
+  const connection: AwsConnection = {
+    name,
+    region,
+    ...(profile.name === undefined ? {} : { profile: profile.name }),
+  };
+  await connections.add(connection);
+  await vscode.commands.executeCommand('cloudhsm.clusters.focus');
+  await tryConnection(context, name);
+};
+
+/** Asks for another region for a connection, given by its row, a row below it or its name. */
+export const changeRegion: CommandFactory =
+  (context): Command =>
+  async (chosen?: ConnectionNode | MessageNode | string) => {
+    const row = typeof chosen === 'object' && chosen.kind === 'message' ? chosen.parent : chosen;
+    const title = vscode.l10n.t('Change the region of which connection?');
+    const asked = row ?? (await pickConnectionRow(context, title, false));
+    if (asked === undefined) return;
+    const name = typeof asked === 'string' ? asked : (connectionOf(asked)?.name ?? '');
+    const connection = context.connections.all().find((one) => one.name === name);
+    if (connection === undefined) {
+      throw new HumanError(vscode.l10n.t('There is no connection "{0}".', name), 'addConnection');
+    }
+    const region = await askForRegion(
+      vscode.l10n.t('Change the region of {0} from {1}', printable(name), connection.region),
+      await defaultRegion(connection.profile),
+    );
     if (region === undefined) return;
-    const name = await askForName(defaultName(profile.name, region), (text) => {
-      const others = connections.all();
-      const [problem] = checkConnections([...others, { name: text, region }]).problems;
-      return problem === undefined ? undefined : withoutLinks(problem);
-    });
-    if (name === undefined) return;
-    const connection: AwsConnection = {
-      name,
-      region,
-      ...(profile.name === undefined ? {} : { profile: profile.name }),
-    };
-    await connections.add(connection);
-    await vscode.commands.executeCommand('cloudhsm.clusters.focus');
+    await context.connections.setRegion(name, region);
+    await tryConnection(context, name);
   };
 
 /** Profile names may contain slashes; connection names may not. */
@@ -78,12 +102,12 @@ async function askForProfile(
   return items.find(({ label }) => label === chosen);
 }
 
-async function askForRegion(profile: string | undefined): Promise<string | undefined> {
-  const preferred = await defaultRegion(profile);
+/** @param preferred is listed first */
+function askForRegion(title: string, preferred: string | undefined): Promise<string | undefined> {
   const items = regions.map(({ name, place }) => ({ label: name, description: place }));
   const first = items.filter(({ label }) => label === preferred);
   return pickOrType({
-    title: stepTitle(2),
+    title,
     placeholder: vscode.l10n.t('Which region? Choose one or type its name.'),
     items: [...first, ...items.filter(({ label }) => label !== preferred)],
     typed: (text) => (/^[a-z]{2,5}(-[a-z]+)+-\d+$/.test(text) ? text : undefined),

@@ -28,7 +28,7 @@ import {
 import { type LibraryQuery, queryLibrary } from '../../sources/insights/queryLibrary';
 import { rangePresets, typedRange } from '../../sources/rangeChoice';
 import { allTime, endOfTime, type TimeRange } from '../../sources/timeRange';
-import { typeInTerminal } from './credentialPrompts';
+import { offerRemedy } from './errorReporting';
 import type { CommandFactory, Context } from './context';
 import { pickOrType } from './pickers/pickOrType';
 import { type ShowProgress, withCancellableProgress } from './progress';
@@ -212,7 +212,7 @@ async function tableOf(
       const step = await running.next();
       if (step.done === true) return step.value;
       const { trouble } = step.value;
-      if (trouble !== undefined && trouble.message !== lastTrouble?.message) offerSignIn(trouble);
+      if (trouble !== undefined && trouble.message !== lastTrouble?.message) offerRemedy(trouble);
       lastTrouble = trouble;
       progress(0, trouble?.message ?? progressMessage(step.value));
     }
@@ -226,15 +226,6 @@ async function tableOf(
     }
     throw error;
   }
-}
-
-/** The run retries by itself once the user has signed in. */
-function offerSignIn({ message, remedy, terminal }: HumanError): void {
-  if (remedy !== 'signIn' || terminal === undefined) return;
-  const signIn = vscode.l10n.t('Sign In');
-  void vscode.window.showWarningMessage(withoutLinks(message), signIn).then((answer) => {
-    if (answer === signIn) void typeInTerminal(terminal);
-  });
 }
 
 function progressMessage({ statistics, rows }: InsightsProgress): string {

@@ -10,8 +10,13 @@ import {
 } from '../sidebar/nodes';
 import { consoleLink } from '../../sources/cloudwatch/arn';
 import { HumanError } from '../../sources/humanError';
-import type { Command, CommandFactory } from './context';
+import type { Command, CommandFactory, Context } from './context';
 import { pickAmong, pickListRow, pickLogRow } from './pickers/rowPick';
+
+/** The Command Palette passes no row. With none selected, as from a key, commands ask for one. */
+function selectedLog({ tree: { selected } }: Context): ClusterNode | StreamNode | undefined {
+  return selected?.kind === 'cluster' || selected?.kind === 'stream' ? selected : undefined;
+}
 
 /** Reloads a node's list, or the whole tree. */
 export const refresh: CommandFactory =
@@ -63,7 +68,9 @@ export const clearNameFilter: CommandFactory =
       throw new HumanError(vscode.l10n.t('No list in the sidebar is filtered by name.'));
     }
     const title = vscode.l10n.t('Show all of which list?');
-    const list = chosen?.parent ?? (await pickAmong(context, filtered, title));
+    const { selected } = context.tree;
+    const row = chosen ?? (selected?.kind === 'filter' ? selected : undefined);
+    const list = row?.parent ?? (await pickAmong(context, filtered, title));
     if (list !== undefined) context.tree.filter(list, undefined);
   };
 
@@ -71,7 +78,7 @@ export const addFavourite: CommandFactory =
   (context): Command =>
   async (chosen?: ClusterNode | StreamNode) => {
     const title = vscode.l10n.t('Show which log first?');
-    const node = chosen ?? (await pickLogRow(context, title));
+    const node = chosen ?? selectedLog(context) ?? (await pickLogRow(context, title));
     if (node !== undefined) await context.tree.setFavourite(node, true);
   };
 
@@ -83,7 +90,7 @@ export const removeFavourite: CommandFactory =
       throw new HumanError(vscode.l10n.t('There are no favourites to remove.'));
     }
     const title = vscode.l10n.t('Remove which favourite?');
-    const node = chosen ?? (await pickAmong(context, favourites, title));
+    const node = chosen ?? selectedLog(context) ?? (await pickAmong(context, favourites, title));
     if (node !== undefined) await context.tree.setFavourite(node, false);
   };
 
@@ -92,7 +99,9 @@ export const copyName: CommandFactory =
   (context): Command =>
   async (chosen?: ClusterNode | StreamNode) => {
     const node =
-      chosen ?? (await pickLogRow(context, vscode.l10n.t('Copy the name of which log?')));
+      chosen ??
+      selectedLog(context) ??
+      (await pickLogRow(context, vscode.l10n.t('Copy the name of which log?')));
     if (node === undefined) return;
     const name = node.kind === 'cluster' ? node.cluster.logGroup : node.stream.name;
     await vscode.env.clipboard.writeText(name);
@@ -102,7 +111,10 @@ export const copyName: CommandFactory =
 export const copyArn: CommandFactory =
   (context): Command =>
   async (chosen?: ClusterNode | StreamNode) => {
-    const node = chosen ?? (await pickLogRow(context, vscode.l10n.t('Copy the ARN of which log?')));
+    const node =
+      chosen ??
+      selectedLog(context) ??
+      (await pickLogRow(context, vscode.l10n.t('Copy the ARN of which log?')));
     if (node === undefined) return;
     const arn = node.kind === 'cluster' ? node.cluster.arn : node.stream.arn;
     if (arn === undefined) {
@@ -116,7 +128,7 @@ export const openInConsole: CommandFactory =
   (context): Command =>
   async (chosen?: ClusterNode | StreamNode) => {
     const title = vscode.l10n.t('Open which log in the AWS console?');
-    const node = chosen ?? (await pickLogRow(context, title));
+    const node = chosen ?? selectedLog(context) ?? (await pickLogRow(context, title));
     if (node === undefined) return;
     const arn = node.kind === 'cluster' ? node.cluster.arn : node.stream.arn;
     const link = arn === undefined ? undefined : consoleLink(arn);

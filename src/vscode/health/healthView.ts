@@ -2,10 +2,10 @@ import { randomBytes } from 'node:crypto';
 import * as vscode from 'vscode';
 import { csvByteOrderMark } from '../../log/export/csv';
 import { printable } from '../../log/text/printable';
-import { withoutLinks } from '../../log/text/withoutLinks';
 import { clusterId, type HealthSource } from '../../sources/clusterHealth/healthSource';
 import { asHumanError, HumanError } from '../../sources/humanError';
 import type { LogSource } from '../../sources/logSource';
+import { offerRemedy, showError } from '../commands/errorReporting';
 import { tabIcon } from '../tabIcon';
 import { pageHtml } from '../../webview/pageHtml';
 import {
@@ -161,6 +161,8 @@ export class HealthView implements vscode.Disposable {
   ): Promise<void> {
     for await (const result of results) {
       for (const cause of result.causes) this.host.report(cause);
+      // VS Code shows equal notifications once.
+      offerRemedy(result.causes[0], () => this.retry());
       show(result);
     }
   }
@@ -173,9 +175,14 @@ export class HealthView implements vscode.Disposable {
     void this.panel.webview.postMessage(message);
   }
 
+  /** A notification can outlive the view. */
+  private retry(): void {
+    if (!this.abort.signal.aborted) this.showAgain();
+  }
+
   private failed(error: unknown): void {
     this.host.report(error);
-    void vscode.window.showErrorMessage(withoutLinks(asHumanError(error).message));
+    void showError(asHumanError(error), () => this.retry());
   }
 }
 

@@ -150,10 +150,10 @@ export class BranchRows {
     const shown = [...head, ...items];
     if (error !== undefined) {
       this.options.report(cause);
-      return [...shown, { kind: 'message', parent, error }];
+      return [...shown, ...withOffer({ kind: 'message', parent, error })];
     }
     if (hasMore) return [...shown, { kind: 'more', parent }];
-    return shown.length > 0 ? shown : [{ kind: 'message', parent, error: undefined }];
+    return shown.length > 0 ? shown : withOffer({ kind: 'message', parent, error: undefined });
   }
 
   private async healthNodes(node: HealthNode): Promise<Node[]> {
@@ -183,6 +183,16 @@ export class BranchRows {
       })),
     ];
   }
+}
+
+/** A message, and below it a row to sign in or to change the region, if that would help. */
+function withOffer(message: MessageNode): MessageNode[] {
+  const { error, parent } = message;
+  const isWithoutClusters = error === undefined && parent?.kind === 'connection';
+  const offers = isWithoutClusters ? 'changeRegion' : error?.remedy;
+  return offers === 'signIn' || offers === 'changeRegion'
+    ? [message, { ...message, offers }]
+    : [message];
 }
 
 /** Groups by name: the source lists an alarm once for each of its metrics. */

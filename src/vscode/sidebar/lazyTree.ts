@@ -27,6 +27,12 @@ export class LazyTree implements vscode.TreeDataProvider<Node>, vscode.Disposabl
     await (await this.tree()).expanded(node);
   }
 
+  async select(node: Node | undefined): Promise<void> {
+    const tree = await this.tree();
+    tree.selected = node;
+    announceSelection(tree);
+  }
+
   dispose(): void {
     this.subscription?.dispose();
     this.changes.dispose();
@@ -34,7 +40,17 @@ export class LazyTree implements vscode.TreeDataProvider<Node>, vscode.Disposabl
 
   private async tree(): Promise<ClusterTree> {
     const tree = await this.load();
-    this.subscription ??= tree.onDidChangeTreeData((node) => this.changes.fire(node));
+    this.subscription ??= tree.onDidChangeTreeData((node) => {
+      this.changes.fire(node);
+      // The selected row may have become a favourite.
+      if (tree.selected !== undefined) announceSelection(tree);
+    });
     return tree;
   }
+}
+
+/** Lets the Command Palette list a row's commands only while such a row is selected. */
+function announceSelection(tree: ClusterTree): void {
+  const kind = tree.selected && tree.getTreeItem(tree.selected).contextValue;
+  void vscode.commands.executeCommand('setContext', 'cloudhsm.selectedRow', kind);
 }

@@ -115,6 +115,8 @@ export interface MessageNode {
   readonly error: HumanError | undefined;
   /** Distinguishes sibling messages. */
   readonly index?: number;
+  /** Makes the row a button for the message above it. Inline buttons show only under the mouse. */
+  readonly offers?: 'signIn' | 'changeRegion';
 }
 
 export type Node =

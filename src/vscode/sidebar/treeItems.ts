@@ -53,7 +53,7 @@ function itemOf(node: Node, openLog: vscode.Command, time: TreeTimeFormat): vsco
     case 'more':
       return moreItem(node);
     case 'message':
-      return messageItem(node);
+      return node.offers === undefined ? messageItem(node) : offerItem(node);
   }
 }
 
@@ -91,7 +91,7 @@ export function nodeId(node: Node): string {
     case 'message': {
       if (node.parent === undefined) return `message ${node.index}`;
       const count = node.index === undefined ? '' : ` ${node.index}`;
-      return `message${count} ${nodeId(node.parent)}`;
+      return `${node.offers ?? 'message'}${count} ${nodeId(node.parent)}`;
     }
   }
 }
@@ -105,6 +105,8 @@ function connectionItem(node: ConnectionNode): vscode.TreeItem {
       : vscode.TreeItemCollapsibleState.Collapsed,
   );
   item.contextValue = aws === undefined ? 'sample' : 'connection';
+  if (aws === undefined)
+    item.command = { command: 'cloudhsm.showSample', title: vscode.l10n.t('Explore') };
   item.iconPath = new vscode.ThemeIcon(aws === undefined ? 'beaker' : 'cloud');
   item.description =
     aws === undefined
@@ -239,6 +241,18 @@ function messageItem(node: MessageNode): vscode.TreeItem {
       ? new vscode.ThemeIcon('info')
       : new vscode.ThemeIcon('error', new vscode.ThemeColor('problemsErrorIcon.foreground'));
   item.tooltip = sentence;
+  return item;
+}
+
+function offerItem(node: MessageNode): vscode.TreeItem {
+  const [title, icon] =
+    node.offers === 'signIn'
+      ? [vscode.l10n.t('Sign in…'), 'sign-in']
+      : [vscode.l10n.t('Change the region…'), 'globe'];
+  const item = new vscode.TreeItem(title);
+  item.contextValue = 'offer';
+  item.iconPath = new vscode.ThemeIcon(icon);
+  item.command = { command: `cloudhsm.${node.offers}`, title, arguments: [node] };
   return item;
 }
 

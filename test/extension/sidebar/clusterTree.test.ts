@@ -214,6 +214,22 @@ describe('the tree of clusters', () => {
     assert.match(none!.label, /^No log streams yet/);
   });
 
+  it('offers a row to sign in, and one to change a region without clusters', async () => {
+    const failure = new HumanError('Signed out.', 'signIn', { terminal: 'aws login' });
+    const { row, rows } = treeOf({
+      empty: new FakeSource([[]]),
+      out: Object.assign(new FakeSource([[]]), { failure }),
+    });
+    for (const [name, label, command] of [
+      ['empty', 'Change the region…', 'cloudhsm.changeRegion'],
+      ['out', 'Sign in…', 'cloudhsm.signIn'],
+    ] as const) {
+      const [message, offer] = await rows(await row(name));
+      assert.deepEqual([offer?.label, offer?.item.command?.command], [label, command]);
+      assert.notEqual(offer?.item.id, message?.item.id);
+    }
+  });
+
   it('keeps what it has when a later page fails, and tries again on refresh', async () => {
     const source = new FakeSource([['cluster-a'], ['cluster-b']]);
     const { tree, row, rows } = treeOf({ prod: source });
@@ -268,7 +284,7 @@ describe('the tree of clusters', () => {
     const failureOf = async (source: LogSource) => {
       const { row, rows, reported } = treeOf({ prod: source });
       const children = await rows(await row('prod'));
-      assert.equal(children.length, 1);
+      assert.equal(children.filter(({ item }) => item.contextValue !== 'offer').length, 1);
       const [{ item, label }] = children as [Row];
       assert.doesNotMatch(label, /\n|\bat .*:\d+:\d+|Exception|arn:aws|Error:/);
       assert.match(
@@ -292,7 +308,7 @@ describe('the tree of clusters', () => {
         /^The AWS credentials of the environment have expired\. Put new ones into/,
         'error.retry',
       ],
-      ['unrecognizedClient', /^AWS does not accept the access key/, 'error.editConnection'],
+      ['unrecognizedClient', /^AWS does not accept the access key/, 'error.changeRegion'],
       ['throttling', /sends too many .* Wait a minute, then try again\.$/, 'error.retry'],
       ['internalFailure', /internal error\. Try again in a minute/, 'error.retry'],
       ['serviceUnavailable', /internal error\. Try again in a minute/, 'error.retry'],

@@ -27,6 +27,7 @@ describe('a connection to CloudWatch Logs in the window', () => {
     (await start()).faults.add({ kind: 'accessDenied' });
     (await start()).faults.add({ kind: 'expiredToken' });
     (await start()).faults.add({ kind: 'throttling' });
+    await start();
   });
   after(() => Promise.all(endpoints.map(({ stop }) => stop())));
 
@@ -39,11 +40,13 @@ describe('a connection to CloudWatch Logs in the window', () => {
   const window = useWindow(() => ({
     settings: {
       'cloudhsm.showSample': false,
-      'cloudhsm.connections': ['prod', 'denied', 'expired', 'throttled'].map((name, index) => ({
-        name,
-        region: 'us-east-1',
-        endpoint: endpoints[index]?.url,
-      })),
+      'cloudhsm.connections': ['prod', 'denied', 'expired', 'throttled', 'no clusters'].map(
+        (name, index) => ({
+          name,
+          region: 'us-east-1',
+          endpoint: endpoints[index]?.url,
+        }),
+      ),
     },
   }));
 
@@ -62,6 +65,27 @@ describe('a connection to CloudWatch Logs in the window', () => {
       'DescribeLogGroups',
       'DescribeLogStreams',
     ]);
+  });
+
+  it('has the commands of a row in the palette only while the row is selected', async () => {
+    const { page } = window();
+    const offered = async (): Promise<string> => {
+      const commands: string[] = [];
+      for (const words of ['CloudHSM: C', 'CloudHSM: Lo']) {
+        await page.keyboard.press('F1');
+        await page.keyboard.type(words);
+        commands.push(...(await window().pickRows()));
+        await page.keyboard.press('Escape');
+      }
+      return commands.join('\n');
+    };
+    const before = await offered();
+    assert.match(before, /Change the Region of a Connection/);
+    assert.doesNotMatch(before, /Copy ARN|Copy Name|Load More/);
+    // With a modifier, a click selects the row and does not open it.
+    await (await window().treeRow(cluster)).click({ modifiers: ['Control'] });
+    await window().runCommand('CloudHSM: Copy ARN');
+    await page.locator('.quick-input-widget').waitFor({ state: 'hidden' });
   });
 
   it('opens a stream at its newest events, and older ones by the button above it', async () => {
@@ -186,6 +210,19 @@ describe('a connection to CloudWatch Logs in the window', () => {
       (await window().treeRows()).filter(({ label }) => label.includes('do not allow')),
       [],
     );
+  });
+
+  it('offers another region if it has no clusters, and tries that', async () => {
+    await window().expandTreeRow('no clusters');
+    const offer = await window().treeRow('Change the region…');
+    await picture(window(), 'no-clusters');
+    await offer.click();
+    endpoints.at(-1)?.store.seed('/aws/cloudhsm/cluster-elsewhere', 'hsm-a', []);
+    await window().pick('eu-west-1');
+    await window().notification('The connection "no clusters" works.');
+    await window().treeRow('cluster-elsewhere');
+    await picture(window(), 'other-region');
+    await window().runCommand('Notifications: Clear All Notifications');
   });
 
   it('shows a stream again after a reload, and asks only for what is new', async () => {

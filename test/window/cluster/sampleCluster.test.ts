@@ -153,6 +153,14 @@ describe('the sample cluster in the window', () => {
     await window().notification('No logs are shared');
   });
 
+  it('opens in the explorer at a click on its top row', async () => {
+    await window().closeAll();
+    await window().showSideBar('CloudHSM');
+    await (await window().treeRow('Sample cluster')).click();
+    await window().page.locator('.tab.active', { hasText: cluster }).waitFor();
+    assert.equal((await window().treeRows())[0]?.expanded, true);
+  });
+
   it('leaves a view that says how to begin when it is not shown and there is no connection', async () => {
     await window().showSideBar('CloudHSM');
     const welcome = window().page.locator('.part.sidebar .welcome-view-content');

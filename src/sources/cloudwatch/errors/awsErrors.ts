@@ -58,6 +58,7 @@ export function humanAwsError(thrown: unknown, call: AwsCall, profile?: ProfileI
   return new HumanError(printable(message, maxSentenceLength), remedy, {
     cause: thrown,
     terminal,
+    connection: call.connection.name,
     nature: errorNature(kind),
   });
 }
@@ -114,7 +115,7 @@ function advice(
             : l10n.t('of connection "{0}"', connection.name),
           connection.region,
         ),
-        remedy: 'editConnection',
+        remedy: 'changeRegion',
       };
     case 'wrongSignature':
       return {
@@ -139,7 +140,7 @@ function advice(
           connection.region,
           formatSetting(connection, 'region'),
         ),
-        remedy: 'editConnection',
+        remedy: 'changeRegion',
       };
     case 'noSuchHost':
       return {

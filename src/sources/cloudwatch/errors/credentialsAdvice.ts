@@ -100,7 +100,8 @@ export function missingCredentials(
             'There are no AWS credentials for connection "{0}". Name a profile in the connection, or sign in with the AWS CLI.',
             connection.name,
           ),
-    remedy: 'editConnection',
+    remedy: 'signIn',
+    terminal: 'aws login',
   };
 }
 

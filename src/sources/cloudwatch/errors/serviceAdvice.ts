@@ -54,7 +54,7 @@ export function noService({ operation, connection }: AwsCall): Advice {
       connection.region,
       formatSetting(connection, 'region'),
     ),
-    remedy: 'editConnection',
+    remedy: 'changeRegion',
   };
 }
 

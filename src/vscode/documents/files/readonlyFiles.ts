@@ -121,9 +121,10 @@ export class ReadonlyFiles implements vscode.FileSystemProvider, vscode.Disposab
       return await contents.read(uri);
     } catch (error) {
       this.report(error);
-      // VS Code shows this message instead of the text.
-      if (error instanceof HumanError) throw vscode.FileSystemError.Unavailable(error.message);
-      throw error;
+      if (!(error instanceof HumanError)) throw error;
+      (await import('../../commands/errorReporting.js')).offerRemedy(error);
+      // VS Code shows this message instead of the text, with a button to try again.
+      throw vscode.FileSystemError.Unavailable(error.message);
     }
   }
 }

@@ -183,7 +183,8 @@ const ways: readonly Way[] = [
       return Promise.resolve();
     },
     says: /^There are no AWS credentials for connection "prod"\. Name a profile/,
-    remedy: 'editConnection',
+    remedy: 'signIn',
+    terminal: 'aws login',
   },
   {
     name: 'a container',
@@ -206,7 +207,8 @@ const ways: readonly Way[] = [
     },
     renew: answer,
     says: /^There are no AWS credentials for connection "prod"\. Name a profile/,
-    remedy: 'editConnection',
+    remedy: 'signIn',
+    terminal: 'aws login',
   },
 ];
 

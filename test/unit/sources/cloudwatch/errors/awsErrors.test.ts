@@ -57,7 +57,7 @@ const cases: readonly Case[] = [
     connection: { ...plain, region: 'eu-cental-1' },
     kind: 'noSuchRegion',
     says: /^There is no AWS region "eu-cental-1"\. Correct the region of connection "production"/,
-    remedy: 'editConnection',
+    remedy: 'changeRegion',
   },
   {
     when: 'a region cannot be part of a host name',
@@ -65,7 +65,7 @@ const cases: readonly Case[] = [
     connection: { ...plain, region: 'x/y' },
     kind: 'noSuchRegion',
     says: /^There is no AWS region "x\/y"/,
-    remedy: 'editConnection',
+    remedy: 'changeRegion',
   },
   ...['ENOTFOUND', 'EAI_AGAIN', 'ENETUNREACH', 'EHOSTUNREACH'].map((code): Case => ({
     when: `the network says ${code}`,

@@ -19,7 +19,7 @@ const cases: readonly Case[] = [
     profile: unnamed(),
     kind: 'noCredentials',
     says: /^There are no AWS credentials for connection "production"\. Name a profile/,
-    remedy: 'editConnection',
+    remedy: 'signIn',
   },
   {
     when: 'the profile does not exist',
@@ -296,7 +296,7 @@ const cases: readonly Case[] = [
     thrown: service('UnrecognizedClientException', `The security token ${secret} is invalid.`),
     kind: 'unknownKey',
     says: /does not accept the access key of connection "production".*region eu-central-1 is not/,
-    remedy: 'editConnection',
+    remedy: 'changeRegion',
   },
   {
     when: 'the secret key is wrong',

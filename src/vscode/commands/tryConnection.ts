@@ -1,0 +1,58 @@
+import * as vscode from 'vscode';
+import { withoutLinks } from '../../log/text/withoutLinks';
+import { defaultLogGroupPrefix } from '../../sources/connections/connection';
+import { HumanError } from '../../sources/humanError';
+import type { Context } from './context';
+import { withErrorReporting } from './errorReporting';
+import { withCancellableProgress } from './progress';
+
+type TryContext = Pick<Context, 'connections' | 'log' | 'sourceOf'>;
+
+/**
+ * Lists a connection's clusters and says how that went. A failure has a button for its remedy, and
+ * Try Again repeats only the listing.
+ */
+export function tryConnection(context: TryContext, name: string): Promise<unknown> {
+  const attempt = withErrorReporting(
+    () => announceClusters(context, name),
+    (error) => context.log.warn(error instanceof Error ? error.message : String(error)),
+  );
+  return Promise.resolve(attempt());
+}
+
+async function announceClusters(
+  { connections, sourceOf }: TryContext,
+  name: string,
+): Promise<void> {
+  const hasClusters = await withCancellableProgress(
+    vscode.l10n.t('Trying the connection {0}', name),
+    async (signal) => {
+      for await (const { items } of sourceOf(name).clusters(signal)) {
+        if (items.length > 0) return true;
+      }
+      return false;
+    },
+  );
+  const { region = '', logGroupPrefix = defaultLogGroupPrefix } =
+    connections.all().find((one) => one.name === name) ?? {};
+  if (!hasClusters) {
+    throw new HumanError(
+      vscode.l10n.t(
+        'The connection "{0}" works, but no log group in {1} begins with {2}. Your clusters may be in another region.',
+        name,
+        region,
+        logGroupPrefix,
+      ),
+      'changeRegion',
+      { connection: name },
+    );
+  }
+  void vscode.window.showInformationMessage(
+    withoutLinks(
+      vscode.l10n.t(
+        'The connection "{0}" works. Expand it in the sidebar to see its clusters.',
+        name,
+      ),
+    ),
+  );
+}
