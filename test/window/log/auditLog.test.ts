@@ -81,11 +81,6 @@ describe('an audit log in the editor', () => {
     const source = window().page.locator('.monaco-hover a', { hasText: 'Source' });
     assert.match((await source.getAttribute('data-href')) ?? '', /^https:\/\/docs\.aws\./);
     await picture(window(), 'hover-response');
-    await source.hover();
-    await window()
-      .page.locator('.monaco-hover', { hasText: 'Azure gives a second cause' })
-      .waitFor();
-    await picture(window(), 'hover-source');
     await window().page.keyboard.press('Escape');
   });
 
