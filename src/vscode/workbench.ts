@@ -5,14 +5,15 @@ import { Assistants } from './assistants';
 import { askForMfaCode } from './commands/credentialPrompts';
 import type { Command, Context } from './commands/context';
 import { TeamRules, defaultRulesFile } from './commands/record/teamRules';
-import { withErrorReporting, remedyButton } from './commands/errorReporting';
+import { withErrorReporting } from './commands/errorReporting';
+import { remedyButton } from './remedies';
 import { ConfigValue } from './configValue';
 import { AddedListings } from './documents/addedListings';
 import { DecodedDocuments, type ExploredSources } from './documents/asText/decodedDocuments';
 import { LegacyDocuments } from './documents/asText/legacyDocuments';
 import { SourceLogs } from './documents/asText/sourceLogs';
 import { exploreSelected, explorerScheme } from './documents/schemes';
-import { streamArn } from './documents/streams/streamAddress';
+import { storageKeyOf, streamArn } from './documents/streams/streamAddress';
 import { StreamDocuments, type FindSource } from './documents/streams/streamDocuments';
 import { type ReadRange, ShownStreams } from './documents/streams/streamStore';
 import { noLogsDocuments } from './documents/cluster/noLogsDocuments';
@@ -81,7 +82,7 @@ export interface Workbench extends Context {
 export function openWorkbench(host: WorkbenchHost): Workbench {
   const { log, report, showTreeMessage, state, globalState, storage, extensionUri, version } = host;
   const audit = new AuditDocuments(openSavedText);
-  const hiddenProblems = new HiddenProblems(state);
+  const hiddenProblems = new HiddenProblems(state, storageKeyOf);
   const teamRules = new TeamRules(new ConfigValue<unknown>('rulesFile', defaultRulesFile));
   const listings = new AddedListings(globalState);
   const clock = (): number => Date.now();

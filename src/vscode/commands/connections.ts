@@ -9,7 +9,7 @@ import { regions } from '../../sources/cloudwatch/regions';
 import { type AwsConnection, sampleConnectionName } from '../../sources/connections/connection';
 import { checkConnections } from '../../sources/connections/connectionCheck';
 import { HumanError } from '../../sources/humanError';
-import { typeInTerminal } from './credentialPrompts';
+import { typeInTerminal } from '../remedies';
 import type { Command, CommandFactory, Context } from './context';
 import { pickOrType } from './pickers/pickOrType';
 import { withCancellableProgress } from './progress';

@@ -17,28 +17,3 @@ export const askForMfaCode: AskForMfaCode = async (profile, device) => {
   });
   return text === undefined ? undefined : mfaCode(text);
 };
-
-/**
- * Types a sign-in command into a terminal. The user presses Enter: the extension never runs a
- * command that handles credentials.
- * @returns resolves once the command succeeds; never without shell integration
- */
-export function typeInTerminal(command: string): Promise<void> {
-  const terminal = vscode.window.createTerminal({ name: vscode.l10n.t('AWS sign-in') });
-  terminal.show();
-  terminal.sendText(command, false);
-  return new Promise((resolve) => {
-    const watch = vscode.Disposable.from(
-      vscode.window.onDidEndTerminalShellExecution((ended) => {
-        if (ended.terminal !== terminal || ended.exitCode !== 0) return;
-        watch.dispose();
-        // Other connections may share this sign-in.
-        void vscode.commands.executeCommand('cloudhsm.refresh');
-        resolve();
-      }),
-      vscode.window.onDidCloseTerminal((closed) => {
-        if (closed === terminal) watch.dispose();
-      }),
-    );
-  });
-}

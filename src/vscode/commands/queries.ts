@@ -28,7 +28,7 @@ import {
 import { type LibraryQuery, queryLibrary } from '../../sources/insights/queryLibrary';
 import { rangePresets, typedRange } from '../../sources/rangeChoice';
 import { allTime, endOfTime, type TimeRange } from '../../sources/timeRange';
-import { offerRemedy } from './errorReporting';
+import { offerRemedy } from '../remedies';
 import type { CommandFactory, Context } from './context';
 import { pickOrType } from './pickers/pickOrType';
 import { type ShowProgress, withCancellableProgress } from './progress';

@@ -5,7 +5,7 @@ import { printable } from '../../log/text/printable';
 import { clusterId, type HealthSource } from '../../sources/clusterHealth/healthSource';
 import { asHumanError, HumanError } from '../../sources/humanError';
 import type { LogSource } from '../../sources/logSource';
-import { offerRemedy, showError } from '../commands/errorReporting';
+import { offerRemedy, showError } from '../remedies';
 import { tabIcon } from '../tabIcon';
 import { pageHtml } from '../../webview/pageHtml';
 import {

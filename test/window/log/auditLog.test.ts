@@ -80,6 +80,7 @@ describe('an audit log in the editor', () => {
     assert.doesNotMatch(hover, /Azure/);
     const source = window().page.locator('.monaco-hover a', { hasText: 'Source' });
     assert.match((await source.getAttribute('data-href')) ?? '', /^https:\/\/docs\.aws\./);
+    assert.match((await source.getAttribute('title')) ?? '', /Azure gives a second cause/);
     await picture(window(), 'hover-response');
     await window().page.keyboard.press('Escape');
   });

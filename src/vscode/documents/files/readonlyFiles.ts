@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import { HumanError } from '../../../sources/humanError';
+import { offerRemedy } from '../../remedies';
 
 /** Supplies the content of a scheme's files. */
 export interface FileContents {
@@ -122,7 +123,7 @@ export class ReadonlyFiles implements vscode.FileSystemProvider, vscode.Disposab
     } catch (error) {
       this.report(error);
       if (!(error instanceof HumanError)) throw error;
-      (await import('../../commands/errorReporting.js')).offerRemedy(error);
+      offerRemedy(error);
       // VS Code shows this message instead of the text, with a button to try again.
       throw vscode.FileSystemError.Unavailable(error.message);
     }

@@ -1,5 +1,4 @@
 import * as vscode from 'vscode';
-import { storageKeyOf } from '../../documents/streams/streamAddress';
 
 const stateKey = 'cloudhsm.hiddenProblems';
 
@@ -8,7 +7,11 @@ export class HiddenProblems implements vscode.Disposable {
   private readonly changes = new vscode.EventEmitter<void>();
   readonly onDidChange = this.changes.event;
 
-  constructor(private readonly state: vscode.Memento) {}
+  /** @param keyOf the key under which a document's codes are stored */
+  constructor(
+    private readonly state: vscode.Memento,
+    private readonly keyOf = (uri: vscode.Uri): string => uri.toString(),
+  ) {}
 
   isHidden(uri: vscode.Uri, code: string): boolean {
     return this.codes(uri).includes(code);
@@ -33,7 +36,7 @@ export class HiddenProblems implements vscode.Disposable {
   }
 
   private codes(uri: vscode.Uri): readonly string[] {
-    return this.all()[storageKeyOf(uri)] ?? [];
+    return this.all()[this.keyOf(uri)] ?? [];
   }
 
   private all(): Readonly<Record<string, readonly string[]>> {
@@ -42,8 +45,8 @@ export class HiddenProblems implements vscode.Disposable {
 
   private async write(uri: vscode.Uri, codes: readonly string[]): Promise<void> {
     const all = new Map(Object.entries(this.all()));
-    all.delete(storageKeyOf(uri));
-    if (codes.length > 0) all.set(storageKeyOf(uri), codes);
+    all.delete(this.keyOf(uri));
+    if (codes.length > 0) all.set(this.keyOf(uri), codes);
     await this.state.update(stateKey, Object.fromEntries(all));
     this.changes.fire();
   }
