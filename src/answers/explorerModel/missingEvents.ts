@@ -1,8 +1,8 @@
 import * as l10n from '@vscode/l10n';
+import { shortHsm } from '../../log/event/hsmId';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import type { Gap } from '../../cluster/record/tables/hsms';
 import type { Clock } from './clock';
-import { shortHsm } from './table/sentences';
 import type { Search } from '../../log/search/search';
 import type { SearchedTime } from '../../log/search/searchTimes';
 import { mayFindIn } from '../../log/search/termPredicates';

@@ -138,6 +138,7 @@ function logFile(
   const mayBeReport = isInFolder && hsmIdIn(basename(file)) === undefined;
   const version = new FileVersion(file, identity, disk, () => fromDisk(0));
   let onBytes: ((bytes: Uint8Array) => void) | undefined;
+  let checksum: (() => Checksum) | undefined;
   let wasOpened = false;
   let kept: { readonly bytes: ReopenedBytes; readonly batches: readonly EventBatch[] } | undefined;
 
@@ -164,7 +165,7 @@ function logFile(
   async function unlessListing(opened: OpenedLog): Promise<OpenedLog> {
     const piped = isOnce && onPiped !== undefined ? await pipedListing(opened) : undefined;
     if (piped === undefined) return opened;
-    onPiped?.(piped.listing);
+    onPiped?.({ ...piped.listing, sha256: checksum?.().sha256 });
     if (clients === undefined || !piped.listing.isClientLog) throw new ListingPipe();
     return piped.again;
   }
@@ -215,7 +216,7 @@ function logFile(
       hash.update(chunk);
       bytes += chunk.length;
     };
-    return () => ({ bytes, sha256: hash.copy().digest('hex') });
+    return (checksum = () => ({ bytes, sha256: hash.copy().digest('hex') }));
   }
   return { name: file, isOnce, batches, ...(isOnce ? { beginChecksum } : { version }) };
 }

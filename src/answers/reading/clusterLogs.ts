@@ -286,6 +286,7 @@ export class ClusterLogs implements ReadableLogs {
     const source = this.host.source();
     try {
       const streams = await streamsSince(source, cluster, 0, signal);
+      this.logs.arn = streams[0]?.arn;
       memory.update({ streams: streams.map(({ name }) => name) });
       return streams;
     } catch (error) {

@@ -26,6 +26,8 @@ export class StreamLogs {
   private readonly clients = new WeakMap<AuditLog, ClientLog>();
   private edition = 0;
   private indexing = Promise.resolve();
+  /** That of any of the streams, for its account and region. */
+  arn: string | undefined;
   /** As of the last `index`. */
   indexed: Pick<ReadLogs, 'logs' | 'edition' | 'clients'> = { logs: [], edition: 0 };
 
@@ -87,6 +89,7 @@ export class StreamLogs {
         logs.push({
           origin: name,
           name,
+          ...(this.arn !== undefined && { arn: this.arn }),
           log: await inSlices(AuditLog.inSteps(text, before), hostSlicing),
         });
       }

@@ -122,7 +122,14 @@ export const audit: Command = {
           const { input } = set.logs[log] ?? {};
           return input?.isFile === true ? input.name : null;
         };
-        const options = { verdict, format, nameOf, rulesFile: given.rulesFile, version };
+        const options = {
+          verdict,
+          checkpoint,
+          format,
+          nameOf,
+          rulesFile: given.rulesFile,
+          version,
+        };
         await writeAll(io, reportOf(set, options, watching(io)));
       } else if (format === 'sarif') {
         await writeAll(io, findingsSarif(verdict, baseline, set, complaints.fileResults, io));

@@ -9,7 +9,7 @@ import { latestChanges } from '../../cluster/findings/summaries';
 import type { Verdict } from '../../cluster/findings/verdict';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import { missingEvents } from '../../cluster/record/tables/hsms';
-import { missingTotal } from '../../cluster/report/sections/completeness';
+import { missingTotal } from '../../cluster/report/periodFacts';
 import { formatInteger } from '../../log/text/quantities';
 import { padToWidth, textWidth } from '../../log/text/textWidth';
 import { formatUtc } from '../../log/time/moments';

@@ -27,7 +27,7 @@ export interface CheckpointTest {
 
 /** A change is one incident, which stays the same while the same ranges differ. */
 export function observedByCheckpoint(test: CheckpointTest, hash: ReturnType<NewHash>): Observed {
-  const checkpoint = l10n.t('the checkpoint of {0}', isoTime(test.made).slice(0, 10));
+  const checkpoint = checkpointName(test);
   const differing = test.result === 'changed' ? test.ranges.filter(differs) : [];
   for (const { boot, day, verdict, sequences, events } of differing)
     hash.update(
@@ -41,6 +41,23 @@ export function observedByCheckpoint(test: CheckpointTest, hash: ReturnType<NewH
       ? l10n.t('The log has changed since {0}', checkpoint)
       : l10n.t('Events have been removed since {0}', checkpoint);
   const reason = uncomparedReason(test);
+  return {
+    rules: [rule],
+    observations: rangeRuns(differing).map((run) => {
+      return { rule, subject, headline, sentence: differenceIn(run), hsm: run.first.boot.hsm };
+    }),
+    notTested: reason === undefined ? [] : [{ rule, reason, cause: 'input' }],
+    notes: checkpointNotes(test),
+  };
+}
+
+function checkpointName({ made }: CheckpointTest): string {
+  return l10n.t('the checkpoint of {0}', isoTime(made).slice(0, 10));
+}
+
+/** The result, in sentences. */
+export function checkpointNotes(test: CheckpointTest): readonly string[] {
+  const checkpoint = checkpointName(test);
   const notes = {
     unchanged: [
       l10n.t(
@@ -54,14 +71,7 @@ export function observedByCheckpoint(test: CheckpointTest, hash: ReturnType<NewH
   }[test.result];
   if (test.events.expired > 0)
     notes.push(l10n.t('Expired events are not verified: {0}.', formatInteger(test.events.expired)));
-  return {
-    rules: [rule],
-    observations: rangeRuns(differing).map((run) => {
-      return { rule, subject, headline, sentence: differenceIn(run), hsm: run.first.boot.hsm };
-    }),
-    notTested: reason === undefined ? [] : [{ rule, reason, cause: 'input' }],
-    notes,
-  };
+  return notes;
 }
 
 export function differs({ verdict }: Range): boolean {

@@ -69,7 +69,9 @@ export interface History {
   readonly logins: ReadonlyMap<string, LoginHistory>;
   /** The times of all logins, ascending. */
   readonly loginTimes: Float64Array;
+  /** Those that were completed. */
   readonly backups: Tally;
+  readonly restores: Tally;
 }
 
 export function* readHistory(facts: RecordFacts): Steps<History> {
@@ -83,11 +85,17 @@ export function* readHistory(facts: RecordFacts): Steps<History> {
     own.add(row, number);
     loginTimes.add(row.time);
   });
-  const backups = new Tally();
-  const { places, times } = yield* facts.scan.commands((opcode) => opcode === 'CN_BACKUP_END');
-  yield* eachInSteps(places.length, (at) => backups.add(places[at] ?? 0, times[at] ?? 0));
+  const backups = yield* tallyOf('CN_BACKUP_END', facts);
+  const restores = yield* tallyOf('CN_RESTORE_END', facts);
   const activities = yield* readActivities(facts);
-  return { activities, logins, loginTimes: loginTimes.values().sort(), backups };
+  return { activities, logins, loginTimes: loginTimes.values().sort(), backups, restores };
+}
+
+function* tallyOf(wanted: string, { scan }: RecordFacts): Steps<Tally> {
+  const tally = new Tally();
+  const { places, times } = yield* scan.commands((opcode) => opcode === wanted);
+  yield* eachInSteps(places.length, (at) => tally.add(places[at] ?? 0, times[at] ?? 0));
+  return tally;
 }
 
 function* readActivities(facts: RecordFacts): Steps<readonly Activity[]> {

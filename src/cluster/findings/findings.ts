@@ -82,6 +82,7 @@ export function* verdictInSteps(
     notTested,
     notes,
     facts,
+    history,
   };
 }
 

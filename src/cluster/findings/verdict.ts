@@ -1,4 +1,5 @@
 import type { Place } from '../record/recordLog';
+import type { History } from './activities';
 import { isOpen, type Finding } from './finding';
 import {
   byLevel,
@@ -58,8 +59,9 @@ export interface Verdict {
   readonly notes: readonly string[];
   /** Whether findings that were reported before are left out. */
   readonly isNews?: boolean;
-  /** What it was derived from. Only the reports read this. */
+  /** What it was derived from. Only the reports read these. */
   readonly facts: RecordFacts;
+  readonly history: History;
 }
 
 /** Ranks findings, and the incidents that they belong to. */

@@ -3,13 +3,6 @@ import type { RecordTable } from './recordTable';
 
 export type Columns = RecordTable['columns'];
 
-/** Always empty, because the log names no approver. Programs may rely on their places. */
-export const approverColumns: ReadonlySet<string> = new Set([
-  'approvedBy',
-  'madeApprovedBy',
-  'deletedApprovedBy',
-]);
-
 /** The columns that mean the same in every table, by the key of their value in a row. */
 function commonColumns() {
   const by = { title: l10n.t('By') };

@@ -1,14 +1,13 @@
 import * as l10n from '@vscode/l10n';
 import { table } from '../../log/reference/table';
-import type { ReportSection } from './report';
 
-interface Limit {
+export interface Limit {
   /** What an audit log cannot show. Both members are displayed through `l10n.t`. */
   readonly unknown: string;
   readonly ask: string;
 }
 
-const limits: readonly Limit[] = table<Limit>([
+const rows: readonly Limit[] = table<Limit>([
   {
     unknown: 'Whether a key signed, encrypted or decrypted anything',
     ask: 'The logs of the applications that use the key',
@@ -30,7 +29,7 @@ const limits: readonly Limit[] = table<Limit>([
     ask: '“key list --verbose” in CloudHSM CLI',
   },
   {
-    unknown: 'How many officers have to approve, and for what',
+    unknown: 'How many admins have to approve, for what, and who did',
     ask: '“quorum token-sign list-quorum-values” in CloudHSM CLI',
   },
   {
@@ -52,16 +51,6 @@ const limits: readonly Limit[] = table<Limit>([
   },
 ]);
 
-export function limitsSection(): ReportSection {
-  const texts = [l10n.t('No event of this kind is written. Silence here does not mean “no”.')];
-  const columns = {
-    unknown: { title: l10n.t('What is not recorded') },
-    ask: { title: l10n.t('Where to ask instead') },
-  };
-  const rows = limits.map(({ unknown, ask }) => ({ unknown: l10n.t(unknown), ask: l10n.t(ask) }));
-  return {
-    id: 'limits',
-    title: l10n.t('What this log cannot show'),
-    parts: [{ texts, table: { name: 'limits', columns, rows } }],
-  };
+export function limits(): readonly Limit[] {
+  return rows.map(({ unknown, ask }) => ({ unknown: l10n.t(unknown), ask: l10n.t(ask) }));
 }

@@ -19,6 +19,9 @@ export type Form = 'plain' | 'time' | 'hex';
 
 export type RecordRow = Readonly<Record<string, CellValue | undefined>>;
 
+/** The forms of a table's columns, by row key, in order. */
+export type Forms = Readonly<Record<string, { readonly form?: Form }>>;
+
 /** A table, independent of the output format. */
 export interface RecordTable {
   /** Used in JSON and CSV. */
@@ -45,7 +48,7 @@ function json(value: CellValue | undefined, form: Form): string {
   return typeof value === 'bigint' ? String(value) : jsonString(value ?? null);
 }
 
-export function rowJson(columns: RecordTable['columns'], row: RecordRow): string {
+export function rowJson(columns: Forms, row: RecordRow): string {
   const members: string[] = [];
   for (const key in columns)
     members.push(`"${key}":${json(row[key], columns[key]?.form ?? 'plain')}`);
@@ -64,7 +67,7 @@ export function tablesJson(head: object, tables: readonly RecordTable[]): string
 }
 
 /** The columns of a CSV that holds all tables. */
-export function csvKeys(tables: readonly Pick<RecordTable, 'columns'>[]): readonly string[] {
+export function csvKeys(tables: readonly { readonly columns: Forms }[]): readonly string[] {
   return [...new Set(tables.flatMap(({ columns }) => Object.keys(columns)))];
 }
 
@@ -76,7 +79,7 @@ export function csvHead(keys: readonly string[]): string {
 /** A line ending in CRLF. Columns that the table lacks are empty. */
 export function csvRow(
   keys: readonly string[],
-  { name, columns }: Pick<RecordTable, 'name' | 'columns'>,
+  { name, columns }: { readonly name: string; readonly columns: Forms },
   row: RecordRow,
 ): string {
   const cells = keys.map((key) => {

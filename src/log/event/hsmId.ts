@@ -1,3 +1,5 @@
+import { printable } from '../text/printable';
+
 /** The documented length, but a wider alphabet: AWS's own examples break the documented one. */
 const hsmIds = /(?<![0-9a-zA-Z])hsm-[0-9a-zA-Z]{11,17}(?![0-9a-zA-Z])/g;
 
@@ -8,4 +10,9 @@ const hsmIds = /(?<![0-9a-zA-Z])hsm-[0-9a-zA-Z]{11,17}(?![0-9a-zA-Z])/g;
 export function hsmIdIn(name: string): string | undefined {
   const [id, ...others] = new Set(name.match(hsmIds));
   return others.length === 0 ? id : undefined;
+}
+
+/** Abbreviates an HSM id: `a4tz`. */
+export function shortHsm(name: string): string {
+  return printable(/^hsm-(\w{4})\w+$/.exec(name)?.[1] ?? name, 32);
 }

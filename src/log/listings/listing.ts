@@ -66,6 +66,8 @@ export interface Listing {
   readonly isClientLog: boolean;
   /** Whether it can be read as a client log at all, if only for its prompts. */
   readonly looksLikeClientLog: boolean;
+  /** Of the bytes that it was read from, in hexadecimal. */
+  readonly sha256?: string | undefined;
 }
 
 /** When a listing was made: at some moment of this range, Unix µs, inclusive. */

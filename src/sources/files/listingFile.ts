@@ -1,4 +1,5 @@
 import { isUtf8 } from 'node:buffer';
+import { createHash } from 'node:crypto';
 import { closeSync, fstatSync, openSync, readFileSync, readSync } from 'node:fs';
 import { constants, gunzipSync } from 'node:zlib';
 import * as l10n from '@vscode/l10n';
@@ -32,18 +33,23 @@ export function readListingFile(path: string): Listing | undefined {
         return undefined;
       const bytes = readFileSync(file);
       const hasMark = bytes.includes('"key-reference"') || bytes.includes('"cluster-coverage"');
-      return hasMark ? readListing(listingText(bytes)) : undefined;
+      return hasMark ? listingIn(bytes) : undefined;
     }
     // A log that only mentions such output is not read whole.
     if (hasEvents(text) && readListing(text) === undefined) return undefined;
     if (size > maxListingBytes) return tooLarge();
-    const bytes = readFileSync(file);
-    return readListing(listingText(isPacked ? unpacked(bytes) : bytes));
+    return listingIn(readFileSync(file));
   } catch {
     return undefined; // reading it as a log reports the error
   } finally {
     if (file !== undefined) closeSync(file);
   }
+}
+
+/** @param bytes a whole file */
+function listingIn(bytes: Buffer): Listing | undefined {
+  const listing = readListing(listingText(isGzip(bytes) ? unpacked(bytes) : bytes));
+  return listing && { ...listing, sha256: createHash('sha256').update(bytes).digest('hex') };
 }
 
 /** Unpacks as much as there is. */

@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { gunzipSync } from 'node:zlib';
@@ -62,6 +63,7 @@ export function readStreams(): readonly SampleStream[] {
 export function readListings(): readonly NamedListing[] {
   return [keyListFile, userListFile].map((file) => ({
     ...readCliOutput(unpacked(file)),
+    sha256: createHash('sha256').update(readFileSync(file)).digest('hex'),
     file: path.basename(file),
     time: dayInName(file),
   }));

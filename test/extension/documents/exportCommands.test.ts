@@ -152,11 +152,12 @@ describe('exporting', () => {
     const target = vscode.Uri.joinPath(folder, 'report.html');
     answer('showInputBox', () => '2026-03-13');
     answer('showSaveDialog', () => target);
+    answer('showInformationMessage', () => undefined);
     await vscode.commands.executeCommand('cloudhsm.writeAuditReport');
     const report = await readFile(target.fsPath, 'utf8');
     assert.match(report, /^<!doctype html>/);
-    assert.match(report, /<td>bob<\/td><td>crypto user<\/td><td>1<\/td>/);
-    assert.doesNotMatch(report, /<td>alice<\/td><td>crypto user<\/td><td>1<\/td>/);
+    assert.match(report, /<td>bob<\/td>.*Crypto user.*"number">1</);
+    assert.doesNotMatch(report, /<td>alice<\/td>.*Crypto user.*"number">1</);
   });
 
   it('takes no evidence of what is not saved', async () => {

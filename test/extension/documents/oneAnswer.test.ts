@@ -121,7 +121,7 @@ describe('the command line and the editor', () => {
       const linesOf = (html: string): readonly string[] =>
         html
           .replaceAll(`${workspace}/`, '')
-          .replace(/ class="long"|Explorer [\d.]+/g, '')
+          .replace(/Explorer [\d.]+/g, '')
           .split('\n');
       const expected = linesOf((await cli('audit', '--format', 'html')).output);
       const report = linesOf(await written('cloudhsm.writeAuditReport', '<!doctype'));

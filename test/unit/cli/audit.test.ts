@@ -337,8 +337,12 @@ describe('the incidents of an audit', () => {
     for (const format of ['text', 'md']) {
       const words = ['audit', '--format', format, 'all.log'];
       const { output } = await runCommand(words, { 'all.log': `${alike.join('\n\n')}\n` });
-      assert.match(output, /Missing events: unknown\. They cannot be counted/, format);
-      assert.doesNotMatch(output, /Missing events(: 0|\n\nNone)/, format);
+      assert.match(
+        output,
+        /(?:Missing events: unknown\. They|missing events) cannot be counted/,
+        format,
+      );
+      assert.doesNotMatch(output, /Missing events: 0|no sequence number is missing/, format);
     }
   });
 
@@ -375,7 +379,7 @@ describe('hostile names in the report of an audit', () => {
     for (const tag of tags) {
       assert.match(
         tag,
-        /^<(?:\/?(?:html|body|main|section|h\d|p|ul|li|div|span|table|thead|tbody|tr|th|td|a|b|i|pre|br)|(?:section|div|tr|td|ul|p|i|a|span|th)(?: (?:id|class|style|href|scope)="")+)>$/,
+        /^<\/?(?:html|body|main|section|header|article|h\d|p|d[ltd]|div|span|table|thead|tbody|tr|th|td|a|b|i|pre)(?: (?:id|class|style|href|scope|role|title)="")*>$/,
       );
     }
     assert.doesNotMatch(body.replace(/<[^>]*>/g, ''), /[<>"']/);

@@ -203,7 +203,7 @@ describe('an answer on files', () => {
       '--format=md',
       path.join(scratch.path, 'rotated'),
     ]);
-    assert.match(output, /Missing events: 30\./);
+    assert.match(output, /30 sequence numbers are missing/);
   });
 
   it('takes rotated files without a name for one HSM', async () => {
@@ -284,7 +284,7 @@ describe('an answer on files', () => {
         );
       }
       const { output } = await runOnDisk(['audit', '--format=md', path.join(scratch.path, 's3')]);
-      assert.match(output, /Missing events: unknown/);
+      assert.match(output, /missing events cannot be counted/);
     });
 
     it('takes more objects than a cluster can have HSMs', async () => {

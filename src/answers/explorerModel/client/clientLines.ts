@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { shortHsm } from '../../../log/event/hsmId';
 import { timeTerms } from '../../../log/search/searchText';
 import { termOf } from '../../../log/search/searchTerms';
 import { printable, printableLines } from '../../../log/text/printable';
@@ -9,7 +10,7 @@ import { describeClientLine } from '../../../log/client/lines/describeClientLine
 import { hsmAt } from '../../../log/client/links/hsmAddress';
 import { type Details, type EventLine, type Part, type Words, textOf } from '../shown';
 import type { Explored } from '../explored';
-import { citedWords, shortHsm } from '../table/sentences';
+import { citedWords } from '../table/sentences';
 import { causeOf, clientOutcome } from '../../../log/client/lineRoles';
 import type { ExploredClients } from './clientSelection';
 

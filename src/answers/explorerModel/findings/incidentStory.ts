@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { shortHsm } from '../../../log/event/hsmId';
 import { formatLevel } from '../../../cluster/findings/finding';
 import type { Incident } from '../../../cluster/findings/incidents';
 import { ruleText } from '../../../cluster/findings/match';
@@ -6,7 +7,6 @@ import { distinct } from '../../../cluster/findings/series';
 import { printable } from '../../../log/text/printable';
 import type { Clock } from '../clock';
 import type { OpenIncident } from '../overview/openIncidents';
-import { shortHsm } from '../table/sentences';
 import { linker } from './linkedSentence';
 import type { LocatedVerdict } from './locatedVerdict';
 import type { ShownIncident, ShownStep } from './shownFindings';

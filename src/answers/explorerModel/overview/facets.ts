@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
+import { shortHsm } from '../../../log/event/hsmId';
 import { printable } from '../../../log/text/printable';
 import type { Clock } from '../clock';
-import { shortHsm } from '../table/sentences';
 import { stateOf, termOf } from '../../../log/search/searchTerms';
 import type { Facet } from '../shown';
 import type { CountedValues } from '../columns/valueCounts';

@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { shortHsm } from '../../../log/event/hsmId';
 import { OutcomeCode } from '../../../log/event/outcome';
 import { isSameUser } from '../../../log/event/who';
 import type { ClusterRecord } from '../../../cluster/record/clusterRecord';
@@ -17,7 +18,7 @@ import type { EventKind } from '../columns/eventKinds';
 import { EventMarks } from '../columns/eventMarks';
 import type { Explored } from '../explored';
 import { spanSeveralClusters } from '../exploredLog';
-import { whatHappened, shortHsm } from '../table/sentences';
+import { whatHappened } from '../table/sentences';
 import { type Subject, isExport, subjectOf } from './subjectFinding';
 import type { InsertedLine } from '../table/tableLines';
 

@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { shortHsm } from '../../../log/event/hsmId';
 import { tableCell } from '../../../log/export/decodedCell';
 import type { EventColumn } from '../../../log/export/decodedColumns';
 import { OutcomeCode } from '../../../log/event/outcome';
@@ -10,7 +11,7 @@ import type { EventKind } from '../columns/eventKinds';
 import type { ExploredLog } from '../exploredLog';
 import type { LineEvents } from './lineEvents';
 import type { MissingEvents } from '../missingEvents';
-import { shortHsm, whatHappenedAt, whatHappenedIn, userPart } from './sentences';
+import { whatHappenedAt, whatHappenedIn, userPart } from './sentences';
 import { type EventLine, type Line, type Part, type Words, textOf } from '../shown';
 
 export interface LineContext {

@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { shortHsm } from '../../../log/event/hsmId';
 import { OutcomeCode } from '../../../log/event/outcome';
 import { isSameUser } from '../../../log/event/who';
 import { documentedName, type Command } from '../../../cluster/record/commands';
@@ -161,11 +162,6 @@ function done(sentence: string, words: Words): Words {
 
 export function userPart(name: string): Part {
   return { text: printable(name, 64), term: termOf('user', name) };
-}
-
-/** Abbreviates an HSM id: `a4tz`. */
-export function shortHsm(name: string): string {
-  return printable(/^hsm-(\w{4})\w+$/.exec(name)?.[1] ?? name, 32);
 }
 
 function keyPart(handle: ExactNumber): Part {

@@ -1,157 +1,168 @@
-import * as l10n from '@vscode/l10n';
-import { printable, printableLines } from '../../../log/text/printable';
-import type { AuditReport, EvidenceEvent, HsmSpan, ReportWriter } from '../report';
+import { printableLines } from '../../../log/text/printable';
 import {
-  numberedTitle,
-  shownReport,
-  type ShownReport,
-  type ShownTable,
-  reportTitle,
-  moreRows,
-  formatCell,
-  eventTitle,
-  formatEventSource,
-} from '../shownReport';
-import { formatUtc } from '../../../log/time/moments';
-import { stylesheet } from './stylesheet';
+  type Block,
+  type Column,
+  type FrontPage,
+  type ReportDocument,
+  type Section,
+  type Story,
+  stretchKinds,
+  type Table,
+  type Timeline,
+} from '../document/document';
+import type { EvidenceEvent, ReportWriter } from '../report';
+import { formatEventSource } from './citedEvents';
+import { escapeHtml, html } from './htmlText';
+import { pageMargins, stylesheet } from './stylesheet';
 
 /** Writes a self-contained, printable page without scripts. */
-export function htmlWriter(report: AuditReport): ReportWriter {
-  const shown = shownReport(report);
+export function htmlWriter(report: ReportDocument): ReportWriter {
   return {
-    events: shown.events,
-    head: () => head(shown),
-    event: eventText,
-    tail: () => '</section>\n</main>\n</body>\n</html>\n',
+    evidence: report.evidence,
+    head: () => head(report),
+    event: eventHtml,
+    tail: () => '</div>\n</section>\n</main>\n</body>\n</html>\n',
   };
 }
 
-const marks: Readonly<Record<string, string>> = {
-  '&': '&amp;',
-  '<': '&lt;',
-  '>': '&gt;',
-  '"': '&quot;',
-  "'": '&#39;',
-};
-
-/** Escapes text for HTML content or attributes. */
-function html(text: string): string {
-  return text.replace(/[&<>"']/g, (mark) => marks[mark] ?? '');
-}
-
-/** Escapes log text and makes control characters visible. */
-function line(text: string): string {
-  return html(printable(text, 1024));
-}
-
-function* head(report: ShownReport): Generator<string, void, undefined> {
-  const { from, to, summary, controls, sections } = report;
-  const title = html(reportTitle());
+function* head(report: ReportDocument): Generator<string, void, undefined> {
+  const { title, cluster, front, sections, appendices } = report;
   yield `<!doctype html>
 <html lang="en">
 <head>
 <meta charset="utf-8">
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
 <meta name="viewport" content="width=device-width">
-<title>${title}</title>
+<title>${html(cluster === undefined ? title : `${title}: ${cluster}`)}</title>
 <style>
-${stylesheet}</style>
+${stylesheet}${pageMargins(report)}</style>
 </head>
 <body>
 <main>
-<h1>${title}</h1>
-<p>${html(l10n.t('{0} to {1}, UTC', formatUtc(from), formatUtc(to)))}</p>
-<ul class="summary">${summary.map((one) => `<li>${line(one)}</li>`).join('')}</ul>
-<h2>${html(l10n.t('Where to find what'))}</h2>
+${frontHtml(title, front)}`;
+  for (const section of sections) yield `${openSection(section)}</section>\n`;
+  for (const section of appendices) {
+    yield openSection(section, ' class="appendix"');
+    yield section === appendices.at(-1) ? '<div class="events">\n' : '</section>\n';
+  }
+}
+
+function frontHtml(title: string, { scope, verdict, sections, blanks }: FrontPage): string {
+  const terms = scope.map(
+    ([term, text]) => `<div><dt>${html(term)}</dt><dd>${html(text)}</dd></div>`,
+  );
+  return `<div class="front">
+<h1>${html(title)}</h1>
+<dl class="scope">${terms.join('')}</dl>
+<div class="verdict">
+${verdict.map((text) => `<p>${html(text)}</p>\n`).join('')}</div>
+${sections.map((section) => `${openSection(section)}</section>\n`).join('')}<div class="sign">${blanks.map((blank) => `<span>${html(blank)}</span>`).join('')}</div>
+</div>
 `;
-  yield* tableText(controls, report);
-  for (const [index, section] of sections.entries()) {
-    if (index > 0) yield '</section>\n';
-    yield `<section id="${section.id}">\n<h2>${line(numberedTitle(section))}</h2>\n`;
-    for (const { title: heading, texts = [], table, spans } of section.parts) {
-      if (heading !== undefined) yield `<h3>${line(heading)}</h3>\n`;
-      for (const text of texts) yield `<p>${line(text)}</p>\n`;
-      if (spans !== undefined) yield spansText(spans, report);
-      if (table !== undefined) yield* tableText(table, report);
-    }
+}
+
+function openSection({ id, title, aside = '', blocks }: Section, attributes = ''): string {
+  const top = `<header><h2>${html(title)}</h2><p>${html(aside)}</p></header>`;
+  const anchor = id === undefined ? '' : ` id="${id}"`;
+  return `<section${anchor}${attributes}>\n${top}\n${blocks.map(blockHtml).join('')}`;
+}
+
+function blockHtml(block: Block): string {
+  switch (block.kind) {
+    case 'paragraph':
+      return `<p>${html(block.text)}</p>\n`;
+    case 'note':
+      return `<p class="note">${html(block.text)}</p>\n`;
+    case 'heading':
+      return `<h3>${html(block.text)}</h3>\n`;
+    case 'table':
+      return tableHtml(block);
+    case 'story':
+      return storyHtml(block);
+    case 'timeline':
+      return timelineHtml(block);
   }
 }
 
-function* tableText(table: ShownTable, report: ShownReport): Generator<string, void, undefined> {
-  const { columns, rows, more } = table;
-  if (rows.length === 0) {
-    yield `<p>${html(table.ifEmpty ?? l10n.t('None.'))}</p>\n`;
-    return;
-  }
-  const titles = Object.values(columns).map(({ title }) => `<th scope="col">${line(title)}</th>`);
-  yield `<div class="table"><table>\n<thead><tr>${titles.join('')}</tr></thead>\n<tbody>\n`;
-  for (const row of rows) {
-    const cells = Object.entries(columns).map(([key, { form }]) => {
-      const text = cellText(table, row, key, report);
-      // A browser would break the id of an HSM at its hyphen.
-      const isCode =
-        form === 'time' || form === 'hex' || /^(?:hsm-\w{1,17}(?:<br>|$))+$/.test(text);
-      const kind = isCode ? ' class="code"' : /[^\s<>]{40}/.test(text) ? ' class="long"' : '';
-      return `<td${kind}>${text}</td>`;
-    });
-    yield `<tr>${cells.join('')}</tr>\n`;
-  }
-  yield `</tbody>\n</table></div>\n${more > 0 ? `<p>${html(moreRows(more))}</p>\n` : ''}`;
+function classOf(column: Column | undefined): string {
+  return column?.form === undefined ? '' : ` class="${column.form}"`;
 }
 
-function cellText(
-  table: ShownTable,
-  row: ShownTable['rows'][number],
-  key: string,
-  report: ShownReport,
+function tableHtml({ columns, rows }: Table): string {
+  const titles = columns.map(({ title }) => html(title));
+  return gridHtml(
+    'table',
+    columns,
+    titles,
+    rows.map((row) => row.map(html)),
+  );
+}
+
+/** @param titles and `rows` are HTML */
+function gridHtml(
+  kind: string,
+  columns: readonly Column[],
+  titles: readonly string[],
+  rows: readonly (readonly string[])[],
 ): string {
-  const { [key]: value } = row;
-  if (key === 'evidence') {
-    const numbers = value as readonly number[];
-    return numbers.map((number) => `<a href="#event-${number}">${number}</a>`).join(', ');
-  }
-  if (key !== 'sections') {
-    const isList = typeof value === 'object' && value !== null && value.length > 1;
-    return isList
-      ? value.map((one) => line(String(one))).join('<br>')
-      : line(formatCell(table, row, key));
-  }
-  return report.sections
-    .filter(({ id }) => (value as readonly string[]).includes(id))
-    .map((section) => `<a href="#${section.id}">${line(numberedTitle(section))}</a>`)
-    .join('<br>');
+  const cells = titles.map((title, at) => `<th scope="col"${classOf(columns[at])}>${title}</th>`);
+  const top = titles.join('') === '' ? '' : `<thead><tr>${cells.join('')}</tr></thead>\n`;
+  const lines = rows.map(
+    (row) =>
+      `<tr>${row.map((cell, at) => `<td${classOf(columns[at])}>${cell}</td>`).join('')}</tr>\n`,
+  );
+  return `<div class="${kind}"><table>\n${top}<tbody>\n${lines.join('')}</tbody>\n</table></div>\n`;
 }
 
-/** Draws a timeline bar for each HSM, with its restarts and gaps. */
-function spansText(spans: readonly HsmSpan[], { from, to }: ShownReport): string {
-  const at = (time: number): number =>
-    (100 * (Math.min(Math.max(time, from), to) - from)) / Math.max(1, to - from);
-  const stretch = (kind: string, start: number, end: number): string => {
-    const [left, width] = [at(start), at(end) - at(start)].map((part) => part.toFixed(2));
-    return `<i class="${kind}" style="left:${left}%;width:${width}%"></i>`;
-  };
-  const rows = spans.map(({ name, first, last, restarts, gaps }) => {
-    const marksOf = [
-      last < from ? '' : stretch('there', first, last),
-      ...restarts
-        .filter((time) => time >= from && time <= to)
-        .map((time) => stretch('restart', time, time)),
-      ...gaps.map((gap) => stretch('gap', gap.from, gap.to)),
-    ];
-    return `<div class="hsm"><span>${line(name)}</span><div class="bar">${marksOf.join('')}</div></div>\n`;
+function storyHtml({ number, headline, facts, steps, explanations }: Story): string {
+  const terms = explanations.map(([term, text]) => `<dt>${html(term)}</dt><dd>${html(text)}</dd>`);
+  return `<article>
+<h3><span class="rank">${number}</span> ${html(headline)}</h3>
+<p class="facts">${facts.map((fact) => `<span>${html(fact)}</span>`).join(' ')}</p>
+${tableHtml(steps)}<dl>${terms.join('')}</dl>
+</article>
+`;
+}
+
+function percent(share: number): string {
+  return `${(100 * share).toFixed(1)}%`;
+}
+
+/** A label this near to an end of the scale would cover the date there. */
+const markMargin = 0.3;
+
+function timelineHtml({ table, bars, ends, mark, legend }: Timeline): string {
+  const line = mark === undefined ? '' : `<i class="mark" style="left:${percent(mark.at)}"></i>`;
+  const rows = table.rows.map((row, at) => {
+    // Thousands of gaps look the same as one for each pixel.
+    const stretches = new Set(
+      bars[at]?.map(
+        ({ kind, from, to }) =>
+          `<i class="${kind}" style="left:${percent(from)};width:${percent(to - from)}"></i>`,
+      ),
+    );
+    const cells = row.map(html);
+    return cells.with(
+      1,
+      `<div class="bar" role="img" title="${cells[1] ?? ''}">${[...stretches].join('')}${line}</div>`,
+    );
   });
-  const legend = [
-    ['there', l10n.t('events are there')],
-    ['restart', l10n.t('restart')],
-    ['gap', l10n.t('events are missing')],
-  ] as const;
-  const words = legend.map(([kind, word]) => `<i class="${kind}"></i> ${html(word)}`).join(' ');
-  const ends = `<div class="ends"><span>${formatUtc(from)}</span><span>${formatUtc(to)}</span></div>`;
-  return `<div class="spans">\n${rows.join('')}${ends}\n<p class="legend">${words}</p>\n</div>\n`;
+  const hasLabel = mark !== undefined && Math.abs(mark.at - 0.5) <= 0.5 - markMargin;
+  const label = hasLabel
+    ? `<span class="label" style="left:${percent(mark.at)}">${html(mark.text)}</span>`
+    : '';
+  const scale = `<div class="scale"><span>${html(ends[0])}</span>${label}<span>${html(ends[1])}</span></div>`;
+  const titles = table.columns.map(({ title }) => html(title)).with(1, scale);
+  const keys = stretchKinds
+    .filter((kind) => bars.some((bar) => bar.some((stretch) => stretch.kind === kind)))
+    .map((kind) => `<span><i class="${kind}"></i>${html(legend[kind])}</span>`);
+  if (mark !== undefined && !hasLabel)
+    keys.push(`<span><i class="mark"></i>${html(mark.text)}</span>`);
+  return `${gridHtml('bars', table.columns, titles, rows)}<p class="legend">${keys.join(' ')}</p>\n`;
 }
 
-function eventText(event: EvidenceEvent): string {
-  const title = `<b>${html(eventTitle(event.event))}</b> ${html(formatEventSource(event))}`;
-  const text = html(printableLines(event.text).trimEnd());
-  return `<div class="event" id="event-${event.event}"><p>${title}</p>\n<pre>${text}</pre></div>\n`;
+function eventHtml(event: EvidenceEvent): string {
+  const title = `<b>E${event.event}</b> ${html(formatEventSource(event))}`;
+  const text = escapeHtml(printableLines(event.text).trimEnd());
+  return `<div id="e${event.event}"><p>${title}</p>\n<pre>${text}</pre></div>\n`;
 }

@@ -1,25 +1,26 @@
-import * as l10n from '@vscode/l10n';
 import { jsonString } from '../../../log/export/jsonText';
 import { isoMicroseconds } from '../../../log/time/moments';
 import { columns } from '../columns';
 import { rowJson, csvKeys, csvHead, csvRow } from '../recordTable';
-import type { AuditReport, ReportTable, ReportWriter } from '../report';
+import type { ReportWriter } from '../report';
+import type { ReportTables } from '../tables/reportTables';
+import { forms, type ReportTable } from '../tables/tableFacts';
 
 /** Members that are written even if the report has no such table. */
 const always = ['findings', 'exceptions', 'reviews'];
 
 /** One object: a member for each table. */
-export function jsonWriter(report: AuditReport): ReportWriter {
-  const { from, to, version } = report;
-  const tables = tablesOf(report);
+export function jsonWriter(report: ReportTables): ReportWriter {
+  const { from, to, version, subject, tables } = report;
   const names = [...new Set([...tables.map(({ name }) => name), ...always])];
   const evidence = evidenceTable();
   const time = (usecs: number): string => jsonString(isoMicroseconds(usecs) ?? '');
   let separator = '\n';
   return {
-    events: allEvents(report),
+    evidence: report.evidence,
     *head() {
       yield `{"v":1,"version":${jsonString(version)},"from":${time(from)},"to":${time(to)}`;
+      if (subject.cluster !== undefined) yield `,"cluster":${jsonString(subject.cluster)}`;
       for (const name of names) {
         yield `,\n${jsonString(name)}:[`;
         let before = '\n';
@@ -43,12 +44,12 @@ export function jsonWriter(report: AuditReport): ReportWriter {
 }
 
 /** Writes all tables as one CSV. The `table` column identifies each row's table. */
-export function csvWriter(report: AuditReport): ReportWriter {
-  const tables = tablesOf(report);
+export function csvWriter(report: ReportTables): ReportWriter {
+  const { tables } = report;
   const evidence = evidenceTable();
   const keys = csvKeys([...tables.map(releasedPart), evidence, ...tables]);
   return {
-    events: allEvents(report),
+    evidence: report.evidence,
     *head() {
       yield csvHead(keys);
       for (const table of tables) for (const row of table.rows) yield csvRow(keys, table, row);
@@ -69,23 +70,9 @@ function evidenceTable(): Pick<ReportTable, 'name' | 'columns'> {
   return {
     name: 'evidence',
     columns: {
-      event: { title: l10n.t('Event') },
+      ...forms('event'),
       ...columns('time', 'hsm', 'rebootCounter', 'sequence', 'file', 'line'),
-      record: { title: l10n.t('Record') },
-      text: { title: l10n.t('As printed') },
+      ...forms('record', 'text'),
     },
   };
-}
-
-/** The numbers of all events. */
-function allEvents({ evidence }: AuditReport): Uint32Array {
-  return Uint32Array.from(evidence, (_, index) => index + 1);
-}
-
-/** All tables in report order. Several may share a name. */
-function tablesOf({ controls, sections }: AuditReport): readonly ReportTable[] {
-  const tables = sections.flatMap(({ parts }) =>
-    parts.flatMap(({ table, audience }) => (audience === 'people' ? [] : (table ?? []))),
-  );
-  return [controls, ...tables];
 }

@@ -1,68 +1,107 @@
-import * as l10n from '@vscode/l10n';
 import { escapeMarkdown } from '../../../log/export/markdown';
 import { printableLines } from '../../../log/text/printable';
-import type { AuditReport, EvidenceEvent, ReportWriter } from '../report';
 import {
-  numberedTitle,
-  shownReport,
-  type ShownReport,
-  type ShownTable,
-  reportTitle,
-  formatCell,
-  moreRows,
-  eventTitle,
-  formatEventSource,
-} from '../shownReport';
-import { formatUtc } from '../../../log/time/moments';
+  type Block,
+  type Inline,
+  inlinesOf,
+  type ReportDocument,
+  type Section,
+  type Table,
+  type Text,
+} from '../document/document';
+import type { EvidenceEvent, ReportWriter } from '../report';
+import { formatCitations, formatEventSource } from './citedEvents';
 
-export function markdownWriter(report: AuditReport): ReportWriter {
-  const shown = shownReport(report);
-  return { events: shown.events, head: () => head(shown), event: eventText, tail: () => '' };
+export function markdownWriter(report: ReportDocument): ReportWriter {
+  const markdown = new Markdown(report);
+  return {
+    evidence: report.evidence,
+    head: () => markdown.head(),
+    event: eventText,
+    tail: () => '',
+  };
 }
 
-function* head(report: ShownReport): Generator<string, void, undefined> {
-  const { from, to, summary, controls, sections } = report;
-  yield `# ${reportTitle()}\n\n${l10n.t('{0} to {1}, UTC', formatUtc(from), formatUtc(to))}\n\n`;
-  yield `${summary.map((one) => `- ${prose(one)}\n`).join('')}\n## ${escapeMarkdown(l10n.t('Where to find what'))}\n\n`;
-  yield* tableText(controls, report);
-  for (const section of sections) {
-    yield `## ${prose(numberedTitle(section))}\n\n`;
-    for (const { title, texts = [], table } of section.parts) {
-      if (title !== undefined) yield `### ${prose(title)}\n\n`;
-      for (const text of texts) yield `${prose(text)}\n\n`;
-      if (table !== undefined) yield* tableText(table, report);
+class Markdown {
+  constructor(private readonly report: ReportDocument) {}
+
+  *head(): Generator<string, void, undefined> {
+    const { title, cluster, footer, front, sections, appendices } = this.report;
+    yield `# ${prose(cluster === undefined ? title : `${title}: ${cluster}`)}\n\n`;
+    yield `${front.scope.map(([term, text]) => `- ${prose(term)}: ${this.text(text)}\n`).join('')}\n`;
+    yield* front.verdict.map((text) => `${this.text(text)}\n\n`);
+    // Bold lines, so that a link to a section never leads to its summary here.
+    for (const { title: own, aside = '', blocks } of front.sections)
+      yield `${`**${prose(own)}.** ${this.text(aside)}`.trimEnd()}\n\n${this.blocks(blocks)}`;
+    yield `${front.blanks.map((blank) => `${prose(blank)}: ${'\\_'.repeat(12)}`).join(' ')}\n\n`;
+    yield `${prose(footer)}\n\n`;
+    for (const section of [...sections, ...appendices]) yield this.section(section);
+  }
+
+  private section({ title, aside = '', blocks }: Section): string {
+    const about = aside === '' ? '' : `${this.text(aside)}\n\n`;
+    return `## ${prose(title)}\n\n${about}${this.blocks(blocks)}`;
+  }
+
+  private blocks(blocks: readonly Block[]): string {
+    return blocks.map((block) => `${this.block(block)}\n\n`).join('');
+  }
+
+  private block(block: Block): string {
+    switch (block.kind) {
+      case 'paragraph':
+      case 'note':
+        return this.text(block.text);
+      case 'heading':
+        return `### ${prose(block.text)}`;
+      case 'table':
+        return this.table(block);
+      case 'timeline':
+        return this.table(block.table);
+      case 'story':
+        return [
+          `### ${block.number}. ${prose(block.headline)}`,
+          block.facts.map((fact) => this.text(fact)).join(' · '),
+          this.table(block.steps),
+          ...block.explanations.map(([term, text]) => `**${prose(term)}:** ${prose(text)}`),
+        ].join('\n\n');
     }
   }
-}
 
-function* tableText(table: ShownTable, report: ShownReport): Generator<string, void, undefined> {
-  const { columns, rows, more } = table;
-  const keys = Object.keys(columns);
-  if (rows.length === 0) {
-    yield `${table.ifEmpty ?? l10n.t('None.')}\n\n`;
-    return;
+  private table({ columns, rows }: Table): string {
+    const lines = [
+      columns.map(({ title }) => prose(title)),
+      columns.map(({ form }) => (form === 'number' ? '--:' : '---')),
+      ...rows.map((row) => row.map((cell) => this.text(cell))),
+    ];
+    return lines.map((cells) => `| ${cells.join(' | ')} |`).join('\n');
   }
-  yield `| ${Object.values(columns)
-    .map(({ title }) => escapeMarkdown(title))
-    .join(' | ')} |\n| ${keys.map(() => '---').join(' | ')} |\n`;
-  for (const row of rows) {
-    const cells = keys.map((key) => {
-      const { [key]: value } = row;
-      if (key === 'evidence') return (value as readonly number[]).map(eventLink).join(', ');
-      if (key !== 'sections') return prose(formatCell(table, row, key));
-      return report.sections
-        .filter(({ id }) => (value as readonly string[]).includes(id))
-        .map((section) => `[${prose(numberedTitle(section))}](#${anchor(numberedTitle(section))})`)
-        .join(', ');
-    });
-    yield `| ${cells.join(' | ')} |\n`;
+
+  private text(text: Text): string {
+    return inlinesOf(text)
+      .map((inline) => this.inline(inline))
+      .join('');
   }
-  yield more > 0 ? `\n${prose(moreRows(more))}\n\n` : '\n';
+
+  private inline(inline: Inline): string {
+    if (typeof inline === 'string') return prose(inline);
+    if (inline.kind === 'evidence')
+      return formatCitations(inline.numbers, (number) => `[E${number}](#e${number})`);
+    const text = prose(inline.text);
+    if (inline.kind === 'link') {
+      const { sections, appendices } = this.report;
+      const { title = '' } =
+        [...sections, ...appendices].find(({ id }) => id === inline.target) ?? {};
+      return `[${text}](#${anchor(title)})`;
+    }
+    if (inline.kind === 'strong' || inline.kind === 'alarm') return `**${text}**`;
+    return inline.kind === 'inferred' ? `*${text}*` : text;
+  }
 }
 
 /** Escapes prose, except for dots and colons before a space, which start no link or list. */
 function prose(text: string): string {
-  return escapeMarkdown(text).replace(/(?<!^\d*)\\([.:])(?=\s|$)/g, '$1');
+  return escapeMarkdown(text).replace(/(?<!^\d+)\\([.:])(?=\s|$)/g, '$1');
 }
 
 /** The anchor that Markdown renderers generate for a heading. */
@@ -73,14 +112,9 @@ function anchor(title: string): string {
     .replaceAll(' ', '-');
 }
 
-function eventLink(number: number): string {
-  return `[${number}](#${anchor(eventTitle(number))})`;
-}
-
 function eventText(event: EvidenceEvent): string {
   const text = printableLines(event.text).trimEnd();
   const longest = Math.max(2, ...[...text.matchAll(/`+/g)].map(([run]) => run.length));
   const fence = '`'.repeat(longest + 1);
-  const title = escapeMarkdown(eventTitle(event.event));
-  return `#### ${title}\n\n${prose(formatEventSource(event))}\n\n${fence}text\n${text}\n${fence}\n\n`;
+  return `### E${event.event}\n\n${prose(formatEventSource(event))}\n\n${fence}text\n${text}\n${fence}\n\n`;
 }

@@ -5,16 +5,16 @@ import { formatUtc } from '../../../log/time/moments';
 import { ambiguousTimeMessage } from '../../../log/time/ambiguousTimes';
 import { parseTimeRange, type TimeSpan } from '../../../log/time/timeRange';
 import { writeFileAtomically } from '../../documents/files/atomicFiles';
-import { baseName } from '../../documents/files/tabName';
 import type { CommandFactory } from '../context';
 import { withCancellableProgress } from '../progress';
 import { shownRecord } from '../record/shownRecord';
 import { shownSafety } from '../record/shownSafety';
-import { askForTarget, folderOf, offerToOpen } from './exportTarget';
+import { askForTarget, folderOf } from './exportTarget';
+import { offerReport } from './reportPreview';
 import { verdictOf } from '../../../answers/questions/audit';
 import { reportBytes, type ReportOptions } from '../../../answers/questions/report';
 
-/** Asks for a period, writes the report on the logs that are shown, and opens it in a browser. */
+/** Asks for a period, writes the report on the logs that are shown, and offers to show it. */
 export const writeAuditReport: CommandFactory = (context) => async () => {
   const { sources, set, record } = await shownRecord(context);
   const { rules, rulesFile } = await context.teamRules.read();
@@ -27,26 +27,28 @@ export const writeAuditReport: CommandFactory = (context) => async () => {
     { HTML: ['html'] },
   );
   if (target === undefined) return;
-  await withCancellableProgress(vscode.l10n.t('Writing the report'), async (signal) => {
-    const run: Run = (steps) => inSlices(steps, hostSlicing, signal);
-    const period =
-      span.from <= record.first && span.to >= record.last
-        ? {}
-        : { from: span.from, to: span.to + 1 };
-    const safety = await shownSafety(context, sources, signal);
-    const options: ReportOptions = {
-      verdict: await inSlices(verdictOf(set, rules, { ...period, safety }), hostSlicing, signal),
-      format: 'html',
-      nameOf: (log) => nameOf(sources[log]),
-      rulesFile,
-      version: context.version,
-    };
-    await writeFileAtomically(target, await reportBytes(set, options, run));
-  });
-  // The browser can only open local files.
-  const isHere = vscode.env.uiKind === vscode.UIKind.Desktop && vscode.env.remoteName === undefined;
-  if (isHere && (await vscode.env.openExternal(target))) return;
-  await offerToOpen(target, vscode.l10n.t('The report is in {0}.', baseName(target)));
+  const html = await withCancellableProgress(
+    vscode.l10n.t('Writing the report'),
+    async (signal) => {
+      const run: Run = (steps) => inSlices(steps, hostSlicing, signal);
+      const period =
+        span.from <= record.first && span.to >= record.last
+          ? {}
+          : { from: span.from, to: span.to + 1 };
+      const safety = await shownSafety(context, sources, signal);
+      const options: ReportOptions = {
+        verdict: await inSlices(verdictOf(set, rules, { ...period, safety }), hostSlicing, signal),
+        format: 'html',
+        nameOf: (log) => nameOf(sources[log]),
+        rulesFile,
+        version: context.version,
+      };
+      const bytes = await reportBytes(set, options, run);
+      await writeFileAtomically(target, bytes);
+      return bytes;
+    },
+  );
+  await offerReport(target, html);
 };
 
 function nameOf(source: vscode.Uri | undefined): string {

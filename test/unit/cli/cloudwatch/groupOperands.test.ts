@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { createHash } from 'node:crypto';
 import { parseCommandLine } from '../../../../src/cli/commandLine';
 import { commands as allCommands } from '../../../../src/cli/commands';
 import { type Endpoint, startEndpoint } from '../../../endpoint/server';
@@ -80,6 +81,17 @@ describe('a log group that is named by its ARN', () => {
       );
     });
   }
+
+  it('has its account, its region and the checksum of its events in a report', async () => {
+    const { output } = await run('audit', '--format', 'md', arn);
+    assert.match(
+      output,
+      new RegExp(`- Cluster: cluster-a\n- Account: ${own}\n- Region: eu-west-1\n`),
+    );
+    const fetched = (await run('fetch', '--format', 'raw', arn)).output;
+    const text = `${fetched.replace(/\n(?=Time:)/g, '\n\n')}\n`;
+    assert.ok(output.includes(createHash('sha256').update(text).digest('hex')));
+  });
 
   it('is checked by the service if log groups may not be listed', async () => {
     const off = endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeLogGroups' });

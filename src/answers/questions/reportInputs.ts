@@ -1,0 +1,90 @@
+/** What a report says about the logs that it was made from. */
+import { createHash } from 'node:crypto';
+import { eachInSteps } from '../../cluster/findings/series';
+import type { ClusterRecord } from '../../cluster/record/clusterRecord';
+import type { RecordLog } from '../../cluster/record/recordLog';
+import { hsmOf } from '../../cluster/record/replay/startEvents';
+import type { ReportFile, ReportSubject } from '../../cluster/report/report';
+import { inBatches } from '../../log/batches';
+import type { Run, Steps } from '../../log/slices';
+import type { AuditLog } from '../../log/table/auditLog';
+import { tallyOf, streamsOf } from '../../log/table/pieceTally';
+import { parseLogGroupArn } from '../../sources/cloudwatch/arn';
+import { type LogSet, unreadOf } from '../logSet';
+import { type Checksum, clustersOf } from '../namedLog';
+
+/** The account and region are known only for logs that were fetched. */
+export function subjectOf({ logs }: LogSet): ReportSubject {
+  const arn = logs.find((log) => log.arn !== undefined)?.arn ?? '';
+  const { account, region } = parseLogGroupArn(arn.replace(/:log-stream:.*/s, '')) ?? {};
+  return { cluster: clustersOf(logs)[0], account, region };
+}
+
+/** @param nameOf names the source of a log; null for a log group */
+export async function filesOf(
+  { logs }: LogSet,
+  nameOf: (log: number) => string | null,
+  run: Run,
+): Promise<readonly ReportFile[]> {
+  const files: ReportFile[] = [];
+  for (const [number, named] of logs.entries()) {
+    const { log, input } = named;
+    const own = await input?.checksum();
+    const isOfEvents = own === undefined && log.length > 0;
+    const { bytes = null, sha256 = null } =
+      (isOfEvents ? await run(eventsChecksum(log), '') : own) ?? {};
+    const name = nameOf(number) ?? input?.name ?? '';
+    files.push({ name, events: log.length, bytes, sha256, isOfEvents, unread: unreadOf(named) });
+  }
+  return files;
+}
+
+/** Of the events in UTF-8, each followed by an empty line, as Export Evidence writes a stream. */
+function* eventsChecksum(log: AuditLog): Steps<Checksum> {
+  const hash = createHash('sha256');
+  let bytes = 0;
+  const add = (from: number, to: number): void => {
+    let text = '';
+    for (let row = from; row < to; row++) text += `${log.eventText(row).replace(/\n+$/, '')}\n\n`;
+    hash.update(text);
+    bytes += Buffer.byteLength(text);
+  };
+  yield* inBatches(0, log.length, add, 512);
+  return { bytes, sha256: hash.digest('hex') };
+}
+
+/** By HSM, the number of its distinct events in [from, to), Unix µs. */
+export function* eventCountsOf(
+  set: LogSet,
+  record: ClusterRecord,
+  { from, to }: { readonly from: number; readonly to: number },
+): Steps<ReadonlyMap<string, number>> {
+  const counts = new Map<string, number>();
+  const add = (log: RecordLog, row: number, count: number): void => {
+    const hsm = hsmOf(log, row);
+    counts.set(hsm, (counts.get(hsm) ?? 0) + count);
+  };
+  const addRow = (log: RecordLog, row: number): void => {
+    const time = log.table.time(row);
+    if (time >= from && time < to) add(log, row, 1);
+  };
+  const distinct =
+    (yield* set.repeats()) > 0 ? yield* set.found({ duplicates: 'drop' }) : undefined;
+  for (const [number, log] of record.logs.entries()) {
+    const rows = distinct?.[number];
+    const isOneHsm =
+      rows === undefined && log.streamOf === undefined && streamsOf(log.table).size < 2;
+    let first = 0;
+    for (const { piece, rows: length } of rows === undefined ? log.table.parts() : []) {
+      const { times } = tallyOf(piece, length);
+      if (isOneHsm && times.withoutTime === 0 && times.first >= from && times.last < to)
+        add(log, first, length);
+      else for (let row = first; row < first + length; row++) addRow(log, row);
+      first += length;
+      yield;
+    }
+    if (rows !== undefined && log.table.length > 0)
+      yield* eachInSteps(rows.length, (at) => addRow(log, rows[at] ?? 0));
+  }
+  return counts;
+}

@@ -1,0 +1,199 @@
+/** All that is not an open incident: routine, minor changes, and what has been accepted. */
+import * as l10n from '@vscode/l10n';
+import { shortHsm } from '../../../log/event/hsmId';
+import { formatInteger } from '../../../log/text/quantities';
+import type { Finding } from '../../findings/finding';
+import type { Routine } from '../../findings/routine';
+import { dayOf, groupedBy } from '../../findings/series';
+import type { Verdict } from '../../findings/verdict';
+import type { Place } from '../../record/recordLog';
+import { backupsOf, hsmsOf } from '../periodFacts';
+import { type Inline, inlinesOf, type Section, type Text } from './document';
+import { type DocumentFacts, isDated, sentenceOf } from './documentFacts';
+import { daysOf } from './incidents';
+import { capitalised, column, evidenceColumn, muted, note, tableOf } from './wording';
+
+const maxRoutine = 60;
+const maxChanges = 60;
+/** With more changes than this, each rule and user gets one line. */
+const maxSingleChanges = 25;
+const maxSparkPoints = 100;
+
+export function routineInPeriod({ routine, from }: Verdict): readonly Routine[] {
+  return routine.filter(({ last }) => last >= from);
+}
+
+export function routineSection(known: DocumentFacts): Section {
+  const routine = routineInPeriod(known.verdict);
+  const table = tableOf(
+    [
+      column(l10n.t('Who')),
+      column(l10n.t('Does what')),
+      column(l10n.t('How often')),
+      column(l10n.t('When'), 'short'),
+      column(l10n.t('In this period'), 'number'),
+    ],
+    [...groupedBy(routine, ({ who }) => who).values()].flat(),
+    (one) => [
+      one.who,
+      capitalised(one.what),
+      capitalised(one.howOften),
+      known.calendar.days(one.first, one.last),
+      spark(one, known),
+    ],
+    maxRoutine,
+  );
+  const remark = l10n.t(
+    'Check each row: someone who was there from the first day looks routine too.',
+  );
+  return {
+    id: 'routine',
+    title: l10n.t('Routine'),
+    aside: l10n.t('Regular activity that is not counted as a finding'),
+    blocks: routine.length === 0 ? table : [...table, note(remark)],
+  };
+}
+
+function spark({ perDay }: Routine, { begin, facts }: DocumentFacts): Inline {
+  const first = dayOf(begin);
+  const days = dayOf(facts.end) - first + 1;
+  const each = Math.ceil(days / maxSparkPoints);
+  const counts = Array.from({ length: Math.ceil(days / each) }, () => 0);
+  for (const { day, count } of perDay) {
+    const at = Math.floor((dayOf(day) - first) / each);
+    if (at >= 0) counts[at] = (counts[at] ?? 0) + count;
+  }
+  const active = perDay.filter(({ day }) => dayOf(day) >= first).length;
+  return { kind: 'spark', counts, text: l10n.t('{0} of {1} days', active, days) };
+}
+
+interface Change {
+  readonly time: number;
+  readonly isDated: boolean;
+  readonly text: Text;
+  readonly events: readonly Place[];
+}
+
+export function changesSection(known: DocumentFacts): Section {
+  const { verdict, calendar, evidence } = known;
+  const groupOf = (finding: Finding): unknown =>
+    verdict.changes.length > maxSingleChanges
+      ? `${finding.rule.id} ${finding.users[0] ?? ''}`
+      : finding;
+  const changes = [...groupedBy(verdict.changes, groupOf).values()]
+    .flatMap((group) => latestOf(group, known))
+    .concat(hsmChanges(known))
+    .sort((one, other) => other.time - one.time);
+  return {
+    id: 'changes',
+    title: l10n.t('Changes'),
+    aside: [
+      `${l10n.t('Minor findings and changes to the HSMs, newest first. See also')} `,
+      { kind: 'link', target: 'history', text: l10n.t('Appendix A') },
+    ],
+    blocks: tableOf(
+      [column(l10n.t('Date'), 'short'), column(l10n.t('What changed')), evidenceColumn()],
+      changes,
+      (one) => [one.isDated ? calendar.day(one.time) : '', one.text, evidence.cite(one.events)],
+      maxChanges,
+    ),
+  };
+}
+
+/** @param findings newest first */
+function latestOf(
+  [latest, ...earlier]: readonly Finding[],
+  { facts }: DocumentFacts,
+): readonly Change[] {
+  if (latest === undefined) return [];
+  const text = [...inlinesOf(sentenceOf(latest, facts))];
+  if (earlier.length > 0)
+    text.push(
+      ' ',
+      muted(l10n.t('The latest of {0} such findings.', formatInteger(earlier.length + 1))),
+    );
+  return [{ time: latest.time, isDated: isDated(latest, facts), text, events: latest.events }];
+}
+
+function hsmChanges({ facts, verdict }: DocumentFacts): readonly Change[] {
+  const change = (time: number, text: string, events: readonly Place[] = []): Change[] =>
+    facts.isInTime(time) ? [{ time, isDated: true, text, events }] : [];
+  const restores = backupsOf(verdict)
+    .filter((one) => one.change === 'restore')
+    .flatMap(({ time, hsm, event }) =>
+      change(time, l10n.t('HSM {0} was restored from a backup.', shortHsm(hsm)), [event]),
+    );
+  const others = hsmsOf(facts).flatMap(({ name, first, ended = NaN, replaces, restarts }) => {
+    const hsm = shortHsm(name);
+    const own = restarts.filter((time) => facts.isInTime(time));
+    return [
+      ...(replaces === undefined
+        ? []
+        : change(first, l10n.t('HSM {0} replaced {1}.', hsm, shortHsm(replaces)))),
+      ...change(ended, l10n.t('HSM {0} left the cluster.', hsm)),
+      ...change(
+        own.at(-1) ?? NaN,
+        own.length === 1
+          ? l10n.t('HSM {0} restarted.', hsm)
+          : l10n.t(
+              'HSM {0} restarted, the latest of {1} restarts.',
+              hsm,
+              formatInteger(own.length),
+            ),
+      ),
+    ];
+  });
+  return [...restores, ...others];
+}
+
+/** Reviewed incidents and known exceptions. There is no such section without them. */
+export function acceptedSections(known: DocumentFacts): readonly Section[] {
+  const { verdict, evidence } = known;
+  const reviewed = verdict.incidents.flatMap((incident) => {
+    const { review, headline, events } = incident;
+    if (review === undefined) return [];
+    const by = review.by === undefined ? l10n.t('Review') : l10n.t('Review by {0}', review.by);
+    return { days: daysOf(incident, known), what: headline, reason: review.reason, by, events };
+  });
+  const excepted = [...groupedBy(verdict.findings, ({ exception }) => exception)].flatMap(
+    ([exception, findings]) => {
+      const own = findings.toSorted((one, other) => one.time - other.time);
+      const [first, latest] = [own[0], own.at(-1)];
+      if (exception === undefined || first === undefined || latest === undefined) return [];
+      const days = daysOf({ findings, time: first.time, last: latest.last }, known);
+      const what =
+        own.length === 1
+          ? latest.headline
+          : l10n.t('{0}, the latest of {1} findings', latest.headline, formatInteger(own.length));
+      return {
+        days,
+        what,
+        reason: exception.reason,
+        by: l10n.t('Exception'),
+        events: latest.events,
+      };
+    },
+  );
+  if (reviewed.length + excepted.length === 0) return [];
+  const columns = [
+    column(l10n.t('Date'), 'short'),
+    column(l10n.t('What happened')),
+    column(l10n.t('Reason')),
+    column(l10n.t('Accepted in')),
+    evidenceColumn(),
+  ];
+  return [
+    {
+      id: 'accepted',
+      title: l10n.t('Reviewed and accepted'),
+      aside: l10n.t('The reasons are from the rules file'),
+      blocks: tableOf(columns, [...reviewed, ...excepted], ({ days, what, reason, by, events }) => [
+        days,
+        what,
+        reason,
+        by,
+        evidence.cite(events),
+      ]),
+    },
+  ];
+}

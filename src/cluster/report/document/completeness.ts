@@ -1,0 +1,228 @@
+/** What the first page says about the log itself. */
+import * as l10n from '@vscode/l10n';
+import { printable } from '../../../log/text/printable';
+import { formatInteger } from '../../../log/text/quantities';
+import { type CheckpointTest, differs } from '../../checkpoints/checkpointTest';
+import { rangeRuns } from '../../checkpoints/ranges';
+import { day, distinct } from '../../findings/series';
+import { type Hsm, missingEvents } from '../../record/tables/hsms';
+import { hsmsOf } from '../periodFacts';
+import type { Section, Stretch, Text, Timeline } from './document';
+import type { DocumentFacts } from './documentFacts';
+import { column, counted, eventCount, hsmName, note } from './wording';
+
+/** So many fit on the page beside all else. */
+const maxHsms = 5;
+
+export function hsmLines({ facts }: DocumentFacts): number {
+  return Math.min(hsmsOf(facts).length, maxHsms);
+}
+
+export function completenessSentence(known: DocumentFacts): Text {
+  const { facts, checkpoint, files } = known;
+  const missing = Number(missingEvents(facts.gapsBetween(facts.from, facts.end)));
+  const isUnread = facts.isPart || files.some(({ unread }) => unread.length > 0);
+  const isGapless = missing === 0 && !isUnread && !facts.record.isMixed;
+  let [lead, numbers] = [
+    l10n.t('The log has no gaps, but was not verified:'),
+    l10n.t('no sequence number is missing'),
+  ];
+  if (missing > 0) {
+    lead = l10n.t('The log is incomplete:');
+    numbers = counted(missing, l10n.t('1 sequence number is missing'), (all) =>
+      l10n.t('{0} sequence numbers are missing', all),
+    );
+  } else if (facts.record.isMixed) {
+    lead = l10n.t('The log may be incomplete:');
+    numbers = l10n.t('missing events cannot be counted, because the HSMs cannot be told apart');
+  } else if (isUnread) {
+    lead = l10n.t('The log was read only in part:');
+    numbers = l10n.t('no sequence number is missing in that part');
+  } else if (checkpoint?.result === 'unchanged')
+    lead = l10n.t('The log is complete, and verified up to its checkpoint:');
+  if (checkpoint?.result === 'changed') lead = l10n.t('The log failed verification:');
+  const isSound = isGapless && (checkpoint?.result ?? 'unchanged') === 'unchanged';
+  const compared = comparison(checkpoint, isGapless, known);
+  const rest =
+    checkpoint?.result === 'changed' && isGapless
+      ? l10n.t('{0}, although {1}.', compared, numbers)
+      : l10n.t('{0}, and {1}.', numbers, compared);
+  return [{ kind: isSound ? 'strong' : 'alarm', text: lead }, ` ${rest}`];
+}
+
+function comparison(
+  test: CheckpointTest | undefined,
+  isGapless: boolean,
+  { calendar }: DocumentFacts,
+): string {
+  if (test === undefined) {
+    return isGapless
+      ? l10n.t('without a checkpoint, a changed event or a cut end would go unnoticed')
+      : l10n.t('the log was not verified against a checkpoint');
+  }
+  const { result, events } = test;
+  const checkpoint = l10n.t('the checkpoint of {0}', calendar.day(test.made * 1000));
+  if (result === 'incomplete')
+    return l10n.t('the log could not be fully compared with {0}', checkpoint);
+  if (result === 'unchanged') {
+    const same = counted(events.same, l10n.t('1 event is unchanged since {0}', checkpoint), (all) =>
+      l10n.t('{0} events are unchanged since {1}', all, checkpoint),
+    );
+    return events.expired === 0
+      ? same
+      : l10n.t('{0} ({1} more have expired)', same, formatInteger(events.expired));
+  }
+  if (events.missing === 0) return l10n.t('events have changed since {0}', checkpoint);
+  if (events.changed > 0)
+    return l10n.t('events have been changed and removed since {0}', checkpoint);
+  return counted(events.missing, l10n.t('1 event in {0} is gone', checkpoint), (all) =>
+    l10n.t('{0} events in {1} are gone', all, checkpoint),
+  );
+}
+
+export function completenessSection(known: DocumentFacts): Section {
+  const { facts, eventCounts, checkpoint } = known;
+  const hsms = hsmsOf(facts);
+  const events = eventCount(hsms.reduce((sum, { name }) => sum + (eventCounts.get(name) ?? 0), 0));
+  const from = counted(hsms.length, l10n.t('{0} from 1 HSM', events), (all) =>
+    l10n.t('{0} from {1} HSMs', events, all),
+  );
+  const left = facts.membersAt(facts.end).length;
+  const remarks = [
+    l10n.t(
+      'Each HSM numbers its events, so a lost event leaves a gap, unless it was among the last before a restart or the end.',
+    ),
+    facts.gapsBetween(facts.from, facts.end).some(({ isBeginning }) => isBeginning) &&
+      l10n.t(
+        'The beginning of the log has expired or was not read, and is not counted as missing.',
+      ),
+    checkpoint !== undefined &&
+      l10n.t(
+        'A checkpoint proves that events are unchanged since it was made only if somebody else keeps it.',
+      ),
+    l10n.t(
+      'The log records logins and the management of users and keys. It does not record signing, encryption or client addresses.',
+    ),
+  ];
+  return {
+    title: l10n.t('Completeness'),
+    aside:
+      left === hsms.length ? from : l10n.t('{0}, {1} of them still in the cluster', from, left),
+    blocks: [timeline(hsms, known), note(remarks.filter((one) => one !== false).join(' '))],
+  };
+}
+
+function timeline(hsms: readonly Hsm[], known: DocumentFacts): Timeline {
+  const { facts, begin, calendar, checkpoint, eventCounts } = known;
+  const { end } = facts;
+  const byName = new Map(hsms.map((hsm) => [hsm.name, hsm]));
+  // The checkpoint may know an HSM whose whole log is gone.
+  const names = distinct([
+    ...byName.keys(),
+    ...(checkpoint?.ranges ?? []).filter(differs).map(({ boot }) => boot.hsm),
+  ]);
+  const groups = names.map((name) => [name]);
+  if (names.length > maxHsms) groups.splice(maxHsms - 1, Infinity, names.slice(maxHsms - 1));
+  const share = (time: number): number =>
+    (Math.min(Math.max(time, begin), end) - begin) / Math.max(1, end - begin);
+  const rows = groups.map((group): readonly Text[] => {
+    const own = group.flatMap((name) => byName.get(name) ?? []);
+    const first = Math.max(begin, Math.min(...own.map((hsm) => hsm.first)));
+    const last = Math.min(end, Math.max(...own.map((hsm) => hsm.last)));
+    const gaps = group.flatMap((name) => facts.gapsBetween(facts.from, end, name));
+    const gone = (checkpoint?.ranges ?? [])
+      .filter(({ verdict, boot }) => verdict === 'missing' && group.includes(boot.hsm ?? ''))
+      .reduce((sum, range) => sum + range.events, 0);
+    return [
+      group.length === 1
+        ? printable(hsmName(group.join()), 24)
+        : l10n.t('{0} more HSMs', group.length),
+      first <= last ? calendar.days(first, last) : '–',
+      formatInteger(group.reduce((sum, name) => sum + (eventCounts.get(name) ?? 0), 0)),
+      // What is gone from the middle is a gap too, and must not count twice.
+      facts.record.isMixed
+        ? l10n.t('unknown')
+        : formatInteger(Math.max(Number(missingEvents(gaps)), gone)),
+    ];
+  });
+  const bars = groups.map((group) =>
+    stretches(group, byName, known).map(({ kind, from, to }) => ({
+      kind,
+      from: share(from),
+      to: share(to),
+    })),
+  );
+  const made = (checkpoint?.made ?? NaN) * 1000;
+  const columns = [
+    column(l10n.t('HSM'), 'short'),
+    column(l10n.t('Logged')),
+    column(l10n.t('Events'), 'number'),
+    column(l10n.t('Missing'), 'number'),
+  ];
+  return {
+    kind: 'timeline',
+    table: { kind: 'table', columns, rows },
+    bars,
+    ends: [calendar.day(begin), calendar.day(end)],
+    mark:
+      made >= begin && made <= end
+        ? { at: share(made), text: l10n.t('Checkpoint, {0}', calendar.day(made)) }
+        : undefined,
+    legend: {
+      verified: l10n.t('Unchanged since the checkpoint'),
+      events: l10n.t('Events, not verified'),
+      silent: l10n.t('Silent, without a gap'),
+      gap: l10n.t('Missing events'),
+      changed: l10n.t('Changed'),
+      restart: l10n.t('Restart'),
+    },
+  };
+}
+
+/** The bar of some HSMs, in Unix µs. */
+function stretches(
+  names: readonly string[],
+  hsms: ReadonlyMap<string, Hsm>,
+  { facts, verdict, checkpoint, begin }: DocumentFacts,
+): readonly Stretch[] {
+  const own = names.flatMap((name) => hsms.get(name) ?? []);
+  const runs = rangeRuns(checkpoint?.ranges ?? []).filter(({ first }) =>
+    names.includes(first.boot.hsm ?? ''),
+  );
+  const compared = (wanted: string, kind: Stretch['kind']): Stretch[] =>
+    runs
+      .filter(({ first }) => first.verdict === wanted)
+      .map(({ first, last }) => {
+        // A range is known only by its days.
+        const hsm = wanted === 'missing' ? undefined : hsms.get(first.boot.hsm ?? '');
+        const to = Math.min(
+          (last.day + 1) * day,
+          (checkpoint?.made ?? 0) * 1000,
+          hsm?.last ?? Infinity,
+        );
+        return { kind, from: Math.min(to, Math.max(first.day * day, hsm?.first ?? 0)), to };
+      });
+  const all: Stretch[] = [
+    ...own.map(({ first, last }): Stretch => ({ kind: 'events', from: first, to: last })),
+    ...compared('same', 'verified'),
+    ...compared('added', 'events'),
+    ...verdict.findings
+      .filter(
+        ({ rule, hsms: about, count }) =>
+          rule.id === 'hsm-silent' && count === 1 && names.includes(about.join()),
+      )
+      .map(({ time, last }): Stretch => ({ kind: 'silent', from: time, to: last })),
+    ...own.flatMap(({ restarts }) =>
+      restarts
+        .filter((time) => time <= facts.end)
+        .map((time): Stretch => ({ kind: 'restart', from: time, to: time })),
+    ),
+    ...names
+      .flatMap((name) => facts.gapsBetween(facts.from, facts.end, name))
+      .filter(({ isBeginning }) => !isBeginning)
+      .map(({ from, to }): Stretch => ({ kind: 'gap', from, to })),
+    ...compared('missing', 'gap'),
+    ...compared('changed', 'changed'),
+  ];
+  return all.filter(({ to }) => to >= begin);
+}

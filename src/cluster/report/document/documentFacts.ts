@@ -1,0 +1,74 @@
+import * as l10n from '@vscode/l10n';
+import { shortHsm } from '../../../log/event/hsmId';
+import { printable } from '../../../log/text/printable';
+import type { Step } from '../../findings/finding';
+import type { RecordFacts } from '../../findings/recordFacts';
+import { distinct } from '../../findings/series';
+import type { NamedState } from '../../names/namedState';
+import type { Place } from '../../record/recordLog';
+import type { Access } from '../periodFacts';
+import type { ReportRequest } from '../report';
+import type { Inline, Text } from './document';
+import { type Calendar, hsmName, muted } from './wording';
+
+/** The input shared by all sections. */
+export interface DocumentFacts extends ReportRequest {
+  readonly facts: RecordFacts;
+  /** The first moment of the period, Unix µs. `facts.end` is the last. */
+  readonly begin: number;
+  /** At the end of the period, without session keys. */
+  readonly state: NamedState;
+  readonly access: readonly Access[];
+  readonly calendar: Calendar;
+  readonly evidence: Evidence;
+}
+
+/** The most events that one statement cites. */
+const maxCited = 8;
+
+/** Numbers events in the order in which they are first cited. */
+export class Evidence {
+  private readonly numbers = new Map<Place, number>();
+
+  get places(): readonly Place[] {
+    return [...this.numbers.keys()];
+  }
+
+  /** Of many events, only the first and last few. */
+  cite(events: readonly (Place | undefined)[]): Inline {
+    const all = distinct(events);
+    const numbers = all.toSpliced(maxCited / 2, Math.max(0, all.length - maxCited)).map((event) => {
+      if (!this.numbers.has(event)) this.numbers.set(event, this.numbers.size + 1);
+      return this.numbers.get(event) ?? 0;
+    });
+    return { kind: 'evidence', numbers: numbers.sort((one, other) => one - other) };
+  }
+}
+
+/** What was observed outside the events may have no time of its own. */
+export function isDated(
+  { event, time }: Pick<Step, 'event' | 'time'>,
+  { end }: RecordFacts,
+): boolean {
+  return event !== undefined || time !== end;
+}
+
+/** A step's sentence, with its sender marked if that is inferred. */
+export function sentenceOf(
+  { sentence, sure, event }: Pick<Step, 'sentence' | 'sure' | 'event'>,
+  { record }: RecordFacts,
+): Text {
+  if (sure !== 'inferred') return sentence;
+  const sender = event === undefined ? undefined : record.actor(event).name;
+  return sender !== undefined && sentence.startsWith(`${sender} `)
+    ? [{ kind: 'inferred', text: sender }, sentence.slice(sender.length)]
+    : [`${sentence} `, muted(l10n.t('(inferred)'))];
+}
+
+/** The HSMs that logged some events, by the start of their ids. */
+export function hsmsNamed(events: readonly Place[], facts: RecordFacts): Inline {
+  const names = distinct(events.map((event) => facts.hsmOf(event))).map((name) =>
+    printable(shortHsm(hsmName(name)), 16),
+  );
+  return muted(names.length > 2 ? l10n.t('{0} HSMs', names.length) : names.join(', '));
+}

@@ -1,0 +1,197 @@
+import * as l10n from '@vscode/l10n';
+import { printable } from '../../../log/text/printable';
+import { formatInteger } from '../../../log/text/quantities';
+import { isSerious } from '../../findings/incidents';
+import { formatLength } from '../../findings/names';
+import type { Routine } from '../../findings/routine';
+import { rankOf } from '../../findings/rule';
+import { day, distinct } from '../../findings/series';
+import type { Life } from '../../record/tables/presence';
+import { routineInPeriod } from './activity';
+import { completenessSection, completenessSentence, hsmLines } from './completeness';
+import type { FrontPage, Section, Text } from './document';
+import { type DocumentFacts, isDated } from './documentFacts';
+import { incidentLines, openIncidents } from './incidents';
+import { testedRules } from './rules';
+import { counted, listed, muted, note } from './wording';
+
+/** The page has room for so many lines of incidents and HSMs, of so many characters. */
+const maxLines = 11;
+const lineLength = 72;
+const maxIncidents = 5;
+const maxHeadline = 160;
+const maxRoutine = 3;
+
+export function frontPage(known: DocumentFacts): FrontPage {
+  const { subject, calendar, begin, facts } = known;
+  const length = facts.end - begin;
+  const days =
+    length < 2 * day ? formatLength(length) : l10n.t('{0} days', Math.round(length / day));
+  const given = (term: string, text: string | undefined): FrontPage['scope'] =>
+    text === undefined ? [] : [[term, printable(text, 40)]];
+  return {
+    scope: [
+      ...given(l10n.t('Cluster'), subject.cluster ?? l10n.t('Not named in the logs')),
+      ...given(l10n.t('Account'), subject.account),
+      ...given(l10n.t('Region'), subject.region),
+      [l10n.t('Period'), [`${calendar.days(begin, facts.end, true)} `, muted(`(${days})`)]],
+    ],
+    verdict: [
+      incidentSentence(known),
+      completenessSentence(known),
+      inventorySentence(known),
+      routineSentence(known),
+    ],
+    sections: [incidentList(known), completenessSection(known)],
+    blanks: [l10n.t('Reviewed by'), l10n.t('Signature'), l10n.t('Date')],
+  };
+}
+
+function statement(lead: string, rest: string): Text {
+  return [{ kind: 'strong', text: lead }, ` ${rest}`];
+}
+
+function incidentSentence({ verdict, calendar, facts }: DocumentFacts): Text {
+  const open = openIncidents(verdict);
+  const [first] = open;
+  if (first === undefined) {
+    const [tested, untested] = [
+      testedRules(verdict),
+      distinct(verdict.notTested.map(({ rule }) => rule)),
+    ];
+    const found = verdict.findings.some(({ level }) => isSerious(level))
+      ? l10n.t('all that the {0} tested rules found is minor or has been accepted', tested.length)
+      : l10n.t('the {0} rules that were tested found nothing serious', tested.length);
+    return statement(
+      l10n.t('No incident needs attention:'),
+      untested.length === 0
+        ? `${found}.`
+        : l10n.t('{0}, and {1} more could not be tested.', found, untested.length),
+    );
+  }
+  const urgent = open.filter(({ level }) => rankOf(level) >= rankOf('high')).length;
+  const headline = printable(first.headline, maxHeadline).replace(
+    /^(?:An?|The|Someone|Events) /,
+    (word) => word.toLowerCase(),
+  );
+  const rest = first.findings.some((one) => isDated(one, facts))
+    ? l10n.t('on {0}, {1}.', calendar.day(first.time), headline)
+    : `${headline}.`;
+  return [
+    { kind: urgent > 0 ? 'alarm' : 'strong', text: attention(open.length, urgent) },
+    ` ${rest}`,
+  ];
+}
+
+function attention(open: number, urgent: number): string {
+  const count = formatInteger(open);
+  if (open === 1)
+    return urgent === 0
+      ? l10n.t('One incident needs attention:')
+      : l10n.t('One incident needs urgent attention:');
+  if (urgent === 0) return l10n.t('{0} incidents need attention:', count);
+  if (urgent === open) return l10n.t('{0} incidents need urgent attention:', count);
+  return l10n.t(
+    '{0} incidents need attention, {1} of them urgently:',
+    count,
+    formatInteger(urgent),
+  );
+}
+
+function inventorySentence({ facts, state }: DocumentFacts): Text {
+  const users = (count: number): string =>
+    counted(count, l10n.t('1 user'), (all) => l10n.t('{0} users', all));
+  const changed = (end: 'made' | 'ended'): string => {
+    const [ofUsers = 0, ofKeys = 0] = [facts.record.users, facts.lastingKeys].map(
+      (lives: readonly Life[]) =>
+        lives.filter((life) => facts.isInTime(life[end]?.time ?? NaN)).length,
+    );
+    if (ofUsers + ofKeys === 0) return '';
+    const keys = counted(ofKeys, l10n.t('1 key'), (all) => l10n.t('{0} keys', all));
+    const what = listed([ofUsers > 0 ? users(ofUsers) : [], ofKeys > 0 ? keys : []].flat());
+    if (ofUsers + ofKeys === 1)
+      return end === 'made' ? l10n.t('{0} was created', what) : l10n.t('{0} was deleted', what);
+    return end === 'made' ? l10n.t('{0} were created', what) : l10n.t('{0} were deleted', what);
+  };
+  const [made, ended] = [changed('made'), changed('ended')];
+  const keys = counted(state.keys.length, l10n.t('1 persistent key'), (all) =>
+    l10n.t('{0} persistent keys', all),
+  );
+  // What is older than the log, and has done nothing since, is in no event.
+  const lead = facts.isWhole
+    ? l10n.t('The cluster has {0} and {1}:', users(state.users.length), keys)
+    : l10n.t('The log shows {0} and {1}, and there may be more:', users(state.users.length), keys);
+  if (facts.record.isMixed)
+    return statement(
+      lead,
+      l10n.t('changes cannot be counted, because the HSMs cannot be told apart.'),
+    );
+  if (made === '' && ended === '')
+    return statement(lead, l10n.t('none was created or deleted in this period.'));
+  return statement(
+    lead,
+    l10n.t(
+      'in this period, {0}, and {1}.',
+      made === '' ? ended : made,
+      made === '' ? l10n.t('none was created') : ended === '' ? l10n.t('none was deleted') : ended,
+    ),
+  );
+}
+
+function routineSentence({ verdict }: DocumentFacts): Text {
+  const busiest = new Map<string, Routine>();
+  for (const one of routineInPeriod(verdict).toSorted((a, b) => weightOf(b) - weightOf(a)))
+    if (!busiest.has(one.who)) busiest.set(one.who, one);
+  const told = [...busiest.values()]
+    .slice(0, maxRoutine)
+    .map(({ who, what, howOften }) => `${printable(who, 32)} ${what} (${howOften})`);
+  const { length } = verdict.changes;
+  const changes = counted(length, l10n.t('1 minor change'), (all) =>
+    l10n.t('{0} minor changes', all),
+  );
+  if (told.length === 0) {
+    return statement(
+      l10n.t('Nothing counts as routine:'),
+      l10n.t('no work in this period has been repeated for long enough.'),
+    );
+  }
+  return statement(
+    length === 0
+      ? l10n.t('The rest is mostly routine:')
+      : l10n.t('The rest is mostly routine, with {0}:', changes),
+    `${listed(told)}.`,
+  );
+}
+
+/** A user's exports say more than its other work on keys, and that more than its logins. */
+function weightOf({ verb, count }: Routine): number {
+  return count * (verb === 'export' ? 4 : verb === 'login' ? 0.25 : 1);
+}
+
+function incidentList(known: DocumentFacts): Section {
+  const open = openIncidents(known.verdict);
+  const reviewed = known.verdict.incidents.length - open.length;
+  const remarks = [
+    open.length > 0 && l10n.t('Details follow on the next page.'),
+    reviewed > 0 && l10n.t('Already reviewed: {0}.', formatInteger(reviewed)),
+  ];
+  let lines = hsmLines(known);
+  const shown = open
+    .slice(0, maxIncidents)
+    .filter(
+      ({ headline }, at) =>
+        (lines += Math.ceil(headline.length / lineLength)) <= maxLines || at === 0,
+    );
+  const more = open.length - shown.length;
+  return {
+    title: l10n.t('Incidents'),
+    aside: remarks.filter((remark) => remark !== false).join(' '),
+    blocks:
+      open.length === 0
+        ? [{ kind: 'paragraph', text: l10n.t('No open incidents.') }]
+        : [
+            ...incidentLines(shown, 1, known),
+            ...(more > 0 ? [note(l10n.t('And {0} more.', formatInteger(more)))] : []),
+          ],
+  };
+}

@@ -1,0 +1,124 @@
+import * as l10n from '@vscode/l10n';
+import { formatInteger } from '../../../log/text/quantities';
+import type { Incident } from '../../findings/incidents';
+import { dayOf } from '../../findings/series';
+import type { Verdict } from '../../findings/verdict';
+import type { Block, Section, Story } from './document';
+import { type DocumentFacts, hsmsNamed, isDated, sentenceOf } from './documentFacts';
+import { clockOf, column, evidenceColumn, heading, levelOf, muted, note, tableOf } from './wording';
+
+/** How many incidents are told step by step, and how many more get a line. */
+const maxTold = 15;
+const maxListed = 100;
+
+export function openIncidents({ incidents }: Verdict): readonly Incident[] {
+  return incidents.filter(({ review }) => review === undefined);
+}
+
+export function incidentsSection(known: DocumentFacts): Section {
+  const open = openIncidents(known.verdict);
+  const others = open.slice(maxTold);
+  const blocks: Block[] = open.slice(0, maxTold).map((one, index) => story(one, index + 1, known));
+  if (open.length === 0)
+    blocks.push({
+      kind: 'paragraph',
+      text: l10n.t('The rules that were tested leave no incident open.'),
+    });
+  if (others.length > 0)
+    blocks.push(heading(l10n.t('Further incidents')), ...incidentLines(others, maxTold + 1, known));
+  const key = note([
+    `${l10n.t('E1, E2 and so on are the events in')} `,
+    { kind: 'link', target: 'evidence', text: l10n.t('Appendix D') },
+    '. ',
+    { kind: 'inferred', text: l10n.t('A name marked like this') },
+    ` ${l10n.t('is not in the event: it is inferred from the login of the same client.')}`,
+  ]);
+  return {
+    id: 'incidents',
+    title: l10n.t('Incidents'),
+    aside: l10n.t('Most serious first. An incident is a reason to ask, not proof of a fault.'),
+    blocks: [key, ...blocks],
+  };
+}
+
+/** One line for each incident. @param first the number of the first */
+export function incidentLines(
+  incidents: readonly Incident[],
+  first: number,
+  known: DocumentFacts,
+): readonly Block[] {
+  return tableOf(
+    [column('', 'short'), column('', 'short'), column(''), column('', 'number')],
+    incidents,
+    (incident, index) => [
+      { kind: 'strong', text: String(first + index) },
+      levelOf(incident.level),
+      incident.headline,
+      muted(daysOf(incident, known)),
+    ],
+    maxListed,
+  );
+}
+
+export function daysOf(
+  { findings, time, last }: Pick<Incident, 'findings' | 'time' | 'last'>,
+  { facts, calendar }: DocumentFacts,
+  hasYear = false,
+): string {
+  return findings.some((one) => isDated(one, facts)) ? calendar.days(time, last, hasYear) : '';
+}
+
+function story(incident: Incident, number: number, known: DocumentFacts): Story {
+  const { id, level, headline, time, last, steps, moreFindings, lapsedReview, findings } = incident;
+  const { facts, calendar, evidence } = known;
+  const isOneDay = [last, ...steps.map((step) => step.time)].every(
+    (one) => dayOf(one) === dayOf(time),
+  );
+  const days = daysOf(incident, known, true);
+  const minutes = [...new Set([time, last].map((one) => clockOf(one).slice(0, 5)))].join('–');
+  const hasEvents = steps.some((step) => isDated(step, facts) || step.events.length > 0);
+  const rows = steps.map((step) => {
+    const sentence = sentenceOf(step, facts);
+    if (!hasEvents) return [sentence];
+    const moment = isOneDay ? clockOf(step.time) : calendar.moment(step.time);
+    const [hsms, cited] = [hsmsNamed(step.events, facts), evidence.cite(step.events)];
+    return [isDated(step, facts) ? moment : '', sentence, hsms, cited];
+  });
+  const what = column(l10n.t('What happened'));
+  const columns = hasEvents
+    ? [column(l10n.t('Time'), 'short'), what, column(l10n.t('HSM'), 'short'), evidenceColumn()]
+    : [what];
+  const hasGaps = findings.slice(0, maxListed).some(({ gaps }) => gaps.length > 0);
+  const explanations: Story['explanations'] = [
+    [
+      l10n.t('Not shown'),
+      moreFindings === 0
+        ? ''
+        : l10n.t(
+            'The JSON and CSV forms of this report list {0} more.',
+            formatInteger(moreFindings),
+          ),
+    ],
+    [
+      l10n.t('Why it stands out'),
+      hasGaps ? `${incident.why} ${l10n.t('Missing events could change it.')}` : incident.why,
+    ],
+    [l10n.t('Could be innocent'), incident.innocent],
+    [l10n.t('What to do'), incident.advice],
+    [l10n.t('Earlier review'), lapsedReview?.reason ?? ''],
+  ];
+  return {
+    kind: 'story',
+    number,
+    headline,
+    facts: [
+      levelOf(level),
+      ...(days === '' ? [] : [isOneDay ? `${days}, ${minutes}` : days]),
+      ...(incident.isOngoing ? [l10n.t('Ongoing')] : []),
+      lapsedReview === undefined ? l10n.t('Not reviewed') : l10n.t('Has grown since its review'),
+      id,
+    ],
+    steps: { kind: 'table', columns, rows },
+    explanations: explanations.filter(([, text]) => text !== ''),
+  };
+}

@@ -1,0 +1,129 @@
+/** What was and was not tested, and which requirements that answers. */
+import * as l10n from '@vscode/l10n';
+import { formatInteger } from '../../../log/text/quantities';
+import { formatUtc } from '../../../log/time/moments';
+import { checkpointNotes } from '../../checkpoints/checkpointTest';
+import type { Rule } from '../../findings/rule';
+import { groupedBy } from '../../findings/series';
+import type { Verdict } from '../../findings/verdict';
+import { controls, type Topic } from '../controls';
+import { limits } from '../limits';
+import type { Block, Inline, Section, SectionId } from './document';
+import type { DocumentFacts } from './documentFacts';
+import { column, heading, levelOf, muted, note, tableOf } from './wording';
+
+export function testedRules({ rules, notTested }: Verdict): readonly Rule[] {
+  return rules.rules.filter(({ id }) => !notTested.some(({ rule }) => rule.id === id));
+}
+
+export function notTestedSection({ verdict, checkpoint }: DocumentFacts): Section {
+  const untested = verdict.notTested.map(({ rule, reason }) => [l10n.t(rule.title), reason]);
+  const onFirstPage = checkpoint === undefined ? [] : checkpointNotes(checkpoint);
+  if (checkpoint === undefined)
+    untested.unshift([
+      l10n.t('The log has changed since a checkpoint'),
+      l10n.t('No checkpoint was given.'),
+    ]);
+  return {
+    id: 'not-tested',
+    title: l10n.t('Not tested'),
+    aside: l10n.t('These rules neither passed nor failed'),
+    blocks: [
+      ...tableOf([column(l10n.t('Rule')), column(l10n.t('Why'))], untested, (row) => row),
+      ...verdict.notes.filter((one) => !onFirstPage.includes(one)).map(note),
+      heading(l10n.t('What no audit log of CloudHSM records')),
+      ...tableOf(
+        [column(l10n.t('Not recorded')), column(l10n.t('Where to ask instead'))],
+        limits(),
+        ({ unknown, ask }) => [unknown, ask],
+      ),
+    ],
+  };
+}
+
+export function controlsAppendix({ verdict }: DocumentFacts): Section {
+  const columns = [
+    l10n.t('Requirement'),
+    l10n.t('What it asks for'),
+    l10n.t('What the log shows'),
+    l10n.t('Where'),
+  ];
+  return {
+    id: 'controls',
+    title: l10n.t('Appendix B: Controls and rules'),
+    aside: l10n.t('PCI DSS, SOC 2 and the Baseline Requirements'),
+    blocks: [
+      ...tableOf(
+        columns.map((title) => column(title)),
+        controls(),
+        ({ standard, requirement, asks, shows, sections }) => [
+          [muted(standard), ' ', { kind: 'unbroken', text: requirement }],
+          asks,
+          shows,
+          sections.flatMap((topic, at) => [...(at === 0 ? [] : [', ']), linkTo(topic)]),
+        ],
+      ),
+      note(
+        l10n.t(
+          'The requirements are paraphrased. This report is evidence for an assessment, not an assessment.',
+        ),
+      ),
+      heading(l10n.t('Rules')),
+      ...ruleTable(verdict),
+      ...exceptionTable(verdict),
+    ],
+  };
+}
+
+function linkTo(topic: Topic): Inline {
+  const targets: Readonly<Record<Topic, readonly [SectionId, string]>> = {
+    completeness: ['sources', l10n.t('Sources')],
+    users: ['users', l10n.t('Users')],
+    keys: ['keys', l10n.t('Keys')],
+    changes: ['history', l10n.t('History')],
+    findings: ['incidents', l10n.t('Incidents')],
+    limits: ['not-tested', l10n.t('Not tested')],
+    evidence: ['evidence', l10n.t('Evidence')],
+  };
+  const [target, text] = targets[topic];
+  return { kind: 'link', target, text };
+}
+
+function ruleTable(verdict: Verdict): readonly Block[] {
+  const found = groupedBy(verdict.findings, ({ rule }) => rule.id);
+  const tested = new Set(testedRules(verdict));
+  const columns = [
+    column(l10n.t('Rule')),
+    column(l10n.t('Id'), 'short'),
+    column(l10n.t('Usual level'), 'short'),
+    column(l10n.t('Findings'), 'number'),
+  ];
+  return tableOf(columns, verdict.rules.rules, (rule) => {
+    const { length } = found.get(rule.id) ?? [];
+    const count =
+      length > 0 || tested.has(rule) ? formatInteger(length) : muted(l10n.t('Not tested'));
+    return [l10n.t(rule.title), muted(rule.id), levelOf(rule.level), count];
+  });
+}
+
+function exceptionTable({ rules: { exceptions }, findings }: Verdict): readonly Block[] {
+  if (exceptions.length === 0) return [];
+  const covered = groupedBy(findings, ({ exception }) => exception);
+  const columns = [
+    column(l10n.t('Rule'), 'short'),
+    column(l10n.t('Reason')),
+    column(l10n.t('From'), 'short'),
+    column(l10n.t('Through'), 'short'),
+    column(l10n.t('Findings'), 'number'),
+  ];
+  return [
+    heading(l10n.t('Exceptions')),
+    ...tableOf(columns, exceptions, (one) => [
+      one.rule,
+      one.reason,
+      one.since === undefined ? '–' : formatUtc(one.since).slice(0, 10),
+      formatUtc(one.until - 1).slice(0, 10),
+      formatInteger(covered.get(one)?.length ?? 0),
+    ]),
+  ];
+}

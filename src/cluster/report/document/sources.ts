@@ -1,0 +1,239 @@
+/** The appendix on what the report was made from. */
+import * as l10n from '@vscode/l10n';
+import { formatHex } from '../../../log/text/exactNumber';
+import { formatInteger } from '../../../log/text/quantities';
+import { formatUtc } from '../../../log/time/moments';
+import { uncomparedReason } from '../../checkpoints/checkpointTest';
+import { rangeRuns, verdictWord } from '../../checkpoints/ranges';
+import { day } from '../../findings/series';
+import { hsmsOf } from '../periodFacts';
+import type { Block, Inline, Section } from './document';
+import type { DocumentFacts } from './documentFacts';
+import { capitalised, column, evidenceColumn, heading, muted, note, tableOf } from './wording';
+
+/** More than the objects of most archives, because each has a checksum. */
+const maxFiles = 2000;
+const maxGaps = 100;
+
+export function sourcesAppendix(known: DocumentFacts): Section {
+  const { facts, version, rulesFile, begin } = known;
+  const { record } = facts;
+  const texts = [
+    l10n.t(
+      'The period is {0} to {1}. The logs go from {2} to {3}, and earlier events show what is routine.',
+      ...[begin, facts.end, record.first, record.last].map(formatUtc),
+    ),
+    rulesFile === undefined
+      ? l10n.t('Created by CloudHSM Log Explorer {0} with its built-in rules.', version)
+      : l10n.t(
+          'Created by CloudHSM Log Explorer {0} with its built-in rules and {1} (SHA-256 {2}).',
+          version,
+          rulesFile.name,
+          rulesFile.sha256,
+        ),
+    l10n.t('The same input and version give the same report, byte for byte.'),
+  ];
+  return {
+    id: 'sources',
+    title: l10n.t('Appendix C: Sources'),
+    aside: l10n.t('Logs and listings with their checksums, HSMs, gaps and the checkpoint'),
+    blocks: [
+      { kind: 'paragraph', text: texts.join(' ') },
+      ...fileBlocks(known),
+      ...listingBlocks(known),
+      ...hsmBlocks(known),
+      ...gapBlocks(known),
+      ...checkpointBlocks(known),
+      heading(l10n.t('Glossary')),
+      ...glossary(),
+    ],
+  };
+}
+
+function checksum(sha256: string | null): Inline {
+  return sha256 === null ? '–' : { kind: 'code', text: sha256 };
+}
+
+function fileBlocks({ files }: DocumentFacts): readonly Block[] {
+  const columns = [
+    column(l10n.t('Source')),
+    column(l10n.t('Events'), 'number'),
+    column(l10n.t('Bytes'), 'number'),
+    column(l10n.t('SHA-256')),
+  ];
+  const table = tableOf(
+    columns,
+    files,
+    ({ name, events, bytes, sha256, unread }) => {
+      const source = name === '-' ? l10n.t('Standard input') : name;
+      const fault = l10n.t('Not read completely: {0}', unread.join(' '));
+      return [
+        unread.length === 0 ? source : [`${source} `, { kind: 'alarm', text: fault }],
+        formatInteger(events),
+        bytes === null ? '–' : formatInteger(bytes),
+        checksum(sha256),
+      ];
+    },
+    maxFiles,
+  );
+  const remark = l10n.t(
+    'For a source that is not a saved file, the checksum is that of its events, each followed by an empty line.',
+  );
+  return [
+    heading(l10n.t('Logs')),
+    ...table,
+    ...(files.some((one) => one.isOfEvents) ? [note(remark)] : []),
+  ];
+}
+
+function listingBlocks({ facts: { record }, calendar }: DocumentFacts): readonly Block[] {
+  const { listings, notes } = record.names;
+  if (listings.length === 0) return [];
+  const columns = [
+    column(l10n.t('Source')),
+    column(l10n.t('Date'), 'short'),
+    column(l10n.t('Match')),
+    column(l10n.t('SHA-256')),
+  ];
+  return [
+    heading(l10n.t('Listings of keys and users')),
+    ...tableOf(columns, listings, ({ file, time, users, problems, sha256 = null }) => {
+      const said = [
+        ...notes.filter((one) => one.file === file).map(({ sentence }) => sentence),
+        ...problems,
+      ];
+      if (users.length > 0) said.unshift(l10n.t('Users listed: {0}.', formatInteger(users.length)));
+      return [file, calendar.day(time.at), said.map(capitalised).join(' '), checksum(sha256)];
+    }),
+  ];
+}
+
+function hsmBlocks({ facts, state, calendar, eventCounts }: DocumentFacts): readonly Block[] {
+  const names = new Set(hsmsOf(facts).map(({ name }) => name));
+  const columns = [
+    column(l10n.t('HSM')),
+    column(l10n.t('First event'), 'short'),
+    column(l10n.t('Last event'), 'short'),
+    column(l10n.t('State')),
+    column(l10n.t('Restarts'), 'number'),
+    column(l10n.t('Events in the period'), 'number'),
+  ];
+  const moment = (time: number | null): string => (time === null ? '–' : calendar.moment(time));
+  return [
+    heading(l10n.t('HSMs')),
+    ...tableOf(
+      columns,
+      state.hsms.filter(({ name }) => names.has(name)),
+      ({ name, first, last, ended, restarts }) => [
+        name,
+        moment(first),
+        moment(last),
+        ended === null ? l10n.t('In the cluster') : l10n.t('Ended'),
+        formatInteger(restarts),
+        formatInteger(eventCounts.get(name) ?? 0),
+      ],
+    ),
+  ];
+}
+
+function sequences(first: number | bigint | undefined, last: number | bigint | undefined): string {
+  return [...new Set([formatHex(first) ?? '', formatHex(last) ?? ''])].join('–');
+}
+
+function gapBlocks({ facts, calendar, evidence }: DocumentFacts): readonly Block[] {
+  const columns = [
+    column(l10n.t('HSM')),
+    column(l10n.t('Boot'), 'short'),
+    column(l10n.t('Sequence'), 'short'),
+    column(l10n.t('Events'), 'number'),
+    column(l10n.t('After'), 'short'),
+    column(l10n.t('Before'), 'short'),
+    evidenceColumn(),
+  ];
+  const gaps = facts.gapsBetween(facts.from, facts.end);
+  const table = tableOf(
+    columns,
+    gaps,
+    (gap) => [
+      gap.hsm,
+      formatHex(gap.rebootCounter) ?? '–',
+      sequences(gap.first, gap.last),
+      formatInteger(Number(gap.last - gap.first + 1n)),
+      Number.isFinite(gap.from) ? calendar.moment(gap.from) : muted(l10n.t('Expired or not read')),
+      calendar.moment(gap.to),
+      evidence.cite([gap.after, gap.before]),
+    ],
+    maxGaps,
+  );
+  const mixed = l10n.t(
+    'A file holds events of several HSMs and does not say which wrote which. Missing events cannot be counted, and most senders are unknown.',
+  );
+  return [
+    heading(l10n.t('Gaps in the sequence numbers')),
+    ...(facts.record.isMixed ? [{ kind: 'paragraph', text: mixed } as const] : []),
+    ...(facts.record.isMixed && gaps.length === 0 ? [] : table),
+  ];
+}
+
+function checkpointBlocks({ checkpoint, calendar }: DocumentFacts): readonly Block[] {
+  if (checkpoint === undefined) return [];
+  const { name, made, sha256, ranges } = checkpoint;
+  const reason = uncomparedReason(checkpoint);
+  const columns = [
+    column(l10n.t('Verdict'), 'short'),
+    column(l10n.t('HSM')),
+    column(l10n.t('Boot'), 'short'),
+    column(l10n.t('Days'), 'short'),
+    column(l10n.t('Sequence'), 'short'),
+    column(l10n.t('Events'), 'number'),
+  ];
+  const table = tableOf(columns, rangeRuns(ranges), ({ first, last, events }) => {
+    const { verdict, boot } = first;
+    const text = capitalised(verdictWord(verdict));
+    return [
+      verdict === 'changed' || verdict === 'missing' ? { kind: 'alarm', text } : text,
+      boot.kind === 'certificates' ? l10n.t('Certificates') : (boot.hsm ?? l10n.t('Unnamed')),
+      boot.rebootCounter ?? '',
+      calendar.days(first.day * day, last.day * day),
+      sequences(first.sequences?.[0], last.sequences?.[1]),
+      formatInteger(events),
+    ];
+  });
+  const about = l10n.t('{0} was made on {1}. Its SHA-256 is', name, formatUtc(made * 1000));
+  return [
+    heading(l10n.t('Checkpoint')),
+    { kind: 'paragraph', text: [`${about} `, checksum(sha256), '.'] },
+    ...(reason === undefined
+      ? []
+      : [{ kind: 'paragraph', text: { kind: 'alarm', text: reason } } as const]),
+    ...(ranges.length === 0 ? [] : table),
+  ];
+}
+
+function glossary(): readonly Block[] {
+  const terms = [
+    [
+      l10n.t('HSM'),
+      l10n.t(
+        'A hardware security module, which stores and uses keys. The HSMs of a cluster hold the same users and keys, and each writes a log of its own.',
+      ),
+    ],
+    [l10n.t('Admin'), l10n.t('A user who manages other users. The log calls it a crypto officer.')],
+    [l10n.t('Crypto user'), l10n.t('A user who owns keys and uses them, usually an application.')],
+    [
+      l10n.t('Persistent key'),
+      l10n.t(
+        'A key that stays until it is deleted, also called a token key. A session key ends with its connection.',
+      ),
+    ],
+    [l10n.t('Quorum'), l10n.t('The number of users who must approve a command before it runs.')],
+    [
+      l10n.t('Checkpoint'),
+      l10n.t('A file of hashes of the log, which shows any later change to the events in it.'),
+    ],
+  ] as const;
+  return tableOf([column('', 'short'), column('')], terms, ([text, meaning]) => [
+    { kind: 'strong', text },
+    meaning,
+  ]);
+}

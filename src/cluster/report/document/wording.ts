@@ -1,0 +1,118 @@
+/** Dates, counts and tables as the report words them. Times are Unix µs, and shown in UTC. */
+import * as l10n from '@vscode/l10n';
+import { formatInteger } from '../../../log/text/quantities';
+import { formatUtc } from '../../../log/time/moments';
+import { formatLevel } from '../../findings/finding';
+import type { Level } from '../../findings/rule';
+import type { Block, Column, Inline, Text } from './document';
+
+/** Not from `Intl`, whose names differ between versions of Node.js. */
+const months = [
+  ...['January', 'February', 'March', 'April', 'May', 'June', 'July', 'August'],
+  ...['September', 'October', 'November', 'December'],
+];
+
+/** Leaves out the year where the period makes it plain. */
+export class Calendar {
+  private readonly year: number | undefined;
+
+  constructor(from: number, to: number) {
+    this.year = partsOf(from).year === partsOf(to).year ? partsOf(to).year : undefined;
+  }
+
+  /** `17 April` */
+  day(time: number, hasYear = false): string {
+    const { day, month, year } = partsOf(time);
+    return hasYear || year !== this.year ? `${day} ${month} ${year}` : `${day} ${month}`;
+  }
+
+  /** `4–10 April`, `2 March – 17 April` */
+  days(from: number, to: number, hasYear = false): string {
+    const [first, last] = [partsOf(from), partsOf(to)];
+    const end = this.day(to, hasYear);
+    if (first.year !== last.year) return `${this.day(from, true)} – ${this.day(to, true)}`;
+    if (first.month !== last.month) return `${first.day} ${first.month} – ${end}`;
+    return first.day === last.day ? end : `${first.day}–${end}`;
+  }
+
+  /** `17 Apr 18:31:24` */
+  moment(time: number): string {
+    return `${this.day(time).replace(/(?<=\p{L}{3})\p{L}+/u, '')} ${clockOf(time)}`;
+  }
+}
+
+/** `18:31:24` */
+export function clockOf(time: number): string {
+  return formatUtc(time).slice(11);
+}
+
+function partsOf(time: number): { day: number; month: string; year: number } {
+  const date = new Date(Math.floor(time / 1000));
+  const month = l10n.t(months[date.getUTCMonth()] ?? '');
+  return { day: date.getUTCDate(), month, year: date.getUTCFullYear() };
+}
+
+/** @param many is given the count as `{0}` would be */
+export function counted(count: number, one: string, many: (count: string) => string): string {
+  return count === 1 ? one : many(formatInteger(count));
+}
+
+export function eventCount(count: number): string {
+  return counted(count, l10n.t('1 event'), (all) => l10n.t('{0} events', all));
+}
+
+/** `a, b and c` */
+export function listed(items: readonly string[]): string {
+  if (items.length < 2) return items.join();
+  return l10n.t('{0} and {1}', items.slice(0, -1).join(', '), items.at(-1) ?? '');
+}
+
+/** An HSM that is known only by its file is named after that, without the folders. */
+export function hsmName(name: string): string {
+  return name.slice(Math.max(name.lastIndexOf('/'), name.lastIndexOf('\\')) + 1);
+}
+
+export function capitalised(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
+}
+
+export function levelOf(level: Level): Inline {
+  return { kind: 'level', level, text: capitalised(formatLevel(level)) };
+}
+
+export function muted(text: string): Inline {
+  return { kind: 'muted', text };
+}
+
+export function note(text: Text): Block {
+  return { kind: 'note', text };
+}
+
+export function heading(text: string): Block {
+  return { kind: 'heading', text };
+}
+
+export function column(title: string, form?: Column['form']): Column {
+  return { title, ...(form && { form }) };
+}
+
+export function evidenceColumn(): Column {
+  return column(l10n.t('Evidence'), 'evidence');
+}
+
+/** The most rows that a table of an appendix has. */
+export const maxRows = 500;
+
+/** A table of the first items, and how many are left out. Only those are turned into rows. */
+export function tableOf<Item>(
+  columns: readonly Column[],
+  items: readonly Item[],
+  rowOf: (item: Item, index: number) => readonly Text[],
+  most = maxRows,
+): readonly Block[] {
+  if (items.length === 0) return [{ kind: 'paragraph', text: l10n.t('None.') }];
+  const table: Block = { kind: 'table', columns, rows: items.slice(0, most).map(rowOf) };
+  if (items.length <= most) return [table];
+  const more = formatInteger(items.length - most);
+  return [table, note(l10n.t('The JSON and CSV forms of this report list {0} more.', more))];
+}

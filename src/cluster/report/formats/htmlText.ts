@@ -1,0 +1,57 @@
+import { printable } from '../../../log/text/printable';
+import { type Inline, inlinesOf, type Text } from '../document/document';
+import { formatCitations } from './citedEvents';
+
+const marks: Readonly<Record<string, string>> = {
+  '&': '&amp;',
+  '<': '&lt;',
+  '>': '&gt;',
+  '"': '&quot;',
+  "'": '&#39;',
+};
+
+/** A word joiner keeps the line from breaking after it. */
+const unbrokenDash = '–&#8288;';
+
+/** Escapes text for HTML content or attributes. */
+export function escapeHtml(text: string): string {
+  return text.replace(/[&<>"']/g, (mark) => marks[mark] ?? '');
+}
+
+/** Escapes untrusted text and makes control characters visible. */
+export function html(text: Text): string {
+  return inlinesOf(text).map(inlineHtml).join('');
+}
+
+function inlineHtml(inline: Inline): string {
+  if (typeof inline === 'string') return escapeHtml(printable(inline, 1024));
+  if (inline.kind === 'evidence')
+    return formatCitations(
+      inline.numbers,
+      (number) => `<a href="#e${number}">E${number}</a>`,
+      unbrokenDash,
+    );
+  const text = inlineHtml(inline.text);
+  switch (inline.kind) {
+    case 'strong':
+      return `<b>${text}</b>`;
+    case 'level':
+      return `<span class="level ${inline.level}">${text}</span>`;
+    case 'link':
+      return `<a href="#${inline.target}">${text}</a>`;
+    case 'spark':
+      return sparkHtml(inline.counts, text);
+    default:
+      return `<span class="${inline.kind}">${text}</span>`;
+  }
+}
+
+const sparkHeight = 20;
+
+/** Columns, each as high as its share of the highest. Any count above zero is visible. */
+function sparkHtml(counts: readonly number[], label: string): string {
+  const most = Math.max(1, ...counts);
+  const heights = counts.map((count) => Math.ceil((sparkHeight * count) / most));
+  const outline = heights.map((height) => `V${sparkHeight - height}h1`).join('');
+  return `<svg class="spark" role="img" aria-label="${label}" viewBox="0 0 ${counts.length} ${sparkHeight}" preserveAspectRatio="none"><path d="M0 ${sparkHeight}${outline}V${sparkHeight}z"/></svg>`;
+}

@@ -1,0 +1,103 @@
+/** What both forms of the report say about the audited period. */
+import * as l10n from '@vscode/l10n';
+import { firstAtLeast } from '../../log/ordering/binarySearch';
+import type { Steps } from '../../log/slices';
+import type { RecordFacts } from '../findings/recordFacts';
+import { eachInSteps } from '../findings/series';
+import type { Tally } from '../findings/tally';
+import type { Verdict } from '../findings/verdict';
+import { roleOf } from '../record/clusterState';
+import { type Place, rowOf } from '../record/recordLog';
+import { type Hsm, missingEvents } from '../record/tables/hsms';
+
+/** The first moment of the period that the logs cover, Unix µs. */
+export function beginOf({ from, first }: RecordFacts): number {
+  return Math.max(from, first);
+}
+
+/** The HSMs that were in the cluster at some time of the period. */
+export function hsmsOf({ record, from, end }: RecordFacts): readonly Hsm[] {
+  return record.hsms.filter(({ first, ended = Infinity }) => first <= end && ended >= from);
+}
+
+/** How many events of the audited period are missing, as a sentence. */
+export function missingTotal(facts: RecordFacts): string {
+  return facts.record.isMixed
+    ? l10n.t(
+        'Missing events: unknown. They cannot be counted, because the HSMs cannot be told apart.',
+      )
+    : l10n.t(
+        'Missing events: {0}.',
+        String(missingEvents(facts.gapsBetween(facts.from, facts.end))),
+      );
+}
+
+/**
+ * The one role of the user who has a name at a time. The first admin logs in with another type
+ * until it has a password, and a refused login has whatever type the client claimed.
+ */
+export function userRole(facts: RecordFacts, name: string, time: number): string | null {
+  return roleOf(facts.userAt(name, time)?.type);
+}
+
+export interface Access {
+  readonly user: string;
+  /** For a name that no known user has, the role that the client claimed. */
+  readonly role: string | null;
+  logins: number;
+  refused: number;
+  last: number | null;
+}
+
+/** How often each name logged in or was refused, ordered by name. */
+export function* accessOf({ facts, history }: Verdict): Steps<readonly Access[]> {
+  const names = new Map<string, Access>();
+  const of = (user: string, time: number, event: Place): Access => {
+    let access = names.get(user);
+    if (access === undefined) {
+      const claimed = facts.record.tableOf(event).userType(rowOf(event));
+      const role = userRole(facts, user, time) ?? roleOf(claimed);
+      names.set(user, (access = { user, role, logins: 0, refused: 0, last: null }));
+    }
+    return access;
+  };
+  for (const [user, { tally }] of history.logins) {
+    const logins = countInPeriod(tally, facts);
+    const { last, places, count } = tally;
+    if (logins > 0) Object.assign(of(user, last, places.at(count - 1)), { logins, last });
+  }
+  const { places, times } = yield* facts.scan.refusedLogins();
+  yield* eachInSteps(places.length, (at) => {
+    const [place = 0, time = NaN] = [places[at], times[at]];
+    const user = facts.record.tableOf(place).user(rowOf(place));
+    if (user !== undefined && facts.isInTime(time))
+      of(facts.record.userName(user), time, place).refused++;
+  });
+  return [...names.values()].sort((one, other) => (one.user < other.user ? -1 : 1));
+}
+
+/** A tally ends with the period. */
+export function countInPeriod({ count, times }: Tally, { from }: RecordFacts): number {
+  return count - firstAtLeast(times.values(), from);
+}
+
+export interface BackupEvent {
+  readonly change: 'backup' | 'restore';
+  readonly time: number;
+  readonly hsm: string;
+  readonly event: Place;
+}
+
+/** The completed backups and restores, in time order. */
+export function backupsOf({ facts, history }: Verdict): readonly BackupEvent[] {
+  const listed = (change: BackupEvent['change'], { places, times }: Tally): BackupEvent[] =>
+    Array.from(places.values(), (event, at) => ({
+      change,
+      time: times.at(at),
+      hsm: facts.hsmOf(event),
+      event,
+    }));
+  return [...listed('backup', history.backups), ...listed('restore', history.restores)]
+    .filter(({ time }) => facts.isInTime(time))
+    .sort((one, other) => one.time - other.time);
+}

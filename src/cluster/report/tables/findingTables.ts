@@ -1,0 +1,143 @@
+import * as l10n from '@vscode/l10n';
+import { formatHex } from '../../../log/text/exactNumber';
+import type { Finding } from '../../findings/finding';
+import { groupedBy } from '../../findings/series';
+import type { Gap } from '../../record/tables/hsms';
+import type { RecordRow } from '../recordTable';
+import { forms, type ReportTable, type TableFacts } from './tableFacts';
+
+/** The incidents, every finding, the routine, and what was not tested. */
+export function findingTables(known: TableFacts): readonly ReportTable[] {
+  const { findings, rules } = known.verdict;
+  const excepted = findings.filter(({ exception }) => exception !== undefined);
+  const others = findings.filter(({ exception }) => exception === undefined);
+  return [
+    incidentTable(known),
+    ...(rules.reviews?.length ? [reviewTable(known)] : []),
+    ...(others.length === 0 ? [] : [findingTable(known, others)]),
+    routineTable(known),
+    notTestedTable(known),
+    ...(rules.exceptions.length === 0
+      ? []
+      : [exceptionTable(known, excepted), findingTable(known, excepted)]),
+  ];
+}
+
+function incidentTable({ verdict, citations }: TableFacts): ReportTable {
+  return {
+    name: 'incidents',
+    columns: {
+      ...forms('id', 'level', 'headline', 'time', 'ongoing', 'review', 'last', 'steps', 'why'),
+      ...forms('innocent', 'advice', 'users', 'keys', 'hsms', 'findings', 'through', 'evidence'),
+    },
+    added: 'all',
+    rows: verdict.incidents.map((incident) => {
+      const { id, level, headline, time, last, why, innocent, advice, users, keys, hsms } =
+        incident;
+      const row = {
+        ...{ id, level, headline, time, last, why, innocent, advice, users, keys, hsms },
+        ...incident.extent,
+        ongoing: incident.isOngoing,
+        review: incident.review?.reason ?? null,
+        steps: incident.steps.map(({ sentence }) => sentence),
+      };
+      return citations.cite(row, incident.events);
+    }),
+  };
+}
+
+function reviewTable({ verdict: { rules, incidents } }: TableFacts): ReportTable {
+  const byId = new Map(incidents.map((incident) => [incident.id, incident]));
+  return {
+    name: 'reviews',
+    columns: forms('incident', 'reason', 'by', 'holds'),
+    added: 'all',
+    rows: (rules.reviews ?? []).map((review) => {
+      const { incident, reason, by = null } = review;
+      const found = byId.get(incident);
+      return { incident, reason, by, holds: found === undefined ? null : found.review === review };
+    }),
+  };
+}
+
+/** Per finding. Further gaps are only counted. */
+const maxGaps = 5;
+
+function findingTable({ citations }: TableFacts, found: readonly Finding[]): ReportTable {
+  const added = ['last', 'count', 'why', 'users', 'keys', 'hsms', 'incident', 'review'];
+  return {
+    name: 'findings',
+    columns: {
+      ...forms('time', 'rule', 'level', 'title', 'sentence', 'sure', 'gaps', 'exception'),
+      ...forms('evidence', ...added),
+    },
+    added,
+    rows: found.map((finding): RecordRow => {
+      const { time, last, count, rule, level, sentence, why, sure, gaps, users, keys, hsms } =
+        finding;
+      const some = gaps.slice(0, maxGaps).map(formatGap);
+      const more = gaps.length - some.length;
+      const row = {
+        ...{ time, last, count, level, sentence, why, sure, users, keys, hsms },
+        rule: rule.id,
+        title: l10n.t(rule.title),
+        gaps: more > 0 ? [...some, l10n.t('{0} more', more)] : some,
+        exception: finding.exception?.reason ?? null,
+        incident: finding.incident ?? null,
+        review: finding.review?.reason ?? null,
+      };
+      return citations.cite(row, finding.events);
+    }),
+  };
+}
+
+function formatGap({ hsm, first, last }: Gap): string {
+  const [from, to] = [first, last].map(formatHex);
+  return from === to ? `${hsm} ${from}` : `${hsm} ${from}–${to}`;
+}
+
+function routineTable({ verdict, citations }: TableFacts): ReportTable {
+  return {
+    name: 'routine',
+    columns: {
+      ...forms('who', 'user', 'what', 'verb', 'object', 'howOften', 'count', 'days', 'since'),
+      ...forms('last', 'evidence'),
+    },
+    added: 'all',
+    rows: verdict.routine.map(({ user = null, first, perDay, events, ...row }) =>
+      citations.cite({ ...row, user, since: first, days: perDay.length }, [
+        events[0],
+        events.at(-1),
+      ]),
+    ),
+  };
+}
+
+function notTestedTable({ verdict }: TableFacts): ReportTable {
+  return {
+    name: 'notTested',
+    columns: forms('rule', 'title', 'cause', 'reason'),
+    added: 'all',
+    rows: verdict.notTested.map(({ rule, cause, reason }) => ({
+      rule: rule.id,
+      title: l10n.t(rule.title),
+      cause,
+      reason,
+    })),
+  };
+}
+
+function exceptionTable({ verdict }: TableFacts, excepted: readonly Finding[]): ReportTable {
+  const covered = groupedBy(excepted, ({ exception }) => exception);
+  return {
+    name: 'exceptions',
+    columns: forms('rule', 'reason', 'since', 'until', 'found'),
+    rows: verdict.rules.exceptions.map((exception) => ({
+      rule: exception.rule,
+      reason: exception.reason,
+      since: exception.since ?? null,
+      until: exception.until,
+      found: covered.get(exception)?.length ?? 0,
+    })),
+  };
+}

@@ -1,0 +1,64 @@
+import * as l10n from '@vscode/l10n';
+import type { Steps } from '../../../log/slices';
+import { verbOf, type Verb } from '../../findings/actionWords';
+import { eachInSteps } from '../../findings/series';
+import { ActionRow } from '../../findings/tables/actionTable';
+import type { RecordRow } from '../recordTable';
+import { keyColumns } from '../stateTables';
+import { changeTable, endTables, forms, type ReportTable, type TableFacts } from './tableFacts';
+
+const moves: Partial<Record<Verb, () => string>> = {
+  export: () => l10n.t('exported'),
+  import: () => l10n.t('imported'),
+  share: () => l10n.t('shared'),
+};
+
+/** The keys and all that was done to them. */
+export function* keyTables(known: TableFacts): Steps<readonly ReportTable[]> {
+  const isLasting = ({ kind }: { readonly kind: string | null }): boolean => kind !== 'session';
+  const { keys } = known.changes;
+  const listed = ['label', 'owner', 'sharedWith', 'type', 'extractable'];
+  return [
+    ...endTables(known, 'keys', keyColumns(), listed, (state) => state.keys.filter(isLasting)),
+    changeTable(known, 'keys', 'keyChanges', keys.filter(isLasting)),
+    changeTable(
+      known,
+      'keys',
+      'sessionKeys',
+      keys.filter((key) => !isLasting(key)),
+    ),
+    {
+      name: 'keyMoves',
+      columns: forms('time', 'change', 'keys', 'by', 'sure', 'evidence', 'wrappingKey'),
+      added: ['wrappingKey'],
+      rows: yield* commandRows(known, (verb) => Object.hasOwn(moves, verb)),
+    },
+    {
+      name: 'attributeChanges',
+      columns: forms('time', 'keys', 'by', 'sure', 'evidence'),
+      added: 'all',
+      rows: yield* commandRows(known, (verb) => verb === 'modify'),
+    },
+  ];
+}
+
+function* commandRows(
+  { facts, citations }: TableFacts,
+  isWanted: (verb: Verb) => boolean,
+): Steps<readonly RecordRow[]> {
+  const { places, times } = yield* facts.scan.commands((one) => isWanted(verbOf(one) ?? 'create'));
+  const rows: RecordRow[] = [];
+  const add = (at: number): void => {
+    const [event = 0, time = NaN] = [places[at], times[at]];
+    if (!facts.isInTime(time)) return;
+    const action = new ActionRow(facts, event, time);
+    const { name: by = null, sure } = facts.record.actor(event);
+    const change = moves[verbOf(action.opcode) ?? 'create']?.();
+    const wrappingKey = action.wrappingKey?.toString() ?? null;
+    const wrapping = action.key?.kind === 'session' ? undefined : action.wrappingEvent;
+    const row = { time, change, keys: action.handles, by, sure, wrappingKey };
+    rows.push(citations.cite(row, [...facts.evidenceOf(event), wrapping]));
+  };
+  yield* eachInSteps(places.length, add, 512);
+  return rows;
+}

@@ -1,0 +1,97 @@
+import { formatHex } from '../../../log/text/exactNumber';
+import { formatDay } from '../../checkpoints/checkpoint';
+import { uncomparedReason } from '../../checkpoints/checkpointTest';
+import { rangeRuns } from '../../checkpoints/ranges';
+import { gapState } from '../../record/clusterState';
+import { backupsOf, hsmsOf } from '../periodFacts';
+import { gapColumns, hsmColumns } from '../stateTables';
+import { forms, type ReportTable, type TableFacts } from './tableFacts';
+
+/** What was read, which HSMs wrote it, and what is missing. */
+export function logTables({ facts, files, after, citations }: TableFacts): readonly ReportTable[] {
+  const { record, from, end } = facts;
+  const names = new Set(hsmsOf(facts).map(({ name }) => name));
+  const expired = new Set(record.gaps.flatMap(({ hsm, isBeginning }) => (isBeginning ? hsm : [])));
+  return [
+    {
+      name: 'files',
+      columns: forms('name', 'events', 'bytes', 'sha256', 'unread'),
+      rows: files.map((file) => ({ ...file })),
+    },
+    {
+      name: 'hsms',
+      columns: { ...hsmColumns(), ...forms('begins') },
+      rows: after.hsms
+        .filter(({ name }) => names.has(name))
+        .map((hsm) => ({ ...hsm, begins: !expired.has(hsm.name) })),
+    },
+    {
+      name: 'gaps',
+      columns: { ...gapColumns(), ...forms('evidence') },
+      rows: facts
+        .gapsBetween(from, end)
+        .map((gap) => citations.cite(gapState(gap), [gap.after, gap.before])),
+    },
+  ];
+}
+
+export function backupTable({ verdict, citations }: TableFacts): ReportTable {
+  return {
+    name: 'backups',
+    columns: forms('time', 'change', 'hsm', 'evidence'),
+    added: 'all',
+    rows: backupsOf(verdict).map((row) => citations.cite(row, [row.event])),
+  };
+}
+
+export function listingTable({ facts, after }: TableFacts): ReportTable {
+  const { listings } = facts.record.names;
+  return {
+    name: 'listings',
+    columns: forms('name', 'sha256', 'time', 'timeFrom', 'matched', 'living', 'applied', 'partial'),
+    added: 'all',
+    rows: after.listings.map((one, at) => ({
+      ...one,
+      name: one.file,
+      time: one.at,
+      sha256: listings[at]?.sha256,
+    })),
+  };
+}
+
+/** The result of the comparison, which has no row if there was none, and its ranges. */
+export function checkpointTables({ checkpoint }: TableFacts): readonly ReportTable[] {
+  const rows = [checkpoint ?? []].flat().map((test) => {
+    const { name, sha256, made, result, events } = test;
+    const reason = uncomparedReason(test) ?? null;
+    return { name, sha256, made: made * 1000, result, events: events.same, reason };
+  });
+  const ranges = rangeRuns(checkpoint?.ranges ?? []).map(({ first, last, events }) => ({
+    verdict: first.verdict,
+    hsm: first.boot.hsm,
+    rebootCounter: first.boot.rebootCounter,
+    firstDay: formatDay(first.day),
+    lastDay: formatDay(last.day),
+    first: formatHex(first.sequences?.[0]),
+    last: formatHex(last.sequences?.[1]),
+    events,
+  }));
+  return [
+    {
+      name: 'checkpoint',
+      columns: forms('name', 'sha256', 'made', 'result', 'events', 'reason'),
+      added: 'all',
+      rows,
+    },
+    {
+      name: 'checkpointRanges',
+      columns: {
+        ...forms('verdict', 'hsm', 'rebootCounter', 'firstDay', 'lastDay', 'first'),
+        last: {},
+        ...forms('events'),
+      },
+      added: 'all',
+      rows: ranges,
+    },
+  ];
+}

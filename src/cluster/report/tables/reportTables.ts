@@ -1,0 +1,80 @@
+import type { Steps } from '../../../log/slices';
+import { namedStateAt } from '../../names/namedState';
+import { changesBetween } from '../../record/stateChanges';
+import { controls } from '../controls';
+import { limits } from '../limits';
+import type { RecordRow } from '../recordTable';
+import { accessOf, beginOf, userRole } from '../periodFacts';
+import type { ReportRequest } from '../report';
+import { userColumns } from '../stateTables';
+import { findingTables } from './findingTables';
+import { keyTables } from './keyTables';
+import { backupTable, checkpointTables, listingTable, logTables } from './logTables';
+import {
+  changeTable,
+  Citations,
+  endTables,
+  forms,
+  type ReportTable,
+  type TableFacts,
+} from './tableFacts';
+
+/** A report for programs: `schemas/audit-1.schema.json`. */
+export interface ReportTables extends Pick<ReportRequest, 'subject' | 'version'> {
+  /** The period covered, in Unix µs, inclusive. */
+  readonly from: number;
+  readonly to: number;
+  /** Several may share a name. Their order decides that of the CSV columns. */
+  readonly tables: readonly ReportTable[];
+  /** The places of all cited events, ascending. */
+  readonly evidence: Float64Array;
+}
+
+export function* reportTables(request: ReportRequest): Steps<ReportTables> {
+  const { subject, version, verdict } = request;
+  const { facts } = verdict;
+  const { record, end } = facts;
+  const [before, after] = [
+    namedStateAt(record, Math.max(facts.from - 1, record.first)),
+    namedStateAt(record, end),
+  ];
+  yield;
+  const changes = changesBetween(record, before.at, end);
+  yield;
+  const known = { ...request, facts, before, after, changes, citations: new Citations() };
+  const tables: ReportTable[] = [
+    {
+      name: 'controls',
+      columns: forms('standard', 'requirement', 'asks', 'sections', 'shows'),
+      added: ['shows'],
+      rows: controls().map((control) => ({ ...control })),
+    },
+    ...logTables(known),
+    ...(yield* userTables(known)),
+    ...(yield* keyTables(known)),
+    ...findingTables(known),
+    { name: 'limits', columns: forms('unknown', 'ask'), rows: limits().map((one) => ({ ...one })) },
+    backupTable(known),
+    listingTable(known),
+    ...checkpointTables(known),
+  ];
+  const evidence = known.citations.number();
+  return { subject, version, from: beginOf(facts), to: end, tables, evidence };
+}
+
+function* userTables(known: TableFacts): Steps<readonly ReportTable[]> {
+  const { facts, changes, verdict } = known;
+  const access = yield* accessOf(verdict);
+  return [
+    ...endTables(known, 'users', userColumns(), ['mfa', 'locked'], ({ users, at }) =>
+      users.map((user) => ({ ...user, role: userRole(facts, user.name, at) ?? user.role })),
+    ),
+    changeTable(known, 'users', 'userChanges', changes.users),
+    changeTable(known, 'quorum', 'quorum', changes.quorum),
+    {
+      name: 'logins',
+      columns: forms('user', 'role', 'logins', 'refused', 'last'),
+      rows: access.map((one): RecordRow => ({ ...one })),
+    },
+  ];
+}

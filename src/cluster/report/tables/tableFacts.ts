@@ -1,0 +1,92 @@
+import { lastAtOrBefore } from '../../../log/ordering/binarySearch';
+import type { RecordFacts } from '../../findings/recordFacts';
+import type { NamedState } from '../../names/namedState';
+import type { Place } from '../../record/recordLog';
+import type { StateChanges } from '../../record/stateChanges';
+import type { Forms, RecordRow } from '../recordTable';
+import type { ReportRequest } from '../report';
+import { changeColumns } from '../stateTables';
+
+/** A table for JSON and CSV. Its `evidence` column has the numbers of the events that each row cites. */
+export interface ReportTable {
+  readonly name: string;
+  readonly columns: Forms;
+  readonly rows: readonly RecordRow[];
+  /** Columns that came after the first release. CSV puts them last, so that the others keep their places. */
+  readonly added?: readonly string[] | 'all';
+}
+
+/** The input shared by all tables. */
+export interface TableFacts extends ReportRequest {
+  readonly facts: RecordFacts;
+  /** The states at the two ends of the period, and what changed between them. */
+  readonly before: NamedState;
+  readonly after: NamedState;
+  readonly changes: StateChanges;
+  readonly citations: Citations;
+}
+
+const times = new Set(['time', 'last', 'since', 'until', 'through', 'made']);
+
+/** Columns in the given order. */
+export function forms(...keys: readonly string[]): Forms {
+  return Object.fromEntries(keys.map((key) => [key, times.has(key) ? { form: 'time' } : {}]));
+}
+
+/** Collects the events that a report cites and numbers them in file order. */
+export class Citations {
+  private readonly rows: { evidence: readonly number[] }[] = [];
+
+  /** Attaches evidence to a row. `number` later replaces the places with citation numbers. */
+  cite(row: object, events: readonly (Place | undefined)[]): RecordRow {
+    const cited = { ...row, evidence: events.filter((event) => event !== undefined) };
+    this.rows.push(cited);
+    return cited;
+  }
+
+  /** Numbers the citations and returns their distinct places. Call once, after the last `cite`. */
+  number(): Float64Array {
+    const places = Float64Array.from(new Set(this.rows.flatMap(({ evidence }) => evidence))).sort();
+    for (const row of this.rows) {
+      const numbers = row.evidence.map((event) => lastAtOrBefore(places, event) + 1);
+      row.evidence = [...new Set(numbers)].sort((one, other) => one - other);
+    }
+    return places;
+  }
+}
+
+/**
+ * Tables of the users or keys at both ends of the period, each with the evidence for its creation.
+ * @param listed the columns that only a listing fills
+ */
+export function endTables(
+  { facts, before, after, citations }: TableFacts,
+  name: 'users' | 'keys',
+  columns: Forms,
+  listed: readonly string[],
+  rowsOf: (state: NamedState) => readonly { readonly event: Place | undefined }[],
+): readonly ReportTable[] {
+  const table = (state: NamedState, end: string): ReportTable => ({
+    name: name + end,
+    columns: { ...columns, ...forms('evidence', ...listed) },
+    added: listed,
+    rows: rowsOf(state).map((row) =>
+      citations.cite(row, row.event === undefined ? [] : facts.evidenceOf(row.event)),
+    ),
+  });
+  return [table(before, 'Before'), table(after, 'After')];
+}
+
+/** A table of changes, each with its evidence. */
+export function changeTable(
+  { facts, citations }: TableFacts,
+  of: 'users' | 'keys' | 'quorum',
+  name: string,
+  changes: readonly { readonly event: Place }[],
+): ReportTable {
+  return {
+    name,
+    columns: { ...changeColumns(of), ...forms('evidence') },
+    rows: changes.map((row) => citations.cite(row, facts.evidenceOf(row.event))),
+  };
+}

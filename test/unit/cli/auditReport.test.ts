@@ -1,0 +1,153 @@
+import assert from 'node:assert/strict';
+import { createHash } from 'node:crypto';
+import * as path from 'node:path';
+import { clusterStory } from '../../fixtures/cluster/clusterStory';
+import { schemaFaults } from '../../fixtures/reportSchema';
+import { projectRoot } from '../../host/projectPaths';
+import { command, play } from '../cluster/findings/scenarios';
+import { runCommand, runOnDisk } from './fakeIo';
+
+type Logs = Readonly<Record<string, string>>;
+type Tables = Readonly<Record<string, readonly Record<string, unknown>[]>>;
+
+function logsOf(hsms: readonly { name: string; events: readonly { text: string }[] }[]): Logs {
+  return Object.fromEntries(
+    hsms.map(({ name, events }) => [
+      `${name}.log`,
+      events.map(({ text }) => `${text}\n\n`).join(''),
+    ]),
+  );
+}
+
+const story = logsOf(clusterStory().hsms);
+const [first = ''] = Object.keys(story);
+const sample = path.join(projectRoot, 'sample/cluster-sampledemo2');
+
+async function report(format: string, logs: Logs, checkpoint?: string): Promise<string> {
+  const words = ['audit', '--format', format, ...Object.keys(logs)];
+  if (checkpoint === undefined) return (await runCommand(words, logs)).output;
+  const files = { ...logs, 'kept.json': checkpoint };
+  return (await runCommand([...words, '--checkpoint', 'kept.json'], files)).output;
+}
+
+function firstPage(markdown: string): string {
+  return markdown.slice(0, markdown.indexOf('\n## '));
+}
+
+describe('the first page of a report', () => {
+  let checkpoint = '';
+  before(async () => {
+    checkpoint = (await runCommand(['checkpoint', ...Object.keys(story)], story)).output;
+  });
+  const events = story[first]!.split(/(?=^Time:)/m);
+  const holed = { ...story, [first]: events.toSpliced(30, 4).join('') };
+  const cut = { ...story, [first]: events.slice(0, -3).join('') };
+
+  it('says that a log without a checkpoint was not verified, and counts its gaps', async () => {
+    assert.match(
+      firstPage(await report('md', story)),
+      /\*\*The log has no gaps, but was not verified:/,
+    );
+    const page = firstPage(await report('md', holed));
+    assert.match(
+      page,
+      /\*\*The log is incomplete:\*\* 4 sequence numbers are missing, and the log was not verified/,
+    );
+    assert.match(
+      page,
+      new RegExp(`\\| ${first.slice(0, -4)} \\|.*\\| ${events.length - 4} \\| 4 \\|`),
+    );
+  });
+
+  it('has the verdict on a checkpoint, and what that proves', async () => {
+    const page = firstPage(await report('md', story, checkpoint));
+    assert.match(
+      page,
+      /\*\*The log is complete, and verified up to its checkpoint:\*\* .* \d+ events are unchanged since/,
+    );
+    assert.match(page, /only if somebody else keeps it/);
+    const failed = firstPage(await report('md', cut, checkpoint));
+    assert.match(
+      failed,
+      /\*\*The log failed verification:\*\* 3 events in the checkpoint of .* are gone/,
+    );
+    assert.match(failed, /\| \*\*1\*\* \| Critical \| Events have been removed/);
+  });
+
+  it('agrees with the JSON on a checkpoint', async () => {
+    const json = await report('json', cut, checkpoint);
+    assert.deepEqual(schemaFaults('audit', json), []);
+    const { checkpoint: [own] = [], checkpointRanges = [] } = JSON.parse(json) as Tables;
+    assert.equal(own?.result, 'changed');
+    assert.equal(checkpointRanges.find(({ verdict }) => verdict === 'missing')?.events, 3);
+  });
+
+  it('counts an event once, however often it was exported', async () => {
+    const twice = { ...story, [`copy/${first}`]: story[first]! };
+    assert.equal(firstPage(await report('md', twice)), firstPage(await report('md', story)));
+  });
+});
+
+describe('the body of a report', () => {
+  it('has the same sections in the same order in HTML and Markdown', async () => {
+    const html = (await report('html', story)).split('class="sign"')[1] ?? '';
+    const titles = [...html.matchAll(/<h2>(.*?)<\/h2>/g)].map(([, title]) => title);
+    assert.deepEqual(titles.slice(0, 6), [
+      'Incidents',
+      'Routine',
+      'Changes',
+      'Users',
+      'Keys',
+      'Not tested',
+    ]);
+    assert.deepEqual((await report('md', story)).match(/(?<=^## ).*/gm), titles);
+  });
+
+  it('gives the first admin one role, although it logs in with two', async () => {
+    const {
+      usersBefore = [],
+      usersAfter = [],
+      userChanges = [],
+      logins = [],
+    } = JSON.parse(await report('json', story)) as Tables;
+    const rows = [...usersBefore, ...usersAfter, ...userChanges, ...logins];
+    const own = rows.filter(({ name, user }) => (name ?? user) === 'admin');
+    assert.deepEqual([...new Set(own.map(({ role }) => role))], ['crypto officer']);
+  });
+
+  it('lists backups, restores and changes of attributes', async () => {
+    const { hsms } = play((cluster) =>
+      command(cluster, { name: 'CN_MODIFY_OBJECT', code: 0x7e0e }, 7),
+    );
+    assert.match(
+      await report('md', logsOf(hsms)),
+      /### Changes of attributes\n\n.*\n.*\n.*changed the attributes of key 7/,
+    );
+    const { attributeChanges = [] } = JSON.parse(await report('json', logsOf(hsms))) as Tables;
+    assert.deepEqual(
+      attributeChanges.map(({ keys }) => keys),
+      [['7']],
+    );
+    const { output } = await runOnDisk(['audit', '--format', 'md', sample]);
+    assert.match(output, /\| hsm-b6jx3rfdhyu \| Backup \| 16 \| 3 Mar 02:05, /);
+    assert.match(output, /\| hsm-c2pmvg5lsoa \| Restore \| 1 \| 26 Mar 07:24 \|/);
+  });
+
+  it('names keys by label and number, and the listings by checksum and match', async () => {
+    const { output } = await runOnDisk(['audit', '--format', 'md', sample]);
+    assert.match(output, /^# AWS CloudHSM audit report: cluster-sampledemo2\n/);
+    assert.match(output, /\n\| payments-wrap 262153 \| AES-256 \| payments_app \| No \|/);
+    assert.match(output, /\n\| payments_app \| Crypto user \| No \| Yes \|/);
+    assert.match(
+      output,
+      /key-list.* \| It matches 6 of 6 living keys in the log\. \| [\da-f]{64} \|/,
+    );
+    const json = (await runOnDisk(['audit', '--format', 'json', sample])).output;
+    assert.deepEqual(schemaFaults('audit', json), []);
+  });
+
+  it('has the checksum of a pipe', async () => {
+    const { files = [] } = JSON.parse(await report('json', { '-': story[first]! })) as Tables;
+    assert.equal(files[0]?.sha256, createHash('sha256').update(story[first]!).digest('hex'));
+  });
+});

@@ -1,0 +1,71 @@
+import * as assert from 'node:assert/strict';
+import * as path from 'node:path';
+import type { Browser, Page } from 'playwright-core';
+import { clusterStory } from '../../fixtures/cluster/clusterStory';
+import { knownClusters } from '../../fixtures/workloads/knownClusters';
+import { launchBrowser } from '../../host/browser';
+import { runCommand } from '../../unit/cli/fakeIo';
+import { picture } from '../pictures';
+import { useWindow } from '../useWindow';
+
+const [hsm] = clusterStory().hsms;
+const file = `${hsm?.name}.hsmaudit`;
+const text = (hsm?.events ?? []).map((event) => `${event.text}\n\n`).join('');
+
+describe('the audit report in the editor', () => {
+  const window = useWindow(() => ({ files: { [file]: text } }));
+
+  it('opens rendered, and leads from a step to its event', async () => {
+    await window().openFile(file);
+    await window().runCommand('CloudHSM: Write Audit Report');
+    await window().enter('2026');
+    await window().saveAs('audit-report.html', path.join(window().folder!, 'audit-report.html'));
+    await window().notification('The report is in audit-report.html');
+    await window()
+      .page.locator('.notification-list-item')
+      .getByText('Open', { exact: true })
+      .click();
+    const page = window()
+      .page.frameLocator('iframe.webview.ready >> nth=-1')
+      .frameLocator('iframe#active-frame');
+    await page.locator('h1', { hasText: 'AWS CloudHSM audit report' }).waitFor();
+    await picture(window(), 'report');
+    await page.locator('a[href="#e1"]').first().click();
+    const event = page.locator('#e1');
+    assert.match(await event.innerText(), /Opcode : CN_/);
+    const { y = Infinity } = (await event.boundingBox()) ?? {};
+    assert.ok(y < (window().page.viewportSize()?.height ?? 0), `the event is at ${y}`);
+  });
+});
+
+describe('the printed audit report', () => {
+  let browser: Browser;
+  let page: Page;
+  before(async () => {
+    browser = await launchBrowser();
+    page = await browser.newPage();
+  });
+  after(() => browser.close());
+
+  /** @param hidden selects what is not counted */
+  async function pagesOf(html: string, hidden: string): Promise<number> {
+    await page.setContent(html);
+    await page.addStyleTag({ content: `${hidden} { display: none }` });
+    const pdf = await page.pdf({ preferCSSPageSize: true });
+    return pdf.toString('latin1').match(/\/Type \/Page\b/g)?.length ?? 0;
+  }
+
+  for (const name of ['change-of-applications', 'key-per-tenant']) {
+    it(`has a first page of its own, and at most 12 before the appendices, for a quarter of ${name}`, async () => {
+      const { logs } = knownClusters.find((one) => one.name === name)!.generate();
+      const files = Object.fromEntries(logs.map((log) => [`${log.hsm}.log`, log.text]));
+      const { output } = await runCommand(
+        ['audit', '--format', 'html', ...Object.keys(files)],
+        files,
+      );
+      assert.equal(await pagesOf(output, 'main > section'), 1);
+      const pages = await pagesOf(output, '.appendix');
+      assert.ok(pages > 3 && pages <= 12, `${pages} pages`);
+    });
+  }
+});
