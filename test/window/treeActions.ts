@@ -1,9 +1,12 @@
+import { waitMs } from '../host/timeouts';
 import { ignoreTimeout, type VSCodeWindow } from './vscodeWindow';
 
 /** Attempts for a row that moves from under the mouse. */
 const tries = 5;
 /** The timeout for a menu to open. */
 const opensMs = 3000;
+/** After this, an open menu has been closed by something else. */
+const picksMs = 10_000;
 
 /** Hovers over a tree row and clicks its inline button. */
 export async function rowAction(window: VSCodeWindow, label: string, title: string): Promise<void> {
@@ -13,7 +16,8 @@ export async function rowAction(window: VSCodeWindow, label: string, title: stri
 }
 
 /**
- * Picks from a tree row's context menu. Retries if new rows push it down and the wrong menu opens.
+ * Picks from a tree row's context menu. Retries if new rows push it down and the wrong menu opens, or
+ * if an editor that is still opening takes the focus and so closes the menu.
  */
 export async function rowMenu(
   window: VSCodeWindow,
@@ -30,18 +34,22 @@ export async function rowMenu(
       .waitFor({ timeout: opensMs })
       .then(() => entry.waitFor({ timeout: opensMs }))
       .then(() => true, ignoreTimeout);
-    if (isMeant || left <= 1) break;
+    if (left <= 1) return menuItem(window, item);
+    if (isMeant && (await menuItem(window, item, picksMs).then(() => true, ignoreTimeout))) return;
     await window.page.keyboard.press('Escape');
   }
-  await menuItem(window, item);
 }
 
 /** Picks from the open menu. */
-export async function menuItem(window: VSCodeWindow, item: string | RegExp): Promise<void> {
+export async function menuItem(
+  window: VSCodeWindow,
+  item: string | RegExp,
+  timeout = waitMs,
+): Promise<void> {
   const entry = window.page.getByRole('menuitem', { name: item });
-  await entry.hover();
+  await entry.hover({ timeout });
   // A menu ignores a mouse button that is released just after it opens.
-  await entry.click({ delay: 300 });
+  await entry.click({ delay: 300, timeout });
   await entry.waitFor({ state: 'detached' });
   // Otherwise the row under the menu shows a tooltip that looks like an editor hover.
   await window.page.mouse.move(1, 1);

@@ -138,15 +138,6 @@ describe('the sample cluster in the window', () => {
       await window().runCommand('View: Revert and Close Editor');
       return;
     }
-    await window().runCommand('MCP: List Servers');
-    await window().pick(`CloudHSM ${cluster}`);
-    await window().pick('Start Server');
-    await window().runCommand('MCP: List Servers');
-    await window().pick(`CloudHSM ${cluster}`);
-    await window().pick('Show Output');
-    await page.locator('.part.panel').getByText('Discovered 7 tools').waitFor();
-    await picture(window(), 'assistant-server');
-    await window().runCommand('View: Toggle Panel Visibility');
     await window().runCommand('CloudHSM: Stop Sharing with Assistants…');
     await window().pick(cluster);
     await window().runCommand('CloudHSM: Stop Sharing with Assistants…');

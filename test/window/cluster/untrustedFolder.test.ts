@@ -76,6 +76,13 @@ describe('a folder that nobody trusts', () => {
     assert.deepEqual(planted.requests, []);
   });
 
+  it('cannot be shared with assistants', async () => {
+    await (await window().treeRow('cluster-own')).click({ button: 'right' });
+    const { page } = window();
+    await page.getByRole('menuitem', { name: 'Share with Assistants…', disabled: true }).waitFor();
+    await page.keyboard.press('Escape');
+  });
+
   it('cannot have a query run that nobody was asked about', async () => {
     await window().openFile('costly.cwli');
     await window().line('fields @message');

@@ -1,0 +1,72 @@
+import * as assert from 'node:assert/strict';
+import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
+import * as vscode from 'vscode';
+import { Assistants, type ServerLaunch } from '../../src/vscode/assistants';
+import { canRegisterServers, registerServers } from '../../src/vscode/serverProvider';
+import { Assistant } from '../fixtures/assistant';
+import { hermeticAws } from '../host/hermeticAws';
+import { auditText } from './auditTexts';
+import { activated, file } from './openDocuments';
+import { sampleConnection, useSampleEndpoint } from './sampleEndpoint';
+import { memory } from './sidebar/treeRows';
+
+describe('logs that are shared with assistants', () => {
+  const served = useSampleEndpoint();
+  const state = memory();
+  const changes = new vscode.EventEmitter<void>();
+  let assistants: Assistants;
+
+  before(async () => {
+    const { extensionUri } = await activated();
+    const levels = { 'old-password': 'critical' };
+    const rules = { uri: await file('shared-rules.json', JSON.stringify({ levels })) };
+    const connection = {
+      name: sampleConnection,
+      region: 'us-east-1',
+      endpoint: served().endpoint.url,
+    };
+    const host = {
+      extensionUri,
+      state,
+      globalState: memory(),
+      onSharingChanged: () => changes.fire(),
+    };
+    const byName = (name: string) => (name === sampleConnection ? connection : undefined);
+    assistants = new Assistants(host, { byName }, rules);
+  });
+
+  it('are served with their connection and rules, unless the connection is gone', async () => {
+    const logGroup = '/aws/cloudhsm/cluster-sampledemo2';
+    const launches = await assistants.launches([
+      { label: 'file', paths: [(await file('shared.log', auditText())).fsPath] },
+      { label: 'gone', connection: 'gone', logGroup },
+      { label: 'cluster', connection: sampleConnection, logGroup },
+    ]);
+    const overviews = launches.map(async ({ command, args, env }) => {
+      const server = { command, args: [...args], env: { ...hermeticAws, ...env } };
+      const assistant = await Assistant.connect(new StdioClientTransport(server));
+      return assistant.page('overview').finally(() => assistant.client.close());
+    });
+    const [ofFile, ofCluster, ...others] = await Promise.all(overviews);
+    assert.deepEqual([ofFile?.covers?.events, ofCluster?.covers?.events, others], [1, 900, []]);
+    assert.match(JSON.stringify(ofCluster?.untrusted.incidents?.[0]), /"critical"/);
+  });
+
+  it('are known to VS Code only while they are shared', async function () {
+    if (!canRegisterServers()) this.skip();
+    let provider!: { provideMcpServerDefinitions(): Promise<readonly ServerLaunch[]> };
+    const name = 'registerMcpServerDefinitionProvider';
+    const own: unknown = Reflect.get(vscode.lm, name);
+    const register = (_: string, given: typeof provider): void => void (provider = given);
+    Reflect.set(vscode.lm, name, register);
+    registerServers(state, changes.event, () => assistants.launches());
+    Reflect.set(vscode.lm, name, own);
+    const servers = async (): Promise<readonly unknown[]> =>
+      (await provider.provideMcpServerDefinitions()).map(({ label, args }) => [label, args.at(-1)]);
+    assert.deepEqual(await servers(), []);
+    await assistants.setShared([{ label: 'sample', connection: 'sample', logGroup: '' }]);
+    assert.deepEqual(await servers(), [['CloudHSM sample', '--sample']]);
+    await assistants.setShared([]);
+    assert.deepEqual(await servers(), []);
+  });
+});
