@@ -26,6 +26,16 @@ export class ConfigValue<Value> {
     return vscode.workspace.getConfiguration(this.section, resource).get(this.key, this.fallback);
   }
 
+  /** Changes the workspace's own value, or the user's if no folder is open. */
+  async share(change: (own: Value | undefined) => Value): Promise<void> {
+    const settings = vscode.workspace.getConfiguration(this.section);
+    const { workspaceValue, globalValue } = settings.inspect<Value>(this.key) ?? {};
+    const { Workspace, Global } = vscode.ConfigurationTarget;
+    await (vscode.workspace.workspaceFolders === undefined
+      ? settings.update(this.key, change(globalValue), Global)
+      : settings.update(this.key, change(workspaceValue), Workspace));
+  }
+
   /** Writes the user's own settings, never the workspace's. */
   async write(value: Value): Promise<void> {
     await vscode.workspace

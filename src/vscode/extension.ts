@@ -85,6 +85,7 @@ export async function activate({
       globalState,
       storage: globalStorageUri,
       version: (extension.packageJSON as Manifest).version,
+      id: extension.id,
       showTreeMessage: (message) => {
         view.message = message ?? '';
       },
@@ -201,6 +202,11 @@ export async function activate({
   }
 
   subscriptions.push(
+    vscode.window.registerUriHandler({
+      handleUri: async (uri) => {
+        await (await workbench()).run('openLink', [uri]);
+      },
+    }),
     vscode.commands.registerCommand(exploreSelected, async () =>
       (await workbench()).run('explore', [await selectedRow(view)]),
     ),

@@ -52,6 +52,8 @@ export interface WorkbenchHost {
   /** Logs an error. */
   readonly report: (error: unknown) => void;
   readonly version: string;
+  /** The extension's id, which links name. */
+  readonly id: string;
   /** The workspace state. */
   readonly state: vscode.Memento;
   /** The folder for fetched events. It need not exist. */
@@ -193,6 +195,9 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
   });
   let openExplorers: ExplorerEditors | undefined;
   const explorers = lazy(async () => {
+    const { writeLink } = await import(
+      /* webpackChunkName: "explorer-host" */ './explorer/explorerLink.js'
+    );
     const { ExplorerEditors } = await import(
       /* webpackChunkName: "explorer-host" */ './explorer/explorerEditors.js'
     );
@@ -206,6 +211,12 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
       listings,
       columns,
       rules: teamRules,
+      savedSearches: new ConfigValue<unknown>('savedSearches', {}),
+      linkTo: ({ connection, logGroup }, search, event) => {
+        const region = connections.byName(connection)?.region ?? '';
+        const link = { connection, region, logGroup, search, event };
+        return writeLink(`${vscode.env.uriScheme}://${host.id}`, link);
+      },
       remedy: remedyButton,
       report,
     }));

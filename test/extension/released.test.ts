@@ -68,6 +68,7 @@ describe('what version 0.1.0 stored', () => {
       extensionUri,
       report: assert.ifError,
       version: '9.0.0',
+      id: 'later.version',
       state: memento(state.workspaceState),
       globalState: memento(state.globalState),
       storage: vscode.Uri.file(storage.path),

@@ -34,7 +34,10 @@ export async function startPicture(scene: StartScene, options: PictureOptions): 
   try {
     const explorer = new ExplorerPage(() => window);
     await explorer.explained();
-    await explorer.page.locator('.banners p').nth(2).waitFor();
+    await explorer.page.locator('.banners .isIncident').waitFor();
+    await explorer.row('Login failed').locator('.time').click();
+    await explorer.page.getByRole('heading', { name: /^Login failed/ }).waitFor();
+    await window.page.mouse.move(1, 1);
     if (options.decoded) {
       await window.runCommand('CloudHSM: Open as Text');
       await window.editorShown('.hsmdecoded');

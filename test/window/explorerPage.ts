@@ -1,5 +1,6 @@
 import type { FrameLocator, Locator } from 'playwright-core';
-import type { VSCodeWindow } from './vscodeWindow';
+import { waitMs } from '../host/timeouts';
+import { pollMs, type VSCodeWindow } from './vscodeWindow';
 
 /** Page object for the active explorer. */
 export class ExplorerPage {
@@ -38,6 +39,25 @@ export class ExplorerPage {
   /** Opens the explorer by clicking a tree row. */
   async open(label: string): Promise<void> {
     await (await this.window().treeRow(label)).click({ position: { x: 70, y: 10 } });
+  }
+
+  /** Waits until the clipboard holds a link to an event. */
+  async copiedLink(): Promise<string> {
+    const { page } = this.window();
+    for (let left = waitMs; left > 0; left -= pollMs) {
+      const text = await page.evaluate<string>('navigator.clipboard.readText()');
+      if (/^[\w-]+:\/\/[\w.-]+\/explore\?/.test(text)) return text;
+      await page.waitForTimeout(pollMs);
+    }
+    throw new Error('No link was copied.');
+  }
+
+  /** Hands a link to VS Code as the operating system would. */
+  async openLink(link: string): Promise<void> {
+    await this.window().runCommand('Developer: Open URL');
+    await this.window().enter(link);
+    const dialog = this.window().page.locator('.monaco-dialog-box');
+    await dialog.getByRole('button', { name: 'Open', exact: true }).click();
   }
 
   /** Waits until senders and gaps are known. */

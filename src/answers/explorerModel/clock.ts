@@ -1,18 +1,21 @@
 import * as l10n from '@vscode/l10n';
 import type { Words } from './shown';
+import { isDate, ZoneDays } from './zoneDays';
 
 export interface ClockOptions {
   /** Unix ms. */
   readonly now: () => number;
   /** A BCP 47 tag. */
   readonly locale: string;
+  /** An IANA time zone; undefined for UTC. */
+  readonly zone?: string | undefined;
 }
 
-const dayUsecs = 86_400e6;
-
-/** Formats event times, Unix µs, in UTC. Holds on to its `Intl` formats, which are slow to create. */
+/** Formats event times, Unix µs. Holds on to its `Intl` formats, which are slow to create. */
 export class Clock {
-  readonly name = 'UTC';
+  /** Undefined for UTC, which also stands in for a zone that this machine does not know. */
+  readonly zone: string | undefined;
+  private readonly days: ZoneDays;
   readonly now: () => number;
   private readonly timeFormat: Intl.DateTimeFormat;
   private readonly minuteFormat: Intl.DateTimeFormat;
@@ -22,10 +25,12 @@ export class Clock {
   private readonly dateFormat: Intl.DateTimeFormat;
   private readonly numberFormat: Intl.NumberFormat;
 
-  constructor({ now, locale }: ClockOptions) {
+  constructor({ now, locale, zone }: ClockOptions) {
+    this.zone = zone !== undefined && isZone(zone) ? zone : undefined;
+    this.days = new ZoneDays(this.zone);
     this.now = now;
     const make = (options: Intl.DateTimeFormatOptions, language = locale): Intl.DateTimeFormat =>
-      new Intl.DateTimeFormat(language, { ...options, timeZone: 'UTC' });
+      new Intl.DateTimeFormat(language, { ...options, timeZone: this.zone ?? 'UTC' });
     const minute = { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' } as const;
     const day = { day: 'numeric', month: 'long' } as const;
     this.timeFormat = make({ ...minute, second: '2-digit' }, 'en-GB');
@@ -43,31 +48,31 @@ export class Clock {
 
   /** `03:14:13` */
   time(usecs: number): string {
-    return Number.isFinite(usecs) ? this.timeFormat.format(usecs / 1000) : '';
+    return isDate(usecs) ? this.timeFormat.format(usecs / 1000) : '';
   }
 
   /** `03:14` */
   minute(usecs: number): string {
-    return Number.isFinite(usecs) ? this.minuteFormat.format(usecs / 1000) : '';
+    return isDate(usecs) ? this.minuteFormat.format(usecs / 1000) : '';
   }
 
   /** Date, time with microseconds, and zone. */
   full(usecs: number): string {
-    if (!Number.isFinite(usecs)) return l10n.t('no time');
+    if (!isDate(usecs)) return l10n.t('no time');
     const fraction = String(((usecs % 1e6) + 1e6) % 1e6).padStart(6, '0');
-    return `${this.dateFormat.format(usecs / 1000)}, ${this.time(usecs)}.${fraction} ${this.name}`;
+    return `${this.dateFormat.format(usecs / 1000)}, ${this.time(usecs)}.${fraction} ${this.days.offsetName(usecs)}`;
   }
 
   /** `Saturday, 18 April`, with the year unless it is the current one. */
   day(usecs: number): string {
-    if (!Number.isFinite(usecs)) return l10n.t('Without a time');
+    if (!isDate(usecs)) return l10n.t('Without a time');
     const ms = usecs / 1000;
     const isThisYear = this.year(ms) === this.year(this.now());
     return (isThisYear ? this.dayFormat : this.dayOfYearFormat).format(ms);
   }
 
   private year(ms: number): number {
-    return new Date(ms).getUTCFullYear();
+    return new Date(this.days.dayOf(ms * 1000).number * 86_400_000).getUTCFullYear();
   }
 
   /** The day, followed by `today` or `yesterday` if that applies. */
@@ -83,11 +88,19 @@ export class Clock {
 
   /** `03:05` for today, `yesterday 03:14`, `12 March, 03:12`. */
   moment(usecs: number): string {
-    if (!Number.isFinite(usecs)) return l10n.t('an unknown time');
+    if (!isDate(usecs)) return l10n.t('an unknown time');
     const days = this.daysAgo(usecs);
     if (days === 0) return this.minute(usecs);
     if (days === 1) return l10n.t('yesterday {0}', this.minute(usecs));
     return l10n.t('{0}, {1}', this.date(usecs), this.minute(usecs));
+  }
+
+  /** Always names the day: `today at 03:05`, `yesterday at 03:14`, `12 March at 03:12`. */
+  dated(usecs: number): string {
+    const days = this.daysAgo(usecs);
+    if (!isDate(usecs) || days === 1) return this.at(usecs);
+    const day = days === 0 ? l10n.t('today') : this.date(usecs);
+    return l10n.t('{0} at {1}', day, this.minute(usecs));
   }
 
   /** `2 March – 17 April`; within a day `12 March, 03:05 – 04:00`. */
@@ -102,7 +115,7 @@ export class Clock {
 
   /** For use in a sentence: `at 03:05`, `yesterday at 03:14`, `on 12 March at 03:12`. */
   at(usecs: number): string {
-    if (!Number.isFinite(usecs)) return l10n.t('at an unknown time');
+    if (!isDate(usecs)) return l10n.t('at an unknown time');
     const days = this.daysAgo(usecs);
     const minute = this.minute(usecs);
     if (days === 0) return l10n.t('at {0}', minute);
@@ -112,7 +125,7 @@ export class Clock {
 
   /** `12 March`, with the year unless it is the current one. */
   date(usecs: number): string {
-    if (!Number.isFinite(usecs)) return l10n.t('an unknown day');
+    if (!isDate(usecs)) return l10n.t('an unknown day');
     const ms = usecs / 1000;
     const isThisYear = this.year(ms) === this.year(this.now());
     return (isThisYear ? this.shortDayFormat : this.dateFormat).format(ms);
@@ -120,16 +133,24 @@ export class Clock {
 
   /** The preceding midnight, Unix µs. */
   dayStart(usecs: number): number {
-    return Math.floor(usecs / dayUsecs) * dayUsecs;
+    return this.days.dayOf(usecs).from;
   }
 
   /** The next midnight, Unix µs. */
   nextDay(usecs: number): number {
-    return this.dayStart(usecs) + dayUsecs;
+    return this.days.dayOf(usecs).to;
   }
 
   /** 0 for today, 1 for yesterday. */
   private daysAgo(usecs: number): number {
-    return (this.dayStart(this.now() * 1000) - this.dayStart(usecs)) / dayUsecs;
+    return this.days.dayOf(this.now() * 1000).number - this.days.dayOf(usecs).number;
+  }
+}
+
+function isZone(timeZone: string): boolean {
+  try {
+    return new Intl.DateTimeFormat('en', { timeZone }).resolvedOptions().timeZone !== '';
+  } catch {
+    return false;
   }
 }

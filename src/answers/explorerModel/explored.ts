@@ -8,9 +8,11 @@ import type { LoadProgress } from './overview/coverage';
 import type { EventColumns } from './columns/eventColumns';
 import type { ExploredLog } from './exploredLog';
 import type { MissingEvents } from './missingEvents';
+import type { IncidentMarks } from './overview/incidentMarks';
 import type { OpenIncident } from './overview/openIncidents';
 import type { Overview } from './shown';
 import type { KindCounts } from './columns/valueCounts';
+import { isDate } from './zoneDays';
 
 /** State that the tab supplies. */
 export interface ExplorerState extends LoadProgress {
@@ -31,6 +33,7 @@ export interface Explored {
   /** The latest verdict; undefined until the rules have been checked. The logs may have grown since. */
   readonly verdict: Verdict | undefined;
   readonly incidents: readonly OpenIncident[];
+  readonly incidentMarks: IncidentMarks;
   readonly state: ExplorerState;
   readonly clock: Clock;
 }
@@ -42,6 +45,6 @@ export function timeEnds({ events, clients }: Explored): readonly [number, numbe
       const untimed = lastNotAbove(times.length, (place) => times[place] ?? 0, -Infinity);
       return [times[untimed + 1] ?? NaN, times.at(-1) ?? NaN];
     })
-    .filter(Number.isFinite);
+    .filter(isDate);
   return ends.length === 0 ? undefined : [Math.min(...ends), Math.max(...ends)];
 }

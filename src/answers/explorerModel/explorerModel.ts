@@ -1,7 +1,8 @@
 import { type RuleSet, bundledRules } from '../../cluster/findings/rule';
 import { inBatches } from '../../log/batches';
 import { timeTerms } from '../../log/search/searchText';
-import { atOnce } from '../../log/slices';
+import type { Verdict } from '../../cluster/findings/verdict';
+import { atOnce, type Steps } from '../../log/slices';
 import { AuditLinks } from '../../cluster/clientLinks/auditLinks';
 import { findClientRows, type ClientInput, type ShownClients } from './client/clientSelection';
 import { ClientTimeline, type ClientRow } from './client/clientTimeline';
@@ -27,6 +28,7 @@ import { stateOf, withTerm } from '../../log/search/searchTerms';
 import type { SearchClock } from '../../log/search/searchTimes';
 import { suggestions, type KnownValue, type Suggestions } from '../../log/search/suggestions';
 import { foldedWhole, selectionOf, type Selection } from './selection';
+import { IncidentMarks } from './overview/incidentMarks';
 import { openIncidents } from './overview/openIncidents';
 import type { Details, Line, Overview } from './shown';
 import { countKinds } from './columns/valueCounts';
@@ -42,6 +44,7 @@ const nothingFound = {
   missing: [],
   verdict: undefined,
   incidents: [],
+  incidentMarks: new IncidentMarks(),
 } as const;
 
 const noReading: ExplorerState = {
@@ -73,7 +76,7 @@ export class ExplorerModel {
   /** The number of searches started. */
   private searches = 0;
 
-  constructor(options: ClockOptions) {
+  constructor(private readonly options: ClockOptions) {
     const events = new EventColumns();
     this.explored = {
       logs: [],
@@ -163,7 +166,13 @@ export class ExplorerModel {
     if (!isGrown) this.explored = { ...this.explored, record: undefined, ...nothingFound };
     const { verdict } = this.explored;
     if (events.moves === moves || verdict === undefined) return yield* this.refresh({});
-    return yield* this.refresh({ incidents: yield* openIncidents(verdict, this.explored) });
+    return yield* this.refresh(yield* this.locate(verdict));
+  }
+
+  private *locate(verdict: Verdict): Steps<Pick<Explored, 'incidents' | 'incidentMarks'>> {
+    const incidents = yield* openIncidents(verdict, this.explored);
+    const incidentMarks = yield* IncidentMarks.of(incidents, this.explored.events.length);
+    return { incidents, incidentMarks };
   }
 
   /** Whether these client logs are already loaded. */
@@ -214,8 +223,8 @@ export class ExplorerModel {
       isPart: (state.unread ?? []).length > 0,
       safety,
     });
-    const incidents = yield* openIncidents(verdict, this.explored);
-    this.explored = { ...this.explored, verdict, incidents };
+    const located = yield* this.locate(verdict);
+    this.explored = { ...this.explored, verdict, ...located };
     return yield* this.search(this.current.search);
   }
 
@@ -243,7 +252,8 @@ export class ExplorerModel {
     );
     const content = yield* overviewOf(explored, selection, () => this.values);
     if (number !== this.searches) return this.current; // superseded by a later search
-    if (order !== this.table.order) return yield* this.search(text, top);
+    if (order !== this.table.order || explored.clock !== this.explored.clock)
+      return yield* this.search(text, top);
     const whole = fingerprintOf(this.parse(''), explored.events, explored.counts.kinds);
     const others = this.cachedSelections.filter(
       ({ fingerprint }) => fingerprint !== selection.fingerprint,
@@ -280,6 +290,15 @@ export class ExplorerModel {
     const now = clock.now() * 1000;
     const [first, last] = timeEnds(this.explored) ?? [now, now];
     return { now, near: state.live === 'unavailable' ? last : now, first, last };
+  }
+
+  /**
+   * Takes effect with the next `search`, because folds end at midnight.
+   * @param zone an IANA name; undefined for UTC
+   */
+  setZone(zone: string | undefined): void {
+    this.explored = { ...this.explored, clock: new Clock({ ...this.options, zone }) };
+    this.cachedSelections = [];
   }
 
   sort(order: Overview['order']): Overview {
@@ -337,7 +356,7 @@ export class ExplorerModel {
     return this.tableWith(line).clientRow(line);
   }
 
-  /** The line of an event by its `id`; undefined if the search does not show it. */
+  /** The line of an event or a gap by its `id`; undefined if the search does not show it. */
   lineOf(id: string): number | undefined {
     if (this.table.excludes(id)) return undefined;
     return this.tableWith(this.table.lineOf(id) ?? Infinity).lineOf(id);

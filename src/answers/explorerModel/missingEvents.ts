@@ -5,6 +5,7 @@ import type { Gap } from '../../cluster/record/tables/hsms';
 import type { Clock } from './clock';
 import type { Search } from '../../log/search/search';
 import type { SearchedTime } from '../../log/search/searchTimes';
+import { timeTerms } from '../../log/search/searchText';
 import { mayFindIn } from '../../log/search/termPredicates';
 import type { Action, GapLine } from './shown';
 import { formatHex } from '../../log/text/exactNumber';
@@ -62,6 +63,33 @@ export function gapsOfAction(id: string): readonly Pick<MissingEvents, 'hsm' | '
   }));
 }
 
+/** The id of the action that goes to a gap. */
+export const showGap = 'showGap';
+
+/** The id of a gap's line. Sequence numbers recur after a reboot, so it has the time too. */
+export function gapId({ first, to, hsm }: MissingEvents, isEnd = true): string {
+  return `gap ${isEnd ? 'end' : 'start'} ${first} ${to} ${hsm}`;
+}
+
+/**
+ * The newest of a search's gaps or, if one is selected, the one before it.
+ * @returns the id of its line, and a search that has that line
+ */
+export function nextGap(
+  missing: readonly MissingEvents[],
+  search: Search,
+  selected: string | undefined,
+): { readonly id: string; readonly search: string } | undefined {
+  const gaps = missingWithin(missing, search);
+  const gap = gaps.at(
+    Math.max(
+      0,
+      gaps.findIndex((one) => gapId(one) === selected),
+    ) - 1,
+  );
+  return gap && { id: gapId(gap), search: timeTerms(gap.from, gap.to).join(' ') };
+}
+
 /** The table line for the start or the end of a gap. */
 export function gapLine(
   missing: MissingEvents,
@@ -84,7 +112,7 @@ export function gapLine(
         );
   return {
     kind: 'gap',
-    id: `gap ${isEnd ? 'end' : 'start'} ${first} ${hsm}`,
+    id: gapId(missing, isEnd),
     words: [{ text }],
     actions: isEnd && canFetch ? [fetchAgain(missing)] : [],
   };

@@ -15,6 +15,8 @@ export interface Part {
   readonly search?: string;
   /** A click opens this page. Only from the reference tables, never from a log. */
   readonly citation?: { readonly url: string; readonly tooltip: string };
+  /** A click runs the `Action` with this id. */
+  readonly action?: string;
 }
 
 /** A sentence or a cell. */
@@ -32,24 +34,20 @@ export interface Action {
 
 /** A sentence at the top of the page that points out something important. */
 export interface Finding {
-  /** The level of an incident in words: `critical`. */
-  readonly badge?: string;
+  readonly incident?: {
+    /** Its level in words: `critical`. */
+    readonly badge: string;
+    /** `today at 18:31` */
+    readonly when: string;
+    /** `and 2 more`; empty if it is the only one. */
+    readonly more: string;
+  };
   readonly words: Words;
-  readonly level: 'high' | 'medium' | 'low';
+  readonly level: 'critical' | 'high' | 'medium' | 'low';
   /** The search that shows its events. */
   readonly search: string;
   /** `Show only these` */
   readonly link: string;
-}
-
-/** The incidents after the first few, which the page lists on request. */
-export interface MoreIncidents {
-  /** The labels of the button that lists them, and hides them again. */
-  readonly show: string;
-  readonly hide: string;
-  readonly findings: readonly Finding[];
-  /** Counts those that are too many to list; empty if there are none. */
-  readonly remark: string;
 }
 
 /** A remark in the coverage line. */
@@ -145,7 +143,6 @@ export interface Overview {
     readonly sentence: string;
   }[];
   readonly findings: readonly Finding[];
-  readonly moreIncidents?: MoreIncidents | undefined;
   readonly coverage: Coverage;
   readonly chart: Chart | undefined;
   readonly facets: readonly Facet[];
@@ -155,8 +152,10 @@ export interface Overview {
   readonly hasMoreLines?: boolean;
   /** The positions of failures in the table, from 0 to 1. */
   readonly marks: readonly number[];
-  /** The first column's header: `UTC`. */
-  readonly clock: string;
+  /** The IANA time zone of all times; undefined for UTC. */
+  readonly zone: string | undefined;
+  /** Whether a link can name these logs. */
+  readonly canLink?: boolean;
   /** The columns that the settings add, with their widths in characters. */
   readonly columns: readonly { readonly title: string; readonly width: number }[];
   readonly order: 'newest' | 'oldest';
@@ -194,6 +193,12 @@ export interface EventLine {
   /** One for each of the overview's `columns`. */
   readonly cells?: readonly string[];
   readonly isFailed: boolean;
+  /** The highest open incident that one of its events is part of. */
+  readonly incident?: { readonly level: Finding['level']; readonly title: string };
+  /** The search terms for its HSM and opcode. Those for users and keys are in its words. */
+  readonly terms?: readonly string[];
+  /** The search for everything around its time. */
+  readonly around: string;
   /** The HSMs whose events are missing at its time. */
   readonly missing?: EventLine['hsms'];
   /** `inner` is an event inside an open fold. */

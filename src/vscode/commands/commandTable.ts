@@ -74,9 +74,12 @@ import {
 } from './views/foldAndHide';
 import { shareWithAssistants, stopSharing } from './shareWithAssistants';
 import { openAsText } from './views/openAsText';
+import { openLink } from './views/openLink';
+import { rowMenuCommands } from './views/rowMenu';
 
 /** The commands by their id in package.json, without `cloudhsm.`. */
 export const commands: Readonly<Record<string, CommandFactory>> = {
+  ...rowMenuCommands,
   addConnection,
   addException,
   addListing,
@@ -132,6 +135,7 @@ export const commands: Readonly<Record<string, CommandFactory>> = {
   openAsText,
   openDecoded: exploreActive,
   openLargeLog: exploreActive,
+  openLink,
   openNewerEvents: orInExplorer(ReadAction.reload, openNewerEvents),
   openOlderEvents: orInExplorer(ReadAction.more, openOlderEvents),
   openStream,

@@ -34,6 +34,9 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
   /** Requests for tabs that are still opening, by URI. */
   private readonly requests = new Map<string, TabRequest>();
 
+  /** The tab that the user last left for a raw text, by the text's URI. */
+  private readonly origins = new Map<string, ExplorerTab>();
+
   constructor(private readonly host: ExplorerHost) {}
 
   /** The explorer in the active tab. */
@@ -43,6 +46,16 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
     return input instanceof vscode.TabInputCustom
       ? this.find(input.uri, viewColumn)?.[1]
       : undefined;
+  }
+
+  /** Notes that a tab has led to a text, so that the text can lead back. */
+  noteOrigin(text: vscode.Uri, tab: ExplorerTab): void {
+    this.origins.set(text.toString(), tab);
+  }
+
+  /** The open tab that last led to a text. */
+  originOf(text: vscode.Uri): ExplorerTab | undefined {
+    return this.origins.get(text.toString());
   }
 
   /** Opens the explorer for a URI, or reveals its existing tab. */
@@ -126,6 +139,7 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
     this.tabs.set(panel, tab);
     panel.onDidDispose(() => {
       this.tabs.delete(panel);
+      for (const [text, origin] of this.origins) if (origin === tab) this.origins.delete(text);
       tab.dispose();
     });
     panel.iconPath = tabIcon(extensionUri);

@@ -4,25 +4,31 @@ import { inSlices, hostSlicing } from '../../log/slices';
 import { printable } from '../../log/text/printable';
 import { explorerScheme } from '../documents/schemes';
 import type { ShownClients } from '../../answers/explorerModel/client/clientSelection';
-import type { ClientRow } from '../../answers/explorerModel/client/clientTimeline';
+import { clientLineId, type ClientRow } from '../../answers/explorerModel/client/clientTimeline';
 import { searchOfAction } from '../../answers/explorerModel/overview/emptyState';
 import type { ExplorerState } from '../../answers/explorerModel/explored';
 import { ExplorerModel } from '../../answers/explorerModel/explorerModel';
 import { openRulesAction, rulesFaultNote } from '../../answers/explorerModel/findings/findingNotes';
 import { withFixedTimes } from '../../log/search/searchText';
 import type { Search } from '../../log/search/search';
-import { textOf } from '../../answers/explorerModel/shown';
+import { timeOfId } from '../../answers/explorerModel/columns/eventIds';
+import { showGap } from '../../answers/explorerModel/missingEvents';
+import { searchAround } from '../../answers/explorerModel/surroundings';
+import { withTerm } from '../../log/search/searchTerms';
+import { withoutLinks } from '../../log/text/withoutLinks';
+import type { ClusterAddress } from '../documents/explorerAddress';
+import { sameUri } from '../openTexts';
 import type { RuleSet } from '../../cluster/findings/rule';
 import type { ColumnSetting } from '../documents/asText/decodedDocuments';
 import type { SourceLog } from '../documents/asText/sourceLogs';
 import { noLogsUri } from '../documents/cluster/noLogsAddress';
 import { ChangedFile } from '../../sources/files/fileBytes';
-import type { HumanError } from '../../sources/humanError';
+import { asHumanError, type HumanError } from '../../sources/humanError';
 import type {
   FromPage,
   PageCommand,
   PageState,
-  ToPage,
+  RowItem,
   ViewId,
 } from '../../webview/explorer/messages';
 import { pageWords } from '../../webview/explorer/pageWords';
@@ -31,16 +37,19 @@ import { type LiveMode, LiveSwitch } from './liveSwitch';
 import type { LogReading } from './logReading';
 import { ModelWork } from './modelWork';
 import { PageOutbox } from './pageOutbox';
-import { ReadAction } from '../../answers/reading/readableLogs';
+import { ReadAction, warning } from '../../answers/reading/readableLogs';
 import { readingOverview } from './readingOverview';
-import { SearchHistory } from './searchHistory';
+import type { SearchSetting } from './savedSearches';
+import { tableText } from './tableText';
+import { TabSearches } from './tabSearches';
 import { TabTable } from './tabTable';
 import type { TabLink } from './tabView';
 import { TabViews } from './tabViews';
 
 /** The debounce delay between typing and a CloudWatch request, in ms. */
 const debounceMs = 500;
-const maxAsText = 100_000;
+/** Where the time zone that the user last chose is stored. */
+const zoneKey = 'explorer zone';
 
 export interface TabHost {
   readonly globalState: vscode.Memento;
@@ -52,6 +61,9 @@ export interface TabHost {
     readonly fault?: string | undefined;
     readonly onDidChange: vscode.Event<unknown>;
   };
+  readonly savedSearches: SearchSetting;
+  /** The link to a search and an event of a cluster. */
+  readonly linkTo: (cluster: ClusterAddress, search: string, event: string) => string;
   /** The button for an error's remedy. */
   readonly remedy: (
     error: HumanError,
@@ -68,6 +80,8 @@ export interface TabRequest {
   readonly mayKeepSearch?: boolean;
   /** The id of the event to select. */
   readonly event?: string | undefined;
+  /** Whether to fetch the event if it is older than what the search reads, and to say if it is gone. */
+  readonly isLinked?: boolean;
   readonly live?: LiveMode;
   /** An action id for `ReadableLogs.want`. */
   readonly readAction?: string;
@@ -88,7 +102,7 @@ export class ExplorerTab implements vscode.Disposable {
   private readonly reading: LogReading;
   private readonly live: LiveSwitch;
   private readonly subscriptions: vscode.Disposable;
-  private readonly history: SearchHistory;
+  private readonly searches: TabSearches;
   private readonly outbox = new PageOutbox((all) => void this.panel.webview.postMessage(all));
   private text: string;
   /** Whether to restore the page's saved state. False once a command has set the search. */
@@ -100,6 +114,10 @@ export class ExplorerTab implements vscode.Disposable {
   private focus: PageCommand | undefined;
   private covering = new AbortController();
   private debounce: NodeJS.Timeout | undefined;
+  /** The event that a link asked for, until the search changes. */
+  private linked: string | undefined;
+  /** Why the model could not follow the logs or the search. */
+  private failure: string | undefined;
 
   constructor(
     private readonly panel: vscode.WebviewPanel,
@@ -118,9 +136,12 @@ export class ExplorerTab implements vscode.Disposable {
       columns: addedColumns(host.columns.value),
     });
     this.reading = reading;
-    this.history = new SearchHistory(host.globalState);
     this.text = uri.scheme === explorerScheme ? uri.query : '';
-    this.model = new ExplorerModel({ now, locale: vscode.env.language });
+    this.model = new ExplorerModel({
+      now,
+      locale: vscode.env.language,
+      zone: host.globalState.get(zoneKey),
+    });
     this.work = new ModelWork(this.model, {
       logs: () => live.logs,
       state,
@@ -128,7 +149,10 @@ export class ExplorerTab implements vscode.Disposable {
       safety: () => explored.safety?.current(),
       anchors: () => this.table.anchors,
       changed: () => this.show(),
-      report: (error) => this.handleError(error),
+      report: (error) => {
+        this.handleError(error);
+        if (!(error instanceof ChangedFile)) this.showFailure(asHumanError(error).message);
+      },
     });
     const link: TabLink = {
       model: this.model,
@@ -137,6 +161,7 @@ export class ExplorerTab implements vscode.Disposable {
       request: (request) => this.request(request),
       report: (error) => this.handleError(error),
     };
+    this.searches = new TabSearches(link, host);
     this.table = new TabTable(link, () => this.show());
     this.views = new TabViews(link, {
       document,
@@ -220,26 +245,36 @@ export class ExplorerTab implements vscode.Disposable {
   }
 
   /** The table as text, below the warnings about it. */
-  async tableText(): Promise<string> {
-    const { model, reading, search } = this;
-    await inSlices(model.finishTable(), hostSlicing);
-    const { coverage, lines } = model.overview;
-    const warnings = [...coverage.notes, ...reading.source.notes(search, true)].flatMap(
-      ({ isWarning, words }) => (isWarning ? textOf(words) : []),
-    );
-    if (reading.error !== undefined) warnings.push(printable(reading.error.message, 2048));
-    if (lines > maxAsText)
-      warnings.push(
-        vscode.l10n.t(
-          'The last {0} rows do not fit. Narrow the search in the explorer.',
-          lines - maxAsText,
-        ),
-      );
-    const text = await inSlices(model.text(maxAsText), hostSlicing);
-    return [...warnings.map((warning) => `! ${warning}`), text].join('\n');
+  tableText(): Promise<string> {
+    return tableText(this.model, this.reading, this.search);
   }
 
-  request({ search, mayKeepSearch, event, live, readAction, focus, view }: TabRequest): void {
+  /** The id of a line of one of the tab's client logs, counted from 1. */
+  clientLineId(log: vscode.Uri, line: number): string {
+    const clients = this.work.taken?.clients ?? [];
+    const isIt = (origin: string | undefined): boolean =>
+      origin !== undefined && sameUri(vscode.Uri.parse(origin), log);
+    return clientLineId(
+      clients.findIndex(({ origin }) => isIt(origin)),
+      line,
+    );
+  }
+
+  /** Runs the item that the user chose in a row's context menu. */
+  runMenuItem(item: RowItem): void {
+    this.outbox.send({ type: 'rowMenu', item });
+  }
+
+  request({
+    search,
+    mayKeepSearch,
+    event,
+    isLinked,
+    live,
+    readAction,
+    focus,
+    view,
+  }: TabRequest): void {
     if (view !== undefined || event !== undefined) this.views.choose(view ?? 'events');
     if (search !== undefined) this.mayRestore = false;
     const isKept = mayKeepSearch === true && this.table.lineOf(event) !== undefined;
@@ -248,7 +283,12 @@ export class ExplorerTab implements vscode.Disposable {
     if (live !== undefined) this.live.set(live);
     if (readAction !== undefined) this.reading.source.want(readAction, this.search);
     this.focus = focus ?? this.focus;
+    if (readAction !== undefined) this.showFailure(undefined);
     this.cover();
+    if (isLinked === true && event !== undefined) {
+      this.linked = event;
+      void this.reading.cover(this.model.parse(searchAround(timeOfId(event))));
+    }
     this.work.update();
   }
 
@@ -258,6 +298,19 @@ export class ExplorerTab implements vscode.Disposable {
     this.host.report(error);
   }
 
+  private showFailure(sentence: string | undefined): void {
+    if (sentence === this.failure) return;
+    this.failure = sentence;
+    if (this.isReady) this.sendFailure();
+  }
+
+  private sendFailure(): void {
+    const { failure } = this;
+    const sentence =
+      failure && vscode.l10n.t('These logs cannot be shown in full. {0}', printable(failure, 512));
+    this.outbox.send({ type: 'failure', sentence });
+  }
+
   private receive(message: FromPage): void {
     const { model } = this;
     if ('version' in message && message.version !== model.overview.version) return;
@@ -265,6 +318,7 @@ export class ExplorerTab implements vscode.Disposable {
       case 'ready':
         [this.isReady, this.isLoading] = [true, false];
         this.outbox.send({ type: 'words', words: pageWords() });
+        if (this.failure !== undefined) this.sendFailure();
         this.views.load(message.state);
         if (this.mayRestore && message.state !== undefined) this.restore(message.state);
         else this.show();
@@ -273,10 +327,21 @@ export class ExplorerTab implements vscode.Disposable {
       case 'search':
         this.setSearch(message.text);
         if (message.caret !== undefined)
-          this.outbox.sendWithNext(this.suggestions(message.text, message.caret));
+          this.outbox.sendWithNext(this.searches.suggestions(message.text, message.caret));
         break;
       case 'term':
         this.setSearch(model.withTerm(message.term, message.not));
+        break;
+      case 'filter':
+        this.setSearch(withTerm(this.text, message.term, message.state));
+        break;
+      case 'zone':
+        model.setZone(message.zone);
+        this.work.search(this.text);
+        this.host.globalState.update(zoneKey, message.zone).then(undefined, this.host.report);
+        break;
+      case 'copyLink':
+        this.attempt(() => this.copyLink(message.event));
         break;
       case 'time':
         this.setSearch(model.withTime(message.term));
@@ -285,10 +350,10 @@ export class ExplorerTab implements vscode.Disposable {
         this.setSearch(model.withRange(message.from, message.to));
         break;
       case 'suggest':
-        this.outbox.send(this.suggestions(message.text, message.caret));
+        this.outbox.send(this.searches.suggestions(message.text, message.caret));
         break;
       case 'remember':
-        this.history.add(message.text).catch(this.host.report);
+        this.searches.remember(message.text);
         break;
       case 'live':
         this.request({ live: message.state });
@@ -301,7 +366,7 @@ export class ExplorerTab implements vscode.Disposable {
         this.request({ search: message.search, event: message.event });
         break;
       case 'action':
-        this.act(message.id).catch(this.host.report);
+        this.attempt(() => this.act(message.id));
         break;
       case 'lines':
       case 'top':
@@ -310,30 +375,43 @@ export class ExplorerTab implements vscode.Disposable {
       case 'order':
       case 'copy':
       case 'life':
+      case 'closeDetails':
         this.table.receive(message);
     }
   }
 
-  private suggestions(text: string, caret: number): ToPage {
-    const { from, items: values } = this.model.suggest(text, caret);
-    const recent = this.history.suggestions(text);
-    const items = text === '' ? [...recent, ...values] : [...values, ...recent];
-    return { type: 'suggestions', text, from, items };
+  /** Runs what the user asked for, and says why if it fails. */
+  private attempt(run: () => unknown): void {
+    Promise.resolve()
+      .then(run)
+      .catch((error: unknown) => {
+        this.host.report(error);
+        void vscode.window.showErrorMessage(withoutLinks(asHumanError(error).message));
+      });
   }
 
-  private restore({ search, selected, top, order = 'newest', isLive }: PageState): void {
+  private copyLink(event: string): void {
+    const { address } = this.document;
+    if (address.kind === 'cluster')
+      this.table.copy(this.host.linkTo(address, this.fixedSearch, event));
+  }
+
+  private restore(state: PageState): void {
+    const { search, order = 'newest', isLive } = state;
     if (order !== this.model.overview.order) this.model.sort(order);
     this.request({
       search,
       ...(isLive === true && this.live.state === 'off' && { live: 'restored' }),
     });
-    this.table.restore(selected, top);
+    this.table.restore(state);
   }
 
   private async act(id: string): Promise<void> {
     const { address, uri } = this.document;
     const { commands } = vscode;
     if (id === 'copyText') this.table.copyRawText();
+    else if (id === showGap) this.table.showGap();
+    else if (id === 'saveSearch') await this.searches.save(this.search);
     else if (id === 'openInLog') await commands.executeCommand('cloudhsm.goToRawEvent');
     else if (id === 'addLogs') await commands.executeCommand('cloudhsm.mergeLogs');
     else if (id === openRulesAction)
@@ -347,7 +425,11 @@ export class ExplorerTab implements vscode.Disposable {
   }
 
   private setSearch(text: string): void {
-    if (text !== this.text) this.table.leave(this.text.startsWith(text));
+    if (text !== this.text) {
+      this.table.leave(this.text.startsWith(text));
+      this.linked = undefined;
+      this.showFailure(undefined);
+    }
     this.text = text;
     this.work.search(text);
     clearTimeout(this.debounce);
@@ -371,12 +453,31 @@ export class ExplorerTab implements vscode.Disposable {
     const { fault } = this.host.rules;
     if (fault !== undefined) notes.push(rulesFaultNote(fault));
     if (model.overview.search !== this.text) return; // a newer search is running
+    if (this.lacksLinkedEvent)
+      notes.push(
+        warning(
+          vscode.l10n.t(
+            'The linked event was not found. It may have expired, or be in another account.',
+          ),
+        ),
+      );
     const overview = readingOverview(model.overview, document, notes, this.remedy?.title ?? '');
     this.table.show(overview, this.isReady);
     if (!this.isReady) return;
     this.views.update();
     if (this.focus !== undefined) this.outbox.send({ type: 'command', command: this.focus });
     this.focus = undefined;
+  }
+
+  private get lacksLinkedEvent(): boolean {
+    const { linked, reading, work, live, table } = this;
+    const isSettled = !reading.isReading && reading.error === undefined && work.taken === live.logs;
+    return (
+      linked !== undefined &&
+      linked === table.selectedId &&
+      isSettled &&
+      table.lineOf(linked) === undefined
+    );
   }
 
   private get remedy(): ReturnType<TabHost['remedy']> {

@@ -2,9 +2,10 @@ import * as vscode from 'vscode';
 import type { ClientRow } from '../../answers/explorerModel/client/clientTimeline';
 import { idOfRow } from '../../answers/explorerModel/columns/eventIds';
 import type { ExplorerModel } from '../../answers/explorerModel/explorerModel';
+import { nextGap } from '../../answers/explorerModel/missingEvents';
 import { type Details, type Line, type Overview, textOf } from '../../answers/explorerModel/shown';
 import { termOf } from '../../log/search/searchTerms';
-import type { FromPage } from '../../webview/explorer/messages';
+import type { FromPage, PageState } from '../../webview/explorer/messages';
 import { firstLines } from './modelWork';
 import type { TabLink } from './tabView';
 
@@ -13,7 +14,7 @@ const maxCopied = 10_000;
 
 type TableMessage = Extract<
   FromPage,
-  { type: 'lines' | 'top' | 'select' | 'fold' | 'order' | 'copy' | 'life' }
+  { type: 'lines' | 'top' | 'select' | 'fold' | 'order' | 'copy' | 'life' | 'closeDetails' }
 >;
 
 /** Serves a tab's table of events: its visible lines, its selection and the details. */
@@ -21,6 +22,8 @@ export class TabTable {
   /** The id of the event that the user selected. */
   private selected: string | undefined;
   private isRevealDue = false;
+  /** The details open on selection, and close when the selected row scrolls away with a new search. */
+  private hasDetails = false;
   /** What was revealed in a table whose end was still missing. The user may have moved on since. */
   private revealedEarly: string | undefined;
   private top: string | undefined;
@@ -31,6 +34,10 @@ export class TabTable {
     private readonly tab: TabLink,
     private readonly changed: () => void,
   ) {}
+
+  get selectedId(): string | undefined {
+    return this.selected;
+  }
 
   /** The ids of the events whose lines `show` looks up. */
   get anchors(): readonly string[] {
@@ -48,10 +55,11 @@ export class TabTable {
 
   /** Selects an event by its id. The next `show` that lists it scrolls to it. */
   select(event: string): void {
-    [this.selected, this.isRevealDue] = [event, true];
+    [this.selected, this.isRevealDue, this.hasDetails] = [event, true, true];
   }
 
-  restore(selected: string | undefined, top: string | undefined): void {
+  restore({ selected, top, isDetailsClosed }: PageState): void {
+    this.hasDetails ||= selected !== undefined && isDetailsClosed !== true;
     this.selected ??= selected;
     this.top = top;
   }
@@ -63,6 +71,7 @@ export class TabTable {
   leave(isWider: boolean): void {
     this.top = undefined;
     this.isRevealDue = isWider;
+    this.hasDetails &&= isWider;
   }
 
   /** @param isReady whether the page can scroll yet */
@@ -75,13 +84,21 @@ export class TabTable {
     send({ type: 'overview', overview, top, selected });
     // Sending the first screen saves a round trip.
     send({ type: 'lines', version, first: top, lines });
-    this.showDetails(selected);
+    this.showDetails(this.hasDetails ? this.lineOf(this.selected) : undefined);
     if (!isReady) return;
     const line = this.isRevealDue ? this.lineOf(this.selected) : undefined;
     const revealed = `${version} ${line}`;
     if (line !== undefined && revealed !== this.revealedEarly)
       send({ type: 'reveal', version, line });
     this.revealedEarly = overview.hasMoreLines === true ? revealed : undefined;
+  }
+
+  /** Goes to the newest gap, and then to each older one. */
+  showGap(): void {
+    const { model, request } = this.tab;
+    const gap = nextGap(model.facts.missing, model.parse(model.overview.search), this.selected);
+    if (gap !== undefined)
+      request({ search: gap.search, mayKeepSearch: true, event: gap.id, focus: 'focusTable' });
   }
 
   copyRawText(): void {
@@ -103,6 +120,11 @@ export class TabTable {
         this.showDetails(message.line);
         this.selected = this.details?.id ?? this.selected;
         this.isRevealDue = false;
+        this.hasDetails = true;
+        break;
+      case 'closeDetails':
+        this.hasDetails = false;
+        this.showDetails(undefined);
         break;
       case 'fold':
         model.fold(message.line, message.isOpen);
@@ -152,16 +174,14 @@ export class TabTable {
   }
 
   /**
-   * The line that the user selected. Defaults to the first failure near the top, or else the first
-   * event.
+   * The line that the user selected. Defaults to the first event.
    * @param known the first lines, if they are already built
    */
   private selectedLine(known?: readonly Line[]): number | undefined {
     const chosen = this.lineOf(this.selected);
     if (chosen !== undefined) return chosen;
     const lines = known ?? this.tab.model.lines(0, firstLines);
-    const failure = lines.findIndex((line) => line.kind === 'event' && line.isFailed);
-    const first = failure < 0 ? lines.findIndex(({ kind }) => kind === 'event') : failure;
+    const first = lines.findIndex(({ kind }) => kind === 'event');
     return first < 0 ? undefined : first;
   }
 
@@ -184,7 +204,7 @@ export class TabTable {
       );
   }
 
-  private copy(text: string): void {
+  copy(text: string): void {
     vscode.env.clipboard
       .writeText(text)
       .then(() => this.tab.say(vscode.l10n.t('Copied')), this.tab.report);

@@ -1,3 +1,5 @@
+import { button } from '../rendering';
+
 const namespace = 'http://www.w3.org/2000/svg';
 
 /** Creates an SVG element. */
@@ -20,6 +22,7 @@ const paths = {
   close: 'm4 4 8 8M12 4l-8 8',
   filter: 'M2 3.5h12M4.5 8h7M6.8 12.5h2.4',
   failed: 'm5 5 6 6M11 5l-6 6',
+  save: 'M4 2.5h8v11l-4-3-4 3Z',
 } as const;
 
 export function icon(name: keyof typeof paths): SVGSVGElement {
@@ -28,4 +31,27 @@ export function icon(name: keyof typeof paths): SVGSVGElement {
     { class: 'icon', viewBox: '0 0 16 16', 'aria-hidden': 'true' },
     svgElement('path', { d: paths[name] }),
   );
+}
+
+export function iconButton(
+  name: keyof typeof paths,
+  label: string,
+  pressed: () => void,
+): HTMLButtonElement {
+  return button(icon(name), pressed, { title: label, 'aria-label': label });
+}
+
+/** Each level has its own shape, so that colour is never the only sign. */
+const shapes = {
+  critical: 'M8 2 14.5 13.5h-13Z',
+  high: 'M8 2l6 6-6 6-6-6Z',
+  medium: 'M8 2.5 13.5 8 8 13.5 2.5 8Z',
+  low: 'M12 8a4 4 0 1 1-8 0 4 4 0 0 1 8 0Z',
+  tick: 'm3 8.5 3.2 3.2L13 4.5',
+} as const;
+
+/** The mark of a level, or the tick of a review. */
+export function shape(name: keyof typeof shapes): SVGSVGElement {
+  const attributes = { class: `icon shape ${name}`, viewBox: '0 0 16 16', 'aria-hidden': 'true' };
+  return svgElement('svg', attributes, svgElement('path', { d: shapes[name] }));
 }

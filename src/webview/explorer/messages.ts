@@ -27,6 +27,20 @@ export interface Badge {
 /** VS Code commands that are forwarded to the page. */
 export type PageCommand = 'focusSearch' | 'focusTable' | 'focusTime';
 
+/** What the context menu of a row can filter by. Each is a field of the search. */
+export const rowFields = ['user', 'key', 'hsm', 'opcode'] as const;
+
+/** An item of a row's context menu. VS Code shows the menu, and its commands hand the choice back. */
+export type RowItem =
+  | { readonly kind: 'only' | 'not'; readonly field: (typeof rowFields)[number] }
+  | { readonly kind: 'around' | 'copy' | 'copyLink' };
+
+/** The size that the user gave the details, in CSS pixels: below the table, and beside it. */
+export interface DetailsSize {
+  readonly height?: number | undefined;
+  readonly width?: number | undefined;
+}
+
 export type ToPage =
   /**
    * `isEarly` means sent before `ready`, so the messages that follow ignore the page's saved state.
@@ -59,6 +73,9 @@ export type ToPage =
   | { readonly type: 'showView'; readonly view: ViewId }
   | { readonly type: 'badge'; readonly view: ModuleViewId; readonly badge: Badge | undefined }
   | { readonly type: 'view'; readonly view: ModuleViewId; readonly message: unknown }
+  | { readonly type: 'rowMenu'; readonly item: RowItem }
+  /** Why the page may be empty or out of date; undefined withdraws it. */
+  | { readonly type: 'failure'; readonly sentence: string | undefined }
   /** Announced to screen readers and shown as a toast. */
   | { readonly type: 'say'; readonly sentence: string };
 
@@ -74,6 +91,8 @@ export interface PageState {
   readonly top: string | undefined;
   readonly order?: Overview['order'];
   readonly isLive?: boolean;
+  readonly isDetailsClosed?: boolean;
+  readonly detailsSize?: DetailsSize;
   readonly view?: ViewId;
   /** What each view keeps for itself. */
   readonly views?: Readonly<Partial<Record<ModuleViewId, unknown>>>;
@@ -92,6 +111,12 @@ export type FromPage =
   | { readonly type: 'suggest'; readonly text: string; readonly caret: number }
   /** Toggles a term, or excludes it with `not`. */
   | { readonly type: 'term'; readonly term: string; readonly not: boolean }
+  /** Requires or excludes a term, even if the search already does. */
+  | { readonly type: 'filter'; readonly term: string; readonly state: 'only' | 'not' }
+  /** The page's IANA time zone, or undefined for UTC. A remote extension host may be in another. */
+  | { readonly type: 'zone'; readonly zone: string | undefined }
+  | { readonly type: 'closeDetails' }
+  | { readonly type: 'copyLink'; readonly event: string }
   /** Replaces the search's time with one from the menu. */
   | { readonly type: 'time'; readonly term: string }
   /** A range selected in the chart, in Unix ms. */

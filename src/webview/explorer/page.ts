@@ -38,6 +38,7 @@ class Page {
   private readonly tabs: Tabs;
   private readonly coverage: CoverageLine;
   private readonly faults = element('div', { class: 'faults' });
+  private readonly failure = element('p', { class: 'failure', role: 'alert' });
   private readonly events: EventsView;
   private readonly views = new Map<ViewId, PageView>();
   private readonly announcer = new Announcer();
@@ -68,6 +69,7 @@ class Page {
       suggest: (text, caret) => send({ type: 'suggest', text, caret }),
       remember: (text) => send({ type: 'remember', text }),
       leave: () => this.focusView(),
+      save: () => links.act('saveSearch'),
     });
     const beginTerm = (text: string): void => this.search.begin(text);
     this.times = new TimeMenu(
@@ -84,7 +86,10 @@ class Page {
       words,
       send,
       beginTerm,
+      kept: this.state,
       keep: (change) => this.setState(change),
+      showEvents: (search, event) => this.follow(search, event),
+      showFindings: () => this.choose('findings'),
       dropFilter: () => this.dropFilter(),
     });
     for (const id of viewIds) {
@@ -97,6 +102,7 @@ class Page {
     document.body.replaceChildren(
       element('div', { class: 'ask' }, this.search.root, ...tools, this.times.root, this.live),
       element('div', { class: 'tabBar' }, this.tabs.root, this.coverage.root),
+      this.failure,
       this.faults,
       ...views.map(({ root }) => root),
       ...this.announcer.roots,
@@ -120,6 +126,7 @@ class Page {
       case 'lines':
       case 'details':
       case 'reveal':
+      case 'rowMenu':
         this.events.receive(message);
         break;
       case 'suggestions':
@@ -133,6 +140,9 @@ class Page {
         break;
       case 'view':
         this.views.get(message.view)?.receive(message.message);
+        break;
+      case 'failure':
+        this.failure.textContent = message.sentence ?? '';
         break;
       case 'command':
         this.runCommand(message.command);

@@ -6,6 +6,7 @@ export function pageWords() {
     searchHint: l10n.t('Search: payments_app, failed, key:262152, since:03:05'),
     search: l10n.t('Search'),
     clearSearch: l10n.t('Clear the Search'),
+    saveSearch: l10n.t('Save This Search…'),
     suggestions: l10n.t('Suggestions'),
     filters: l10n.t('Filters'),
     filterHelp: l10n.t('Click: only these. Alt+click: all others.'),
@@ -32,6 +33,11 @@ export function pageWords() {
     newestFirst: l10n.t('Newest first'),
     oldestFirst: l10n.t('Oldest first'),
     newEvents: l10n.t('{0} new', '{0}'),
+    utc: l10n.t('UTC'),
+    local: l10n.t('Local'),
+    timeZone: l10n.t('Time zone'),
+    closeDetails: l10n.t('Close the Details'),
+    resizeDetails: l10n.t('Size of the details'),
     details: l10n.t('The selected event'),
   };
 }

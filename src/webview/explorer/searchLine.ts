@@ -1,7 +1,7 @@
 import type { Suggestion } from '../../log/search/suggestions';
 import type { Overview } from '../../answers/explorerModel/shown';
-import { button, element } from '../rendering';
-import { icon } from './icon';
+import { element } from '../rendering';
+import { icon, iconButton } from './icon';
 import type { PageWords } from './messages';
 
 export interface SearchHost {
@@ -11,8 +11,10 @@ export interface SearchHost {
   suggest(text: string, caret: number): void;
   /** Adds a finished search to the history. */
   remember(text: string): void;
-  /** Focuses the table. */
+  /** Focuses the view. */
   leave(): void;
+  /** Asks for a name to save the search under. */
+  save(): void;
 }
 
 /** The search box and its suggestions. */
@@ -26,6 +28,7 @@ export class SearchLine {
   /** A highlighted copy behind the input's transparent text, since an input has only one colour. */
   private readonly below = element('div', { class: 'below', 'aria-hidden': 'true' });
   private readonly clear: HTMLButtonElement;
+  private readonly save: HTMLButtonElement;
   private readonly list = element('div', { class: 'popup', role: 'listbox', id: 'suggestions' });
   private items: readonly Suggestion[] = [];
   /** The start of the text that a suggestion replaces. */
@@ -50,19 +53,18 @@ export class SearchLine {
     input.setAttribute('aria-controls', 'suggestions');
     list.setAttribute('aria-label', words.suggestions);
     list.hidden = true;
-    this.clear = button('', () => {
+    const clear = (): void => {
       this.write('');
       input.focus();
-    });
-    this.clear.replaceChildren(icon('close'));
-    this.clear.className = 'clear';
-    this.clear.title = words.clearSearch;
-    this.clear.setAttribute('aria-label', words.clearSearch);
+    };
+    this.clear = iconButton('close', words.clearSearch, clear);
+    this.save = iconButton('save', words.saveSearch, () => host.save());
     this.root = element(
       'div',
       { class: 'search', role: 'search' },
       icon('search'),
       element('div', { class: 'typed' }, this.below, input),
+      this.save,
       this.clear,
       list,
     );
@@ -247,7 +249,7 @@ export class SearchLine {
     }
     this.below.replaceChildren(...parts);
     this.below.style.transform = `translateX(${-this.input.scrollLeft}px)`;
-    this.clear.hidden = value === '';
+    this.clear.hidden = this.save.hidden = value === '';
     this.input.title = faults.map(({ sentence }) => sentence).join('\n');
     this.input.setAttribute('aria-invalid', String(faults.length > 0));
   }

@@ -15,10 +15,11 @@ export interface LinkHost {
  * @param isTabStop whether its links are tab stops
  */
 export function renderWords(words: Words, host: LinkHost, isTabStop = true): readonly Node[] {
-  return words.map(({ text, look, term, search = term, citation }) => {
+  return words.map(({ text, look, term, search = term, citation, action }) => {
     if (citation !== undefined) {
       return element('a', { class: 'link', href: citation.url, title: citation.tooltip }, text);
     }
+    if (action !== undefined) return actionButton({ id: action, label: text }, host);
     if (search !== undefined) {
       const follow = ({ altKey }: MouseEvent): void =>
         altKey && term !== undefined ? host.term(term, true) : host.follow(search);

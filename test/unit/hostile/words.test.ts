@@ -9,6 +9,7 @@ import { atOnce } from '../../../src/log/slices';
 import { AuditLog } from '../../../src/log/table/auditLog';
 import { trailEvent } from '../../../src/log/trail/trailEvent';
 import { trailText } from '../../../src/log/trail/trailText';
+import { SavedSearches } from '../../../src/vscode/explorer/savedSearches';
 import { healthCsv } from '../../../src/vscode/health/healthExport';
 import { timelineEvents } from '../../../src/vscode/health/timelineEvents';
 import { HumanError } from '../../../src/sources/humanError';
@@ -87,6 +88,38 @@ const surfaces: Readonly<Record<string, Surface>> = {
       return [bundledRules, rules, ...rules.map((rule) => [rule])].flatMap((own) => {
         atOnce(model.checkRules({ rules: own, exceptions: [] }));
         return wordsIn(shownFindings(model, { rulesFault }));
+      });
+    },
+  },
+  'the saved searches that the explorer suggests': {
+    holds: 'some',
+    longest: 200,
+    shown: () =>
+      texts.flatMap((text) =>
+        new SavedSearches({ value: { [text]: text }, share: () => Promise.resolve() })
+          .suggestions('')
+          .flatMap(({ label, detail }) => [label, detail]),
+      ),
+  },
+  'the incidents above the events, in their rows and in their details': {
+    holds: 'some',
+    shown: () => {
+      const response = { code: 163, verdict: 'error', text: 'RET_USER_LOGIN_FAILURE' } as const;
+      return texts.flatMap((text) => {
+        const refusals = Array.from({ length: 12 }, (_, sequence) =>
+          loginOf(inLine(text), {
+            response,
+            sequence,
+            usecs: BigInt(1_773_285_127 + sequence) * 1_000_000n,
+          }),
+        );
+        const log = AuditLog.of(auditLog(...refusals));
+        const model = new ExplorerModel({ now: () => Date.UTC(2026, 2, 12), locale: 'en-GB' });
+        atOnce(model.setLogs([{ log, table: log.table, name: 'hsm-a' }]));
+        atOnce(model.explain());
+        const { findings } = atOnce(model.checkRules());
+        assert.notEqual(findings[0]?.incident, undefined, text);
+        return wordsIn([findings, model.lines(0, 3), model.details(1)]);
       });
     },
   },

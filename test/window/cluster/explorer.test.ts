@@ -1,8 +1,10 @@
 import * as assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import * as path from 'node:path';
 import { themeSetting } from '../../host/themeSetting';
 import { ExplorerPage } from '../explorerPage';
 import { picture } from '../pictures';
-import { editorAction } from '../treeActions';
+import { editorAction, menuItem } from '../treeActions';
 import { useWindow } from '../useWindow';
 import { changeSettings } from '../userSettings';
 
@@ -17,8 +19,17 @@ describe('the explorer of a cluster', () => {
     await explorer.open(cluster);
     await explorer.explained();
     const banners = explorer.page.locator('.banners p');
-    await banners.getByText('signing_app exported key release-signing 262155').waitFor();
-    assert.match(await banners.first().innerText(), /^High\s.*payments_app was refused .*ongoing/);
+    await banners.first().waitFor();
+    assert.match(
+      (await banners.allTextContents()).join('\n'),
+      /^high: .*payments_app was refused .*today at 18:31, ongoingand \d+ moreShow events$/,
+    );
+    assert.equal(await explorer.page.locator('.details').isVisible(), false);
+    await explorer.row('wrong password').locator('.flag').click();
+    await explorer.page.getByRole('heading', { name: /Login failed/ }).waitFor();
+    const { y: edge } = (await explorer.page.locator('.details').boundingBox())!;
+    const row = (await explorer.page.locator('.rows .event').nth(13).boundingBox())!;
+    assert.ok(row.y + row.height <= edge, '14 events are above the details');
     await picture(window(), 'explorer-cluster');
     await explorer.page.getByRole('button', { name: 'Show events' }).first().click();
     await explorer.row('wrong password').click();
@@ -26,19 +37,66 @@ describe('the explorer of a cluster', () => {
     await picture(window(), 'explorer-incident');
   });
 
-  it('lists the other incidents on request', async () => {
-    await explorer.search.fill('');
+  it("filters, shows the surroundings and copies from a row's menu, also by the keyboard", async () => {
+    const { page } = window();
+    const searched = (text: string) =>
+      explorer.page.locator('.below', { hasText: new RegExp(`^${text}$`) }).waitFor();
+    await explorer.search.fill('key:262155');
     await explorer.search.press('Enter');
-    await explorer.page.getByRole('button', { name: /^Show \d+ more incidents$/ }).click();
-    await explorer.page.locator('.banners p', { hasText: 'deleted key 262152' }).waitFor();
-    await picture(window(), 'explorer-incidents');
-    await explorer.page.getByRole('button', { name: 'Show fewer incidents' }).click();
-    assert.equal(await explorer.page.locator('.banners p').count(), 3);
+    await explorer.row('Exported').locator('.time').click({ button: 'right' });
+    await page.getByRole('menuitem', { name: 'Copy Link' }).waitFor();
+    await picture(window(), 'explorer-menu');
+    await menuItem(window(), 'Only This Opcode');
+    await searched('key:262155 opcode:CN_WRAP_KEY');
+    await explorer.row('Exported').locator('.time').click();
+    await page.keyboard.press('Shift+F10');
+    await menuItem(window(), 'Show Surrounding Events');
+    await searched('since:\\S+ until:\\S+');
+    await explorer.row('Changed the password').waitFor();
+    await explorer.selected('Exported');
+    await explorer.page.locator('.grid:focus').press('ContextMenu');
+    await menuItem(window(), /^Copy$/);
+    await explorer.page.locator('.toast', { hasText: 'Copied' }).waitFor();
+    assert.match(
+      await page.evaluate<string>('navigator.clipboard.readText()'),
+      /\tsigning_app\tExported/,
+    );
+    await explorer.page.locator('.grid:focus').press('Escape');
+    await searched('key:262155 opcode:CN_WRAP_KEY');
   });
 
-  it('answers what needs attention and what is usual with one click on Findings', async () => {
+  it('copies a link that opens the same search and event', async () => {
+    await explorer.row('Exported').locator('.time').click({ button: 'right' });
+    await menuItem(window(), 'Copy Link');
+    const link = await explorer.copiedLink();
+    await window().runCommand('View: Close All Editors');
+    await explorer.openLink(link);
+    await explorer.page.getByRole('heading', { name: /^Exported/ }).waitFor();
+    assert.equal(await explorer.search.inputValue(), 'key:262155 opcode:CN_WRAP_KEY');
+  });
+
+  it('saves a search in the workspace settings, and suggests it by name', async () => {
+    await explorer.page.getByRole('button', { name: 'Save This Search…' }).click();
+    await window().enter('The stolen key');
+    await explorer.page.locator('.toast', { hasText: 'Saved' }).waitFor();
+    const settings = await readFile(
+      path.join(window().folder!, '.vscode', 'settings.json'),
+      'utf8',
+    );
+    assert.match(settings, /"The stolen key": "key:262155 opcode:CN_WRAP_KEY"/);
+    await explorer.search.fill('stolen');
+    await explorer.page.getByRole('option', { name: /^The stolen key/ }).click();
+    assert.equal(await explorer.search.inputValue(), 'key:262155 opcode:CN_WRAP_KEY');
+  });
+
+  it('answers what needs attention and what is usual with one click', async () => {
     const { findings, page } = explorer;
-    await page.getByRole('tab', { name: 'Findings, 10 incidents to review' }).click();
+    await page.getByRole('button', { name: 'Clear the Search' }).click();
+    await explorer.search.press('Enter');
+    await page.getByRole('button', { name: 'and 9 more' }).click();
+    await page
+      .getByRole('tab', { name: 'Findings, 10 incidents to review', selected: true })
+      .waitFor();
     const first = findings.locator('.incident').first();
     await first.getByText('Give the application the new password').waitFor();
     assert.match(await first.innerText(), /^High\s.*payments_app was refused 68 times\sOngoing/);
@@ -123,9 +181,14 @@ describe('the explorer of a cluster', () => {
     assert.match(await explorer.page.locator('.coverage').innerText(), /None missing/);
   });
 
-  it('has its search and its place after the window was loaded again', async () => {
+  it('has its search, its place, its details and its clock after the window was loaded again', async () => {
     await explorer.row('Exported').click();
+    await explorer.page.getByRole('button', { name: 'Local' }).click();
+    await explorer.page.getByRole('button', { name: 'Local', pressed: true }).waitFor();
     await window().reload();
+    await explorer.page.getByRole('heading', { name: /^Exported/ }).waitFor();
+    await explorer.page.getByRole('button', { name: 'Local', pressed: true }).waitFor();
+    await explorer.page.getByRole('button', { name: 'UTC' }).click();
     await explorer.page.locator('.row.selected', { hasText: 'Exported' }).waitFor();
     assert.equal(await explorer.search.inputValue(), 'key:262152');
   });

@@ -3,7 +3,7 @@ import { eventText } from '../../fixtures/sample/eventText';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
 import { ExplorerPage } from '../explorerPage';
 import { picture } from '../pictures';
-import { rowAction, editorAction } from '../treeActions';
+import { rowAction, editorAction, menuItem } from '../treeActions';
 import { useWindow } from '../useWindow';
 import { pollMs } from '../vscodeWindow';
 
@@ -54,12 +54,13 @@ describe('the explorer of a cluster in CloudWatch', () => {
     endpoint.store.seed(logGroup, 'hsm-a4tzqk7wnme', [{ timestamp, message }]);
   }
 
-  it('says what is missing, and fetches it again', async () => {
+  it('says what is missing, goes there, and fetches it again', async () => {
     await window().showSideBar('CloudHSM');
     await window().expandTreeRow('prod');
     await explorer.open(cluster);
     await explorer.covered('38 events');
-    await explorer.covered('2 missing');
+    await explorer.page.getByRole('button', { name: '2 missing' }).click();
+    await explorer.selected('Gap ends: 2 events missing');
     await picture(window(), 'explorer-gap');
     send(20);
     send(21);
@@ -75,6 +76,22 @@ describe('the explorer of a cluster in CloudWatch', () => {
   const sessions = async (count: number): Promise<void> => {
     while (endpoint.live.count !== count) await window().page.waitForTimeout(pollMs);
   };
+
+  it('lets a link neither add a connection nor start a tail', async () => {
+    await explorer.row('Login failed').locator('.time').click({ button: 'right' });
+    await menuItem(window(), 'Copy Link');
+    const link = await explorer.copiedLink();
+    await explorer.openLink(`${link.replace('us-east-1', 'eu-west-1')}&endpoint=${endpoint.url}`);
+    await window().notification(`None of your connections reads ${logGroup} in eu-west-1`);
+    await window().runCommand('Notifications: Clear All Notifications');
+    await explorer.openLink(
+      `${link.replace('=prod', '=theirs').replace(/event=\d/, 'event=9')}&live=on`,
+    );
+    await window().pick('prod');
+    await explorer.covered('The linked event was not found');
+    assert.equal(endpoint.live.count, 0);
+    await explorer.row('Login failed').locator('.time').click();
+  });
 
   it('shows failures as they come, who fails and why, and what that costs', async () => {
     await rowAction(window(), cluster, 'Tail');

@@ -20,7 +20,10 @@ function sampleFiles(): Record<string, string> {
 }
 
 describe('the explorer in the window', () => {
-  const window = useWindow(() => ({ files: sampleFiles(), size: { width: 1280, height: 800 } }));
+  const window = useWindow(() => ({
+    files: { ...sampleFiles(), 'soon.txt': 'Time: soon' },
+    size: { width: 1280, height: 800 },
+  }));
 
   const explorer = new ExplorerPage(window);
 
@@ -49,9 +52,7 @@ describe('the explorer in the window', () => {
     await rowMenu(window(), 'exported', 'Explore…');
     await explorer.explained();
     assert.match(await explorer.page.locator('.coverage').innerText(), /^\d+ events\s+All 3 HSMs/);
-    await explorer.page
-      .locator('.banners', { hasText: 'signing_app exported key 262155' })
-      .waitFor();
+    await explorer.page.locator('.banners', { hasText: 'payments_app was refused' }).waitFor();
     await picture(window(), 'explorer-folder');
   });
 
@@ -82,10 +83,29 @@ describe('the explorer in the window', () => {
     await page.getByRole('tab', { name: 'Events' }).click();
   });
 
+  it("returns from an event's text to the folder and its search", async () => {
+    await explorer.search.fill('key:262155');
+    await explorer.search.press('Enter');
+    await explorer.row('Exported').locator('.time').click();
+    await window().page.keyboard.press('Control+Alt+R');
+    await window().line('CN_WRAP_KEY');
+    await window().page.keyboard.press('Control+Alt+R');
+    await explorer.selected('Exported');
+    await explorer.covered('All 3 HSMs');
+    assert.equal(await explorer.search.inputValue(), 'key:262155');
+  });
+
   it('adds the columns that the settings choose', async () => {
     await changeSettings(window(), { 'cloudhsm.decoded.columns': ['time', 'sequence'] });
     await explorer.page.getByRole('columnheader', { name: 'Sequence' }).waitFor();
     await explorer.row(/0x[0-9a-f]+$/).waitFor();
     await picture(window(), 'explorer-columns');
+  });
+
+  it('says what is wrong with a file that only begins like a log', async () => {
+    await rowMenu(window(), 'soon.txt', 'Explore…');
+    await explorer.row('Event without an opcode').waitFor();
+    await explorer.covered('could not be understood');
+    await picture(window(), 'explorer-soon');
   });
 });

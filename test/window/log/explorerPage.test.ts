@@ -63,7 +63,7 @@ describe("the explorer's page in a browser of its own", () => {
 
   for (const theme of ['dark', 'light', 'high contrast'] as const) {
     it(`has all parts on the screen in ${theme}, whatever its width`, async () => {
-      for (const width of [600, 970, 1370]) {
+      for (const width of [700, 930, 1500]) {
         await open({ theme, size: { width, height: 710 } });
         await show({}, incidentLines, { selected: 1 });
         await view.send({ type: 'details', details: incidentDetails });
@@ -73,7 +73,7 @@ describe("the explorer's page in a browser of its own", () => {
         await page.screenshot({ path: path.join(vscodeTestRoot, 'pictures', file) });
         assert.equal(await page.locator('.facets').isVisible(), width > 760);
         assert.ok(await page.getByRole('heading', { name: 'Login failed' }).isVisible());
-        if (width !== 1370) await page.close();
+        if (width !== 1500) await page.close();
       }
     });
   }
@@ -270,9 +270,59 @@ describe("the explorer's page in a browser of its own", () => {
     assert.deepEqual([kept.search, kept.selected], ['is:failed', '03:14:13 payments_app']);
   });
 
+  it('lets the details be dragged, resized with keys and closed, and keeps that', async () => {
+    await open();
+    await show({}, incidentLines, { selected: 1 });
+    await view.send({ type: 'details', details: incidentDetails });
+    const edge = page.getByRole('separator', { name: 'Size of the details' });
+    const size = () => page.locator('.details').boundingBox();
+    await edge.hover();
+    await page.mouse.down();
+    await page.mouse.move(500, 410);
+    await page.mouse.up();
+    assert.equal((await size())?.height, 300);
+    await edge.press('ArrowDown');
+    await page.getByRole('button', { name: 'Close the Details' }).press('Enter');
+    await sent('closeDetails', {});
+    await page.locator('.grid:focus').waitFor();
+    await view.send({ type: 'details', details: undefined });
+    const state = await page.evaluate(() => (globalThis as unknown as { kept: PageState }).kept);
+    assert.equal(state.isDetailsClosed, true);
+    await page.close();
+    await open({ state });
+    await show({}, incidentLines, { selected: 1 });
+    await page.getByRole('grid').press('Enter');
+    await sent('select', { version: 1, line: 1 });
+    await view.send({ type: 'details', details: incidentDetails });
+    await page.locator('pre:focus').waitFor();
+    assert.equal((await size())?.height, 278);
+    await page.setViewportSize({ width: 1500, height: 710 });
+    await page.getByRole('separator').press('Home');
+    assert.equal((await size())?.width, 260);
+  });
+
+  it("offers in a row's menu what the row has, and prefers the name under the pointer", async () => {
+    await open();
+    const who = [{ text: 'admin', term: 'user:admin' }];
+    await show({}, [
+      eventLine('03:00:00', 'admin', [{ text: 'Created ' }, { text: 'bob', term: 'user:bob' }], {
+        who,
+      }),
+    ]);
+    for (const name of ['bob', 'admin']) {
+      await row('Created')
+        .getByText(name === 'bob' ? name : '03:00')
+        .click({ button: 'right' });
+      await view.send({ type: 'rowMenu', item: { kind: 'not', field: 'user' } });
+      await sent('filter', { term: `user:${name}`, state: 'not' });
+    }
+    const context = await page.getByRole('grid').getAttribute('data-vscode-context');
+    assert.match(context ?? '', /"cloudhsmItems":"user hsm opcode around"/);
+  });
+
   it('gives the table its height without a chart or filters', async () => {
     await open();
-    await show({ chart: undefined, facets: [], findings: [], moreIncidents: undefined });
+    await show({ chart: undefined, facets: [], findings: [] });
     assert.ok((await page.locator('.grid').boundingBox())!.height > 300);
   });
 
@@ -292,14 +342,26 @@ describe("the explorer's page in a browser of its own", () => {
     await open();
     for (const { text, mark } of hostileTexts) {
       const words = [{ text }, { text, look: 'strong' as const, term: text }];
-      const line = eventLine('03:00:00', text, words, { label: text, day: text });
+      const line = eventLine('03:00:00', text, words, {
+        label: text,
+        day: text,
+        incident: { level: 'high', title: text },
+      });
       const facet = { label: text, count: text, term: text, state: 'none' as const };
       await show(
         {
           version: hostileTexts.findIndex((one) => one.mark === mark) + 2,
           search: text,
           faults: [{ from: 0, to: 3, sentence: text }],
-          findings: [{ badge: text, level: 'high', words, search: text, link: text }],
+          findings: [
+            {
+              incident: { badge: text, when: text, more: text },
+              level: 'high',
+              words,
+              search: text,
+              link: text,
+            },
+          ],
           coverage: { shown: 0, count: text, notes: [], readTo: text, isReading: false },
           facets: [{ title: text, values: [facet], more: 0 }],
           times: [{ label: text, term: text, isChosen: true }],
@@ -310,6 +372,8 @@ describe("the explorer's page in a browser of its own", () => {
         type: 'details',
         details: { ...incidentDetails, title: text, paragraphs: [words], rawTitle: text },
       });
+      await view.send({ type: 'failure', sentence: text });
+      await view.send({ type: 'badge', view: 'findings', badge: { count: '1', label: text } });
       await row(mark).waitFor();
     }
     const made = await page.locator('img, script:not(:first-of-type), iframe, a, b').count();

@@ -11,6 +11,7 @@ import { hsmAt } from '../../../log/client/links/hsmAddress';
 import { type Details, type EventLine, type Part, type Words, textOf } from '../shown';
 import type { Explored } from '../explored';
 import { citedWords } from '../table/sentences';
+import { searchAround } from '../surroundings';
 import { causeOf, clientOutcome } from '../../../log/client/lineRoles';
 import type { ExploredClients } from './clientSelection';
 
@@ -47,6 +48,7 @@ export function clientLine(
       title: printable(`${hsmAt(address, hsms)?.id ?? ''} ${address}`.trim()),
     })),
     isFailed: clientOutcome(line) === 'failure',
+    around: searchAround(time),
     fold,
     label: [clock.time(time), who, textOf(what), repeated?.times, repeated?.words]
       .filter(Boolean)

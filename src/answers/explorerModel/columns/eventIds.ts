@@ -19,6 +19,11 @@ function idAt(time: number, table: EventTable | undefined, row: number): string 
   return `${time} ${table?.sequence(row) ?? `row ${row}`} ${String(table?.exactSession(row) ?? '')}`;
 }
 
+/** The time in an event id, Unix µs; not finite if it has none. */
+export function timeOfId(id: string): number {
+  return Number(id.split(' ', 1)[0]);
+}
+
 /** Looks up a log's row or, if that was left out as a duplicate, the event that it repeats. */
 export function placeOfRow(
   log: number,
@@ -43,7 +48,7 @@ export function placeWith(
   events: EventColumns,
 ): number | undefined {
   const { times } = events.columns;
-  const time = Number(id.split(' ', 1)[0]);
+  const time = timeOfId(id);
   let place = lastNotAbove(events.length, (one) => times[one] ?? 0, time);
   for (; place >= 0 && times[place] === time; place--) {
     if (idOf(logs, events, place) === id) return place;

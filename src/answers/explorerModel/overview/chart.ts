@@ -85,8 +85,10 @@ function ticksOf(from: number, to: number, clock: Clock): Chart['ticks'] {
   const distance = distances.find((one) => (to - from) / one <= maxTicks) ?? to - from;
   const midnight = clock.dayStart(from * 1000) / 1000;
   const ticks: { time: number; label: string }[] = [];
-  for (let time = midnight; time <= to; time += distance) {
-    if (time < from) continue;
+  for (let even = midnight; even <= to; even += distance) {
+    // Midnight moves by an hour when the clocks change.
+    const time = distance >= day ? clock.dayStart((even + day / 2) * 1000) / 1000 : even;
+    if (time < from || time > to) continue;
     const isMidnight = clock.dayStart(time * 1000) === time * 1000;
     const label =
       distance >= day || isMidnight

@@ -4,7 +4,7 @@ import { printable } from '../../../log/text/printable';
 import { clockNotes } from '../client/clientFindings';
 import type { Clock } from '../clock';
 import { spanSeveralClusters } from '../exploredLog';
-import { fetchAgain, type MissingEvents, missingWithin } from '../missingEvents';
+import { fetchAgain, type MissingEvents, missingWithin, showGap } from '../missingEvents';
 import type { SearchedTime } from '../../../log/search/searchTimes';
 import type { Coverage, Note } from '../shown';
 import type { Explored } from '../explored';
@@ -20,6 +20,10 @@ export interface LoadProgress {
   /** Times that were not read, oldest first. Their events do not count as missing. */
   readonly unread?: readonly SearchedTime[];
 }
+
+/** A date or a time of day that names no zone. */
+const timeWithoutZone =
+  /\b(?:since|until):(?:today|yesterday|[\d-]{10}|(?:[\d-]{10}T)?\d+:[\d:.]+)(?!\S)/i;
 
 /** Describes which events are shown and which are missing. */
 export function coverageOf(
@@ -60,6 +64,8 @@ export function coverageOf(
       true,
     );
   }
+  if (clock.zone !== undefined && timeWithoutZone.test(search.text))
+    add(l10n.t('The times in the search are UTC. The rows show local time.'));
   notes.push(...clockNotes(clients));
   return {
     count: formatCount(explored, shown, shownClientRows),
@@ -151,8 +157,7 @@ function missingNote(
     const text = isWhole ? l10n.t('None missing') : l10n.t('None missing in what was read');
     return { words: [{ text }], isWarning: false };
   }
-  const words = [{ text: l10n.t('{0} missing', clock.count(count)) }];
-  return canFetch
-    ? { words, isWarning: true, action: fetchAgain(...missing.slice(-maxFetched)) }
-    : { words, isWarning: true };
+  const words = [{ text: l10n.t('{0} missing', clock.count(count)), action: showGap }];
+  const note = { words, isWarning: true, title: l10n.t('Go to the gap') };
+  return canFetch ? { ...note, action: fetchAgain(...missing.slice(-maxFetched)) } : note;
 }

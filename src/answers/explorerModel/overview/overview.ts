@@ -39,10 +39,10 @@ export function* overviewOf(
     ...loadingOverview(explored, selection, values),
     search: search.text,
     faults: search.faults,
-    ...topFindings(explored, selection),
+    findings: topFindings(explored, selection),
     chart: yield* chartOf(explored, selection),
     facets,
-    clock: clock.name,
+    zone: clock.zone,
     times: timeChoices(search, clock),
   };
 }

@@ -15,7 +15,7 @@ import type { ClusterRecord } from '../../../cluster/record/clusterRecord';
 import type { Verdict } from '../../../cluster/findings/verdict';
 import { wrongPassword } from '../../../cluster/findings/wrongPasswords';
 import { roleOf } from '../../../cluster/record/clusterState';
-import { rowOf } from '../../../cluster/record/recordLog';
+import { logOf, rowOf } from '../../../cluster/record/recordLog';
 import {
   certificateOperationByName,
   certificateResponseByName,
@@ -27,6 +27,7 @@ import type { Explored } from '../explored';
 import type { EventFolds } from './eventFolds';
 import { idOf } from '../columns/eventIds';
 import type { EventKind } from '../columns/eventKinds';
+import type { OpenIncident } from '../overview/openIncidents';
 import { lineEvents } from './lineEvents';
 import { whoWords, type LineContext } from './eventLines';
 import { termOf } from '../../../log/search/searchTerms';
@@ -40,7 +41,7 @@ export function eventDetails(
   { record, verdict }: Pick<Explored, 'record' | 'verdict'>,
   index: number,
 ): Details | undefined {
-  const { logs, folds, clock, locked } = context;
+  const { logs, folds, clock, locked, incidentMarks } = context;
   const { columns, kinds } = folds.events;
   const place = folds.shown[index] ?? 0;
   const kind = kinds.all[columns.kinds[place] ?? 0];
@@ -61,8 +62,9 @@ export function eventDetails(
     ...(locked.has(place) ? [[{ text: lockedSentence() }]] : []),
     ...cause,
     ...(outcomeOf(event) === 'failure' ? adviceOf(facts, cause.length > 0) : []),
-    ...(record === undefined ? [] : actorWords(record, kind, row, (usecs) => clock.time(usecs))),
   ];
+  const [actor] =
+    record === undefined ? [] : actorWords(record, kind, row, (usecs) => clock.time(usecs));
   const printed = log.eventText(row);
   const shown = eventWithoutSecrets(printed);
   const title = rawTitle(folds, index, clock);
@@ -70,7 +72,11 @@ export function eventDetails(
     id: idOf(logs, folds.events, place),
     title: textOf(whatHappenedAt(context, place, kind)),
     paragraphs,
-    facts: [...factsOf(event, kind, clock.full(time)), ...(notes.length === 0 ? [] : [note])],
+    facts: [
+      ...incidentFacts(incidentMarks.at(place), kind.log, row),
+      ...factsOf(event, kind, clock.full(time), actor),
+      ...(notes.length === 0 ? [] : [note]),
+    ],
     rawTitle: shown === printed ? title : l10n.t('{0}, passwords hidden', title),
     raw: rawLines(event.kind, shown),
   };
@@ -160,7 +166,7 @@ function actorWords(
   }
   if (actor.sure !== 'inferred') return [];
   const who = whoWords({ ...kind, who: actor.name, isInferred: true });
-  const sentence = l10n.t('By {0}: inferred from {1} on the same connection.');
+  const sentence = l10n.t('{0}, inferred from {1} on the same connection');
   if (actor.login === undefined) return [filledWords(sentence, who, l10n.t('other events'))];
   const [table, login] = [record.tableOf(actor.login), rowOf(actor.login)];
   const time = table.time(login);
@@ -172,9 +178,16 @@ function actorWords(
   return [filledWords(sentence, who, link)];
 }
 
-function factsOf(event: LogEvent, kind: EventKind, time: string): Details['facts'] {
-  const who = whoWords(kind);
-  const role = isSameUser(kind.who, kind.user) ? roleOf(kind.facts.userType) : null;
+/** @param actor stands in for the name if that is inferred or unknown */
+function factsOf(
+  event: LogEvent,
+  kind: EventKind,
+  time: string,
+  actor: Words | undefined,
+): Details['facts'] {
+  const who = actor ?? whoWords(kind);
+  const role =
+    actor === undefined && isSameUser(kind.who, kind.user) ? roleOf(kind.facts.userType) : null;
   const session = event.kind === 'audit' ? fieldOf(event, 'sessionHandle')?.value : undefined;
   const where = printable(kind.hsm);
   const { opcode, responseCode } = kind.facts;
@@ -211,6 +224,21 @@ function factsOf(event: LogEvent, kind: EventKind, time: string): Details['facts
           },
         ]),
   ];
+}
+
+/** Links to the incident that an event is part of, and says which step it is. */
+function incidentFacts(open: OpenIncident | undefined, log: number, row: number): Details['facts'] {
+  if (open === undefined) return [];
+  const { steps, headline } = open.incident;
+  const step = steps.findIndex(({ event, events }) =>
+    [event ?? [], events].flat().some((one) => logOf(one) === log && rowOf(one) === row),
+  );
+  const text =
+    step < 0 || steps.length < 2
+      ? l10n.t('Show its events')
+      : l10n.t('Step {0} of {1}', step + 1, steps.length);
+  const value = [{ text, search: open.search }, { text: ` · ${headline}` }];
+  return [{ label: l10n.t('Incident'), value }];
 }
 
 /** An event's text as lines, highlighted like the grammar does. */

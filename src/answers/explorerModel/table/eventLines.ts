@@ -3,6 +3,7 @@ import { shortHsm } from '../../../log/event/hsmId';
 import { tableCell } from '../../../log/export/decodedCell';
 import type { EventColumn } from '../../../log/export/decodedColumns';
 import { OutcomeCode } from '../../../log/event/outcome';
+import { termOf } from '../../../log/search/searchTerms';
 import { printable } from '../../../log/text/printable';
 import type { Clock } from '../clock';
 import type { EventFolds } from './eventFolds';
@@ -11,6 +12,9 @@ import type { EventKind } from '../columns/eventKinds';
 import type { ExploredLog } from '../exploredLog';
 import type { LineEvents } from './lineEvents';
 import type { MissingEvents } from '../missingEvents';
+import { type IncidentMarks, toneOf } from '../overview/incidentMarks';
+import type { OpenIncident } from '../overview/openIncidents';
+import { searchAround } from '../surroundings';
 import { whatHappenedAt, whatHappenedIn, userPart } from './sentences';
 import { type EventLine, type Line, type Part, type Words, textOf } from '../shown';
 
@@ -23,6 +27,7 @@ export interface LineContext {
   readonly locked: ReadonlySet<number>;
   readonly columns: readonly EventColumn[];
   readonly missing: readonly MissingEvents[];
+  readonly incidentMarks: IncidentMarks;
 }
 
 export function foldLine(context: LineContext, fold: number, isOpen: boolean): EventLine {
@@ -34,7 +39,8 @@ export function foldLine(context: LineContext, fold: number, isOpen: boolean): E
       ? undefined
       : repetition(line, medianPause(folds, ...folds.eventsOf(fold)), order, clock);
   const fold_ = line.count === 1 ? 'none' : isOpen ? 'open' : 'closed';
-  return { ...eventLine(context, line.face, line.kind, what, line.hsms, repeated), fold: fold_ };
+  const shown = eventLine(context, line.face, line.kind, what, line.hsms, repeated);
+  return marked({ ...shown, fold: fold_ }, context.incidentMarks.inFold(folds, fold));
 }
 
 /** The line for one event inside an open fold. */
@@ -45,7 +51,18 @@ export function innerLine(context: LineContext, event: number): EventLine {
   const kind = kinds.all[columns.kinds[place] ?? 0];
   if (kind === undefined) throw new RangeError(`no event ${event}`);
   const what = whatHappenedAt(context, place, kind);
-  return { ...eventLine(context, place, kind, what, [kind.hsm], undefined), fold: 'inner' };
+  const shown = eventLine(context, place, kind, what, [kind.hsm], undefined);
+  return marked({ ...shown, fold: 'inner' }, context.incidentMarks.at(place));
+}
+
+function marked(line: EventLine, open: OpenIncident | undefined): EventLine {
+  if (open === undefined) return line;
+  const { incident } = open;
+  return {
+    ...line,
+    incident: { level: toneOf(incident), title: l10n.t('Incident: {0}', incident.headline) },
+    label: l10n.t('{0}, part of an incident', line.label),
+  };
 }
 
 function eventLine(
@@ -57,6 +74,7 @@ function eventLine(
   repeated: EventLine['repeated'],
 ): Omit<EventLine, 'fold'> {
   const time = folds.events.timeAt(place);
+  const { opcode } = kind.facts;
   const who = whoWords(kind);
   const what: Words = locked.has(place)
     ? [
@@ -92,6 +110,8 @@ function eventLine(
     hsms: hsms.map((name) => ({ name: shortHsm(name), title: printable(name) })),
     ...(cells && { cells }),
     isFailed: kind.facts.ended === OutcomeCode.failure,
+    terms: [termOf('hsm', kind.hsm), ...(opcode === undefined ? [] : [termOf('opcode', opcode)])],
+    around: searchAround(time),
     ...(gaps.length > 0 && { missing: gaps }),
     label: [...words, ...(cells ?? [])].filter((one) => one !== undefined && one !== '').join(', '),
   };

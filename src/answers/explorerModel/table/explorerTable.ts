@@ -8,7 +8,7 @@ import { failureMarks } from './failureMarks';
 import { keyNotes } from '../overview/lanes';
 import { foldLine, innerLine, type LineContext, repetition } from './eventLines';
 import { type SideFold, MergedFolds, byLastEvent } from './mergedFolds';
-import { gapLine, missingWithin } from '../missingEvents';
+import { gapId, gapLine, missingWithin } from '../missingEvents';
 import type { Selection } from '../selection';
 import type { Details, Line, Overview } from '../shown';
 import { TableLines, type LineOf, type InsertedLine } from './tableLines';
@@ -41,18 +41,19 @@ export class ExplorerTable {
     readonly open: ReadonlySet<number>,
     locked: ReadonlySet<number>,
   ) {
-    const { logs, clock, state } = explored;
+    const { logs, clock, state, incidentMarks } = explored;
     const { folds, clientFolds, search } = selection;
     const isByLast = order === 'newest' && clientFolds.length > 0;
     this.merged = new MergedFolds(isByLast ? byLastEvent(folds) : folds, clientFolds);
     const missing = missingWithin(explored.missing, search);
-    this.context = { logs, folds, clock, order, locked, missing, columns: state.columns ?? [] };
+    const { columns = [] } = state;
+    this.context = { logs, folds, clock, order, locked, missing, columns, incidentMarks };
     const edges: InsertedLine[] =
       missing.length > maxGaps || this.merged.length === 0
         ? []
         : missing.flatMap((one) => [
             { time: one.from, line: () => gapLine(one, false, clock, state.canFetch) },
-            { time: one.to, line: () => gapLine(one, true, clock, state.canFetch) },
+            { time: one.to, id: gapId(one), line: () => gapLine(one, true, clock, state.canFetch) },
           ]);
     if (folds.length > 0) edges.push(...keyNotes(explored, search));
     const sizes = new Map<number, number>();
@@ -169,13 +170,14 @@ export class ExplorerTable {
       : folds.eventsOf(row.fold)[0] + row.inner;
   }
 
-  /** The line of an event or a client row by its `id`; undefined if the search does not show it. */
+  /** The line of an event, a client row or a gap by its `id`; undefined if the search does not show it. */
   lineOf(id: string): number | undefined {
     const { logs, events, clients } = this.explored;
     const clientPlace = clients.rows.placeWith(id);
     if (clientPlace !== undefined) return this.lineOfClientRow(clientPlace);
     const place = placeWith(id, logs, events);
-    const event = place === undefined ? undefined : this.context.folds.indexOf(place);
+    if (place === undefined) return this.index.lineWith(id);
+    const event = this.context.folds.indexOf(place);
     return event === undefined ? undefined : this.lineOfEvent(event);
   }
 

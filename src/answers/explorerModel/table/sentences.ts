@@ -33,8 +33,7 @@ export function whatHappened(kind: EventKind, keys: readonly ExactNumber[], life
       ? keys.flatMap((key, index) => [...(index > 0 ? [{ text: ', ' }] : []), keyPart(key)])
       : [userPart(named)];
   if (known === undefined) {
-    const name =
-      facts.opcode === undefined ? l10n.t('Event without an opcode') : printable(opcode, 64);
+    const name = opcode === '' ? l10n.t('Event without an opcode') : printable(opcode, 64);
     const failure = facts.ended === OutcomeCode.failure ? reason(facts) : [];
     return [{ text: name, look: 'code' }, ...about(subject), ...failure];
   }

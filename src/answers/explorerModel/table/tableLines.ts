@@ -15,6 +15,8 @@ export type LineOf =
 export interface InsertedLine {
   /** Unix µs. */
   readonly time: number;
+  /** For `lineWith`. */
+  readonly id?: string;
   readonly line: () => Line;
 }
 
@@ -127,6 +129,15 @@ export class TableLines {
     if (line < 0 || line >= this.length) return undefined;
     const block = lastAtOrBefore(this.firsts, line);
     return this.blocks[block]?.at(line - (this.firsts[block] ?? 0));
+  }
+
+  /** The inserted line with this id. */
+  lineWith(id: string): number | undefined {
+    const block = this.blocks.findIndex(({ at }) => {
+      const first = at(0);
+      return first.kind === 'inserted' && first.id === id;
+    });
+    return this.firsts[block];
   }
 
   /** The event's own line if its fold is open, otherwise the fold's. */

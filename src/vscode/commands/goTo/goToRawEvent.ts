@@ -8,6 +8,7 @@ import {
   type StreamAddress,
   streamUri,
 } from '../../documents/streams/streamAddress';
+import { activeTabUri } from '../../openTexts';
 import { resultId } from '../../queries/resultDocuments';
 import { HumanError } from '../../../sources/humanError';
 import { rangeAround } from '../../../sources/timeRange';
@@ -18,6 +19,13 @@ import { showAt, showInText } from './showAt';
 
 /** Goes from an explorer row, decoded line, search result or query result to the raw event. */
 export const goToRawEvent: CommandFactory = (context) => async () => {
+  const tab = context.activeExplorer();
+  await showRawEvent(context);
+  const text = vscode.window.activeTextEditor?.document.uri ?? activeTabUri();
+  if (tab !== undefined && text !== undefined) (await context.explorers()).noteOrigin(text, tab);
+};
+
+async function showRawEvent(context: Context): Promise<void> {
   const editor = vscode.window.activeTextEditor;
   if (editor !== undefined && resultId(editor.document.uri) !== undefined) {
     await goToRowEvent(context, editor);
@@ -54,7 +62,7 @@ export const goToRawEvent: CommandFactory = (context) => async () => {
     if (line === undefined) throw noLineError();
     await showAt(source, new vscode.Position(line - 1, 0));
   }
-};
+}
 
 function noLineError(): HumanError {
   return new HumanError(

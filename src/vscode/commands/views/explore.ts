@@ -50,19 +50,41 @@ async function showExplorer(
   const [first] = chosen;
   if (first === undefined) return;
   const { uri, search } = await explorerTarget(mergedAddress(chosen));
-  const cursor = await cursorEvent(context, first);
-  const event = cursor ? idOfRow(cursor.of.table, cursor.row) : cursorClientLine(first);
+  const event = await cursorId(context, first, (line) => clientLineId(0, line));
   const wanted = state(search, context);
   const mayKeepSearch = addressOf(first).search === '' && wanted.search === undefined;
   await (await context.explorers()).show(uri, { search, mayKeepSearch, event, ...wanted });
 }
 
-function cursorClientLine(chosen: Chosen): string | undefined {
+/**
+ * The id of the event or client line at the cursor.
+ * @param clientId the id of a client log's line, counted from 1
+ */
+async function cursorId(
+  context: Context,
+  chosen: Chosen,
+  clientId: (line: number) => string,
+): Promise<string | undefined> {
+  const cursor = await cursorEvent(context, chosen);
+  if (cursor !== undefined) return idOfRow(cursor.of.table, cursor.row);
   const editor = vscode.window.activeTextEditor;
   if (editor?.document.languageId !== clientLanguage || !isSame(chosen, editor.document.uri))
     return undefined;
   const { line } = editor.selection.active;
-  return line === 0 ? undefined : clientLineId(0, line + 1);
+  return line === 0 ? undefined : clientId(line + 1);
+}
+
+/** Goes back to the explorer that led to a text. It keeps its search if that shows the cursor's event. */
+async function returnToOrigin(context: Context, text: vscode.Uri): Promise<boolean> {
+  const explorers = await context.explorers();
+  const tab = explorers.originOf(text);
+  if (tab === undefined) return false;
+  const event = await cursorId(context, text, (line) => tab.clientLineId(text, line));
+  await explorers.show(
+    tab.document.uri,
+    event === undefined ? {} : { search: '', mayKeepSearch: true, event },
+  );
+  return true;
 }
 
 /** Opens the explorer, or decoded text if the user prefers that. */
@@ -124,6 +146,7 @@ export const mergeLogs: CommandFactory =
 /** Explores the log in the active tab, or asks for one. */
 export const exploreActive: CommandFactory = (context) => async (chosen?: Chosen) => {
   const one = chosen ?? activeText();
+  if (one instanceof vscode.Uri && (await returnToOrigin(context, one))) return;
   await showLogs(context, one === undefined ? await askForLogs(context) : [one]);
 };
 

@@ -5,7 +5,7 @@ import { svgElement } from '../icon';
 import type { PageWords } from '../messages';
 
 /** In CSS pixels. */
-const barsHeight = 40;
+const barsHeight = 26;
 const left = 40;
 
 export interface ChartHost {
@@ -117,7 +117,7 @@ export class ChartView {
     const area = svgElement('rect', { x: start, y: 0, width, height, class: 'unread' });
     return width < 60
       ? [area]
-      : [area, svgElement('text', { x: start + 6, y: 24 }, this.host.words.unread)];
+      : [area, svgElement('text', { x: start + 6, y: 18 }, this.host.words.unread)];
   }
 
   private barParts({ from, to, events, failed, chosen }: Chart): readonly SVGElement[] {

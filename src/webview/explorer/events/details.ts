@@ -1,5 +1,6 @@
 import type { Details, RawLook } from '../../../answers/explorerModel/shown';
 import { element } from '../../rendering';
+import { iconButton } from '../icon';
 import type { PageWords } from '../messages';
 import { actionButton, renderWords, type LinkHost } from '../wording';
 
@@ -9,14 +10,24 @@ export class DetailsView {
   private readonly meaning = element('div', { class: 'meaning' });
   private readonly raw = element('div', { class: 'raw' });
   /** Skips identical renders, which would lose the scroll position and text selection. */
-  private shown = '';
+  private shown: string | undefined;
   private text: HTMLElement | undefined;
+  /** Whether the text was asked for before it arrived. */
+  private isFocusDue = false;
 
   constructor(
     words: PageWords,
     private readonly host: LinkHost,
+    close: () => void,
   ) {
-    this.root = element('section', { class: 'details', hidden: '' }, this.meaning, this.raw);
+    const closer = iconButton('close', words.closeDetails, close);
+    closer.className = 'close';
+    this.root = element(
+      'section',
+      { class: 'details', hidden: '' },
+      element('div', { class: 'parts' }, this.meaning, this.raw),
+      closer,
+    );
     this.root.setAttribute('aria-label', words.details);
   }
 
@@ -27,9 +38,15 @@ export class DetailsView {
   show(details: Details | undefined): void {
     this.root.hidden = details === undefined;
     const shown = JSON.stringify(details);
-    if (details === undefined || shown === this.shown) return;
+    if (details !== undefined && shown !== this.shown) this.draw(details);
     this.shown = shown;
-    const { host, hasFocus } = this;
+    if (this.isFocusDue) this.text?.focus();
+    this.isFocusDue = false;
+  }
+
+  private draw(details: Details): void {
+    const { host } = this;
+    const hasFocus = [this.meaning, this.raw].some((part) => part.contains(document.activeElement));
     const { title, paragraphs, facts, rawTitle, raw, actions = [] } = details;
     this.meaning.replaceChildren(
       element('h2', {}, title),
@@ -58,10 +75,9 @@ export class DetailsView {
     if (hasFocus) this.focusText();
   }
 
-  focusText(): boolean {
-    if (this.root.hidden) return false;
+  focusText(): void {
+    this.isFocusDue = this.root.hidden === true;
     this.text?.focus();
-    return true;
   }
 }
 

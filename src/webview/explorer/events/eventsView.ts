@@ -11,6 +11,7 @@ import { DetailsView } from './details';
 import detailsStyle from './details.css';
 import style from './events.css';
 import { FacetsView } from './facets';
+import { Splitter } from './splitter';
 import { Table } from './table';
 import tableStyle from './table.css';
 
@@ -19,6 +20,9 @@ export const eventsStyles = [style, chartStyle, tableStyle, detailsStyle];
 export interface EventsHost extends LinkHost {
   readonly words: PageWords;
   readonly send: (message: FromPage) => void;
+  readonly kept: PageState;
+  readonly showEvents: (search: string, event: string) => void;
+  readonly showFindings: () => void;
   readonly keep: (change: Partial<PageState>) => void;
   /** Starts a term in the search box. */
   readonly beginTerm: (field: string) => void;
@@ -26,7 +30,10 @@ export interface EventsHost extends LinkHost {
   readonly dropFilter: () => void;
 }
 
-type EventsMessage = Extract<ToPage, { type: 'overview' | 'lines' | 'details' | 'reveal' }>;
+type EventsMessage = Extract<
+  ToPage,
+  { type: 'overview' | 'lines' | 'details' | 'reveal' | 'rowMenu' }
+>;
 
 /** The Events view: banners, the chart, filters, the table and the details. */
 export class EventsView implements PageView<EventsMessage> {
@@ -55,7 +62,7 @@ export class EventsView implements PageView<EventsMessage> {
       'aria-expanded': 'false',
       'aria-controls': 'facets',
     });
-    this.details = new DetailsView(words, host);
+    this.details = new DetailsView(words, host, () => this.closeDetails());
     this.table = new Table({
       ...host,
       placed: host.keep,
@@ -69,6 +76,14 @@ export class EventsView implements PageView<EventsMessage> {
     this.banners = new Banners(words.matters, host);
     const lines = element('div', { class: 'lines' }, this.table.root, this.empty, this.fresh);
     const main = element('div', { class: 'main' }, lines, this.details.root);
+    const splitter = new Splitter(
+      words.resizeDetails,
+      main,
+      this.details.root,
+      host.kept.detailsSize ?? {},
+      (detailsSize) => host.keep({ detailsSize }),
+    );
+    this.details.root.prepend(splitter.root);
     const body = element('div', { class: 'body' }, this.facets.root, main);
     this.root = element('div', { class: 'events' }, this.banners.root, this.chart.root, body);
     for (const part of [this.root, this.tools])
@@ -89,6 +104,10 @@ export class EventsView implements PageView<EventsMessage> {
         break;
       case 'details':
         this.details.show(message.details);
+        this.host.keep({ isDetailsClosed: message.details === undefined });
+        break;
+      case 'rowMenu':
+        this.table.runMenuItem(message.item);
         break;
       case 'reveal':
         this.table.reveal(message.version, message.line);
@@ -99,8 +118,7 @@ export class EventsView implements PageView<EventsMessage> {
     const before = this.overview;
     const { search, coverage, chart, facets, live, empty } = overview;
     this.overview = overview;
-    if (differs(before, overview, 'findings', 'moreIncidents', 'search'))
-      this.banners.show(overview);
+    if (differs(before, overview, 'findings', 'search')) this.banners.show(overview);
     if (differs(before, overview, 'chart')) this.chart.show(chart);
     if (differs(before, overview, 'facets')) this.facets.show(facets);
     this.table.show({ ...overview, top, selected });
@@ -110,6 +128,11 @@ export class EventsView implements PageView<EventsMessage> {
     this.fresh.hidden = top === 0 || count <= 0 || !isFollowed;
     this.fresh.textContent = `↑ ${fillPlaceholders(this.host.words.newEvents, count)}`;
     this.showEmpty(empty);
+  }
+
+  private closeDetails(): void {
+    this.table.focus();
+    this.host.send({ type: 'closeDetails' });
   }
 
   private showEmpty(empty: Overview['empty']): void {

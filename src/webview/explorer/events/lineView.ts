@@ -5,7 +5,7 @@ import {
   textOf,
 } from '../../../answers/explorerModel/shown';
 import { element } from '../../rendering';
-import { icon } from '../icon';
+import { icon, shape } from '../icon';
 import { actionButton, renderWords, type LinkHost } from '../wording';
 
 /** A line's display state. */
@@ -91,13 +91,17 @@ export function addedCell(role: string, text: string, width: number): HTMLElemen
 }
 
 function eventCells(
-  { fold, isFailed, time, fullTime, who, what, repeated, hsms, missing = [] }: EventLine,
+  { fold, isFailed, time, fullTime, who, what, repeated, hsms, missing = [], incident }: EventLine,
   host: LinkHost,
 ): readonly HTMLElement[] {
   const cell = (name: string, title: string, ...children: readonly (Node | string)[]) =>
     element('span', { role: 'gridcell', class: name, ...(title && { title }) }, ...children);
   const mark =
     fold === 'closed' || fold === 'open' ? [icon('right')] : isFailed ? [icon('failed')] : [];
+  const flag =
+    incident === undefined
+      ? []
+      : [element('span', { class: 'flag', title: incident.title }, shape(incident.level))];
   const times =
     repeated === undefined
       ? []
@@ -107,7 +111,7 @@ function eventCells(
         ];
   return [
     cell('mark', '', ...mark),
-    cell('time', fullTime, time),
+    cell('time', fullTime, time, ...flag),
     cell('who', textOf(who), ...renderWords(who, host, false)),
     cell('what', textOf(what), element('span', {}, ...renderWords(what, host, false)), ...times),
     cell(

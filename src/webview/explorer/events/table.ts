@@ -1,9 +1,11 @@
 import { type Line, type Overview, textOf } from '../../../answers/explorerModel/shown';
 import { element } from '../../rendering';
 import { DrawnRows, type ScreenLine } from './drawnRows';
-import type { FromPage, PageWords } from '../messages';
+import type { FromPage, PageWords, RowItem } from '../messages';
 import { LineStore } from './lineStore';
-import { lineId, addedCell } from './lineView';
+import { lineId } from './lineView';
+import { RowMenu } from './rowMenu';
+import { TableHead } from './tableHead';
 import { Scroller } from '../scroller';
 import type { LinkHost } from '../wording';
 
@@ -14,7 +16,9 @@ const debounceMs = 150;
 
 export interface TableHost extends LinkHost {
   readonly words: PageWords;
-  send(message: FromPage): void;
+  readonly send: (message: FromPage) => void;
+  /** Follows a link to a search, and selects an event. */
+  readonly showEvents: (search: string, event: string) => void;
   /** Called when the top or selected event changes. */
   placed(place: {
     readonly top?: string | undefined;
@@ -28,7 +32,7 @@ export interface TableHost extends LinkHost {
 
 export interface TableContent extends Pick<
   Overview,
-  'version' | 'lines' | 'hasMoreLines' | 'marks' | 'clock' | 'columns' | 'order'
+  'version' | 'lines' | 'hasMoreLines' | 'marks' | 'zone' | 'canLink' | 'columns' | 'order'
 > {
   readonly top: number;
   readonly selected: number | undefined;
@@ -43,9 +47,8 @@ export class Table {
   private readonly bar = element('div', { class: 'scrollbar', 'aria-hidden': 'true' });
   private readonly marks = element('div', { class: 'failureMarks', 'aria-hidden': 'true' });
   private readonly track = element('div');
-  private readonly timeHead = element('button', { type: 'button', tabindex: '-1' });
-  private readonly hsmHead = element('span', { role: 'columnheader', class: 'hsms' });
-  private readonly hint = element('span', { class: 'hint inferred', 'aria-hidden': 'true' });
+  private readonly head: TableHead;
+  private readonly menu: RowMenu;
   private readonly scroller = new Scroller(lineHeight);
   private readonly store: LineStore;
   private readonly drawn: DrawnRows;
@@ -68,39 +71,27 @@ export class Table {
       host.send({ type: 'lines', version, first, count }),
     );
     this.drawn = new DrawnRows(this.rows, host);
-    const heads = element(
-      'div',
-      { class: 'row head', role: 'row', 'aria-rowindex': '1' },
-      element('span'),
-      element('span', { role: 'columnheader', class: 'time' }, this.timeHead),
-      element('span', { role: 'columnheader' }, words.who),
-      element('span', { role: 'columnheader' }, words.what, this.hint),
-      this.hsmHead,
-    );
-    this.hint.textContent = words.inferred;
-    this.hint.hidden = true;
+    this.head = new TableHead(words, host.send);
+    this.menu = new RowMenu({ ...host, copy: () => this.copy() });
     this.bar.append(this.track);
     this.bar.tabIndex = -1;
     this.grid = element(
       'div',
       { class: 'grid', role: 'grid', tabindex: '0', 'aria-multiselectable': 'true' },
-      heads,
+      this.head.root,
       this.rows,
     );
     this.grid.setAttribute('aria-label', words.events);
     this.root = element('div', { class: 'table' }, this.grid, this.day, this.bar, this.marks);
-    this.timeHead.addEventListener('click', () => {
-      const order = this.content?.order === 'newest' ? 'oldest' : 'newest';
-      host.send({ type: 'order', order });
-    });
     this.root.addEventListener('wheel', (event) => this.wheel(event), { passive: false });
     this.bar.addEventListener('scroll', () => this.followBar());
     // Keep focus on the grid, because rows are replaced while scrolling.
     this.rows.addEventListener('mousedown', (event) => event.preventDefault());
     this.rows.addEventListener('click', (event) => this.click(event));
-    this.rows.addEventListener('dblclick', () => host.openText());
+    this.rows.addEventListener('dblclick', () => this.enter());
+    this.grid.addEventListener('contextmenu', (event) => this.openMenu(event));
     this.grid.addEventListener('keydown', (event) => {
-      if (this.key(event)) event.preventDefault();
+      if (event.target === this.grid && this.key(event)) event.preventDefault();
     });
     new ResizeObserver(() => this.resize()).observe(this.rows);
   }
@@ -115,21 +106,11 @@ export class Table {
   }
 
   show(content: TableContent): void {
-    const { version, lines, clock, order, top, selected } = content;
-    const { words } = this.host;
+    const { version, lines, top, selected } = content;
     const isOther = version !== this.store.version;
     this.content = content;
     this.grid.setAttribute('aria-rowcount', String(this.hasEnd ? lines + 1 : -1));
-    this.timeHead.replaceChildren(`${clock} ${order === 'newest' ? '↓' : '↑'}`);
-    this.timeHead.title = order === 'newest' ? words.newestFirst : words.oldestFirst;
-    this.timeHead.parentElement?.setAttribute(
-      'aria-sort',
-      order === 'newest' ? 'descending' : 'ascending',
-    );
-    for (const head of this.grid.querySelectorAll('.head .added')) head.remove();
-    this.hsmHead.after(
-      ...content.columns.map(({ title, width }) => addedCell('columnheader', title, width)),
-    );
+    this.head.show(content);
     this.marks.replaceChildren(
       ...content.marks.map((place) => {
         const mark = element('i');
@@ -172,6 +153,10 @@ export class Table {
     this.grid.focus({ preventScroll: true });
   }
 
+  runMenuItem(item: RowItem): void {
+    this.menu.run(item);
+  }
+
   toTop(): void {
     this.scroller.moveTo(0);
     this.moved();
@@ -209,10 +194,8 @@ export class Table {
     if (active !== undefined && active >= first && active < end) {
       this.grid.setAttribute('aria-activedescendant', lineId(active));
     } else this.grid.removeAttribute('aria-activedescendant');
-    this.hint.hidden = this.rows.querySelector('.inferred') === null;
-    const hasHsms = this.rows.querySelector('.hsms i') !== null;
-    if (hasHsms) this.hsmHead.textContent = 'HSM';
-    this.root.classList.toggle('oneHsm', this.hsmHead.textContent === '');
+    this.head.match(this.rows);
+    this.root.classList.toggle('oneHsm', !this.head.hasHsms);
   }
 
   /** The day heading sticks to the top until the next one pushes it away. */
@@ -270,8 +253,17 @@ export class Table {
     this.host.send({ type: 'top', id: top });
   }
 
+  /** The selected row stays in view when the details take its room. */
   private resize(): void {
-    this.scroller.resize(this.content?.lines ?? 0, this.rows.clientHeight);
+    const { scroller, active = -1 } = this;
+    const { first, end } = scroller.shown;
+    const { page } = scroller;
+    const height = this.rows.clientHeight;
+    scroller.resize(this.content?.lines ?? 0, height);
+    if (height > 0 && scroller.page < page && active > first && active < end) {
+      scroller.reveal(active);
+      this.moved();
+    }
     this.draw();
   }
 
@@ -303,6 +295,38 @@ export class Table {
     if (target.closest('button') !== null) return;
     if (target.closest('.mark') !== null && row.hasAttribute('aria-expanded')) this.fold(line);
     this.select(line, event.shiftKey);
+  }
+
+  /** VS Code opens the menu when the event reaches the window. */
+  private openMenu(event: MouseEvent): void {
+    const target = event.target as Element;
+    const row = target.closest<HTMLElement>('.rows .row');
+    if (row === null) {
+      event.preventDefault();
+      if (target === this.grid) this.openMenuAtSelection();
+      return;
+    }
+    const line = Number(row.dataset.line);
+    this.focus();
+    if (!this.isSelected(line)) this.select(line);
+    const there = this.store.get(line);
+    this.grid.dataset.vscodeContext = this.menu.open(
+      there?.kind === 'event' ? there : undefined,
+      target.closest('button')?.textContent,
+      this.content?.canLink === true,
+    );
+  }
+
+  /** A key gives the menu no useful position, so this clicks the selected row instead. */
+  private openMenuAtSelection(): void {
+    if (this.active === undefined) return;
+    this.select(this.active, true);
+    this.paint();
+    const row = document.getElementById(lineId(this.active));
+    if (row === null) return;
+    const { left, width, bottom } = row.getBoundingClientRect();
+    const place = { clientX: left + width / 3, clientY: bottom };
+    row.dispatchEvent(new MouseEvent('contextmenu', { ...place, bubbles: true, cancelable: true }));
   }
 
   private fold(line: number, isOpen?: boolean): boolean {
@@ -368,6 +392,11 @@ export class Table {
         if (active === undefined) return false;
         this.enter();
         return true;
+      case 'F10':
+        if (!shiftKey) return false;
+        event.stopPropagation();
+        this.openMenuAtSelection();
+        return true;
       case 'Escape':
         this.host.dropFilter();
         return true;
@@ -379,8 +408,11 @@ export class Table {
   /** Runs a gap's action or focuses an event's raw text. */
   private enter(): void {
     const [action] = this.selected?.kind === 'gap' ? this.selected.actions : [];
-    if (action === undefined) this.host.openText();
-    else this.host.act(action.id);
+    if (action !== undefined) this.host.act(action.id);
+    else if (this.active !== undefined) {
+      this.select(this.active); // the details may be closed
+      this.host.openText();
+    }
   }
 
   /** The next line, skipping a heading. */

@@ -4,9 +4,10 @@ import { element } from '../../rendering';
 import type { PageView, PageViewModule, ViewHost } from '../pageView';
 import { actionButton, renderWords } from '../wording';
 import { disclosure, lengthLinks, type Drawing } from './drawing';
+import { shape } from '../icon';
 import style from './findings.css';
 import type { FindingsState, FromFindings, ToFindings } from './findingsMessages';
-import { incidentCard, shape } from './incidentCard';
+import { incidentCard } from './incidentCard';
 import { quietSections } from './sections';
 import sectionsStyle from './sections.css';
 

@@ -3,22 +3,9 @@ import type {
   ShownStep,
 } from '../../../answers/explorerModel/findings/shownFindings';
 import { button, element } from '../../rendering';
-import { svgElement } from '../icon';
+import { shape } from '../icon';
 import { renderWords } from '../wording';
 import { disclosure, sentence, type Drawing } from './drawing';
-
-/** On a 16 × 16 grid. Each level has its own shape, so that colour is never the only sign. */
-const shapes = {
-  critical: 'M8 2 14.5 13.5h-13Z',
-  high: 'M8 2l6 6-6 6-6-6Z',
-  medium: 'M8 2.5 13.5 8 8 13.5 2.5 8Z',
-  tick: 'm3 8.5 3.2 3.2L13 4.5',
-} as const;
-
-export function shape(name: keyof typeof shapes): SVGSVGElement {
-  const attributes = { class: `icon shape ${name}`, viewBox: '0 0 16 16', 'aria-hidden': 'true' };
-  return svgElement('svg', attributes, svgElement('path', { d: shapes[name] }));
-}
 
 /** An incident: one line, which expands to its story. */
 export function incidentCard(

@@ -6,6 +6,7 @@ import { parseSearch } from '../../../../src/log/search/parseSearch';
 import { clockOfNow } from '../../../../src/log/search/searchTimes';
 import { atOnce } from '../../../../src/log/slices';
 import { AuditLog } from '../../../../src/log/table/auditLog';
+import { loginOf } from '../../../extension/auditTexts';
 import { seededRandom } from '../../../fixtures/sample/random';
 import {
   clusterStory,
@@ -52,6 +53,49 @@ describe('the explorer', () => {
       );
       assert.notEqual(marks.length, 0);
       assert.deepEqual(marks, [...new Set(failed)]);
+    }
+  });
+
+  it('regroups its days in local time, and says that a typed time is still UTC', () => {
+    const cluster = smallCluster();
+    for (let hour = 0; hour < 4; hour++) {
+      cluster.tryPassword('payments_app', cluster.hsms[0]!);
+      cluster.pass(3000);
+    }
+    const model = exploredCluster(cluster);
+    const shown = (search: string) => {
+      const { coverage } = atOnce(model.search(search));
+      const days = linesOf(model).filter(({ kind }) => kind === 'day').length;
+      return [
+        days,
+        eventLinesOf(model).length,
+        coverage.notes.some(({ words }) => textOf(words).includes('are UTC')),
+      ];
+    };
+    assert.deepEqual(shown('is:failed since:08:00'), [1, 1, false]);
+    model.setZone('Pacific/Honolulu');
+    assert.deepEqual(shown('is:failed since:08:00'), [2, 2, true]);
+    assert.deepEqual(shown('is:failed since:2026-03-02T08:00Z'), [2, 2, false]);
+  });
+
+  it('has a row with words for an event that is barely one', () => {
+    const beyondDates =
+      'Time: 01/01/26 00:00:00.0, usecs:9000000000000000000\nOpcode : CN_LOGIN (0xd)';
+    for (const text of [
+      'Time: soon',
+      'Opcode : \n',
+      beyondDates,
+      `${loginOf('bob')}\n\n${beyondDates}`,
+    ]) {
+      for (const zone of [undefined, 'Europe/Berlin']) {
+        const model = emptyExplorer(smallCluster());
+        model.setZone(zone);
+        atOnce(model.setLogs([{ name: 'hsm-a', log: AuditLog.of(text) }].map(exploredLog)));
+        atOnce(model.explain());
+        atOnce(model.checkRules());
+        assert.match(model.details(1)?.title ?? '', /^[A-Z]/, text);
+        assert.notEqual(textOf(eventLinesOf(model)[0]?.what), '', text);
+      }
     }
   });
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { exploredLog } from '../../../../../src/answers/explorerModel/exploredLog';
 import { ExplorerModel } from '../../../../../src/answers/explorerModel/explorerModel';
-import type { Finding, Overview } from '../../../../../src/answers/explorerModel/shown';
+import type { Overview } from '../../../../../src/answers/explorerModel/shown';
 import { LogSet } from '../../../../../src/answers/logSet';
 import type { NamedLog } from '../../../../../src/answers/namedLog';
 import { verdictOf } from '../../../../../src/answers/questions/audit';
@@ -14,7 +14,7 @@ import { logOf, rowOf } from '../../../../../src/cluster/record/recordLog';
 import { atOnce } from '../../../../../src/log/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
 import { idOfRow } from '../../../../../src/answers/explorerModel/columns/eventIds';
-import { textOf } from '../../../../fixtures/exploredCluster';
+import { eventLinesOf, textOf } from '../../../../fixtures/exploredCluster';
 import { tellStory } from '../../../../fixtures/sample/story';
 
 function explore(logs: readonly NamedLog[], rules = '{}'): ExplorerModel {
@@ -25,11 +25,13 @@ function explore(logs: readonly NamedLog[], rules = '{}'): ExplorerModel {
   return model;
 }
 
-function bannersOf({ findings, moreIncidents }: Overview): readonly Finding[] {
-  return [...findings, ...(moreIncidents?.findings ?? [])].filter(({ badge }) => badge);
+/** The top incident and the count of the others, as the banner says them. */
+function bannerOf({ findings }: Overview): string {
+  return findings
+    .flatMap(({ words, incident }) => (incident ? `${textOf(words)} ${incident.more}`.trim() : []))
+    .join('\n');
 }
 
-const headlinesOf = (overview: Overview) => bannersOf(overview).map(({ words }) => words[0]?.text);
 const notesOf = ({ coverage }: Overview) =>
   coverage.notes.map(({ words }) => textOf(words)).join('\n');
 
@@ -44,40 +46,48 @@ describe('the incidents in the explorer', () => {
     }));
   });
 
-  it('are those of the audit in its order, three at first and the rest on request', () => {
-    const incidents = audited();
+  it('take one line, with the first of the audit, its date and a count of the others', () => {
+    const [top, ...rest] = audited();
     const { overview } = explore(logs);
-    assert.deepEqual(
-      bannersOf(overview).map(({ badge, words }) => [badge, words[0]?.text]),
-      incidents.map(({ level, headline }) => [level, headline]),
-    );
-    assert.equal(overview.findings.length, 3);
-    assert.equal(overview.moreIncidents?.show, `Show ${incidents.length - 3} more incidents`);
+    assert.equal(bannerOf(overview), `${top?.headline} and ${rest.length} more`);
+    assert.equal(overview.findings[0]?.incident?.when, 'yesterday at 18:31, ongoing');
   });
 
-  it('each link to a search that shows every step', () => {
+  it('each link to a search that shows every step, marked', () => {
     const model = explore(logs);
-    const banners = bannersOf(model.overview);
     for (const [index, { steps, headline }] of audited().entries()) {
-      const overview = atOnce(model.search(banners[index]?.search ?? ''));
+      const overview = atOnce(model.search(model.facts.incidents[index]?.search ?? ''));
       assert.deepEqual(overview.faults, []);
       assert.ok(overview.coverage.shown < 100, headline);
-      assert.ok(headlinesOf(overview).includes(headline), headline);
+      assert.notEqual(bannerOf(overview), '', headline);
       for (const { event, sentence } of steps) {
         const id = idOfRow(logs[logOf(event!)]!.log.table, rowOf(event!));
-        assert.notEqual(model.lineOf(id), undefined, sentence);
+        const [line] = model.lines(model.lineOf(id) ?? -1, 1);
+        assert.ok(line?.kind === 'event' && line.incident !== undefined, sentence);
+        assert.match(line.label, /, part of an incident$/);
       }
     }
   });
 
+  it('mark no routine event, and name the step in the details', () => {
+    const model = explore(logs);
+    atOnce(model.search('opcode:CN_BACKUP_END'));
+    assert.deepEqual(
+      new Set(eventLinesOf(model).map(({ incident }) => incident)),
+      new Set([undefined]),
+    );
+    assert.doesNotMatch(JSON.stringify(model.details(1)), /Incident|not known|unknown|"Who"/);
+    atOnce(model.search('key:262155 opcode:CN_WRAP_KEY'));
+    const fact = model.details(1)?.facts.find(({ label }) => label === 'Incident');
+    assert.match(textOf(fact?.value), /^Step (\d) of \1 · .* exported key 262155$/);
+  });
+
   it('are only those that the search touches', () => {
     const model = explore(logs);
-    const found = (search: string) => headlinesOf(atOnce(model.search(search)));
-    assert.deepEqual(found('opcode:CN_BACKUP_END'), []);
-    assert.deepEqual(found('since:2026-03-10 until:2026-03-11'), [
-      'payments_app exported key 262152',
-    ]);
-    assert.match(found('key:262155').join('\n'), /^backup_officer .* exported key 262155$/);
+    const found = (search: string) => bannerOf(atOnce(model.search(search)));
+    assert.equal(found('opcode:CN_BACKUP_END'), '');
+    assert.equal(found('since:2026-03-10 until:2026-03-11'), 'payments_app exported key 262152');
+    assert.match(found('key:262155'), /^backup_officer .* exported key 262155$/);
   });
 
   it('leave out what was reviewed or excepted', () => {
@@ -91,7 +101,7 @@ describe('the incidents in the explorer', () => {
     });
     const open = rest.map(({ headline }) => headline).filter((one) => !one.includes('imported'));
     assert.ok(open.length < rest.length);
-    assert.deepEqual(headlinesOf(explore(logs, rules).overview), open);
+    assert.equal(bannerOf(explore(logs, rules).overview), `${open[0]} and ${open.length - 1} more`);
   });
 
   it('come with a warning if a rule of the team was not tested, or the logs are a part', () => {

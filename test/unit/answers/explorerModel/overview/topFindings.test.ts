@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { searchOfAction } from '../../../../../src/answers/explorerModel/overview/emptyState';
+import { nextGap, showGap } from '../../../../../src/answers/explorerModel/missingEvents';
 import { whatHappened } from '../../../../../src/answers/explorerModel/table/sentences';
 import { certificateOperations } from '../../../../../src/log/reference/certificateEvents';
 import { opcodes } from '../../../../../src/log/reference/opcodes';
@@ -26,11 +27,9 @@ describe('what matters in the explorer', () => {
     for (let attempt = 0; attempt < 12; attempt++) cluster.tryPassword('payments_app', first);
     const model = exploredCluster(cluster);
     const [finding] = model.overview.findings;
-    assert.match(
-      textOf(finding?.words),
-      /payments_app was refused 12 times .* \(ongoing since 08:10\)$/,
-    );
-    assert.equal(finding?.level, 'high');
+    assert.match(textOf(finding?.words), /payments_app was refused 12 times/);
+    assert.equal(finding?.incident?.when, 'today at 08:10, ongoing');
+    assert.equal(finding.level, 'high');
     const { coverage } = atOnce(model.search(`${finding.search} is:failed`));
     assert.equal(coverage.shown, 12, 'the link shows its events');
     const [line] = linesOf(model).flatMap((one, index) => (one.kind === 'event' ? index : []));
@@ -80,6 +79,28 @@ describe('what matters in the explorer', () => {
     assert.doesNotMatch(kinds(`-hsm:${hsm.name}`), /end|start/);
   });
 
+  it('leads from the count of missing events to each gap in turn, whatever the search', () => {
+    const cluster = clusterStory();
+    const { events } = cluster.hsms[0]!;
+    const lost = [events.at(-3), events[20]];
+    const model = exploredCluster(cluster, (event) => !lost.includes(event));
+    const [, note] = model.overview.coverage.notes;
+    assert.deepEqual(note?.words, [{ text: '2 missing', action: showGap }]);
+    let selected: string | undefined;
+    for (const sequence of [...lost, lost[0]].map((event) => event!.sequence)) {
+      const gap = nextGap(model.facts.missing, model.parse('nobody'), selected)!;
+      for (const search of ['', gap.search]) {
+        atOnce(model.search(search));
+        const [line] = model.lines(model.lineOf(gap.id) ?? -1, 1);
+        assert.match(
+          line?.kind === 'gap' ? textOf(line.words) : '',
+          new RegExp(`number 0x${sequence.toString(16)}$`),
+        );
+      }
+      selected = gap.id;
+    }
+  });
+
   it('does not call a key exported if the export failed', () => {
     const cluster = smallCluster();
     const key = cluster.connect().logIn('payments_app').makeTokenKey();
@@ -111,7 +132,7 @@ describe('what matters in the explorer', () => {
     atOnce(model.search(`key:${key}`));
     const link = model
       .details(1)
-      ?.paragraphs.flat()
+      ?.facts.flatMap(({ label, value }) => (label === 'Who' ? value : []))
       .find(({ search }) => search !== undefined);
     atOnce(model.search(link?.search ?? ''));
     const lines = eventLinesOf(model);

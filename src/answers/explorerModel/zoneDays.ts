@@ -1,0 +1,81 @@
+import { partitionPoint } from '../../log/ordering/binarySearch';
+
+/** A calendar day in a time zone. */
+export interface Day {
+  /** Days since 1970. */
+  readonly number: number;
+  /** The range [from, to), Unix µs. */
+  readonly from: number;
+  readonly to: number;
+}
+
+const daySeconds = 86_400;
+const dayUsecs = daySeconds * 1e6;
+/** Longer than any day, in seconds. */
+const maxDay = 27 * 3600;
+
+/** Whether a time, Unix µs, is within the range of `Date`. A damaged log can print any number. */
+export function isDate(usecs: number): boolean {
+  return Math.abs(usecs) <= 8.6e18;
+}
+
+/** The days of a time zone, which are shorter or longer when its clocks change. */
+export class ZoneDays {
+  private readonly offsetFormat: Intl.DateTimeFormat | undefined;
+  /** The days that overlap each UTC day. `Intl` is too slow to ask for each event. */
+  private readonly known = new Map<number, readonly Day[]>();
+
+  /** @param zone an IANA name; undefined for UTC */
+  constructor(zone: string | undefined) {
+    if (zone === undefined) return;
+    this.offsetFormat = new Intl.DateTimeFormat('en', {
+      timeZone: zone,
+      timeZoneName: 'longOffset',
+    });
+  }
+
+  dayOf(usecs: number): Day {
+    const number = Math.floor(usecs / dayUsecs);
+    const from = number * dayUsecs;
+    const inUtc = { number, from, to: from + dayUsecs };
+    if (this.offsetFormat === undefined || !isDate(usecs)) return inUtc;
+    let days = this.known.get(number);
+    if (days === undefined) this.known.set(number, (days = this.daysIn(inUtc)));
+    return days.find(({ to }) => usecs < to) ?? inUtc;
+  }
+
+  /** `UTC+02:00`, or `UTC`. */
+  offsetName(usecs: number): string {
+    const offset = /[+-][\d:]+$/.exec(this.offsetFormat?.format(usecs / 1000) ?? '')?.[0];
+    return `UTC${offset === '+00:00' ? '' : (offset ?? '')}`;
+  }
+
+  private daysIn({ from, to }: Day): readonly Day[] {
+    const days: Day[] = [];
+    for (let second = from / 1e6; second < to / 1e6;) {
+      const number = this.numberAt(second);
+      const end = Math.max(second + 1, this.startOf(number + 1, second));
+      days.push({ number, from: this.startOf(number, second - maxDay) * 1e6, to: end * 1e6 });
+      second = end;
+    }
+    return days;
+  }
+
+  /** The first second of a day that begins soon after `second`. */
+  private startOf(day: number, second: number): number {
+    const usual = day * daySeconds - this.offsetAt(second);
+    if (this.numberAt(usual) === day && this.numberAt(usual - 1) < day) return usual;
+    return second + partitionPoint(maxDay, (later) => this.numberAt(second + later) < day);
+  }
+
+  private numberAt(second: number): number {
+    return Math.floor((second + this.offsetAt(second)) / daySeconds);
+  }
+
+  /** In seconds. */
+  private offsetAt(second: number): number {
+    const name = this.offsetName(second * 1e6);
+    const [hours = 0, minutes = 0, seconds = 0] = name.slice('UTC+'.length).split(':').map(Number);
+    return (name.includes('-') ? -1 : 1) * (hours * 3600 + minutes * 60 + seconds);
+  }
+}

@@ -1,0 +1,50 @@
+import * as l10n from '@vscode/l10n';
+import type { Suggestion } from '../../log/search/suggestions';
+import { printable } from '../../log/text/printable';
+
+const maxOffered = 50;
+
+/** The setting `cloudhsm.savedSearches`. It is edited by hand, and comes with any workspace. */
+export interface SearchSetting {
+  readonly value: unknown;
+  /** Changes the workspace's own value, or the user's if no folder is open. */
+  share(change: (own: unknown) => unknown): Promise<void>;
+}
+
+/** Searches that a team keeps by name. */
+export class SavedSearches {
+  constructor(private readonly setting: SearchSetting) {}
+
+  /** The searches by name. */
+  get all(): ReadonlyMap<string, string> {
+    const entries = entriesOf(this.setting.value);
+    return new Map(
+      entries.filter((entry): entry is [string, string] => typeof entry[1] === 'string'),
+    );
+  }
+
+  /** Keeps the other entries, also those that are not valid. */
+  save(name: string, search: string): Promise<void> {
+    return this.setting.share((own) => Object.fromEntries([...entriesOf(own), [name, search]]));
+  }
+
+  /** Those whose name contains the typed text. */
+  suggestions(typed: string): readonly Suggestion[] {
+    const wanted = typed.trim().toLowerCase();
+    return [...this.all]
+      .filter(([name, search]) => name.toLowerCase().includes(wanted) && search !== typed.trim())
+      .slice(0, maxOffered)
+      .map(([name, search]) => ({
+        label: printable(name, 80),
+        detail: l10n.t('saved: {0}', printable(search, 40)),
+        insert: search,
+        replacesAll: true,
+      }));
+  }
+}
+
+function entriesOf(value: unknown): readonly [string, unknown][] {
+  return typeof value === 'object' && value !== null && !Array.isArray(value)
+    ? Object.entries(value)
+    : [];
+}

@@ -1,0 +1,66 @@
+import * as vscode from 'vscode';
+import type { Search } from '../../log/search/search';
+import { printable } from '../../log/text/printable';
+import { withoutLinks } from '../../log/text/withoutLinks';
+import { HumanError } from '../../sources/humanError';
+import type { ToPage } from '../../webview/explorer/messages';
+import type { TabHost } from './explorerTab';
+import { SavedSearches } from './savedSearches';
+import { SearchHistory } from './searchHistory';
+import type { TabLink } from './tabView';
+
+/** What a tab's search box offers and keeps: values of the logs, recent searches and saved ones. */
+export class TabSearches {
+  private readonly history: SearchHistory;
+  private readonly saved: SavedSearches;
+
+  constructor(
+    private readonly tab: TabLink,
+    { globalState, savedSearches }: TabHost,
+  ) {
+    this.history = new SearchHistory(globalState);
+    this.saved = new SavedSearches(savedSearches);
+  }
+
+  suggestions(text: string, caret: number): ToPage {
+    const { from, items: values } = this.tab.model.suggest(text, caret);
+    const saved = this.saved.suggestions(text);
+    const recent = this.history
+      .suggestions(text)
+      .filter(({ insert }) => !saved.some((one) => one.insert === insert));
+    const items = text === '' ? [...saved, ...recent, ...values] : [...values, ...saved, ...recent];
+    return { type: 'suggestions', text, from, items };
+  }
+
+  remember(text: string): void {
+    this.history.add(text).catch(this.tab.report);
+  }
+
+  /** Asks for a name, and saves the search under it. */
+  async save({ text, faults: [fault] }: Search): Promise<void> {
+    if (fault !== undefined)
+      throw new HumanError(
+        vscode.l10n.t('Correct the search before you save it. {0}', fault.sentence),
+      );
+    const search = text.trim();
+    const { all } = this.saved;
+    const isShared = vscode.workspace.workspaceFolders !== undefined;
+    const typed = await vscode.window.showInputBox({
+      title: vscode.l10n.t('Save This Search'),
+      placeHolder: vscode.l10n.t('A name, such as Key exports'),
+      prompt: isShared
+        ? vscode.l10n.t('It goes in the workspace settings, which your team can share.')
+        : vscode.l10n.t('No folder is open, so it goes in your user settings.'),
+      validateInput: (name) => {
+        const before = all.get(name.trim());
+        if (before === undefined || before === search) return undefined;
+        const message = withoutLinks(vscode.l10n.t('This replaces {0}', printable(before, 80)));
+        return { message, severity: vscode.InputBoxValidationSeverity.Warning };
+      },
+    });
+    const name = typed?.trim() ?? '';
+    if (name === '') return;
+    await this.saved.save(name, search);
+    this.tab.say(vscode.l10n.t('Saved. The search box now suggests {0}.', printable(name, 80)));
+  }
+}

@@ -1,0 +1,30 @@
+import * as l10n from '@vscode/l10n';
+import type { ExplorerModel } from '../../answers/explorerModel/explorerModel';
+import { textOf } from '../../answers/explorerModel/shown';
+import type { Search } from '../../log/search/search';
+import { hostSlicing, inSlices } from '../../log/slices';
+import { printable } from '../../log/text/printable';
+import type { LogReading } from './logReading';
+
+const maxAsText = 100_000;
+
+/** The table as text, below the warnings about it. */
+export async function tableText(
+  model: ExplorerModel,
+  reading: LogReading,
+  search: Search,
+): Promise<string> {
+  await inSlices(model.finishTable(), hostSlicing);
+  const { coverage, lines, zone } = model.overview;
+  const warnings = [...coverage.notes, ...reading.source.notes(search, true)].flatMap(
+    ({ isWarning, words }) => (isWarning ? textOf(words) : []),
+  );
+  if (reading.error !== undefined) warnings.push(printable(reading.error.message, 2048));
+  if (zone !== undefined) warnings.push(l10n.t('Times are local: {0}.', zone));
+  if (lines > maxAsText)
+    warnings.push(
+      l10n.t('The last {0} rows do not fit. Narrow the search in the explorer.', lines - maxAsText),
+    );
+  const text = await inSlices(model.text(maxAsText), hostSlicing);
+  return [...warnings.map((warning) => `! ${warning}`), text].join('\n');
+}

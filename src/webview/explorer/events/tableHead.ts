@@ -1,0 +1,73 @@
+import type { Overview } from '../../../answers/explorerModel/shown';
+import { button, element } from '../../rendering';
+import type { FromPage, PageWords } from '../messages';
+import { addedCell } from './lineView';
+
+/** The table's column headers, with the switches for the time zone and the order. */
+export class TableHead {
+  readonly root: HTMLElement;
+  private readonly time: HTMLElement;
+  private readonly utc: HTMLButtonElement;
+  private readonly local: HTMLButtonElement;
+  private readonly sorter: HTMLButtonElement;
+  private readonly hsm = element('span', { role: 'columnheader', class: 'hsms' });
+  private readonly hint: HTMLElement;
+  private readonly ownZone = new Intl.DateTimeFormat().resolvedOptions().timeZone;
+  private order: Overview['order'] = 'newest';
+
+  constructor(
+    private readonly words: PageWords,
+    send: (message: FromPage) => void,
+  ) {
+    const zone = this.ownZone;
+    this.utc = button(words.utc, () => send({ type: 'zone', zone: undefined }));
+    this.local = button(words.local, () => send({ type: 'zone', zone }), { title: zone });
+    this.sorter = button('', () =>
+      send({ type: 'order', order: this.order === 'newest' ? 'oldest' : 'newest' }),
+    );
+    this.hint = element('span', { class: 'hint inferred', 'aria-hidden': 'true', hidden: '' });
+    this.hint.textContent = words.inferred;
+    const zones = element('span', { class: 'zones', role: 'group' }, this.utc, this.local);
+    zones.setAttribute('aria-label', words.timeZone);
+    const header = { role: 'columnheader' };
+    this.time = element(
+      'span',
+      { ...header, class: 'when', 'aria-label': words.time },
+      this.sorter,
+      zones,
+    );
+    this.root = element(
+      'div',
+      { class: 'row head', role: 'row', 'aria-rowindex': '1' },
+      this.time,
+      element('span', header, words.who),
+      element('span', header, words.what, this.hint),
+      this.hsm,
+    );
+  }
+
+  /** Whether any row so far has named an HSM. */
+  get hasHsms(): boolean {
+    return this.hsm.textContent !== '';
+  }
+
+  show({ zone, order, columns }: Pick<Overview, 'zone' | 'order' | 'columns'>): void {
+    const { words, sorter } = this;
+    const isNewest = (this.order = order) === 'newest';
+    this.utc.setAttribute('aria-pressed', String(zone === undefined));
+    this.local.setAttribute('aria-pressed', String(zone !== undefined));
+    this.local.title = zone ?? this.ownZone;
+    sorter.textContent = isNewest ? '↓' : '↑';
+    sorter.title = isNewest ? words.newestFirst : words.oldestFirst;
+    sorter.setAttribute('aria-label', sorter.title);
+    this.time.setAttribute('aria-sort', isNewest ? 'descending' : 'ascending');
+    for (const head of this.root.querySelectorAll('.added')) head.remove();
+    this.hsm.after(...columns.map(({ title, width }) => addedCell('columnheader', title, width)));
+  }
+
+  /** Shows the hint and the HSM header only if the drawn rows need them. */
+  match(rows: HTMLElement): void {
+    this.hint.hidden = rows.querySelector('.inferred') === null;
+    if (rows.querySelector('.hsms i') !== null) this.hsm.textContent = 'HSM';
+  }
+}
