@@ -14,6 +14,9 @@ import { foundRows, merged, type EventOrder, type TimelineOptions } from './time
 import { BatchTimes } from './input/batchTimes';
 import type { LogTimes } from '../log/time/timeInput';
 import { isUnnamed, type Overlap, overlapOf, withHsmNames } from './sameHsms';
+import type { ClusterNames } from '../cluster/names/clusterNames';
+import { needsLabels, type Search } from '../log/search/search';
+import { withLabels } from './labelSearch';
 
 /** Each user and key is compared with each HSM. A cluster has at most 28 at a time. */
 const maxHsms = 1000;
@@ -85,7 +88,27 @@ export class LogSet {
 
   /** The rows of each log that `timeline` would have, ascending. */
   *found(options: TimelineOptions): Steps<readonly Uint32Array[]> {
-    return yield* foundRows(this.logs, options, options.search && (yield* this.senders()));
+    const search = options.search && (yield* this.withLabels(options.search));
+    return yield* foundRows(this.logs, { ...options, search }, search && (yield* this.senders()));
+  }
+
+  /** The `names` of the record. Undefined, at no cost, without listings or without a record. */
+  *names(): Steps<ClusterNames | undefined> {
+    if (this.listings.length === 0 || this.refusal !== undefined) return undefined;
+    return (yield* this.record()).names;
+  }
+
+  /** How the listings fit the logs, for an answer that needs no record but shows labels. */
+  *listingNotes(): Steps<readonly Note[]> {
+    const names = yield* this.names();
+    const sentence = l10n.t('no label is applied. {0}', this.refusal ?? '');
+    const notes = names?.notes ?? this.listings.map(({ file }) => ({ file, sentence }));
+    return notes.map(({ file, sentence }) => ({ code: 'listing', file, sentence }));
+  }
+
+  /** A search with its labels looked up. Show its `faults` and `notes`. */
+  *withLabels(search: Search): Steps<Search> {
+    return needsLabels(search) ? withLabels(search, yield* this.names()) : search;
   }
 
   /** The number of events that the logs hold more than once. */
@@ -140,8 +163,8 @@ export class LogSet {
       file: log.fileName ?? log.name,
       sentence: untimedMessage(),
     }));
-    const { isMixed, names } = yield* this.record();
-    for (const { file, sentence } of names.notes) notes.push({ code: 'listing', file, sentence });
+    const { isMixed } = yield* this.record();
+    notes.push(...(yield* this.listingNotes()));
     if (!isMixed) return notes;
     const sentence = l10n.t(
       'a log is incomplete or mixes events of several HSMs without naming them, so missing events cannot be counted and most commands cannot be attributed to a user. Pass the log of each HSM as a separate file.',

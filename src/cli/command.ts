@@ -79,3 +79,6 @@ export const exitCodes = {
   /** A read error or a usage error. */
   failed: 2,
 } as const;
+
+/** An option has a label that no key is known to have, so an answer would mislead. */
+export class UnknownLabel extends Error {}

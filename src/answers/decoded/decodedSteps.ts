@@ -47,7 +47,12 @@ export function* decodedSteps(
     search !== '' || columns.includes('by') || columns.includes('copies')
       ? yield* set.senders()
       : undefined;
-  const order = yield* set.timeline({ duplicates: 'keep', ...request });
+  const names = yield* set.names();
+  const labels = JSON.stringify(
+    names?.whose(() => true).map((key) => Object.values(key).join()) ?? [],
+  );
+  const wanted = request.search && (yield* set.withLabels(request.search));
+  const order = yield* set.timeline({ duplicates: 'keep', ...request, search: wanted });
   yield;
   const hsmOf = (log: number, row: number): string | undefined =>
     streamOfRow(logs[log], row) ?? logs[log]?.fileName;
@@ -62,9 +67,16 @@ export function* decodedSteps(
         })
       : new Map<number, string>();
   yield;
-  const unclear = unclearNotes(logs);
+  const unknown = wanted?.faults.filter(({ isUnknownLabel }) => isUnknownLabel) ?? [];
+  const unclear = [
+    ...unclearNotes(logs),
+    ...unknown.map(({ sentence }) => sentence),
+    ...(wanted?.notes ?? []),
+  ];
   const isLikeOlder =
-    previous?.columns.join() === columns.join() && previous.parts.unclear.join() === unclear.join();
+    previous?.columns.join() === columns.join() &&
+    previous.parts.unclear.join() === unclear.join() &&
+    previous.parts.labels === labels;
   const older = isLikeOlder ? previous : undefined;
   const same = older === undefined ? noneSame : sameEntries(older, request, order, copies, records);
   const widths = columns.map((column, index) =>
@@ -83,6 +95,7 @@ export function* decodedSteps(
     const event = log?.log.event(row);
     const context: EventContext = {
       stream: entryHsm(fits),
+      labelAt: names?.labelAt,
       who: columns.includes('by') ? records?.by(order.logs[fits] ?? 0, row) : undefined,
     };
     columns.forEach((column, index) => {
@@ -162,6 +175,8 @@ export function* decodedSteps(
     copies,
     records,
     unclear,
+    names,
+    labels,
   });
 }
 

@@ -4,6 +4,7 @@ import type { DecodedColumn } from '../../log/export/decodedColumns';
 import type { EventOrder } from '../timeline';
 import type { NamedLog, ShownEvent } from '../namedLog';
 import type { LogSet } from '../logSet';
+import type { ClusterNames } from '../../cluster/names/clusterNames';
 
 /** Built by `decodedSteps`. */
 export interface DecodedParts {
@@ -26,8 +27,12 @@ export interface DecodedParts {
   readonly copies: ReadonlyMap<number, string>;
   /** Who did what. Undefined unless a column or the search needs it. */
   readonly records: ClusterRecords | undefined;
-  /** Notes on events that could not be parsed. */
+  /** Notes on events that could not be parsed, and on the labels of the search. */
   readonly unclear: readonly string[];
+  /** Undefined without listings. */
+  readonly names: ClusterNames | undefined;
+  /** Changes whenever a label does. */
+  readonly labels: string;
 }
 
 /** The decoded view of one or more logs: a header, one line per event, and notes. */

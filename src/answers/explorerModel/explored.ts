@@ -13,6 +13,7 @@ import type { OpenIncident } from './overview/openIncidents';
 import type { Overview } from './shown';
 import type { KindCounts } from './columns/valueCounts';
 import { isDate } from './zoneDays';
+import type { ClusterNames } from '../../cluster/names/clusterNames';
 
 /** State that the tab supplies. */
 export interface ExplorerState extends LoadProgress {
@@ -29,6 +30,8 @@ export interface Explored {
   readonly counts: KindCounts;
   /** Undefined until the replay has finished. */
   readonly record: ClusterRecord | undefined;
+  /** The labels as of the last replay, kept while the next one runs. Undefined without listings. */
+  readonly names: ClusterNames | undefined;
   readonly missing: readonly MissingEvents[];
   /** The latest verdict; undefined until the rules have been checked. The logs may have grown since. */
   readonly verdict: Verdict | undefined;

@@ -36,11 +36,13 @@ import type { FoldOptions } from './table/eventFolds';
 import { LogSet } from '../logSet';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 import { verdictOf } from '../questions/audit';
+import { withLabels } from '../labelSearch';
 
 /** The size of the selection cache. Each entry takes up to about 8 bytes per event. */
 const selectionCacheSize = 3;
 
 const nothingFound = {
+  names: undefined,
   missing: [],
   verdict: undefined,
   incidents: [],
@@ -206,6 +208,7 @@ export class ExplorerModel {
     const clients = { rows, hsms, links: canLink ? new AuditLinks(record, hsms) : undefined };
     return yield* this.refresh({
       record,
+      names: this.set.listings.length > 0 ? record.names : undefined,
       clients,
       missing: missingIn(record, this.explored.state.unread),
     });
@@ -373,9 +376,12 @@ export class ExplorerModel {
     return this.tableWith(Infinity).events(line);
   }
 
-  /** Parses a search, resolving relative times against these logs. */
+  /** Parses a search, resolving relative times and labels against these logs. */
   parse(text: string): Search {
-    return parseSearch(text, this.searchClock);
+    const { logs, names } = this.explored;
+    const search = parseSearch(text, this.searchClock);
+    const awaitsReplay = names === undefined && logs.some(({ listings }) => listings?.length);
+    return awaitsReplay ? search : withLabels(search, names);
   }
 
   /**

@@ -75,7 +75,7 @@ export function* selectionOf(
     const listed = new Map(ofEvents.values);
     const isWanted = (key: string): boolean => listed.has(key) || search.text.includes(key);
     const values = withValues(ofEvents, clientValues(clients, ownRows, field, isWanted));
-    facets.push(facetOf(field, values, search.text, clock));
+    facets.push(facetOf(field, values, search, explored));
   }
   return {
     search,

@@ -33,6 +33,8 @@ export interface CountOptions {
 export interface CountRow {
   /** One for each field; null where the events have none. Untrusted. */
   readonly values: readonly (string | null)[];
+  /** The label of the key, or null. Only with listings and the field `key`. Untrusted. */
+  readonly label?: string | null;
   /** The start of the period, Unix µs; null for events without a time, and without `per`. */
   readonly period: number | null;
   events: number;
@@ -53,7 +55,7 @@ interface Group {
 
 /**
  * Counts events by fields and period, each duplicate once. An event on a key pair counts for both
- * keys. Rows are in time order, and within a period the largest come first.
+ * keys, and the keys of a reused handle count separately if their labels differ. Rows are in time order, and within a period the largest come first.
  */
 export function* countOf(
   set: LogSet,
@@ -66,12 +68,22 @@ export function* countOf(
   const periodOf = periodStarts(per);
   const keyField = by.indexOf('key');
   const values: Value[] = [];
-  const add = (period: number | undefined, isCopy: boolean): void => {
+  const names = keyField < 0 ? undefined : yield* set.names();
+  const add = (period: number | undefined, isCopy: boolean, label?: string): void => {
     let group = groupIn(root, period);
     for (const value of values) group = groupIn(group, value);
+    if (label !== undefined) group = groupIn(group, label);
     if (group.row === undefined) {
       const texts = values.map((value) => (value === undefined ? null : String(value)));
-      rows.push((group.row = { values: texts, period: period ?? null, events: 0, commands: 0 }));
+      rows.push(
+        (group.row = {
+          values: texts,
+          period: period ?? null,
+          events: 0,
+          commands: 0,
+          ...(names && { label: label ?? null }),
+        }),
+      );
     }
     group.row.events++;
     if (!isCopy) group.row.commands++;
@@ -90,7 +102,7 @@ export function* countOf(
         if (keys.length === 0) add(period, isCopy);
         for (const key of keys) {
           values[keyField] = key;
-          add(period, isCopy);
+          add(period, isCopy, names?.label(key, table.time(row)));
         }
       }
     };

@@ -24,6 +24,8 @@ export interface BriefEvent {
   readonly sure: string;
   readonly user?: string | undefined;
   readonly keys?: readonly string[] | undefined;
+  /** One for each of `keys`, empty if it is unknown. Only if a key has a label. */
+  readonly labels?: readonly string[] | undefined;
   /** The event of the same command on the HSM that received it first. */
   readonly copyOf?: string | undefined;
 }
@@ -32,6 +34,7 @@ export interface BriefEvent {
 export function* eventsOf(set: LogSet, search: Search | undefined): Steps<LazyList<BriefEvent>> {
   const { length, logs, rows } = yield* set.timeline({ search, duplicates: 'drop' });
   const senders = yield* set.senders();
+  const names = yield* set.names();
   const at = (index: number): BriefEvent => {
     const [log = 0, row = 0] = [logs[length - 1 - index], rows[length - 1 - index]];
     const { table } = senders.logAt(log);
@@ -39,6 +42,7 @@ export function* eventsOf(set: LogSet, search: Search | undefined): Steps<LazyLi
     const { name = null, sure } = senders.by(log, row, false);
     const original = senders.copyOf(log, row);
     const time = table.time(row);
+    const labels = keys.map((key) => names?.label(key, time) ?? '');
     return {
       event: eventName(set, placeOf(log, row)),
       time: Number.isNaN(time) ? null : (isoMicroseconds(time) ?? null),
@@ -49,6 +53,7 @@ export function* eventsOf(set: LogSet, search: Search | undefined): Steps<LazyLi
       sure,
       user: table.targetUser(row) ?? table.user(row),
       keys: keys.length > 0 ? keys.map(String) : undefined,
+      labels: labels.some((label) => label !== '') ? labels : undefined,
       copyOf: original === undefined ? undefined : eventName(set, original),
     };
   };

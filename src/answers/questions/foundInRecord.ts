@@ -1,22 +1,32 @@
 import { userKey } from '../../log/event/who';
 import { matchingRows } from '../../log/search/matchingRows';
-import type { Search } from '../../log/search/search';
+import { needsLabels, type Search } from '../../log/search/search';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import { logOf, rowOf, type Place } from '../../cluster/record/recordLog';
 import { hsmOf } from '../../cluster/record/replay/startEvents';
-import type { RecordTable } from '../../cluster/report/recordTable';
+import type { RecordRow, RecordTable } from '../../cluster/report/recordTable';
 import { asksForNames } from '../input/searchedNames';
 import type { LogSet } from '../logSet';
+import type { LabelledKey } from '../../log/listings/keyLabel';
+import { labelledTest } from '../../log/search/valueMatching';
+import { exactOf } from '../../log/text/exactNumber';
+import { withLabels } from '../labelSearch';
 
 /** The record's events that match a search, and the users, keys and HSMs they involve. */
 export class FoundInRecord {
   private readonly found: readonly Uint8Array[];
+  /** The keys that the search asks for by label alone. */
+  private readonly labelled: readonly LabelledKey[];
 
   constructor(
     { logs }: LogSet,
     private readonly record: ClusterRecord,
-    search: Search,
+    asked: Search,
   ) {
+    const search = needsLabels(asked) ? withLabels(asked, record.names) : asked;
+    this.labelled = search.terms.flatMap(({ wanted, isNot }) =>
+      wanted.kind === 'key' && !isNot && wanted.numbers.length === 0 ? (wanted.labelled ?? []) : [],
+    );
     const asksWho = asksForNames(search);
     this.found = record.logs.map((log, index) => {
       const found = new Uint8Array(log.table.length);
@@ -37,6 +47,11 @@ export class FoundInRecord {
     const { users, keys, hsms } = this.involved();
     const hasUser = (name: unknown): boolean =>
       typeof name === 'string' && users.has(userKey(name));
+    const isLabelled = labelledTest(this.labelled);
+    const byLabel = new Set<unknown>(this.labelled.map(({ handle }) => String(handle)));
+    const isOtherLife = ({ handle, made, time = made }: RecordRow): boolean =>
+      byLabel.has(handle) &&
+      !isLabelled(exactOf(BigInt(String(handle))), Number(time ?? -Infinity));
     return tables.map((table) => ({
       ...table,
       rows: table.rows.filter((row) => {
@@ -44,7 +59,7 @@ export class FoundInRecord {
           case 'users':
             return hasUser(row.name);
           case 'keys':
-            return keys.has(row.handle);
+            return keys.has(row.handle) && !isOtherLife(row);
           case 'logins':
             return hasUser(row.user);
           case 'hsms':

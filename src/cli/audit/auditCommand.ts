@@ -104,7 +104,7 @@ export const audit: Command = {
       return complaints.exitCode;
     }
     try {
-      const where = whereInLogs(words, record, io);
+      const where = whereInLogs(words, record, record.names, io);
       const checkpoint = await verifying.tester?.result(complaints, watching(io));
       const safety = await safetyOf(set);
       const steps = verdictOf(set, given.rules, { ...period, where, checkpoint, safety });

@@ -12,6 +12,7 @@ import { formatEventProgress, Progress, readingProgress, watching } from '../pro
 import { whereInLogs, whereOption } from '../where/whereOption';
 import { reportJson, reportSarif, reportText } from './reports';
 import { checkOf, type Checked } from '../../answers/questions/check';
+import { listedAtOption, namesAhead } from '../listings';
 
 export const check: Command = {
   name: 'check',
@@ -30,6 +31,7 @@ export const check: Command = {
     },
     where: whereOption,
     stream: fileStreamOption,
+    'listed-at': listedAtOption,
     sample: sampleOption,
   },
   summary: () => l10n.t('check for missing, duplicate, truncated and out-of-order events'),
@@ -51,12 +53,15 @@ export const check: Command = {
     };
     const complaints = new InputProblems(io);
     const stream = stringValue(words, 'stream');
-    const logs = await namedLogs(words.words, io, stream, complaints);
+    const given = await namedLogs(words.words, io, stream, complaints);
+    const { files: logs, names } = await namesAhead(given, words, io, complaints);
     const checking = new Progress(io, systemClock, formatEventProgress);
     const { findings, events } = await checkOf(logs, complaints, {
       ...options,
       stream,
-      ...(words.values.where !== undefined && { where: (times) => whereInLogs(words, times, io) }),
+      ...(words.values.where !== undefined && {
+        where: (times) => whereInLogs(words, times, names, io),
+      }),
       onBatch: await readingProgress(io, logs),
       onChecked: (done, all) => checking.reached(done, done / all),
       run: watching(io),

@@ -1,5 +1,5 @@
 import { parseSearch } from '../../log/search/parseSearch';
-import type { Search } from '../../log/search/search';
+import { needsLabels, type Search } from '../../log/search/search';
 import { type LogTimes, parseMoment } from '../../log/time/timeInput';
 import { stringValue, type CommandArgs } from '../command';
 import type { InputProblems } from '../inputProblems';
@@ -17,7 +17,7 @@ type Selection = Pick<Search, 'terms' | 'time'>;
  */
 export class ClientsAt {
   private readonly report = new ClientReport(true);
-  /** Undefined if it depends on the times of the logs. */
+  /** Undefined if it depends on the times of the logs, or on their labels. */
   private readonly known: Selection | undefined;
   /** The files to read again, how many lines they had, and the batches of a pipe. */
   private readonly later = new Map<LogFile, { lines: number; readonly kept: Batch[] }>();
@@ -31,7 +31,8 @@ export class ClientsAt {
     const one = this.selection(undefined);
     const longAgo = Date.UTC(2001, 0) * 1000;
     const { from, to } = this.selection({ first: longAgo, last: longAgo }).time;
-    this.known = one.time.from === from && one.time.to === to ? one : undefined;
+    const isFixed = one.time.from === from && one.time.to === to;
+    this.known = isFixed && !needsLabels(one) ? one : undefined;
   }
 
   /** The time span of the client logs, if the options depend on it. */
@@ -55,11 +56,13 @@ export class ClientsAt {
     this.report.addAuditLog(file);
   }
 
+  /** @param search `--where`, with its labels looked up */
   async end(
     log: LogTimes | undefined,
     complaints: Pick<InputProblems, 'failed'>,
+    search: Search | undefined,
   ): Promise<ClientReport> {
-    const selection = this.selection(log);
+    const selection = { time: this.selection(log).time, terms: search?.terms ?? [] };
     for (const [file, read] of this.later) {
       try {
         for await (const batch of file.isOnce ? read.kept : file.batches()) {

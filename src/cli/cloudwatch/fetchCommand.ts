@@ -18,8 +18,8 @@ import { validateGroups } from './groupOperands';
 import { fetchedOptions } from './eventPrinter';
 import { printFound } from './searchCommand';
 import { searchWarnings, searchQuery } from './searchOptions';
-import { whereOption } from '../where/whereOption';
 import { FetchedRange } from '../../sources/fetch/fetchedRange';
+import { validateNoLabels, whereOption } from '../where/whereOption';
 import { clockNotes, printRange, sinceOption, validateTimeRange, untilOption } from './timeOption';
 
 export const fetch: Command = {
@@ -45,7 +45,10 @@ export const fetch: Command = {
     l10n.t('the arguments are invalid'),
   ],
   validate: (words) =>
-    validateGroups(words) ?? validateTimeRange(words) ?? validatePrintOptions(words),
+    validateGroups(words) ??
+    validateNoLabels(words) ??
+    validateTimeRange(words) ??
+    validatePrintOptions(words),
   run: (words, io) => untilInterrupted(words, io, ({ signal }) => run(words, io, signal)),
 };
 

@@ -12,7 +12,7 @@ import {
 import { quoted } from '../../log/text/printable';
 import { defaultLogGroupPrefix } from '../../sources/connections/connection';
 import { clusterOf } from './groupOperands';
-import { parseWhere, whereOption } from '../where/whereOption';
+import { parseWhere, validateNoLabels, whereOption } from '../where/whereOption';
 import { type CommandArgs, type Option, stringValue, stringValues } from '../command';
 import {
   unknownOpcodeMessage,
@@ -76,7 +76,7 @@ export function validateFilters(words: CommandArgs): string | undefined {
       known.join(', '),
     );
   }
-  return undefined;
+  return validateNoLabels(words);
 }
 
 export function validateSearch(words: CommandArgs): string | undefined {

@@ -7,15 +7,17 @@ import { InputProblems } from '../inputProblems';
 import { tell, writeAll } from '../io';
 import { watched } from '../progress';
 import { clusterOperands, clusterOptions, readLogSet } from '../record/readCluster';
-import { whereInLogs, whereOption } from '../where/whereOption';
+import { parseWhere, whereInLogs, whereOption } from '../where/whereOption';
 import { countCsv, countJson, countTable } from './countFormats';
+import { needsLabels } from '../../log/search/search';
+import { joinedNames } from '../listings';
 
 const fields = (): Readonly<Record<CountField, string>> => ({
   who: l10n.t('who sent the command, recorded or inferred'),
   user: l10n.t('the user that the event names'),
   opcode: l10n.t('the command, such as CN_LOGIN'),
   what: l10n.t('the category, such as “key export”'),
-  key: l10n.t('the key handle'),
+  key: l10n.t('the key handle, and its label if there is a key list'),
   hsm: l10n.t('the HSM'),
   response: l10n.t('the response code and text'),
   outcome: l10n.t('ok, failed or unknown'),
@@ -75,10 +77,13 @@ export const count: Command = {
     const by = fieldsOf(words);
     const per = periods.find((period) => period === words.values.per);
     try {
-      const where = whereInLogs(words, set.times, io);
+      const asked = parseWhere(words, Date.now());
+      const needsNames = by.includes('key') || (asked !== undefined && needsLabels(asked));
+      const names = needsNames ? joinedNames(set, io, complaints) : undefined;
+      const where = whereInLogs(words, set.times, names, io);
       const rows = watched(countOf(set, { by, per, where }), l10n.t('Counting the events'), io);
       const format = stringValue(words, 'format');
-      const counted = { by, per, rows };
+      const counted = { by, per, rows, hasLabels: names !== undefined && by.includes('key') };
       if (format === 'json') await writeAll(io, countJson(counted));
       else await writeAll(io, format === 'csv' ? countCsv(counted) : countTable(counted, io));
       if (rows.length === 0 && complaints.events > 0) tell(io, l10n.t('No event matches.'));

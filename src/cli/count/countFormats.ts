@@ -8,9 +8,12 @@ import { padToWidth, textWidth } from '../../log/text/textWidth';
 import { isoMicroseconds } from '../../log/time/moments';
 import { styled } from '../colours';
 import type { Io } from '../io';
+import { labelledHandle } from '../../log/listings/keyLabel';
 
 interface Counted extends Pick<CountOptions, 'by' | 'per'> {
   readonly rows: readonly CountRow[];
+  /** Whether the rows have a `label`. */
+  readonly hasLabels: boolean;
 }
 
 /** A row as JSON and CSV have it. */
@@ -18,12 +21,13 @@ export function membersOf(
   { by, per }: Pick<CountOptions, 'by' | 'per'>,
   row: CountRow,
 ): Readonly<Record<string, string | number | null>> {
-  const { values, period, events, commands } = row;
+  const { values, period, events, commands, label } = row;
   return {
     ...Object.fromEntries(by.map((field, at) => [field, values[at] ?? null])),
     ...(per !== undefined && { period: startOf(period) ?? null }),
     events,
     commands,
+    ...(label !== undefined && { label }),
   };
 }
 
@@ -39,8 +43,9 @@ export function* countJson(counted: Counted): Iterable<string> {
 }
 
 export function* countCsv(counted: Counted): Iterable<string> {
-  const { by, per, rows } = counted;
-  yield `${[...by, ...(per === undefined ? [] : ['period']), 'events', 'commands'].join()}\r\n`;
+  const { by, per, rows, hasLabels } = counted;
+  const counts = ['events', 'commands', ...(hasLabels ? ['label'] : [])];
+  yield `${[...by, ...(per === undefined ? [] : ['period']), ...counts].join()}\r\n`;
   for (const row of rows) {
     const cells = Object.values(membersOf(counted, row)).map((cell) => csvCell(String(cell ?? '')));
     yield `${cells.join()}\r\n`;
@@ -74,11 +79,16 @@ export function* countTable(
 ): Iterable<string> {
   const texts = [...(per === undefined ? [] : [per]), ...by].map((name) => titles[name]());
   const head = [...texts, l10n.t('Events'), l10n.t('Commands')];
-  const cells = rows.map(({ values, period, events, commands }) => [
+  const cells = rows.map(({ values, period, events, commands, label }) => [
     ...(per === undefined
       ? []
       : [startOf(period)?.slice(0, periodLengths[per]).replace('T', ' ') ?? '-']),
-    ...values.map((value) => (value === null ? '-' : printable(value, widestCell))),
+    ...values.map((value, at) => {
+      if (value === null) return '-';
+      return by[at] === 'key'
+        ? labelledHandle(value, label ?? undefined)
+        : printable(value, widestCell);
+    }),
     formatInteger(events),
     formatInteger(commands),
   ]);

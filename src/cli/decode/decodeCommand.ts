@@ -22,6 +22,7 @@ import { formatEventProgress, Progress, readingProgress, watching } from '../pro
 import type { Format } from './format';
 import { FormattedOutput } from './formattedOutput';
 import { eventFormat, eventLimit, validatePrintOptions, printOptions } from './printOptions';
+import { listedAtOption, namesAhead } from '../listings';
 
 export const decode: Command = {
   name: 'decode',
@@ -37,6 +38,7 @@ export const decode: Command = {
     where: whereOption,
     ...printOptions,
     stream: fileStreamOption,
+    'listed-at': listedAtOption,
     sample: sampleOption,
     'exit-code': exitCodeOption,
   },
@@ -53,9 +55,12 @@ export const decode: Command = {
   validate: (words) => validatePrintOptions(words) ?? validateFiles(words),
   async run(words, io) {
     const complaints = new InputProblems(io);
-    const named = await namedLogs(words.words, io, stringValue(words, 'stream'), complaints, true);
-    const format = eventFormat(stringValue(words, 'format'), words, io, named.length > 1);
-    const where = await SearchedFiles.of(words, named, io, format.needsWho);
+    const given = await namedLogs(words.words, io, stringValue(words, 'stream'), complaints, true);
+    const format = eventFormat(stringValue(words, 'format'), words, io, given.length > 1);
+    const ahead = await namesAhead(given, words, io, complaints, format.showsLabels);
+    const { files: named, names } = ahead;
+    if (names !== undefined) format.useLabels?.(names.labelAt);
+    const where = await SearchedFiles.of(words, ahead, io, format.needsWho);
     const files =
       where?.files ??
       (format.needsWho ? whoFiles(named, format.needsEvidence === true, watching(io)) : named);

@@ -7,6 +7,7 @@ import { jsonString } from '../../log/export/jsonText';
 import { ndjsonLine, whoMembers } from '../../log/export/ndjson';
 import { clientJson } from '../../log/client/lines/clientJson';
 import { clientCsv } from '../../log/client/lines/clientCsv';
+import type { LabelAt } from '../../log/listings/keyLabel';
 
 /** An output format for events. A batch's rows are requested in ascending runs. */
 export interface Format extends EventFormat {
@@ -24,6 +25,9 @@ export interface Format extends EventFormat {
   readonly needsWho: boolean;
   /** Whether it also prints the login behind that name, and the original of a replicated event. */
   readonly needsEvidence?: true;
+  /** Whether it prints the labels that `useLabels` gives it. */
+  readonly showsLabels?: boolean;
+  useLabels?(labelAt: LabelAt): void;
   /** The irregularities that are visible in the output and need no warning. */
   readonly shows: readonly Irregularity[];
   /** Formats stray text as a line. Undefined if the format cannot show it. */

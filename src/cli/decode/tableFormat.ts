@@ -23,6 +23,7 @@ import type { Batch } from '../../answers/input/eventBatch';
 import type { Io } from '../io';
 import { localClock } from '../localClock';
 import type { Format } from './format';
+import type { LabelAt } from '../../log/listings/keyLabel';
 
 /** Column widths that later events rarely exceed. */
 const usual: Partial<Record<EventColumn, number>> = {
@@ -72,6 +73,8 @@ export class TableFormat implements Format {
   /** Not all columns fit: times lose their fraction, and a long cell shifts the following ones. */
   private isNarrow = false;
   isClientOnly = false;
+  private labelAt: LabelAt | undefined;
+  isUnique?: NonNullable<Format['isUnique']>;
 
   constructor(
     private readonly io: Pick<Io, 'width' | 'hasColours'>,
@@ -169,6 +172,16 @@ export class TableFormat implements Format {
     return this.columns.includes('by');
   }
 
+  get showsLabels(): boolean {
+    return this.columns.includes('subject');
+  }
+
+  useLabels(labelAt: LabelAt): void {
+    this.labelAt = labelAt;
+    this.isUnique = (table, row) =>
+      table.hasKey(row, (handle) => labelAt(handle, table.time(row)) !== undefined);
+  }
+
   get printWho(): Format['printWho'] {
     return this.paddedCell('by', byCell);
   }
@@ -233,7 +246,7 @@ export class TableFormat implements Format {
     const { who, stream = this.choice.isMerged === true ? origin.source?.file : undefined } =
       origin;
     return this.columns.map((column) => {
-      const shown = tableCell(event, column, { stream, who });
+      const shown = tableCell(event, column, { stream, who, labelAt: this.labelAt });
       if (column === 'by' && this.isNarrow && who?.sure === 'inferred') {
         return `${byCell({ ...who, sure: 'recorded' })}?`;
       }

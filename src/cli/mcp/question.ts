@@ -28,14 +28,15 @@ export async function ask(
 ): Promise<Answer> {
   const reading = await logs.current();
   const { set } = reading;
-  const search = where === undefined ? undefined : parseSearch(where, clockOfLogs(set.times));
+  const parsed = where === undefined ? undefined : parseSearch(where, clockOfLogs(set.times));
+  const search = parsed && atOnce(set.withLabels(parsed));
   const faults = search?.faults.map(({ sentence }) => sentence) ?? [];
   if (faults.length > 0)
     throw new HumanError([l10n.t('The search is not understood.'), ...faults].join('\n'));
   const { lists, notes = [] } = atOnce(find({ ...reading, search }));
   const why = search && atOnce(whyNoEvents(set, search));
   const { covers, notes: onInput } = atOnce(coverageOf(reading));
-  return { covers, lists, notes: [why ?? [], notes, onInput].flat() };
+  return { covers, lists, notes: [why ?? [], search?.notes ?? [], notes, onInput].flat() };
 }
 
 function* coverageOf({ set, notes, client, time }: Reading): Steps<Omit<Answer, 'lists'>> {

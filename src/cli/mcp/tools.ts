@@ -6,10 +6,9 @@ import { countFields, countOf, periods } from '../../answers/questions/count';
 import { eventsOf } from '../../answers/questions/events';
 import { searchFields } from '../../log/search/searchFields';
 import { stateOf } from '../../answers/questions/state';
-import { historyOf, keyHandle } from '../../answers/questions/life';
+import { historyOf, keySubject } from '../../answers/questions/life';
 import { stateHead } from '../../cluster/report/stateText';
 import { lazyList } from '../../log/lazyList';
-import { exactOf } from '../../log/text/exactNumber';
 import { quoted } from '../../log/text/printable';
 import { parseMoment } from '../../log/time/timeInput';
 import { formatMoment } from '../record/moments';
@@ -113,7 +112,10 @@ export const tools: Readonly<Record<string, Tool>> = {
     description:
       'The audit events that match a search, newest first. Every answer names an event by a search, such as "hsm:… start:0x107 seq:0x1b": pass that as "where" to see it.',
     input: { where },
-    lists: { events: 'One with copyOf is the same command, recorded by another HSM.' },
+    lists: {
+      events:
+        'One with copyOf is the same command, recorded by another HSM. With a listing, "labels" has the label of each key, or "".',
+    },
     answer: (input, logs) =>
       ask(logs, input.where, function* ({ set, search }) {
         return { lists: { events: yield* eventsOf(set, search) } };
@@ -135,7 +137,11 @@ export const tools: Readonly<Record<string, Tool>> = {
     description:
       'The history of one key or one user on all HSMs, oldest first, with who did what. Each command is listed once.',
     input: {
-      key: z.string().max(256).optional().describe('A key handle, such as 262177.'),
+      key: z
+        .string()
+        .max(256)
+        .optional()
+        .describe('A key handle, such as 262177, or with a listing a whole label or a KMS key id.'),
       user: z.string().max(256).optional().describe('A user name.'),
     },
     lists: {
@@ -145,14 +151,15 @@ export const tools: Readonly<Record<string, Tool>> = {
     },
     answer: ({ key, user }, logs) =>
       ask(logs, undefined, function* ({ set }) {
-        if ((key === undefined) === (user === undefined) || !keyHandle.test(key ?? '0'))
+        if ((key === undefined) === (user === undefined))
           throw new HumanError(l10n.t('Specify either a key, such as 262177, or a user.'));
-        const subject = key === undefined ? { user: user ?? '' } : { key: exactOf(BigInt(key)) };
-        const { lives, events, gaps } = yield* historyOf(set, subject);
+        const subject = key === undefined ? { user: user ?? '' } : keySubject(key);
+        const { lives, events, gaps, note, isUnknownLabel } = yield* historyOf(set, subject);
+        if (isUnknownLabel) throw new HumanError(note ?? '');
         const none = l10n.t('No event involves {0}.', quoted(key ?? user ?? ''));
         return {
           lists: listsOf([lives, gaps, events]),
-          notes: events.rows.length > 0 ? [] : [none],
+          notes: [note ?? [], events.rows.length > 0 ? [] : none].flat(),
         };
       }),
   }),

@@ -1,25 +1,32 @@
 import * as l10n from '@vscode/l10n';
-import type { LifeSubject } from '../../cluster/record/subjectLife';
-import { tablesCsv, tablesJson } from '../../cluster/report/recordTable';
+import { csvKeys, tablesCsv, tablesJson } from '../../cluster/report/recordTable';
 import { logSpanMessage } from '../../cluster/report/stateText';
 import { allItems } from '../../log/lazyList';
 import { atOnce } from '../../log/slices';
-import { exactOf } from '../../log/text/exactNumber';
 import { quoted } from '../../log/text/printable';
-import { stringValue, type Command, type CommandArgs, exitCodes } from '../command';
+import { stringValue, type Command, type CommandArgs, exitCodes, UnknownLabel } from '../command';
 import { InputProblems } from '../inputProblems';
 import { validateFiles } from '../inputOptions';
 import { validateLocal } from '../localClock';
-import { historyOf, keyHandle } from '../../answers/questions/life';
+import { historyOf, type HistorySubject, keySubject } from '../../answers/questions/life';
 import { formatMoment, tableText } from './moments';
 import { readCluster, recordOptions, clusterOperands } from './readCluster';
 import { tell } from '../io';
+import { withLabelledHandles } from '../../cluster/names/namedTables';
+
+/** The columns that listings add. In CSV they come last, so that the others keep their places. */
+const labelColumns = ['handle', 'label', 'labels'];
 
 export const life: Command = {
   name: 'life',
   operands: clusterOperands,
   options: {
-    key: { value: 'HANDLE', selects: true, about: () => l10n.t('the key handle, such as 262177') },
+    key: {
+      value: 'KEY',
+      selects: true,
+      about: () =>
+        l10n.t('the key handle, such as 262177, or a whole label if there is a key list'),
+    },
     user: {
       value: 'NAME',
       selects: true,
@@ -45,22 +52,30 @@ export const life: Command = {
     const { set, record } = cluster;
     const subject = subjectOf(words);
     const history = atOnce(historyOf(set, subject));
-    const { lives, gaps } = history;
+    const { version, note, lives, gaps } = history;
     const events = { ...history.events, rows: allItems(history.events.rows) };
-    const name = subject.user ?? String(subject.key);
+    const [member, name] = askedFor(subject);
+    if (history.isUnknownLabel) throw new UnknownLabel(note);
+    if (note !== undefined) tell(io, note);
     if (events.rows.length === 0) {
       tell(io, l10n.t('no event involves {0}.', quoted(name)));
       complaints.raise(exitCodes.found);
     }
     const format = stringValue(words, 'format');
     const isLocal = words.values.local === true;
-    if (format === 'csv') await io.write(tablesCsv([lives, events, gaps]));
-    else if (format === 'json') {
-      const kind = subject.user === undefined ? 'key' : 'user';
-      await io.write(tablesJson({ [kind]: name }, [lives, events, gaps]));
+    if (format === 'csv') {
+      const all = [lives, events, gaps];
+      await io.write(
+        tablesCsv(
+          all,
+          csvKeys(all).filter((key) => !labelColumns.includes(key)),
+        ),
+      );
+    } else if (format === 'json') {
+      await io.write(tablesJson({ v: version, [member]: name }, [lives, events, gaps]));
     } else {
       const tables = gaps.rows.length > 0 ? [lives, events, gaps] : [lives, events];
-      const parts = tables.map((table) => tableText(table, io, isLocal));
+      const parts = tables.map((table) => tableText(withLabelledHandles(table), io, isLocal));
       if (Number.isFinite(record.first)) {
         parts.push(`${logSpanMessage(record, (usecs) => formatMoment(usecs, isLocal))}\n`);
       }
@@ -76,16 +91,18 @@ function validateSubject(words: CommandArgs): string | undefined {
   const key = stringValue(words, 'key');
   const user = stringValue(words, 'user');
   if ((key === undefined) === (user === undefined)) {
-    return l10n.t('specify either --key HANDLE or --user NAME');
+    return l10n.t('specify either --key KEY or --user NAME');
   }
-  return key === undefined || keyHandle.test(key)
-    ? undefined
-    : l10n.t('--key {0} is not a key handle, which is a number such as 262177', quoted(key));
+  return undefined;
 }
 
-function subjectOf(words: CommandArgs): LifeSubject {
+function subjectOf(words: CommandArgs): HistorySubject {
   const key = stringValue(words, 'key');
-  return key === undefined
-    ? { user: stringValue(words, 'user') ?? '' }
-    : { key: exactOf(BigInt(key)) };
+  return key === undefined ? { user: stringValue(words, 'user') ?? '' } : keySubject(key);
+}
+
+/** The member of the JSON that says what was asked for. */
+function askedFor(subject: HistorySubject): readonly [member: string, value: string] {
+  if ('label' in subject) return ['label', subject.label];
+  return subject.user === undefined ? ['key', String(subject.key)] : ['user', subject.user];
 }

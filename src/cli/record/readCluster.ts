@@ -10,11 +10,9 @@ import { readingProgress, watched } from '../progress';
 import { cacheOption, connectionOptions } from '../cloudwatch/connectionOptions';
 import { groupLog, isGroup } from '../cloudwatch/groupLog';
 import { sampleOption } from '../inputOptions';
-import { quoted } from '../../log/text/printable';
-import { LogSet } from '../../answers/logSet';
-import { dayInName, listedAt, type ListingTime } from '../../log/listings/listing';
-import { parseMoment } from '../../log/time/timeInput';
-import { type NamedLog, withListings } from '../../answers/namedLog';
+import type { LogSet } from '../../answers/logSet';
+import { listedAtOption, listedSet } from '../listings';
+import type { NamedLog } from '../../answers/namedLog';
 import { readLog } from '../../answers/input/readLog';
 import { TextSpill } from '../../sources/files/textSpill';
 import { atOnce } from '../../log/slices';
@@ -29,17 +27,7 @@ export const clusterOptions: Readonly<Record<string, Option>> = {
         'the log stream (HSM) of files that do not name theirs; for a log group, the only stream to read',
       ),
   },
-  'listed-at': {
-    value: 'TIME',
-    about: () =>
-      l10n.t(
-        'when the lists of keys and users were made (default: a date in the file name, or else the end of the log)',
-      ),
-    validate: (text) =>
-      listedTime(text) === undefined
-        ? l10n.t('{0} is not a time. Use 2026-03-12 or 2026-03-12T03:12:07Z.', quoted(text))
-        : undefined,
-  },
+  'listed-at': listedAtOption,
   sample: sampleOption,
   cache: cacheOption,
   ...connectionOptions,
@@ -63,15 +51,6 @@ async function clusterLogs(
       hasOthers: groups.length > 0,
     })),
   ];
-}
-
-/** The value of `--listed-at`. A date means that day, as in a file name. */
-function listedTime(text: string | undefined): ListingTime | undefined {
-  if (text === undefined) return undefined;
-  const day = /^\d{4}-\d\d-\d\d$/.test(text) ? dayInName(text) : undefined;
-  if (day !== undefined) return { ...day, source: 'given' };
-  const at = parseMoment(text, Date.now());
-  return at === undefined ? undefined : { from: at, at, source: 'given' };
 }
 
 /** The options of every command that prints the record of a cluster. */
@@ -115,9 +94,7 @@ export async function readLogSet(
     });
     if (log !== undefined) logs.push(log);
   }
-  const time = listedTime(stringValue(words, 'listed-at'));
-  const listings = time === undefined ? complaints.listings : listedAt(complaints.listings, time);
-  const set = new LogSet(logs.map((log) => withListings(log, listings)));
+  const set = listedSet(logs, words, complaints);
   try {
     complaints.repeated(watched(set.repeats(), l10n.t('Looking for duplicates'), io));
   } catch (error) {

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { stateOf } from '../../answers/questions/state';
-import { forReading } from '../../cluster/names/namedTables';
+import { forReading, withKeyLabels, withLabelledHandles } from '../../cluster/names/namedTables';
 import { atOnce } from '../../log/slices';
 import { csvKeys, type RecordTable, tablesCsv, tablesJson } from '../../cluster/report/recordTable';
 import { changeTables, stateTables } from '../../cluster/report/stateTables';
@@ -73,7 +73,7 @@ export const state: Command = {
       tell(io, sentence);
       complaints.raise(exitCodes.found);
     }
-    const search = whereInLogs(words, record, io);
+    const search = whereInLogs(words, record, record.names, io);
     const time = (usecs: number): string => formatMoment(usecs, isLocal);
     const texts = (tables: readonly RecordTable[]): readonly string[] =>
       tables.map((table) => tableText(table, io, isLocal));
@@ -88,7 +88,7 @@ export const state: Command = {
       return io.write(format === 'json' ? tablesJson(times, tables) : text().join('\n'));
     };
     if (other === undefined) {
-      const client = await clients.end(log ?? clients.times, complaints);
+      const client = await clients.end(log ?? clients.times, complaints, search);
       if (log !== undefined) await client.link(record, complaints);
       const { state: found, version, tables } = atOnce(stateOf(set, { at, where: search }));
       const ofClients = client.isEmpty ? [] : client.tables;
@@ -106,12 +106,20 @@ export const state: Command = {
       );
     } else {
       const [from, to] = [Math.min(at, other), Math.max(at, other)];
-      const all = changeTables(changesBetween(record, from, to));
+      const plain = changeTables(changesBetween(record, from, to));
+      const { listings, labelAt } = record.names;
+      const all = listings.length === 0 ? plain : withKeyLabels(plain, labelAt);
       const tables = search === undefined ? all : new FoundInRecord(set, record, search).in(all);
-      await print({ from: formatMoment(from), to: formatMoment(to) }, tables, () => [
-        `${l10n.t('From {0} to {1}', time(from), time(to))}\n`,
-        ...texts(tables),
-      ]);
+      const head = { v: all === plain ? 1 : 2, from: formatMoment(from), to: formatMoment(to) };
+      await print(
+        head,
+        tables,
+        () => [
+          `${l10n.t('From {0} to {1}', time(from), time(to))}\n`,
+          ...texts(tables.map(withLabelledHandles)),
+        ],
+        csvKeys(plain),
+      );
     }
     complaints.reportIrregularities();
     complaints.end(false);

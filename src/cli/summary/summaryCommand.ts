@@ -17,6 +17,7 @@ import { whereOption } from '../where/whereOption';
 import { summaryOf } from '../../answers/questions/summary';
 import { summaryJson, summaryText } from './summaryText';
 import { ClientReport } from '../client/clientReport';
+import { listedAtOption, namesAhead } from '../listings';
 
 export const summary: Command = {
   name: 'summary',
@@ -31,6 +32,7 @@ export const summary: Command = {
     where: whereOption,
     local: localOption,
     stream: fileStreamOption,
+    'listed-at': listedAtOption,
     sample: sampleOption,
     'exit-code': exitCodeOption,
   },
@@ -49,8 +51,9 @@ export const summary: Command = {
   async run(words, io) {
     const complaints = new InputProblems(io);
     const files = await namedLogs(words.words, io, stringValue(words, 'stream'), complaints, true);
-    const where = await SearchedFiles.of(words, files, io);
-    const logs = where?.files ?? files;
+    const named = await namesAhead(files, words, io, complaints);
+    const where = await SearchedFiles.of(words, named, io);
+    const logs = (where ?? named).files;
     const progress = await readingProgress(io, logs);
     const client = new ClientReport();
     const counted = await summaryOf(logs, complaints, ({ name }, batch) => {

@@ -14,8 +14,9 @@ import { BatchTimes } from '../../answers/input/batchTimes';
 import { tell, type Io } from '../io';
 import { whoFiles } from '../../answers/input/whoLogs';
 import { asksForNames, SearchedNames } from '../../answers/input/searchedNames';
-import { clockOfLogs } from './whereOption';
+import { checkedSearch, clockOfLogs } from './whereOption';
 import { watching } from '../progress';
+import type { NamedFiles } from '../listings';
 
 /** The events and client lines that `--where` selects. */
 export class SearchedFiles {
@@ -49,7 +50,7 @@ export class SearchedFiles {
    */
   static async of(
     words: CommandArgs,
-    named: readonly LogFile[],
+    { files: named, names: keyNames }: NamedFiles,
     io: Pick<Io, 'complain' | 'status'>,
     showsWho = false,
   ): Promise<SearchedFiles | undefined> {
@@ -69,7 +70,7 @@ export class SearchedFiles {
       search = parseSearch(text, clock);
       tell(io, l10n.t('Time: {0}.', formatSearchRange(search)));
     }
-    for (const { sentence } of search.faults) tell(io, sentence);
+    search = checkedSearch(search, keyNames, io);
     // A time term that is invalid for this log is dropped, which would match everything.
     if (search.faults.some(({ isLeftOut }) => isLeftOut)) {
       search = { ...search, time: { from: Infinity, to: -Infinity } };

@@ -1,11 +1,13 @@
 import * as l10n from '@vscode/l10n';
 import { parseSearch } from '../../log/search/parseSearch';
-import { isEmptySearch, type Search } from '../../log/search/search';
+import { isEmptySearch, needsLabels, type Search } from '../../log/search/search';
 import { fieldsByName, searchFields } from '../../log/search/searchFields';
 import { clockOfNow, type SearchClock } from '../../log/search/searchTimes';
 import type { LogTimes } from '../../log/time/timeInput';
-import { type CommandArgs, type Option, stringValue } from '../command';
+import { type CommandArgs, type Option, stringValue, UnknownLabel } from '../command';
 import { tell, type Io } from '../io';
+import { withLabels } from '../../answers/labelSearch';
+import type { ClusterNames } from '../../cluster/names/clusterNames';
 
 /**
  * Parses `--where`, if given, with times relative to now.
@@ -22,17 +24,42 @@ export function clockOfLogs(times: LogTimes | undefined, now = Date.now() * 1000
   return { now, near: times.last, first: times.first, last: times.last };
 }
 
-/** Parses `--where`, if given, for logs that have been read, and prints its faults. */
+/**
+ * Looks up the labels of a search, and prints its faults and notes.
+ * @throws UnknownLabel
+ */
+export function checkedSearch(
+  parsed: Search,
+  names: ClusterNames | undefined,
+  io: Pick<Io, 'complain'>,
+): Search {
+  const search = withLabels(parsed, names);
+  const unknown = search.faults.find(({ isUnknownLabel }) => isUnknownLabel);
+  if (unknown !== undefined) throw new UnknownLabel(unknown.sentence);
+  tell(io, ...search.faults.map(({ sentence }) => sentence), ...(search.notes ?? []));
+  return search;
+}
+
+/** For a command that reads only a part of a log group, which no listing can be held against. */
+export function validateNoLabels(words: CommandArgs): string | undefined {
+  const search = parseWhere(words, Date.now());
+  return search === undefined || !needsLabels(search)
+    ? undefined
+    : l10n.t(
+        'key: takes only a handle here, such as 262152, because CloudWatch knows no labels. “cloudhsm-logs life GROUP KEY-LIST --key LABEL” shows the handle and the events of a key.',
+      );
+}
+
+/** Parses `--where`, if given, for logs that have been read. See `checkedSearch`. */
 export function whereInLogs(
   words: CommandArgs,
   times: LogTimes,
+  names: ClusterNames | undefined,
   io: Pick<Io, 'complain'>,
 ): Search | undefined {
   const text = stringValue(words, 'where');
   if (text === undefined) return undefined;
-  const search = parseSearch(text, clockOfLogs(times));
-  tell(io, ...search.faults.map(({ sentence }) => sentence));
-  return search;
+  return checkedSearch(parseSearch(text, clockOfLogs(times)), names, io);
 }
 
 export const whereOption: Option = {

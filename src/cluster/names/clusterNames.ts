@@ -1,5 +1,11 @@
 import { userKey } from '../../log/event/who';
-import { kmsKeyId, labelledHandle, shownIdLength } from '../../log/listings/keyLabel';
+import {
+  kmsKeyId,
+  type LabelAt,
+  type LabelledKey,
+  labelledHandle,
+  shownIdLength,
+} from '../../log/listings/keyLabel';
 import type { KeyFacts, ListedUser, NamedListing } from '../../log/listings/listing';
 import type { ExactNumber } from '../../log/text/exactNumber';
 import type { ClusterRecord } from '../record/clusterRecord';
@@ -61,6 +67,9 @@ export class ClusterNames {
       .facts.label;
   }
 
+  /** `label` as a function that can be passed on. */
+  readonly labelAt: LabelAt = (handle, time) => this.label(handle, time);
+
   /** `payments-root 262152`, or `262152` without a label. See `labelledHandle`. */
   text(handle: ExactNumber, time: number): string {
     return labelledHandle(handle, this.label(handle, time));
@@ -107,6 +116,13 @@ export class ClusterNames {
    * matches exactly. The id of a KMS key, or its first eight characters or more, finds that key.
    */
   withLabel(wanted: string): readonly NamedKey[] {
+    return this.labelled(wanted).flatMap(
+      ({ handle, to }) => this.key(handle, Math.min(to - 1, Number.MAX_VALUE)) ?? [],
+    );
+  }
+
+  /** Like `withLabel`, without the facts. It does not read the record, which may have moved on. */
+  labelled(wanted: string): readonly LabelledKey[] {
     const lower = wanted.toLowerCase();
     const id = lower.replace(/^kms key |…$/g, '');
     const exact = this.whose((label) => label === wanted);
@@ -137,11 +153,13 @@ export class ClusterNames {
     return [...this.listedUsers.keys()].flatMap((name) => this.user(name, time) ?? []);
   }
 
-  private whose(isWanted: (label: string) => boolean): readonly NamedKey[] {
+  /** The keys that have or had a wanted label, each once. */
+  whose(isWanted: (label: string) => boolean): readonly LabelledKey[] {
     return [...this.mentions].flatMap(([handle, mentions]) => {
-      const found = mentions.filter(({ key }) => key.facts.label && isWanted(key.facts.label));
-      const ends = new Set(found.map(({ key }) => Math.min(key.to - 1, Number.MAX_VALUE)));
-      return [...ends].flatMap((time) => this.key(handle, time) ?? []);
+      const found = mentions.flatMap(({ key: { facts, from, to } }) =>
+        facts.label && isWanted(facts.label) ? { handle, label: facts.label, from, to } : [],
+      );
+      return found.length < 2 ? found : [...new Map(found.map((key) => [key.to, key])).values()];
     });
   }
 

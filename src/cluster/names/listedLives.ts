@@ -4,6 +4,7 @@ import type { ClusterRecord } from '../record/clusterRecord';
 import { creationOf } from '../record/clusterState';
 import type { KeyLife } from '../record/tables/keys';
 import { hsmsHolding } from '../record/tables/presence';
+import type { LabelledKey } from '../../log/listings/keyLabel';
 
 /** A listed key, and what the log knows of its handle at the time of the listing. */
 export interface ComparedKey extends ListedKey {
@@ -65,4 +66,14 @@ export function livingKeys(record: ClusterRecord, at: number): readonly KeyLife[
 /** The user who created a key, and so owns it. */
 export function creatorOf(record: ClusterRecord, life: KeyLife | undefined): string | undefined {
   return creationOf(record, life?.made).madeBy ?? undefined;
+}
+
+/** A time at which the handle means this key, to ask for its label. Unix µs. */
+export function lastSeen({ marks, made }: KeyLife): number {
+  return marks.at(-1)?.time ?? made?.time ?? NaN;
+}
+
+/** Whether a life of a handle is the one that a label names. */
+export function isLifeOf({ from, to }: LabelledKey, life: KeyLife): boolean {
+  return from <= lastSeen(life) && lastSeen(life) < to;
 }

@@ -1,9 +1,10 @@
 import * as l10n from '@vscode/l10n';
-import { shownLabel } from '../../log/listings/keyLabel';
+import { type LabelAt, labelledHandle, shownLabel } from '../../log/listings/keyLabel';
 import { columns, type Columns } from '../report/columns';
 import type { RecordRow, RecordTable } from '../report/recordTable';
 import { stateTables } from '../report/stateTables';
 import type { NamedState } from './namedState';
+import { exactOf } from '../../log/text/exactNumber';
 
 /** The tables of a state with listings. They define `schemas/state-2.schema.json`. */
 export function namedStateTables(state: NamedState): readonly RecordTable[] {
@@ -39,6 +40,41 @@ export function namedStateTables(state: NamedState): readonly RecordTable[] {
       rows: state.listings.map((listing) => ({ ...listing })),
     },
   ];
+}
+
+/** The tables of `schemas/changes-2.schema.json`, from those of version 1. */
+export function withKeyLabels(
+  tables: readonly RecordTable[],
+  labelAt: LabelAt,
+): readonly RecordTable[] {
+  return tables.map((table) => {
+    if (table.name !== 'keys') return table;
+    const rows = table.rows.map((row) => {
+      const label = labelAt(exactOf(BigInt(String(row.handle))), Number(row.time));
+      return { ...row, label: label ?? null };
+    });
+    return { ...table, columns: { ...table.columns, label: { title: l10n.t('Label') } }, rows };
+  });
+}
+
+/** For people: moves the `label` or `labels` of each row into the column of its handles. */
+export function withLabelledHandles(table: RecordTable): RecordTable {
+  const { label, labels, handle, ...others } = table.columns;
+  if (label === undefined && labels === undefined) return table;
+  const rows = table.rows.map((row): RecordRow => {
+    const shown = (key: unknown, own: unknown): string =>
+      labelledHandle(String(key), typeof own === 'string' && own !== '' ? own : undefined);
+    if (label !== undefined) return { ...row, handle: shown(row.handle, row.label) };
+    const own = [row.labels].flat();
+    return { ...row, keys: [row.keys].flat().map((key, at) => shown(key, own[at])) };
+  });
+  const key = handle && { handle: { title: l10n.t('Key') } };
+  const { time, change } = others;
+  return {
+    ...table,
+    columns: { ...(time && { time }), ...(change && { change }), ...key, ...others },
+    rows,
+  };
 }
 
 /** What people look for comes first, because a narrow terminal loses the columns on the right. */

@@ -23,11 +23,12 @@ export type LifeSubject =
 
 /**
  * All events that involve a key or a user (as sender or target), in time order.
+ * @param subject undefined for all of `distinct`
  * @param distinct the rows of each log that are no duplicates. Defaults to all.
  */
 export function lifeOf(
   record: ClusterRecord,
-  subject: LifeSubject,
+  subject: LifeSubject | undefined,
   distinct?: readonly Uint32Array[],
 ): readonly LifeEvent[] {
   const found: (LifeEvent & { readonly hsms: string[] })[] = [];
@@ -35,7 +36,7 @@ export function lifeOf(
   for (const [number, log] of record.logs.entries()) {
     const { table } = log;
     for (const row of distinct?.[number] ?? rowsWithout(table.length, [])) {
-      if (row >= table.length || !isOn(record, log, number, row, subject)) continue;
+      if (row >= table.length || (subject && !isOn(record, log, number, row, subject))) continue;
       const one = { event: placeOf(number, row), time: table.time(row), hsms: [hsmOf(log, row)] };
       const original = record.copyOf(number, row);
       if (original === undefined) found.push(one);

@@ -1,5 +1,11 @@
 import { inBatches } from '../batches';
-import { fragmentTest, hsmTest, wholeNameTest, wordValue } from '../search/valueMatching';
+import {
+  fragmentTest,
+  hsmTest,
+  labelledTest,
+  wholeNameTest,
+  wordValue,
+} from '../search/valueMatching';
 import type { Search, TermCondition } from '../search/search';
 import { hasWildcard, type TypedValue } from '../search/searchTokens';
 import type { TextTest } from '../text/wildcard';
@@ -8,6 +14,7 @@ import type { ClientLine } from './lines/clientLine';
 import type { ClientRows } from './clientLog';
 import { explanationOf } from './lines/describeClientLine';
 import { anyDigit, type LinePattern } from './indexing/linePattern';
+import { exactOf } from '../text/exactNumber';
 
 type HsmAt = (address: string) => string | undefined;
 
@@ -74,8 +81,16 @@ function kindTest(
       return (sample) => wanted.outcomes.includes(clientOutcome(sample));
     case 'what':
       return () => wholeNameTest(wanted.values)('client');
-    case 'key':
-      return byLine(({ key }) => key !== undefined && wanted.numbers.includes(BigInt(key)));
+    case 'key': {
+      const isLabelled = labelledTest(wanted.labelled ?? []);
+      const test = ({ key, time = NaN }: ClientLine): boolean =>
+        key !== undefined &&
+        (wanted.numbers.includes(BigInt(key)) || isLabelled(exactOf(BigInt(key)), time * 1000));
+      if (wanted.labels === undefined) return byLine(test);
+      // The lines of a kind differ in their times.
+      return (sample, kind) =>
+        (sample.key !== undefined || log.isMixed(kind)) && ((row) => test(log.line(row)));
+    }
     case 'hsm': {
       const isNamed = addressTest(wanted.values, hsmAt);
       return byLine(({ hsm }) => hsm !== undefined && isNamed(hsm));

@@ -72,6 +72,7 @@ function alternatives(wanted: TermCondition): readonly string[] | undefined {
             (code) => String.raw`@message like /\n[ \t]*Response[ \t]*:[ \t]*0*${code}[ \t]*:/`,
           );
     case 'key':
+      if (wanted.labels !== undefined) return undefined;
       return isOneOf(
         ['privateKey', 'publicKey', 'key', 'certificate'],
         wanted.numbers.map((key) => `0*${key}`),

@@ -80,7 +80,8 @@ function termsOf(search: Search | undefined): readonly (readonly (string | undef
     opcodes,
     // Names have no case, but patterns do. So a name is also sent in lower case, as most are.
     [...new Set(names.flatMap((name) => [name, userKey(name)]))],
-    first((wanted) => wanted.kind === 'key' && wanted.numbers).map(String),
+    // No event prints a label.
+    first((wanted) => wanted.kind === 'key' && !wanted.labels && wanted.numbers).map(String),
     first((wanted) => wanted.kind === 'session' && wanted.numbers).map((one) => formatHex(one)),
     first((wanted) => wanted.kind === 'text' && [wanted.text]),
   ];

@@ -19,6 +19,8 @@ import { isOtherText } from '../table/otherText';
 import { certificateOperationByName } from '../reference/certificateEvents';
 import { opcodeByName } from '../reference/opcodes';
 import { userTypeByName } from '../reference/userTypes';
+import { type LabelAt, quotedLabel } from '../listings/keyLabel';
+import { exactOf } from '../text/exactNumber';
 
 /** Placeholder for a missing value. */
 export const none = '-';
@@ -29,6 +31,8 @@ export interface EventContext {
   readonly stream: string | undefined;
   /** Who sent the command, if requested. */
   readonly who?: Pick<Who, 'name' | 'sure'> | undefined;
+  /** The labels of keys, if there are listings. */
+  readonly labelAt?: LabelAt | undefined;
 }
 
 /**
@@ -36,10 +40,12 @@ export interface EventContext {
  * because those separate columns.
  */
 export function decodedCell(event: LogEvent, column: EventColumn, context: EventContext): string {
-  const { stream, who } = context;
+  const { stream, who, labelAt } = context;
   if (column === 'hsm') return stream === undefined ? none : cell(stream);
   if (column === 'by') return who === undefined ? none : byCell(who);
-  return event.kind === 'audit' ? auditCell(event, column) : certificateCell(event, column);
+  return event.kind === 'audit'
+    ? auditCell(event, column, labelAt)
+    : certificateCell(event, column);
 }
 
 /** Like `decodedCell`, but appends unlabelled text to the meaning: it has no column of its own. */
@@ -69,7 +75,7 @@ export function cell(text: string): string {
   return printable(text).replace(/ {2,}/g, ' ') || none;
 }
 
-function auditCell(event: AuditEvent, column: OwnColumn): string {
+function auditCell(event: AuditEvent, column: OwnColumn, labelAt: LabelAt | undefined): string {
   const printed = (id: Parameters<typeof fieldOf>[1]): string =>
     cell(fieldOf(event, id)?.value ?? none);
   switch (column) {
@@ -97,7 +103,7 @@ function auditCell(event: AuditEvent, column: OwnColumn): string {
       return (name === undefined ? undefined : categoryOf(name)) ?? none;
     }
     case 'subject':
-      return auditSubject(event);
+      return auditSubject(event, labelAt);
     case 'response': {
       const response = fieldOf(event, 'response');
       return response === undefined ? none : cell(response.text);
@@ -124,13 +130,15 @@ function operationCells(
   return { opcode: cell(name), meaning: l10n.t(known.short) };
 }
 
-function auditSubject(event: AuditEvent): string {
+function auditSubject(event: AuditEvent, labelAt: LabelAt | undefined): string {
   const target = formatUser(fieldOf(event, 'targetUserName'), fieldOf(event, 'targetUserType'));
   const user = formatUser(fieldOf(event, 'userName'), fieldOf(event, 'userType'));
   if (target !== undefined) {
     return user === undefined ? target : l10n.t('{0} by {1}', target, user);
   }
-  return [formatKeys(event), user].filter((words) => words !== undefined).join(', ') || none;
+  return (
+    [formatKeys(event, labelAt), user].filter((words) => words !== undefined).join(', ') || none
+  );
 }
 
 function formatUser(name: TextField | undefined, type: NamedField | undefined): string | undefined {
@@ -140,8 +148,8 @@ function formatUser(name: TextField | undefined, type: NamedField | undefined): 
   return `${user} (${userTypeByName(type.name)?.role ?? cell(type.name)})`;
 }
 
-/** Formats an event's key handles. A handle of 0 means no key. */
-function formatKeys(event: AuditEvent): string | undefined {
+/** Formats an event's key handles, each followed by its label. A handle of 0 means no key. */
+function formatKeys(event: AuditEvent, labelAt: LabelAt | undefined): string | undefined {
   const sides = [
     ['privateKey', l10n.t('private')],
     ['publicKey', l10n.t('public')],
@@ -149,12 +157,18 @@ function formatKeys(event: AuditEvent): string | undefined {
   ] as const;
   const keys = sides.flatMap(([id, side]) => {
     const field = fieldOf(event, id);
-    return field === undefined || field.number === 0n ? [] : [{ handle: cell(field.value), side }];
+    if (field === undefined || field.number === 0n) return [];
+    const { number, value } = field;
+    const label = number && labelAt?.(exactOf(number), Number(eventTime(event)));
+    return [{ handle: cell(value), side, label: label ? ` ${quotedLabel(label)}` : '' }];
   });
   const [first, ...more] = keys;
   if (first === undefined) return undefined;
-  if (more.length === 0) return l10n.t('key {0}', first.handle);
-  return l10n.t('keys {0}', keys.map(({ handle, side }) => `${handle} (${side})`).join(', '));
+  if (more.length === 0) return l10n.t('key {0}', first.handle + first.label);
+  return l10n.t(
+    'keys {0}',
+    keys.map(({ handle, side, label }) => `${handle} (${side})${label}`).join(', '),
+  );
 }
 
 function certificateCell(event: CertificateEvent, column: OwnColumn): string {

@@ -1,6 +1,18 @@
 import * as l10n from '@vscode/l10n';
 import type { ExactNumber } from '../text/exactNumber';
-import { printable } from '../text/printable';
+import { printable, quoted } from '../text/printable';
+
+/** A key that a listing names. Its handle means it in [from, to), Unix µs; both may be infinite. */
+export interface LabelledKey {
+  readonly handle: ExactNumber;
+  /** Untrusted. */
+  readonly label: string;
+  readonly from: number;
+  readonly to: number;
+}
+
+/** The raw label of the key that has a handle at a time, Unix µs. */
+export type LabelAt = (handle: ExactNumber, time: number) => string | undefined;
 
 /** Source: AWS KMS Developer Guide, find-key-material. The label of a KMS key's material is its ARN. */
 const kmsArn = /^arn:aws[a-z-]{0,16}:kms:[a-z\d-]{1,32}:\d{12}:key\/([\da-f]{8}-[\da-f-]{27})$/;
@@ -19,6 +31,11 @@ export function shownLabel(label: string): string {
   return id === undefined
     ? printable(label, 64)
     : l10n.t('KMS key {0}…', id.slice(0, shownIdLength));
+}
+
+/** Like `shownLabel`, in quotes: for text in which a label could pass for something else. */
+export function quotedLabel(label: string): string {
+  return quoted(kmsKeyId(label) === undefined ? label : shownLabel(label), 64);
 }
 
 /** `payments-root 262152`, or the handle alone. The handle is always there: a label is an inference. */

@@ -10,6 +10,7 @@ import {
   type TemplatePart,
   type TextTemplate,
 } from './textTemplate';
+import type { EventTable } from '../table/eventTable';
 
 export interface EventFormat extends RowFormat {
   /**
@@ -17,6 +18,8 @@ export interface EventFormat extends RowFormat {
    * @param text the text that the event's spans refer to
    */
   cells(event: LogEvent, text: string, origin: EventOrigin): readonly PrintedCell[];
+  /** Whether an event's line has more than its text and origin give, so that no template fits. */
+  readonly isUnique?: (table: EventTable, row: number) => boolean;
 }
 
 /** Decodes and formats the text of one event. */

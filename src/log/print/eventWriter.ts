@@ -203,6 +203,10 @@ export class EventWriter {
     }
     if (this.format.printTime !== undefined) this.setTimes(at, events.table, from, count);
     if (events.who !== undefined) this.setWhos(at, events.who, from, count);
+    const { isUnique } = this.format;
+    for (let index = 0; isUnique !== undefined && index < count; index++) {
+      if (isUnique(events.table, from + index)) this.memory.groups[at + index] = 0;
+    }
   }
 
   /** @param origin of row `from` of the piece; the other rows follow it in the same file and stream */

@@ -144,7 +144,7 @@ const maxColumnValue = 0xffffffffn;
  * rows.
  */
 function mayFindInPiece({ isNot, wanted }: Term, piece: TablePiece): boolean {
-  if (isNot) return true;
+  if (isNot || (wanted.kind === 'key' && wanted.labels !== undefined)) return true;
   if (wanted.kind === 'start') return startTest(piece.vocabulary, wanted.numbers) !== false;
   if (wanted.kind !== 'key' && wanted.kind !== 'session' && wanted.kind !== 'seq') return true;
   const column = { key: piece.extras, session: piece.sessions, seq: piece.sequences }[wanted.kind];

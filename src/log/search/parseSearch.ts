@@ -92,17 +92,19 @@ function valuesOf(
         values: values.filter((_, index) => numbers[index] === undefined),
       };
     }
+    case 'key': {
+      const numbers = values.flatMap(({ text }) => exactNumberOf(text) ?? []);
+      const labels = values.filter(({ text }) => exactNumberOf(text) === undefined);
+      return { kind: field, numbers, ...(labels.length > 0 && { labels }) };
+    }
     default: {
-      const isHex = field !== 'key';
-      const numbers = values.map(
-        ({ text }) => exactNumberOf(text) ?? (isHex ? bareHex(text) : undefined),
-      );
+      const numbers = values.map(({ text }) => exactNumberOf(text) ?? bareHex(text));
       const odd = values.find((_, index) => numbers[index] === undefined);
       if (odd !== undefined) {
         return l10n.t(
           '{0}: takes a number such as {1}, not {2}.',
           field,
-          field === 'key' ? '262152' : '0x1d',
+          '0x1d',
           quoted(odd.text, 32),
         );
       }

@@ -2,6 +2,7 @@ import type { Outcome } from '../event/outcome';
 import type { SearchField } from './searchFields';
 import type { SearchedTime } from './searchTimes';
 import type { TypedValue } from './searchTokens';
+import type { LabelledKey } from '../listings/keyLabel';
 
 interface Place {
   /** Offsets in the search text, including a minus or NOT. */
@@ -14,6 +15,17 @@ export interface SearchFault extends Place {
   readonly sentence: string;
   /** Whether the term is ignored. Otherwise it is searched for as typed. */
   readonly isLeftOut: boolean;
+  /** Whether the term has a label that no key is known to have. */
+  readonly isUnknownLabel?: true;
+}
+
+export interface KeyCondition {
+  readonly kind: 'key';
+  readonly numbers: readonly bigint[];
+  /** The values that are no handles, if there are any. */
+  readonly labels?: readonly TypedValue[];
+  /** The keys that have these labels, once `withLabels` has looked them up. Until then none matches. */
+  readonly labelled?: readonly LabelledKey[];
 }
 
 /** A term's condition. Any one of several values may match. */
@@ -23,8 +35,9 @@ export type TermCondition =
   /** Occurs verbatim in the raw text. */
   | { readonly kind: 'text'; readonly text: string }
   | { readonly kind: 'user' | 'by' | 'hsm' | 'what'; readonly values: readonly TypedValue[] }
+  | KeyCondition
   | {
-      readonly kind: 'key' | 'session' | 'connection' | 'seq' | 'start';
+      readonly kind: 'session' | 'connection' | 'seq' | 'start';
       readonly numbers: readonly bigint[];
     }
   | { readonly kind: 'is'; readonly outcomes: readonly Outcome[] }
@@ -45,6 +58,16 @@ export interface Search {
   readonly terms: readonly Term[];
   readonly time: SearchedTime;
   readonly faults: readonly SearchFault[];
+  /** Sentences on what its labels stand for. */
+  readonly notes?: readonly string[];
+}
+
+/** Whether a search has labels that are yet to be looked up. */
+export function needsLabels({ terms }: Pick<Search, 'terms'>): boolean {
+  return terms.some(
+    ({ wanted }) =>
+      wanted.kind === 'key' && wanted.labels !== undefined && wanted.labelled === undefined,
+  );
 }
 
 /** Whether a search finds every event. */

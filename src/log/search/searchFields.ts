@@ -4,7 +4,7 @@ import * as l10n from '@vscode/l10n';
 export const searchFields = {
   user: () => l10n.t('done by or to this user: alice, led*'),
   by: () => l10n.t('done by this user'),
-  key: () => l10n.t('on this key'),
+  key: () => l10n.t('on the key with this handle or label'),
   is: () => l10n.t('outcome: failed, ok or unknown'),
   what: () => l10n.t('category, such as “key export”'),
   hsm: () => l10n.t('from the HSM whose name starts with this'),
@@ -38,6 +38,7 @@ const otherNames: Readonly<Record<string, SearchField>> = {
   username: 'user',
   target: 'user',
   handle: 'key',
+  label: 'key',
   result: 'is',
   status: 'is',
   category: 'what',

@@ -13,6 +13,8 @@ export interface KnownValue {
   /** As printed. Untrusted. */
   readonly value: string;
   readonly count: number;
+  /** For a label: the handles of its keys, for people. */
+  readonly handles?: string;
 }
 
 export interface Suggestions {
@@ -57,7 +59,7 @@ export function suggestions(
     const term = `${name}${termOf(known.field, known.value).slice(known.field.length)}`;
     return {
       label: printable(term, 80),
-      detail: formatCount(known.count),
+      detail: [known.handles ?? [], formatCount(known.count)].flat().join(' · '),
       insert: `${term}${end}`,
     };
   });
@@ -92,6 +94,11 @@ export interface Correction {
   readonly search: string;
 }
 
+/** What a correction offers. A label is found only with its field. */
+export function shownCorrection({ known: { field, value, handles } }: Correction): string {
+  return printable(handles === undefined ? value : termOf(field, value), 64);
+}
+
 /** Allows one typo per this many letters. */
 const lettersPerTypo = 3;
 
@@ -105,12 +112,13 @@ export function correctionOf(
     if (isNot || typed === undefined) continue;
     const lower = typed.toLowerCase();
     const ofField = values.filter(({ field }) => wanted.kind === 'word' || field === wanted.kind);
-    const isThere = ofField.some(({ value }) =>
-      wanted.kind === 'word' ? value.toLowerCase().includes(lower) : value === typed,
+    // A word does not find a label.
+    const isThere = ofField.some(({ value, handles }) =>
+      wanted.kind === 'word' ? !handles && value.toLowerCase().includes(lower) : value === typed,
     );
     if (isThere) continue;
     const rated = ofField
-      .map((known) => ({ known, letters: editDistance(lower, known.value.toLowerCase()) }))
+      .map((known) => ({ known, letters: typosIn(lower, known) }))
       .filter(({ letters }) => letters * lettersPerTypo <= lower.length)
       .sort((one, other) => one.letters - other.letters || other.known.count - one.known.count);
     const [nearest] = rated;
@@ -121,6 +129,14 @@ export function correctionOf(
     return { typed, known, search: `${text.slice(0, from)}${term}${text.slice(to)}` };
   }
   return undefined;
+}
+
+/** A part of a label counts as half a typo: it was more likely meant than another label. */
+function typosIn(lower: string, { value, handles }: KnownValue): number {
+  const known = value.toLowerCase();
+  if (handles !== undefined && known !== lower && known.includes(lower)) return 0.5;
+  const least = Math.abs(known.length - lower.length);
+  return least * lettersPerTypo > lower.length ? least : editDistance(lower, known);
 }
 
 /** Undefined for a value with a wildcard, which is not a misspelt name. */
@@ -134,6 +150,10 @@ function typedIn(wanted: TermCondition): string | undefined {
     case 'what':
     case 'opcode':
       return wanted.values.some(hasWildcard) ? undefined : wanted.values[0]?.text;
+    case 'key': {
+      const [label] = wanted.labelled?.length === 0 ? (wanted.labels ?? []) : [];
+      return label === undefined || hasWildcard(label) ? undefined : label.text;
+    }
     default:
       return undefined;
   }

@@ -12,6 +12,7 @@ import {
   hsmTest,
   isAbout,
   isOpcode,
+  labelledTest,
   numberIn,
   matchesResponse,
   userTest,
@@ -19,6 +20,7 @@ import {
 } from './valueMatching';
 import type { Term, TermCondition, Search } from './search';
 import { shapeWords } from './shapeWords';
+import type { LabelledKey } from '../listings/keyLabel';
 
 export interface SearchedLog {
   readonly table: EventTable;
@@ -86,7 +88,8 @@ function wantedTest(wanted: TermCondition, log: SearchedLog, vocabulary: Vocabul
     }
     case 'key': {
       const keys = wanted.numbers.map(exactOf);
-      return (shape) => numberTest(table, shape, keys, { keys: true });
+      const labelled = labelTest(table, wanted.labelled ?? []);
+      return (shape) => either([numberTest(table, shape, keys, { keys: true }), labelled(shape)]);
     }
     case 'session': {
       const sessions = wanted.numbers.map(exactOf);
@@ -116,6 +119,19 @@ function wantedTest(wanted: TermCondition, log: SearchedLog, vocabulary: Vocabul
         isResponse(facts, wanted.numbers) ||
         wanted.values.some((value) => matchesResponse(facts, value));
   }
+}
+
+/** HSMs reuse handles, so an event must also be of the time of its key. */
+function labelTest(table: EventTable, keys: readonly LabelledKey[]): TermTest {
+  if (keys.length === 0) return () => false;
+  const handles = keys.map(({ handle }) => handle);
+  const isLabelled = labelledTest(keys);
+  return (shape) => {
+    const hasHandle = numberTest(table, shape, handles, { keys: true });
+    if (typeof hasHandle === 'boolean') return hasHandle;
+    return (piece, at, row) =>
+      hasHandle(piece, at, row) && table.hasKey(row, (key) => isLabelled(key, table.time(row)));
+  };
 }
 
 function isResponse({ responseCode }: ShapeFacts, numbers: readonly bigint[]): boolean {

@@ -9,6 +9,8 @@ import { wildcardTest, type TextTest } from '../text/wildcard';
 import type { TermCondition } from './search';
 import { hasWildcard, type TypedValue } from './searchTokens';
 import { operationWords, responseWords } from './shapeWords';
+import type { LabelledKey } from '../listings/keyLabel';
+import type { ExactNumber } from '../text/exactNumber';
 
 /** Compares the values typed in a search with those of events. */
 
@@ -62,6 +64,16 @@ export function wholeNameTest(values: readonly Value[], fold = lowerCase): TextT
 /** Matches the values of `user:` or `by:`. */
 export function userTest(values: readonly Value[]): TextTest {
   return wholeNameTest(values, userKey);
+}
+
+/** Tests whether a handle means one of the keys at a time, Unix µs. */
+export function labelledTest(
+  keys: readonly LabelledKey[],
+): (handle: ExactNumber, time: number) => boolean {
+  const lives = new Map<ExactNumber, readonly LabelledKey[]>();
+  for (const key of keys) lives.set(key.handle, [...(lives.get(key.handle) ?? []), key]);
+  return (handle, time) =>
+    lives.get(handle)?.some(({ from, to }) => from <= time && time < to) === true;
 }
 
 /** Matches any part of a text, ignoring case. */

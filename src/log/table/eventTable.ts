@@ -167,6 +167,15 @@ export class EventTable {
     if (key >= 0) visit(this.exactKey(piece, shape, row, key), true);
   }
 
+  /** Whether any key handle of an event passes a test. */
+  hasKey(row: number, isWanted: (handle: ExactNumber) => boolean): boolean {
+    let has = false;
+    this.visitKeys(row, (handle) => {
+      has ||= isWanted(handle);
+    });
+    return has;
+  }
+
   /** One key handle of an event, as a `number` if that is exact; 0 if absent. */
   exactHandle(row: number, which: 'privateKey' | 'publicKey' | 'key'): ExactNumber {
     const piece = this.pieceOf(row);

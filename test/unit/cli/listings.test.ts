@@ -49,8 +49,8 @@ describe('a listing among the inputs', () => {
   after(() => scratch.remove());
 
   it('changes nothing for a command that needs no labels', async () => {
-    for (const command of ['check', 'summary', 'decode'])
-      assert.deepEqual(await runOnDisk([command, folder]), await runOnDisk([command, log]));
+    for (const command of [['check'], ['summary'], ['decode', '--format', 'csv']])
+      assert.deepEqual(await runOnDisk([...command, folder]), await runOnDisk([...command, log]));
   });
 
   it('adds labels, facts, and older keys and users to the state', async () => {

@@ -297,7 +297,7 @@ describe('the life of a user or a key', () => {
     const none = await runCommand(['life', '--key', '999', ...Object.keys(files)], files);
     assert.equal(none.code, 1);
     assert.match(none.complaints, /no event involves "999"/);
-    for (const options of [[], ['--key', '1', '--user', 'a'], ['--key', 'x']]) {
+    for (const options of [[], ['--key', '1', '--user', 'a']]) {
       assert.equal(parseCommandLine(['life', ...options, 'a.log'], commands).kind, 'mistake');
     }
   });

@@ -159,6 +159,6 @@ describe('--where', () => {
   });
 
   it('is refused where it is not understood, with the reason', async () => {
-    await assert.rejects(where('key:x'), /mistake/);
+    await assert.rejects(where('seq:x'), /mistake/);
   });
 });

@@ -108,7 +108,7 @@ function* marksOf(
   logs: readonly ExploredLog[],
   events: EventColumns,
 ): Generator<undefined, TermMarks, undefined> {
-  if (wanted.kind === 'key' && areListed(wanted.numbers, events))
+  if (wanted.kind === 'key' && !wanted.labels && areListed(wanted.numbers, events))
     return { keys: events.named.marksOf(wanted.numbers.map(exactOf)) };
   const word = wanted.kind === 'word' ? wanted.word.toLowerCase() : '';
   const number = numberIn(word);

@@ -60,8 +60,9 @@ export class NamedKeys {
     const marks = new Uint8Array(this.length);
     for (const number of handles.flatMap((handle) => this.byHandle.get(handle) ?? []))
       marks[number] = 1;
+    const wanted = new Set(handles);
     for (const [number, own] of this.several) {
-      if (own.some((handle) => handles.includes(handle))) marks[number] = 1;
+      if (own.some((handle) => wanted.has(handle))) marks[number] = 1;
     }
     return marks;
   }

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../../log/text/printable';
-import { type Search, withoutTime } from '../../../log/search/search';
-import { correctionOf, type KnownValue } from '../../../log/search/suggestions';
+import { needsLabels, type Search, withoutTime } from '../../../log/search/search';
+import { correctionOf, type KnownValue, shownCorrection } from '../../../log/search/suggestions';
 import type { Explored } from '../explored';
 import type { Action, Overview } from '../shown';
 
@@ -14,10 +14,12 @@ export function emptyState(
   if (events.length + rows.length === 0) {
     return { words: [{ text: l10n.t('No audit events found.') }], actions: [] };
   }
+  if (needsLabels(search))
+    return { words: [{ text: l10n.t('Matching the key list with the log…') }], actions: [] };
   const correction = correctionOf(search, values);
   if (correction !== undefined) {
-    const { typed, known, search: meant } = correction;
-    const name = printable(known.value, 64);
+    const { typed, search: meant } = correction;
+    const name = shownCorrection(correction);
     return {
       words: [
         { text: `${l10n.t('No event contains {0}.', printable(typed, 64))} ` },

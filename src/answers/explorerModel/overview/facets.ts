@@ -1,10 +1,15 @@
 import * as l10n from '@vscode/l10n';
 import { shortHsm } from '../../../log/event/hsmId';
 import { printable } from '../../../log/text/printable';
-import type { Clock } from '../clock';
 import { stateOf, termOf } from '../../../log/search/searchTerms';
 import type { Facet } from '../shown';
 import type { CountedValues } from '../columns/valueCounts';
+import { labelledHandle } from '../../../log/listings/keyLabel';
+import type { Search } from '../../../log/search/search';
+import { hasWildcard } from '../../../log/search/searchTokens';
+import { exactOf } from '../../../log/text/exactNumber';
+import { labelOfHandle } from '../columns/keyLabels';
+import type { Explored } from '../explored';
 
 /** In display order. */
 export const facetFields = ['is', 'by', 'what', 'hsm', 'key'] as const;
@@ -26,17 +31,21 @@ const titles: Readonly<Record<FacetField, () => string>> = {
 export function facetOf(
   field: FacetField,
   { values, all }: CountedValues,
-  search: string,
-  clock: Clock,
+  search: Search,
+  explored: Explored,
 ): Facet | undefined {
   if (all === 0) return undefined;
+  const keyLabel = (value: string): string | undefined =>
+    field === 'key' ? labelOfHandle(explored, exactOf(BigInt(value))) : undefined;
+  const searched = labelTerms(search);
   // Tokenizing the search for each of a thousand keys would take longer than running it.
   const candidates = values.filter(
-    ([value], index) => field !== 'key' || index < maxValues || search.includes(value),
+    ([value], index) =>
+      field !== 'key' || index < maxValues || search.text.includes(value) || searched.has(value),
   );
   const stated = candidates.map(([value, count]) => {
-    const term = termOf(field, value);
-    return { value, count, term, state: stateOf(search, term) };
+    const term = (field === 'key' ? searched.get(value) : undefined) ?? termOf(field, value);
+    return { value, count, term, state: stateOf(search.text, term) };
   });
   const chosen = stated.filter(({ state }) => state !== 'none');
   const others = stated.filter(({ state }) => state === 'none');
@@ -45,14 +54,28 @@ export function facetOf(
   return {
     title: titles[field](),
     values: [...chosen, ...others].slice(0, maxValues).map(({ value, count, term, state }) => ({
-      label: labelOf(field, value),
-      count: clock.count(count),
+      label: field === 'key' ? labelledHandle(value, keyLabel(value)) : labelOf(field, value),
+      count: explored.clock.count(count),
       term,
       state,
       ...(field === 'is' && value === 'failed' && { isFailed: true }),
     })),
     more: Math.max(0, all - maxValues),
   };
+}
+
+/** By handle, the term of a search that names the key by its label alone. */
+function labelTerms({ terms }: Search): ReadonlyMap<string, string> {
+  return new Map(
+    terms.flatMap(({ wanted }) => {
+      if (wanted.kind !== 'key') return [];
+      const [label, other] = wanted.labels ?? [];
+      if (label === undefined || other !== undefined || hasWildcard(label)) return [];
+      return (wanted.labelled ?? []).map(
+        ({ handle }) => [String(handle), `key:${label.typed}`] as const,
+      );
+    }),
+  );
 }
 
 /** Adds further counts to those of a field. */

@@ -18,9 +18,10 @@ import type { EventKind } from '../columns/eventKinds';
 import { EventMarks } from '../columns/eventMarks';
 import type { Explored } from '../explored';
 import { spanSeveralClusters } from '../exploredLog';
-import { whatHappened } from '../table/sentences';
+import { keyWords, whatHappened } from '../table/sentences';
 import { type Subject, isExport, subjectOf } from './subjectFinding';
 import type { InsertedLine } from '../table/tableLines';
+import { livesOfKey } from '../columns/keyLabels';
 
 type Lane = Chart['lanes'][number];
 
@@ -101,13 +102,13 @@ export function* lifeLanes(
   subject: Subject,
   { folds: { events }, found, counts }: Selection,
   span: { readonly from: number; readonly to: number },
-  clock: Clock,
+  { clock, names }: Explored,
 ): Generator<undefined, readonly Lane[], undefined> {
   const lives: readonly Life[] =
     subject.key === undefined
       ? record.users.filter(({ name }) => isSameUser(name, subject.user))
-      : events.named.livesOf(subject.key);
-  const { columns, kinds, named } = events;
+      : livesOfKey({ events }, subject.key, subject.only);
+  const { columns, kinds } = events;
   const marks = new Map<string, Lane['marks'][number][]>();
   const isMarked = Uint8Array.from(kinds.all, ({ facts, user, target }, kind) => {
     if (counts.kinds[kind] === 0) return 0;
@@ -124,7 +125,7 @@ export function* lifeLanes(
     const kind = kinds.all[columns.kinds[place] ?? 0];
     if (kind === undefined) continue;
     const time = columns.times[place] ?? NaN;
-    const what = textOf(whatHappened(kind, named.handles(columns.keys[place] ?? 0)));
+    const what = textOf(whatHappened(kind, keyWords(events, names, place)));
     const mark = {
       time: time / 1000,
       title: l10n.t('{0}: {1}', clock.moment(events.timeAt(place)), what),
@@ -156,8 +157,8 @@ export function keyNotes(
   { record, events, logs, clock }: Explored,
   search: Search,
 ): readonly InsertedLine[] {
-  const key = subjectOf(search)?.key;
-  const [life, ...others] = key === undefined ? [] : events.named.livesOf(key);
+  const { key, only } = subjectOf(search) ?? {};
+  const [life, ...others] = key === undefined ? [] : livesOfKey({ events }, key, only);
   if (record === undefined || life === undefined || others.length > 0 || spanSeveralClusters(logs))
     return [];
   const note = (ms: number, text: string): InsertedLine => ({

@@ -18,6 +18,7 @@ import * as l10n from '@vscode/l10n';
 import type { Clock } from '../clock';
 import type { Search } from '../../../log/search/search';
 import { stateOf } from '../../../log/search/searchTerms';
+import { labelValues, livesOfKey } from '../columns/keyLabels';
 
 /** The chart zooms in on a selected range if the logs span more than this multiple of it. */
 const maxTimesLonger = 50;
@@ -71,7 +72,7 @@ function* chartOf(
   explored: Explored,
   selection: Selection,
 ): Generator<undefined, Chart | undefined, undefined> {
-  const { events, record, missing, state, clock } = explored;
+  const { record, missing, state, clock } = explored;
   const { search, foundEver, found, clientRows } = selection;
   const { time } = search;
   const subject = subjectOf(search);
@@ -97,13 +98,13 @@ function* chartOf(
     hidesBars:
       record !== undefined &&
       subject?.key !== undefined &&
-      events.named.livesOf(subject.key).length === 1,
+      livesOfKey(explored, subject.key, subject.only).length === 1,
     lanes:
       record === undefined
         ? []
         : subject === undefined
           ? hsmLanes(record, missing, state.unread ?? [], span, clock)
-          : yield* lifeLanes(record, subject, selection, span, clock),
+          : yield* lifeLanes(record, subject, selection, span, explored),
   };
 }
 
@@ -133,7 +134,8 @@ function formatRange({ from, to }: SearchedTime, clock: Clock): string {
 const suggested = ['user', 'by', 'what', 'is', 'key', 'hsm', 'opcode'] as const;
 
 /** The values of all events and client rows, for suggestions and spelling corrections. */
-export function knownValues({ events, counts, clients }: Explored): readonly KnownValue[] {
+export function knownValues(explored: Explored): readonly KnownValue[] {
+  const { events, counts, clients } = explored;
   const ofClients = (field: CountedField): ReadonlyMap<string, number> => {
     if (field === 'user' || field === 'opcode') return new Map();
     // An HSM is suggested both by its id and by its address.
@@ -141,7 +143,7 @@ export function knownValues({ events, counts, clients }: Explored): readonly Kno
       field === 'hsm' ? clientValues({ ...clients, hsms: [] }, clients.rows, field).values : [];
     return new Map([...clientValues(clients, clients.rows, field).values, ...asPrinted]);
   };
-  return suggested.flatMap((field) => {
+  const printed = suggested.flatMap((field) => {
     const more = [...ofClients(field)];
     const { values } = withValues(countsOf(events, counts, field), {
       values: more,
@@ -149,4 +151,5 @@ export function knownValues({ events, counts, clients }: Explored): readonly Kno
     });
     return values.map(([value, count]) => ({ field, value, count }));
   });
+  return [...labelValues(explored), ...printed];
 }

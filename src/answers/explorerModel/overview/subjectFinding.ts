@@ -12,18 +12,26 @@ import type { Search } from '../../../log/search/search';
 import { hasWildcard } from '../../../log/search/searchTokens';
 import { filledWords } from '../table/sentences';
 import type { Finding, Part, Words } from '../shown';
+import { labelledHandle, type LabelledKey } from '../../../log/listings/keyLabel';
+import { labelOfLife, livesOfKey } from '../columns/keyLabels';
+import type { Explored } from '../explored';
 
 /** The single key or user that a search is about. */
 export type Subject =
-  | { readonly key: ExactNumber; readonly user?: never }
-  | { readonly user: string; readonly key?: never };
+  /** `only` if a label has chosen one life of the handle. */
+  | { readonly key: ExactNumber; readonly only?: LabelledKey; readonly user?: never }
+  | { readonly user: string; readonly key?: never; readonly only?: never };
 
 export function subjectOf({ terms }: Search): Subject | undefined {
   const subjects = terms.flatMap(({ wanted, isNot }): (Subject | undefined)[] => {
     if (isNot) return [];
     if (wanted.kind === 'user')
       return wanted.values.map((value) => (hasWildcard(value) ? undefined : { user: value.text }));
-    return wanted.kind === 'key' ? wanted.numbers.map((key) => ({ key: exactOf(key) })) : [];
+    if (wanted.kind !== 'key') return [];
+    return [
+      ...wanted.numbers.map((key) => ({ key: exactOf(key) })),
+      ...(wanted.labelled ?? []).map((only) => ({ key: only.handle, only })),
+    ];
   });
   return subjects.length === 1 ? subjects[0] : undefined;
 }
@@ -35,12 +43,14 @@ const maxNamed = 2;
 export function subjectFinding(
   subject: Subject,
   record: ClusterRecord,
-  events: EventColumns,
-  clock: Clock,
+  explored: Explored,
 ): Finding | undefined {
-  const life = livesOf(record, subject, events.named.livesOf(subject.key ?? 0).slice(-1)).at(-1);
+  const { events, clock } = explored;
+  const keys = livesOfKey(explored, subject.key ?? 0, subject.only).slice(-1);
+  const life = livesOf(record, subject, keys).at(-1);
   if (life === undefined) return undefined;
-  const exports = subject.key === undefined ? [] : exportsOf(subject.key, life, events);
+  const exports =
+    subject.key === undefined ? [] : exportsOf(subject.key, life, events, subject.only?.to);
   const sentences = [madeWords(life, clock)];
   if (exports.length > 0) {
     const when = exports.slice(0, maxNamed).map((time) => clock.date(time));
@@ -55,7 +65,10 @@ export function subjectFinding(
   }
   if (life.deleted !== null) sentences.push(deletedWords(life, clock));
   const name: Part = {
-    text: subject.key === undefined ? printable(subject.user, 64) : String(subject.key),
+    text:
+      subject.key === undefined
+        ? printable(subject.user, 64)
+        : labelledHandle(subject.key, keys[0] && labelOfLife(explored, keys[0])),
     look: 'strong',
   };
   const on =
@@ -87,13 +100,15 @@ function exportsOf(
   key: ExactNumber,
   { made }: SubjectLife,
   events: EventColumns,
+  end = Infinity,
 ): readonly number[] {
   const { keys, rootDistance } = events.columns;
   return [...events.placesOf(isExport, made ?? -Infinity)]
     .filter(
       (place) => rootDistance[place] === 0 && events.named.handles(keys[place] ?? 0).includes(key),
     )
-    .map((place) => events.timeAt(place));
+    .map((place) => events.timeAt(place))
+    .filter((time) => !(time >= end));
 }
 
 function madeWords({ made, madeBy, role, origin }: SubjectLife, clock: Clock): Words {

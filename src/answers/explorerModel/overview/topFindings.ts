@@ -20,13 +20,17 @@ export function topFindings(
   explored: Explored,
   { search, folds, found, clientRows }: Selection,
 ): readonly Finding[] {
-  const { logs, events, record, incidents, clock } = explored;
+  const { logs, record, incidents, clock } = explored;
   const subject = subjectOf(search);
   const life =
     subject === undefined || record === undefined || folds.length === 0 || spanSeveralClusters(logs)
       ? undefined
-      : subjectFinding(subject, record, events, clock);
-  const lives = life === undefined ? [] : [life];
+      : subjectFinding(subject, record, explored);
+  const note = search.notes?.join(' ');
+  const about: Finding | undefined = note
+    ? { words: [{ text: note }], level: 'low', search: '', link: '' }
+    : life;
+  const lives = about === undefined ? [] : [about];
   const [top, ...rest] = incidents.filter((one) => touches(search, found, one));
   const ofClients = clientFindings(explored, clientRows, search.text);
   const first = top === undefined ? [] : [incidentFinding(top, rest.length, clock)];

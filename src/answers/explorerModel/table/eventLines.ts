@@ -17,9 +17,11 @@ import type { OpenIncident } from '../overview/openIncidents';
 import { searchAround } from '../surroundings';
 import { whatHappenedAt, whatHappenedIn, userPart } from './sentences';
 import { type EventLine, type Line, type Part, type Words, textOf } from '../shown';
+import type { ClusterNames } from '../../../cluster/names/clusterNames';
 
 export interface LineContext {
   readonly logs: readonly ExploredLog[];
+  readonly names: ClusterNames | undefined;
   readonly folds: EventFolds;
   readonly clock: Clock;
   readonly order: 'newest' | 'oldest';
@@ -66,7 +68,7 @@ function marked(line: EventLine, open: OpenIncident | undefined): EventLine {
 }
 
 function eventLine(
-  { logs, folds, clock, locked, columns, missing }: LineContext,
+  { logs, names, folds, clock, locked, columns, missing }: LineContext,
   place: number,
   kind: EventKind,
   happened: Words,
@@ -90,7 +92,11 @@ function eventLine(
     columns.length === 0
       ? undefined
       : logs[kind.log]?.log.eventAlone(folds.events.eventAt(place).row);
-  const cells = event && columns.map((column) => tableCell(event, column, { stream: kind.hsm }));
+  const cells =
+    event &&
+    columns.map((column) =>
+      tableCell(event, column, { stream: kind.hsm, labelAt: names?.labelAt }),
+    );
   const gaps = missing
     .filter(({ from, to }) => from < time && time < to)
     .map(({ hsm }) => ({

@@ -41,13 +41,13 @@ export class ExplorerTable {
     readonly open: ReadonlySet<number>,
     locked: ReadonlySet<number>,
   ) {
-    const { logs, clock, state, incidentMarks } = explored;
+    const { logs, names, clock, state, incidentMarks } = explored;
     const { folds, clientFolds, search } = selection;
     const isByLast = order === 'newest' && clientFolds.length > 0;
     this.merged = new MergedFolds(isByLast ? byLastEvent(folds) : folds, clientFolds);
     const missing = missingWithin(explored.missing, search);
     const { columns = [] } = state;
-    this.context = { logs, folds, clock, order, locked, missing, columns, incidentMarks };
+    this.context = { logs, names, folds, clock, order, locked, missing, columns, incidentMarks };
     const edges: InsertedLine[] =
       missing.length > maxGaps || this.merged.length === 0
         ? []

@@ -16,22 +16,22 @@ import type { Part, Words } from '../shown';
 import { knownResponse, operationOf } from '../../../log/search/shapeWords';
 import { termOf } from '../../../log/search/searchTerms';
 import type { LineContext } from './eventLines';
+import type { ClusterNames } from '../../../cluster/names/clusterNames';
+import { labelledHandle } from '../../../log/listings/keyLabel';
+import type { EventColumns } from '../columns/eventColumns';
 
 /**
  * `Changed the password of payments_app`, `Login failed · wrong password`. The wording comes from
  * `done`, `failed` and `short` in the reference tables.
  */
-export function whatHappened(kind: EventKind, keys: readonly ExactNumber[], life?: KeyLife): Words {
+export function whatHappened(kind: EventKind, keys: Words, life?: KeyLife): Words {
   const { facts, user, target, who } = kind;
   const opcode = facts.opcode ?? '';
   const known = operationOf(facts);
   const named =
     target ??
     (known !== undefined && 'users' in known && known.users === 'target' ? user : undefined);
-  const subject: Words =
-    named === undefined
-      ? keys.flatMap((key, index) => [...(index > 0 ? [{ text: ', ' }] : []), keyPart(key)])
-      : [userPart(named)];
+  const subject: Words = named === undefined ? keys : [userPart(named)];
   if (known === undefined) {
     const name = opcode === '' ? l10n.t('Event without an opcode') : printable(opcode, 64);
     const failure = facts.ended === OutcomeCode.failure ? reason(facts) : [];
@@ -81,7 +81,7 @@ function sessionKeySentence(opcode: string): string | undefined {
  * @param namesWrappingKey false for a line of several actions, which may have used different ones
  */
 export function whatHappenedAt(
-  { logs, folds }: LineContext,
+  { logs, names, folds }: LineContext,
   place: number,
   kind: EventKind,
   namesWrappingKey = true,
@@ -89,11 +89,12 @@ export function whatHappenedAt(
   const { columns, named } = folds.events;
   const keys = columns.keys[place] ?? 0;
   const life = named.lifeOf(keys, columns.times[place] ?? 0);
-  const words = whatHappened(kind, named.handles(keys), life);
+  const words = whatHappened(kind, keyWords(folds.events, names, place), life);
   const table = namesWrappingKey ? logs[kind.log]?.table : undefined;
   const wrapping = table && wrappingKeyOf(table, columns.rows[place] ?? 0);
   if (wrapping === undefined) return words;
-  return [...words, ...about(filledWords(l10n.t('wrapping key {0}'), keyPart(wrapping)))];
+  const label = names?.label(wrapping, folds.events.timeAt(place));
+  return [...words, ...about(filledWords(l10n.t('wrapping key {0}'), keyPart(wrapping, label)))];
 }
 
 /** The sentence for a whole fold. */
@@ -163,8 +164,22 @@ export function userPart(name: string): Part {
   return { text: printable(name, 64), term: termOf('user', name) };
 }
 
-function keyPart(handle: ExactNumber): Part {
-  return { text: String(handle), term: termOf('key', handle) };
+/** The keys that the event at a place names, with their labels. */
+export function keyWords(
+  events: EventColumns,
+  names: ClusterNames | undefined,
+  place: number,
+): Words {
+  return events.named
+    .handles(events.columns.keys[place] ?? 0)
+    .flatMap((key, index) => [
+      ...(index > 0 ? [{ text: ', ' }] : []),
+      keyPart(key, names?.label(key, events.timeAt(place))),
+    ]);
+}
+
+function keyPart(handle: ExactNumber, label: string | undefined): Part {
+  return { text: labelledHandle(handle, label), term: termOf('key', handle) };
 }
 
 /** Substitutes styled parts for `{0}`, `{1}` in a sentence. */

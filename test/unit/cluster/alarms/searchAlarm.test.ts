@@ -172,7 +172,8 @@ describe('the alarm of a search', () => {
     const refusals: readonly (readonly [SearchQuery | string, RegExp])[] = [
       ['is:failed by:alice -user:bob backup', /cannot test by:alice -user:bob backup:/],
       ['opcode:WRAP_ what:wrapped response:password', /cannot test opcode:WRAP_ what:wrapped resp/],
-      ['is:failed key:abc', /Correct the search first\. key: takes a number/],
+      ['is:failed seq:xyz', /Correct the search first\. seq: takes a number/],
+      ['is:failed key:7,tls-root', /cannot test key:7,tls-root:/],
       ['since:2026-03-12', /finds every event/],
       [{ pattern: 'a', text: 'b' }, /cannot combine/],
       [`user:${'x'.repeat(6000)}`, /too long/],

@@ -64,15 +64,15 @@ describe('the language of searches', () => {
   });
 
   it('says what is wrong with a value, and leaves the term out', () => {
-    assert.deepEqual(faults('key:abc is:bad user: a OR b since:soon -since:2h'), [
-      'key:abc | key: takes a number such as 262152, not "abc".',
+    assert.deepEqual(faults('seq:xyz is:bad user: a OR b since:soon -since:2h'), [
+      'seq:xyz | seq: takes a number such as 0x1d, not "xyz".',
       'is:bad | is: takes failed, ok or unknown, not "bad".',
       'user: | user: needs a value right after the colon, with no space.',
       'OR | There is no OR. Separate the values of a field with commas: user:alice,bob.',
       '-since:2h | There is no -since:. Use until: instead.',
       'since:soon | "soon" is not a time. Use 2h, 03:05, 2026-03-12 or 2026-03-12T03:12:07Z, and quote a time that contains spaces.',
     ]);
-    assert.deepEqual(wanted('key:abc is:bad user: x'), [{ kind: 'word', word: 'x' }]);
+    assert.deepEqual(wanted('seq:xyz is:bad user: x'), [{ kind: 'word', word: 'x' }]);
   });
 
   it('reads times as everywhere else, the end from where the range begins', () => {

@@ -256,7 +256,7 @@ describe('the sentence of an event', () => {
                 isTimed: true,
                 alike: 0,
               },
-              keys,
+              keys.map((key) => ({ text: String(key) })),
             ),
           );
           assert.doesNotMatch(text, /\{|undefined|CN_/, name);

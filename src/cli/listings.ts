@@ -1,0 +1,89 @@
+import * as l10n from '@vscode/l10n';
+import type { LogFile } from '../answers/input/logFile';
+import { columnsOf, heldFile } from '../answers/input/readAhead';
+import { LogSet } from '../answers/logSet';
+import { type NamedLog, withListings } from '../answers/namedLog';
+import type { ClusterNames } from '../cluster/names/clusterNames';
+import { dayInName, listedAt, type ListingTime } from '../log/listings/listing';
+import { needsLabels } from '../log/search/search';
+import { atOnce } from '../log/slices';
+import { quoted } from '../log/text/printable';
+import { parseMoment } from '../log/time/timeInput';
+import { type CommandArgs, type Option, stringValue } from './command';
+import type { InputProblems } from './inputProblems';
+import type { Io } from './io';
+import { watched } from './progress';
+import { parseWhere } from './where/whereOption';
+
+export const listedAtOption: Option = {
+  value: 'TIME',
+  about: () =>
+    l10n.t(
+      'when the lists of keys and users were made (default: a date in the file name, or else the end of the log)',
+    ),
+  validate: (text) =>
+    listedTime(text) === undefined
+      ? l10n.t('{0} is not a time. Use 2026-03-12 or 2026-03-12T03:12:07Z.', quoted(text))
+      : undefined,
+};
+
+/** The value of `--listed-at`. A date means that day, as in a file name. */
+function listedTime(text: string | undefined): ListingTime | undefined {
+  if (text === undefined) return undefined;
+  const day = /^\d{4}-\d\d-\d\d$/.test(text) ? dayInName(text) : undefined;
+  if (day !== undefined) return { ...day, source: 'given' };
+  const at = parseMoment(text, Date.now());
+  return at === undefined ? undefined : { from: at, at, source: 'given' };
+}
+
+/** Logs with the listings that were among the operands. */
+export function listedSet(
+  logs: readonly NamedLog[],
+  words: CommandArgs,
+  { listings }: Pick<InputProblems, 'listings'>,
+): LogSet {
+  const time = listedTime(stringValue(words, 'listed-at'));
+  const timed = time === undefined ? listings : listedAt(listings, time);
+  return new LogSet(logs.map((log) => withListings(log, timed)));
+}
+
+/** Joins the listings to the logs, and prints how they fit. */
+export function joinedNames(
+  set: LogSet,
+  io: Io,
+  complaints: InputProblems,
+): ClusterNames | undefined {
+  const names = watched(set.names(), l10n.t('Replaying the events'), io);
+  for (const { code, file, sentence } of atOnce(set.listingNotes()))
+    complaints.add(code, file, sentence);
+  return names;
+}
+
+export interface NamedFiles {
+  /** To be read in place of those that were given. */
+  readonly files: readonly LogFile[];
+  readonly names?: ClusterNames | undefined;
+}
+
+/**
+ * For a command that streams. A label needs the life of its handle, so the logs are read twice if
+ * there is a key list, and `--where` or the output has labels.
+ */
+export async function namesAhead(
+  given: readonly LogFile[],
+  words: CommandArgs,
+  io: Io,
+  complaints: InputProblems,
+  showsLabels = false,
+): Promise<NamedFiles> {
+  const search = parseWhere(words, Date.now());
+  if (!showsLabels && !(search && needsLabels(search))) return { files: given };
+  const hasKeys = (): boolean => complaints.listings.some(({ keys }) => keys.length > 0);
+  if (given.length < 2 && !hasKeys()) return { files: given };
+  // One of several may be a pipe with a listing.
+  const files = given.map(heldFile);
+  for (const file of files) await file.readAhead?.(1);
+  if (!hasKeys()) return { files };
+  const set = listedSet(await columnsOf(files), words, complaints);
+  return { files, names: joinedNames(set, io, complaints) };
+}
