@@ -1,29 +1,22 @@
 import * as vscode from 'vscode';
 import { addedColumns } from '../../log/export/decodedColumns';
 import { inSlices, hostSlicing } from '../../log/slices';
-import { printable } from '../../log/text/printable';
 import { explorerScheme } from '../documents/schemes';
 import type { ShownClients } from '../../answers/explorerModel/client/clientSelection';
 import { clientLineId, type ClientRow } from '../../answers/explorerModel/client/clientTimeline';
-import { searchOfAction } from '../../answers/explorerModel/overview/emptyState';
 import type { ExplorerState } from '../../answers/explorerModel/explored';
 import { ExplorerModel } from '../../answers/explorerModel/explorerModel';
-import { openRulesAction, rulesFaultNote } from '../../answers/explorerModel/findings/findingNotes';
 import { withFixedTimes } from '../../log/search/searchText';
 import type { Search } from '../../log/search/search';
 import { timeOfId } from '../../answers/explorerModel/columns/eventIds';
-import { showGap } from '../../answers/explorerModel/missingEvents';
 import { searchAround } from '../../answers/explorerModel/surroundings';
-import { withTerm } from '../../log/search/searchTerms';
-import { withoutLinks } from '../../log/text/withoutLinks';
 import type { ClusterAddress } from '../documents/explorerAddress';
 import { sameUri } from '../openTexts';
 import type { RuleSet } from '../../cluster/findings/rule';
 import type { ColumnSetting } from '../documents/asText/decodedDocuments';
 import type { SourceLog } from '../documents/asText/sourceLogs';
-import { noLogsUri } from '../documents/cluster/noLogsAddress';
 import { ChangedFile } from '../../sources/files/fileBytes';
-import { asHumanError, type HumanError } from '../../sources/humanError';
+import type { HumanError } from '../../sources/humanError';
 import type {
   FromPage,
   PageCommand,
@@ -37,10 +30,11 @@ import { type LiveMode, LiveSwitch } from './liveSwitch';
 import type { LogReading } from './logReading';
 import { ModelWork } from './modelWork';
 import { PageOutbox } from './pageOutbox';
-import { ReadAction, warning } from '../../answers/reading/readableLogs';
 import { readingOverview } from './readingOverview';
 import type { SearchSetting } from './savedSearches';
 import { tableText } from './tableText';
+import { TabActions } from './tabActions';
+import { TabNotes } from './tabNotes';
 import { TabSearches } from './tabSearches';
 import { TabTable } from './tabTable';
 import type { TabLink } from './tabView';
@@ -103,6 +97,8 @@ export class ExplorerTab implements vscode.Disposable {
   private readonly live: LiveSwitch;
   private readonly subscriptions: vscode.Disposable;
   private readonly searches: TabSearches;
+  private readonly notes: TabNotes;
+  private readonly actions: TabActions;
   private readonly outbox = new PageOutbox((all) => void this.panel.webview.postMessage(all));
   private text: string;
   /** Whether to restore the page's saved state. False once a command has set the search. */
@@ -114,10 +110,6 @@ export class ExplorerTab implements vscode.Disposable {
   private focus: PageCommand | undefined;
   private covering = new AbortController();
   private debounce: NodeJS.Timeout | undefined;
-  /** The event that a link asked for, until the search changes. */
-  private linked: string | undefined;
-  /** Why the model could not follow the logs or the search. */
-  private failure: string | undefined;
 
   constructor(
     private readonly panel: vscode.WebviewPanel,
@@ -149,10 +141,7 @@ export class ExplorerTab implements vscode.Disposable {
       safety: () => explored.safety?.current(),
       anchors: () => this.table.anchors,
       changed: () => this.show(),
-      report: (error) => {
-        this.handleError(error);
-        if (!(error instanceof ChangedFile)) this.showFailure(asHumanError(error).message);
-      },
+      report: (error) => this.fail(error),
     });
     const link: TabLink = {
       model: this.model,
@@ -161,8 +150,16 @@ export class ExplorerTab implements vscode.Disposable {
       request: (request) => this.request(request),
       report: (error) => this.handleError(error),
     };
-    this.searches = new TabSearches(link, host);
+    this.searches = new TabSearches(
+      link,
+      host,
+      { get: () => this.text, set: (text) => this.setSearch(text) },
+      this.outbox,
+    );
     this.table = new TabTable(link, () => this.show());
+    this.notes = new TabNotes(link, this.table);
+    const { table, searches } = this;
+    this.actions = new TabActions(link, { document, host, table, searches, live });
     this.views = new TabViews(link, {
       document,
       host,
@@ -178,7 +175,7 @@ export class ExplorerTab implements vscode.Disposable {
         try {
           this.receive(message);
         } catch (error) {
-          this.handleError(error);
+          this.fail(error);
         }
       }),
       panel.onDidChangeViewState(() => {
@@ -265,16 +262,8 @@ export class ExplorerTab implements vscode.Disposable {
     this.outbox.send({ type: 'rowMenu', item });
   }
 
-  request({
-    search,
-    mayKeepSearch,
-    event,
-    isLinked,
-    live,
-    readAction,
-    focus,
-    view,
-  }: TabRequest): void {
+  request(request: TabRequest): void {
+    const { search, mayKeepSearch, event, isLinked, live, readAction, focus, view } = request;
     if (view !== undefined || event !== undefined) this.views.choose(view ?? 'events');
     if (search !== undefined) this.mayRestore = false;
     const isKept = mayKeepSearch === true && this.table.lineOf(event) !== undefined;
@@ -283,10 +272,10 @@ export class ExplorerTab implements vscode.Disposable {
     if (live !== undefined) this.live.set(live);
     if (readAction !== undefined) this.reading.source.want(readAction, this.search);
     this.focus = focus ?? this.focus;
-    if (readAction !== undefined) this.showFailure(undefined);
+    if (readAction !== undefined) this.notes.clear();
     this.cover();
     if (isLinked === true && event !== undefined) {
-      this.linked = event;
+      this.notes.linked = event;
       void this.reading.cover(this.model.parse(searchAround(timeOfId(event))));
     }
     this.work.update();
@@ -298,17 +287,9 @@ export class ExplorerTab implements vscode.Disposable {
     this.host.report(error);
   }
 
-  private showFailure(sentence: string | undefined): void {
-    if (sentence === this.failure) return;
-    this.failure = sentence;
-    if (this.isReady) this.sendFailure();
-  }
-
-  private sendFailure(): void {
-    const { failure } = this;
-    const sentence =
-      failure && vscode.l10n.t('These logs cannot be shown in full. {0}', printable(failure, 512));
-    this.outbox.send({ type: 'failure', sentence });
+  private fail(error: unknown): void {
+    this.handleError(error);
+    if (!(error instanceof ChangedFile)) this.notes.showFailure(error);
   }
 
   private receive(message: FromPage): void {
@@ -318,22 +299,20 @@ export class ExplorerTab implements vscode.Disposable {
       case 'ready':
         [this.isReady, this.isLoading] = [true, false];
         this.outbox.send({ type: 'words', words: pageWords() });
-        if (this.failure !== undefined) this.sendFailure();
+        this.notes.load();
         this.views.load(message.state);
         if (this.mayRestore && message.state !== undefined) this.restore(message.state);
         else this.show();
         this.mayRestore = false;
         break;
       case 'search':
-        this.setSearch(message.text);
-        if (message.caret !== undefined)
-          this.outbox.sendWithNext(this.searches.suggestions(message.text, message.caret));
-        break;
       case 'term':
-        this.setSearch(model.withTerm(message.term, message.not));
-        break;
       case 'filter':
-        this.setSearch(withTerm(this.text, message.term, message.state));
+      case 'time':
+      case 'range':
+      case 'suggest':
+      case 'remember':
+        this.searches.receive(message);
         break;
       case 'zone':
         model.setZone(message.zone);
@@ -341,19 +320,7 @@ export class ExplorerTab implements vscode.Disposable {
         this.host.globalState.update(zoneKey, message.zone).then(undefined, this.host.report);
         break;
       case 'copyLink':
-        this.attempt(() => this.copyLink(message.event));
-        break;
-      case 'time':
-        this.setSearch(model.withTime(message.term));
-        break;
-      case 'range':
-        this.setSearch(model.withRange(message.from, message.to));
-        break;
-      case 'suggest':
-        this.outbox.send(this.searches.suggestions(message.text, message.caret));
-        break;
-      case 'remember':
-        this.searches.remember(message.text);
+        this.actions.copyLink(this.fixedSearch, message.event);
         break;
       case 'live':
         this.request({ live: message.state });
@@ -366,7 +333,7 @@ export class ExplorerTab implements vscode.Disposable {
         this.request({ search: message.search, event: message.event });
         break;
       case 'action':
-        this.attempt(() => this.act(message.id));
+        this.actions.run(message.id);
         break;
       case 'lines':
       case 'top':
@@ -380,22 +347,6 @@ export class ExplorerTab implements vscode.Disposable {
     }
   }
 
-  /** Runs what the user asked for, and says why if it fails. */
-  private attempt(run: () => unknown): void {
-    Promise.resolve()
-      .then(run)
-      .catch((error: unknown) => {
-        this.host.report(error);
-        void vscode.window.showErrorMessage(withoutLinks(asHumanError(error).message));
-      });
-  }
-
-  private copyLink(event: string): void {
-    const { address } = this.document;
-    if (address.kind === 'cluster')
-      this.table.copy(this.host.linkTo(address, this.fixedSearch, event));
-  }
-
   private restore(state: PageState): void {
     const { search, order = 'newest', isLive } = state;
     if (order !== this.model.overview.order) this.model.sort(order);
@@ -406,29 +357,10 @@ export class ExplorerTab implements vscode.Disposable {
     this.table.restore(state);
   }
 
-  private async act(id: string): Promise<void> {
-    const { address, uri } = this.document;
-    const { commands } = vscode;
-    if (id === 'copyText') this.table.copyRawText();
-    else if (id === showGap) this.table.showGap();
-    else if (id === 'saveSearch') await this.searches.save(this.search);
-    else if (id === 'openInLog') await commands.executeCommand('cloudhsm.goToRawEvent');
-    else if (id === 'addLogs') await commands.executeCommand('cloudhsm.mergeLogs');
-    else if (id === openRulesAction)
-      await commands.executeCommand('vscode.open', this.host.rules.uri);
-    else if (id === 'remedy') await this.remedy?.run();
-    else if (id === 'plainText') await commands.executeCommand('vscode.openWith', uri, 'default');
-    else if (id === 'noLogs' && address.kind === 'cluster')
-      await commands.executeCommand('markdown.showPreview', noLogsUri(address));
-    else if (id === ReadAction.live) this.request({ live: 'on' });
-    else this.request({ search: searchOfAction(id), readAction: id });
-  }
-
   private setSearch(text: string): void {
     if (text !== this.text) {
       this.table.leave(this.text.startsWith(text));
-      this.linked = undefined;
-      this.showFailure(undefined);
+      this.notes.clear();
     }
     this.text = text;
     this.work.search(text);
@@ -449,43 +381,24 @@ export class ExplorerTab implements vscode.Disposable {
       this.outbox.send({ type: 'words', words: pageWords(), isEarly: true });
     else if (!this.isReady) return;
     const { document, live, model, reading } = this;
-    const notes = [...reading.source.notes(this.search), ...live.notes];
-    const { fault } = this.host.rules;
-    if (fault !== undefined) notes.push(rulesFaultNote(fault));
     if (model.overview.search !== this.text) return; // a newer search is running
-    if (this.lacksLinkedEvent)
-      notes.push(
-        warning(
-          vscode.l10n.t(
-            'The linked event was not found. It may have expired, or be in another account.',
-          ),
-        ),
-      );
-    const overview = readingOverview(model.overview, document, notes, this.remedy?.title ?? '');
+    const isSettled =
+      !reading.isReading && reading.error === undefined && this.work.taken === live.logs;
+    const notes = [
+      ...reading.source.notes(this.search),
+      ...live.notes,
+      ...this.notes.notes(this.host.rules.fault, isSettled),
+    ];
+    const overview = readingOverview(
+      model.overview,
+      document,
+      notes,
+      this.actions.remedy?.title ?? '',
+    );
     this.table.show(overview, this.isReady);
     if (!this.isReady) return;
     this.views.update();
     if (this.focus !== undefined) this.outbox.send({ type: 'command', command: this.focus });
     this.focus = undefined;
-  }
-
-  private get lacksLinkedEvent(): boolean {
-    const { linked, reading, work, live, table } = this;
-    const isSettled = !reading.isReading && reading.error === undefined && work.taken === live.logs;
-    return (
-      linked !== undefined &&
-      linked === table.selectedId &&
-      isSettled &&
-      table.lineOf(linked) === undefined
-    );
-  }
-
-  private get remedy(): ReturnType<TabHost['remedy']> {
-    const { error } = this.reading;
-    const run = (): void => {
-      this.live.set();
-      this.request({ readAction: ReadAction.reload });
-    };
-    return error && (this.host.remedy(error, run) ?? { title: vscode.l10n.t('Try Again'), run });
   }
 }

@@ -1,15 +1,27 @@
 import * as vscode from 'vscode';
-import type { Search } from '../../log/search/search';
+import { withTerm } from '../../log/search/searchTerms';
 import { printable } from '../../log/text/printable';
 import { withoutLinks } from '../../log/text/withoutLinks';
 import { HumanError } from '../../sources/humanError';
-import type { ToPage } from '../../webview/explorer/messages';
+import type { FromPage, ToPage } from '../../webview/explorer/messages';
 import type { TabHost } from './explorerTab';
+import type { PageOutbox } from './pageOutbox';
 import { SavedSearches } from './savedSearches';
 import { SearchHistory } from './searchHistory';
 import type { TabLink } from './tabView';
 
-/** What a tab's search box offers and keeps: values of the logs, recent searches and saved ones. */
+type SearchMessage = Extract<
+  FromPage,
+  { type: 'search' | 'term' | 'filter' | 'time' | 'range' | 'suggest' | 'remember' }
+>;
+
+/** The text of a tab's search. */
+interface SearchText {
+  readonly get: () => string;
+  readonly set: (text: string) => void;
+}
+
+/** Serves a tab's search box: edits of the search, suggestions, recent searches and saved ones. */
 export class TabSearches {
   private readonly history: SearchHistory;
   private readonly saved: SavedSearches;
@@ -17,12 +29,43 @@ export class TabSearches {
   constructor(
     private readonly tab: TabLink,
     { globalState, savedSearches }: TabHost,
+    private readonly text: SearchText,
+    private readonly outbox: PageOutbox,
   ) {
     this.history = new SearchHistory(globalState);
     this.saved = new SavedSearches(savedSearches);
   }
 
-  suggestions(text: string, caret: number): ToPage {
+  receive(message: SearchMessage): void {
+    const { model, report } = this.tab;
+    const { text, outbox } = this;
+    switch (message.type) {
+      case 'search':
+        text.set(message.text);
+        if (message.caret !== undefined)
+          outbox.sendWithNext(this.suggestions(message.text, message.caret));
+        break;
+      case 'term':
+        text.set(model.withTerm(message.term, message.not));
+        break;
+      case 'filter':
+        text.set(withTerm(text.get(), message.term, message.state));
+        break;
+      case 'time':
+        text.set(model.withTime(message.term));
+        break;
+      case 'range':
+        text.set(model.withRange(message.from, message.to));
+        break;
+      case 'suggest':
+        outbox.send(this.suggestions(message.text, message.caret));
+        break;
+      case 'remember':
+        this.history.add(message.text).catch(report);
+    }
+  }
+
+  private suggestions(text: string, caret: number): ToPage {
     const { from, items: values } = this.tab.model.suggest(text, caret);
     const saved = this.saved.suggestions(text);
     const recent = this.history
@@ -32,12 +75,10 @@ export class TabSearches {
     return { type: 'suggestions', text, from, items };
   }
 
-  remember(text: string): void {
-    this.history.add(text).catch(this.tab.report);
-  }
-
   /** Asks for a name, and saves the search under it. */
-  async save({ text, faults: [fault] }: Search): Promise<void> {
+  async save(): Promise<void> {
+    const { text, faults } = this.tab.model.parse(this.text.get());
+    const [fault] = faults;
     if (fault !== undefined)
       throw new HumanError(
         vscode.l10n.t('Correct the search before you save it. {0}', fault.sentence),

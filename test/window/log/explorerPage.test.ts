@@ -320,6 +320,26 @@ describe("the explorer's page in a browser of its own", () => {
     assert.match(context ?? '', /"cloudhsmItems":"user hsm opcode around"/);
   });
 
+  it('switches views with the arrow keys, names their counts, and keeps the choice', async () => {
+    await open();
+    await show();
+    const badge = { count: '3', label: '3 incidents to review', isAlert: true };
+    await view.send({ type: 'badge', view: 'findings', badge });
+    await page.getByRole('tab', { name: 'Events' }).press('ArrowRight');
+    await sent('showView', { view: 'findings' });
+    await page.getByRole('tabpanel', { name: 'Findings, 3 incidents to review' }).waitFor();
+    assert.equal(await page.locator('.grid').isVisible(), false);
+    const state = await page.evaluate(() => (globalThis as unknown as { kept: PageState }).kept);
+    await page.close();
+    await open({ state });
+    await page.getByRole('tab', { name: 'Findings', selected: true }).press('Home');
+    await show();
+    await page.getByRole('button', { name: 'and 1 more' }).press('Enter');
+    await sent('showView', { view: 'findings' });
+    await view.send({ type: 'showView', view: 'events' });
+    await page.locator('.grid:focus').waitFor();
+  });
+
   it('gives the table its height without a chart or filters', async () => {
     await open();
     await show({ chart: undefined, facets: [], findings: [] });

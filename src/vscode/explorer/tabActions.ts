@@ -1,0 +1,79 @@
+import * as vscode from 'vscode';
+import { openRulesAction } from '../../answers/explorerModel/findings/findingNotes';
+import { showGap } from '../../answers/explorerModel/missingEvents';
+import { searchOfAction } from '../../answers/explorerModel/overview/emptyState';
+import { ReadAction } from '../../answers/reading/readableLogs';
+import { withoutLinks } from '../../log/text/withoutLinks';
+import { asHumanError } from '../../sources/humanError';
+import { noLogsUri } from '../documents/cluster/noLogsAddress';
+import type { ExplorerDocument } from './explorerEditors';
+import type { TabHost } from './explorerTab';
+import type { LiveSwitch } from './liveSwitch';
+import type { TabSearches } from './tabSearches';
+import type { TabTable } from './tabTable';
+import type { TabLink } from './tabView';
+
+interface ActionParts {
+  readonly document: ExplorerDocument;
+  readonly host: TabHost;
+  readonly table: TabTable;
+  readonly searches: TabSearches;
+  readonly live: LiveSwitch;
+}
+
+/** Runs the buttons and links of a tab's page, and says why if one fails. */
+export class TabActions {
+  constructor(
+    private readonly tab: TabLink,
+    private readonly parts: ActionParts,
+  ) {}
+
+  /** The button beside the reader's error. */
+  get remedy(): ReturnType<TabHost['remedy']> {
+    const { document, host, live } = this.parts;
+    const { error } = document.explored.reading;
+    const run = (): void => {
+      live.set();
+      this.tab.request({ readAction: ReadAction.reload });
+    };
+    return error && (host.remedy(error, run) ?? { title: vscode.l10n.t('Try Again'), run });
+  }
+
+  /** Runs an `Action` by its id. */
+  run(id: string): void {
+    this.act(id).catch((error: unknown) => this.showError(error));
+  }
+
+  copyLink(search: string, event: string): void {
+    const { document, host, table } = this.parts;
+    if (document.address.kind !== 'cluster') return;
+    try {
+      table.copy(host.linkTo(document.address, search, event));
+    } catch (error) {
+      this.showError(error);
+    }
+  }
+
+  private showError(error: unknown): void {
+    this.parts.host.report(error);
+    void vscode.window.showErrorMessage(withoutLinks(asHumanError(error).message));
+  }
+
+  private async act(id: string): Promise<void> {
+    const { document, host, table, searches } = this.parts;
+    const { address, uri } = document;
+    const { commands } = vscode;
+    if (id === 'copyText') table.copyRawText();
+    else if (id === showGap) table.showGap();
+    else if (id === 'saveSearch') await searches.save();
+    else if (id === 'openInLog') await commands.executeCommand('cloudhsm.goToRawEvent');
+    else if (id === 'addLogs') await commands.executeCommand('cloudhsm.mergeLogs');
+    else if (id === openRulesAction) await commands.executeCommand('vscode.open', host.rules.uri);
+    else if (id === 'remedy') await this.remedy?.run();
+    else if (id === 'plainText') await commands.executeCommand('vscode.openWith', uri, 'default');
+    else if (id === 'noLogs' && address.kind === 'cluster')
+      await commands.executeCommand('markdown.showPreview', noLogsUri(address));
+    else if (id === ReadAction.live) this.tab.request({ live: 'on' });
+    else this.tab.request({ search: searchOfAction(id), readAction: id });
+  }
+}
