@@ -31,6 +31,7 @@ export class FindingsTab implements TabView<FromFindings, FindingsState> {
       this.findings.show(model.facts, model.selection, {
         lengths: this.lengths,
         rulesFault: host.rules.fault,
+        refusal: model.facts.verdict === undefined ? model.logSet?.refusal : undefined,
       });
     // A question would wait for the very work that this note is about.
     if (model.facts.verdict === undefined)

@@ -400,6 +400,20 @@ describe("the explorer's page in a browser of its own", () => {
     assert.equal(made, 0);
   });
 
+  it('says in the Findings view why no events could be read, with the remedy', async () => {
+    await open({ state: { search: '', view: 'findings' } });
+    const findings = { notes: [], verdict: undefined };
+    await view.send({
+      type: 'view',
+      view: 'findings',
+      message: { words: findingsWords(), findings },
+    });
+    const actions = [{ id: 'remedy', label: 'Sign In' }];
+    await show({ empty: { words: [{ text: 'The session has expired.' }], actions } }, []);
+    await page.locator('.notice', { hasText: 'expired' }).getByRole('button').click();
+    await sent('action', { id: 'remedy' });
+  });
+
   it('expands every incident of a wide Findings view, and shows hostile text there as text', async () => {
     await open({ size: { width: 1400, height: 710 }, state: { search: '', view: 'findings' } });
     const list = <Item>(make: (text: string, words: Words) => Item) => ({

@@ -5,7 +5,6 @@ import type { Verdict } from '../../../cluster/findings/verdict';
 import { printable } from '../../../log/text/printable';
 import { ReadAction, remark, warning } from '../../reading/readableLogs';
 import type { Explored } from '../explored';
-import { spanSeveralClusters } from '../exploredLog';
 import { searchAction } from '../overview/emptyState';
 import type { OpenIncident } from '../overview/openIncidents';
 import type { Action, Note } from '../shown';
@@ -19,11 +18,8 @@ function openRules(): Action {
 }
 
 /** Says why there is no verdict, so that an empty view is never taken for a clean one. */
-export function whyNoVerdict({ logs, events, state }: Explored): Note | undefined {
-  if (spanSeveralClusters(logs))
-    return warning(
-      l10n.t('These logs are from several clusters. Explore one to see its findings.'),
-    );
+export function whyNoVerdict({ events, state }: Explored, refusal?: string): Note | undefined {
+  if (refusal !== undefined) return warning(l10n.t('Nothing was tested. {0}', refusal));
   if (events.length > 0) return undefined;
   return remark(
     state.isReading

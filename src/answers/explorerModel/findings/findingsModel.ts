@@ -29,6 +29,8 @@ export interface FindingsRequest {
   readonly lengths?: ListLengths | undefined;
   /** Why the team's rules could not be used. */
   readonly rulesFault?: string | undefined;
+  /** Why the logs cannot be judged as one cluster: `LogSet.refusal`. */
+  readonly refusal?: string | undefined;
 }
 
 /** Presents the verdict for the Findings view. Only the listed findings are put into words. */
@@ -38,11 +40,11 @@ export class FindingsModel {
   *show(
     explored: Explored,
     selection: Pick<Selection, 'search' | 'found'>,
-    { lengths = {}, rulesFault }: FindingsRequest = {},
+    { lengths = {}, rulesFault, refusal }: FindingsRequest = {},
   ): Steps<ShownFindings> {
     const { verdict, clock } = explored;
     const faults = rulesFault === undefined ? [] : [rulesFaultNote(rulesFault)];
-    const obstacle = whyNoVerdict(explored);
+    const obstacle = whyNoVerdict(explored, refusal);
     if (verdict === undefined || obstacle !== undefined)
       return { notes: [...faults, obstacle ?? waitingNote(explored)], verdict: undefined };
     // The incidents are looked up again whenever the verdict changes or events move.

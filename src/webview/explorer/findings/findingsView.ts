@@ -1,5 +1,5 @@
 import type { ShownVerdict } from '../../../answers/explorerModel/findings/shownFindings';
-import { type Note, textOf } from '../../../answers/explorerModel/shown';
+import { type Note, type Overview, textOf } from '../../../answers/explorerModel/shown';
 import { element } from '../../rendering';
 import type { PageView, PageViewModule, ViewHost } from '../pageView';
 import { actionButton, renderWords } from '../wording';
@@ -23,6 +23,8 @@ class FindingsView implements PageView<ToFindings> {
   private state: FindingsState;
   private shown: ToFindings | undefined;
   private announced = '';
+  /** Why no events could be read. */
+  private failure: Note | undefined;
 
   constructor(private readonly host: ViewHost<FromFindings, FindingsState>) {
     this.state = host.kept ?? {};
@@ -40,13 +42,22 @@ class FindingsView implements PageView<ToFindings> {
     this.announce(message);
   }
 
+  showOverview({ empty }: Overview): void {
+    const action = empty?.actions.find(({ id }) => id === 'remedy');
+    const failure = empty && action && { words: empty.words, isWarning: true, action };
+    if (JSON.stringify(failure) === JSON.stringify(this.failure)) return;
+    this.failure = failure;
+    this.draw();
+  }
+
   focus(): void {
     (this.toggles()[0] ?? this.root).focus({ preventScroll: true });
   }
 
   private draw(): void {
     if (this.shown === undefined) return;
-    const { notes, verdict } = this.shown.findings;
+    const { verdict } = this.shown.findings;
+    const notes = this.failure === undefined ? this.shown.findings.notes : [this.failure];
     const drawing = this.drawing(this.shown);
     const refocus = this.rememberFocus();
     const first = [

@@ -187,6 +187,7 @@ describe('the Findings view', () => {
     assert.equal(shownFindings(model).verdict, undefined);
     assert.match(notesOf(shownFindings(model)), /^Checking the rules/);
     assert.equal(badgeOf(model), undefined);
+    assert.equal(notesOf(shownFindings(model, { refusal: 'Two.' })), 'Nothing was tested. Two. []');
 
     const quiet = exploredCluster(cluster);
     const reviews = quiet.facts.verdict!.incidents.reduce(
