@@ -114,14 +114,17 @@ describe('the explorer of a cluster', () => {
   it('leads by keyboard from an incident to its events and back, and keeps it expanded', async () => {
     const { findings, page } = explorer;
     const { keyboard } = window().page;
-    const stolen = findings.locator('.incident', { hasText: 'exported key 262155' });
+    const stolen = findings.locator('.incident', { hasText: 'exported key release-signing' });
     await findings.locator('.disclosure').first().focus();
     await keyboard.press('ArrowDown');
     await keyboard.press('ArrowRight');
     await stolen.getByRole('button', { name: 'Show events' }).press('Enter');
     await explorer.row('Exported').waitFor();
     await keyboard.press('Escape');
-    await stolen.getByRole('button', { name: '262155', exact: true }).click();
+    await stolen
+      .getByRole('listitem')
+      .getByRole('button', { name: 'release-signing 262155' })
+      .click();
     await explorer.row('Exported').waitFor();
     assert.equal(await explorer.search.inputValue(), 'key:262155');
     await page.getByRole('tab', { name: 'Findings, 1 of 10 incidents to review' }).click();

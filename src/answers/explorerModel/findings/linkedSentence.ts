@@ -3,16 +3,26 @@ import { formatName } from '../../../cluster/findings/names';
 import { termOf } from '../../../log/search/searchTerms';
 import type { Part, Words } from '../shown';
 
+const quotedName = String.raw`"(?:[^"\\]|\\.)*"`;
 /** A name as `formatName` writes it. A plain one does not take the punctuation after it. */
-const namePattern = /"(?:[^"\\]|\\.)*"|[\w@-](?:[\w.@:-]*[\w@-])?/g;
+const namePattern = new RegExp(String.raw`${quotedName}|[\w@-](?:[\w.@:-]*[\w@-])?`, 'g');
+const label = String.raw`(?:${quotedName}|[\w./@:-]+) `;
+/** What `formatKeys` writes before a handle. Captures the key's label. */
+const beforeHandle = new RegExp(
+  String.raw`\bkeys? \(?(?:(?:${label})?\d+(?:,| and) )*(${label})?$`,
+);
 /** Counts from 1,000 on have a separator, so only shorter numbers can be mistaken for handles. */
 const shortNumber = /^\d{1,3}$/;
-const beforeHandle = /\bkeys? \(?(?:\d+(?:,| and) )*$/;
-const afterCount = /^ (?:more|times)\b/;
+const afterCount = /^ (?:more|(?:time|second|minute|hour|day|key|user)s?)\b/;
 /** `the admin role` names no user. */
 const beforeNoun = /\b(?:the|an?|shared) $/i;
-/** How far back a word's context is read, in characters. */
-const contextLength = 64;
+/** How much of a word's context is read, in characters. */
+const contextLength = 400;
+
+interface Subject {
+  readonly field: 'hsm' | 'key' | 'user';
+  readonly name: string;
+}
 
 /**
  * Returns a function that turns the users, keys and HSMs in a finding's sentences into links. The
@@ -23,32 +33,33 @@ export function linker({
   keys,
   hsms,
 }: Pick<Finding, 'users' | 'keys' | 'hsms'>): (sentence: string, isInferred?: boolean) => Words {
-  const named = new Map<string, { readonly field: 'hsm' | 'key' | 'user'; readonly name: string }>([
+  const named = new Map<string, Subject>([
     ...hsms.map((name) => [formatName(name), { field: 'hsm', name }] as const),
     ...keys.map((name) => [name, { field: 'key', name }] as const),
     ...users.map((name) => [formatName(name), { field: 'user', name }] as const),
   ]);
   return (sentence, isInferred = false) => {
     const parts: Part[] = [];
-    let end = 0;
-    for (const { 0: text, index } of sentence.matchAll(namePattern)) {
-      const subject = named.get(text);
-      const before = sentence.slice(Math.max(0, index - contextLength), index);
-      const after = sentence.slice(index + text.length, index + text.length + contextLength);
-      if (subject === undefined || !isName(subject.field, text, before, after)) continue;
-      const isSender = isInferred && index === 0 && subject.field === 'user';
-      const term = termOf(subject.field, subject.name);
-      parts.push(
-        { text: sentence.slice(end, index) },
-        { text, term, ...(isSender && { look: 'inferred' }) },
-      );
-      end = index + text.length;
+    let rest = sentence;
+    // From the end, so that a key takes its label even if a user has the same name.
+    for (const { 0: word, index } of [...sentence.matchAll(namePattern)].reverse()) {
+      const [subject, end] = [named.get(word), index + word.length];
+      const start = subject && end <= rest.length ? startOf(subject, sentence, index) : undefined;
+      if (subject === undefined || start === undefined) continue;
+      const isSender = isInferred && start === 0 && subject.field === 'user';
+      const link = { text: rest.slice(start, end), term: termOf(subject.field, subject.name) };
+      parts.push({ text: rest.slice(end) }, isSender ? { ...link, look: 'inferred' } : link);
+      rest = rest.slice(0, start);
     }
-    return [...parts, { text: sentence.slice(end) }].filter(({ text }) => text !== '');
+    return [{ text: rest }, ...parts.reverse()].filter(({ text }) => text !== '');
   };
 }
 
-function isName(field: string, text: string, before: string, after: string): boolean {
-  if (field !== 'key') return !beforeNoun.test(before);
-  return !shortNumber.test(text) || (beforeHandle.test(before) && !afterCount.test(after));
+/** Where the link for the word at `index` begins; undefined if the word only looks like the name. */
+function startOf({ field, name }: Subject, sentence: string, index: number): number | undefined {
+  const before = sentence.slice(Math.max(0, index - contextLength), index);
+  if (field !== 'key') return beforeNoun.test(before) ? undefined : index;
+  const phrase = beforeHandle.exec(before);
+  const isCount = phrase === null || afterCount.test(sentence.slice(index + name.length));
+  return isCount && shortNumber.test(name) ? undefined : index - (phrase?.[1]?.length ?? 0);
 }

@@ -23,6 +23,14 @@ describe('the links in the sentence of a finding', () => {
     });
   }
 
+  it('include the label of a key, even if it is the name of a user', () => {
+    const links = linked('app shared keys app 7 and "a b" 262152, and 3 keys in 8 minutes.');
+    assert.deepEqual(
+      links.flatMap(({ text, term }) => (term === undefined ? [] : `${text} → ${term}`)),
+      ['app → user:app', 'app 7 → key:7', '"a b" 262152 → key:262152'],
+    );
+  });
+
   it('dot only the sender of an inferred step', () => {
     const dotted = (sentence: string) =>
       linked(sentence, true).flatMap(({ text, look }) => (look === 'inferred' ? text : []));
