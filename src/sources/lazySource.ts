@@ -1,3 +1,4 @@
+import type { NamedListing } from '../log/listings/listing';
 import type { HealthSource } from './clusterHealth/healthSource';
 import type { Cluster, EventPage, ListPage, LogSource, LogStream, ReadOptions } from './logSource';
 
@@ -10,6 +11,10 @@ export class LazySource implements LogSource {
 
   async health(): Promise<HealthSource> {
     return (await this.load()).health();
+  }
+
+  async listings(): Promise<readonly NamedListing[]> {
+    return (await this.load()).listings?.() ?? [];
   }
 
   async *clusters(signal?: AbortSignal, start?: string): AsyncIterable<ListPage<Cluster>> {

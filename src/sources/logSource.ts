@@ -160,7 +160,7 @@ export interface ReadingPace {
  */
 export interface LogSource {
   /** The lists of keys and users that come with the logs. Only the sample has any. */
-  listings?(): readonly NamedListing[];
+  listings?(): Promise<readonly NamedListing[]>;
   /** Returns the same instance each time. Omitted if the source has only logs. */
   health?(): Promise<HealthSource>;
   /**

@@ -42,8 +42,8 @@ export class SampleSource implements LogSource {
     this.pageSize = pageSize;
   }
 
-  listings(): readonly NamedListing[] {
-    return (this.listed ??= readListings());
+  listings(): Promise<readonly NamedListing[]> {
+    return Promise.resolve((this.listed ??= readListings()));
   }
 
   // oxlint-disable-next-line typescript/require-await -- the contract is asynchronous, the sample is at hand

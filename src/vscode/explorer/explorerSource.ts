@@ -80,7 +80,7 @@ async function exploredCluster(
   const listed = { logGroup, name: cluster, arn: undefined };
   const logs = new ClusterLogs({
     cluster: listed,
-    listings: sample && sourceOf(connection).listings?.(),
+    listings: sample && (await sourceOf(connection).listings?.()),
     source: () => {
       // Events of two accounts must not mix.
       if ((first ??= sourceOf(connection)) === sourceOf(connection)) return first;

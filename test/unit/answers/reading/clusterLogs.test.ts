@@ -93,7 +93,7 @@ describe('the logs of a cluster in the explorer', () => {
     const source = new SampleSource();
     const cluster = { ...stream.cluster, logGroup: `/aws/cloudhsm/${clusterName}` };
     let set = new LogSet([]);
-    await logsOf(source, { cluster, listings: source.listings() }).read(
+    await logsOf(source, { cluster, listings: await source.listings() }).read(
       all,
       ({ logs }) => (set = new LogSet(logs)),
       new AbortController().signal,
