@@ -52,7 +52,9 @@ describe('the explorer in the window', () => {
     await rowMenu(window(), 'exported', 'Explore…');
     await explorer.explained();
     assert.match(await explorer.page.locator('.coverage').innerText(), /^\d+ events\s+All 3 HSMs/);
-    await explorer.page.locator('.banners', { hasText: 'payments_app was refused' }).waitFor();
+    await explorer.page
+      .locator('.banners', { hasText: 'signing_app exported key 262155' })
+      .waitFor();
     await picture(window(), 'explorer-folder');
   });
 
