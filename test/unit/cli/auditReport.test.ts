@@ -4,7 +4,7 @@ import * as path from 'node:path';
 import { clusterStory } from '../../fixtures/cluster/clusterStory';
 import { schemaFaults } from '../../fixtures/reportSchema';
 import { projectRoot } from '../../host/projectPaths';
-import { command, play } from '../cluster/findings/scenarios';
+import { command, makeKeys, play } from '../cluster/findings/scenarios';
 import { runCommand, runOnDisk } from './fakeIo';
 
 type Logs = Readonly<Record<string, string>>;
@@ -144,6 +144,16 @@ describe('the body of a report', () => {
     );
     const json = (await runOnDisk(['audit', '--format', 'json', sample])).output;
     assert.deepEqual(schemaFaults('audit', json), []);
+  });
+
+  it('tells bulk work in one row, so that it buries nothing', async () => {
+    const { hsms } = play((cluster) => {
+      makeKeys(cluster, 50);
+    });
+    const text = await report('md', logsOf(hsms));
+    assert.match(text, /### Keys created and deleted\n\n.*\n.*\n.* created 50 keys .*\n\n/);
+    const [, from, to] = /\n\| (\d+)–(\d+) \| Generated \|/.exec(text) ?? [];
+    assert.equal(Number(to) - Number(from) + 1, 50);
   });
 
   it('has the checksum of a pipe', async () => {

@@ -163,7 +163,10 @@ function timeline(hsms: readonly Hsm[], known: DocumentFacts): Timeline {
     kind: 'timeline',
     table: { kind: 'table', columns, rows },
     bars,
-    ends: [calendar.day(begin), calendar.day(end)],
+    ends:
+      end - begin < 2 * day
+        ? [calendar.moment(begin), calendar.moment(end)]
+        : [calendar.day(begin), calendar.day(end)],
     mark:
       made >= begin && made <= end
         ? { at: share(made), text: l10n.t('Checkpoint, {0}', calendar.day(made)) }

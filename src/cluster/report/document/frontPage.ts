@@ -171,9 +171,11 @@ function weightOf({ verb, count }: Routine): number {
 function incidentList(known: DocumentFacts): Section {
   const open = openIncidents(known.verdict);
   const reviewed = known.verdict.incidents.length - open.length;
+  const excepted = known.verdict.findings.filter(({ exception }) => exception !== undefined).length;
   const remarks = [
     open.length > 0 && l10n.t('Details follow on the next page.'),
     reviewed > 0 && l10n.t('Already reviewed: {0}.', formatInteger(reviewed)),
+    excepted > 0 && l10n.t('Excepted findings: {0}.', formatInteger(excepted)),
   ];
   let lines = hsmLines(known);
   const shown = open

@@ -15,7 +15,7 @@ import { capitalised, column, heading, muted, note, tableOf } from './wording';
 const maxUsers = 60;
 const maxKeys = 40;
 /** In one row. */
-const maxHandles = 18;
+const maxRuns = 12;
 
 /** As findings and CloudHSM CLI name it. */
 function roleName(role: string | null): string {
@@ -122,7 +122,12 @@ export function keysSection(known: DocumentFacts): Section {
     aside: l10n.t('Persistent keys at the end of the period, those in incidents first'),
     blocks: [
       ...keyTable(known, keys.slice(0, maxKeys)),
-      ...inAppendix(keys.slice(maxKeys).flatMap(({ handles }) => handles).length),
+      ...inAppendix(
+        keys
+          .slice(maxKeys)
+          .flatMap(({ runs }) => runs)
+          .reduce((sum, { first, last }) => sum + Number(last - first) + 1, 0),
+      ),
       note(`${labels} ${sessionKeys}`),
     ],
   };
@@ -130,7 +135,8 @@ export function keysSection(known: DocumentFacts): Section {
 
 /** A key, with others that differ from it only in their handles. */
 interface KeyRow extends NamedKeyState {
-  readonly handles: string[];
+  /** Of consecutive handles. */
+  readonly runs: { readonly first: bigint; last: bigint }[];
 }
 
 /** Those in open incidents by rank, then by label, then the newest. */
@@ -151,10 +157,12 @@ function keyRows({ state, verdict }: DocumentFacts): readonly KeyRow[] {
   let before = '';
   for (const key of keys) {
     const facts = JSON.stringify({ ...key, handle: 0, event: 0, made: dayOf(key.made ?? 0) });
-    const { handles = [] } = rows.at(-1) ?? {};
-    if (facts === before && key.label === null && handles.length < maxHandles)
-      handles.push(key.handle);
-    else rows.push({ ...key, handles: [key.handle] });
+    const handle = BigInt(key.handle);
+    const { runs = [] } = facts === before && key.label === null ? (rows.at(-1) ?? {}) : {};
+    const run = runs.at(-1);
+    if (run?.last === handle - 1n) run.last = handle;
+    else if (run !== undefined && runs.length < maxRuns) runs.push({ first: handle, last: handle });
+    else rows.push({ ...key, runs: [{ first: handle, last: handle }] });
     before = facts;
   }
   return rows;
@@ -193,7 +201,8 @@ function keyTable(known: DocumentFacts, keys: readonly KeyRow[]): readonly Block
 }
 
 /** The handle is always there, because a label is an inference. */
-function keyName({ handle, handles, label, kind }: KeyRow): Text {
+function keyName({ handle, runs, label, kind }: KeyRow): Text {
+  const handles = runs.map(({ first, last }) => (first === last ? first : `${first}–${last}`));
   const name: Inline[] =
     label === null
       ? [handles.join(', ')]

@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
+import * as os from 'node:os';
+import * as path from 'node:path';
 import { parseCommandLine } from '../../../../src/cli/commandLine';
 import { commands as allCommands } from '../../../../src/cli/commands';
 import { type Endpoint, startEndpoint } from '../../../endpoint/server';
@@ -91,6 +93,21 @@ describe('a log group that is named by its ARN', () => {
     const fetched = (await run('fetch', '--format', 'raw', arn)).output;
     const text = `${fetched.replace(/\n(?=Time:)/g, '\n\n')}\n`;
     assert.ok(output.includes(createHash('sha256').update(text).digest('hex')));
+  });
+
+  it('is verified by audit as it is now, never from a cache', async () => {
+    const files = { 'kept.json': (await run('checkpoint', arn)).output };
+    const words = ['audit', '--checkpoint', 'kept.json', arn, '--endpoint', endpoint.url];
+    const audit = (...more: readonly string[]) =>
+      runCommand([...words, ...more], files, { identify: () => undefined });
+    const { code, output, complaints } = await audit(
+      '--cache',
+      path.join(os.tmpdir(), 'cloudhsm-unused-cache'),
+    );
+    assert.equal(code, 0, complaints);
+    assert.match(output, /\nVerified: \d+ events are unchanged/);
+    assert.match(complaints, /the cache is not used/);
+    assert.equal((await audit('--stream', hsms[0]!.name)).code, 2);
   });
 
   it('is checked by the service if log groups may not be listed', async () => {
