@@ -110,7 +110,7 @@ describe('the audit of open logs', () => {
     for (const name of reports) {
       assert.match(
         await readFile(path.join(folder.fsPath, name), 'utf8'),
-        /team\.json \(SHA-256 [^]*A planned drill/,
+        /A planned drill[^]*team\.json \(SHA-256 /,
       );
     }
   });
