@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { ofCluster } from '../cluster/names/keyStore';
 import { ClusterRecord } from '../cluster/record/clusterRecord';
 import { ClusterRecords, type ClusterLog } from '../cluster/record/clusterRecords';
 import { SenderLookup } from '../cluster/record/senderLookup';
@@ -53,6 +54,12 @@ export class LogSet {
   /** The lists of keys and users that came with the logs. The `names` of the record joins them to it. */
   get listings(): readonly NamedListing[] {
     return [...new Set(this.logs.flatMap(({ listings }) => listings ?? []))];
+  }
+
+  /** CloudTrail has the events of all clusters in a region. */
+  private get ownListings(): readonly NamedListing[] {
+    const [cluster] = clustersOf(this.logs);
+    return this.listings.map((listing) => ofCluster(listing, cluster));
   }
 
   /** The earliest and the latest time of an event. */
@@ -138,7 +145,7 @@ export class LogSet {
     const { replayed } = this.before;
     this.before.replayed = undefined;
     // A listing is of one cluster, and does not say which.
-    const listings = clustersOf(this.logs).length > 1 ? [] : this.listings;
+    const listings = clustersOf(this.logs).length > 1 ? [] : this.ownListings;
     return (this.replayed = yield* ClusterRecord.inSteps(logs, replayed, 'all', listings));
   }
 
@@ -153,7 +160,7 @@ export class LogSet {
     const logs = (yield* this.recordLogs()).map((log, number) =>
       isUntimed(this.logs[number]) ? { ...log, table: new EventTable() } : log,
     );
-    return (this.timed ??= yield* ClusterRecord.inSteps(logs, undefined, 'all', this.listings));
+    return (this.timed ??= yield* ClusterRecord.inSteps(logs, undefined, 'all', this.ownListings));
   }
 
   /** What an answer from the record lacks, and how the listings fit it. */

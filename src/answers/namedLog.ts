@@ -65,7 +65,7 @@ export interface LogInput {
   /** Why parts of it could not be read. */
   readonly unread: readonly string[];
   /** For a log group that was read: asks AWS how well it keeps its events. */
-  readonly safety?: (() => Promise<GroupSafety | undefined>) | undefined;
+  readonly safety?: ((hasKeyStore: boolean) => Promise<GroupSafety | undefined>) | undefined;
   /** Of the bytes that were read; undefined if they cannot be read again. */
   checksum(): Promise<Checksum | undefined>;
   /** @throws ChangedFile unless it still holds the events that were read */

@@ -9,6 +9,7 @@ import { withErrorReporting } from './commands/errorReporting';
 import { remedyButton } from './remedies';
 import { ConfigValue } from './configValue';
 import { AddedListings } from './documents/addedListings';
+import { KnownListings } from './documents/knownListings';
 import { DecodedDocuments, type ExploredSources } from './documents/asText/decodedDocuments';
 import { LegacyDocuments } from './documents/asText/legacyDocuments';
 import { SourceLogs } from './documents/asText/sourceLogs';
@@ -68,6 +69,7 @@ export interface WorkbenchHost {
 /** The window's state: connections, streams, decoded views and the tree. */
 export interface Workbench extends Context {
   readonly locale: Locale;
+  readonly knownListings: KnownListings;
   /** Logs an error. */
   readonly report: (error: unknown) => void;
   /**
@@ -87,6 +89,7 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
   const hiddenProblems = new HiddenProblems(state, storageKeyOf);
   const teamRules = new TeamRules(new ConfigValue<unknown>('rulesFile', defaultRulesFile));
   const listings = new AddedListings(globalState);
+  const knownListings = new KnownListings(listings);
   const clock = (): number => Date.now();
   const connectionSetting = new ConfigValue<unknown>('connections', []);
   const sample = new ConfigValue('showSample', true);
@@ -209,6 +212,7 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
       streams,
       globalState,
       listings,
+      knownListings,
       columns,
       rules: teamRules,
       savedSearches: new ConfigValue<unknown>('savedSearches', {}),
@@ -233,6 +237,7 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     hiddenProblems,
     teamRules,
     listings,
+    knownListings,
     connections.onDidChange(() => {
       streams.connectionsChanged();
       tree.refresh();
@@ -273,6 +278,7 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     teamRules,
     assistants: new Assistants(host, connections, teamRules),
     listings,
+    knownListings,
     largeLogs,
     log,
     profiles,

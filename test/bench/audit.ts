@@ -7,6 +7,7 @@ import { mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import { smallCluster } from '../fixtures/cluster/clusterStory';
+import { keyList, verboseKey } from '../fixtures/listings';
 import { knownClusters } from '../fixtures/workloads/knownClusters';
 import { writeCluster } from '../fixtures/workloads/recipe';
 import { amount, mediansInTurn } from './measure';
@@ -27,6 +28,9 @@ const maxRatio = 1.5;
 const attempts = amount(8000, 50);
 /** How many times larger the second log of refusals is. Quadratic time would take its square. */
 const growth = 4;
+/** The most that a cluster holds. */
+const listedKeys = amount(16_666, 50);
+const maxListingMs = 500;
 
 const bundles = process.argv[2];
 const cli =
@@ -45,6 +49,10 @@ function writeRefusals(folder: string, count: number): string {
   for (let left = count; left > 0; left--) cluster.tryPassword('payments_app', hsm!);
   const client = cluster.connect(hsm).logIn('payments_app');
   for (let key = 1; key <= count; key++) client.exportKey(1000 + key, 77);
+  return writeLogs(folder, cluster);
+}
+
+function writeLogs(folder: string, cluster: ReturnType<typeof smallCluster>): string {
   mkdirSync(folder);
   for (const { name, events } of cluster.hsms)
     writeFileSync(
@@ -52,6 +60,18 @@ function writeRefusals(folder: string, count: number): string {
       events.map(({ text }) => `${text}\n\n`).join(''),
     );
   return folder;
+}
+
+/** Writes the logs of a cluster that creates `listedKeys` keys, and a verbose list of them. */
+function writeListed(folder: string): { readonly logs: string; readonly listing: string } {
+  const cluster = smallCluster(1, false);
+  const client = cluster.connect(cluster.hsms[0]).logIn('payments_app');
+  const keys = Array.from({ length: listedKeys }, (_, at) =>
+    verboseKey(client.makeTokenKey(), `tenant-${at}`, 'payments_app'),
+  );
+  const listing = `${folder}-keys.json`;
+  writeFileSync(listing, keyList(keys));
+  return { logs: writeLogs(folder, cluster), listing };
 }
 
 function auditBench(): void {
@@ -63,8 +83,11 @@ function auditBench(): void {
       path.join(folder, 'envelope'),
     );
     const audit = (format: string): (() => number) => run('audit', '--format', format, ...files);
+    const { logs, listing } = writeListed(path.join(folder, 'listed'));
     const ms = mediansInTurn(
       {
+        unlisted: run('audit', logs),
+        listed: run('audit', logs, listing),
         state: run('state', ...files),
         text: audit('text'),
         html: audit('html'),
@@ -90,6 +113,15 @@ function auditBench(): void {
       ],
       [
         ...figures,
+        {
+          what: `\`audit\` with a listing of ${countWords(listedKeys)} verbose keys`,
+          measured: timeWords(ms.listed),
+          beside: ratio(ms.listed, 'without it', ms.unlisted),
+          goal: {
+            words: `at most ${timeWords(maxListingMs)} more`,
+            met: ms.listed <= ms.unlisted + maxListingMs,
+          },
+        },
         {
           what: '`count --by who,what --per month`',
           measured: timeWords(ms.count),

@@ -33,6 +33,7 @@ import { openIncidents } from './overview/openIncidents';
 import type { Details, Line, Overview } from './shown';
 import { countKinds } from './columns/valueCounts';
 import type { FoldOptions } from './table/eventFolds';
+import { hasKmsUser } from '../../cluster/names/keyStorePairs';
 import { LogSet } from '../logSet';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 import { verdictOf } from '../questions/audit';
@@ -212,6 +213,12 @@ export class ExplorerModel {
       clients,
       missing: missingIn(record, this.explored.state.unread),
     });
+  }
+
+  /** Whether the replayed logs have a `kmsuser`. */
+  get hasKeyStore(): boolean {
+    const { record } = this.explored;
+    return record !== undefined && hasKmsUser(record);
   }
 
   /** Call after `explain`. On a large log this is the slowest step. */

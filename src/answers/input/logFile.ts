@@ -48,7 +48,7 @@ export interface LogFile {
    */
   readonly assertUnchanged?: () => Promise<void>;
   /** For a log group that was read: asks AWS how well it keeps its events. */
-  readonly safety?: (() => Promise<GroupSafety | undefined>) | undefined;
+  readonly safety?: ((hasKeyStore: boolean) => Promise<GroupSafety | undefined>) | undefined;
   /** For a log group that was read: asks AWS for the HSMs of its cluster; undefined if there is no such cluster. */
   readonly hsms?: () => Promise<readonly ListedHsm[] | undefined>;
 }

@@ -6,11 +6,13 @@ import {
 import { verdictInSteps } from '../../cluster/findings/findings';
 import type { RuleSet } from '../../cluster/findings/rule';
 import { narrowed, type Verdict, type VerdictScope } from '../../cluster/findings/verdict';
+import { hasKmsUser } from '../../cluster/names/keyStorePairs';
 import type { Search } from '../../log/search/search';
-import type { Steps } from '../../log/slices';
+import { atOnce, type Steps } from '../../log/slices';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 import type { LogSet } from '../logSet';
 import { FoundInRecord } from './foundInRecord';
+import { withKeyStoreCalls } from './keyStoreCalls';
 import { observedSafety } from './logSafety';
 
 export interface AuditOptions extends VerdictScope {
@@ -31,7 +33,7 @@ export function* verdictOf(
   rules: RuleSet,
   { where, isPart = false, checkpoint, safety, observed = [], ...period }: AuditOptions = {},
 ): Steps<Verdict> {
-  const record = yield* set.record();
+  const record = withKeyStoreCalls(yield* set.record(), safety);
   const compared =
     checkpoint === undefined ? [] : [observedByCheckpoint(checkpoint, createHash('sha256'))];
   const isSome = isPart || set.isPart;
@@ -52,6 +54,12 @@ export function* verdictWhere(
 }
 
 /** Asks AWS about the log group among the logs; undefined if they are all files. */
-export async function safetyOf({ logs }: LogSet): Promise<GroupSafety | undefined> {
-  return logs.find(({ input }) => input?.safety !== undefined)?.input?.safety?.();
+export async function safetyOf(set: LogSet): Promise<GroupSafety | undefined> {
+  const { input } = set.logs.find((log) => log.input?.safety !== undefined) ?? {};
+  return input?.safety?.(atOnce(hasKeyStore(set)));
+}
+
+/** Whether AWS KMS works in the cluster, so that CloudTrail is worth asking about its keys. */
+export function* hasKeyStore(set: LogSet): Steps<boolean> {
+  return set.refusal === undefined && hasKmsUser(yield* set.record());
 }

@@ -55,7 +55,7 @@ export function groupLog(
       const health = await source?.health?.();
       return (await health?.facts(clusterOf(name)))?.hsms;
     },
-    safety: async () => source && readGroupSafety(source, clusterOf(name)),
+    safety: async (hasKeyStore) => source && readGroupSafety(source, clusterOf(name), hasKeyStore),
     retention: async () =>
       source && groupRetention(source, clusterOf(name), (sentence) => tell(io, sentence)),
     async *batches() {

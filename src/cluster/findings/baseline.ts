@@ -59,7 +59,7 @@ export class Baseline {
  * When the cluster was initialised, or -Infinity. An HSM that is initialised after a login, or
  * then restored from a backup, joins an older cluster.
  */
-function initialisation(facts: RecordFacts): number {
+export function initialisation(facts: RecordFacts): number {
   const { record, scan } = facts;
   const firstLogin = record.logins.length > 0 ? record.logins.at(0).known : Infinity;
   for (const event of scan.unordered('CN_INIT_TOKEN')) {

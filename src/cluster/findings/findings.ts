@@ -14,6 +14,7 @@ import { refusalSeries } from './detectors/refusals';
 import { RefusedLogins } from './detectors/refusedLogins';
 import { silentHsms } from './detectors/silentHsms';
 import { groupFindings } from './grouping';
+import { observedInListings } from './listed/listedFindings';
 import { MatchFinding, type Match, type Matches } from './match';
 import { notesOn, undecided } from './notTested';
 import { observedMatches, observedNotTested } from './observations';
@@ -33,14 +34,15 @@ import { ranked, type NotTested, type Verdict, type VerdictScope } from './verdi
 export function* verdictInSteps(
   record: ClusterRecord,
   given: RuleSet,
-  { from = -Infinity, to = Infinity, isPart = false, observed = [] }: VerdictScope = {},
+  { from = -Infinity, to = Infinity, isPart = false, observed: asked = [] }: VerdictScope = {},
 ): Steps<Verdict> {
+  const facts = yield* RecordFacts.read(record, from, to, isPart);
+  const history = yield* readHistory(facts);
+  const observed = [...asked, ...observedInListings(facts, history)];
   const applies = ({ id, method }: Rule): boolean =>
     method !== 'observation' || observed.some((one) => one.rules.includes(id));
   const rules = { ...given, rules: given.rules.filter(applies) };
-  const facts = yield* RecordFacts.read(record, from, to, isPart);
   const baseline = new Baseline(facts, rules);
-  const history = yield* readHistory(facts);
   const routine = routineOf(history, baseline);
   const notTested: NotTested[] = [];
   const byCondition: Match[] = [];

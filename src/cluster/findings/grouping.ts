@@ -7,7 +7,7 @@ import { isSerious, type IncidentFacts } from './incidents';
 import type { MatchFinding } from './match';
 import { formatName } from './names';
 import type { Review } from './rule';
-import { addTo, byTime, groupedBy, startOf, visitInSteps } from './series';
+import { addTo, byTime, groupedBy, hashOf, startOf, visitInSteps } from './series';
 
 /**
  * Groups findings into incidents and marks each finding with its incident and review. The findings
@@ -136,13 +136,6 @@ function idOf(members: readonly MatchFinding[], baseline: Baseline): string {
   const kind = isState ? `${first.rule.id} ${first.users.join()}` : match.joins === 'hsm';
   const stamp = formatUtc(time).replace(/[-:]/g, '').replace(' ', '-');
   return `${stamp}-${hashOf(`${time} ${kind}`).slice(0, 4)}`;
-}
-
-/** FNV-1a, as eight hex digits. */
-function hashOf(text: string): string {
-  let hash = 0x811c9dc5;
-  for (const letter of text) hash = Math.imul(hash ^ (letter.codePointAt(0) ?? 0), 0x01000193);
-  return (hash >>> 0).toString(16).padStart(8, '0');
 }
 
 /** Bounds the logins that an incident can tell. */

@@ -1,33 +1,36 @@
 import * as l10n from '@vscode/l10n';
-import { kmsKeyId, labelledHandle } from '../../log/listings/keyLabel';
-import { quoted } from '../../log/text/printable';
+import { kmsKeyId, labelledHandle, quotedLabel, shownLabel } from '../../log/listings/keyLabel';
 import { formatInteger } from '../../log/text/quantities';
 import { formatSome } from './names';
 
 /** A key as a sentence names it. */
-export interface LabelledKey {
+export interface MentionedKey {
   /** In decimal. */
   readonly handle: string;
   /** Untrusted. */
   readonly label: string | undefined;
+  /** Whether the label comes from CloudTrail, not from a listing. */
+  readonly isPaired?: boolean;
 }
 
 /** A label that needs no quotes: one word, which cannot pass for a handle or end a sentence. */
 const plainLabel = /^(?!0x)(?=.*[a-z])\w(?:[\w./@:-]{0,62}\w)?$/i;
 
-function isKmsKey({ label }: LabelledKey): boolean {
-  return label !== undefined && kmsKeyId(label) !== undefined;
+function isKmsKey({ label, isPaired = false }: MentionedKey): boolean {
+  return !isPaired && label !== undefined && kmsKeyId(label) !== undefined;
 }
 
 /** `7`, `tls-root 7`, `"ledger master" 7` */
-function nameOf(key: LabelledKey): string {
-  const { handle, label } = key;
+function nameOf(key: MentionedKey): string {
+  const { handle, label, isPaired = false } = key;
+  if (isPaired && label !== undefined)
+    return l10n.t('{0} (inferred to be {1})', handle, shownLabel(label));
   return label === undefined || isKmsKey(key) || plainLabel.test(label)
     ? labelledHandle(handle, label)
-    : `${quoted(label, 64)} ${handle}`;
+    : `${quotedLabel(label)} ${handle}`;
 }
 
-function formatKey(key: LabelledKey): string {
+function formatKey(key: MentionedKey): string {
   return isKmsKey(key) ? nameOf(key) : l10n.t('key {0}', nameOf(key));
 }
 
@@ -35,7 +38,7 @@ function formatKey(key: LabelledKey): string {
  * `key tls-root 7`, `keys 7 and 8`, `12 keys (7, 8, …)`. A handle counts once.
  * @param isShort whether more than two keys are only counted
  */
-export function formatKeys(all: readonly LabelledKey[], isShort = false): string {
+export function formatKeys(all: readonly MentionedKey[], isShort = false): string {
   const handles = new Set<string>();
   const keys = all.filter(({ handle }) => handles.size < handles.add(handle).size);
   const [first, second] = keys;

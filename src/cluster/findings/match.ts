@@ -96,7 +96,10 @@ export class MatchFinding implements Finding {
   get identity(): string {
     if (this.whole !== undefined) return this.whole.identity;
     const isDated = this.match.identity?.isDated ?? !this.isState;
-    const subject = this.isState ? this.subject : undefined;
+    // The members of a large group are not listed as its subject.
+    const isGroup = this.match.identity !== undefined && this.match.rows.length > 1;
+    const own = this.isState ? this.subject : undefined;
+    const subject = isGroup ? [this.match.identity.subject, own] : own;
     return JSON.stringify([this.rule.id, isDated ? this.rows[0]?.time : undefined, subject]);
   }
 

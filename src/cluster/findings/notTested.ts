@@ -37,8 +37,9 @@ export function undecided(rule: Rule, history: History, baseline: Baseline): str
     .find((reason) => reason !== undefined);
 }
 
-const partReason = (): string => l10n.t('It needs the whole log, and only a part is loaded.');
-const mixedReason = (): string => l10n.t('The logs do not say which HSM wrote each event.');
+export const partReason = (): string =>
+  l10n.t('It needs the whole log, and only a part is loaded.');
+export const mixedReason = (): string => l10n.t('The logs do not say which HSM wrote each event.');
 const aloneReason = (): string => l10n.t('It needs the logs of at least two HSMs.');
 
 function lengthReason(needed: number, length: number): string | undefined {

@@ -1,8 +1,9 @@
 /** Findings that come from outside the events, such as a checkpoint or a log group's settings. */
 import type { Place } from '../record/recordLog';
-import type { Match } from './match';
+import type { Match, Telling } from './match';
 import type { RecordFacts } from './recordFacts';
 import type { Level, Rule } from './rule';
+import { hashOf } from './series';
 import type { FactRow, FactTable } from './tables/factTable';
 import type { NotTested } from './verdict';
 
@@ -35,11 +36,32 @@ export interface Observation {
   readonly events?: readonly Place[] | undefined;
 }
 
+/** One of the keys or users that a group is about. */
+export interface Member extends Pick<Observation, 'time' | 'user' | 'key' | 'events'> {
+  /** Tells it from the others, in the same words on every run. */
+  readonly subject: string;
+}
+
+/**
+ * Many alike observations as one finding. An exception covers them one by one. The incident stays
+ * the same while the members do.
+ */
+export interface ObservationGroup<Item extends Member = Member> extends Pick<
+  Observation,
+  'rule' | 'why' | 'level'
+> {
+  /** In time order, if they have times. Without members there is no finding. */
+  readonly members: readonly Item[];
+  readonly sure: FactRow['sure'];
+  tell(members: readonly Item[]): Telling;
+}
+
 /** What one look outside the events has shown. */
 export interface Observed {
   /** The ids of the rules that it is for. A rule that no look names is not part of the verdict. */
   readonly rules: readonly string[];
   readonly observations: readonly Observation[];
+  readonly groups?: readonly ObservationGroup[];
   /** The cause is `log` by default, which does not fail a gate. */
   readonly notTested?: readonly {
     readonly rule: string;
@@ -67,24 +89,46 @@ export function observedMatches(
   { end }: RecordFacts,
   to: number,
 ): readonly Match[] {
-  const all = observed.flatMap(({ observations }) => observations);
-  return all.flatMap((observation): Match | [] => {
-    const { subject, headline, sentence, why, level, time, user, key, hsm } = observation;
-    const rule = observingRule(rules, observation.rule);
-    if (rule === undefined || (time ?? -Infinity) >= to) return [];
-    const row: FactRow<Column> = {
-      time: time ?? end,
-      involved: { users: [user], keys: [key], hsms: hsm === undefined ? [] : [hsm] },
-      value: (column) => observation[column],
-      events: observation.events ?? [],
-      sure: 'recorded',
-      gaps: [],
-      sentence,
-    };
-    const tell = () => ({ headline, sentence });
-    const identity = { subject, isDated: time !== undefined };
-    return { rule, level: level ?? rule.level, rows: [row], tell, why, joins: 'none', identity };
+  const rowOf = (
+    one: Member & Pick<Observation, 'hsm'>,
+    sure: FactRow['sure'],
+  ): FactRow<Column> => ({
+    time: one.time ?? end,
+    involved: { users: [one.user], keys: [one.key], hsms: one.hsm === undefined ? [] : [one.hsm] },
+    value: (column) => one[column],
+    events: one.events ?? [],
+    sure,
+    gaps: [],
+    sentence: '',
   });
+  const all = observed.flatMap(({ observations, groups = [] }) => [
+    ...observations.map(groupOfOne),
+    ...groups,
+  ]);
+  return all.flatMap((group): Match | [] => {
+    const rule = observingRule(rules, group.rule);
+    const members = group.members.filter(({ time = -Infinity }) => time < to);
+    const [first] = members;
+    if (rule === undefined || first === undefined) return [];
+    const byRow = new Map<FactRow, Member>(members.map((one) => [rowOf(one, group.sure), one]));
+    const subjects = members.map(({ subject }) => subject).sort();
+    const subject = members.length === 1 ? first.subject : hashOf(subjects.join('\n'));
+    return {
+      rule,
+      level: group.level ?? rule.level,
+      rows: [...byRow.keys()],
+      tell: (rows) => group.tell(rows.flatMap((row) => byRow.get(row) ?? [])),
+      why: group.why,
+      joins: 'none',
+      identity: { subject, isDated: first.time !== undefined },
+    };
+  });
+}
+
+function groupOfOne(observation: Observation): ObservationGroup {
+  const { rule, why, level, headline, sentence } = observation;
+  const tell = () => ({ headline, sentence });
+  return { rule, why, level, members: [observation], sure: 'recorded', tell };
 }
 
 export function observedNotTested(

@@ -10,7 +10,7 @@ import { hsmOf } from '../record/replay/startEvents';
 import type { UserLife } from '../record/tables/users';
 import type { ExactNumber } from '../../log/text/exactNumber';
 import { EventScan } from './eventScan';
-import type { LabelledKey } from './keyWords';
+import type { MentionedKey } from './keyWords';
 import { eachInSteps, groupedBy } from './series';
 import { WrongPasswords } from './wrongPasswords';
 
@@ -286,8 +286,13 @@ export class RecordFacts {
   }
 
   /** A handle, with its label at a time. */
-  labelled(handle: ExactNumber, time: number): LabelledKey {
-    return { handle: String(handle), label: this.record.names.label(handle, time) };
+  labelled(handle: ExactNumber, time: number): MentionedKey {
+    const { names } = this.record;
+    return {
+      handle: String(handle),
+      label: names.label(handle, time),
+      isPaired: names.isPaired(handle, time),
+    };
   }
 
   keysOf(event: Place): readonly ExactNumber[] {

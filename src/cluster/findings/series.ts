@@ -109,3 +109,10 @@ export function longestPause(items: readonly Timed[]): number {
     0,
   );
 }
+
+/** FNV-1a, as eight hex digits. */
+export function hashOf(text: string): string {
+  let hash = 0x811c9dc5;
+  for (const letter of text) hash = Math.imul(hash ^ (letter.codePointAt(0) ?? 0), 0x01000193);
+  return (hash >>> 0).toString(16).padStart(8, '0');
+}

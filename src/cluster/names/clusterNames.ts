@@ -11,6 +11,7 @@ import type { ExactNumber } from '../../log/text/exactNumber';
 import type { ClusterRecord } from '../record/clusterRecord';
 import type { KeyLife } from '../record/tables/keys';
 import { type ComparedListing, compareListings, isSameUser } from './comparedListings';
+import { KeyStore } from './keyStore';
 import { type ComparedKey, creatorOf } from './listedLives';
 import { type ListingNote, listingNotes } from './listingNotes';
 
@@ -36,8 +37,10 @@ interface Mention {
  * empty, so callers need no special case. Times are Unix µs.
  */
 export class ClusterNames {
-  /** As they were given, each held against the log. */
+  /** As they were given, each held against the log. All CloudTrail files are one, the last. */
   readonly listings: readonly ComparedListing[];
+  /** What CloudTrail says about the keys of `kmsuser`; undefined without its events. */
+  readonly keyStore: KeyStore | undefined;
   /** Oldest listing first. */
   private readonly mentions = new Map<ExactNumber, Mention[]>();
   private readonly listedUsers = new Map<string, NamedUser[]>();
@@ -47,18 +50,39 @@ export class ClusterNames {
     private readonly record: ClusterRecord,
     listings: readonly NamedListing[],
   ) {
-    this.listings = compareListings(record, listings);
-    for (const listing of this.listings.toSorted((one, other) => one.time.at - other.time.at)) {
+    const trails = listings.filter(({ keyStoreCalls }) => keyStoreCalls !== undefined);
+    const printed = compareListings(
+      record,
+      listings.filter(({ keyStoreCalls }) => keyStoreCalls === undefined),
+    );
+    this.keyStore = trails.length === 0 ? undefined : new KeyStore(record, trails);
+    const isGiven = trails.some(({ lookUp }) => lookUp === undefined);
+    this.listings = this.keyStore && isGiven ? [...printed, this.keyStore.listing] : printed;
+    for (const listing of printed.toSorted((one, other) => one.time.at - other.time.at)) {
       for (const key of listing.isApplied ? listing.keys : [])
         append(this.mentions, key.handle, { key, listing });
       for (const user of listing.users)
         append(this.listedUsers, userKey(user.name), { ...user, listing });
     }
+    if (this.keyStore === undefined) return;
+    const { listing } = this.keyStore;
+    // A listed label is surer than a pairing by time.
+    for (const key of listing.keys)
+      if (this.label(key.handle, key.from) === undefined)
+        append(this.mentions, key.handle, { key, listing });
   }
 
   /** How well each listing fits the log, its time, and what it lacks. */
   get notes(): readonly ListingNote[] {
-    return (this.knownNotes ??= listingNotes(this.record, this.listings));
+    return (this.knownNotes ??= [
+      ...listingNotes(
+        this.record,
+        this.listings.filter((one) => one !== this.keyStore?.listing),
+      ),
+      ...(this.keyStore && this.listings.includes(this.keyStore.listing)
+        ? [this.keyStore.note]
+        : []),
+    ]);
   }
 
   /** The raw label of the key that has a handle at a time. Cheap enough for every row of a table. */
@@ -69,6 +93,12 @@ export class ClusterNames {
 
   /** `label` as a function that can be passed on. */
   readonly labelAt: LabelAt = (handle, time) => this.label(handle, time);
+
+  /** Whether that label is only inferred from the times of CloudTrail events. */
+  isPaired(handle: ExactNumber, time: number): boolean {
+    if (this.keyStore === undefined) return false;
+    return this.mentionsAt(handle, time).some(({ key }) => key.source === 'trail');
+  }
 
   /** `payments-root 262152`, or `262152` without a label. See `labelledHandle`. */
   text(handle: ExactNumber, time: number): string {

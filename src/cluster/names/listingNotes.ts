@@ -4,6 +4,7 @@ import { formatUtc } from '../../log/time/moments';
 import { formatNames } from '../findings/names';
 import type { ClusterRecord } from '../record/clusterRecord';
 import type { ComparedListing, KeyList } from './comparedListings';
+import { isKmsUser } from './keyStorePairs';
 import { creatorOf } from './listedLives';
 
 export interface ListingNote {
@@ -106,7 +107,8 @@ function otherOwnersMessages(
   const listed = new Set(others.flatMap(({ keys }) => [...keys.keys()]));
   const creators = unlisted
     .flatMap((key) => (listed.has(key.handle) ? [] : (creatorOf(record, key) ?? [])))
-    .filter((name) => !owners.has(name));
+    // To log in as that user, the key store would have to be taken out of service.
+    .filter((name) => !owners.has(name) && !isKmsUser(name));
   if (creators.length === 0) return [];
   return [
     l10n.t(

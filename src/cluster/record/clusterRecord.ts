@@ -65,6 +65,11 @@ export class ClusterRecord {
     ));
   }
 
+  /** The same record with one more listing. */
+  withListing(listing: NamedListing): ClusterRecord {
+    return new ClusterRecord(this.logs, this.replay, [...this.listings, listing]);
+  }
+
   /** The logs, with generated names for unnamed HSMs that can be distinguished. */
   get logs(): readonly RecordLog[] {
     return this.replay.logs;

@@ -1,4 +1,5 @@
 import type { ExactNumber } from '../text/exactNumber';
+import type { KeyStoreCall } from '../trail/keyStoreCall';
 
 /*
  * What the CloudHSM CLI prints about keys and users, or a table of labels. All text is untrusted.
@@ -25,8 +26,9 @@ export interface KeyFacts {
  * - `list`: the key existed when `key list` ran
  * - `answer`: another command printed it, such as `key generate-symmetric`; it may be long deleted
  * - `table`: someone wrote its label down; it may be long deleted
+ * - `trail`: a call of AWS KMS was paired with an event of `kmsuser`; it may be long deleted
  */
-export type KeySource = 'list' | 'answer' | 'table';
+export type KeySource = 'list' | 'answer' | 'table' | 'trail';
 
 export interface ListedKey {
   readonly handle: ExactNumber;
@@ -60,6 +62,8 @@ export interface Listing {
   readonly keys: readonly ListedKey[];
   readonly pages: readonly KeyPage[];
   readonly users: readonly ListedUser[];
+  /** Only for CloudTrail events. They may be of any cluster. */
+  readonly keyStoreCalls?: readonly KeyStoreCall[];
   /** What could not be read, as sentences that follow the file's name and a colon. */
   readonly problems: readonly string[];
   /** Whether it also holds lines or failures of a client. */
@@ -83,6 +87,8 @@ export interface NamedListing extends Listing {
   readonly file: string;
   /** Undefined if it is unknown. */
   readonly time: ListingTime | undefined;
+  /** For an answer of CloudTrail itself, which is no input: why it is incomplete, if it is. */
+  readonly lookUp?: { readonly unread: string | undefined } | undefined;
 }
 
 const usecsPerDay = 86_400_000_000;

@@ -2,6 +2,7 @@ import { hasEvents } from '../client/indexing/clientIndex';
 import { listingMarks, readCliOutput } from './cliOutput';
 import { labelHeader, readLabelTable } from './labelTable';
 import type { Listing } from './listing';
+import { mayBeTrail, readTrailListing } from './trailListing';
 
 /** What `key list > FILE` leaves if it fails, or a terminal in which it failed. */
 const failedList = /(?:^\s*|\b(?:key|user) +list\b.{0,256}\s+)\{\s*"error_code"\s*:\s*[1-9]/;
@@ -10,12 +11,12 @@ const labels = /"label"\s*:\s*"[^"\\]*(?:\\.[^"\\]*)*"/g;
 
 /** Whether a text, or its beginning, is worth passing to `readListing`. */
 export function mayBeListing(text: string): boolean {
-  if (listingMarks.test(text) || labelHeader(text) !== undefined) return true;
+  if (listingMarks.test(text) || labelHeader(text) !== undefined || mayBeTrail(text)) return true;
   return text.includes('"error_code"') && failedList.test(text);
 }
 
 /**
- * Reads the output of the CloudHSM CLI, or a `handle,label` table.
+ * Reads the output of the CloudHSM CLI, a `handle,label` table, or CloudTrail events of AWS KMS.
  * @returns undefined for any other text, and for one with audit events
  */
 export function readListing(text: string): Listing | undefined {
@@ -24,10 +25,11 @@ export function readListing(text: string): Listing | undefined {
   if (!mayBeListing(text)) return undefined;
   // A label may imitate an event.
   if (hasEvents(text) && hasEvents(text.replace(labels, ''))) return undefined;
+  if (mayBeTrail(text) && !listingMarks.test(text)) return readTrailListing(text);
   const listing = readCliOutput(text);
   return isEmptyListing(listing) && listing.problems.length === 0 ? undefined : listing;
 }
 
-export function isEmptyListing({ keys, pages, users }: Listing): boolean {
-  return keys.length + pages.length + users.length === 0;
+export function isEmptyListing({ keys, pages, users, keyStoreCalls }: Listing): boolean {
+  return keys.length + pages.length + users.length === 0 && keyStoreCalls === undefined;
 }

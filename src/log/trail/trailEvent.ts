@@ -1,4 +1,5 @@
 import { trailEventSource } from '../reference/trailEvents';
+import { type KeyStoreCall, keyStoreCall } from './keyStoreCall';
 
 /** A CloudTrail event. All text is untrusted: callers choose user agents, names and parameters. */
 export interface TrailEvent {
@@ -27,6 +28,8 @@ export interface TrailEvent {
     | { readonly cluster: string; readonly hsm: string; readonly end: 'begins' | 'ends' }
     | undefined;
   readonly id: string | undefined;
+  /** For a KMS key that was created or deleted in a CloudHSM key store. */
+  readonly keyStore?: KeyStoreCall;
 }
 
 export interface TrailIdentity {
@@ -70,6 +73,7 @@ export function trailEvent(record: Members): TrailEvent {
   const name = text(record.eventName) ?? '';
   const isServiceEvent = record.eventType === 'AwsServiceEvent';
   const rejection = rejectionOf(name, record);
+  const keyStore = keyStoreCall(record);
   return {
     time: Date.parse(text(record.eventTime) ?? ''),
     name,
@@ -91,6 +95,7 @@ export function trailEvent(record: Members): TrailEvent {
     errorMessage: text(record.errorMessage),
     stream: isServiceEvent || rejection !== undefined ? undefined : streamOf(name, record),
     id: text(record.eventID),
+    ...(keyStore && { keyStore }),
   };
 }
 

@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { isoTime } from '../../log/time/moments';
+import { keyStoreCallNames } from '../../log/trail/keyStoreCall';
 import type { TrailEvent } from '../../log/trail/trailEvent';
 import { trailRecords } from '../../log/trail/trailRecords';
 import { HumanError } from '../humanError';
@@ -10,7 +11,7 @@ import {
   type LogStream,
   streamsSince,
 } from '../logSource';
-import type { HealthSource } from './healthSource';
+import { clusterId, type HealthSource } from './healthSource';
 
 /** An answer, or as much of it as there is. */
 interface Asked<Value> {
@@ -27,6 +28,8 @@ export interface GroupSafety {
   /** Calls on this log group in CloudTrail's event history. */
   readonly deletions: Asked<readonly TrailEvent[]>;
   readonly retentionChanges: Asked<readonly TrailEvent[]>;
+  /** Calls of AWS KMS on the keys in this cluster; undefined if they were not asked for. */
+  readonly keyStore?: Asked<readonly TrailEvent[]> | undefined;
 }
 
 /** The history has the calls on all log groups of a region, 50 to a page and two pages a second. */
@@ -34,20 +37,22 @@ const maxPages = 10;
 
 /**
  * Asks about a log group. A call that fails leaves only its own part unread.
+ * @param hasKeyStore whether its log has a `kmsuser`
  * @returns undefined if the source does not call AWS
  */
 export async function readGroupSafety(
   source: LogSource,
   cluster: Cluster,
+  hasKeyStore: boolean,
   signal?: AbortSignal,
 ): Promise<GroupSafety | undefined> {
   const health = await source.health?.();
   if (source.settings === undefined || health === undefined) return undefined;
   const { logGroup } = cluster;
-  const [settings, streams, [deletions, retentionChanges]] = await Promise.all([
+  const [settings, streams, { deletions, retentionChanges, keyStore }] = await Promise.all([
     asked(source.settings(cluster, signal), undefined),
     asked(streamsSince(source, cluster, 0, signal), []),
-    callsOn(logGroup, health, signal),
+    callsOn(logGroup, hasKeyStore, health, signal),
   ]);
   signal?.throwIfAborted();
   const linked = settings.value?.mayBeLinked === true && {
@@ -62,6 +67,7 @@ export async function readGroupSafety(
     // The caller's own account may have a log group of the same name.
     deletions: linked ? { value: [], ...linked } : deletions,
     retentionChanges: linked ? { value: [], ...linked } : retentionChanges,
+    keyStore: keyStore && linked ? { value: [], ...linked } : keyStore,
   };
 }
 
@@ -76,16 +82,17 @@ async function asked<Value>(answer: Promise<Value>, otherwise: Value): Promise<A
 
 /**
  * Source of the names: https://docs.aws.amazon.com/AmazonCloudWatch/latest/logs/logging_cw_api_calls_cwl.html
- * @returns the deletions and the changes of retention
  */
 async function callsOn(
   logGroup: string,
+  hasKeyStore: boolean,
   health: Pick<HealthSource, 'trail'>,
   signal: AbortSignal | undefined,
-): Promise<readonly [Asked<readonly TrailEvent[]>, Asked<readonly TrailEvent[]>]> {
-  const isOwn = ({ source, parameters }: TrailEvent): boolean =>
-    source === 'logs.amazonaws.com' &&
-    parameters.some(([name, value]) => name === 'logGroupName' && value === logGroup);
+): Promise<Pick<GroupSafety, 'deletions' | 'retentionChanges' | 'keyStore'>> {
+  const isOwn = ({ source, parameters, keyStore }: TrailEvent): boolean =>
+    keyStore?.cluster === clusterId({ logGroup }) ||
+    (source === 'logs.amazonaws.com' &&
+      parameters.some(([name, value]) => name === 'logGroupName' && value === logGroup));
   /** @returns why it stopped early */
   const collect = async (name: string, into: TrailEvent[]): Promise<string | undefined> => {
     let [pages, oldest] = [0, Date.now()];
@@ -95,7 +102,7 @@ async function callsOn(
       oldest = events.findLast(({ time }) => time > 0)?.time ?? oldest;
       if (hasMore && ++pages >= maxPages)
         return l10n.t(
-          'CloudTrail has too many {0} calls on other log groups. Those before {1} were not read.',
+          'CloudTrail has too many {0} calls in this region. Those before {1} were not read.',
           name,
           isoTime(oldest),
         );
@@ -115,8 +122,10 @@ async function callsOn(
     const unread = failure ?? cut;
     return { value, ...(unread !== undefined && { unread }) };
   };
-  return [
-    await lookUp('DeleteLogStream', 'DeleteLogGroup'),
-    await lookUp('PutRetentionPolicy', 'DeleteRetentionPolicy'),
-  ];
+  return {
+    deletions: await lookUp('DeleteLogStream', 'DeleteLogGroup'),
+    retentionChanges: await lookUp('PutRetentionPolicy', 'DeleteRetentionPolicy'),
+    // By their source, the cryptographic calls would fill every page.
+    keyStore: hasKeyStore ? await lookUp(...keyStoreCallNames) : undefined,
+  };
 }

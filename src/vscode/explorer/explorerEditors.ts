@@ -5,6 +5,7 @@ import { clockOfNow } from '../../log/search/searchTimes';
 import { printable } from '../../log/text/printable';
 import type { HoldRequest, HeldLogs } from '../documents/asText/decodedDocuments';
 import { type ExplorerAddress, explorerAddress, explorerUri } from '../documents/explorerAddress';
+import type { KnownListings } from '../documents/knownListings';
 import { explorerScheme } from '../documents/schemes';
 import { HumanError } from '../../sources/humanError';
 import { tabIcon } from '../tabIcon';
@@ -21,6 +22,7 @@ export interface ExplorerDocument extends vscode.CustomDocument {
 
 export interface ExplorerHost extends ExplorerSourceHost, TabHost {
   readonly extensionUri: vscode.Uri;
+  readonly knownListings: Pick<KnownListings, 'follow'>;
 }
 
 /** The custom editor for files, folders and clusters. */
@@ -137,7 +139,9 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
     tab.request(this.requests.get(uri.toString()) ?? {});
     this.requests.delete(uri.toString());
     this.tabs.set(panel, tab);
+    const followed = this.host.knownListings.follow(uri, document.explored.reading);
     panel.onDidDispose(() => {
+      followed.dispose();
       this.tabs.delete(panel);
       for (const [text, origin] of this.origins) if (origin === tab) this.origins.delete(text);
       tab.dispose();

@@ -104,8 +104,8 @@ async function exploredCluster(
     { files: clients, listed: [clusterUri(connection, logGroup)] },
     host,
   );
-  const readSafety = async (signal: AbortSignal) =>
-    readGroupSafety(sourceOf(connection), listed, signal);
+  const readSafety = async (hasKeyStore: boolean, signal: AbortSignal) =>
+    readGroupSafety(sourceOf(connection), listed, hasKeyStore, signal);
   const safety = new WatchedSafety(readSafety, now, report);
   return {
     reading,

@@ -138,7 +138,7 @@ export class ExplorerTab implements vscode.Disposable {
       logs: () => live.logs,
       state,
       rules: () => host.rules.current(),
-      safety: () => explored.safety?.current(),
+      safety: (hasKeyStore) => explored.safety?.current(hasKeyStore),
       anchors: () => this.table.anchors,
       changed: () => this.show(),
       report: (error) => this.fail(error),

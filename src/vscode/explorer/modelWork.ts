@@ -11,7 +11,7 @@ export interface ModelInput {
   readonly logs: () => ReadLogs;
   readonly state: () => ExplorerState;
   readonly rules: () => Promise<RuleSet>;
-  readonly safety?: () => GroupSafety | undefined;
+  readonly safety?: (hasKeyStore: boolean) => GroupSafety | undefined;
   /** The ids of the events whose lines `changed` looks up. */
   readonly anchors?: () => readonly string[];
   /** Called when the model has a new overview. */
@@ -195,7 +195,9 @@ export class ModelWork {
     if (due.judge && !due.explain && !isReading) {
       return async () => {
         due.judge = false;
-        await this.inBackground(model.checkRules(await input.rules(), input.safety?.()));
+        await this.inBackground(
+          model.checkRules(await input.rules(), input.safety?.(model.hasKeyStore)),
+        );
       };
     }
     const isEarly =

@@ -11,16 +11,21 @@ export class WatchedSafety implements vscode.Disposable {
   private readonly lifetime = new AbortController();
   private known: GroupSafety | undefined;
   private askedAt = -Infinity;
+  private hasKeyStore = false;
 
   constructor(
-    private readonly read: (signal: AbortSignal) => Promise<GroupSafety | undefined>,
+    private readonly read: (
+      hasKeyStore: boolean,
+      signal: AbortSignal,
+    ) => Promise<GroupSafety | undefined>,
     private readonly now: () => number,
     private readonly report: (error: unknown) => void,
   ) {}
 
-  /** The last answer. Asks again in the background if that is old. */
-  current(): GroupSafety | undefined {
-    if (this.now() - this.askedAt > freshMs) {
+  /** The last answer. Asks again in the background if that is old, or once the log shows a key store. */
+  current(hasKeyStore: boolean): GroupSafety | undefined {
+    if (this.now() - this.askedAt > freshMs || (hasKeyStore && !this.hasKeyStore)) {
+      this.hasKeyStore ||= hasKeyStore;
       this.askedAt = this.now();
       void this.refresh();
     }
@@ -34,8 +39,12 @@ export class WatchedSafety implements vscode.Disposable {
 
   private async refresh(): Promise<void> {
     const { signal } = this.lifetime;
+    const { hasKeyStore } = this;
     try {
-      this.known = await this.read(signal);
+      const answer = await this.read(hasKeyStore, signal);
+      // A fuller answer has been asked for.
+      if (hasKeyStore !== this.hasKeyStore) return;
+      this.known = answer;
       if (this.known !== undefined) this.changes.fire();
     } catch (error) {
       if (!signal.aborted) this.report(error);

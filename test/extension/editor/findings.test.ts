@@ -5,6 +5,7 @@ import * as path from 'node:path';
 import * as vscode from 'vscode';
 import { problemCode } from '../../../src/vscode/editor/problems/problemSource';
 import { clusterStory } from '../../fixtures/cluster/clusterStory';
+import { userList } from '../../fixtures/listings';
 import { answer, stopAnswering } from '../answers';
 import {
   activeEditor,
@@ -65,6 +66,19 @@ describe('the audit of open logs', () => {
     assert.ok(!isFound());
     await executeCommand('cloudhsm.explore', first, sources);
     await until('a user is found on some HSMs only', isFound);
+    await executeCommand('workbench.action.closeActiveEditor');
+    await until('that finding is gone', () => !isFound());
+  });
+
+  it('takes the listings of an explorer that shows the log', async () => {
+    const isFound = (): boolean => sources.some((one) => findingOf(one, 'user-locked'));
+    const users = await file(
+      'findings/users.json',
+      userList({ username: 'signing_app', locked: 'true' }),
+    );
+    await Promise.all(sources.map((source) => vscode.workspace.openTextDocument(source)));
+    await executeCommand('cloudhsm.explore', first, [...sources, users]);
+    await until('the locked user is found', isFound);
     await executeCommand('workbench.action.closeActiveEditor');
     await until('that finding is gone', () => !isFound());
   });

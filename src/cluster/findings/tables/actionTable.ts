@@ -7,7 +7,7 @@ import { logOf, rowOf, type Place } from '../../record/recordLog';
 import type { KeyLife } from '../../record/tables/keys';
 import { wrappingKeyOf } from '../../record/wrappingKeys';
 import { actionSentence } from '../actionWords';
-import type { LabelledKey } from '../keyWords';
+import type { MentionedKey } from '../keyWords';
 import type { RecordFacts } from '../recordFacts';
 import { distinct } from '../series';
 import { testOf, type Value } from '../values';
@@ -92,11 +92,11 @@ export class ActionRow implements FactRow<Columns> {
     return this.facts.keysOf(this.event).map(String);
   }
 
-  get labelledKeys(): readonly LabelledKey[] {
+  get labelledKeys(): readonly MentionedKey[] {
     return this.facts.keysOf(this.event).map((handle) => this.facts.labelled(handle, this.time));
   }
 
-  get labelledWrappingKey(): LabelledKey | undefined {
+  get labelledWrappingKey(): MentionedKey | undefined {
     const { wrappingKey } = this;
     return wrappingKey === undefined ? undefined : this.facts.labelled(wrappingKey, this.time);
   }

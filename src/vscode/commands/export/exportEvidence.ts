@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { LogSet } from '../../../answers/logSet';
 import { evidenceFiles } from '../../documents/export/evidenceFiles';
 import { hostSlicing } from '../../../log/slices';
 import { baseName } from '../../documents/files/tabName';
@@ -41,7 +42,7 @@ export const exportEvidence: CommandFactory = (context) => async () => {
         now,
         version: context.version,
         rules,
-        safety: await shownSafety(context, sources, signal),
+        safety: await shownSafety(context, sources, new LogSet(choice.list.logs), signal),
       },
       { slicing: hostSlicing, signal, progress },
     );

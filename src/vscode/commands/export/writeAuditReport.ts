@@ -35,7 +35,7 @@ export const writeAuditReport: CommandFactory = (context) => async () => {
         span.from <= record.first && span.to >= record.last
           ? {}
           : { from: span.from, to: span.to + 1 };
-      const safety = await shownSafety(context, sources, signal);
+      const safety = await shownSafety(context, sources, set, signal);
       const options: ReportOptions = {
         verdict: await inSlices(verdictOf(set, rules, { ...period, safety }), hostSlicing, signal),
         format: 'html',

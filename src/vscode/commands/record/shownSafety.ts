@@ -1,4 +1,7 @@
 import type * as vscode from 'vscode';
+import type { LogSet } from '../../../answers/logSet';
+import { hasKeyStore } from '../../../answers/questions/audit';
+import { hostSlicing, inSlices } from '../../../log/slices';
 import { type GroupSafety, readGroupSafety } from '../../../sources/clusterHealth/groupSafety';
 import { baseName } from '../../documents/files/tabName';
 import { streamAddress } from '../../documents/streams/streamAddress';
@@ -8,11 +11,13 @@ import type { Context } from '../context';
 export async function shownSafety(
   { sourceOf }: Pick<Context, 'sourceOf'>,
   sources: readonly vscode.Uri[],
+  set: LogSet,
   signal: AbortSignal,
 ): Promise<GroupSafety | undefined> {
   const [stream] = sources.flatMap((source) => streamAddress(source) ?? []);
   if (stream === undefined) return undefined;
   const { connection, logGroup } = stream;
   const cluster = { logGroup, name: baseName({ path: logGroup }), arn: undefined };
-  return readGroupSafety(sourceOf(connection), cluster, signal);
+  const isKeyStore = await inSlices(hasKeyStore(set), hostSlicing, signal);
+  return readGroupSafety(sourceOf(connection), cluster, isKeyStore, signal);
 }

@@ -2,6 +2,7 @@ import * as vscode from 'vscode';
 import { clusterInPath } from '../../../log/containers/streamNames';
 import type { RuleSet } from '../../../cluster/findings/rule';
 import type { Verdict } from '../../../cluster/findings/verdict';
+import type { NamedListing } from '../../../log/listings/listing';
 import { backgroundSlicing, inSlices } from '../../../log/slices';
 import type { ViewedLogs, ViewedLog } from '../decoded/decodedViews';
 import { verdictProblems } from './findingDiagnostic';
@@ -14,6 +15,10 @@ interface FindingSources {
   readonly views: Pick<ViewedLogs, 'sourcesOf'>;
   /** Whether an explorer includes a document's events. */
   readonly explores: (explorer: vscode.Uri, log: vscode.Uri) => boolean;
+  readonly listings: {
+    of(...logs: readonly vscode.Uri[]): readonly NamedListing[];
+    readonly onDidChange: vscode.Event<void>;
+  };
   readonly excerpts: Pick<Excerpts, 'of'>;
   readonly rules: { current(): Promise<RuleSet>; readonly onDidChange: vscode.Event<void> };
   /** A log's HSM, if its URI names one. */
@@ -49,10 +54,13 @@ export class FindingProblems implements vscode.Disposable {
         for (const uri of this.mergesIn([...opened, ...closed]).flat())
           void this.audit(this.groupOf(uri));
       }),
-      sources.rules.onDidChange(() => {
-        for (const { uri } of this.logs.values()) void this.audit(this.groupOf(uri));
-      }),
+      sources.rules.onDidChange(() => this.auditAll()),
+      sources.listings.onDidChange(() => this.auditAll()),
     );
+  }
+
+  private auditAll(): void {
+    for (const { uri } of this.logs.values()) void this.audit(this.groupOf(uri));
   }
 
   dispose(): void {
@@ -111,8 +119,11 @@ export class FindingProblems implements vscode.Disposable {
 
   private async find(group: readonly ViewedLog[], signal: AbortSignal): Promise<Verdict> {
     const { excerpts, nameOf } = this.sources;
+    const listings = this.sources.listings.of(...group.map(({ uri }) => uri));
     const logs = group.map(({ uri, log }) => ({
       log,
+      listings,
+      cluster: clusterInPath(uri.path),
       name: nameOf(uri),
       fileName: vscode.workspace.asRelativePath(uri),
       isPart: excerpts.of(uri) !== undefined,

@@ -1,0 +1,114 @@
+import * as l10n from '@vscode/l10n';
+import type { ComparedListing } from '../../names/comparedListings';
+import type { History } from '../activities';
+import { formatKeys, type MentionedKey } from '../keyWords';
+import type { Telling } from '../match';
+import type { Member, ObservationGroup, Observed } from '../observations';
+import type { RecordFacts } from '../recordFacts';
+import { distinct } from '../series';
+import { type Compared, type Difference, gone, notLogged, undeleted } from './keyComparison';
+import { formatListings, unmatchedReason } from './listingWords';
+
+const rules = ['key-not-logged', 'deleted-key-listed', 'key-gone'];
+
+interface KeyMember extends Member, Difference {
+  readonly named: MentionedKey;
+}
+
+/** One finding for each way in which the lists of keys differ from the log. */
+export function observedKeys(
+  facts: RecordFacts,
+  history: History,
+  listings: readonly ComparedListing[],
+): Observed {
+  const given = listings.filter(({ lists }) => lists.length > 0);
+  const usable = given
+    .filter(({ isApplied }) => isApplied)
+    .sort((one, other) => one.time.at - other.time.at);
+  const unusable = [
+    ...(given.length === 0 ? [l10n.t('It needs the output of “key list”.')] : []),
+    ...(given.length > usable.length ? [unmatchedReason()] : []),
+  ];
+  const notTested: { rule: string; reason: string }[] = [];
+  const compare = (rule: string, find: (listing: ComparedListing) => readonly Compared[]) => {
+    const all = usable.flatMap(find);
+    const reasons = distinct([...unusable, ...all.filter((one) => typeof one === 'string')]);
+    if (reasons.length > 0) notTested.push({ rule, reason: reasons.slice(0, 3).join(' ') });
+    const members = membersOf(
+      facts,
+      all.filter((one) => typeof one !== 'string'),
+    );
+    return { rule, members, sure: 'inferred' } as const;
+  };
+  const created = compare('key-not-logged', (listing) => notLogged(facts, listing));
+  const deleted = compare('deleted-key-listed', (listing) => undeleted(facts, listing));
+  const lost = compare('key-gone', (listing) => gone(facts, history, listing, usable));
+  const isToken = ({ life }: KeyMember): boolean =>
+    life !== undefined && facts.record.names.kindOf(life) === 'token';
+  const groups: readonly ObservationGroup<KeyMember>[] = [
+    { ...created, tell: tellNotLogged },
+    { ...deleted, tell: tellUndeleted },
+    { ...lost, members: lost.members.filter(isToken), tell: tellGone },
+    {
+      ...lost,
+      members: lost.members.filter((one) => !isToken(one)),
+      level: 'low',
+      why: l10n.t('The log does not show the kind of key. A session key ends without an event.'),
+      tell: tellGone,
+    },
+  ];
+  return { rules, observations: [], groups, notTested };
+}
+
+/** Each handle once, by the first listing that shows the difference. */
+function membersOf(facts: RecordFacts, differences: readonly Difference[]): readonly KeyMember[] {
+  const members = new Map<string, KeyMember>();
+  for (const { handle, life, listing } of differences) {
+    const named = facts.labelled(handle, listing.time.at);
+    const { event } = life?.ended ?? life?.made ?? life?.appeared ?? {};
+    const [key, events] = [named.handle, event === undefined ? [] : [event]];
+    if (!members.has(key))
+      members.set(key, { handle, life, listing, named, subject: key, key, events });
+  }
+  return [...members.values()];
+}
+
+function keysOf(members: readonly KeyMember[], isShort = false): string {
+  return formatKeys(
+    members.map(({ named }) => named),
+    isShort,
+  );
+}
+
+function tellNotLogged(members: readonly KeyMember[]): Telling {
+  return {
+    headline: l10n.t('The cluster has {0}, which the log never created', keysOf(members, true)),
+    sentence: l10n.t(
+      'The log never created {0}, found in {1}.',
+      keysOf(members),
+      formatListings(members),
+    ),
+  };
+}
+
+function tellUndeleted(members: readonly KeyMember[]): Telling {
+  return {
+    headline: l10n.t('The cluster still has {0}, which the log deleted', keysOf(members, true)),
+    sentence: l10n.t(
+      'The log deleted {0}, found later in {1}.',
+      keysOf(members),
+      formatListings(members),
+    ),
+  };
+}
+
+function tellGone(members: readonly KeyMember[]): Telling {
+  return {
+    headline: l10n.t('The cluster lacks {0}, which the log never deleted', keysOf(members, true)),
+    sentence: l10n.t(
+      'The log never deleted {0}, missing from {1}.',
+      keysOf(members),
+      formatListings(members),
+    ),
+  };
+}

@@ -1,0 +1,99 @@
+import * as l10n from '@vscode/l10n';
+import { userKey } from '../../../log/event/who';
+import type { ListedUser } from '../../../log/listings/listing';
+import type { ComparedListing } from '../../names/comparedListings';
+import { formatUsers } from '../actionWords';
+import { formatNames } from '../names';
+import type { Member, ObservationGroup, Observed } from '../observations';
+import type { RecordFacts } from '../recordFacts';
+import { distinct } from '../series';
+import { formatListings, unmatchedReason } from './listingWords';
+
+const rules = ['admin-without-mfa', 'user-locked', 'user-inconsistent'];
+
+interface UserMember extends Member, ListedUser {
+  readonly listing: ComparedListing;
+  readonly user: string;
+}
+
+/** What the newest list of users shows. */
+export function observedUsers(facts: RecordFacts, listings: readonly ComparedListing[]): Observed {
+  const given = listings.filter(({ users }) => users.length > 0);
+  const usable = given.filter(({ keys, isApplied }) => isApplied || keys.length === 0);
+  if (usable.length === 0) {
+    const reason =
+      given.length > 0 ? unmatchedReason() : l10n.t('It needs the output of “user list”.');
+    return { rules, observations: [], notTested: rules.map((rule) => ({ rule, reason })) };
+  }
+  const users = newestUsers(facts, usable);
+  const groups: readonly ObservationGroup<UserMember>[] = [
+    {
+      rule: 'admin-without-mfa',
+      members: users.filter(({ role, hasMfa }) => role === 'admin' && hasMfa === false),
+      sure: 'recorded',
+      tell: (own) =>
+        telling(own, (who) =>
+          own.length === 1
+            ? l10n.t('{0} is an admin without MFA', who)
+            : l10n.t('{0} are admins without MFA', who),
+        ),
+    },
+    {
+      rule: 'user-locked',
+      members: users.filter((one) => one.isLocked === true && !hasLoggedInSince(facts, one)),
+      sure: 'recorded',
+      tell: (own) =>
+        telling(own, (who) =>
+          own.length === 1 ? l10n.t('{0} is locked', who) : l10n.t('{0} are locked', who),
+        ),
+    },
+    {
+      rule: 'user-inconsistent',
+      members: users.filter(({ inconsistent }) => inconsistent.length > 0),
+      sure: 'recorded',
+      tell(own) {
+        const what = formatNames(distinct(own.flatMap(({ inconsistent }) => inconsistent)));
+        return telling(own, (who) => l10n.t('The HSMs disagree on {0} for {1}', what, who));
+      },
+    },
+  ];
+  return { rules, observations: [], groups };
+}
+
+function telling(members: readonly UserMember[], clause: (who: string) => string) {
+  const names = members.map(({ user }) => user);
+  return {
+    headline: clause(formatUsers(names, true)),
+    sentence: l10n.t(
+      '{0}, according to {1}.',
+      clause(formatUsers(names, false)),
+      formatListings(members),
+    ),
+  };
+}
+
+/** Leaves out those whom the log has deleted since. */
+function newestUsers(
+  facts: RecordFacts,
+  listings: readonly ComparedListing[],
+): readonly UserMember[] {
+  const newest = listings.reduce((most, { time }) => Math.max(most, time.at), -Infinity);
+  const members = new Map<string, UserMember>();
+  for (const listing of listings.filter(({ time }) => time.at === newest)) {
+    for (const listed of listing.users) {
+      const [subject, user] = [userKey(listed.name), facts.record.userName(listed.name)];
+      const { made, ended } = facts.userAt(user, newest) ?? {};
+      if (ended !== undefined && ended.time > listing.time.from) continue;
+      // What led to a lockout follows the last login.
+      const event = facts.lastLoginOf(user)?.event ?? made?.event;
+      const events = event === undefined ? [] : [event];
+      members.set(subject, { ...listed, listing, subject, user, events });
+    }
+  }
+  return [...members.values()];
+}
+
+function hasLoggedInSince(facts: RecordFacts, { user, listing }: UserMember): boolean {
+  const { event } = facts.lastLoginOf(user) ?? {};
+  return event !== undefined && facts.timeOf(event) > listing.time.at;
+}

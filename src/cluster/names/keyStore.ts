@@ -1,0 +1,93 @@
+import * as l10n from '@vscode/l10n';
+import type { ListingTime, NamedListing } from '../../log/listings/listing';
+import { trailListing } from '../../log/listings/trailListing';
+import { formatInteger } from '../../log/text/quantities';
+import type { KeyStoreCall } from '../../log/trail/keyStoreCall';
+import type { ClusterRecord } from '../record/clusterRecord';
+import type { KeyLife } from '../record/tables/keys';
+import type { ComparedListing } from './comparedListings';
+import { keyStorePairs } from './keyStorePairs';
+import { compareKey, livingKeys } from './listedLives';
+import type { ListingNote } from './listingNotes';
+
+/** The calls of AWS KMS on a cluster, from all CloudTrail events that came with its logs. */
+export class KeyStore {
+  /** In time order, each once. Empty if it `isAmbiguous`. */
+  readonly calls: readonly KeyStoreCall[];
+  /** Whether the events are of several clusters, and the logs do not say which is theirs. */
+  readonly isAmbiguous: boolean;
+  /** The keys that the calls name, as a listing. */
+  readonly listing: ComparedListing;
+  /** By the ARN of the KMS key. */
+  readonly keys: ReadonlyMap<string, KeyLife>;
+
+  constructor(record: ClusterRecord, trails: readonly NamedListing[]) {
+    const all = trails.flatMap(({ keyStoreCalls = [] }) => keyStoreCalls);
+    const once = new Map(all.map((call) => [`${call.name} ${call.arn}`, call]));
+    this.isAmbiguous = new Set(all.map(({ cluster }) => cluster)).size > 1;
+    this.calls = this.isAmbiguous
+      ? []
+      : [...once.values()].sort((one, other) => one.time - other.time);
+    const pairs = keyStorePairs(record, this.calls);
+    this.keys = new Map(pairs.map(({ call, life }) => [call.arn, life]));
+    const time: ListingTime = { from: record.last, at: record.last, source: 'assumed' };
+    const living = livingKeys(record, time.at);
+    const keys = pairs.map(({ call, life }) => {
+      const seen = life.marks[0]?.time ?? call.time;
+      const listed = {
+        handle: life.handle,
+        source: 'trail',
+        facts: { label: call.arn, isToken: true },
+      } as const;
+      const key = compareKey(record, listed, { ...time, from: seen, at: seen });
+      return life.ended === undefined || life.wentUnseen
+        ? key
+        : { ...key, inLog: 'deleted' as const };
+    });
+    const named = new Set(
+      keys.flatMap(({ handle, inLog }) => (inLog === 'living' ? [handle] : [])),
+    );
+    const unlisted = living.filter(({ handle }) => !named.has(handle));
+    this.listing = {
+      ...trailListing(
+        this.calls,
+        trails.flatMap(({ problems }) => problems),
+      ),
+      file: trails.length === 1 ? (trails[0]?.file ?? '') : 'CloudTrail',
+      lookUp: trails.find(({ lookUp }) => lookUp !== undefined)?.lookUp,
+      time,
+      keys,
+      lists: [],
+      living: living.length,
+      matched: living.length - unlisted.length,
+      unlisted,
+      isApplied: keys.length > 0,
+    };
+  }
+
+  get note(): ListingNote {
+    const { file, isApplied } = this.listing;
+    return { kind: isApplied ? 'matched' : 'unmatched', file, sentence: this.fit };
+  }
+
+  private get fit(): string {
+    const { size } = new Set(this.calls.map(({ arn }) => arn));
+    if (this.isAmbiguous)
+      return l10n.t(
+        'it is not used: it has KMS keys of several clusters, and the logs do not name theirs. Put the logs in a folder that is named after the cluster.',
+      );
+    if (size === 0) return l10n.t('it has no CreateKey or DeleteKey of AWS KMS for this cluster.');
+    return l10n.t(
+      'it names {0} of its {1} KMS keys in the log. These names are inferred from the events of kmsuser at the same time.',
+      formatInteger(this.keys.size),
+      formatInteger(size),
+    );
+  }
+}
+
+/** Drops the calls on other clusters. @param cluster its id, if it is known */
+export function ofCluster(listing: NamedListing, cluster: string | undefined): NamedListing {
+  const { keyStoreCalls } = listing;
+  if (keyStoreCalls === undefined || cluster === undefined) return listing;
+  return { ...listing, keyStoreCalls: keyStoreCalls.filter((call) => call.cluster === cluster) };
+}

@@ -1,0 +1,62 @@
+import * as vscode from 'vscode';
+import type { ReadLogs } from '../../answers/reading/readableLogs';
+import type { NamedListing } from '../../log/listings/listing';
+import { isEmptyListing } from '../../log/listings/readListing';
+import type { AddedListings } from './addedListings';
+import { explores } from './explorerAddress';
+
+interface Explored {
+  readonly uri: vscode.Uri;
+  listings: readonly NamedListing[];
+}
+
+/** The listings for logs that are open as text: those added to them, and those that an explorer of them has read. */
+export class KnownListings implements vscode.Disposable {
+  private readonly changes = new vscode.EventEmitter<void>();
+  readonly onDidChange = this.changes.event;
+  private readonly explorers = new Set<Explored>();
+  private readonly subscription: vscode.Disposable;
+
+  constructor(private readonly added: Pick<AddedListings, 'of' | 'onDidChange'>) {
+    this.subscription = added.onDidChange(() => this.changes.fire());
+  }
+
+  of(...logs: readonly vscode.Uri[]): readonly NamedListing[] {
+    const explored = [...this.explorers].filter(({ uri }) =>
+      logs.some((log) => explores(uri, log)),
+    );
+    const all = [...explored.flatMap(({ listings }) => listings), ...this.added.of(...logs)];
+    const byFile = new Map(all.map((listing) => [listing.file, listing]));
+    return [...byFile.values()].filter((listing) => !isEmptyListing(listing));
+  }
+
+  /** Takes the listings of an explorer, until the result is disposed. */
+  follow(
+    uri: vscode.Uri,
+    reading: { readonly soFar: ReadLogs; readonly onDidChange: vscode.Event<unknown> },
+  ): vscode.Disposable {
+    const own: Explored = { uri, listings: [] };
+    const set = (listings: readonly NamedListing[] = []): void => {
+      if (
+        listings.length === own.listings.length &&
+        listings.every((one, at) => one === own.listings[at])
+      )
+        return;
+      own.listings = [...listings];
+      this.changes.fire();
+    };
+    const update = (): void => set(reading.soFar.logs.at(-1)?.listings);
+    const subscription = reading.onDidChange(update);
+    this.explorers.add(own);
+    update();
+    return new vscode.Disposable(() => {
+      subscription.dispose();
+      this.explorers.delete(own);
+      set();
+    });
+  }
+
+  dispose(): void {
+    vscode.Disposable.from(this.subscription, this.changes).dispose();
+  }
+}

@@ -1,0 +1,144 @@
+import assert from 'node:assert/strict';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import * as path from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { type Endpoint, startEndpoint } from '../../endpoint/server';
+import { scriptedTexts } from '../../fixtures/cluster/scriptedLog';
+import { kmsCall } from '../../fixtures/listings';
+import { schemaFaults } from '../../fixtures/reportSchema';
+import { temporaryFolder, type TemporaryFolder } from '../../host/temporaryFolder';
+import { type AwsFiles, makeAwsFiles } from '../sources/cloudwatch/awsFiles';
+import { runCommand, runOnDisk } from './fakeIo';
+
+const cluster = 'cluster-keystoreab2';
+const logGroup = `/aws/cloudhsm/${cluster}`;
+const hsm = 'hsm-aaaaaaaaaaa';
+/** Within CloudTrail's history. Unix ms. */
+const start = Math.floor(Date.now() / 1000) * 1000 - 86_400_000;
+
+function eventsOf(user: string): readonly { timestamp: number; message: string }[] {
+  const lines = [
+    `1 a 1.1 LOGIN ${user}`,
+    '100 a 1.1 GENERATE_KEY 7',
+    '200 a 1.1 GENERATE_KEY 8',
+    '300 a 1.1 TOMBSTONE_OBJECT 7',
+  ];
+  const [text = ''] = scriptedTexts(lines, start * 1000).values();
+  return text
+    .trim()
+    .split('\n\n')
+    .map((message) => ({ timestamp: Number(/usecs:(\d+)/.exec(message)?.[1]) / 1000, message }));
+}
+
+const failure = { deletionStatus: 'FAILURE' };
+const calls = [
+  kmsCall('DeleteKey', 3, start + 450_000, 'cluster-otherstore2', failure),
+  kmsCall('DeleteKey', 2, start + 400_000, cluster, failure),
+  kmsCall('CreateKey', 2, start + 200_000, cluster),
+  kmsCall('CreateKey', 1, start + 100_000, cluster),
+];
+
+function assertTold(output: string): void {
+  assert.match(output, /kmsuser deleted key 7 \(inferred to be KMS key 00000001…\)/);
+  assert.match(
+    output,
+    /AWS KMS could not delete the material of KMS key 00000002… \(inferred to be key 8\)/,
+  );
+  assert.doesNotMatch(output, /00000003|disconnect/i);
+}
+
+describe('the audit of a KMS key store', () => {
+  describe('in files', () => {
+    let scratch: TemporaryFolder;
+    let logs: string;
+    const write = (name: string, content: string | Buffer): string => {
+      writeFileSync(path.join(scratch.path, name), content);
+      return path.join(scratch.path, name);
+    };
+
+    before(async () => {
+      scratch = await temporaryFolder('cloudhsm-key-store');
+      mkdirSync((logs = path.join(scratch.path, cluster)));
+      write(
+        `${cluster}/${hsm}.log`,
+        eventsOf('kmsuser')
+          .map(({ message }) => `${message}\n\n`)
+          .join(''),
+      );
+    });
+    after(() => scratch.remove());
+
+    const lookedUp = { Events: calls.map((call) => ({ CloudTrailEvent: JSON.stringify(call) })) };
+    for (const [form, content] of Object.entries({
+      'a delivered file': gzipSync(JSON.stringify({ Records: calls })),
+      'the answer of lookup-events': JSON.stringify(lookedUp, undefined, 4),
+      'JSON lines': calls.map((call) => JSON.stringify(call)).join('\n'),
+    })) {
+      it(`names its keys, and finds material that was left, from ${form}`, async () => {
+        const none = write('none', '{\n    "Events": []\n}\n');
+        const { output, code } = await runOnDisk(['audit', logs, write('trail', content), none]);
+        assertTold(output);
+        assert.equal(code, 0);
+      });
+    }
+
+    it('shows those names in the state', async () => {
+      const trail = write('trail', JSON.stringify(lookedUp));
+      const { output, complaints } = await runOnDisk(['state', logs, trail, '--format=json']);
+      assert.deepEqual(schemaFaults('state', output, 2), []);
+      assert.match(output, /key\/00000002-/);
+      assert.match(complaints, /it names 2 of its 2 KMS keys/);
+    });
+
+    it('says that a file is cut, and uses the rest', async () => {
+      const cut = write('trail', JSON.stringify({ Records: [...calls, calls[0]] }).slice(0, -50));
+      const { output, complaints } = await runOnDisk(['audit', logs, cut]);
+      assertTold(output);
+      assert.match(complaints, /trail: it is cut off/);
+    });
+  });
+
+  describe('in a log group', () => {
+    let awsFiles: AwsFiles;
+    let endpoint: Endpoint;
+
+    before(async () => {
+      awsFiles = await makeAwsFiles();
+      awsFiles.setEnvironment({
+        AWS_ACCESS_KEY_ID: 'AKIAEXAMPLE',
+        AWS_SECRET_ACCESS_KEY: 'secret',
+        AWS_EC2_METADATA_DISABLED: 'true',
+      });
+    });
+    after(() => awsFiles.remove());
+    beforeEach(async () => {
+      endpoint = await startEndpoint();
+      endpoint.surroundings.trail.push(...calls);
+    });
+    afterEach(() => endpoint.stop());
+
+    async function audit(user: string, ...words: readonly string[]) {
+      endpoint.store.seed(logGroup, hsm, eventsOf(user));
+      const connection = ['--region', 'us-east-1', '--endpoint', endpoint.url];
+      return runCommand(
+        ['audit', logGroup, ...connection, ...words],
+        {},
+        { identify: () => undefined },
+      );
+    }
+
+    it('asks CloudTrail', async () => assertTold((await audit('kmsuser')).output));
+
+    it('does not ask without a kmsuser', async () => {
+      assert.doesNotMatch((await audit('bob')).output, /KMS/i);
+      assert.doesNotMatch(JSON.stringify(endpoint.requests), /CreateKey/);
+    });
+
+    it('is not tested if CloudTrail refuses', async () => {
+      endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'LookupEvents' });
+      const { output, code } = await audit('kmsuser', '--fail-on', 'high');
+      assert.match(output, /kms-material-left: .*LookupEvents/);
+      assert.equal(code, 0);
+    });
+  });
+});

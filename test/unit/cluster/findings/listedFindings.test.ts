@@ -1,0 +1,200 @@
+import assert from 'node:assert/strict';
+import type { Verdict } from '../../../../src/cluster/findings/verdict';
+import { formatUtc } from '../../../../src/log/time/moments';
+import { keyList, plainKey, userList, verboseKey } from '../../../fixtures/listings';
+import { aDay, judgeListed, makeKeys, play, times, visit } from './scenarios';
+
+const isListed = ({ rule }: { rule: { method?: string | undefined } }): boolean =>
+  rule.method === 'observation';
+const told = ({ findings }: Verdict) =>
+  findings.filter(isListed).map(({ level, sentence }) => `${level}: ${sentence}`);
+const reason = ({ notTested }: Verdict, id: string): string =>
+  notTested.find(({ rule }) => rule.id === id)?.reason ?? '';
+
+describe('a list of keys, held against the log', () => {
+  let [kept, second, deleted, foreign, late] = [0, 0, 0, 0, 0];
+  let [day, lastDay] = ['', ''];
+  const cluster = play((own) => {
+    const today = (): string => formatUtc(Number(own.now)).slice(0, 10);
+    [kept = 0, second = 0, deleted = 0] = makeKeys(own, 3);
+    foreign = visit(own, 'signing_app', (client) => client.makeTokenKey());
+    visit(own, 'payments_app', (client) => {
+      client.deleteKey(deleted);
+      times(9, () => client.deleteKey(client.makeSessionKey()));
+      client.makeSessionKey();
+    });
+    own.pass(2 * aDay);
+    day = today();
+    own.pass(2 * aDay);
+    [late = 0] = makeKeys(own, 1);
+    lastDay = today();
+  });
+  const own = (...handles: readonly number[]) =>
+    handles.map((handle) => verboseKey(handle, `k${handle}`, 'payments_app'));
+  const others = keyList([verboseKey(foreign, 'theirs', 'signing_app')]);
+  const listed = (text: string, date = day, rules = {}) =>
+    judgeListed(cluster, { [`keys-${date}`]: text, [`others-${date}`]: others }, rules);
+
+  it('has no part in the verdict unless it is given', () => {
+    const { rules, notTested } = judgeListed(cluster, {});
+    assert.deepEqual(
+      [rules.rules.filter((rule) => isListed({ rule })), notTested.filter(isListed)],
+      [[], []],
+    );
+  });
+
+  it('finds nothing in session keys, or in keys that are newer than the list', () => {
+    const session = verboseKey(99, 'brief', 'payments_app', { token: false });
+    for (const verdict of [
+      listed(keyList([...own(kept, second), session])),
+      listed(keyList(own(kept, second, late))),
+      listed(keyList(own(kept, second)), lastDay),
+    ]) {
+      assert.deepEqual(told(verdict), []);
+      assert.deepEqual(
+        verdict.notTested.filter(({ rule }) => rule.id.includes('key-') && isListed({ rule })),
+        [],
+      );
+    }
+  });
+
+  it('finds a key that was never created, one that was deleted, and one that is gone', () => {
+    assert.deepEqual(told(listed(keyList(own(kept, deleted, 5)))).sort(), [
+      `high: The log deleted key k${deleted} ${deleted}, found later in the listing of ${day}.`,
+      `high: The log never created key k5 5, found in the listing of ${day}.`,
+      `medium: The log never deleted key ${second}, missing from the listing of ${day}.`,
+    ]);
+  });
+
+  it('names a key that is gone by the label of an earlier listing', () => {
+    const verdict = judgeListed(cluster, {
+      [`old-${day}`]: keyList(own(kept, second)),
+      [`new-${lastDay}`]: keyList(own(kept, late)),
+    });
+    assert.deepEqual(
+      verdict.findings.filter(isListed).map(({ headline }) => headline),
+      [`The cluster lacks key k${second} ${second}, which the log never deleted`],
+    );
+  });
+
+  it('tells 500 keys as one finding, which an exception covers key by key', () => {
+    const text = keyList(own(kept, second, ...times(500, (at) => at + 1)));
+    const exceptions = [
+      { rule: 'key-not-logged', where: { key: '1' }, reason: 'Known', until: '2099-01-01' },
+    ];
+    const { findings } = listed(text, day, { exceptions });
+    assert.deepEqual(
+      findings.filter(isListed).map(({ headline, keys }) => [headline, keys.length]),
+      [
+        ['The cluster has 499 keys, which the log never created', 499],
+        ['The cluster has key k1 1, which the log never created', 1],
+      ],
+    );
+  });
+
+  it('stays reviewed in a later listing, until another key differs', () => {
+    const [incident] = listed(keyList(own(kept, second, 5, 6))).incidents;
+    const reviews = [{ incident: incident!.id, findings: 1, reason: 'Known' }];
+    const review = (...keys: readonly number[]) =>
+      listed(keyList(own(kept, second, ...keys)), lastDay, { reviews }).findings.find(isListed)
+        ?.review?.reason;
+    assert.deepEqual([review(6, 5), review(5, 6, 7)], ['Known', undefined]);
+  });
+
+  it('makes no finding if no key matches', () => {
+    const verdict = judgeListed(cluster, { [`keys-${day}`]: keyList(own(5, 6)) });
+    assert.deepEqual(told(verdict), []);
+    assert.match(reason(verdict, 'key-not-logged'), /matches no living key/);
+  });
+
+  it('says which condition does not hold', () => {
+    const odd = keyList(own(kept, deleted, 5));
+    const untested = (verdict: Verdict, id: string, why: RegExp): void => {
+      assert.match(reason(verdict, id), why);
+      assert.ok(!verdict.findings.some(({ rule }) => rule.id === id), id);
+    };
+    untested(judgeListed(cluster, { keys: odd }), 'deleted-key-listed', /time of the listing/);
+    untested(listed(keyList(own(kept), 2)), 'key-gone', /no complete, unfiltered list/);
+    untested(
+      judgeListed(cluster, { [`keys-${day}`]: keyList(own(kept, second)) }),
+      'key-gone',
+      /their owner’s/,
+    );
+    untested(listed(odd, '2031-01-01'), 'key-not-logged', /the log ends on/);
+    untested(listed(odd, '2031-01-01'), 'key-gone', /the log ends on/);
+    untested(listed(odd), 'user-locked', /user list/);
+    const files = { [`keys-${day}`]: odd };
+    const expired = cluster.events.map((all) => all.slice(8));
+    untested(
+      judgeListed({ events: expired }, files),
+      'key-not-logged',
+      /from the cluster’s first day/,
+    );
+    untested(judgeListed(cluster, files, {}, { isPart: true }), 'key-not-logged', /only a part/);
+    const lateFiles = { [`keys-${lastDay}`]: odd };
+    const events = cluster.events.map((all) => all.toSpliced(-4, 1));
+    for (const id of ['key-not-logged', 'deleted-key-listed', 'key-gone'])
+      untested(judgeListed({ events }, lateFiles), id, /Events are missing/);
+  });
+
+  it('is cautious about a key that may have been a session key', () => {
+    const without = (destroyed: number): Verdict => {
+      let keys: readonly number[] = [];
+      const one = play((played) => {
+        keys = makeKeys(played, 3);
+        visit(played, 'payments_app', (client) => {
+          times(destroyed, () => client.deleteKey(client.makeSessionKey()));
+          client.makeSessionKey();
+        });
+      });
+      return judgeListed(one, { keys: keyList(own(...keys)) });
+    };
+    assert.match(told(without(0)).join(), /^low: The log never deleted key \d+,/);
+    assert.deepEqual(told(without(1)), []);
+    assert.match(reason(without(1), 'key-gone'), /may have been session keys/);
+  });
+
+  it('takes a list without owners for that of the user who created its keys', () => {
+    const plain = keyList([kept, late].map((handle) => plainKey(handle, 'a')));
+    assert.match(
+      told(judgeListed(cluster, { plain })).join(),
+      new RegExp(`never deleted key ${second},`),
+    );
+  });
+});
+
+describe('a list of users', () => {
+  const cluster = play((own) => {
+    own.pass(2 * aDay);
+    visit(own, 'signing_app');
+  });
+  const mfa = [{ strategy: 'token-sign', status: 'enabled' }];
+
+  it('shows admins without MFA, and users who are locked or differ between HSMs', () => {
+    const users = userList(
+      { username: 'admin', role: 'admin' },
+      { username: 'backup_officer', role: 'admin' },
+      { username: 'security_officer', role: 'admin', mfa },
+      { username: 'payments_app', locked: 'true' },
+      { username: 'a b.', 'cluster-coverage': 'inconsistent', locked: 'inconsistent' },
+    );
+    assert.deepEqual(told(judgeListed(cluster, { users })).sort(), [
+      'low: admin and backup_officer are admins without MFA, according to the listing.',
+      'medium: The HSMs disagree on locked, cluster-coverage for "a b.", according to the listing.',
+      'medium: payments_app is locked, according to the listing.',
+    ]);
+  });
+
+  it('is outdated by a later login or a later list', () => {
+    const before = `users-${formatUtc(Number(cluster.now) - 1.5 * aDay * 1e6).slice(0, 10)}`;
+    const locked = userList(
+      ...['signing_app', 'payments_app'].map((username) => ({ username, locked: 'true' })),
+    );
+    assert.match(
+      told(judgeListed(cluster, { [before]: locked })).join(),
+      /^medium: payments_app is locked/,
+    );
+    const now = userList({ username: 'payments_app' });
+    assert.deepEqual(told(judgeListed(cluster, { [before]: locked, now })), []);
+  });
+});
