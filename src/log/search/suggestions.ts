@@ -111,8 +111,12 @@ export function correctionOf(
     const typed = typedIn(wanted);
     if (isNot || typed === undefined) continue;
     const lower = typed.toLowerCase();
-    const ofField = values.filter(({ field }) => wanted.kind === 'word' || field === wanted.kind);
-    // A word does not find a label.
+    const ofField = values.filter(
+      ({ field }) =>
+        wanted.kind === 'word' ||
+        field === wanted.kind ||
+        (wanted.kind === 'by' && field === 'user'),
+    );
     const isThere = ofField.some(({ value, handles }) =>
       wanted.kind === 'word' ? !handles && value.toLowerCase().includes(lower) : value === typed,
     );
@@ -125,7 +129,7 @@ export function correctionOf(
     if (nearest === undefined) continue;
     const { known } = nearest;
     const { text } = search;
-    const term = termOf(known.field, known.value);
+    const term = termOf(wanted.kind === 'by' ? 'by' : known.field, known.value);
     return { typed, known, search: `${text.slice(0, from)}${term}${text.slice(to)}` };
   }
   return undefined;
