@@ -8,7 +8,7 @@ import { HumanError } from '../../sources/humanError';
 
 /** A result holds its page twice, as structured content and as text, and so has about 20 kB. */
 const maxPageBytes = 9500;
-const maxKept = 4;
+const maxKept = 3;
 const maxItems = 16;
 const maxValueLength = 128;
 const maxSentenceLength = 500;
@@ -54,10 +54,12 @@ export function listsOf(tables: readonly LazyTable[]): Answer['lists'] {
   return Object.fromEntries(tables.map((table) => [table.name, rows(table)]));
 }
 
-/** Cuts answers into pages. The latest answers are kept, so that their pages fit together. */
+/** Cuts the answers of a tool into pages. The latest answers are kept, so that their pages fit together. */
 export class Pages {
   private readonly kept = new Map<number, Answer>();
   private answers = 0;
+
+  constructor(private readonly tool: string) {}
 
   first(answer: Answer): object {
     return this.page(answer, ++this.answers, 0);
@@ -65,10 +67,12 @@ export class Pages {
 
   /** @throws HumanError if the cursor is unknown */
   next(cursor: string): object {
-    const [, number, start] = /^(\d+)-(\d+)$/.exec(cursor) ?? [];
-    const answer = this.kept.get(Number(number));
+    const [, tool, number, start] = /^(\w+)-(\d+)-(\d+)$/.exec(cursor) ?? [];
+    const answer = tool === this.tool ? this.kept.get(Number(number)) : undefined;
     if (answer !== undefined) return this.page(answer, Number(number), Number(start));
-    throw new HumanError(l10n.t('This cursor has expired. Ask again without it.'));
+    throw new HumanError(
+      l10n.t('This cursor has expired, or is for another tool. Ask again without it.'),
+    );
   }
 
   private page(answer: Answer, number: number, start: number): object {
@@ -86,7 +90,7 @@ export class Pages {
         if (room < 0 && before + at > start) {
           this.kept.set(number, answer);
           for (const old of [...this.kept.keys()].slice(0, -maxKept)) this.kept.delete(old);
-          return { ...page, cursor: `${number}-${before + at}` };
+          return { ...page, cursor: `${this.tool}-${number}-${before + at}` };
         }
         untrusted[name]?.push(row);
       }

@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import type { LogSet } from '../../answers/logSet';
 import { noteText } from '../../answers/note';
 import { whyNoEvents } from '../../answers/questions/events';
 import { missingEvents } from '../../cluster/record/tables/hsms';
@@ -16,6 +17,14 @@ export interface Question extends Reading {
 }
 
 export type Found = Pick<Answer, 'lists'> & Partial<Pick<Answer, 'notes'>>;
+
+/** @throws HumanError if there is nothing to replay, since an empty answer would look like a pass */
+export function assertTimed({ times }: LogSet): void {
+  if (Number.isFinite(times.last)) return;
+  throw new HumanError(
+    l10n.t('This needs audit events with times, and the logs have none. See overview.'),
+  );
+}
 
 /**
  * Puts a question to the logs as they are now, and adds what the answer covers.
@@ -49,6 +58,7 @@ function* coverageOf({ set, notes, client, time }: Reading): Steps<Omit<Answer, 
       l10n.t('The logs begin after the cluster was created, so earlier events are not covered.'),
     !client.isEmpty && l10n.t('Lines of client logs are only in the answer of overview.'),
   ];
+  const isCounted = record?.isMixed === false && Number.isFinite(times.last);
   const iso = (usecs: number): string | null =>
     (Number.isFinite(usecs) ? isoMicroseconds(usecs) : undefined) ?? null;
   return {
@@ -56,7 +66,7 @@ function* coverageOf({ set, notes, client, time }: Reading): Steps<Omit<Answer, 
       from: iso(times.first),
       to: iso(times.last),
       events: logs.reduce((sum, { log }) => sum + log.length, 0) - (yield* set.repeats()),
-      missingEvents: record?.isMixed === false ? String(missingEvents(record.gaps)) : null,
+      missingEvents: isCounted ? String(missingEvents(record.gaps)) : null,
       isFullyRead: !all.some(({ code }) => code === 'unread' || code === 'eventless'),
       readAt: new Date(time).toISOString(),
     },

@@ -35,6 +35,8 @@ export interface Reading {
 /** The logs that the server was started on. They are read on demand, and again when they change. */
 export class ServedLogs {
   private last: Reading | undefined;
+  /** When the latest reading ended, Unix ms. */
+  private ended = 0;
   private refreshing: Promise<Reading> | undefined;
   /** What the latest reading has printed on standard error. */
   private said: string[] = [];
@@ -75,7 +77,10 @@ export class ServedLogs {
     const { words, io, last } = this;
     const [time, version] = [this.clock.now(), await this.fileVersions()];
     const hasGroup = words.words.some((word) => isGroup(word, io));
-    if (last?.version === version && !(hasGroup && time > last.time + groupAgeMs)) return last;
+    const isRecent = time <= this.ended + groupAgeMs;
+    if (last?.version === version && (isRecent || !hasGroup)) return last;
+    // Whoever was told to ask again would otherwise never get an answer from a growing log.
+    if (last !== undefined && isRecent && this.ended > last.time + patienceMs) return last;
     [this.last, this.said] = [undefined, []];
     const rules = (await readRulesFile(stringValue(words, 'rules'), io))?.rules;
     if (rules === undefined) throw this.failure(l10n.t('The rules file must be corrected.'));
@@ -91,6 +96,7 @@ export class ServedLogs {
     notes.end(false);
     if (notes.events === 0) throw this.failure(l10n.t('No events could be read.'));
     const safety = await safetyOf(set);
+    this.ended = this.clock.now();
     let judged: Verdict | undefined;
     const verdict = (): Verdict => (judged ??= atOnce(verdictOf(set, rules, { safety })));
     return (this.last = { set, verdict, client, notes: notes.all, time, version });

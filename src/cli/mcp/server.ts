@@ -1,5 +1,6 @@
 import { once } from 'node:events';
-import { mkdtemp, rm } from 'node:fs/promises';
+import { rmSync } from 'node:fs';
+import { mkdtemp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type CallToolResult, McpServer } from '@modelcontextprotocol/server';
@@ -29,6 +30,11 @@ export async function serve(
   // With a cache, reading a log group again fetches only its new events.
   const needsCache = !('cache' in words.values) && words.words.some((word) => isGroup(word, io));
   const cache = needsCache ? await mkdtemp(join(tmpdir(), 'cloudhsm-logs-')) : undefined;
+  const tidy = (): void => {
+    if (cache !== undefined) rmSync(cache, { recursive: true, force: true, maxRetries: 3 });
+  };
+  // The process ends at once if the assistant closes the output.
+  process.once('exit', tidy);
   const cached = { ...words, values: { cache, ...words.values } };
   const logs = new ServedLogs(cached, io, clock, signal);
   const connection = serveStdio(() => serverOf(logs), {
@@ -37,14 +43,15 @@ export async function serve(
   });
   if (!signal.aborted) await once(signal, 'abort');
   await connection.close();
-  if (cache !== undefined) await rm(cache, { recursive: true, force: true, maxRetries: 3 });
+  process.off('exit', tidy);
+  tidy();
 }
 
 function serverOf(logs: ServedLogs): McpServer {
   const server = new McpServer({ name: 'cloudhsm-logs', version }, { instructions });
-  const pages = new Pages();
   const cursor = z.string().optional().describe('From the last answer, for its next page.');
   for (const [name, tool] of Object.entries(tools)) {
+    const pages = new Pages(name);
     const config = {
       description: tool.description,
       inputSchema: z.strictObject({ ...tool.input, cursor }),
@@ -53,9 +60,7 @@ function serverOf(logs: ServedLogs): McpServer {
     };
     server.registerTool(name, config, (input) =>
       resultOf(async () =>
-        input.cursor === undefined
-          ? pages.first(await tool.answer(input, logs))
-          : pages.next(input.cursor),
+        input.cursor ? pages.next(input.cursor) : pages.first(await tool.answer(input, logs)),
       ),
     );
   }

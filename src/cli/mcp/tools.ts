@@ -4,6 +4,7 @@ import { explainWords } from '../../answers/explain';
 import { verdictWhere } from '../../answers/questions/audit';
 import { countFields, countOf, periods } from '../../answers/questions/count';
 import { eventsOf } from '../../answers/questions/events';
+import { opcodes } from '../../log/reference/opcodes';
 import { searchFields } from '../../log/search/searchFields';
 import { stateOf } from '../../answers/questions/state';
 import { historyOf, keySubject } from '../../answers/questions/life';
@@ -15,7 +16,7 @@ import { formatMoment } from '../record/moments';
 import { HumanError } from '../../sources/humanError';
 import { membersOf } from '../count/countFormats';
 import { type Answer, listsOf } from './pages';
-import { ask } from './question';
+import { ask, assertTimed } from './question';
 import type { ServedLogs } from './servedLogs';
 import { verdictLists, verdictParts } from './verdictLists';
 
@@ -33,7 +34,9 @@ wildcard in names; "quotes" find exact text. Times are UTC, and since:2h counts 
 the log. Example: by:payments_app what:"key export" since:2026-04-01. Fields: \
 ${Object.entries(searchFields)
   .map(([field, about]) => `${field}: (${about()})`)
-  .join(', ')}.`;
+  .join(
+    ', ',
+  )}. The categories: ${[...new Set(opcodes.map(({ category }) => category))].join(', ')}.`;
 
 const where = z.string().max(4096).optional().describe(searchLanguage);
 
@@ -95,7 +98,11 @@ export const tools: Readonly<Record<string, Tool>> = {
   findings: tool({
     description:
       'What needs attention, by the audit rules: ranked incidents with their steps, then rules that could not be tested, minor changes, and routine (what is usual here). "where" keeps what rests on matching events.',
-    input: { where, only: only(verdictParts) },
+    input: {
+      where,
+      only: only(verdictParts),
+      incident: z.string().max(256).optional().describe('An id from overview: only that incident.'),
+    },
     lists: {
       incidents: 'Highest first. One with a review is closed.',
       notTested: 'Rules that the logs cannot decide. This is not a pass.',
@@ -104,8 +111,10 @@ export const tools: Readonly<Record<string, Tool>> = {
     },
     answer: (input, logs) =>
       ask(logs, input.where, function* ({ set, verdict: whole, search }) {
+        assertTimed(set);
         const verdict = yield* verdictWhere(set, whole(), search);
-        return { lists: chosen(verdictLists(verdict, set), input.only), notes: verdict.notes };
+        const lists = verdictLists(verdict, set, input.incident);
+        return { lists: chosen(lists, input.only), notes: verdict.notes };
       }),
   }),
   events: tool({
@@ -138,8 +147,7 @@ export const tools: Readonly<Record<string, Tool>> = {
       'The history of one key or one user on all HSMs, oldest first, with who did what. Each command is listed once.',
     input: {
       key: z
-        .string()
-        .max(256)
+        .union([z.string().max(256), z.int().nonnegative()])
         .optional()
         .describe('A key handle, such as 262177, or with a listing a whole label or a KMS key id.'),
       user: z.string().max(256).optional().describe('A user name.'),
@@ -153,10 +161,11 @@ export const tools: Readonly<Record<string, Tool>> = {
       ask(logs, undefined, function* ({ set }) {
         if ((key === undefined) === (user === undefined))
           throw new HumanError(l10n.t('Specify either a key, such as 262177, or a user.'));
-        const subject = key === undefined ? { user: user ?? '' } : keySubject(key);
+        assertTimed(set);
+        const subject = key === undefined ? { user: user ?? '' } : keySubject(String(key));
         const { lives, events, gaps, note, isUnknownLabel } = yield* historyOf(set, subject);
         if (isUnknownLabel) throw new HumanError(note ?? '');
-        const none = l10n.t('No event involves {0}.', quoted(key ?? user ?? ''));
+        const none = l10n.t('No event involves {0}.', quoted(String(key ?? user)));
         return {
           lists: listsOf([lives, gaps, events]),
           notes: [note ?? [], events.rows.length > 0 ? [] : none].flat(),
@@ -168,7 +177,7 @@ export const tools: Readonly<Record<string, Tool>> = {
       'The users, keys, open logins and HSMs that exist at a time, with who created them and on which HSMs they are. "where" keeps those that matching events involve.',
     input: {
       at: time(
-        '2026-03-12, 2026-03-12T03:12:07Z or 3d (ago), in UTC. Default: the end of the log.',
+        '2026-03-12, 2026-03-12T03:12:07Z or 3d (before now), in UTC. Default: the end of the log.',
       ),
       where,
       only: only(['users', 'keys', 'logins', 'hsms', 'quorum', 'gaps', 'listings']),
@@ -184,14 +193,17 @@ export const tools: Readonly<Record<string, Tool>> = {
     },
     answer: (input, logs) =>
       ask(logs, input.where, function* ({ set, search }) {
+        assertTimed(set);
         const record = yield* set.record();
         const at = input.at === undefined ? record.last : parseMoment(input.at, Date.now(), record);
         if (at === undefined || !(at >= record.first))
           throw new HumanError(
-            l10n.t('Specify a time within the log, such as 2026-03-12T03:12:07Z.'),
+            l10n.t('Specify a time within the log, such as {0}.', formatMoment(record.last)),
           );
         const { state, tables } = yield* stateOf(set, { at, where: search });
         const notes = stateHead(state, undefined, formatMoment).trim().split('\n');
+        if (at > record.last)
+          notes.push(l10n.t('The log ends earlier. Later changes are unknown.'));
         return { lists: chosen(listsOf(tables), input.only), notes };
       }),
   }),

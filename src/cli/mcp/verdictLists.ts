@@ -1,25 +1,34 @@
+import * as l10n from '@vscode/l10n';
 import type { LogSet } from '../../answers/logSet';
 import { eventName } from '../../answers/questions/events';
 import type { Step } from '../../cluster/findings/finding';
 import type { Verdict } from '../../cluster/findings/verdict';
 import { lazyList, type LazyList } from '../../log/lazyList';
+import { HumanError } from '../../sources/humanError';
 import { formatMoment } from '../record/moments';
 
 export const verdictParts = ['incidents', 'notTested', 'changes', 'routine'] as const;
 
-/** A verdict as lists, with the member names of `audit --format json`. */
+/**
+ * A verdict as lists, with the member names of `audit --format json`.
+ * @param wanted the id of the only incident to list
+ */
 export function verdictLists(
   { incidents, notTested, changes, routine }: Verdict,
   set: LogSet,
-): Readonly<Record<(typeof verdictParts)[number], LazyList<object>>> {
+  wanted: string | undefined,
+): Readonly<Record<string, LazyList<object>>> {
+  const listed = incidents.filter(({ id }) => id === (wanted ?? id));
+  if (wanted !== undefined && listed.length === 0)
+    throw new HumanError(l10n.t('No incident has this id. Use one from overview.'));
   const stepOf = ({ time, sentence, sure, event }: Step): object => ({
     time: formatMoment(time),
     sentence,
     sure,
     event: event === undefined ? null : eventName(set, event),
   });
-  return {
-    incidents: lazyList(incidents, (incident) => {
+  const lists = {
+    incidents: lazyList(listed, (incident) => {
       const { id, level, headline, moreFindings, why, innocent, advice, review } = incident;
       return {
         ...{ id, level, headline, ongoing: incident.isOngoing, review: review?.reason ?? null },
@@ -35,4 +44,5 @@ export function verdictLists(
       last: formatMoment(last),
     })),
   };
+  return wanted === undefined ? lists : { incidents: lists.incidents };
 }

@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { appendFileSync, existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { createInterface } from 'node:readline';
@@ -105,10 +107,53 @@ describe('the server for assistants', () => {
     assert.match(await assistant.error('count', { where: 'a OR b' }), /OR/);
     const { untrusted } = await assistant.page('findings', { where: 'user:paymnts_app' });
     assert.match(untrusted.notes.join(), /Did you mean payments_app/);
+    const sender = await assistant.page('count', { where: 'by:paymnts_app' });
+    assert.match(sender.untrusted.notes.join(), /Did you mean payments_app/);
     assert.match(await assistant.error('events', { file: '/etc/hosts' }), /file/);
     assert.match(await assistant.error('history'), /either a key/);
     assert.match(await assistant.error('state', { at: '2001-01-01' }), /within the log/);
     assert.match(await assistant.error('events', { cursor: '99-1' }), /expired/);
+  });
+
+  it('takes what a model is likely to send, but not the cursor of another tool', async () => {
+    const assistant = await start(['--sample']);
+    const { tools } = await assistant.client.listTools();
+    assert.match(JSON.stringify(tools), /The categories: [a-z, ]*key deletion/);
+    const history = await assistant.lists('history', { key: '262155' });
+    assert.deepEqual(await assistant.lists('history', { key: 262_155 }), history);
+    const { cursor } = await assistant.page('events', { cursor: '' });
+    await assistant.page('findings');
+    assert.match(await assistant.error('findings', { cursor }), /another tool/);
+  });
+
+  it('gives one incident by the id that the overview has', async () => {
+    const assistant = await start(['--sample']);
+    const incident = (await assistant.lists('overview')).incidents?.[2]?.id;
+    const { incidents } = await assistant.lists('findings');
+    assert.deepEqual(await assistant.lists('findings', { incident }), {
+      incidents: [incidents?.[2]],
+    });
+    assert.match(await assistant.error('findings', { incident: 'x' }), /No incident has this id/);
+  });
+
+  it('says that it does not know the state after the end of the log', async () => {
+    const { untrusted } = await (await start(['--sample'])).page('state', { at: '2030-01-01' });
+    assert.match(untrusted.notes.join(), /The log ends earlier/);
+  });
+
+  it('gives no verdict, history or state without audit events that have times', async () => {
+    const line = '2026-03-12T03:12:07.140Z ERROR [42] ThreadId(1) [cloudhsm_pkcs11::user] failed\n';
+    const untimed = logins(0, 1).replaceAll(/^Time.*\n/gm, '');
+    for (const text of [line, untimed]) {
+      const assistant = await start([folderWith({ 'hsm-aaaaaaaaaaa.log': text })]);
+      assert.equal((await assistant.page('overview')).covers?.missingEvents, null);
+      for (const [name, input] of [
+        ['findings', {}],
+        ['history', { user: 'alice' }],
+        ['state', {}],
+      ] as const)
+        assert.match(await assistant.error(name, input), /needs audit events with times/);
+    }
   });
 
   it('says what is missing and what could not be read', async () => {
@@ -262,6 +307,32 @@ describe('the server for assistants', () => {
       const [cache = ''] = readdirSync(temporary);
       await stopAll();
       assert.ok(cache !== '' && !existsSync(path.join(temporary, cache)));
+    });
+
+    it('answers from a reading that took longer than a minute, without starting another', async () => {
+      const file = path.join(
+        folderWith({ 'hsm-bbbbbbbbbbb.log': logins(0) }),
+        'hsm-bbbbbbbbbbb.log',
+      );
+      const clock = { ...systemClock, now: () => endpoint.requests.length * 60_000 };
+      const assistant = await start([...operands, file], { clock });
+      const { covers } = await assistant.page('count');
+      assert.deepEqual((await assistant.page('count')).covers, covers);
+      appendFileSync(file, logins(1));
+      assert.deepEqual((await assistant.page('count')).covers, covers);
+    });
+
+    it('leaves no events on the disk if the assistant closes the output', async () => {
+      const env = { ...process.env, TMPDIR: folderWith({}) };
+      const program = path.resolve('out/src/cli/main.js');
+      const server = spawn(process.execPath, [program, 'mcp', ...operands], { env });
+      server.stdin.write('{}\n');
+      await once(server.stdout, 'data');
+      assert.equal(readdirSync(env.TMPDIR).length, 1);
+      server.stdout.destroy();
+      server.stdin.write('{}\n');
+      await once(server, 'exit');
+      assert.deepEqual(readdirSync(env.TMPDIR), []);
     });
 
     it('names the cause if the connection fails, and tries again for the next question', async () => {
