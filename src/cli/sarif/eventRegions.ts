@@ -22,8 +22,8 @@ const lineFeed = 0x0a;
 
 /**
  * Finds the lines and columns of events. Code scanning requires them, and SARIF requires that they
- * cover the same text as the bytes. An event that cannot be read again gets an empty region at the
- * start of its line, or else of its file.
+ * cover the same text as the bytes. An event that cannot be read again keeps its bytes, and is placed
+ * at the start of its line, or else of its file.
  */
 export async function eventRegions(
   sources: readonly EventSource[],
@@ -39,15 +39,15 @@ export async function eventRegions(
   return (source) => {
     const { file = '', line = 1, offset = NaN, length = 0 } = source ?? {};
     const [start, end] = [offset, offset + length].map((at) => positions.get(file)?.get(at));
+    const bytes = Number.isNaN(offset) ? {} : { byteOffset: offset, byteLength: length };
     if (start === undefined || end === undefined)
-      return { startLine: line, startColumn: 1, endLine: line, endColumn: 1 };
+      return { startLine: line, startColumn: 1, endLine: line, endColumn: 1, ...bytes };
     return {
       startLine: line,
       startColumn: start.column,
       endLine: line + end.lines - start.lines,
       endColumn: end.column,
-      byteOffset: offset,
-      byteLength: length,
+      ...bytes,
     };
   };
 }

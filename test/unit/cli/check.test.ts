@@ -78,6 +78,13 @@ describe('the findings of a check as SARIF', () => {
     assert.equal(startLine, 19);
   });
 
+  it('name the bytes of an event on standard input too', async () => {
+    const text = event(0) + event(5);
+    const { results } = (await sarif({ '-': text })).runs[0]!;
+    const { byteOffset = 0, byteLength = 0 } = results[0]!.locations[0]!.physicalLocation.region!;
+    assert.equal(text.slice(byteOffset, byteOffset + byteLength), event(5).trimEnd());
+  });
+
   it('give the same text by lines and columns as by bytes, in any form', async () => {
     const records = [0, 5, 9].map((number) => ({
       note: 'é😀',
