@@ -137,6 +137,8 @@ fi
 group=$1
 folder=$2
 shift 2
+# cloudhsm-logs would read a folder that is named after the cluster instead of the log group.
+case $group in cluster-*) group=/aws/cloudhsm/$group ;; esac
 checkpoint=$folder/checkpoint.json
 baseline=$folder/findings.sarif
 

@@ -10,6 +10,8 @@ import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 
 /** PCI DSS 10.5.1 asks for twelve months. */
 const minRetentionDays = 365;
+/** With less, events can expire between two monthly verifications. */
+const minVerifiableDays = 30;
 /** The normal delay of CloudHSM's delivery is not documented. In µs. */
 const maxDelay = 86_400_000_000;
 
@@ -48,7 +50,8 @@ function* weakSettings({ logGroup: subject, settings }: GroupSafety): Iterable<O
   const { retentionDays = Infinity, hasDeletionProtection = true } = settings.value ?? {};
   if (retentionDays < minRetentionDays) {
     const headline = l10n.t('The log group keeps events for only {0}', formatDays(retentionDays));
-    yield { rule: 'short-retention', subject, headline, sentence: `${headline}.` };
+    const level = retentionDays < minVerifiableDays ? 'medium' : undefined;
+    yield { rule: 'short-retention', subject, level, headline, sentence: `${headline}.` };
   }
   if (!hasDeletionProtection) {
     const headline = l10n.t('The log group has no deletion protection');

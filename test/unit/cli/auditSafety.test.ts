@@ -82,6 +82,17 @@ describe('the safety of an audited log group', () => {
     assert.deepEqual(await judged(), { code: 0, findings: [], notTested: [] });
   });
 
+  it('fails an audit if it keeps events for less than a month, whatever CloudTrail shows', async () => {
+    endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'LookupEvents' });
+    Object.assign(endpoint.store.group(logGroup), { retentionInDays: 1 });
+    const { code, findings } = await judged();
+    assert.equal(code, 1);
+    assert.ok(
+      findings.includes('medium: The log group keeps events for only 1 day.'),
+      findings.join(),
+    );
+  });
+
   it('is put in doubt by its settings, a stream written again, and calls in CloudTrail', async () => {
     const group = endpoint.store.group(logGroup);
     group.retentionInDays = 30;

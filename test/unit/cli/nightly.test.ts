@@ -147,6 +147,10 @@ describe('the nightly job', () => {
     assert.deepEqual(files, ['checkpoint.json', 'findings.sarif', 'report.html', 'verify.txt']);
   });
 
+  it('names the log group in full, so that a folder cannot stand in for it', () => {
+    assert.deepEqual(new Set(commands.map(([, operand]) => operand)), new Set([logGroup]));
+  });
+
   it('fails once for an incident, whose alert stays the same', async () => {
     const yesterday = Number(cluster.now / 1_000_000n);
     steal(7);
