@@ -104,6 +104,8 @@ describe('the explorer of a cluster', () => {
       .getByRole('row', { name: /payments_app Exports session keys About 2/ })
       .waitFor();
     await findings.getByText('It needs 90 days of log').waitFor();
+    await window().page.mouse.move(200, 600);
+    await page.locator('.toast').waitFor({ state: 'hidden' });
     await picture(window(), 'findings-dark');
     await changeSettings(window(), { 'workbench.colorTheme': themeSetting('Light Modern') });
     await page.locator('body.vscode-light .incident').first().waitFor();
