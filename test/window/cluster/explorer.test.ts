@@ -121,15 +121,16 @@ describe('the explorer of a cluster', () => {
     await keyboard.press('ArrowDown');
     await keyboard.press('ArrowRight');
     await stolen.getByRole('button', { name: 'Show events' }).press('Enter');
+    await explorer.covered(/10 of \d+ events/);
     await explorer.row('Exported').waitFor();
     await keyboard.press('Escape');
+    await page.getByRole('tab', { name: 'Findings, 11 incidents', selected: true }).waitFor();
     await stolen
       .getByRole('listitem')
       .getByRole('button', { name: 'release-signing 262155' })
       .click();
-    await explorer.row('Exported').waitFor();
-    assert.equal(await explorer.search.inputValue(), 'key:262155');
     await page.getByRole('tab', { name: 'Findings, 1 of 11 incidents to review' }).click();
+    assert.equal(await explorer.search.inputValue(), 'key:262155');
     await findings.getByText('The search hides open incidents: 3 high, 7 medium.').waitFor();
     await findings.getByRole('button', { name: 'Clear the search' }).click();
     await findings.getByText('payments_app deleted key 262152').waitFor();
