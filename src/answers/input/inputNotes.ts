@@ -310,11 +310,12 @@ export class InputNotes {
         this.add('eventless', file, eventlessFileMessage(state, isPipe));
       }
     }
-    const sentence = l10n.t(
-      'there are no audit events in it. It is a listing of keys or users: pass it together with the audit logs.',
+    const trails = new Set(
+      this.listings.flatMap(({ file, keyStoreCalls }) => (keyStoreCalls ? file : [])),
     );
     for (const file of this.hasAuditEvents || hasOthers ? [] : this.listingFiles)
-      if (!this.files.has(file)) this.add(hasEvents ? 'listing' : 'eventless', file, sentence);
+      if (!this.files.has(file))
+        this.add(hasEvents ? 'listing' : 'eventless', file, loneListingMessage(trails.has(file)));
     const used = [...this.files.keys(), ...this.listingFiles];
     const read = new Set(used.map((file) => this.folders.get(file)));
     for (const { code, file, sentence } of this.skipped.notes(read)) this.add(code, file, sentence);
@@ -395,4 +396,14 @@ function unlistedTextMessage({ places, named }: FileState): string {
     places,
     named,
   );
+}
+
+function loneListingMessage(isTrail: boolean): string {
+  return isTrail
+    ? l10n.t(
+        'there are no audit events in it. It has CloudTrail events, which name the keys of a KMS key store: pass it together with the audit logs.',
+      )
+    : l10n.t(
+        'there are no audit events in it. It is a listing of keys or users: pass it together with the audit logs.',
+      );
 }

@@ -90,6 +90,15 @@ describe('the audit of a KMS key store', () => {
       assert.match(complaints, /it names 2 of its 2 KMS keys/);
     });
 
+    it('asks for the audit logs if there is only CloudTrail', async () => {
+      const { complaints, code } = await runOnDisk([
+        'check',
+        write('trail', JSON.stringify(lookedUp)),
+      ]);
+      assert.match(complaints, /It has CloudTrail events/);
+      assert.equal(code, 1);
+    });
+
     it('says that a file is cut, and uses the rest', async () => {
       const cut = write('trail', JSON.stringify({ Records: [...calls, calls[0]] }).slice(0, -50));
       const { output, complaints } = await runOnDisk(['audit', logs, cut]);
