@@ -17,6 +17,8 @@ import { headBytes, readWhole, textOf } from '../input/wholeFile';
 import { noteText } from '../note';
 import { newHash } from './filedLogs';
 
+const manifestName = 'manifest.json';
+
 export interface SavedCheckpoint {
   readonly checkpoint: Checkpoint;
   /** Of the file. */
@@ -29,6 +31,11 @@ export interface Copy {
   readonly notes: InputNotes;
 }
 
+export type Reference = (SavedCheckpoint | Copy) & {
+  /** The file or folder with the reference's own logs, if it has any. */
+  readonly place?: string | undefined;
+};
+
 /**
  * Opens a checkpoint, or else a copy of the logs.
  * @param notes those of a copy
@@ -39,11 +46,27 @@ export async function referenceOf(
   disk: Pick<Disk, 'read' | 'identify'>,
   notes: InputNotes,
   copies: () => Promise<readonly LogFile[]>,
-): Promise<SavedCheckpoint | Copy> {
-  if (await isCheckpoint(name, disk)) return readCheckpoint(name, disk);
+): Promise<Reference> {
+  if (await isCheckpoint(name, disk)) {
+    const folder = path.dirname(name);
+    const isEvidence = (await manifestIn(folder, disk)) !== undefined;
+    return { ...(await readCheckpoint(name, disk)), place: isEvidence ? folder : undefined };
+  }
   const files = await copies();
   await checkEvidence(name, disk, notes);
-  return { files, notes };
+  return { files, notes, place: name };
+}
+
+/** @throws HumanError if logs of the reference are among others, whose lost events they would supply */
+export function assertApart({ place }: Reference, logs: readonly LogFile[]): void {
+  if (place === undefined) return;
+  const start = path.join(path.resolve(place), path.sep);
+  const own = logs.filter(({ name }) => path.join(path.resolve(name), path.sep).startsWith(start));
+  if (own[0] === undefined || own.length === logs.length) return;
+  const sentence = l10n.t(
+    'it belongs to the reference, and would hide events that the other logs have lost. Move the reference elsewhere, or specify only the other logs.',
+  );
+  throw new HumanError(noteText({ file: own[0].name, sentence }));
 }
 
 /** Whether a reference is to be read as a checkpoint. A pipe is, since it cannot be read twice. */
@@ -81,15 +104,16 @@ async function checkEvidence(
   disk: Pick<Disk, 'read'>,
   notes: InputNotes,
 ): Promise<void> {
-  const isManifest = (head: string): boolean => head.includes('"cloudhsm-evidence/');
-  const manifest = path.join(folder, 'manifest.json');
-  const text = await readWhole(manifest, disk, isManifest).then(textOf, () => '');
-  if (!isManifest(text)) return;
+  const text = await manifestIn(folder, disk);
+  if (text === undefined) return;
   const sources = sourcesIn(text);
   const damaged = (file: string, sentence: string): void =>
     notes.failed(file, new DamagedFile([sentence]));
   if (sources === undefined)
-    damaged(manifest, l10n.t('it is damaged. Use an intact copy of the evidence.'));
+    damaged(
+      path.join(folder, manifestName),
+      l10n.t('it is damaged. Use an intact copy of the evidence.'),
+    );
   for (const { file, sha256 } of sources ?? []) {
     const source = path.join(folder, path.basename(file));
     const hash = newHash();
@@ -107,6 +131,16 @@ async function checkEvidence(
       ),
     );
   }
+}
+
+/** Undefined if the folder is not an evidence export. */
+async function manifestIn(folder: string, disk: Pick<Disk, 'read'>): Promise<string | undefined> {
+  const isManifest = (head: string): boolean => head.includes('"cloudhsm-evidence/');
+  const text = await readWhole(path.join(folder, manifestName), disk, isManifest).then(
+    textOf,
+    () => '',
+  );
+  return isManifest(text) ? text : undefined;
 }
 
 function sourcesIn(

@@ -205,6 +205,31 @@ describe('verify', () => {
       assert.match((await runOnDisk(['verify', log, ...against])).output, /4 same, 2 missing/);
     });
 
+    it('does not let evidence in the folder of the logs make up for their cut end', async () => {
+      const folder = await temporaryFolder('cloudhsm-verify');
+      try {
+        const inside = path.join(folder.path, 'evidence');
+        const checkpoint = path.join(inside, 'checkpoint.json');
+        cpSync(evidence, inside, { recursive: true });
+        cpSync('test/fixtures/checkpoints/checkpoint-1.json', checkpoint);
+        const [first = ''] = readFileSync(log, 'utf8').split('\n\n');
+        writeFileSync(path.join(folder.path, `${hsmA}.log`), first);
+        for (const against of [inside, checkpoint]) {
+          const { code, complaints } = await runOnDisk([
+            'verify',
+            folder.path,
+            '--against',
+            against,
+          ]);
+          assert.equal(code, 2);
+          assert.match(complaints, /belongs to the reference/);
+        }
+        assert.equal((await runOnDisk(['verify', inside, '--against', checkpoint])).code, 0);
+      } finally {
+        await folder.remove();
+      }
+    });
+
     it('does not pass if the evidence was cut along with the log', async () => {
       const folder = await temporaryFolder('cloudhsm-verify');
       try {
