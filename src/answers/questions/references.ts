@@ -31,7 +31,7 @@ export interface Copy {
   readonly notes: InputNotes;
 }
 
-export type Reference = (SavedCheckpoint | Copy) & {
+type Reference = (SavedCheckpoint | Copy) & {
   /** The file or folder with the reference's own logs, if it has any. */
   readonly place?: string | undefined;
 };
@@ -57,16 +57,24 @@ export async function referenceOf(
   return { files, notes, place: name };
 }
 
-/** @throws HumanError if logs of the reference are among others, whose lost events they would supply */
-export function assertApart({ place }: Reference, logs: readonly LogFile[]): void {
+/**
+ * @param operands the names that were resolved to `logs`
+ * @throws HumanError if logs of the reference are read with others, whose lost events they would supply
+ */
+export function assertApart(
+  { place }: Reference,
+  operands: readonly string[],
+  logs: readonly LogFile[],
+): void {
   if (place === undefined) return;
-  const start = path.join(path.resolve(place), path.sep);
-  const own = logs.filter(({ name }) => path.join(path.resolve(name), path.sep).startsWith(start));
-  if (own[0] === undefined || own.length === logs.length) return;
+  const asFolder = (name: string): string => path.join(path.resolve(name), path.sep);
+  const isWithin = (name: string): boolean => asFolder(name).startsWith(asFolder(place));
+  const own = logs.find(({ name }) => isWithin(name));
+  if (own === undefined || operands.every(isWithin)) return;
   const sentence = l10n.t(
     'it belongs to the reference, and would hide events that the other logs have lost. Move the reference elsewhere, or specify only the other logs.',
   );
-  throw new HumanError(noteText({ file: own[0].name, sentence }));
+  throw new HumanError(noteText({ file: own.name, sentence }));
 }
 
 /** Whether a reference is to be read as a checkpoint. A pipe is, since it cannot be read twice. */

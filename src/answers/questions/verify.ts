@@ -16,10 +16,10 @@ import {
   retentionOf,
 } from './filedLogs';
 import type { FiledLogs } from './filing';
-import { assertApart, type Reference, type SavedCheckpoint } from './references';
+import type { Copy, SavedCheckpoint } from './references';
 
 export interface VerifyRequest {
-  readonly against: Reference;
+  readonly against: SavedCheckpoint | Copy;
   /** Compares from the start of the UTC day of this time. Unix ms. */
   readonly since?: number | undefined;
   readonly onBatch?: (batch: Batch) => void;
@@ -51,7 +51,7 @@ export function startOfDay(time: number): number {
 
 /**
  * Tests whether logs still hold, unchanged, all that a checkpoint or a copy does.
- * @throws HumanError if a side has no events, or the sides overlap or are not of one cluster
+ * @throws HumanError if a side has no events, or the sides are not of one cluster
  */
 export async function verificationOf(
   files: readonly ExpiringLog[],
@@ -59,7 +59,6 @@ export async function verificationOf(
   request: VerifyRequest,
 ): Promise<Verification> {
   const { against, onBatch } = request;
-  assertApart(against, files);
   const spill = new TextSpill();
   try {
     const reference =

@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { referenceOf } from '../../answers/questions/references';
+import { assertApart, referenceOf } from '../../answers/questions/references';
 import { verificationOf } from '../../answers/questions/verify';
 import { type Command, exitCodes, stringValue } from '../command';
 import { InputProblems } from '../inputProblems';
@@ -61,6 +61,7 @@ export const verify: Command = {
       );
       const copies = 'files' in against ? against.files : [];
       const logs = await comparedLogs(words.words, words, io, complaints, since);
+      assertApart(against, words.words, logs);
       const verification = await verificationOf(logs, complaints, {
         against,
         since,

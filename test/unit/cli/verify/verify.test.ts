@@ -224,6 +224,8 @@ describe('verify', () => {
           assert.equal(code, 2);
           assert.match(complaints, /belongs to the reference/);
         }
+        rmSync(path.join(folder.path, `${hsmA}.log`));
+        assert.equal((await runOnDisk(['verify', folder.path, '--against', inside])).code, 2);
         assert.equal((await runOnDisk(['verify', inside, '--against', checkpoint])).code, 0);
       } finally {
         await folder.remove();
