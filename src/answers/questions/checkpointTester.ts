@@ -8,7 +8,7 @@ import type { InputNotes } from '../input/inputNotes';
 import { noteText } from '../note';
 import type { ExpiringLog } from './filedLogs';
 import { Filing } from './filing';
-import type { SavedCheckpoint } from './references';
+import { assertApart, type SavedCheckpoint } from './references';
 import { eventsByVerdict, verificationOfFiled } from './verify';
 
 /** Compares logs with a checkpoint as they are read for an audit, so that both see the same events. */
@@ -17,10 +17,14 @@ export class CheckpointTester {
   private readonly files = new Set<ExpiringLog>();
   private refusal: string | undefined;
 
-  /** @param name of the checkpoint's file */
+  /**
+   * @param name of the checkpoint's file
+   * @param operands the names of the logs, as they were given
+   */
   constructor(
     private readonly name: string,
     private readonly saved: SavedCheckpoint,
+    private readonly operands: readonly string[],
   ) {}
 
   add(file: ExpiringLog, batch: Batch): void {
@@ -40,6 +44,7 @@ export class CheckpointTester {
     const about = { name, sha256: saved.sha256, made: saved.checkpoint.made };
     try {
       if (this.refusal !== undefined) throw new HumanError(this.refusal);
+      assertApart(saved, this.operands, [...this.files]);
       const sides = {
         reference: saved.checkpoint,
         logs: this.filing.result(notes),

@@ -19,22 +19,22 @@ import { newHash } from './filedLogs';
 
 const manifestName = 'manifest.json';
 
-export interface SavedCheckpoint {
+interface Reference {
+  /** The file or folder with the reference's own logs, if it has any. */
+  readonly place?: string | undefined;
+}
+
+export interface SavedCheckpoint extends Reference {
   readonly checkpoint: Checkpoint;
   /** Of the file. */
   readonly sha256: string;
 }
 
 /** Another copy of the logs. It has notes of its own, since it may name the same files. */
-export interface Copy {
+export interface Copy extends Reference {
   readonly files: readonly LogFile[];
   readonly notes: InputNotes;
 }
-
-type Reference = (SavedCheckpoint | Copy) & {
-  /** The file or folder with the reference's own logs, if it has any. */
-  readonly place?: string | undefined;
-};
 
 /**
  * Opens a checkpoint, or else a copy of the logs.
@@ -46,12 +46,8 @@ export async function referenceOf(
   disk: Pick<Disk, 'read' | 'identify'>,
   notes: InputNotes,
   copies: () => Promise<readonly LogFile[]>,
-): Promise<Reference> {
-  if (await isCheckpoint(name, disk)) {
-    const folder = path.dirname(name);
-    const isEvidence = (await manifestIn(folder, disk)) !== undefined;
-    return { ...(await readCheckpoint(name, disk)), place: isEvidence ? folder : undefined };
-  }
+): Promise<SavedCheckpoint | Copy> {
+  if (await isCheckpoint(name, disk)) return readCheckpoint(name, disk);
   const files = await copies();
   await checkEvidence(name, disk, notes);
   return { files, notes, place: name };
@@ -95,7 +91,9 @@ export async function readCheckpoint(
     const bytes = await readWhole(file, disk, beginsCheckpoint);
     const hash = newHash();
     hash.update(bytes);
-    return { checkpoint: parseCheckpoint(textOf(bytes)), sha256: hash.digest('hex') };
+    const folder = path.dirname(file);
+    const place = (await manifestIn(folder, disk)) === undefined ? undefined : folder;
+    return { checkpoint: parseCheckpoint(textOf(bytes)), sha256: hash.digest('hex'), place };
   } catch (cause) {
     const sentence =
       cause instanceof InvalidCheckpoint ? cause.message : readErrorMessage(cause, file);

@@ -36,7 +36,7 @@ export async function readCheckpointOption(
     return undefined;
   }
   try {
-    const tester = new CheckpointTester(name, await readCheckpoint(name, io));
+    const tester = new CheckpointTester(name, await readCheckpoint(name, io), words.words);
     if (hasGroup && words.values.cache !== undefined)
       tell(io, l10n.t('--checkpoint verifies the log group itself, so the cache is not used.'));
     return { tester, words: { ...words, values: { ...words.values, cache: undefined } } };

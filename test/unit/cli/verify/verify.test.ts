@@ -224,6 +224,9 @@ describe('verify', () => {
           assert.equal(code, 2);
           assert.match(complaints, /belongs to the reference/);
         }
+        const audit = await runOnDisk(['audit', folder.path, '--checkpoint', checkpoint]);
+        assert.equal(audit.code, 2);
+        assert.match(audit.complaints, /belongs to the reference/);
         rmSync(path.join(folder.path, `${hsmA}.log`));
         assert.equal((await runOnDisk(['verify', folder.path, '--against', inside])).code, 2);
         assert.equal((await runOnDisk(['verify', inside, '--against', checkpoint])).code, 0);
