@@ -30,22 +30,23 @@ export function assertTimed({ times }: LogSet): void {
  * Puts a question to the logs as they are now, and adds what the answer covers.
  * @throws HumanError with the correction if the search is not understood
  */
-export async function ask(
+export function ask(
   logs: ServedLogs,
   where: string | undefined,
-  find: (question: Question) => Steps<Found>,
+  find: (question: Question) => Found | Promise<Found>,
 ): Promise<Answer> {
-  const reading = await logs.current();
-  const { set } = reading;
-  const parsed = where === undefined ? undefined : parseSearch(where, clockOfLogs(set.times));
-  const search = parsed && atOnce(set.withLabels(parsed));
-  const faults = search?.faults.map(({ sentence }) => sentence) ?? [];
-  if (faults.length > 0)
-    throw new HumanError([l10n.t('The search is not understood.'), ...faults].join('\n'));
-  const { lists, notes = [] } = atOnce(find({ ...reading, search }));
-  const why = search && atOnce(whyNoEvents(set, search));
-  const { covers, notes: onInput } = atOnce(coverageOf(reading));
-  return { covers, lists, notes: [why ?? [], search?.notes ?? [], notes, onInput].flat() };
+  return logs.read(async (reading) => {
+    const { set } = reading;
+    const parsed = where === undefined ? undefined : parseSearch(where, clockOfLogs(set.times));
+    const search = parsed && atOnce(set.withLabels(parsed));
+    const faults = search?.faults.map(({ sentence }) => sentence) ?? [];
+    if (faults.length > 0)
+      throw new HumanError([l10n.t('The search is not understood.'), ...faults].join('\n'));
+    const { lists, notes = [] } = await find({ ...reading, search });
+    const why = search && atOnce(whyNoEvents(set, search));
+    const { covers, notes: onInput } = atOnce(coverageOf(reading));
+    return { covers, lists, notes: [why ?? [], search?.notes ?? [], notes, onInput].flat() };
+  });
 }
 
 function* coverageOf({ set, notes, client, time }: Reading): Steps<Omit<Answer, 'lists'>> {

@@ -22,8 +22,11 @@ const patienceMs = 25_000;
 /** The logs as they were at one time. */
 export interface Reading {
   readonly set: LogSet;
-  /** @throws HumanError if the logs are not those of one cluster */
-  readonly verdict: () => Verdict;
+  /**
+   * For a log group, the first call asks CloudTrail.
+   * @throws HumanError if the logs are not those of one cluster
+   */
+  readonly verdict: () => Promise<Verdict>;
   readonly client: ClientReport;
   readonly notes: readonly Note[];
   /** When the reading began, Unix ms. */
@@ -63,14 +66,17 @@ export class ServedLogs {
     };
   }
 
-  /** @throws HumanError if nothing can be read, or not yet. The reading then goes on. */
-  async current(): Promise<Reading> {
+  /**
+   * Passes the logs as they are now to `answer`.
+   * @throws HumanError if nothing can be read, or not yet. The reading then goes on.
+   */
+  async read<Answer>(answer: (reading: Reading) => Promise<Answer>): Promise<Answer> {
     this.refreshing ??= this.refreshed().finally(() => (this.refreshing = undefined));
     const answered = new AbortController();
     const tooLong = this.clock.sleep(patienceMs, answered.signal).then(() => {
       throw this.failure(l10n.t('The logs are still being read. Ask again in a moment.'));
     });
-    return Promise.race([this.refreshing, tooLong]).finally(() => answered.abort());
+    return Promise.race([this.refreshing.then(answer), tooLong]).finally(() => answered.abort());
   }
 
   private async refreshed(): Promise<Reading> {
@@ -95,10 +101,10 @@ export class ServedLogs {
     notes.reportIrregularities();
     notes.end(false);
     if (notes.events === 0) throw this.failure(l10n.t('No events could be read.'));
-    const safety = await safetyOf(set);
     this.ended = this.clock.now();
-    let judged: Verdict | undefined;
-    const verdict = (): Verdict => (judged ??= atOnce(verdictOf(set, rules, { safety })));
+    let judged: Promise<Verdict> | undefined;
+    const verdict = (): Promise<Verdict> =>
+      (judged ??= safetyOf(set).then((safety) => atOnce(verdictOf(set, rules, { safety }))));
     return (this.last = { set, verdict, client, notes: notes.all, time, version });
   }
 

@@ -9,6 +9,7 @@ import { searchFields } from '../../log/search/searchFields';
 import { stateOf } from '../../answers/questions/state';
 import { historyOf, keySubject } from '../../answers/questions/life';
 import { stateHead } from '../../cluster/report/stateText';
+import { atOnce } from '../../log/slices';
 import { lazyList } from '../../log/lazyList';
 import { quoted } from '../../log/text/printable';
 import { parseMoment } from '../../log/time/timeInput';
@@ -80,14 +81,14 @@ export const tools: Readonly<Record<string, Tool>> = {
       client: 'Each distinct failure in the client logs, with its remedy.',
     },
     answer: (_, logs) =>
-      ask(logs, undefined, function* ({ set, verdict, client }) {
+      ask(logs, undefined, async ({ set, verdict, client }) => {
         const failures = listsOf(client.isEmpty ? [] : [client.table]);
         if (set.refusal !== undefined || !Number.isFinite(set.times.last))
           return { lists: failures };
-        const { incidents, notes, notTested } = verdict();
+        const { incidents, notes, notTested } = await verdict();
         const open = incidents.filter(({ review }) => review === undefined);
         const headlines = lazyList(open, ({ id, level, headline }) => ({ id, level, headline }));
-        const { hsms } = listsOf((yield* stateOf(set)).tables);
+        const { hsms } = listsOf(atOnce(stateOf(set)).tables);
         const untested = l10n.t('Rules that were not tested: {0}. See findings.', notTested.length);
         return {
           lists: { ...(hsms && { hsms }), ...failures, incidents: headlines },
@@ -110,9 +111,9 @@ export const tools: Readonly<Record<string, Tool>> = {
       routine: 'Regular work, which raises no finding.',
     },
     answer: (input, logs) =>
-      ask(logs, input.where, function* ({ set, verdict: whole, search }) {
+      ask(logs, input.where, async ({ set, verdict: whole, search }) => {
         assertTimed(set);
-        const verdict = yield* verdictWhere(set, whole(), search);
+        const verdict = atOnce(verdictWhere(set, await whole(), search));
         const lists = verdictLists(verdict, set, input.incident);
         return { lists: chosen(lists, input.only), notes: verdict.notes };
       }),
@@ -126,8 +127,8 @@ export const tools: Readonly<Record<string, Tool>> = {
         'One with copyOf is the same command, recorded by another HSM. With a listing, "labels" has the label of each key, or "".',
     },
     answer: (input, logs) =>
-      ask(logs, input.where, function* ({ set, search }) {
-        return { lists: { events: yield* eventsOf(set, search) } };
+      ask(logs, input.where, ({ set, search }) => {
+        return { lists: { events: atOnce(eventsOf(set, search)) } };
       }),
   }),
   count: tool({
@@ -136,9 +137,9 @@ export const tools: Readonly<Record<string, Tool>> = {
     input: { by: z.array(z.enum(countFields)).optional(), per: z.enum(periods).optional(), where },
     lists: { rows: 'The fields, the start of the period in UTC, events and commands.' },
     answer: ({ by = [], per, where: text }, logs) =>
-      ask(logs, text, function* ({ set, search }) {
+      ask(logs, text, ({ set, search }) => {
         const options = { by: [...new Set(by)], per, where: search };
-        const rows = yield* countOf(set, options);
+        const rows = atOnce(countOf(set, options));
         return { lists: { rows: lazyList(rows, (row) => membersOf(options, row)) } };
       }),
   }),
@@ -158,12 +159,12 @@ export const tools: Readonly<Record<string, Tool>> = {
       events: 'Named by their HSMs ("on"), reboot counter and sequence number.',
     },
     answer: ({ key, user }, logs) =>
-      ask(logs, undefined, function* ({ set }) {
+      ask(logs, undefined, ({ set }) => {
         if ((key === undefined) === (user === undefined))
           throw new HumanError(l10n.t('Specify either a key, such as 262177, or a user.'));
         assertTimed(set);
         const subject = key === undefined ? { user: user ?? '' } : keySubject(String(key));
-        const { lives, events, gaps, note, isUnknownLabel } = yield* historyOf(set, subject);
+        const { lives, events, gaps, note, isUnknownLabel } = atOnce(historyOf(set, subject));
         if (isUnknownLabel) throw new HumanError(note ?? '');
         const none = l10n.t('No event involves {0}.', quoted(String(key ?? user)));
         return {
@@ -192,15 +193,15 @@ export const tools: Readonly<Record<string, Tool>> = {
       listings: 'The outputs of "key list" and "user list" that were given.',
     },
     answer: (input, logs) =>
-      ask(logs, input.where, function* ({ set, search }) {
+      ask(logs, input.where, ({ set, search }) => {
         assertTimed(set);
-        const record = yield* set.record();
+        const record = atOnce(set.record());
         const at = input.at === undefined ? record.last : parseMoment(input.at, Date.now(), record);
         if (at === undefined || !(at >= record.first))
           throw new HumanError(
             l10n.t('Specify a time within the log, such as {0}.', formatMoment(record.last)),
           );
-        const { state, tables } = yield* stateOf(set, { at, where: search });
+        const { state, tables } = atOnce(stateOf(set, { at, where: search }));
         const notes = stateHead(state, undefined, formatMoment).trim().split('\n');
         if (at > record.last)
           notes.push(l10n.t('The log ends earlier. Later changes are unknown.'));

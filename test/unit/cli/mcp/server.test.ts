@@ -303,7 +303,8 @@ describe('the server for assistants', () => {
       assert.deepEqual([await events(), endpoint.requests.length], [1, length]);
       now += 61_000;
       assert.equal(await events(), 2);
-      assert.doesNotMatch(endpoint.requests.map(({ operation }) => operation).join(), /Start/);
+      const operations = endpoint.requests.map(({ operation }) => operation);
+      assert.doesNotMatch(operations.join(), /Start|LookupEvents/);
       const [cache = ''] = readdirSync(temporary);
       await stopAll();
       assert.ok(cache !== '' && !existsSync(path.join(temporary, cache)));
